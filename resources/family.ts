@@ -16,11 +16,17 @@ export interface ReadRequest {
 export interface ResourceRequest<Spec> extends ReadRequest {
   /** An undefined field is left alone. The kind's defaults are filled in if the resource creates the object. */
   readonly spec: Spec;
-  /** Undefined if the resource creates the object. Without `spec` if `read` does not understand the object. */
+  /** The spec of the service's last put. Undefined at the first. */
+  readonly previous: Spec | undefined;
+  /** The object before the put. Its nodes are only for reading. Without `spec` if `read` does not understand it. */
+  readonly present: Partial<Found<Spec>> | undefined;
+  /** The object without the nodes that the put takes away. Undefined if the service creates it, or did so earlier. */
   readonly existing: Partial<Found<Spec>> | undefined;
-  /** The object with the nodes that earlier puts of the service created, which `root` and `existing` hide. */
+  /** True: the lists that the spec gives replace the present ones. False: they add to them. */
+  readonly exclusive: boolean | undefined;
+  /** The items that must leave one of the kind's `lists`: each one's value, or its `key` fields joined by a space. */
+  readonly dropped: (field: string) => readonly string[];
   readonly stored: () => Spec | undefined;
-  /** The lists that the spec gives may have no other entries. */
   readonly isExclusive: boolean;
 }
 
@@ -56,15 +62,20 @@ export interface Capability<Spec = unknown> {
    * other port than its own (PORT and every PORT.N). The compliance check of a change then reads only the changed ports.
    */
   readonly ports?: string;
-  /** Yields the resource's data nodes through `request.root`. */
+  /**
+   * States through `request.root` every node that the document needs, whether it exists or not. What the service stated
+   * before and states no longer is deleted.
+   */
   ensure(request: ResourceRequest<Spec>): void;
   /** List entries that removing the resource deletes with all their content, even if they existed before. */
   delete(request: ResourceRequest<Spec>): readonly ConfigNode[];
   /**
-   * By the kind's `exclusiveFields`: marks the field's lists with `ConfigNode.exclusive`. Runs after `ensure`. If neither
+   * For each watched list of the kind: marks the field's lists with `ConfigNode.exclusive`. Runs after `ensure`. If neither
    * marks any, they are the lists in which the resource yields entries inside its object.
    */
   exclusive?(request: ResourceRequest<Spec>, field: string): void;
+  /** The lists that it replaces if the document does not say `exclusive`. Other families add to them. */
+  readonly replaces?: readonly string[];
   readonly status?: StatusReader;
   /** Fields that no revision of the model can express, each with the reason. */
   readonly unsupported?: Readonly<Record<string, string>>;

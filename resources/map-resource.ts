@@ -1,10 +1,12 @@
-/** Maps one resource to the data nodes of one device. */
+/** Maps one resource to the data nodes of one device, as an edit from its previous document. */
 import { listsInside, unlistedNodes } from "./mapping/exclusive.ts";
-import { type DeviceConfig, type Reading, type ResourceReader, resourceKey, subjectKey } from "./read-resources.ts";
+import type { DeviceConfig } from "./read-resources.ts";
 import { KINDS, capabilitiesOf } from "./families.ts";
-import type { Found, ModelFamily } from "./family.ts";
+import type { Capability, Found, ModelFamily, ResourceRequest } from "./family.ts";
+import { replaceableLists } from "./lists.ts";
 import { ConfigNode } from "./mapping/config-node.ts";
-import type { Mapping } from "./mapping/mapping.ts";
+import type { Kind } from "./kinds/kind.ts";
+import { type Mapping, type MappingOutput, newMapping } from "./mapping/mapping.ts";
 import type { ResourceError } from "./mapping/errors.ts";
 
 export interface Resource {
@@ -12,56 +14,73 @@ export interface Resource {
   /** Output of the kind's schema. */
   readonly spec: unknown;
   readonly providerConfig: unknown;
-  /** Of an exclusive resource: the `exclusiveFields` that it gives. */
-  readonly exclusive?: readonly string[] | undefined;
+  readonly exclusive?: boolean | undefined;
+  /** Of an exclusive resource: the lists that it gives. */
+  readonly replaced?: readonly string[] | undefined;
 }
 
-/** The objects of the device before the submission. */
-export interface EarlierObjects {
-  /** Without the nodes that the submitted services created in earlier puts. */
-  readonly found: ResourceReader;
-  /** With them. */
-  readonly stored: ResourceReader;
+/** What the resource starts from. */
+export interface Edit extends Pick<ResourceRequest<unknown>, "previous" | "present" | "existing"> {
+  /** By field, the identities of the items that must go. */
+  readonly dropped: ReadonlyMap<string, readonly string[]>;
 }
 
 export function mapResource(
-  { kind, spec, providerConfig, exclusive }: Resource,
+  resource: Resource,
   family: ModelFamily,
   device: DeviceConfig,
-  before: EarlierObjects,
-): Pick<Mapping, "items" | "errors"> & { readonly staysDisabled?: boolean } {
-  const capability = capabilitiesOf(family).get(kind);
-  if (capability === undefined) {
-    const message = `model family ${family.name} has no kind ${kind}`;
-    return { items: [], errors: [{ reason: "CapabilityMissing", field: "", message }] };
+  { previous, present, existing, dropped }: Edit,
+): MappingOutput & { readonly staysDisabled?: boolean } {
+  const { spec, providerConfig, exclusive } = resource;
+  const [kind, capability] = [KINDS.get(resource.kind), capabilitiesOf(family).get(resource.kind)];
+  const mapping = newMapping(device, existing !== undefined);
+  if (kind === undefined || capability === undefined) {
+    const message = `model family ${family.name} has no kind ${resource.kind}`;
+    return { ...mapping, errors: [{ reason: "CapabilityMissing", field: "", message }] };
   }
-  const existing = existingObject(kind, spec, before.found(kind, providerConfig));
-  const mapping: Mapping = { ...device, isExisting: existing !== undefined, items: [], errors: [], exclusive: [] };
   const root = new ConfigNode(mapping);
   for (const [field, value] of Object.entries(spec ?? {})) {
     const reason = capability.unsupported?.[field];
     if (reason !== undefined && value !== undefined) root.refuse("UnsupportedField", field, reason);
   }
-  const stored = (): unknown => before.stored(kind, providerConfig).found.get(resourceKey(kind, spec))?.spec;
-  for (const { field, message } of KINDS.get(kind)?.refusals?.(spec, stored) ?? [])
+  for (const { field, message } of kind.refusals?.(spec, present?.spec) ?? [])
     root.refuse("InvalidArgument", field, message);
-  const implied = existing ? lastRule({ kind, spec, providerConfig }, stored, root) : KINDS.get(kind)?.defaults?.(spec);
-  const request = {
-    spec: withDefaults(spec, implied),
-    root,
-    providerConfig,
-    existing,
-    stored,
-    isExclusive: exclusive !== undefined,
+  const request: ResourceRequest<unknown> = {
+    ...{ root, providerConfig, previous, present, existing, exclusive },
+    spec: withDefaults(spec, existing ? lastRule(resource, present?.spec, root) : kind.defaults?.(spec)),
+    dropped: (field) => dropped.get(field) ?? [],
+    stored: () => present?.spec,
+    isExclusive: exclusive === true,
   };
   const objects = capability.delete(request).map((entry) => entry.create("subtree").path);
   capability.ensure(request);
   const unlisted = unlistedNodes(mapping);
-  if (exclusive?.length === 0) {
-    const fields = KINDS.get(kind)?.exclusiveFields ?? [];
-    root.refuse("InvalidArgument", "", `exclusive needs a list; give ${fields.join(" or ")}, or remove exclusive`);
+  if (exclusive === true) watchLists(resource.replaced ?? [], { kind, capability, request, mapping, objects });
+  return {
+    ...mapping,
+    items: [...mapping.items, ...unlisted],
+    errors: distinct(mapping.errors),
+    staysDisabled: staysDisabled(kind, spec, existing),
+  };
+}
+
+interface Ensured {
+  readonly kind: Kind;
+  readonly capability: Capability;
+  readonly request: ResourceRequest<unknown>;
+  readonly mapping: Mapping;
+  readonly objects: readonly ConfigNode["path"][];
+}
+
+/** Claims the lists of an exclusive resource, so that a later entry makes its service inconsistent. */
+function watchLists(fields: readonly string[], { kind, capability, request, mapping, objects }: Ensured): void {
+  const { root } = request;
+  if (fields.length === 0) {
+    const lists = replaceableLists(kind).join(" or ");
+    root.refuse("InvalidArgument", "", `exclusive needs a list; give ${lists}, or remove exclusive`);
   }
-  for (const field of mapping.errors.length === 0 ? (exclusive ?? []) : []) {
+  for (const field of mapping.errors.length === 0 ? fields : []) {
+    if (kind.lists?.[field]?.isWatched !== true) continue;
     if (capability.exclusive !== undefined) {
       capability.exclusive({ ...request, root: root.for(field) }, field);
       continue;
@@ -72,33 +91,18 @@ export function mapResource(
       root.refuse("UnsupportedField", field, "it maps to no list entries here, so it cannot be exclusive");
     mapping.items.push(...lists);
   }
-  return {
-    items: [...mapping.items, ...unlisted],
-    errors: distinct(mapping.errors),
-    staysDisabled: staysDisabled(kind, spec, existing),
-  };
 }
 
 /** A resource that omits `enabled` leaves an object that is shut down as it is. */
-function staysDisabled(kind: string, spec: unknown, existing: Partial<Found> | undefined): boolean {
+function staysDisabled(kind: Kind, spec: unknown, existing: Partial<Found> | undefined): boolean {
   const isGiven = Object.entries(spec ?? {}).some(([field, value]) => field === "enabled" && value !== undefined);
-  return !isGiven && existing?.spec !== undefined && KINDS.get(kind)?.identify(existing.spec).disabled === true;
+  return !isGiven && existing?.spec !== undefined && kind.identify(existing.spec).disabled === true;
 }
 
-/** An object that the service itself created does not count, even if another service has come to share it. */
-function existingObject(kind: string, spec: unknown, { found, unread }: Reading): Partial<Found> | undefined {
-  const key = resourceKey(kind, spec);
-  const object = found.get(key) ?? unread.find((each) => subjectKey(kind, each) === key);
-  // The entry is hidden if another service needs only something below it.
-  const entry = object?.nodes[0];
-  return entry !== undefined && (entry.isOwn || entry.wasOwn()) ? undefined : object;
-}
-
-/** An existing filter keeps its last rule. Without the service's own matches, an entry could pass for that rule. */
-function lastRule({ kind, spec }: Resource, stored: () => unknown, root: ConfigNode): object {
+/** An existing filter keeps its last rule. */
+function lastRule({ kind, spec }: Resource, present: unknown, root: ConfigNode): object {
   const known = KINDS.get(kind);
   if (known?.endsOpen === undefined || otherwiseOf(spec) !== undefined) return {};
-  const present = stored();
   const otherwise = otherwiseOf(present);
   const refuse = (reason: string): void => {
     root.refuse("InvalidArgument", "otherwise", `${reason}; state otherwise`);

@@ -2,7 +2,7 @@
 import { KINDS, capabilitiesOf } from "./families.ts";
 import type { Found, ModelFamily, Unread } from "./family.ts";
 import { ConfigNode } from "./mapping/config-node.ts";
-import type { Mapping } from "./mapping/mapping.ts";
+import { type Mapping, newMapping } from "./mapping/mapping.ts";
 import type { StatusSubject } from "./status.ts";
 
 export type DeviceConfig = Pick<Mapping, "schema" | "desired">;
@@ -19,7 +19,7 @@ export function readResources(
   device: DeviceConfig,
   providerConfig: unknown = {},
 ): Reading {
-  const root = new ConfigNode({ ...device, items: [], errors: [], exclusive: [], isExisting: true });
+  const root = new ConfigNode(newMapping(device, true));
   const found = new Map<string, Found>();
   const unread: Unread[] = [];
   for (const each of capabilitiesOf(family).get(kind)?.read({ root, providerConfig }) ?? []) {
@@ -43,6 +43,16 @@ export function subjectOf(kind: string, spec: unknown): StatusSubject {
   const known = KINDS.get(kind);
   if (known === undefined) throw new RangeError(`unknown kind ${kind}`);
   return known.identify(spec);
+}
+
+/** Without `spec` if the family does not understand the object. */
+export function objectIn(
+  { found, unread }: Reading,
+  kind: string,
+  spec: unknown,
+): (Partial<Found> & Partial<Unread>) | undefined {
+  const key = resourceKey(kind, spec);
+  return found.get(key) ?? unread.find((each) => subjectKey(kind, each) === key);
 }
 
 export type ResourceReader = (kind: string, providerConfig: unknown) => Reading;

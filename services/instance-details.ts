@@ -85,6 +85,13 @@ export interface DeviceResources {
   readonly resources: readonly ResourceSummary[];
   /** While there are any, the instance changes nothing on the device. */
   readonly preconditions?: readonly FailedPrecondition[];
+  /** While it waits: the resources of the last put that reached the device. */
+  readonly previous?: readonly PreviousResource[];
+}
+
+export interface PreviousResource extends ResourceSummary {
+  /** Output of the kind's schema. */
+  readonly spec: unknown;
 }
 
 export interface ResourceSummary {
@@ -95,6 +102,8 @@ export interface ResourceSummary {
   readonly vrf?: string;
   /** The resource shuts it down, or leaves it shut down. */
   readonly disabled?: true;
+  /** Whether the object existed before the service. Releases before 0.6 did not record this. */
+  readonly origin?: "created" | "adopted";
 }
 
 export interface FailedPrecondition {

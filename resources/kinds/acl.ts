@@ -111,8 +111,30 @@ export function unlessAny(prefix: string | undefined): string | undefined {
   return prefix?.endsWith("/0") === true ? undefined : prefix;
 }
 
+/** An entry that matches every packet is the last rule, and no later entry has an effect. */
+function normalAcl(spec: AclSpec): AclSpec {
+  const entries = spec.entries.map((each) => ({
+    ...each,
+    source: unlessAny(each.source),
+    destination: unlessAny(each.destination),
+  }));
+  const last = entries.findIndex(
+    (each) => !each.log && (each.protocol ?? each.source ?? each.destination) === undefined,
+  );
+  return {
+    ...spec,
+    entries: last < 0 ? entries : entries.slice(0, last),
+    otherwise: entries[last]?.action ?? spec.otherwise,
+    attach: spec.attach?.map((each) => ({ ...each, interface: each.interface.replace(/\.0$/u, "") })),
+  };
+}
+
 export const aclKind: Kind<AclSpec> = {
-  exclusiveFields: ["entries"],
+  lists: {
+    entries: { isWatched: true, isWhole: ["sequence", "name", "description"] },
+    attach: { key: ["interface", "direction"], onlyAdds: true },
+  },
+  normal: normalAcl,
   schema: acl
     .refine(
       ({ version, entries }) =>

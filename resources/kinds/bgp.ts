@@ -53,6 +53,7 @@ export type PeerSpec = z.output<typeof peer>;
 
 export const bgpKind: Kind<BgpSpec> = {
   schema: bgp,
+  lists: { addressFamilies: { hasDefault: true }, redistribute: {} },
   defaults: () => ({ addressFamilies: ["ipv4"] }),
   identify: (spec) => named(String(spec.asn), spec.vrf),
 };
@@ -62,6 +63,7 @@ export const peerKind: Kind<PeerSpec> = {
     path: ["localAddress"],
     error: "expected the IP version of address",
   }),
+  lists: { addressFamilies: { hasDefault: true } },
   defaults: ({ address }) => ({ enabled: true, addressFamilies: [ipVersionOf(address)] }),
   identify: (spec) => ({ ...peerSubject(spec.address, spec.vrf), ...(spec.enabled === false && { disabled: true }) }),
 };

@@ -53,13 +53,25 @@ export const interfaceKind: Kind<InterfaceSpec> = {
       path: ["vlan"],
       error: "only a subinterface (PORT.N) has a tag; for an access port, use switchport",
     }),
-  exclusiveFields: ["ipv4", "ipv6", "switchport.vlans"],
+  lists: {
+    ipv4: { isWatched: true },
+    ipv6: { isWatched: true },
+    "switchport.vlans": { isWatched: true, hasDefault: true, all: Array.from({ length: 4094 }, (_, at) => at + 1) },
+  },
+  normal: ({ name, switchport, ...spec }) => ({
+    ...spec,
+    name: name.replace(/\.0$/u, ""),
+    switchport:
+      switchport?.mode === "trunk" && switchport.vlans !== "all"
+        ? { ...switchport, vlans: carriedVlans(switchport) }
+        : switchport,
+  }),
   defaults: () => ({ enabled: true }),
   // Devices accept the reserved IPv6 address, so it only gets a warning.
   refusals: ({ ipv4 }, present) =>
     ipv4.flatMap((address) => {
       const role = reservedRole(address);
-      if (role === undefined || present()?.ipv4.includes(address) === true) return [];
+      if (role === undefined || present?.ipv4.includes(address) === true) return [];
       const remedy = "give a host address, or add this one to exclude in its pool";
       return { field: "ipv4", message: `${address} is ${role} of its subnet; ${remedy}` };
     }),

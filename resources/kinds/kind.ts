@@ -1,6 +1,25 @@
 import type { z } from "zod";
 import type { StatusSubject } from "../status.ts";
 
+export interface ListField {
+  /** The fields that identify an item. Absent: the items are plain values, or count by position. */
+  readonly key?: readonly string[];
+  /** The items that the value `all` stands for. */
+  readonly all?: readonly unknown[];
+  /** The object has items even if the document omits the list. */
+  readonly hasDefault?: true;
+  /** The document always states the whole list and whole items, apart from these fields of an item. */
+  readonly isWhole?: readonly string[];
+  /** `exclusive: true` also makes a later item an inconsistency. */
+  readonly isWatched?: true;
+  /** `exclusive: true` does not apply to it. */
+  readonly onlyAdds?: true;
+  /** Its items only group those of another list, and go with the last of them. */
+  readonly isGroup?: true;
+  /** If one item replaces another, it gets that one's unowned settings. */
+  readonly carries?: true;
+}
+
 export interface Kind<Spec = unknown> {
   /** A closed object schema. It converts each value to one notation, and accepts its own output. */
   readonly schema: z.ZodType<Spec>;
@@ -10,15 +29,14 @@ export interface Kind<Spec = unknown> {
   endsOpen?(spec: Spec): boolean;
   /** A resource states the whole object, and deletes the entries that it does not list. */
   readonly isFilter?: true;
-  /** The lists, as dotted paths, that `exclusive` applies to. `name` stands for all objects of the kind. */
-  readonly exclusiveFields?: readonly string[];
+  /** By dotted path. `name` stands for all objects of the kind. */
+  readonly lists?: Readonly<Record<string, ListField>>;
+  /** One form for specs that mean the same, to compare a document with what is read back. */
+  normal?(spec: Spec): Spec;
   /** Values for omitted fields. They apply only if the resource creates the object. */
   defaults?(spec: Spec): Partial<Spec>;
   /** Values that the schema accepts so that they can be read and adopted, but that a put must not bring to a device. */
-  refusals?(
-    spec: Spec,
-    present: () => Spec | undefined,
-  ): readonly { readonly field: string; readonly message: string }[];
+  refusals?(spec: Spec, present: Spec | undefined): readonly { readonly field: string; readonly message: string }[];
   /** The name is empty for a kind that a device or VRF has once. */
   identify(spec: Spec): StatusSubject & { readonly disabled?: true };
 }

@@ -13,6 +13,7 @@ export type LagSpec = z.output<typeof lag>;
 
 export const lagKind: Kind<LagSpec> = {
   schema: lag,
+  lists: { members: {} },
   defaults: () => ({ lacp: "active" }),
   identify: (spec) => named(spec.name),
 };

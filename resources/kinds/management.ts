@@ -47,13 +47,13 @@ const EMPTY = "expected at least one field";
 
 export const userKind: Kind<UserSpec> = {
   schema: user,
-  exclusiveFields: ["name", "sshKeys"],
+  lists: { name: { isWatched: true }, sshKeys: { isWatched: true } },
   identify: (spec) => named(spec.name),
 };
 export const snmpKind: Kind<SnmpSpec> = {
   schema: snmp.refine(hasField, EMPTY),
-  exclusiveFields: ["communities"],
+  lists: { communities: { key: ["name"], isWatched: true } },
   identify: () => named(""),
 };
-export const lldpKind: Kind<LldpSpec> = { schema: lldp, identify: () => named("") };
+export const lldpKind: Kind<LldpSpec> = { schema: lldp, lists: { disabledInterfaces: {} }, identify: () => named("") };
 export const bannerKind: Kind<BannerSpec> = { schema: banner.refine(hasField, EMPTY), identify: () => named("") };

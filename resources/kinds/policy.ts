@@ -83,14 +83,25 @@ export type PolicySpec = z.output<typeof policy>;
 export type PolicyStatement = z.output<typeof statement>;
 
 export const prefixListKind: Kind<PrefixListSpec> = {
-  exclusiveFields: ["entries"],
+  lists: { entries: { key: ["prefix", "ge", "le"], isWatched: true, isWhole: ["sequence"] } },
   schema: prefixList,
   isFilter: true,
   identify: (spec) => named(spec.name),
 };
 
+/** A statement that matches every route and sets nothing is the last rule, and no later statement has an effect. */
+function normalPolicy(spec: PolicySpec): PolicySpec {
+  const last = spec.statements.findIndex(({ match, set }) =>
+    Object.values<unknown>({ ...match, ...set }).every((each) => each === undefined),
+  );
+  return last < 0
+    ? spec
+    : { ...spec, statements: spec.statements.slice(0, last), otherwise: spec.statements[last]?.action };
+}
+
 export const policyKind: Kind<PolicySpec> = {
-  exclusiveFields: ["statements"],
+  lists: { statements: { isWatched: true, isWhole: [] } },
+  normal: normalPolicy,
   schema: policy,
   isFilter: true,
   isOrdered: true,

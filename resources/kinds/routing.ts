@@ -47,7 +47,7 @@ export type RouteSpec = z.output<typeof route>;
 export type OspfSpec = z.output<typeof ospf>;
 
 export const routeKind: Kind<RouteSpec> = {
-  exclusiveFields: ["nextHops"],
+  lists: { nextHops: { key: ["address", "interface"], isWatched: true, carries: true } },
   schema: route
     .refine((spec) => (spec.nextHops === undefined) !== (spec.discard === undefined), {
       path: ["nextHops"],
@@ -69,5 +69,6 @@ export const ospfKind: Kind<OspfSpec> = {
     },
     { path: ["areas"], error: "an interface is in two areas" },
   ),
+  lists: { areas: { key: ["id"], onlyAdds: true, isGroup: true }, "areas.interfaces": { key: ["name"] } },
   identify: (spec) => named("", spec.vrf),
 };

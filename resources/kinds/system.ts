@@ -2,7 +2,7 @@
 import { z } from "zod";
 import type { StatusSubject } from "../status.ts";
 import { domainName, host, integer, ipAddress, listOf, vrf } from "./fields.ts";
-import { type Kind, named } from "./kind.ts";
+import { type Kind, type ListField, named } from "./kind.ts";
 
 export const SYSLOG_PORT = 514;
 const SERVER = "expected a map such as { address: 192.0.2.1 }";
@@ -43,16 +43,22 @@ export type SyslogSpec = z.output<typeof syslog>;
 
 const identify = (spec: { readonly vrf?: string | undefined }): StatusSubject => named("", spec.vrf);
 
-export const ntpKind: Kind<NtpSpec> = { schema: ntp, exclusiveFields: ["servers"], identify };
+const servers: ListField = { key: ["address"], isWatched: true, carries: true };
+
+export const ntpKind: Kind<NtpSpec> = { schema: ntp, lists: { servers }, identify };
 export const dnsKind: Kind<DnsSpec> = {
   schema: dns,
   isOrdered: true,
-  exclusiveFields: ["servers", "searchDomains"],
+  lists: { servers, searchDomains: { isWatched: true } },
   identify,
 };
 export const syslogKind: Kind<SyslogSpec> = {
   schema: syslog,
-  exclusiveFields: ["servers"],
+  lists: { servers },
+  normal: (spec) => ({
+    ...spec,
+    servers: spec.servers.map((each) => (each.port === SYSLOG_PORT ? { address: each.address } : each)),
+  }),
   defaults: () => ({ severity: "informational" }),
   identify,
 };

@@ -69,6 +69,11 @@ export class ConfigNode {
     return "reason" in this.#at ? [] : this.#at.path;
   }
 
+  /** The path as text. */
+  get text(): string {
+    return "text" in this.#at ? this.#at.text : "";
+  }
+
   /** The first key of a list entry, or the value of a leaf-list entry. */
   get key(): string {
     const last = this.path.at(-1);
@@ -188,7 +193,7 @@ export class ConfigNode {
     const node = this.for(field).at(path);
     if (value === undefined) return;
     if (typeof value !== "object" || value.secretRef !== EXISTING_SECRET.secretRef) node.#own(node.#item(value));
-    else if (node.exists() || node.wasOwn()) node.keepPresent("");
+    else if (node.exists()) node.keepPresent("");
     else node.refuse("InvalidArgument", field, "the device has no secret to keep; give a reference such as env:NAME");
   }
 
@@ -235,6 +240,29 @@ export class ConfigNode {
   }
 
   /**
+   * Marks this node as an item of one of the document's lists, or as belonging to one. It is deleted with all its content
+   * when the item leaves the document. `value` selects an entry of a leaf-list.
+   */
+  item(path = "", value?: Scalar): this {
+    const item = this.at(path).#item(value);
+    if ("text" in item) this.#mapping.listItems.set(item.text, this.#field);
+    return this;
+  }
+
+  /** Deletes a node with its content in this put, unless another service needs it. It may return later. */
+  drop(path = ""): void {
+    const at = this.at(path).#at;
+    if ("text" in at && this.#mapping.desired.has(at)) this.#mapping.drops.push(at.text);
+  }
+
+  /** Writes a node that the document does not state, and leaves it unowned. Without a value: an entry or a container. */
+  carry(path = "", value?: Scalar): this {
+    const item = this.at(path).#item(value);
+    this.#yield("text" in item ? { ...item, once: true } : item);
+    return this;
+  }
+
+  /**
    * For a node that other configuration may need too. Owns it, unless it is already so and no service owns it:
    * then removing the resource must leave it in place.
    */
@@ -269,7 +297,7 @@ export class ConfigNode {
 
   /** Depends on a leaf as it is, even if the service that is being put again created it. */
   keepPresent(path: string): void {
-    if (this.exists(path) || this.wasOwn(path)) this.#yield({ ...this.at(path).#item(undefined), relation: "depends" });
+    if (this.exists(path)) this.#yield({ ...this.at(path).#item(undefined), relation: "depends", keeps: true });
   }
 
   /** Reports that something at or below this node has to be configured first. */
@@ -282,6 +310,17 @@ export class ConfigNode {
 
   refuse(reason: "InvalidArgument" | "UnsupportedField", field: string, message: string): void {
     this.#yield({ reason, field, message });
+  }
+
+  /** The plan shows it as a warning. */
+  warn(field: string, message: string): void {
+    this.#mapping.warnings.push({ field, message });
+  }
+
+  /** The field, or with `""` the object, will not read back as it is written. A message is shown as a warning. */
+  deviates(field: string, message?: string): void {
+    this.#mapping.deviations.push(field);
+    if (message !== undefined) this.warn(field, message);
   }
 
   #node(at: Location): ConfigNode {

@@ -4,6 +4,7 @@ export const RESOURCE_ERRORS = [
   "UnsupportedField",
   "InvalidArgument",
   "FailedPrecondition",
+  "ReadBackDiffers",
 ] as const;
 
 export interface ResourceError {

@@ -43,16 +43,42 @@ export interface ResourceItem {
   readonly absent?: true;
   readonly exclusive?: Exclusion;
   readonly scope?: "subtree";
+  /** It is written, and the service does not own it afterwards. */
+  readonly once?: true;
+  /** A dependency that keeps a node which the service created. */
+  readonly keeps?: true;
   /** Dotted path in the spec; empty for the resource as a whole. */
   readonly field: string;
 }
 
-export interface Mapping {
+export interface ResourceNote {
+  readonly field: string;
+  readonly message: string;
+}
+
+export interface MappingOutput {
+  readonly items: ResourceItem[];
+  readonly errors: ResourceError[];
+  readonly warnings: ResourceNote[];
+  /** By path, the nodes that are items of the document's lists, or belong to one; each with its field. */
+  readonly listItems: Map<string, string>;
+  /** Paths of the subtrees to delete in this put. */
+  readonly drops: string[];
+  /** The fields that will not read back as they are written. */
+  readonly deviations: string[];
+}
+
+export interface Mapping extends MappingOutput {
   readonly schema: Schema;
   readonly desired: ConfigView;
   /** The object existed before the resource. */
   readonly isExisting: boolean;
   readonly exclusive: { readonly at: Location; readonly field: string }[];
-  readonly items: ResourceItem[];
-  readonly errors: ResourceError[];
+}
+
+export function newMapping({ schema, desired }: Pick<Mapping, "schema" | "desired">, isExisting: boolean): Mapping {
+  return {
+    ...{ schema, desired, isExisting, exclusive: [] },
+    ...{ items: [], errors: [], warnings: [], listItems: new Map(), drops: [], deviations: [] },
+  };
 }

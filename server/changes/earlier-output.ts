@@ -3,38 +3,27 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { getOrCreate, grouped } from "../../model/grouped.ts";
 import { sameText } from "../../model/value.ts";
 import { revisionText } from "../../plan/text/revision-text.ts";
-import type { CompileOptions } from "../../services/compile/prepare-instances.ts";
 import { compileSubmission } from "../../services/compile/submission-stages.ts";
 import type { Yield } from "../../services/compile/yield.ts";
 import type { DesiredState, DeviceId, LinkKey, ServiceLink, ServiceState } from "../../services/desired-state.ts";
-import { recordedMetadata } from "../../services/inputs/input-log.ts";
 import { outdatedReasons } from "../../services/inputs/outdated.ts";
 import { ownedIn } from "../../services/ownership/apply-changes.ts";
 import { itemValue } from "../../services/ownership/draft/assert-yields.ts";
 import { blocksOf, positionsOf } from "../../services/ownership/draft/placement.ts";
 import { linkText, linkedNode } from "../../services/ownership/link-index.ts";
 import type { PutInstance } from "../../services/ownership/propose.ts";
-import { Allocator } from "../../services/pools/allocator.ts";
 import { refusal } from "./compile-context.ts";
-import type { PutChoice } from "./put-choice.ts";
-import type { PutDocuments } from "./put-documents.ts";
-import { preparedAsStored } from "./resources/retry-waiting.ts";
-
-interface Sources {
-  readonly documents: PutDocuments;
-  readonly choice: PutChoice;
-  readonly state: DesiredState;
-  readonly options: CompileOptions;
-}
+import type { LastPuts, PutSources } from "./last-puts.ts";
 
 export async function withEarlierOutput(
   puts: readonly PutInstance[],
-  sources: Sources,
+  sources: PutSources,
+  lastPuts: LastPuts,
 ): Promise<readonly PutInstance[]> {
   const result: PutInstance[] = [];
   const unrecorded = unrecordedFinder(sources.state);
   for (const put of puts) {
-    const links = [...(await storedOutput(put, sources, unrecorded)), ...(await revertedLinks(put, sources))];
+    const links = [...(await storedOutput(put, sources, lastPuts, unrecorded)), ...(await revertedLinks(put, sources))];
     const reverted = sources.choice.reverted.get(put.name)?.decision.revision;
     result.push(links.length === 0 ? put : { ...put, reverted, earlier: grouped(links, ({ device }) => device) });
   }
@@ -42,7 +31,7 @@ export async function withEarlierOutput(
 }
 
 /** The links of the put that was reverted. A node that the revert restored cannot stay without being in the document. */
-async function revertedLinks(put: PutInstance, { documents, choice }: Sources): Promise<readonly ServiceLink[]> {
+async function revertedLinks(put: PutInstance, { documents, choice }: PutSources): Promise<readonly ServiceLink[]> {
   const revert = choice.reverted.get(put.name);
   if (typeof revert?.last !== "object") return [];
   const { history, store, renames } = documents;
@@ -71,23 +60,25 @@ const MAPPING_INPUTS: readonly string[] = ["vendor-document", "provider-config"]
 /** If a changed instance has an output that no link records, its stored document is compiled too. What both output is no request. */
 async function storedOutput(
   { name, yields }: PutInstance,
-  { documents: { store, stored, renames }, choice, state, options }: Sources,
+  { documents: { stored, renames }, choice, state, options: { previous } }: PutSources,
+  lastPuts: LastPuts,
   unrecorded: Unrecorded,
 ): Promise<readonly ServiceLink[]> {
   const service = stored.get(name);
   if (service === undefined) return [];
   const former = { ...service, name: renames.get(name) ?? name };
-  const devices = service.targets
-    .filter((id) => !choice.repairs(name, id) && unrecorded(former, id, yields.get(id) ?? []).length > 0)
-    .flatMap((id) => state.devices.get(id)?.name ?? []);
-  if (devices.length === 0 || outdatedReasons(service, choice.inputs).some(({ kind }) => MAPPING_INPUTS.includes(kind)))
+  const devices = new Set(
+    service.targets
+      .filter((id) => !choice.repairs(name, id) && unrecorded(former, id, yields.get(id) ?? []).length > 0)
+      .flatMap((id) => state.devices.get(id)?.name ?? []),
+  );
+  if (devices.size === 0 || outdatedReasons(service, choice.inputs).some(({ kind }) => MAPPING_INPUTS.includes(kind)))
     return [];
-  const prepared = await preparedAsStored(store, former, devices);
-  const recorded = new Map(service.details?.inputs?.metadata?.map((each) => [each.device, each]));
-  const compiled = await compileSubmission(prepared.kind === "ok" ? prepared.value : [], {
+  const { prepared, options } = await lastPuts.of(service, name);
+  const compiled = await compileSubmission(prepared ? [prepared] : [], {
     ...options,
-    allocator: new Allocator({ pools: options.allocator?.pools ?? new Map(), services: [former] }),
-    metadataOf: ({ id, metadata }) => recordedMetadata(metadata, recorded.get(id)),
+    targetOf: (device) => (devices.has(device) ? options.targetOf(device) : undefined),
+    previous: new Map([[former.name, previous?.get(name) ?? new Map()]]),
   });
   const [put] = compiled.kind === "ok" ? compiled.value : [];
   return [...(put?.yields ?? [])].flatMap(([id, all]) => unrecorded(former, id, all));
@@ -108,8 +99,9 @@ function unrecordedFinder({ devices }: DesiredState): Unrecorded {
     const isUnrecorded = ({ text: path, value, absent, exclusive }: Yield): boolean => {
       const link = (relation: LinkKey["relation"]): ServiceLink | undefined =>
         indexOf(device).get(linkText({ service, relation, path }));
-      if (positions.has(path) && link("owns") !== undefined) return link("owns")?.insert === undefined;
-      if (details?.resources === undefined || exclusive !== undefined || link("owns") !== undefined) return false;
+      const owner = link("owns");
+      if (owner !== undefined) return positions.has(path) && owner.insert === undefined;
+      if (details?.resources === undefined || exclusive !== undefined) return false;
       const item = devices.get(device)?.items.get(path)?.item;
       if (item === undefined) return link("depends") !== undefined;
       const present = itemValue(item);

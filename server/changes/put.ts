@@ -19,6 +19,7 @@ import { waitingDevices } from "../../services/resources/conditions.ts";
 import { literalWarnings } from "../services/service-secrets.ts";
 import { type CompileContext, type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
 import { withEarlierOutput } from "./earlier-output.ts";
+import { LastPuts } from "./last-puts.ts";
 import { linksElsewhere, narrowState, proposeNarrowly } from "./narrow-state.ts";
 import { type PutChoice, type PutTerms, chooseChanges } from "./put-choice.ts";
 import { withNestedBasis } from "./put-definitions.ts";
@@ -41,7 +42,8 @@ export async function compilePut(
   const choice = await chooseChanges(documents, terms);
   const compiled = await compileChanges(context, documents, choice, terms);
   const proposed = await proposeChanges(context, documents, choice, compiled);
-  return { ...proposed, warnings: compiled.warnings, terms: await putNotes(documents, choice, proposed.proposal) };
+  const warnings = [...compiled.warnings, ...resourceWarnings(proposed)];
+  return { ...proposed, warnings, terms: await putNotes(documents, choice, proposed.proposal) };
 }
 
 interface CompiledChanges {
@@ -83,7 +85,14 @@ async function compileChanges(
     retries: waiting.length > 0 || submission.retry !== undefined,
   });
   const services = await holdersAfterSplits(stored, choice.compiled, targets, sources.pools);
-  const options = { ...targets, allocator: new Allocator({ ...sources, services }) };
+  const allocator = new Allocator({ ...sources, services });
+  const lastPuts = new LastPuts({ documents, choice, state, options: { ...targets, allocator } });
+  const previous = await lastPuts.resources([
+    ...prepared.map(({ instance }) => instance.name),
+    ...waiting.map(({ name }) => name),
+    ...(submission.retry ?? []),
+  ]);
+  const options = { ...targets, allocator, previous };
   const removal = (name: string): Change => ({ kind: "remove", name });
   const formerNames = (puts: readonly string[]): readonly string[] => puts.flatMap((name) => renames.get(name) ?? []);
   const alongside = [...choice.removed, ...formerNames(names)].map(removal);
@@ -92,7 +101,11 @@ async function compileChanges(
     definitions: [...choice.inputs.definitions.values()],
   };
   const outputs = orRefuse(await compileSubmission(prepared, { ...options, alongside }, inputs));
-  const puts = await withEarlierOutput(withOrigins(submission, outputs, stored), { documents, choice, state, options });
+  const puts = await withEarlierOutput(
+    withOrigins(submission, outputs, stored),
+    { documents, choice, state, options },
+    lastPuts,
+  );
   const given = [...puts, ...choice.restated];
   const removals = [...choice.removed, ...formerNames(given.map(({ name }) => name))].map(removal);
   const retried = await retryWaiting({
@@ -123,6 +136,18 @@ function proposeChanges(
     const steps = proposeInSteps(state, await schemasFor(context, state), changes, writes, options);
     return withNestedBasis(orRefuse(await inTurns(steps)), definitions, { store, state });
   });
+}
+
+function resourceWarnings({
+  state,
+  proposal,
+}: Pick<CompiledSubmission, "state" | "proposal">): readonly ProposalFinding[] {
+  return (proposal.warnings ?? []).map((each) => ({
+    ...each,
+    name: state.devices.get(each.device)?.name ?? each.device,
+    code: "resource",
+    severity: "warning",
+  }));
 }
 
 function emptyWarnings({ devices }: DesiredState, puts: readonly PutInstance[]): readonly ProposalFinding[] {

@@ -8,6 +8,7 @@ import type { SecretKeeper } from "./secret-values.ts";
 import type { ReadRules } from "../../plan/device/profile/read-rules.ts";
 import type { DefinitionDocument, InstanceDocument, ProviderConfig } from "../documents/document-types.ts";
 import type { Change } from "../ownership/propose.ts";
+import type { PreviousResource } from "../instance-details.ts";
 import type { Allocator } from "../pools/allocator.ts";
 import { type InputLog, watchedBy } from "../inputs/input-log.ts";
 
@@ -68,6 +69,8 @@ export interface ResourceOptions {
   readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
   /** Changes of the same proposal that are already compiled. */
   readonly alongside?: readonly Change[];
+  /** By device id, the resources of each instance's last put. Without them, no item counts as deleted from a list. */
+  readonly previous?: ReadonlyMap<string, ReadonlyMap<DeviceId, readonly PreviousResource[]>>;
   /** Default: the target's present labels and variables. */
   readonly metadataOf?: (target: InstanceTarget) => DeviceMetadata;
 }

@@ -28,6 +28,10 @@ export interface Yield {
   readonly exclusive?: Exclusion;
   /** The target of a key that no rule states. The service owns it only if it has to create it. */
   readonly implied?: true | undefined;
+  /** It is written, and the service gets no link to it. */
+  readonly once?: true;
+  /** A dependency that keeps a node which the service created. */
+  readonly keeps?: true;
   readonly insert?: Placement | undefined;
   /** The content of an anydata or anyxml node. */
   readonly opaque?: Item;

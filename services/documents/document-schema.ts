@@ -83,7 +83,10 @@ const resourceRule = rule.pick({ for: true, when: true }).extend({
     .union([name, z.partialRecord(family, name)], "the name of a providerConfig, or { FAMILY: NAME }")
     .optional()
     .describe("The name of a providerConfig document, or one name for each model family."),
-  exclusive: z.boolean().optional().describe("The lists that the spec gives may have no other entries."),
+  exclusive: z
+    .boolean()
+    .optional()
+    .describe("true: the lists that the spec gives replace the present ones. false: they add to them."),
 });
 
 const nestedRule = rule.pick({ for: true, when: true }).extend({

@@ -99,7 +99,7 @@ export interface ResourceRule extends Pick<Rule, "for" | "when" | "position"> {
   readonly spec: PositionedValue;
   /** A name, or names by family. */
   readonly providerConfigRef: PositionedValue | undefined;
-  readonly exclusive?: true;
+  readonly exclusive?: boolean;
 }
 
 /** An entry of a definition's `definitions`. */

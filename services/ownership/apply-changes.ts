@@ -1,11 +1,12 @@
 /** Applies the puts and removals of a submission to the draft of one device. */
 import type { Diagnostic, SourcePosition } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
-import { subtreeRoots } from "../../model/path.ts";
+import { isWithin, subtreeRoots } from "../../model/path.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredState, DeviceId, ServiceLink } from "../desired-state.ts";
 import { enforceLists } from "../exclusive/enforce-lists.ts";
 import type { Removal } from "../instance-details.ts";
+import type { ResourceEdit } from "../resources/resource-edit.ts";
 import { unmetRequirement } from "../status.ts";
 import { keyProblems } from "./checks/key-references.ts";
 import { structuralOverrides } from "./checks/overrides.ts";
@@ -30,6 +31,9 @@ export interface DeviceChange extends ComparedOutput {
   /** Of the document; undefined for a removal. */
   readonly instance: SourcePosition | undefined;
   readonly yields: readonly Yield[];
+  readonly edits: readonly ResourceEdit[];
+  /** The subtrees that its resources take away, whether or not it owns them. */
+  readonly drops: readonly string[];
   /** Its links until now. */
   readonly before: readonly ServiceLink[];
   readonly repair: Repair | undefined;
@@ -54,9 +58,10 @@ export function changesOn(
   const here = changes.flatMap((change) => {
     const put = change.kind === "put" ? change : undefined;
     const [before, yields] = [draft.linksOf(change.name), put?.yields.get(device) ?? []];
-    return put?.waitingOn?.has(device) === true || before.length + yields.length === 0
+    const edits = put?.edits?.get(device) ?? [];
+    return put?.waitingOn?.has(device) === true || before.length + yields.length + edits.length === 0
       ? []
-      : { change, put, before, yields };
+      : { change, put, before, yields, edits };
   });
   // An output that moves from one service to another is not new, unless that one had another output for the node.
   const givenUp = grouped(
@@ -66,7 +71,7 @@ export function changesOn(
     }),
     ({ path }) => path,
   );
-  return here.map(({ change, put, before, yields }) => {
+  return here.map(({ change, put, before, yields, edits }) => {
     const own = new Set(ownedIn(before).map(({ path, implied }) => !implied && path));
     const taken = yields.flatMap(({ text }) => (own.has(text) ? [] : (givenUp.get(text) ?? [])));
     const compared = repairs
@@ -76,7 +81,8 @@ export function changesOn(
     const removal = (put ?? services.get(change.name))?.details?.inputs?.onRemove;
     const staysHere = removal === "keep" && put?.yields.has(device) === true;
     return {
-      ...{ ...compared, service: change.name, instance: put?.position, yields, before, repair },
+      ...{ ...compared, service: change.name, instance: put?.position, yields, before, repair, edits },
+      drops: [...new Set(edits.flatMap(({ drops }) => drops))],
       held: repair === undefined ? compared.overridden : NOTHING_OVERRIDDEN,
       removal: change.kind === "remove" && change.keep ? "released" : staysHere ? undefined : removal,
     };
@@ -118,18 +124,35 @@ export interface Applied {
 export function applyChanges(draft: DeviceDraft, changes: readonly DeviceChange[]): Applied {
   const explain: Explanation[] = [];
   const writers = new Map<string, string>();
-  const ended = changes.map((change) => {
-    const { service, yields, before, held, removal } = change;
-    const effective = effectiveYields(change);
-    for (const path of absentPaths(effective))
-      deleteNodes(draft, draft.subtree(path), { kind: "service", service }, explain);
-    const after = assertYields(draft, service, yields, explain, held.outputs);
-    for (const link of before) draft.removeLink(link);
-    for (const link of after) draft.putLink(link);
-    for (const each of ownedIn(effective)) if (each.implied !== true) writers.set(each.text, service);
-    const kept = new Set(after.map(linkText));
-    return { removal, links: before.filter((link) => !kept.has(linkText(link))) };
-  });
+  const ended = changes.flatMap(
+    (change): readonly { removal: DeviceChange["removal"]; links: readonly ServiceLink[] }[] => {
+      const { service, yields, before, held, removal, drops } = change;
+      const effective = effectiveYields(change);
+      for (const path of absentPaths(effective))
+        deleteNodes(draft, draft.subtree(path), { kind: "service", service }, explain);
+      const [once, lasting] = [yields.filter((each) => each.once), yields.filter((each) => !each.once)];
+      const after = assertYields(draft, service, lasting, explain, held.outputs);
+      if (once.length > 0) assertYields(draft, service, once, explain, held.outputs);
+      for (const link of before) draft.removeLink(link);
+      for (const link of after) draft.putLink(link);
+      for (const each of ownedIn(effective)) if (each.implied !== true) writers.set(each.text, service);
+      const kept = new Set([
+        ...after.map(linkText),
+        ...once.map(({ text: path }) => linkText({ service, relation: "owns", path })),
+      ]);
+      const links = before.filter((link) => !kept.has(linkText(link)));
+      if (drops.length === 0) return [{ removal, links }];
+      // An item that is deleted from a document goes, whatever its `onRemove` says.
+      const roots = new Set(drops);
+      const inside = links.filter(
+        ({ path, relation }) => (relation !== "owns" || !roots.has(path)) && isWithin(path, roots),
+      );
+      return [
+        { removal, links: links.filter(({ path }) => !isWithin(path, roots)) },
+        { removal: undefined, links: [...inside, ...drops.map((path) => dropLink(draft, service, path))] },
+      ];
+    },
+  );
   for (const each of explain) if (each.kind === "case-ended") writers.set(each.path, each.service);
   const released = ended.flatMap(({ links, removal }) => {
     if (removal === undefined) return links;
@@ -168,6 +191,13 @@ export function applyChanges(draft: DeviceDraft, changes: readonly DeviceChange[
   for (const each of overrides) writers.set(each.path, each.service);
   const explanations = withRepairs([...explain, ...overrides, ...unmetDependencies(draft, changes)], changes);
   return { errors, explanations, writers };
+}
+
+/** Stands for a link that ends, so that the rules for releasing a node decide whether it can go. */
+function dropLink(draft: DeviceDraft, service: string, path: string): ServiceLink {
+  const { existedBefore } = draft.ownersBefore(path).find((link) => link.service === service) ?? {};
+  const link = { service, device: draft.base.device, path, value: undefined, existedBefore, implied: false };
+  return { ...link, relation: "owns", scope: "subtree", onRemove: "delete" };
 }
 
 function unmetDependencies(draft: DeviceDraft, changes: readonly DeviceChange[]): readonly Explanation[] {

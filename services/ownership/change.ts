@@ -2,6 +2,7 @@ import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DeviceId, ServiceLink } from "../desired-state.ts";
 import type { InstanceDetails } from "../instance-details.ts";
+import type { ResourceEdit } from "../resources/resource-edit.ts";
 
 /** One instance of the submission, compiled on each target. */
 export interface PutInstance {
@@ -11,6 +12,8 @@ export interface PutInstance {
   /** Canonical JSON text. */
   readonly parameters: string;
   readonly yields: ReadonlyMap<DeviceId, readonly Yield[]>;
+  /** Its resources on each device where it does not wait. */
+  readonly edits?: ReadonlyMap<DeviceId, readonly ResourceEdit[]>;
   readonly details?: InstanceDetails;
   /** Targets on which the instance keeps its present links and changes nothing. */
   readonly waitingOn?: ReadonlySet<DeviceId>;

@@ -76,6 +76,7 @@ export function effectOf(draft: DeviceDraft, changes: readonly DeviceChange[], a
     (change) =>
       all ||
       changed.has(change.service) ||
+      change.drops.length > 0 ||
       change.repair === "always" ||
       (touched.size > 0 && pathsOf(effectiveYields(change)).some((path) => touched.has(path))),
   );
@@ -96,7 +97,9 @@ export function effectOf(draft: DeviceDraft, changes: readonly DeviceChange[], a
   const [only, standing] = [enforcedLists(draft, sent), parts.flatMap((part) => part.standing)];
   return {
     services: active.map(({ service }) => service),
-    isRequested: relinked.some(({ implied }) => !implied) || changes.some(({ requested }) => requested.length > 0),
+    isRequested:
+      relinked.some(({ implied }) => !implied) ||
+      changes.some(({ requested, drops }) => requested.length + drops.length > 0),
     request: {
       asserted: parts.flatMap(({ requested, repaired }) => [...requested, ...repaired]),
       clear: absentPaths(sent),

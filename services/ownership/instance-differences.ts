@@ -38,12 +38,13 @@ export function instancesEqual(stored: InstanceContent | undefined, next: Instan
 type Compared = { readonly [Field in keyof InstanceDetails]: InstanceDetails[Field] | undefined };
 
 /**
- * Without what changes nothing by itself: the file and line of a failed precondition, the order of keys, and the text
- * of a pool.
+ * Without what changes nothing by itself: the file and line of a failed precondition, the origin of an object, the
+ * order of keys, and the text of a pool.
  */
 function detailsText({ resources, inputs, documents, ...others }: Compared): string | undefined {
   const placeless = resources?.map((each) => ({
     ...each,
+    resources: each.resources.map((resource) => ({ ...resource, origin: undefined })),
     preconditions: each.preconditions?.map(({ message, field }) => ({ message, field })),
   }));
   return serialize({

@@ -27,6 +27,7 @@ import { type DeviceDraft, draftsOf, writtenPaths } from "./draft/device-draft.t
 import type { Explanation } from "./explanation.ts";
 import { type Judged, judgedBy } from "./judged.ts";
 import { missingParents } from "./checks/missing-parents.ts";
+import { type ResourceWarning, readBack } from "../resources/read-back.ts";
 import { judgedPaths } from "../status.ts";
 import { type DeviceChange, type Repairs, applyChanges, changesOn, effectiveYields } from "./apply-changes.ts";
 import { type DeviceRequest, type DeviceWish, type Effect, effectOf, wishOf } from "./device-wish.ts";
@@ -44,6 +45,8 @@ export interface Proposal {
   readonly repairOnly?: readonly DeviceId[];
   /** One for each of these devices. */
   readonly wishes: readonly DeviceWish[];
+  /** Of resources. */
+  readonly warnings?: readonly ResourceWarning[];
 }
 
 export type ProposeDiagnosticCode = "conflict" | "unknown-service" | "parent-missing" | DependencyDiagnosticCode;
@@ -68,7 +71,8 @@ export interface ProposeOptions {
  * Needs in `state`: every device that an instance targets now or targeted before, and every device of a service
  * whose status changes (the basis must cover them). `schemas` has a schema for each of these devices.
  *
- * Errors: `conflict` and `unknown-service`, all of them; else `dependency-cycle`, all of them; else `parent-missing`.
+ * Errors: `conflict` and `unknown-service`, all of them; else `dependency-cycle`, all of them; else `parent-missing`;
+ * else `ReadBackDiffers`.
  */
 export function* proposeInSteps(
   state: DesiredState,
@@ -110,8 +114,11 @@ export function* proposeInSteps(
     options;
   const broken = brokenDocuments(statuses, drafts, submitted, onDevices);
   if (broken.length > 0) return failure(broken);
+  const readings = yield* mapInSteps(drafts, ([id, draft]) => readBack(draft, on(id), applied.get(id)?.explanations));
+  const [differing, warnings] = [readings.flatMap((each) => each.errors), readings.flatMap((each) => each.warnings)];
+  if (differing.length > 0) return failure(differing);
   const repairOnly = read.flatMap(([id, { isRequested }]) => (isRequested || !repairs ? [] : id));
-  return ok(repairOnly.length === 0 ? proposal : { ...proposal, repairOnly });
+  return ok({ ...proposal, ...(repairOnly.length > 0 && { repairOnly }), ...(warnings.length > 0 && { warnings }) });
 }
 
 export function propose(...request: Parameters<typeof proposeInSteps>): Result<Proposal> {
@@ -242,7 +249,7 @@ function submittedYields(
   const all = [...drafts].flatMap(([id, { base, schema }]) =>
     on(id).flatMap((change) => {
       const { instance } = change;
-      const yields = effectiveYields(change);
+      const yields = effectiveYields(change).filter(({ once }) => !once);
       return instance ? yields.map((each) => ({ device: base.name, schema, yield: each, instance })) : [];
     }),
   );

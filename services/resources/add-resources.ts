@@ -13,6 +13,8 @@ import type { Change, PutInstance } from "../ownership/propose.ts";
 import { waitingDevices } from "./conditions.ts";
 import { distinctYields, mapDevice } from "./device-resources.ts";
 import { type ExpandedResource, expandResources } from "./expand-resources.ts";
+import type { ResourceEdit } from "./resource-edit.ts";
+import { withTargetWarnings } from "./target-differences.ts";
 import { resourceError } from "./resource-yields.ts";
 import {
   type CompileOptions,
@@ -28,6 +30,7 @@ import { hasAny } from "../nested/parts.ts";
 interface InstanceOnDevice {
   readonly service: string;
   readonly yields: readonly Yield[];
+  readonly edits: readonly ResourceEdit[];
   readonly record: DeviceResources;
 }
 
@@ -81,13 +84,14 @@ async function compileDevice(
   resources: readonly ExpandedResource[],
   changes: readonly Change[],
   target: InstanceTarget,
-  { providerConfigs = new Map(), inputLog }: ResourceOptions,
+  { providerConfigs = new Map(), inputLog, previous: lastPuts }: ResourceOptions,
 ): Promise<Result<readonly InstanceOnDevice[]>> {
   const { id: device, schema, readRules, desired = { items: new Map(), links: [] } } = target;
   const family = familyOf(readRules === undefined ? [...schema.roots.values()] : managedRoots(schema, readRules));
   if (family === undefined) return allOk(resources.slice(0, 1).map(noFamily));
+  const previous = new Map(resources.map(({ service }) => [service, lastPuts?.get(service)?.get(device) ?? []]));
   const mapped = mapDevice(
-    { resources, replaced: replacedOn(device, changes), desired },
+    { resources, replaced: replacedOn(device, changes), previous, desired },
     { target, family, providerConfigs },
   );
   if (mapped.kind === "error") return mapped;
@@ -100,15 +104,20 @@ async function compileDevice(
       inputLog?.on(service, target).vendorDocuments.add(name);
     const parts = byService.get(service) ?? [];
     const preconditions = parts.flatMap((each) => each.preconditions);
+    const waits = preconditions.length > 0;
+    const held = waits ? (previous.get(service) ?? []) : [];
     const record = {
       device,
       family: family.name,
       familyVersion: family.version,
       resources: own.map((each) => summaries.get(each) ?? each.summary),
-      ...(preconditions.length > 0 && { preconditions }),
+      ...(waits && { preconditions }),
+      ...(held.length > 0 && { previous: held }),
     };
-    const sealed = await sealYields(distinctYields(parts.flatMap(({ yields }) => yields)), target);
-    results.push(mapOk(sealed, (yields) => ({ service, yields, record })));
+    const ready = waits ? [] : parts;
+    const edits = ready.flatMap(({ edit, yields }) => (edit ? { ...edit, yields } : []));
+    const sealed = await sealYields(distinctYields(ready.flatMap(({ yields }) => yields)), target);
+    results.push(mapOk(sealed, (yields) => ({ service, yields, edits, record })));
   }
   return allOk(results);
 }
@@ -140,5 +149,6 @@ function withResources(put: PutInstance, devices: readonly InstanceOnDevice[]): 
     yields: own,
   } of devices)
     yields.set(device, waitingOn.has(device) ? [] : [...(yields.get(device) ?? []), ...own]);
-  return { ...put, yields, waitingOn, details: { ...put.details, resources } };
+  const edits = withTargetWarnings(new Map(devices.map((each) => [each.record.device, each.edits])));
+  return { ...put, yields, edits, waitingOn, details: { ...put.details, resources } };
 }

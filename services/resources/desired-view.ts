@@ -1,5 +1,6 @@
 /** A device's desired configuration as families see it while a submission is compiled. */
 import { getOrCreate } from "../../model/grouped.ts";
+import type { Item } from "../../model/item.ts";
 import { formatSegment, parentPathText, segmentKey } from "../../model/path.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
@@ -17,8 +18,8 @@ export class SubmissionView implements ConfigView {
   readonly #schema: Schema;
   readonly #items: DesiredDevice["items"];
   readonly #owned = new Set<string>();
-  /** Nodes that exist only for instances which are being replaced. */
-  readonly #released = new Set<string>();
+  readonly #hidden: ReadonlySet<string>;
+  readonly #orders = new Map<string, readonly string[]>();
   readonly #created = new Set<string>();
   readonly #deleted = new Set<string>();
   readonly #yielded = new Map<string, Value | undefined>();
@@ -30,31 +31,38 @@ export class SubmissionView implements ConfigView {
   constructor(
     schema: Schema,
     { items, links }: Pick<DesiredDevice, "items" | "links">,
+    /** The stored nodes that the submission takes away. */
+    hidden: ReadonlySet<string> = new Set(),
     replaced: ReadonlySet<string> = new Set(),
   ) {
     this.#schema = schema;
     this.#items = items;
+    this.#hidden = hidden;
     for (const { path, service, existedBefore } of links.filter(({ relation }) => relation === "owns")) {
       this.#owned.add(path);
-      if (existedBefore !== undefined) continue;
-      this.#released.add(path);
-      if (replaced.has(service)) this.#created.add(path);
+      if (existedBefore === undefined && replaced.has(service)) this.#created.add(path);
     }
-    for (const { path, service, kept } of links)
-      if (kept === true || !replaced.has(service)) this.#released.delete(path);
   }
 
-  add(all: readonly Yield[]): void {
-    const yields = all.filter(({ exclusive, implied }) => exclusive === undefined && implied !== true);
-    for (const { text, relation, absent } of yields)
-      if (relation === "owns" && absent === true) this.#deleted.add(text);
-    for (const { text, value } of yields.filter(({ relation, absent }) => relation === "owns" && absent !== true)) {
-      this.#yielded.set(text, value);
-      for (let path = text; path !== "/" && !this.#isStored(path); path = parentPathText(path)) {
-        if (this.#yieldedPaths.has(path)) break;
-        this.#yieldedPaths.add(path);
-        this.#children.delete(parentPathText(path));
-      }
+  add(all: readonly Pick<Yield, "text" | "value" | "relation" | "absent" | "exclusive" | "implied">[]): void {
+    for (const { text, value, relation, absent, exclusive, implied } of all) {
+      if (relation !== "owns" || exclusive !== undefined || implied === true) continue;
+      if (absent === true) this.#deleted.add(text);
+      else this.#set(text, value);
+    }
+  }
+
+  write(item: Item): void {
+    if (item.kind === "order") this.#orders.set(item.path, item.order);
+    else this.#set(item.path, itemValue(item));
+  }
+
+  #set(text: string, value: Value | undefined): void {
+    this.#yielded.set(text, value);
+    for (let path = text; path !== "/" && !this.#isStored(path); path = parentPathText(path)) {
+      if (this.#yieldedPaths.has(path)) break;
+      this.#yieldedPaths.add(path);
+      this.#children.delete(parentPathText(path));
     }
   }
 
@@ -78,10 +86,10 @@ export class SubmissionView implements ConfigView {
   }
 
   hidesBelow({ text }: Location): boolean {
-    if (this.#released.size === 0) return false;
+    if (this.#hidden.size === 0) return false;
     return SortedPaths.of(this.#items)
       .startingWith(`${text}/`)
-      .some((path) => this.#released.has(path));
+      .some((path) => this.#hidden.has(path));
   }
 
   ownValue({ text }: Location): string | undefined {
@@ -121,7 +129,8 @@ export class SubmissionView implements ConfigView {
   /** Entries that the submission adds come last. */
   #ordered(entries: Location[], list: string): Location[] {
     const stored = this.#items.get(list)?.item;
-    const ranks = new Map(stored?.kind === "order" ? stored.order.map((key, index) => [key, index]) : []);
+    const order = this.#orders.get(list) ?? (stored?.kind === "order" ? stored.order : []);
+    const ranks = new Map(order.map((key, index) => [key, index]));
     const rank = ({ path }: Location): number => ranks.get(path.slice(-1).map(segmentKey).join()) ?? ranks.size;
     return entries.sort((a, b) => rank(a) - rank(b));
   }
@@ -140,7 +149,7 @@ export class SubmissionView implements ConfigView {
 
   #stored(path: string): DesiredItem | undefined {
     const stored = this.#items.get(path);
-    return stored?.item.kind === "order" || this.#released.has(path) ? undefined : stored;
+    return stored?.item.kind === "order" || this.#hidden.has(path) ? undefined : stored;
   }
 }
 

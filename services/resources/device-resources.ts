@@ -1,14 +1,19 @@
 /** Maps all resources of a submission on one device, so that each can refer to those of other instances. */
 import { compareText } from "../../model/compare-text.ts";
-import { type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
+import { grouped } from "../../model/grouped.ts";
 import { KINDS } from "../../resources/families.ts";
-import { type ResourceReader, cachedReader } from "../../resources/read-resources.ts";
+import { cachedReader } from "../../resources/read-resources.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice } from "../desired-state.ts";
+import type { PreviousResource } from "../instance-details.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
+import { carriedSettings } from "./carried-settings.ts";
 import { SubmissionView } from "./desired-view.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
+import { leavingNodes, pathsAndAncestors } from "./leaving-nodes.ts";
+import { Starts } from "./resource-edit.ts";
 import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
 import { inChain } from "../nested/chain.ts";
 
@@ -16,6 +21,8 @@ export interface DeviceSubmission {
   readonly resources: readonly ExpandedResource[];
   /** Every instance that the submission replaces or removes here, with the yields that it has so far. */
   readonly replaced: ReadonlyMap<string, readonly Yield[]>;
+  /** By instance. */
+  readonly previous: ReadonlyMap<string, readonly PreviousResource[]>;
   readonly desired: Pick<DesiredDevice, "items" | "links">;
 }
 
@@ -23,7 +30,7 @@ const KIND_ORDER = [...KINDS.keys()];
 
 /** An instance with a failed precondition yields nothing, so the others are mapped again without it. */
 export function mapDevice(submission: DeviceSubmission, context: MappingContext): Result<readonly MappedResource[]> {
-  const mapped = mapInOrder(submission, context);
+  const mapped = mapEdits(submission, context);
   const blocked = mapped.kind === "ok" ? mapped.value.filter(({ preconditions }) => preconditions.length > 0) : [];
   if (blocked.length === 0) return mapped;
   const waiting = new Set(blocked.map(({ service }) => service));
@@ -32,40 +39,92 @@ export function mapDevice(submission: DeviceSubmission, context: MappingContext)
     resources: submission.resources.filter(({ service }) => !waiting.has(service)),
     replaced: new Map([...submission.replaced].filter(([service]) => !waiting.has(service))),
   };
-  return mapOk(mapDevice(others, context), (rest) => [...blocked.map((each) => ({ ...each, yields: [] })), ...rest]);
+  return mapOk(mapDevice(others, context), (rest) => [...blocked, ...rest]);
 }
 
-function mapInOrder(
-  { resources, replaced, desired }: DeviceSubmission,
-  context: MappingContext,
-): Result<readonly MappedResource[]> {
-  const { schema } = context.target;
-  const view = new SubmissionView(schema, desired, new Set(replaced.keys()));
-  const reader = (hidden: Iterable<string>): ResourceReader =>
-    cachedReader(context.family, { schema, desired: new SubmissionView(schema, desired, new Set(hidden)) });
-  const before = { found: reader(replaced.keys()), stored: reader([]) };
-  for (const yields of replaced.values()) view.add(yields);
+/**
+ * Maps on the configuration as it is. If that leaves nodes of the services unstated, maps again without them, so that
+ * no mapping relies on a node, or is obstructed by one, that the same put deletes.
+ */
+function mapEdits(submission: DeviceSubmission, context: MappingContext): Result<readonly MappedResource[]> {
+  const { resources, replaced, previous, desired } = submission;
+  const { family, target } = context;
+  const [schema, services] = [target.schema, new Set(replaced.keys())];
+  const viewWithout = (hidden: Iterable<string>): SubmissionView =>
+    new SubmissionView(schema, desired, new Set(hidden), services);
+  const links = desired.links.filter(({ service }) => services.has(service));
+  const starts = new Starts({ family, resources, previous, links, config: { schema, desired: viewWithout([]) } });
+  for (const hidden = new Set<string>(); ; ) {
+    const view = viewWithout(hidden);
+    for (const yields of replaced.values()) view.add(yields);
+    const read = hidden.size === 0 ? starts.read : cachedReader(family, { schema, desired: viewWithout(hidden) });
+    const mapped: MappedResource[] = [];
+    for (const each of inOrder(resources, (resource) => resourceYields(resource, { view, read, starts }, context))) {
+      mapped.push(each);
+      if (each.errors.length > 0) continue;
+      view.add(each.yields);
+      if (hidden.size === 0 && target.budget?.takeItem(each.yields.length) === false)
+        return tooManyItems(each.resource);
+    }
+    const leaving = leavingNodes(desired, {
+      services,
+      yields: [...[...replaced.values()].flat(), ...mapped.flatMap(({ yields }) => yields)],
+      items: mapped.flatMap(({ edit }) => [...(edit?.earlierItems.keys() ?? [])]),
+      handled: new Set(mapped.flatMap(({ edit }) => edit?.drops ?? [])),
+    }).filter((path) => !hidden.has(path));
+    if (leaving.length === 0) {
+      const errors = mapped.flatMap(errorsOf);
+      return errors.length > 0 ? failure(errors) : ok(withDeletedItems(mapped, submission, context));
+    }
+    for (const path of leaving) hidden.add(path);
+  }
+}
+
+/** In the order of the kinds. A resource whose precondition fails is deferred for as long as others make progress. */
+function* inOrder(
+  resources: readonly ExpandedResource[],
+  map: (resource: ExpandedResource) => MappedResource,
+): Generator<MappedResource> {
   const rank = ({ rule }: ExpandedResource): number => KIND_ORDER.indexOf(rule.kind);
-  const results: Result<MappedResource>[] = [];
   let open = [...resources].sort((a, b) => rank(a) - rank(b) || compareText(a.service, b.service));
-  // A resource whose precondition fails is deferred for as long as others make progress.
   for (let isLastPass = false; open.length > 0; ) {
     const deferred: ExpandedResource[] = [];
     for (const resource of open) {
-      const result = resourceYields(resource, { view, before }, context);
-      if (!isLastPass && result.kind === "ok" && result.value.preconditions.length > 0) {
-        deferred.push(resource);
-        continue;
-      }
-      results.push(inChain(result, resource.chain));
-      if (result.kind === "error") continue;
-      view.add(result.value.yields);
-      if (context.target.budget?.takeItem(result.value.yields.length) === false) return tooManyItems(resource);
+      const mapped = map(resource);
+      if (!isLastPass && mapped.errors.length === 0 && mapped.preconditions.length > 0) deferred.push(resource);
+      else yield mapped;
     }
     isLastPass = deferred.length === open.length;
     open = deferred;
   }
-  return allOk(results);
+}
+
+function errorsOf({ errors, resource }: MappedResource): readonly Diagnostic[] {
+  const result = errors.length === 0 ? undefined : inChain(failure(errors), resource.chain);
+  return result?.kind === "error" ? result.diagnostics : [];
+}
+
+/** Deletes the earlier list items that the service no longer states. */
+function withDeletedItems(
+  all: readonly MappedResource[],
+  { replaced, desired }: DeviceSubmission,
+  { target }: MappingContext,
+): readonly MappedResource[] {
+  return [...grouped(all, ({ service }) => service)].flatMap(([service, own]) => {
+    if (own.every(({ edit }) => (edit?.earlierItems.size ?? 0) === 0)) return own;
+    const output = [...(replaced.get(service) ?? []), ...own.flatMap(({ yields }) => yields)];
+    const stated = pathsAndAncestors(output.flatMap(({ text, absent }) => (absent ? [] : text)));
+    return own.map((each) => {
+      const { edit, resource } = each;
+      if (edit === undefined) return each;
+      const gone = [...edit.earlierItems.keys()].filter((path) => !stated.has(path) && desired.items.has(path));
+      const carries = (path: string): boolean =>
+        KINDS.get(resource.rule.kind)?.lists?.[edit.earlierItems.get(path) ?? ""]?.carries === true;
+      const replacement = { gone: gone.filter(carries), listed: [...edit.listItems.keys()], yields: each.yields };
+      const yields = [...each.yields, ...carriedSettings(target.schema, desired, replacement)];
+      return { ...each, yields, edit: { ...edit, drops: [...edit.drops, ...gone] } };
+    });
+  });
 }
 
 function tooManyItems({ rule }: ExpandedResource): Result<never> {
@@ -75,11 +134,11 @@ function tooManyItems({ rule }: ExpandedResource): Result<never> {
 
 /** One yield for each node. An instance need not depend on what it owns; differing values stay, to be reported as a conflict. */
 export function distinctYields(yields: readonly Yield[]): Yield[] {
-  const owned = new Set(yields.filter(({ relation }) => relation === "owns").map(({ text }) => text));
+  const owned = new Set(yields.filter(({ relation, once }) => relation === "owns" && !once).map(({ text }) => text));
   const distinct = new Map<string, Yield>();
   for (const each of yields) {
     if (each.relation === "depends" && owned.has(each.text)) continue;
-    const key = JSON.stringify([each.text, each.value, each.secretRef, each.absent, each.exclusive]);
+    const key = JSON.stringify([each.text, each.value, each.secretRef, each.absent, each.exclusive, each.once]);
     if (distinct.get(key)?.scope === undefined) distinct.set(key, each);
   }
   return [...distinct.values()];

@@ -36,8 +36,8 @@ export function resourceRuleOf(
   if (kind === undefined) return failure([unknownKind(data.kind, positionAt(value, ["kind"]))]);
   const spec = valueAt(value, ["spec"]) ?? value;
   const errors = literalErrors(kind.schema, spec);
-  if (data.exclusive === true && kind.exclusiveFields === undefined) {
-    const kinds = [...KINDS].flatMap(([name, each]) => (each.exclusiveFields ? name : []));
+  if (data.exclusive === true && kind.lists === undefined) {
+    const kinds = [...KINDS].flatMap(([name, each]) => (each.lists ? name : []));
     const message = `${data.kind} has no list that can be exclusive`;
     return failure([
       sourceError(
@@ -53,7 +53,7 @@ export function resourceRuleOf(
     kind: data.kind,
     spec,
     providerConfigRef: valueAt(value, ["providerConfigRef"]),
-    ...(data.exclusive === true && { exclusive: true }),
+    ...(data.exclusive !== undefined && { exclusive: data.exclusive }),
     ...roundsOf(data, value, []),
   });
 }
@@ -85,7 +85,7 @@ export function resourceInstance(
       ...(providerConfigRef !== undefined && { providerConfigRef }),
       ...(data.for !== undefined && { for: data.for }),
       ...(when !== undefined && { when }),
-      ...(data.exclusive === true && { exclusive: true }),
+      ...(data.exclusive !== undefined && { exclusive: data.exclusive }),
     },
     parametersSource: undefined,
     targets: readTargets(value, data.targets),

@@ -1,20 +1,14 @@
 /** Turns one resource into yields, and the errors of its family into diagnostics with positions. */
-import { positionAt } from "../../codec/yaml/read-yaml.ts";
-import {
-  type Diagnostic,
-  type Result,
-  type SourcePosition,
-  allOk,
-  failure,
-  mapOk,
-  ok,
-} from "../../model/diagnostic.ts";
+import { positionAt, roundedData } from "../../codec/yaml/read-yaml.ts";
+import { type Diagnostic, type Result, type SourcePosition, mapOk, ok } from "../../model/diagnostic.ts";
 import { parentPathText, segmentKey } from "../../model/path.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import { KINDS } from "../../resources/families.ts";
 import type { ModelFamily } from "../../resources/family.ts";
-import { type EarlierObjects, mapResource } from "../../resources/map-resource.ts";
-import type { ConfigView, ResourceItem } from "../../resources/mapping/mapping.ts";
+import { replaceableLists, valuesAt } from "../../resources/lists.ts";
+import { mapResource } from "../../resources/map-resource.ts";
+import { type ResourceReader, objectIn } from "../../resources/read-resources.ts";
+import type { ConfigView, MappingOutput, ResourceItem } from "../../resources/mapping/mapping.ts";
 import type { ResourceError } from "../../resources/mapping/errors.ts";
 import { checkedReference } from "../compile/secret-reference.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
@@ -23,15 +17,25 @@ import type { ExpandedResource } from "./expand-resources.ts";
 import { providerConfigFor } from "./provider-config.ts";
 import { fieldName, specError } from "./resource-spec.ts";
 import type { ProviderConfig } from "../documents/document-types.ts";
-import { valueAt } from "../../codec/yaml/document-fields.ts";
+import type { ResourceEdit, Start, Starts } from "./resource-edit.ts";
 import { chainText } from "../nested/chain-text.ts";
 
 export interface MappedResource {
   readonly service: string;
   readonly resource: ExpandedResource;
   readonly summary: ResourceSummary;
+  /** As far as the mapping got, if there are errors or failed preconditions. */
   readonly yields: readonly Yield[];
+  readonly errors: readonly Diagnostic[];
   readonly preconditions: readonly FailedPrecondition[];
+  readonly edit?: Omit<ResourceEdit, "yields"> & Pick<Start, "earlierItems"> & Pick<MappingOutput, "listItems">;
+}
+
+interface Pass {
+  readonly view: ConfigView;
+  /** Reads the configuration without the nodes that the submission takes away. */
+  readonly read: ResourceReader;
+  readonly starts: Starts;
 }
 
 export interface MappingContext {
@@ -42,43 +46,63 @@ export interface MappingContext {
 
 export function resourceYields(
   resource: ExpandedResource,
-  { view, before }: { readonly view: ConfigView; readonly before: EarlierObjects },
+  { view, read, starts }: Pass,
   { target, family, providerConfigs }: MappingContext,
-): Result<MappedResource> {
-  const { service, rule, spec } = resource;
+): MappedResource {
+  const { service, rule, spec, summary } = resource;
+  const { kind, exclusive } = rule;
   const config = providerConfigFor(
     rule,
     { family: family.name, providerConfigRef: target.metadata?.providerConfigRef },
     providerConfigs,
   );
-  if (config.kind === "error") return config;
-  const { items, errors, staysDisabled } = mapResource(
-    { kind: rule.kind, spec, providerConfig: config.value, exclusive: exclusiveFields(resource) },
+  if (config.kind === "error")
+    return { service, resource, summary, yields: [], errors: config.diagnostics, preconditions: [] };
+  const providerConfig = config.value;
+  const request = { kind, spec, providerConfig, exclusive, replaced: replacedLists(resource) };
+  const start = starts.of(resource, request);
+  const { origin, present, before, dropped, unlisted, earlierItems } = start;
+  const remaining = origin === "adopted" ? objectIn(read(kind, providerConfig), kind, spec) : undefined;
+  const existing = origin === "adopted" && remaining?.spec === undefined ? present : remaining;
+  const { items, errors, staysDisabled, warnings, deviations, drops, listItems } = mapResource(
+    request,
     family,
     { schema: target.schema, desired: view },
-    before,
+    { ...start, existing },
   );
-  const terminal = errors.filter(({ reason }) => reason !== "FailedPrecondition");
-  if (terminal.length > 0) return failure(terminal.map((error) => resourceError(resource, error)));
   const within = resource.chain === undefined ? "" : `in ${chainText(resource.chain.definitions)}: `;
-  const preconditions = errors.map(({ field, message }) => ({
-    message: `${within}${labelOf(resource)}: ${message}`,
-    field: fieldName(stepsOf(field)),
-    position: positionOf(resource, field),
-  }));
-  return mapOk(allOk(items.map((item) => yieldOf(item, resource, target))), (yields) => ({
-    service,
-    resource,
-    summary: staysDisabled === true ? { ...resource.summary, disabled: true } : resource.summary,
-    yields: KINDS.get(rule.kind)?.isOrdered === true ? inListedOrder(yields) : yields,
-    preconditions,
-  }));
+  const results = items.map((item) => yieldOf(listItems.has(item.text) ? wholeItem(item) : item, resource, target));
+  const yields = results.flatMap((each) => (each.kind === "ok" ? each.value : []));
+  const terminal = errors.flatMap((each) =>
+    each.reason === "FailedPrecondition" ? [] : resourceError(resource, each),
+  );
+  return {
+    ...{ service, resource },
+    summary: { ...summary, ...(staysDisabled === true && { disabled: true }), origin },
+    yields: KINDS.get(kind)?.isOrdered === true ? inListedOrder(yields) : yields,
+    errors: terminal.length > 0 ? terminal : results.flatMap((each) => (each.kind === "error" ? each.diagnostics : [])),
+    preconditions: errors.map(({ field, message }) => ({
+      message: `${within}${labelOf(resource)}: ${message}`,
+      field: fieldOf(field),
+      position: positionOf(resource, field),
+    })),
+    edit: {
+      ...{ resource, family, providerConfig, before, dropped, unlisted },
+      ...{ earlierItems, listItems, drops, warnings, deviations },
+    },
+  };
+}
+
+/** Removing the service deletes an entry that is an item of its document whole. */
+function wholeItem(item: ResourceItem): ResourceItem {
+  const isEntry = item.schema.kind === "list" || item.schema.kind === "container";
+  return isEntry && item.relation === "owns" && item.absent !== true ? { ...item, scope: "subtree" } : item;
 }
 
 /** The spec cannot tell an omitted list from an empty one, but its source can. */
-function exclusiveFields({ rule, source }: ExpandedResource): readonly string[] | undefined {
-  if (rule.exclusive !== true) return undefined;
-  return KINDS.get(rule.kind)?.exclusiveFields?.filter((field) => valueAt(source, stepsOf(field)) !== undefined);
+function replacedLists({ rule, source }: ExpandedResource): readonly string[] | undefined {
+  const kind = rule.exclusive === true ? KINDS.get(rule.kind) : undefined;
+  return kind && replaceableLists(kind).filter((field) => valuesAt(roundedData(source), field).length > 0);
 }
 
 export function resourceError(resource: ExpandedResource, { reason, field, message }: ResourceError): Diagnostic {
@@ -122,7 +146,11 @@ function inListedOrder(yields: readonly Yield[]): Yield[] {
   });
 }
 
-function labelOf({ summary }: ExpandedResource): string {
+export function fieldOf(field: string): string {
+  return fieldName(stepsOf(field));
+}
+
+export function labelOf({ summary }: ExpandedResource): string {
   return `${summary.kind} ${summary.name}`.trimEnd();
 }
 
@@ -130,6 +158,6 @@ function stepsOf(field: string): string[] {
   return field === "" ? [] : field.split(".");
 }
 
-function positionOf({ source, rule }: ExpandedResource, field: string): SourcePosition {
+export function positionOf({ source, rule }: ExpandedResource, field: string): SourcePosition {
   return field === "" ? rule.position : positionAt(source, stepsOf(field));
 }

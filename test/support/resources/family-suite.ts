@@ -11,6 +11,7 @@ import type { Schema } from "../../../model/schema.ts";
 import { withoutPauses } from "../../../model/steps.ts";
 import { type DataTree, emptyTree } from "../../../model/tree.ts";
 import { judgeChange } from "../../../plan/validation-findings.ts";
+import { replaceableLists } from "../../../resources/lists.ts";
 import { resourceKey } from "../../../resources/read-resources.ts";
 import { missingFields } from "./covers.ts";
 import { KINDS, capabilitiesOf, familyOf } from "../../../resources/families.ts";
@@ -222,7 +223,9 @@ export function familySuite(set: FamilyCase): void {
     const lab = await labWith(documentsOf(samples));
     const [tree, text] = [lab.tree(), lab.text()];
     for (const { kind, name, spec } of samples) {
-      const lists = KINDS.get(kind)?.exclusiveFields ?? [];
+      const lists = replaceableLists(KINDS.get(kind)!)
+        .map((field) => field.split(".")[0]!)
+        .filter((field) => field !== "switchport");
       const isTrunk = JSON.stringify(spec).includes('"vlans"');
       if (kind === "User" || !(isTrunk || lists.some((field) => field in spec))) continue;
       lab.load(tree);

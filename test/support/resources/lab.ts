@@ -6,7 +6,7 @@ import { SubmissionView } from "../../../services/resources/desired-view.ts";
 import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import type { DeviceMetadata } from "../../../model/device-metadata.ts";
-import type { Result } from "../../../model/diagnostic.ts";
+import type { Diagnostic, Result } from "../../../model/diagnostic.ts";
 import type { Item } from "../../../model/item.ts";
 import type { Schema } from "../../../model/schema.ts";
 import {
@@ -23,11 +23,17 @@ import type { DesiredDevice, DesiredState } from "../../../services/desired-stat
 import { discoverDevice } from "../../../services/discovery/discover-device.ts";
 import type { Findings } from "../../../services/discovery/findings.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
-import { type Change, type PutInstance, propose } from "../../../services/ownership/propose.ts";
+import { type Change, type Proposal, type PutInstance, propose } from "../../../services/ownership/propose.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
+import type { Explanation } from "../../../services/ownership/explanation.ts";
+import { previousResources } from "../../../services/resources/previous-resources.ts";
 import { acceptBody } from "../ownership-state.ts";
 import { valueOf } from "../results.ts";
-import { type InstanceTarget, prepareInstances } from "../../../services/compile/prepare-instances.ts";
+import {
+  type InstanceTarget,
+  type PreparedInstance,
+  prepareInstances,
+} from "../../../services/compile/prepare-instances.ts";
 
 const trees = new WeakMap<DesiredDevice["items"], DataTree>();
 
@@ -35,6 +41,11 @@ export class ResourceLab {
   readonly #schema: Schema;
   readonly #metadata: DeviceMetadata;
   #state: DesiredState;
+  readonly #documents = new Map<string, PreparedInstance>();
+  #compiled: readonly PreparedInstance[] = [];
+  /** Of the last accepted change. */
+  warnings: readonly string[] = [];
+  explanations: readonly Explanation[] = [];
 
   constructor(schema: Schema, metadata: DeviceMetadata = {}) {
     this.#schema = schema;
@@ -52,7 +63,12 @@ export class ResourceLab {
       const definition = instance.ownDefinition ?? definitions.find(({ name }) => name === instance.definition.name);
       return definition === undefined ? [] : [[instance, { definition, document: "" }] as const];
     });
-    return compileInstances(valueOf(prepareInstances(known)), {
+    this.#compiled = valueOf(prepareInstances(known));
+    const previous = [...this.#state.services].map(
+      ([name, service]) => [name, previousResources(service, this.#documents.get(name), [this.#target()])] as const,
+    );
+    return compileInstances(this.#compiled, {
+      previous: new Map(previous),
       targetOf: (name) => (name === "r1" ? this.#target() : undefined),
       canonicalText: (json) => JSON.stringify(json),
       breathe: () => Promise.resolve(),
@@ -63,7 +79,15 @@ export class ResourceLab {
   async put(documents: string | readonly object[]): Promise<readonly PutInstance[]> {
     const changes = valueOf(await this.compile(documents));
     this.#accept(changes);
+    for (const each of this.#compiled) this.#documents.set(each.instance.name, each);
     return changes;
+  }
+
+  /** The errors that refuse a put, those of the read-back included. Changes nothing. */
+  async refusals(documents: string | readonly object[]): Promise<readonly Diagnostic[]> {
+    const compiled = await this.compile(documents);
+    const result = compiled.kind === "ok" ? this.#propose(compiled.value) : compiled;
+    return result.kind === "ok" ? [] : result.diagnostics;
   }
 
   remove(name: string): void {
@@ -135,6 +159,7 @@ export class ResourceLab {
   fork(): ResourceLab {
     const copy = new ResourceLab(this.#schema, this.#metadata);
     copy.#state = this.#state;
+    for (const [name, each] of this.#documents) copy.#documents.set(name, each);
     return copy;
   }
 
@@ -155,11 +180,15 @@ export class ResourceLab {
     return outline(this.tree().roots, "");
   }
 
+  #propose(changes: readonly Change[]): Result<Proposal> {
+    return propose(this.#state, new Map([["r1", this.#schema]]), changes, []);
+  }
+
   #accept(changes: readonly Change[]): void {
-    this.#state = acceptBody(
-      this.#state,
-      valueOf(propose(this.#state, new Map([["r1", this.#schema]]), changes, [])).body,
-    );
+    const { body, warnings = [], explanations } = valueOf(this.#propose(changes));
+    this.#state = acceptBody(this.#state, body);
+    this.warnings = warnings.map(({ message }) => message);
+    this.explanations = explanations;
   }
 
   #target(): InstanceTarget {

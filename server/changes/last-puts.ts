@@ -1,0 +1,76 @@
+/** The stored documents of changed instances, with the labels, variables and pool values of their last put. */
+import { getOrCreate } from "../../model/grouped.ts";
+import { type CompileOptions, type PreparedInstance, targetFor } from "../../services/compile/prepare-instances.ts";
+import type { DesiredState, ServiceState } from "../../services/desired-state.ts";
+import { recordedMetadata } from "../../services/inputs/input-log.ts";
+import { Allocator } from "../../services/pools/allocator.ts";
+import { previousResources } from "../../services/resources/previous-resources.ts";
+import type { PutChoice } from "./put-choice.ts";
+import type { PutDocuments } from "./put-documents.ts";
+import { preparedAsStored } from "./resources/retry-waiting.ts";
+
+export interface PutSources {
+  readonly documents: PutDocuments;
+  readonly choice: PutChoice;
+  readonly state: DesiredState;
+  readonly options: CompileOptions;
+}
+
+export interface LastPut {
+  /** Under the name that it is stored with. */
+  readonly service: ServiceState;
+  /** Undefined if the document no longer compiles. */
+  readonly prepared: PreparedInstance | undefined;
+  readonly options: CompileOptions;
+}
+
+export class LastPuts {
+  readonly #sources: PutSources;
+  readonly #known = new Map<string, Promise<LastPut>>();
+
+  constructor(sources: PutSources) {
+    this.#sources = sources;
+  }
+
+  /** `name` is that of the submitted instance, which may rename the service. */
+  of(service: ServiceState, name: string): Promise<LastPut> {
+    return getOrCreate(this.#known, name, () =>
+      this.#read({ ...service, name: this.#sources.documents.renames.get(name) ?? name }),
+    );
+  }
+
+  async resources(names: readonly string[]): Promise<NonNullable<CompileOptions["previous"]>> {
+    const all = new Map<string, ReturnType<typeof previousResources>>();
+    for (const name of new Set(names)) {
+      const stored = this.#sources.documents.stored.get(name);
+      if (stored?.details?.resources === undefined) continue;
+      const { service, prepared, options } = await this.of(stored, name);
+      const targets = (prepared?.instance.targets ?? []).flatMap((each) => options.targetOf(each.name) ?? []);
+      all.set(
+        name,
+        previousResources(
+          service,
+          prepared,
+          targets.map((each) => targetFor(service.name, each, options)),
+        ),
+      );
+    }
+    return all;
+  }
+
+  async #read(service: ServiceState): Promise<LastPut> {
+    const { documents, state, options } = this.#sources;
+    const devices = service.targets.flatMap((id) => state.devices.get(id)?.name ?? []);
+    const prepared = devices.length === 0 ? undefined : await preparedAsStored(documents.store, service, devices);
+    const recorded = new Map(service.details?.inputs?.metadata?.map((each) => [each.device, each]));
+    return {
+      service,
+      prepared: prepared?.kind === "ok" ? prepared.value[0] : undefined,
+      options: {
+        ...options,
+        allocator: new Allocator({ pools: options.allocator?.pools ?? new Map(), services: [service] }),
+        metadataOf: ({ id, metadata }) => recordedMetadata(metadata, recorded.get(id)),
+      },
+    };
+  }
+}

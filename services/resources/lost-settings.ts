@@ -1,0 +1,66 @@
+/** Names the settings that a resource deletes although no document stated them. */
+import { grouped } from "../../model/grouped.ts";
+import { type Item, isConfigured } from "../../model/item.ts";
+import { isWithin, parentPathText, schemaPathOf } from "../../model/path.ts";
+import { displayValue } from "../../model/value.ts";
+import type { ResourceNote } from "../../resources/mapping/mapping.ts";
+import { listed } from "../../resources/spec-differences.ts";
+import { itemValue } from "../ownership/draft/assert-yields.ts";
+import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
+import { SortedPaths } from "../ownership/sorted-paths.ts";
+import type { ResourceEdit } from "./resource-edit.ts";
+
+/** Needs a draft with the changes applied. */
+export function lossWarnings(draft: DeviceDraft): (edit: ResourceEdit) => readonly ResourceNote[] {
+  let lost: readonly Item[] | undefined;
+  return ({ drops, yields }) => {
+    lost ??= unstatedLosses(draft);
+    if (lost.length === 0) return [];
+    const roots = new Set([
+      ...drops,
+      ...yields.flatMap(({ text, absent, exclusive }) => (absent && !exclusive ? text : [])),
+    ]);
+    const moved = new Set(
+      yields
+        .flatMap(({ text, absent }) => (absent || draft.base.items.has(text) ? [] : (draft.item(text)?.item ?? [])))
+        .map(settingText),
+    );
+    const own = lost.filter((item) => isWithin(parentPathText(item.path), roots) && !moved.has(settingText(item)));
+    const settings = [...grouped(own, ({ path }) => rootOf(path, roots))].map(([root, items]) => {
+      const names = items.map((item) => `${item.path.slice(root.length + 1)} ${valueText(item)}`.trimEnd());
+      return `${root.slice(parentPathText(root).length + 1)} (${listed(names)})`;
+    });
+    return own.length === 0
+      ? []
+      : [{ field: "", message: `deletes settings that no document states: ${listed(settings)}` }];
+  };
+}
+
+/** Without defaults, and without entries that have content, which stands for them. */
+function unstatedLosses(draft: DeviceDraft): readonly Item[] {
+  const { items, links } = draft.base;
+  const removed = draft
+    .touched()
+    .flatMap((path) => (draft.item(path) === undefined ? (items.get(path)?.item ?? []) : []));
+  if (removed.length === 0) return [];
+  const linked = new Set(links.flatMap(({ path, absent }) => (absent ? [] : path)));
+  const paths = SortedPaths.of(items);
+  return removed.filter(
+    (item) => isConfigured(item) && !linked.has(item.path) && !paths.some(`${item.path}/`, () => true),
+  );
+}
+
+function rootOf(path: string, roots: ReadonlySet<string>): string {
+  const parent = parentPathText(path);
+  return isWithin(parent, roots) ? rootOf(parent, roots) : path;
+}
+
+function settingText(item: Item): string {
+  return `${schemaPathOf(item.path)} ${item.path.slice(parentPathText(item.path).length)} ${valueText(item)}`;
+}
+
+/** Only a number or a boolean is shown: other values may be secrets. */
+function valueText(item: Item): string {
+  const value = item.kind === "leaf" ? itemValue(item) : undefined;
+  return value?.kind === "plain" && /^(?:u?int|boolean|enum)/u.test(value.type) ? displayValue(value) : "";
+}

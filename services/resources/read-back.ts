@@ -1,0 +1,146 @@
+/** Reads each resource back from the result of a put. A fault in a mapping then refuses the put. */
+import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import { isWithin } from "../../model/path.ts";
+import { KINDS } from "../../resources/families.ts";
+import type { ResourceNote } from "../../resources/mapping/mapping.ts";
+import { type ResourceReader, cachedReader, objectIn } from "../../resources/read-resources.ts";
+import { type SpecDifference, specDifferences } from "../../resources/spec-differences.ts";
+import type { DeviceId } from "../desired-state.ts";
+import type { DeviceChange } from "../ownership/apply-changes.ts";
+import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
+import type { Explanation } from "../ownership/explanation.ts";
+import { SubmissionView } from "./desired-view.ts";
+import { pathsAndAncestors } from "./leaving-nodes.ts";
+import { lossWarnings } from "./lost-settings.ts";
+import type { ResourceEdit } from "./resource-edit.ts";
+import { fieldOf, labelOf, positionOf, resourceError } from "./resource-yields.ts";
+
+export interface ResourceWarning {
+  readonly device: DeviceId;
+  /** The field, such as `spec.servers`. */
+  readonly path: string;
+  readonly message: string;
+}
+
+export interface ReadBack {
+  readonly errors: readonly Diagnostic[];
+  readonly warnings: readonly ResourceWarning[];
+}
+
+/** Needs a draft with the changes applied. */
+export function readBack(
+  draft: DeviceDraft,
+  changes: readonly DeviceChange[],
+  explanations: readonly Explanation[] = [],
+): ReadBack {
+  const [errors, warnings]: [Diagnostic[], ResourceWarning[]] = [[], []];
+  const readers = new Map<DeviceChange | undefined, ResourceReader>();
+  const lost = lossWarnings(draft);
+  for (const change of changes)
+    for (const edit of change.edits) {
+      const { resource, family } = edit;
+      const overridden = change.held.outputs.size + change.held.roots.size > 0 ? change : undefined;
+      const reader = (): ResourceReader =>
+        getOrCreate(readers, overridden, () =>
+          cachedReader(family, { schema: draft.schema, desired: resultView(draft, overridden) }),
+        );
+      const isSame = draft.touched().length === 0 && overridden === undefined && edit.before.spec !== undefined;
+      const object = isSame ? edit.before : readObject(edit, reader());
+      const keepers = (): readonly string[] => keepersOf(change, explanations);
+      const { refusals, notes } = isUnknown(edit, change)
+        ? { refusals: [], notes: [] }
+        : verdictOn(edit, object, keepers);
+      for (const { field, message } of refusals)
+        errors.push({
+          ...resourceError(resource, {
+            ...{ reason: "ReadBackDiffers", field },
+            message: `on ${draft.base.name} the result would not be as written: ${message}`,
+          }),
+          remedy: "change the document, or first change that configuration with tenure set or tenure delete",
+        });
+      for (const { field, message } of [...edit.warnings, ...notes, ...lost(edit)]) {
+        const source = formatPlace({ kind: "source", position: positionOf(resource, field) });
+        const text = `${source}: ${labelOf(resource)}: ${message}`;
+        warnings.push({ device: draft.base.device, path: fieldOf(field), message: text });
+      }
+    }
+  return { errors, warnings };
+}
+
+/** A service's overridden nodes are read as it states them. The plan lists those overrides itself. */
+function resultView(draft: DeviceDraft, overridden: DeviceChange | undefined): SubmissionView {
+  const touched = draft.touched();
+  const { yields = [], held } = overridden ?? {};
+  const stated = pathsAndAncestors(yields.flatMap(({ text, absent }) => (absent ? [] : text)));
+  const foreign = [...(held?.roots ?? [])].flatMap((root) => (stated.has(root) ? [] : draft.subtree(root)));
+  const view = new SubmissionView(
+    draft.schema,
+    { items: draft.base.items, links: [] },
+    new Set([...touched, ...foreign]),
+  );
+  const isForeign = new Set(foreign);
+  for (const path of touched) {
+    const item = draft.item(path)?.item;
+    if (item !== undefined && !isForeign.has(path)) view.write(item);
+  }
+  view.add(yields.filter(({ text }) => held?.outputs.has(text)));
+  return view;
+}
+
+/** The order of a filter's entries is not defined while some are overridden. */
+function isUnknown({ resource, deviations, yields }: ResourceEdit, { held }: DeviceChange): boolean {
+  const isHeld = ({ text }: { readonly text: string }): boolean => held.outputs.has(text) || held.positions.has(text);
+  return deviations.includes("") || (KINDS.get(resource.rule.kind)?.isFilter === true && yields.some(isHeld));
+}
+
+/** Omitting `vrf` does not move servers out of their VRF. */
+function readObject({ resource, providerConfig }: ResourceEdit, read: ResourceReader): ResourceEdit["before"] {
+  const { rule, spec, summary } = resource;
+  const [reading, kind] = [read(rule.kind, providerConfig), KINDS.get(rule.kind)];
+  const own = objectIn(reading, rule.kind, spec);
+  const differences = (other: unknown): number =>
+    kind && other !== undefined ? specDifferences(kind, { spec, dropped: new Map() }, other).length : 1;
+  if (summary.name !== "" || summary.vrf !== undefined || own?.reason !== undefined || differences(own?.spec) === 0)
+    return own ?? {};
+  const all = [...reading.found.values()].map((each) => each.spec);
+  const servers = all.flatMap((each): unknown => Reflect.get(each ?? {}, "servers") ?? []);
+  return servers.length === 0 ? (own ?? {}) : { spec: Object.assign({}, ...all, own?.spec, { servers }) };
+}
+
+function verdictOn(
+  { resource, dropped, deviations, yields }: ResourceEdit,
+  { spec, reason }: ResourceEdit["before"],
+  keepers: () => readonly string[],
+): { readonly refusals: readonly ResourceNote[]; readonly notes: readonly ResourceNote[] } {
+  const kind = KINDS.get(resource.rule.kind);
+  if (reason !== undefined)
+    return {
+      refusals: [],
+      notes: [{ field: "", message: `the result cannot be checked against the document: ${reason}` }],
+    };
+  if (kind === undefined || spec === undefined) {
+    const writes = yields.some(({ relation, absent }) => relation === "owns" && absent !== true);
+    return { refusals: writes ? [{ field: "", message: "the object would not exist" }] : [], notes: [] };
+  }
+  const isExpected = ({ field }: SpecDifference): boolean =>
+    deviations.some((each) => field === each || field.startsWith(`${each}.`));
+  const differences = specDifferences(kind, { spec: resource.spec, dropped }, spec).filter((each) => !isExpected(each));
+  const services = differences.some(({ stays }) => stays) ? keepers() : [];
+  const isKept = ({ stays }: SpecDifference): boolean => stays === true && services.length > 0;
+  return {
+    refusals: differences.filter((each) => !isKept(each)),
+    notes: differences
+      .filter(isKept)
+      .map(({ field, message }) => ({ field, message: `${message}, because service ${services.join(", ")} needs it` })),
+  };
+}
+
+/** The other services that keep a node which this one gives up. */
+function keepersOf({ service, drops, before }: DeviceChange, explanations: readonly Explanation[]): readonly string[] {
+  const given = new Set([...drops, ...before.map(({ path }) => path)]);
+  const keepers = explanations.flatMap((each) =>
+    each.kind === "kept" && each.service === service && isWithin(each.path, given) ? each.keepers : [],
+  );
+  return [...new Set(keepers.map((each) => each.service))].filter((each) => each !== service).sort();
+}
