@@ -2,17 +2,19 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type Diagnostic, type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
+import { isWithin } from "../../model/path.ts";
 import { KINDS } from "../../resources/families.ts";
 import { cachedReader } from "../../resources/read-resources.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
-import type { DesiredDevice } from "../desired-state.ts";
+import type { DesiredDevice, ServiceLink } from "../desired-state.ts";
 import type { PreviousResource } from "../instance-details.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
+import { optionalValuesEqual } from "../ownership/draft/device-draft.ts";
 import { carriedSettings } from "./carried-settings.ts";
 import { SubmissionView } from "./desired-view.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
-import { leavingNodes, pathsAndAncestors } from "./leaving-nodes.ts";
+import { createdNodes, leavingNodes, pathsAndAncestors } from "./leaving-nodes.ts";
 import { Starts } from "./resource-edit.ts";
 import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
 import { inChain } from "../nested/chain.ts";
@@ -54,30 +56,73 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
     new SubmissionView(schema, desired, new Set(hidden), services);
   const links = desired.links.filter(({ service }) => services.has(service));
   const starts = new Starts({ family, resources, previous, links, config: { schema, desired: viewWithout([]) } });
-  for (const hidden = new Set<string>(); ; ) {
+  function* mapWithout(hidden: readonly string[]): Generator<MappedResource> {
     const view = viewWithout(hidden);
     for (const yields of replaced.values()) view.add(yields);
-    const read = hidden.size === 0 ? starts.read : cachedReader(family, { schema, desired: viewWithout(hidden) });
-    const mapped: MappedResource[] = [];
+    const read = hidden.length === 0 ? starts.read : cachedReader(family, { schema, desired: viewWithout(hidden) });
     for (const each of inOrder(resources, (resource) => resourceYields(resource, { view, read, starts }, context))) {
-      mapped.push(each);
-      if (each.errors.length > 0) continue;
-      view.add(each.yields);
-      if (hidden.size === 0 && target.budget?.takeItem(each.yields.length) === false)
-        return tooManyItems(each.resource);
+      if (each.errors.length === 0) view.add(each.yields);
+      yield each;
     }
-    const leaving = leavingNodes(desired, {
-      services,
-      yields: [...[...replaced.values()].flat(), ...mapped.flatMap(({ yields }) => yields)],
-      items: mapped.flatMap(({ edit }) => [...(edit?.earlierItems.keys() ?? [])]),
-      handled: new Set(mapped.flatMap(({ edit }) => edit?.drops ?? [])),
-    }).filter((path) => !hidden.has(path));
-    if (leaving.length === 0) {
-      const errors = mapped.flatMap(errorsOf);
-      return errors.length > 0 ? failure(errors) : ok(withDeletedItems(mapped, submission, context));
-    }
-    for (const path of leaving) hidden.add(path);
   }
+  const leavingWith = (all: readonly MappedResource[]): readonly string[] =>
+    leavingNodes(desired, {
+      services,
+      yields: [...[...replaced.values()].flat(), ...all.flatMap(({ yields }) => yields)],
+      items: all.flatMap(({ edit }) => [...(edit?.earlierItems.keys() ?? [])]),
+      handled: new Set(all.flatMap(({ edit }) => edit?.drops ?? [])),
+    });
+  let mapped: MappedResource[] = [];
+  for (const each of mapWithout([])) {
+    if (target.budget?.takeItem(each.yields.length) === false) return tooManyItems(each.resource);
+    mapped.push(each);
+  }
+  const created = leavingWith(mapped).length === 0 ? [] : createdNodes(desired, services);
+  const withInitial = initialNodes(created.length === 0 ? [] : [...mapWithout(created)], links);
+  for (const hidden = new Set<string>(); ; mapped = [...mapWithout([...hidden])]) {
+    mapped = mapped.map(withInitial);
+    const before = hidden.size;
+    for (const path of leavingWith(mapped)) hidden.add(path);
+    if (hidden.size === before) break;
+  }
+  const errors = mapped.flatMap(errorsOf);
+  return errors.length > 0 ? failure(errors) : ok(withDeletedItems(mapped, submission, context));
+}
+
+/**
+ * A mapping writes some nodes only into a new entry, such as the severity of a new log server. They stay for as long as
+ * a first put of the document, `fresh`, would write them as they are.
+ */
+function initialNodes(
+  fresh: readonly MappedResource[],
+  links: readonly ServiceLink[],
+): (mapped: MappedResource) => MappedResource {
+  const byResource = new Map(fresh.map(({ resource, yields }) => [resource, yields]));
+  const own = new Map(
+    (fresh.length === 0 ? [] : links).flatMap((link) =>
+      link.relation === "owns" && !link.absent ? [[link.path, link]] : [],
+    ),
+  );
+  return (mapped) => {
+    const initial = byResource.get(mapped.resource);
+    if (initial === undefined) return mapped;
+    const stated = new Set(mapped.yields.flatMap(({ text, relation }) => (relation === "owns" ? text : [])));
+    const deleted = new Set([
+      ...mapped.yields.flatMap(({ text, absent, exclusive }) => (absent && !exclusive ? text : [])),
+      ...(mapped.edit?.drops ?? []),
+    ]);
+    const staying = initial.filter(
+      ({ text, value, relation, absent, once }) =>
+        relation === "owns" &&
+        !absent &&
+        !once &&
+        own.has(text) &&
+        optionalValuesEqual(own.get(text)?.value, value) &&
+        !stated.has(text) &&
+        !isWithin(text, deleted),
+    );
+    return { ...mapped, yields: [...mapped.yields, ...staying] };
+  };
 }
 
 /** In the order of the kinds. A resource whose precondition fails is deferred for as long as others make progress. */

@@ -45,6 +45,20 @@ export function leavingNodes(
   ].filter((path) => stored.has(path));
 }
 
+/** The nodes that exist only for these services. */
+export function createdNodes(
+  { links }: Pick<DesiredDevice, "links">,
+  services: ReadonlySet<string>,
+): readonly string[] {
+  const created = new Set(
+    links.flatMap(({ path, relation, absent, existedBefore }) =>
+      relation === "owns" && !absent && !existedBefore ? path : [],
+    ),
+  );
+  for (const { path, service, kept } of links) if (kept === true || !services.has(service)) created.delete(path);
+  return [...created];
+}
+
 export function pathsAndAncestors(paths: readonly string[]): ReadonlySet<string> {
   const all = new Set<string>();
   for (const path of paths) for (let at = path; at !== "/" && !all.has(at); at = parentPathText(at)) all.add(at);

@@ -61,7 +61,9 @@ test.each([
   lab.forgetServices();
   for (const mtu of [1500, 9000]) {
     const [put] = await lab.put([resource("Interface", "port", { name: "eth0", mtu, enabled })]);
-    expect(put?.details?.resources?.[0]?.resources).toEqual([{ kind: "Interface", name: "eth0", disabled }]);
+    expect(put?.details?.resources?.[0]?.resources).toEqual([
+      { kind: "Interface", name: "eth0", disabled, origin: "adopted" },
+    ]);
   }
 });
 

@@ -33,6 +33,7 @@ export const bgpCapability: Capability<BgpSpec> = {
       instance.set("protocols/bgp/export", policy.key, "redistribute");
     }
     if (spec.maximumPaths === undefined) return;
+    root.deviates("maximumPaths");
     if (spec.maximumPaths > 1) setMultipath(root.for("maximumPaths"), instance);
     else if (instance.exists("protocols/bgp/multipath")) instance.for("maximumPaths").remove("protocols/bgp/multipath");
   },
