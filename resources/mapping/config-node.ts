@@ -10,7 +10,7 @@ import {
   typedValue,
   unsupported,
 } from "./location.ts";
-import type { ConfigView, Mapping, ResourceItem } from "./mapping.ts";
+import type { ConfigView, FieldMeaning, Mapping, ResourceItem } from "./mapping.ts";
 import type { ResourceError } from "./errors.ts";
 import type { EntryFilter } from "../../model/exclusive-list.ts";
 import { entryFilter } from "./exclusive.ts";
@@ -63,6 +63,11 @@ export class ConfigNode {
   supports(path: string, value?: Scalar): boolean {
     const node = this.at(path);
     return !("reason" in (value === undefined ? node.#at : node.#item(value)));
+  }
+
+  /** The device has a module of such a name. */
+  hasModule(name: RegExp): boolean {
+    return [...this.#mapping.schema.modules.keys()].some((each) => name.test(each));
   }
 
   get path(): Location["path"] {
@@ -252,13 +257,29 @@ export class ConfigNode {
   /** Deletes a node with its content in this put, unless another service needs it. It may return later. */
   drop(path = ""): void {
     const at = this.at(path).#at;
-    if ("text" in at && this.#mapping.desired.has(at)) this.#mapping.drops.push(at.text);
+    if ("reason" in at || !this.#mapping.desired.has(at)) return;
+    if (at.schema?.kind !== "container" || at.schema.presence) this.#mapping.drops.push(at.text);
+    else for (const child of this.at(path).children()) child.drop();
   }
 
   /** Writes a node that the document does not state, and leaves it unowned. Without a value: an entry or a container. */
   carry(path = "", value?: Scalar): this {
     const item = this.at(path).#item(value);
     this.#yield("text" in item ? { ...item, once: true } : item);
+    return this;
+  }
+
+  /** Leaves a subtree as it is, also the nodes that an earlier put owned. It must not contain secrets. */
+  disown(): void {
+    if ("reason" in this.#at) return;
+    const present = this.#mapping.desired.get(this.#at);
+    if (present?.isUnowned === false) this.carry("", this.#at.schema?.kind === "leaf" ? present.value : undefined);
+    for (const child of this.children()) child.disown();
+  }
+
+  /** This new entry takes the place of `earlier`, and gets those of its unowned settings that the put does not state. */
+  succeeds(earlier: ConfigNode | undefined): this {
+    if (earlier !== undefined && !this.exists()) this.#mapping.successors.push({ from: earlier.text, to: this.text });
     return this;
   }
 
@@ -315,6 +336,11 @@ export class ConfigNode {
   /** The plan shows it as a warning. */
   warn(field: string, message: string): void {
     this.#mapping.warnings.push({ field, message });
+  }
+
+  /** The plan warns if the value has another effect on another target. */
+  means(meaning: FieldMeaning): void {
+    this.#mapping.meanings.push(meaning);
   }
 
   /** The field, or with `""` the object, will not read back as it is written. A message is shown as a warning. */

@@ -56,6 +56,15 @@ export interface ResourceNote {
   readonly message: string;
 }
 
+/** What a field's value does on one platform, if it does something else on others. */
+export interface FieldMeaning {
+  readonly field: string;
+  readonly value: string;
+  readonly platform: string;
+  /** Continues "FIELD VALUE ...". Equal effects have equal texts. */
+  readonly effect: string;
+}
+
 export interface MappingOutput {
   readonly items: ResourceItem[];
   readonly errors: ResourceError[];
@@ -64,6 +73,9 @@ export interface MappingOutput {
   readonly listItems: Map<string, string>;
   /** Paths of the subtrees to delete in this put. */
   readonly drops: string[];
+  /** Paths of nodes, each with that of the node which gets its unowned settings. */
+  readonly successors: { readonly from: string; readonly to: string }[];
+  readonly meanings: FieldMeaning[];
   /** The fields that will not read back as they are written. */
   readonly deviations: string[];
 }
@@ -79,6 +91,15 @@ export interface Mapping extends MappingOutput {
 export function newMapping({ schema, desired }: Pick<Mapping, "schema" | "desired">, isExisting: boolean): Mapping {
   return {
     ...{ schema, desired, isExisting, exclusive: [] },
-    ...{ items: [], errors: [], warnings: [], listItems: new Map(), drops: [], deviations: [] },
+    ...{
+      items: [],
+      errors: [],
+      warnings: [],
+      listItems: new Map(),
+      drops: [],
+      successors: [],
+      meanings: [],
+      deviations: [],
+    },
   };
 }

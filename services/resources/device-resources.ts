@@ -156,7 +156,8 @@ function withDeletedItems(
   { target }: MappingContext,
 ): readonly MappedResource[] {
   return [...grouped(all, ({ service }) => service)].flatMap(([service, own]) => {
-    if (own.every(({ edit }) => (edit?.earlierItems.size ?? 0) === 0)) return own;
+    if (own.every(({ edit }) => edit === undefined || edit.earlierItems.size + edit.successors.length === 0))
+      return own;
     const output = [...(replaced.get(service) ?? []), ...own.flatMap(({ yields }) => yields)];
     const stated = pathsAndAncestors(output.flatMap(({ text, absent }) => (absent ? [] : text)));
     return own.map((each) => {
@@ -165,7 +166,12 @@ function withDeletedItems(
       const gone = [...edit.earlierItems.keys()].filter((path) => !stated.has(path) && desired.items.has(path));
       const carries = (path: string): boolean =>
         KINDS.get(resource.rule.kind)?.lists?.[edit.earlierItems.get(path) ?? ""]?.carries === true;
-      const replacement = { gone: gone.filter(carries), listed: [...edit.listItems.keys()], yields: each.yields };
+      const replacement = {
+        gone: gone.filter(carries),
+        listed: [...edit.listItems.keys()],
+        successors: edit.successors,
+        yields: each.yields,
+      };
       const yields = [...each.yields, ...carriedSettings(target.schema, desired, replacement)];
       return { ...each, yields, edit: { ...edit, drops: [...edit.drops, ...gone] } };
     });

@@ -1,7 +1,7 @@
 /** Names the settings that a resource deletes although no document stated them. */
 import { grouped } from "../../model/grouped.ts";
 import { type Item, isConfigured } from "../../model/item.ts";
-import { isWithin, parentPathText, schemaPathOf } from "../../model/path.ts";
+import { isWithin, parentPathText } from "../../model/path.ts";
 import { displayValue } from "../../model/value.ts";
 import type { ResourceNote } from "../../resources/mapping/mapping.ts";
 import { listed } from "../../resources/spec-differences.ts";
@@ -55,8 +55,9 @@ function rootOf(path: string, roots: ReadonlySet<string>): string {
   return isWithin(parent, roots) ? rootOf(parent, roots) : path;
 }
 
+/** A setting may move to an entry of another list. */
 function settingText(item: Item): string {
-  return `${schemaPathOf(item.path)} ${item.path.slice(parentPathText(item.path).length)} ${valueText(item)}`;
+  return `${item.path.slice(parentPathText(item.path).length)} ${valueText(item)}`;
 }
 
 /** Only a number or a boolean is shown: other values may be secrets. */

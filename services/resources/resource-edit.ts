@@ -4,7 +4,7 @@ import { KINDS } from "../../resources/families.ts";
 import type { Found, ModelFamily, Unread } from "../../resources/family.ts";
 import { droppedItems, itemsAt, replaceableLists, valuesAt, withField } from "../../resources/lists.ts";
 import { type Edit, type Resource, mapResource } from "../../resources/map-resource.ts";
-import type { ResourceNote } from "../../resources/mapping/mapping.ts";
+import type { FieldMeaning, ResourceNote } from "../../resources/mapping/mapping.ts";
 import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
 import {
   type DeviceConfig,
@@ -31,6 +31,7 @@ export interface ResourceEdit extends Pick<Edit, "dropped"> {
   /** Paths of the subtrees to delete. */
   readonly drops: readonly string[];
   readonly deviations: readonly string[];
+  readonly meanings: readonly FieldMeaning[];
   readonly warnings: readonly ResourceNote[];
 }
 

@@ -28,7 +28,9 @@ export interface MappedResource {
   readonly yields: readonly Yield[];
   readonly errors: readonly Diagnostic[];
   readonly preconditions: readonly FailedPrecondition[];
-  readonly edit?: Omit<ResourceEdit, "yields"> & Pick<Start, "earlierItems"> & Pick<MappingOutput, "listItems">;
+  readonly edit?: Omit<ResourceEdit, "yields"> &
+    Pick<Start, "earlierItems"> &
+    Pick<MappingOutput, "listItems" | "successors">;
 }
 
 interface Pass {
@@ -64,7 +66,7 @@ export function resourceYields(
   const { origin, present, before, dropped, unlisted, earlierItems } = start;
   const remaining = origin === "adopted" ? objectIn(read(kind, providerConfig), kind, spec) : undefined;
   const existing = origin === "adopted" && remaining?.spec === undefined ? present : remaining;
-  const { items, errors, staysDisabled, warnings, deviations, drops, listItems } = mapResource(
+  const { items, errors, staysDisabled, warnings, deviations, meanings, drops, listItems, successors } = mapResource(
     request,
     family,
     { schema: target.schema, desired: view },
@@ -88,7 +90,7 @@ export function resourceYields(
     })),
     edit: {
       ...{ resource, family, providerConfig, before, dropped, unlisted },
-      ...{ earlierItems, listItems, drops, warnings, deviations },
+      ...{ earlierItems, listItems, successors, drops, warnings, deviations, meanings },
     },
   };
 }
