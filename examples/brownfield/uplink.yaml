@@ -2,6 +2,7 @@
 kind: Interface
 name: interface-ethernet1
 targets: [sw1, sw2]
+exclusive: true
 spec:
   name: Ethernet1
   description: uplink

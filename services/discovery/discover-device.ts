@@ -8,9 +8,10 @@ import type { DesiredDevice } from "../desired-state.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
 import { SubmissionView } from "../resources/desired-view.ts";
 import { definitionCandidates } from "./definition/definition-candidates.ts";
-import type { Findings, Skipped } from "./findings.ts";
+import type { Findings, Proved, Skipped, UnreadField } from "./findings.ts";
+import { omittedNodes } from "./omitted-nodes.ts";
 import { type Candidate, type DiscoveryTarget, type ProofOptions, prove } from "./prove.ts";
-import { type ResourceSource, readObjects, resourceCandidate } from "./resource-candidates.ts";
+import { type ReadObjects, type ResourceSource, readObjects, resourceCandidate } from "./resource-candidates.ts";
 
 export interface DiscoveryOptions extends ProofOptions {
   /** Default: all. With a definition, its instances are found instead. */
@@ -27,6 +28,9 @@ const NO_FAMILY: Skipped = {
 interface Search {
   readonly candidates: readonly Candidate[];
   readonly skipped: readonly Skipped[];
+  readonly unreadFields?: readonly UnreadField[];
+  /** Those of all resources of the device. Absent for a definition, whose instances claim no whole objects. */
+  readonly subtrees?: readonly string[];
 }
 
 export async function discoverDevice(target: DiscoveryTarget, options: DiscoveryOptions): Promise<Findings> {
@@ -35,25 +39,46 @@ export async function discoverDevice(target: DiscoveryTarget, options: Discovery
   const config = { schema, desired: new SubmissionView(schema, desired) };
   const resources = resourceSource(target, config, options);
   const scope = { params: {}, device, variables: deviceVariables(metadata) };
-  const { candidates, skipped } =
-    definition === undefined
-      ? await resourceCandidates(resources, options)
-      : await definitionCandidates(definition, { rules: { ...config, isSecret }, resources, scope, breathe });
+  const {
+    candidates,
+    skipped,
+    unreadFields = [],
+    subtrees,
+  }: Search = definition === undefined
+    ? await resourceCandidates(resources, options)
+    : await definitionCandidates(definition, { rules: { ...config, isSecret }, resources, scope, breathe });
   const proof = await prove(candidates, target, options);
-  return withoutFingerprints({ ...proof, skipped: [...skipped, ...proof.skipped] }, desired);
+  const stated = proof.proved.flatMap((each) => each.stated);
+  const bySubtree = subtrees && omittedNodes({ schema, desired, isSecret, subtrees, stated });
+  const proved = proof.proved.map(({ kind, name, head, body, nodes, stated: own }): Proved => {
+    const omitted = [...new Set(nodes)].flatMap((root) => bySubtree?.get(root) ?? []);
+    return { kind, name, head, body, nodes: own.length, ...(omitted.length > 0 && { omitted }) };
+  });
+  const findings = {
+    proved,
+    skipped: [...skipped, ...proof.skipped],
+    ...(unreadFields.length > 0 && { unreadFields }),
+  };
+  return withoutFingerprints(findings, desired);
 }
 
 async function resourceCandidates(source: ResourceSource | undefined, options: DiscoveryOptions): Promise<Search> {
   if (source === undefined) return { candidates: [], skipped: [NO_FAMILY] };
-  const candidates: Candidate[] = [];
-  const skipped: Skipped[] = [];
-  for (const kind of [...KINDS.keys()].filter((each) => options.kinds?.includes(each) ?? true)) {
+  // Objects of the other kinds are read too, because they may lie within those that were asked for.
+  const all: ReadObjects[] = [];
+  const wanted: ReadObjects[] = [];
+  for (const kind of KINDS.keys()) {
     await options.breathe();
     const read = readObjects(kind, source);
-    for (const each of read.objects) candidates.push(resourceCandidate(each));
-    for (const each of read.skipped) skipped.push(each);
+    all.push(read);
+    if (options.kinds?.includes(kind) ?? true) wanted.push(read);
   }
-  return { candidates, skipped };
+  return {
+    candidates: wanted.flatMap(({ objects }) => objects.map(resourceCandidate)),
+    skipped: wanted.flatMap(({ skipped }) => skipped),
+    unreadFields: wanted.flatMap(({ unreadFields }) => unreadFields),
+    subtrees: all.flatMap(({ subtrees }) => subtrees),
+  };
 }
 
 export function resourceSource(
@@ -86,7 +111,16 @@ function withoutFingerprints(findings: Findings, { items }: DesiredDevice): Find
     ...[...leaking].map(({ kind, name }): Skipped => ({ kind, name, reason: "invalid", message })),
   ];
   return {
-    proved: findings.proved.filter((each) => !leaking.has(each)),
+    proved: findings.proved
+      .filter((each) => !leaking.has(each))
+      .map((each) => (each.omitted ? { ...each, omitted: each.omitted.map(redact) } : each)),
+    ...(findings.unreadFields && {
+      unreadFields: findings.unreadFields.map((each) => ({
+        ...each,
+        name: redact(each.name),
+        message: redact(each.message),
+      })),
+    }),
     skipped: skipped.map(({ differences, ...each }) => ({
       ...each,
       name: redact(each.name),

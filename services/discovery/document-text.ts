@@ -53,7 +53,12 @@ const KEYWORD = /^(?:true|false|null|yes|no|on|off|y|n)$/iu;
 
 function scalarText(text: string): string {
   if (PLAIN.test(text) && !KEYWORD.test(text)) return text;
-  return JSON.stringify(text).replace(/[\p{C}\p{Zl}\p{Zp}]/gu, (character) => {
+  return escapedText(JSON.stringify(text));
+}
+
+/** Without characters that could end a line, control a terminal or be invalid in YAML. */
+export function escapedText(text: string): string {
+  return text.replace(/[\p{C}\p{Zl}\p{Zp}]/gu, (character) => {
     const code = (character.codePointAt(0) ?? 0).toString(16);
     return code.length > 4 ? `\\U${code.padStart(8, "0")}` : `\\u${code.padStart(4, "0")}`;
   });

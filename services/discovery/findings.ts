@@ -18,6 +18,14 @@ export interface Draft extends Subject {
 export interface Proved extends Draft {
   /** The data nodes that it owns or depends on. */
   readonly nodes: number;
+  /** Paths of the configuration in the object that no document states. Absent if there is none. */
+  readonly omitted?: readonly string[] | undefined;
+}
+
+/** A field that the documents may lack although it is configured. Without a name, that holds for the whole kind. */
+export interface UnreadField extends Subject {
+  readonly field: string;
+  readonly message: string;
 }
 
 export const SKIP_REASONS = [
@@ -54,6 +62,7 @@ export interface Skipped extends Subject, Objection {}
 export interface Findings {
   readonly proved: readonly Proved[];
   readonly skipped: readonly Skipped[];
+  readonly unreadFields?: readonly UnreadField[] | undefined;
 }
 
 export function defect(error: unknown): Objection {

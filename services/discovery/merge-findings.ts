@@ -1,9 +1,10 @@
 /** Merges the findings of many devices into named documents, and these into files that one `service put` accepts. */
 import { compareText } from "../../model/compare-text.ts";
-import { getOrCreate, grouped } from "../../model/grouped.ts";
+import { appendTo, getOrCreate, grouped } from "../../model/grouped.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { documentText } from "./document-text.ts";
-import type { Findings, Proved, Skipped, Subject } from "./findings.ts";
+import type { Findings, Proved, Skipped, Subject, UnreadField } from "./findings.ts";
+import { type OmittedNode, omittedComment } from "./omitted-comment.ts";
 
 export interface DeviceFindings extends Findings {
   readonly device: string;
@@ -12,6 +13,8 @@ export interface DeviceFindings extends Findings {
 export interface DiscoveredService extends Subject {
   readonly service: string;
   readonly targets: readonly string[];
+  /** The configuration in the object that no document states. Absent if there is none. */
+  readonly omitted?: readonly OmittedNode[];
 }
 
 export interface DiscoveredFile {
@@ -25,8 +28,11 @@ export interface Discovery {
   readonly files: readonly DiscoveredFile[];
   /** The subdirectories to put one by one. Empty if one submission takes all files. */
   readonly parts: readonly string[];
-  readonly skipped: readonly (Skipped & { readonly devices: readonly string[] })[];
+  readonly skipped: readonly OnDevices<Skipped>[];
+  readonly unreadFields: readonly OnDevices<UnreadField>[];
 }
+
+type OnDevices<T> = T & { readonly devices: readonly string[] };
 
 export interface SubmissionLimits {
   readonly characters: number;
@@ -48,10 +54,12 @@ const NAME_LENGTH = 63;
 interface Merged {
   readonly draft: Proved;
   readonly targets: string[];
+  /** The devices, by path. */
+  readonly omitted: Map<string, string[]>;
   nodes: number;
 }
 
-interface Written extends DiscoveredService {
+interface Written extends Required<DiscoveredService> {
   readonly text: string;
   readonly nodes: number;
 }
@@ -71,13 +79,26 @@ export function mergeFindings(
   ]);
   const folders = parts.length > 1 ? parts.map((_, index) => `part-${String(index + 1)}`) : [];
   const files = parts.flatMap((part, index) => filesOf(part, folders[index], limits));
-  const skipped = new Map<string, Skipped & { readonly devices: string[] }>();
-  for (const { device, skipped: all } of sorted)
-    for (const each of all) {
-      const entry = getOrCreate(skipped, JSON.stringify(each), () => ({ ...each, devices: [] }));
-      if (entry.devices.at(-1) !== device) entry.devices.push(device);
+  return {
+    files,
+    parts: folders,
+    skipped: onDevices(sorted, ({ skipped }) => skipped),
+    unreadFields: onDevices(sorted, ({ unreadFields = [] }) => unreadFields),
+  };
+}
+
+/** Equal findings of several devices are listed once. */
+function onDevices<T extends object>(
+  devices: readonly DeviceFindings[],
+  select: (findings: Findings) => readonly T[],
+): OnDevices<T>[] {
+  const all = new Map<string, T & { readonly devices: string[] }>();
+  for (const findings of devices)
+    for (const each of select(findings)) {
+      const entry = getOrCreate(all, JSON.stringify(each), () => ({ ...each, devices: [] }));
+      if (entry.devices.at(-1) !== findings.device) entry.devices.push(findings.device);
     }
-  return { files, parts: folders, skipped: [...skipped.values()] };
+  return [...all.values()];
 }
 
 function merged(devices: readonly DeviceFindings[], limits: SubmissionLimits): readonly Merged[] {
@@ -88,12 +109,13 @@ function merged(devices: readonly DeviceFindings[], limits: SubmissionLimits): r
       const key = draft.head + draft.body;
       let group = open.get(key);
       if (!group || group.nodes + draft.nodes > limits.nodes || group.targets.length === SERVICE_LIMITS.targets) {
-        group = { draft, targets: [], nodes: 0 };
+        group = { draft, targets: [], omitted: new Map(), nodes: 0 };
         open.set(key, group);
         all.push(group);
       }
       group.targets.push(device);
       group.nodes += draft.nodes;
+      for (const path of draft.omitted ?? []) appendTo(group.omitted, path, device);
     }
   return all;
 }
@@ -104,7 +126,7 @@ function named(groups: readonly Merged[], taken: Iterable<string>): readonly Wri
   const numbers = new Map<string, number>();
   const byBase = grouped(groups, ({ draft }) => slug(`${draft.kind} ${draft.name}`));
   return [...byBase].flatMap(([base, variants]) =>
-    variants.map(({ draft, targets, nodes }) => {
+    variants.map(({ draft, targets, nodes, omitted: byPath }) => {
       const device = variants.length > 1 || targets.length === 1 ? `-${slug(targets[0] ?? "").slice(0, 30)}` : "";
       const withEnd = (end: string): string => slug(base.slice(0, NAME_LENGTH - end.length) + end);
       const first = withEnd(device);
@@ -113,7 +135,9 @@ function named(groups: readonly Merged[], taken: Iterable<string>): readonly Wri
       numbers.set(first, number);
       used.add(service);
       const { kind, name } = draft;
-      return { kind, name, service, targets, nodes, text: documentText(draft, service, targets) };
+      const omitted = [...byPath].map(([path, devices]) => ({ path, devices }));
+      const text = omittedComment(omitted, targets) + documentText(draft, service, targets);
+      return { kind, name, service, targets, omitted, nodes, text };
     }),
   );
 }
@@ -123,7 +147,13 @@ function filesOf(part: readonly Written[], folder: string | undefined, limits: S
     chunks(documents, [[sizeOf, limits.fileCharacters]]).map((chunk, index) => ({
       path: `${folder === undefined ? "" : `${folder}/`}${stem}${index === 0 ? "" : `.${String(index + 1)}`}.yaml`,
       text: chunk.map(({ text }) => text).join(SEPARATOR),
-      services: chunk.map(({ kind, name, service, targets }) => ({ service, kind, name, targets })),
+      services: chunk.map(({ kind, name, service, targets, omitted }) => ({
+        service,
+        kind,
+        name,
+        targets,
+        ...(omitted.length > 0 && { omitted }),
+      })),
     })),
   );
 }

@@ -1,6 +1,6 @@
 /**
  * Proves that documents change nothing on a device: their text goes through the reader, the compiler and the ownership
- * rules of `service put`. Documents that fail are dropped, and the rest are proved again.
+ * rules of `service put`. Documents that fail are dropped or replaced by their fallback, and the rest are proved again.
  */
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { appendTo } from "../../model/grouped.ts";
@@ -19,12 +19,20 @@ import { DesiredChange } from "../ownership/unsent-nodes.ts";
 import { waitingConditions } from "../resources/conditions.ts";
 import { differencesByService } from "./differences.ts";
 import { documentText } from "./document-text.ts";
-import { type Draft, type Findings, type Objection, type Proved, type Skipped, defect } from "./findings.ts";
+import { type Draft, type Objection, type Skipped, defect } from "./findings.ts";
 import { Owners, type PresentService } from "./owners.ts";
 
 export interface Candidate extends Draft {
   /** Paths of the subtrees in which another owner counts. */
   readonly nodes: readonly string[];
+  /** The body to try if `body` fails. */
+  readonly fallback?: string | undefined;
+}
+
+export interface Proof {
+  /** Each with the paths of the data nodes that it owns or depends on. */
+  readonly proved: readonly (Candidate & { readonly stated: readonly string[] })[];
+  readonly skipped: readonly Skipped[];
 }
 
 export interface DiscoveryTarget extends Omit<InstanceTarget, "desired" | "secrets" | "budget"> {
@@ -63,16 +71,16 @@ export function prove(
   candidates: readonly Candidate[],
   target: DiscoveryTarget,
   options: ProofOptions,
-): Promise<Findings> {
-  return new Proof(target, options).run(candidates);
+): Promise<Proof> {
+  return new Prover(target, options).run(candidates);
 }
 
-class Proof {
+class Prover {
   readonly #target: DiscoveryTarget;
   readonly #options: ProofOptions;
   readonly #owners: Owners;
   readonly #skipped: Skipped[] = [];
-  readonly #sizes = new Map<string, number>();
+  readonly #stated = new Map<string, readonly string[]>();
 
   constructor(target: DiscoveryTarget, options: ProofOptions) {
     this.#target = target;
@@ -80,7 +88,7 @@ class Proof {
     this.#owners = new Owners(target.desired, target.services);
   }
 
-  async run(candidates: readonly Candidate[]): Promise<Findings> {
+  async run(candidates: readonly Candidate[]): Promise<Proof> {
     const trials: Trial[] = [];
     const taken = new Set(this.#target.desired.links.map(({ service }) => service));
     for (const [index, candidate] of candidates.entries()) {
@@ -89,12 +97,10 @@ class Proof {
       while (taken.has(name)) name += "x";
       trials.push(...this.#read(candidate, name));
     }
-    const proved = (await this.#passing(trials)).map(
-      ({ name: service, candidate: { kind, name, head, body } }): Proved => ({
-        ...{ kind, name, head, body },
-        nodes: this.#sizes.get(service) ?? 0,
-      }),
-    );
+    const proved = (await this.#passing(trials)).map(({ name, candidate }) => ({
+      ...candidate,
+      stated: this.#stated.get(name) ?? [],
+    }));
     return { proved, skipped: this.#skipped };
   }
 
@@ -107,8 +113,7 @@ class Proof {
     });
     const result = read.kind === "ok" ? prepareInstances(known) : read;
     if (result.kind === "ok") return result.value.map((prepared) => ({ candidate, name, prepared }));
-    this.#skip(candidate, this.#objection("invalid", result.diagnostics));
-    return [];
+    return this.#failed(candidate, name, this.#objection("invalid", result.diagnostics));
   }
 
   /** The trials that pass together. An objection that names none of them is narrowed down by halving, once. */
@@ -124,10 +129,9 @@ class Proof {
         const left = await this.#passing(open.slice(0, half));
         return this.#passing([...left, ...(await this.#passing(open.slice(half)))], false);
       }
-      open = open.filter(({ name, candidate }) => {
-        const objection = isTraced ? objections.get(name) : first;
-        if (objection !== undefined) this.#skip(candidate, objection);
-        return objection === undefined;
+      open = open.flatMap((trial) => {
+        const objection = isTraced ? objections.get(trial.name) : first;
+        return objection === undefined ? trial : this.#failed(trial.candidate, trial.name, objection);
       });
     }
     return open;
@@ -146,9 +150,10 @@ class Proof {
     const byName = new Map(trials.map((trial) => [trial.name, trial]));
     const objections = new Map<string, Objection>();
     for (const put of puts) {
-      this.#sizes.set(
+      const yields = put.yields.get(target.id) ?? [];
+      this.#stated.set(
         put.name,
-        put.yields.get(target.id)?.filter(({ implied, exclusive }) => !implied && !exclusive).length ?? 0,
+        yields.flatMap(({ text, implied, exclusive }) => (implied || exclusive ? [] : text)),
       );
       const objection = this.#obstacle(put, byName.get(put.name));
       if (objection !== undefined) objections.set(put.name, objection);
@@ -244,8 +249,12 @@ class Proof {
     return { reason, message: [...new Set(lines)].join("; ") };
   }
 
-  #skip({ kind, name }: Candidate, objection: Objection): void {
-    this.#skipped.push({ kind, name, ...objection });
+  /** The trial of its fallback, if another body could pass. */
+  #failed({ fallback, ...candidate }: Candidate, service: string, objection: Objection): Trial[] {
+    if (fallback !== undefined && objection.reason !== "owned")
+      return this.#read({ ...candidate, body: fallback }, service);
+    this.#skipped.push({ kind: candidate.kind, name: candidate.name, ...objection });
+    return [];
   }
 }
 

@@ -1,13 +1,14 @@
 /** The objects that a family reads from a device, as resource documents that are still to be proved. */
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 import { formatInstancePath } from "../../model/path.ts";
-import { KINDS } from "../../resources/families.ts";
-import type { ModelFamily } from "../../resources/family.ts";
+import { KINDS, capabilitiesOf } from "../../resources/families.ts";
+import type { Found, ModelFamily } from "../../resources/family.ts";
 import { vlanRanges } from "../../resources/kinds/notation.ts";
+import { replaceableLists, valuesAt } from "../../resources/lists.ts";
 import { type DeviceConfig, readResources, subjectOf } from "../../resources/read-resources.ts";
 import type { StatusSubject } from "../../resources/status.ts";
 import { entriesOf, fieldText, isCollection } from "./document-text.ts";
-import { type Skipped, type Subject, defect } from "./findings.ts";
+import { type Skipped, type Subject, type UnreadField, defect } from "./findings.ts";
 import type { Candidate } from "./prove.ts";
 
 export interface ResourceSource {
@@ -23,32 +24,68 @@ export interface ReadObject extends Subject {
   readonly nodes: readonly string[];
 }
 
-export function readObjects(
-  kind: string,
-  { family, config, providerConfig }: ResourceSource,
-): { readonly objects: readonly ReadObject[]; readonly skipped: readonly Skipped[] } {
+export interface ReadObjects {
+  readonly objects: readonly ReadObject[];
+  readonly skipped: readonly Skipped[];
+  readonly unreadFields: readonly UnreadField[];
+  /** Of the objects that were read, and of those that were skipped. */
+  readonly subtrees: readonly string[];
+}
+
+export function readObjects(kind: string, { family, config, providerConfig }: ResourceSource): ReadObjects {
   const objects: ReadObject[] = [];
   const skipped: Skipped[] = [];
+  const unreadFields = fieldsOf({ kind, name: "" }, capabilitiesOf(family).get(kind)?.unsupported);
+  const subtrees: string[] = [];
   try {
     const { found, unread } = readResources(kind, family, config, providerConfig);
-    for (const each of unread) skipped.push({ kind, name: labelOf(each), reason: "unread", message: each.reason });
-    for (const { spec, nodes } of found.values()) {
+    for (const each of unread) {
+      skipped.push({ kind, name: labelOf(each), reason: "unread", message: each.reason });
+      for (const path of pathsOf(each)) subtrees.push(path);
+    }
+    for (const each of found.values()) {
+      const { spec } = each;
       const subject = { kind, name: labelOf(subjectOf(kind, spec)) };
+      const nodes = pathsOf(each);
+      for (const path of nodes) subtrees.push(path);
+      unreadFields.push(...fieldsOf(subject, each.unreadFields));
       const parsed = KINDS.get(kind)?.schema.safeParse(spec, PLAIN_MESSAGES);
       const issues = parsed?.error?.issues.map(({ path, message }) => `${["spec", ...path].join(".")}: ${message}`);
       if (issues !== undefined) skipped.push({ ...subject, reason: "invalid", message: issues.join("; ") });
-      else objects.push({ ...subject, spec: parsed?.data, nodes: nodes.map(({ path }) => formatInstancePath(path)) });
+      else objects.push({ ...subject, spec: parsed?.data, nodes });
     }
   } catch (error) {
     skipped.push({ kind, name: "", ...defect(error) });
   }
-  return { objects, skipped };
+  return { objects, skipped, unreadFields, subtrees };
+}
+
+function pathsOf({ nodes }: Pick<Found, "nodes">): string[] {
+  return nodes.map(({ path }) => formatInstancePath(path));
+}
+
+function fieldsOf(subject: Subject, reasons: Readonly<Record<string, string>> = {}): UnreadField[] {
+  return Object.entries(reasons).map(([field, message]) => ({ ...subject, field, message }));
 }
 
 export function resourceCandidate({ kind, name, spec, nodes }: ReadObject): Candidate {
   const short = written(spec, "without-empty-lists");
   const isValid = KINDS.get(kind)?.schema.safeParse(short).success === true;
-  return { kind, name, nodes, head: fieldText("kind", kind), body: fieldText("spec", isValid ? short : written(spec)) };
+  const stated = isValid ? short : written(spec);
+  const specText = fieldText("spec", stated);
+  const [body = specText, fallback] = exclusiveValues(kind, stated).map(
+    (each) => fieldText("exclusive", each) + specText,
+  );
+  return { kind, name, nodes, head: fieldText("kind", kind), body, fallback };
+}
+
+/** The values of `exclusive` to try, in order. None for a spec without lists. */
+function exclusiveValues(kind: string, spec: unknown): readonly boolean[] {
+  const known = KINDS.get(kind);
+  const fields = known === undefined ? [] : replaceableLists(known);
+  if (!fields.some((field) => valuesAt(spec, field).some(Array.isArray))) return [];
+  // `true` would also claim that the device has no other object of the kind.
+  return fields.includes("name") ? [false] : [true, false];
 }
 
 function labelOf({ name, vrf }: StatusSubject): string {

@@ -47,7 +47,7 @@ async function discover({ session, args, options }: CommandCall<DiscoverOptions>
     replies.push(await session.api.call("GET /v1/devices/:device/discovery", { params: { device: id }, query }));
   }
   const taken = (await session.api.call("GET /v1/services")).map(({ name }) => name);
-  const { files, parts, skipped } = mergeFindings(replies, taken);
+  const { files, parts, skipped, unreadFields } = mergeFindings(replies, taken);
   await writeNewFiles(options.out, files);
   const report: DiscoveryReport = {
     devices: devices.map(({ name }) => name),
@@ -55,6 +55,7 @@ async function discover({ session, args, options }: CommandCall<DiscoverOptions>
     submissions:
       files.length === 0 ? [] : parts.length === 0 ? [options.out] : parts.map((part) => join(options.out, part)),
     skipped,
+    unreadFields,
     drifted: devices.filter(hasDrift).map(({ name }) => name),
   };
   session.result(report, () => discoveryLines(report));

@@ -5,7 +5,7 @@ import type { Difference } from "../../../services/discovery/findings.ts";
 import type { DiscoveredFile, Discovery } from "../../../services/discovery/merge-findings.ts";
 
 /** The `--json` output of `tenure discover`. */
-export interface DiscoveryReport extends Pick<Discovery, "skipped"> {
+export interface DiscoveryReport extends Pick<Discovery, "skipped" | "unreadFields"> {
   readonly devices: readonly string[];
   readonly files: readonly Omit<DiscoveredFile, "text">[];
   /** The directories to put, one at a time. */
@@ -14,16 +14,24 @@ export interface DiscoveryReport extends Pick<Discovery, "skipped"> {
   readonly drifted: readonly string[];
 }
 
-export function discoveryLines({ devices, files, submissions, skipped, drifted }: DiscoveryReport): TextLine[] {
+export function discoveryLines(report: DiscoveryReport): TextLine[] {
+  const { devices, files, submissions, skipped, unreadFields, drifted } = report;
   const services = files.flatMap((file) => file.services);
   const objects = services.reduce((sum, { targets }) => sum + targets.length, 0);
   const left = skipped.reduce((sum, each) => sum + each.devices.length, 0);
+  const partial = services.filter(({ omitted }) => omitted !== undefined).length;
   const found = `${counted(objects, "object")} on ${counted(devices.length, "device")}`;
   const sections: TextLine[][] = [
     files.map((file) => `Wrote ${file.path} (${counted(file.services.length, "service")})`),
     skipped.length === 0 ? [] : [{ style: "heading", text: "Skipped:" }, ...skipped.flatMap(skippedLines)],
+    unreadFields.length === 0 ? [] : [{ style: "heading", text: "Fields not read:" }, ...unreadFields.map(unreadLine)],
     drifted.length === 0 ? [] : [{ style: "warning", text: driftWarning(drifted) }],
-    [`Discovered ${found} as ${counted(services.length, "service")}; ${left} skipped.`],
+    [
+      `Discovered ${found} as ${counted(services.length, "service")}; ${left} skipped.`,
+      ...(partial === 0
+        ? []
+        : [`Settings without a field are named in a comment above ${counted(partial, "document")}.`]),
+    ],
     submissions.length === 0
       ? []
       : [
@@ -46,6 +54,10 @@ function skippedLines({ devices, kind, name, message, differences = [] }: Discov
     `  ${namesOf(devices)}: ${subject === "" ? "" : `${subject}: `}${message}`,
     ...differences.map(differenceLine),
   ];
+}
+
+function unreadLine({ devices, kind, name, field, message }: Discovery["unreadFields"][number]): TextLine {
+  return `  ${namesOf(devices)}: ${`${kind} ${name}`.trim()}: ${field}: ${message}`;
 }
 
 function differenceLine({ change, path, before, after }: Difference): TextLine {

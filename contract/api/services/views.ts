@@ -253,8 +253,13 @@ export const deviceDiscovery = schemaOf<Findings & { readonly device: string; re
         head: z.string().describe("The YAML lines of the document before `name` and `targets`."),
         body: z.string().describe("The YAML lines after them."),
         nodes: z.int().describe("The number of data nodes that it owns or depends on."),
+        omitted: strings.optional().describe("Paths of the configuration in the object that no document states."),
       }),
     ),
+    unreadFields: z
+      .array(z.object({ ...subjectShape, field: z.string(), message: z.string() }))
+      .optional()
+      .describe("Fields that could not be read. Without a name, that holds for every object of the kind."),
     skipped: z.array(
       z.object({
         ...subjectShape,

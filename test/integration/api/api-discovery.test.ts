@@ -77,6 +77,7 @@ test("finds instances of a stored definition, and refuses what it cannot look fo
     ],
     submissions: [out],
     skipped: [],
+    unreadFields: [],
     drifted: [],
   } satisfies DiscoveryReport);
   expect(await readFile(join(out, "mtu.yaml"), "utf8")).toContain("parameters:\n  port: a/1\n  mtu: 9000\n");

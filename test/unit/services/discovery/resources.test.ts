@@ -1,12 +1,15 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import { SMALL_MODULES } from "../../../../bench/plan/small-modules.ts";
+import { discoveryLines } from "../../../../client/cli/services/discovery-text.ts";
 import { compileYang } from "../../../../model/yang/compile-yang.ts";
 import { FAMILIES, capabilitiesOf } from "../../../../resources/families.ts";
 import type { Capability } from "../../../../resources/family.ts";
 import type { InterfaceSpec } from "../../../../resources/kinds/interface.ts";
+import { treeView } from "../../../../resources/mapping/tree-view.ts";
+import { documentText } from "../../../../services/discovery/document-text.ts";
 import type { Findings } from "../../../../services/discovery/findings.ts";
 import { mergeFindings } from "../../../../services/discovery/merge-findings.ts";
-import { resourceCandidate } from "../../../../services/discovery/resource-candidates.ts";
+import { readObjects, resourceCandidate } from "../../../../services/discovery/resource-candidates.ts";
 import { ResourceLab, resource } from "../../../support/resources/lab.ts";
 import { valueOf } from "../../../support/results.ts";
 
@@ -130,9 +133,63 @@ test("a fingerprint that a family reads as text is not written", async () => {
   expect(JSON.stringify(found)).not.toContain("HIDDEN");
 });
 
+test("case 335: a document with lists is exclusive, so that a put deletes an entry that was added since", async () => {
+  const dns = (...addresses: string[]): object =>
+    resource("DNS", "dns", { servers: addresses.map((address) => ({ address })) });
+  const lab = await imported(dns("192.0.2.1"), port("eth0"), port("eth1", { ipv4: ["10.0.0.1/31"] }));
+  const before = lab.text();
+  const { proved } = await lab.discover();
+  expect(proved.map(({ body }) => body.split("\n")[0])).toEqual(["spec:", "exclusive: true", "exclusive: true"]);
+  const documents = proved.map((draft, index) => documentText(draft, `found-${index}`, ["r1"])).join("---\n");
+  await lab.put([dns("192.0.2.66")]);
+  lab.forgetServices();
+  await lab.put(documents);
+  expect(lab.text()).toBe(before);
+});
+
+test("a list that is not read whole is not exclusive", async () => {
+  const lab = await imported(
+    port("eth0", { ipv4: ["10.0.0.1/31", "10.0.0.3/31"] }),
+    port("eth1", { ipv4: ["10.0.1.1/31"] }),
+  );
+  misread(({ ipv4 }) => ({ ipv4: ipv4.slice(0, 1) }));
+  const { proved, skipped } = await lab.discover();
+  expect(skipped).toEqual([]);
+  expect(proved.map(({ body }) => body.split("\n")[0])).toEqual(["exclusive: false", "exclusive: true"]);
+});
+
+test("a User does not claim the other users", () => {
+  const spec = { name: "noc", sshKeys: ["ssh-rsa AAAA"] };
+  const { body, fallback } = resourceCandidate({ kind: "User", name: "noc", spec, nodes: [] });
+  expect([body.split("\n")[0], fallback]).toEqual(["exclusive: false", undefined]);
+});
+
+test("fields that a family or an object does not show are listed once for all devices", async () => {
+  const lab = await imported(port("eth0"));
+  const read = interfaces.read.bind(interfaces);
+  const spy = vi
+    .spyOn(interfaces, "read")
+    .mockImplementation((request) =>
+      read(request).map((each) => ({ ...each, unreadFields: { mtu: "a template sets it" } })),
+    );
+  onTestFinished(() => spy.mockRestore());
+  const found = await lab.discover({ kinds: ["Interface"] });
+  const { unreadFields, skipped } = mergeFindings(
+    ["r1", "r2"].map((device) => ({ device, ...found })),
+    [],
+  );
+  const report = { devices: ["r1", "r2"], files: [], submissions: [], drifted: [], skipped, unreadFields };
+  expect(discoveryLines(report)).toContain("  r1, r2: Interface eth0: mtu: a template sets it");
+  const junos = FAMILIES.find(({ name }) => name === "junos")!;
+  const config = { schema, desired: treeView(lab.tree()) };
+  expect(readObjects("SNMP", { family: junos, config, providerConfig: {} }).unreadFields).toMatchObject([
+    { kind: "SNMP", name: "", field: "communities" },
+  ]);
+});
+
 test("a spec is written with VLAN ranges and without empty lists", () => {
   const spec = { name: "1", ipv4: [], vrf: undefined, switchport: { mode: "trunk", vlans: [5, 10, 11, 12] } };
   expect(resourceCandidate({ kind: "Interface", name: "1", spec, nodes: [] }).body).toBe(
-    'spec:\n  name: "1"\n  switchport: { mode: trunk, vlans: [5, 10-12] }\n',
+    'exclusive: true\nspec:\n  name: "1"\n  switchport: { mode: trunk, vlans: [5, 10-12] }\n',
   );
 });

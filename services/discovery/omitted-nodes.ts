@@ -1,0 +1,66 @@
+/** Finds the configuration in an object that no document states. */
+import { appendTo, getOrCreate } from "../../model/grouped.ts";
+import { type Item, isConfigured } from "../../model/item.ts";
+import { listPathText, parentPathText, schemaPathOf, subtreeRoots } from "../../model/path.ts";
+import { parseInstancePath } from "../../model/paths/parse-path.ts";
+import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import { schemaAlong } from "../../plan/schema-along.ts";
+import type { DesiredDevice } from "../desired-state.ts";
+
+export interface StatedConfig {
+  readonly schema: Schema;
+  readonly desired: DesiredDevice;
+  readonly isSecret: (node: DataSchemaNode) => boolean;
+  /** The subtrees of all objects of the device, with or without a document. */
+  readonly subtrees: readonly string[];
+  /** The nodes that the discovered documents own or depend on. */
+  readonly stated: Iterable<string>;
+}
+
+/**
+ * By subtree: the highest nodes in it that contain nothing stated, owned or of another object. Defaults and copies of
+ * keys do not count. The paths have no values, and end before a secret key.
+ */
+export function omittedNodes(config: StatedConfig): ReadonlyMap<string, readonly string[]> {
+  const { schema, desired, subtrees, stated } = config;
+  const roots = new Set(subtrees.filter((path) => path !== "/"));
+  const owned = desired.links.flatMap(({ path, relation, absent }) => (relation === "owns" && !absent ? path : []));
+  const covered = new Set<string>();
+  for (const paths of [roots, stated, owned])
+    for (let path of paths)
+      for (; path !== "/" && !covered.has(path); path = parentPathText(path)) covered.add(path).add(listPathText(path));
+
+  const schemas = new Map<string, DataSchemaNode | undefined>();
+  const schemaOf = (path: string): DataSchemaNode | undefined =>
+    getOrCreate(schemas, schemaPathOf(path), () => {
+      const parsed = parseInstancePath(schema, path);
+      return parsed.kind === "ok" ? schemaAlong(schema, parsed.value.path).at(-1) : undefined;
+    });
+  const hasSecretKey = (path: string): boolean => {
+    const node = path.endsWith("]") ? schemaOf(path) : undefined;
+    return node?.kind === "list" ? node.keys.some(config.isSecret) : node?.kind === "leaf-list";
+  };
+
+  const omitted = new Map<string, string[]>();
+  const listed = new Set<string>();
+  for (const [path, { item }] of desired.items) {
+    if (covered.has(path) || !isConfigured(item)) continue;
+    const above = subtreeRoots(path);
+    const root = above.find((each) => roots.has(each));
+    if (root === undefined || isImplied(item, schemaOf(path))) continue;
+    const highest = above.filter((each) => each !== "/" && !covered.has(each)).at(-1) ?? path;
+    const secret = subtreeRoots(highest).filter(hasSecretKey).at(-1);
+    const shown = secret === undefined ? highest : listPathText(secret);
+    if (!listed.has(shown)) appendTo(omitted, root, shown);
+    listed.add(shown);
+  }
+  return omitted;
+}
+
+/** A leaf with its default value, or one that repeats a key of its entry, as OpenConfig's do. */
+function isImplied(item: Item, node: DataSchemaNode | undefined): boolean {
+  if (item.kind !== "leaf" || node?.kind !== "leaf") return false;
+  if (item.value.kind === "plain" && item.value.text === node.defaultText) return true;
+  const entry = node.parent?.parent;
+  return entry?.kind === "list" && entry.keys.some(({ type }) => type.kind === "leafref" && type.target() === node);
+}
