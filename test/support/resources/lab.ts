@@ -45,6 +45,8 @@ export class ResourceLab {
   #compiled: readonly PreparedInstance[] = [];
   /** Of the last accepted change. */
   warnings: readonly string[] = [];
+  /** The fields that those warnings are about, such as `spec.servers`. */
+  warnedFields: readonly string[] = [];
   explanations: readonly Explanation[] = [];
 
   constructor(schema: Schema, metadata: DeviceMetadata = {}) {
@@ -188,6 +190,7 @@ export class ResourceLab {
     const { body, warnings = [], explanations } = valueOf(this.#propose(changes));
     this.#state = acceptBody(this.#state, body);
     this.warnings = warnings.map(({ message }) => message);
+    this.warnedFields = warnings.map(({ path }) => path);
     this.explanations = explanations;
   }
 
@@ -199,7 +202,7 @@ export class ResourceLab {
       metadata: this.#metadata,
       desired: this.#state.devices.get("r1"),
       isSecret: ({ schemaPath }) =>
-        /(?:password|password\/.*:text|authentication-key|password-hashed|secret|community|text-name)$/u.test(
+        /(?:password|password\/.*:text|authentication-key|password-hashed|secret|snmp.*community|text-name)$/u.test(
           schemaPath,
         ),
       secrets: { seal: ({ type, text }) => Promise.resolve({ kind: "sealed", type, keyId: "test", hmac: text }) },

@@ -5,26 +5,32 @@ import type { FamilyCase } from "../family-suite.ts";
 import { SampleEdits, samplesOf } from "./sample-edits.ts";
 import { Tally } from "./tally.ts";
 
-const GIVEN_RUNS = process.env["TENURE_EDIT_RUNS"];
-const RUNS = Number(GIVEN_RUNS ?? runCount(1, 40));
+/** Full runs. Without any, each kind gets a brief one. */
+const RUNS = Number(process.env["TENURE_EDIT_RUNS"] ?? runCount(0, 10));
 
 export function editSuite(set: FamilyCase): void {
-  describe.runIf(GIVEN_RUNS !== undefined)("edits", () => {
+  describe.runIf(RUNS > 0)("edits", () => {
     const total = new Tally();
     let edits: SampleEdits;
     beforeAll(async () => {
       edits = await SampleEdits.of(set);
     });
     afterAll(() => {
-      if (GIVEN_RUNS !== undefined) process.stdout.write(total.report(set.title));
+      if (RUNS > 0) process.stdout.write(total.report(set.title));
     });
 
     test.each([...new Set(samplesOf(set).map(({ kind }) => kind))])("%s", async (kind) => {
       const tally = new Tally(total);
-      for (let run = 0; run < RUNS; run += 1) await edits.run(kind, `${testSeed()} ${run}`, tally);
+      for (let run = 0; run < Math.max(RUNS, 1); run += 1)
+        await edits.run(kind, `${testSeed()} ${run}`, tally, RUNS === 0);
       if (tally.violations().length > 0) expect.fail(`seed ${testSeed()}\n${tally.violations().join("\n")}`);
-      const { exact, warned, refused } = tally.counts;
-      expect(refused, tally.report(kind)).toBeLessThan(exact + warned);
+      // A removal is never refused.
+      expect(tally.counts.exact + tally.counts.warned, tally.report(kind)).toBeGreaterThan(Math.max(RUNS, 1));
+    });
+
+    test("refusals are the exception", () => {
+      const { exact, warned, refused } = total.counts;
+      expect(refused, total.report(set.title)).toBeLessThanOrEqual((exact + warned) / 4);
     });
   });
 }

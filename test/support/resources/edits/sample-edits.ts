@@ -1,4 +1,5 @@
 /** Seeded edits of resources of every kind, on the configuration that the samples of a family give. */
+import { createHash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { validateTree } from "../../../../model/validation/validate-tree.ts";
 import { KINDS, familyOf } from "../../../../resources/families.ts";
@@ -10,6 +11,7 @@ import { ResourceLab, resource } from "../lab.ts";
 import { compileSet } from "../module-set.ts";
 import { NAMING, type Sample, policyService, samplesFor } from "../samples.ts";
 import { drawSetting } from "./draw-setting.ts";
+import { editAdopted, exclusiveFor } from "./edit-adopted.ts";
 import { type Spec, comparable, readingOf } from "./read-back.ts";
 import { type Shape, namesOn, shapeOf, valueAt, withValue } from "./shapes.ts";
 import { drawEdits } from "./spec-edits.ts";
@@ -44,20 +46,20 @@ export class SampleEdits {
     this.#full = full;
   }
 
-  /** One run of each property. */
-  async run(kind: string, seed: string, tally: Tally): Promise<void> {
-    const random = new Random(
-      [...`${kind} ${seed}`].reduce((hash, each) => Math.imul(hash, 31) + each.codePointAt(0)!, 7),
-    );
-    await tally.guard(() => this.#adopted(kind, random, tally));
-    await tally.guard(() => this.#created(kind, random, tally));
-    await this.#exclusive(kind, random, tally);
+  /** One run of each property. A brief run makes one edit of an adopted object, and skips one of the others or both. */
+  async run(kind: string, seed: string, tally: Tally, isBrief = false): Promise<void> {
+    const digest = createHash("sha256").update(`${this.#set.title} ${kind} ${seed}`).digest();
+    const random = new Random(digest.readUInt32BE());
+    const extra = random.below(4);
+    await tally.guard(() => this.#adopted(kind, random, tally, isBrief));
+    if (!isBrief || extra === 0) await tally.guard(() => this.#created(kind, random, tally));
+    if (!isBrief || extra === 1) await this.#exclusive(kind, random, tally);
   }
 
   /** Discovers and adopts an object with settings that have no field, then tries each operation on it. */
-  async #adopted(kind: string, random: Random, tally: Tally): Promise<void> {
+  async #adopted(kind: string, random: Random, tally: Tally, isBrief: boolean): Promise<void> {
     const sample = this.#sample(kind, random);
-    const shape = shapeOf(kind, namesOn(this.#full, sample));
+    const shape = shapeOf(kind, namesOn(this.#full, sample), this.#set.lacks);
     const key = keyOf(kind, sample);
     const { lab, settings } = this.#decorated(await this.#grown(kind, sample, shape, random), kind, key, random);
     const { proved, skipped } = await lab.discover({ kinds: [kind] });
@@ -65,41 +67,25 @@ export class SampleEdits {
     const adopted = new Trial(lab, kind, this.#set, settings);
     adopted.require(draft !== undefined, "an object that is read is discovered", lab, [JSON.stringify(skipped)]);
     await adopted.adopt(draft!);
-    await tally.guard(() => {
-      tally.count(adopted.fork().remove());
-    });
-    for (const first of drawEdits(kind, adopted.spec, shape, this.#set.lacks ?? [], random))
-      await tally.guard(async () => {
-        const trial = adopted.fork();
-        const mode = random.of([true, true, false, "unset"] as const);
-        const put = async ({ spec, label }: { spec: Spec; label: string }): Promise<void> => {
-          const exclusive = exclusiveFor(kind, spec, mode);
-          tally.count(await trial.put(spec, { label, exclusive, isOneItem: true }), trial.refusal);
-        };
-        await put(first);
-        const next = random.below(4);
-        if (next === 0) tally.count(trial.remove());
-        const seconds = next === 1 ? drawEdits(kind, trial.spec, shape, this.#set.lacks ?? [], random) : [];
-        if (seconds.length > 0) await put(random.of(seconds));
-      });
+    await editAdopted(adopted, { shape, random, tally, isBrief });
   }
 
   /** Put A and then B reads as B alone, and removing the service leaves nothing. */
   async #created(kind: string, random: Random, tally: Tally): Promise<void> {
     const start = await this.#without(kind);
     const sample = this.#sample(kind, random);
-    const shape = shapeOf(kind, namesOn(start, sample));
+    const shape = shapeOf(kind, namesOn(start, sample), this.#set.lacks);
     const [edited, direct] = [new Trial(start, kind, this.#set), new Trial(start, kind, this.#set)];
-    const mode = random.of([true, false, "unset"] as const);
+    const mode = random.of([true, false, undefined]);
     const put = async (trial: Trial, spec: Spec, label: string): Promise<boolean> => {
-      const outcome = await trial.put(spec, { label, exclusive: exclusiveFor(kind, spec, mode) });
+      const outcome = await trial.put(spec, { label, exclusive: exclusiveFor(kind, spec, shape, mode) });
       tally.count(outcome, trial.refusal);
       return outcome !== "refused";
     };
     // The surroundings of an Interface have the ports of the LAG, and so the LAG's own interface.
     if (readingOf(start, kind).has(keyOf(kind, sample)) || !(await put(edited, sample, "create"))) return;
     for (let left = 2; left > 0; left -= 1) {
-      const edits = drawEdits(kind, edited.spec, shape, this.#set.lacks ?? [], random);
+      const edits = drawEdits(kind, edited.spec, shape, random);
       if (edits.length === 0) break;
       const { spec, label } = random.of(edits);
       await put(edited, spec, label);
@@ -116,17 +102,11 @@ export class SampleEdits {
   /** The document has one item of each of the device's lists and a new one: `true` replaces the list, `false` adds. */
   async #exclusive(kind: string, random: Random, tally: Tally): Promise<void> {
     const sample = this.#sample(kind, random);
-    const shape = shapeOf(kind, namesOn(this.#full, sample));
+    const shape = shapeOf(kind, namesOn(this.#full, sample), this.#set.lacks);
     const present = readingOf(this.#full, kind).get(keyOf(kind, sample)) as Spec;
     const lists = Object.entries(shape.lists ?? {}).flatMap(([path, list]) => {
       const items = valueAt(present, path);
-      const [add] = drawEdits(
-        kind,
-        present,
-        { lists: { [path]: { items: list.items } } },
-        this.#set.lacks ?? [],
-        random,
-      );
+      const [add] = drawEdits(kind, present, { lists: { [path]: { items: list.items } } }, random);
       if (!Array.isArray(items) || items.length === 0 || add?.operation !== "add") return [];
       const all = valueAt(add.spec, path) as unknown[];
       const spec = withValue(
@@ -134,16 +114,22 @@ export class SampleEdits {
         path,
         all.filter((each) => each !== items.at(-1)),
       );
-      return { path, spec, added: WHOLE_LISTS.has(path) ? spec : add.spec };
+      // `exclusive` leaves the other attachments of an ACL alone.
+      return {
+        path,
+        spec,
+        replaced: path === "attach" ? add.spec : spec,
+        added: WHOLE_LISTS.has(path) ? spec : add.spec,
+      };
     });
     if (lists.length === 0) return;
-    const { path, spec, added } = random.of(lists);
+    const { path, spec, replaced, added } = random.of(lists);
     for (const exclusive of kind === "User" ? [false] : [true, false])
       await tally.guard(async () => {
         // Where an added item goes in an ordered list is the family's choice.
         const trial = new Trial(this.#full, kind, { ...this.#set, ignoresOrder: !exclusive && !WHOLE_LISTS.has(path) });
         const label = `on ${JSON.stringify(valueAt(present, path))}, put`;
-        tally.count(await trial.put(spec, { label, exclusive, reads: exclusive ? spec : added }), trial.refusal);
+        tally.count(await trial.put(spec, { label, exclusive, reads: exclusive ? replaced : added }), trial.refusal);
       });
   }
 
@@ -157,9 +143,7 @@ export class SampleEdits {
   async #grown(kind: string, sample: Spec, shape: Shape, random: Random): Promise<ResourceLab> {
     let spec = sample;
     for (let left = random.below(4); left > 0; left -= 1)
-      spec =
-        drawEdits(kind, spec, shape, this.#set.lacks ?? [], random).find(({ operation }) => operation === "add")
-          ?.spec ?? spec;
+      spec = drawEdits(kind, spec, shape, random).find(({ operation }) => operation === "add")?.spec ?? spec;
     const lab = this.#full.fork();
     if (spec === sample || (await refusalOf(lab, [resource(kind, "grown", spec)])) !== undefined) return this.#full;
     lab.forgetServices();
@@ -231,15 +215,6 @@ async function labWith(start: ResourceLab, samples: readonly Sample[]): Promise<
   lab.forgetServices();
   return lab;
 }
-
-/** `exclusive` needs a list, and on a User it would claim all users. */
-export function exclusiveFor(kind: string, spec: Spec, mode: boolean | "unset"): boolean | undefined {
-  const lists = Object.keys(shapeOf(kind, NO_NAMES).lists ?? {});
-  if (mode === "unset" || !lists.some((path) => Array.isArray(valueAt(spec, path)))) return undefined;
-  return mode && kind !== "User";
-}
-
-const NO_NAMES = { routed: [], unused: [], addresses: [], vlans: [], vrfs: [], policies: [], prefixLists: [] };
 
 function keyOf(kind: string, spec: Spec): string {
   return resourceKey(kind, KINDS.get(kind)!.schema.parse(spec));

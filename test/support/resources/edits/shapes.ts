@@ -63,8 +63,11 @@ const servers = (...addresses: string[]): Spec[] => addresses.map((address) => (
 const SERVERS = servers("192.0.2.71", "192.0.2.72", "2001:db8::73");
 const sshKey = (end: string): string => `ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAACQDBAgMEBQYH${end}==`;
 
-/** Values that do not fit the rest of a spec, such as addresses of the other IP version, are dropped by its schema. */
-export function shapeOf(kind: string, names: Names): Shape {
+/**
+ * Without the fields in `lacks`. Values that do not fit the rest of a spec, such as addresses of the other IP version,
+ * are dropped by its schema.
+ */
+export function shapeOf(kind: string, names: Names, lacks: readonly string[] = []): Shape {
   const sourceAddress = [...names.addresses, NONE];
   const ospfInterfaces = names.routed.map((name) => ({ name }));
   const shapes: Record<string, Shape> = {
@@ -221,7 +224,9 @@ export function shapeOf(kind: string, names: Names): Shape {
   };
   const shape = shapes[kind];
   if (shape === undefined) throw new RangeError(`add the fields of ${kind} to shapes.ts`);
-  return shape;
+  const supported = <T>(all: Readonly<Record<string, T>> = {}): Record<string, T> =>
+    Object.fromEntries(Object.entries(all).filter(([path]) => !lacks.includes(`${kind}.${path.split(".")[0]!}`)));
+  return { fields: supported(shape.fields), lists: supported(shape.lists) };
 }
 
 export function valueAt(spec: unknown, path: string): unknown {

@@ -10,18 +10,16 @@ export type Operation = (typeof OPERATIONS)[number];
 
 export interface Edit {
   readonly operation: Operation;
-  /** The top-level field. */
-  readonly field: string;
   /** Such as `delete servers[1]`. */
   readonly label: string;
   readonly spec: Spec;
 }
 
-/** One valid edit for each operation that has any. `lacks` are fields that the device cannot express. */
-export function drawEdits(kind: string, spec: Spec, shape: Shape, lacks: readonly string[], random: Random): Edit[] {
+/** One valid edit for each operation that has any. */
+export function drawEdits(kind: string, spec: Spec, shape: Shape, random: Random): Edit[] {
   const { schema } = KINDS.get(kind)!;
   const present = schema.safeParse(spec).data;
-  const all = editsOf(spec, shape, random).filter(({ field }) => !lacks.includes(`${kind}.${field}`));
+  const all = editsOf(spec, shape, random);
   return OPERATIONS.flatMap((operation) => {
     const open = all.filter((each) => each.operation === operation);
     while (open.length > 0) {
@@ -36,7 +34,6 @@ export function drawEdits(kind: string, spec: Spec, shape: Shape, lacks: readonl
 function editsOf(spec: Spec, { fields = {}, lists = {} }: Shape, random: Random): Edit[] {
   const edit = (operation: Operation, path: string, label: string, value: unknown): Edit => ({
     operation,
-    field: path.split(".")[0]!,
     label: `${operation} ${path}${label}`,
     spec: withValue(spec, path, value),
   });

@@ -17,10 +17,11 @@ export class Tally {
     this.#total = total;
   }
 
-  count(outcome: Outcome, refusal = ""): void {
+  count(outcome: Outcome, refusal = ""): Outcome {
     this.counts[outcome] += 1;
     if (outcome === "refused") note(this.#refusals, refusal.split("\n")[0]!.replaceAll(/\d+/gu, "N"), refusal);
     this.#total?.count(outcome, refusal);
+    return outcome;
   }
 
   /** A broken law ends the steps, but not the test. */

@@ -55,7 +55,7 @@ export class Trial {
   lab: ResourceLab;
   /** Why the last put was refused. */
   refusal = "";
-  readonly #kind: string;
+  readonly kind: string;
   readonly #limits: Limits;
   /** Paths of settings without a field, besides the nodes that no service has a link to. */
   readonly #settings: readonly string[];
@@ -64,7 +64,7 @@ export class Trial {
 
   constructor(start: ResourceLab, kind: string, limits: Limits, settings: readonly string[] = []) {
     this.lab = start.fork();
-    this.#kind = kind;
+    this.kind = kind;
     this.#limits = limits;
     this.#settings = settings;
     this.#steps = settings.map((path) => `with ${nodeText(start.desired.items.get(path)!.item)}`);
@@ -77,7 +77,7 @@ export class Trial {
 
   /** Another trial that has made the same steps. */
   fork(): Trial {
-    const copy = new Trial(this.lab, this.#kind, this.#limits, this.#settings);
+    const copy = new Trial(this.lab, this.kind, this.#limits, this.#settings);
     copy.#steps = [...this.#steps];
     copy.#spec = this.#spec;
     return copy;
@@ -99,7 +99,7 @@ export class Trial {
   async put(spec: Spec, { label, exclusive, isOneItem = false, reads = spec }: PutOptions): Promise<Outcome> {
     const before = this.lab;
     const after = before.fork();
-    const documents = [resource(this.#kind, SERVICE, escaped(spec), exclusive === undefined ? {} : { exclusive })];
+    const documents = [resource(this.kind, SERVICE, escaped(spec), exclusive === undefined ? {} : { exclusive })];
     const step = `${label}${exclusive === undefined ? "" : ` (exclusive: ${exclusive})`}: ${JSON.stringify(spec)}`;
     const refusal = (await refusalOf(after, documents)) ?? newFindings(before, after, this.#limits)[0];
     if (refusal !== undefined) {
@@ -108,17 +108,17 @@ export class Trial {
     }
     this.#steps.push(step);
     this.lab = after;
-    const warnings = warningsOf(this.lab);
+    const { warnings } = after;
     this.#steps.push(...warnings.map((each) => `warning: ${each}`));
     const previous = this.#spec;
     this.#spec = spec;
-    this.#checkReading(reads, previous, before, warnings);
+    this.#checkReading(reads, previous, before);
     const changes = changesOf(before, this.lab);
     const lost = this.#lostSettings(before, changes).filter((path) => !isNamed(path, warnings));
     this.require(lost.length === 0, "a lost setting is named in a warning", before, lost);
     if (isOneItem) this.#checkOtherEntries(before, changes);
-    if (warnings.length === 0 && !(exclusive === true && this.#kind === "User"))
-      this.#checkOtherObjects(before, RELATED[this.#kind] ?? []);
+    if (warnings.length === 0 && !(exclusive === true && this.kind === "User"))
+      this.#checkOtherObjects(before, RELATED[this.kind] ?? []);
     const again = this.lab.fork();
     const second = await refusalOf(again, documents);
     this.require(second === undefined, "a second put is accepted", before, [second ?? ""]);
@@ -133,12 +133,12 @@ export class Trial {
     this.#steps.push("remove the service");
     this.lab.remove(SERVICE);
     const named = (kind: string): string[] =>
-      (this.lab.explanations ?? []).flatMap((each) => (each.kind === kind ? each.path : []));
+      this.lab.explanations.flatMap((each) => (each.kind === kind ? each.path : []));
     const [kept, deleted] = [named("kept"), [...named("swept"), ...named("removed")]];
     const lost = this.#lostSettings(before, changesOf(before, this.lab));
     const silent = lost.filter((path) => !deleted.some((root) => isAtOrBelow(path, root)));
     this.require(silent.length === 0, "a removal lists each setting that it deletes", before, silent);
-    if (DELETED_WHOLE.has(this.#kind) && kept.length === 0)
+    if (DELETED_WHOLE.has(this.kind) && kept.length === 0)
       this.require(this.read() === undefined, "a removal deletes the object", before);
     // An item that stays keeps all its values.
     for (const field of ["servers", "nextHops", "communities"]) {
@@ -153,7 +153,7 @@ export class Trial {
 
   /** The object, as its family reads it. */
   read(lab: ResourceLab = this.lab): unknown {
-    return readingOf(lab, this.#kind).get(resourceKey(this.#kind, this.#parsed(this.spec)));
+    return readingOf(lab, this.kind).get(resourceKey(this.kind, this.#parsed(this.spec)));
   }
 
   /** `before` is the lab with which the message compares the present one. */
@@ -164,7 +164,7 @@ export class Trial {
     throw new Violation(law, [...this.#steps, ...shown, ...details.map((each) => `! ${each}`)]);
   }
 
-  #checkReading(spec: Spec, previous: Spec | undefined, before: ResourceLab, warnings: readonly string[]): void {
+  #checkReading(spec: Spec, previous: Spec | undefined, before: ResourceLab): void {
     const read = this.read();
     const versions = { wanted: this.#parsed(spec), previous: previous && this.#parsed(previous), read };
     // An omitted list is left alone, although its schema makes it an empty one.
@@ -172,13 +172,16 @@ export class Trial {
       if (spec[field] === undefined && Array.isArray(value))
         versions.wanted = withValue(versions.wanted, field, undefined);
     const { lossy = [], ignoresOrder = false } = this.#limits;
-    const isLossy = (field: string): boolean => lossy.includes(`${this.#kind}.${field}`);
+    const isLossy = (field: string): boolean => lossy.includes(`${this.kind}.${field}`);
     // Of a lossy list only the order is lost.
     const isExcused = (path: string): boolean => {
       const [field = ""] = path.split(".");
-      return (isLossy(field) && !Array.isArray(spec[field])) || warnings.some((each) => each.includes(`spec.${field}`));
+      return (
+        (isLossy(field) && !Array.isArray(spec[field])) ||
+        this.lab.warnedFields.some((each) => each.startsWith(`spec.${field}`))
+      );
     };
-    const hasOrder = (path: string): boolean => isOrdered(this.#kind, path) && !ignoresOrder && !isLossy(path);
+    const hasOrder = (path: string): boolean => isOrdered(this.kind, path) && !ignoresOrder && !isLossy(path);
     const wrong = differences(hasOrder, versions).filter((path) => !isExcused(path));
     this.require(wrong.length === 0, `it reads back as the document (${wrong.join(", ")})`, before, [
       `read ${JSON.stringify(read)}`,
@@ -189,8 +192,8 @@ export class Trial {
         (spec[field] ?? previous?.[field]) === undefined &&
         !isExcused(field) &&
         !isDeepStrictEqual(
-          comparable(this.#kind, valueAt(earlier, field) ?? []),
-          comparable(this.#kind, valueAt(read, field) ?? []),
+          comparable(this.kind, valueAt(earlier, field) ?? []),
+          comparable(this.kind, valueAt(read, field) ?? []),
         ),
     );
     this.require(touched.length === 0, `an omitted field stays (${touched.join(", ")})`, before, [
@@ -218,7 +221,7 @@ export class Trial {
         if (items.get(at)?.item.kind === "entry" && !isInDeleted) entries.add(at);
       }
     const crowded = [...grouped([...entries], listPathText)].filter(([, all]) => all.length > ENTRIES_AN_EDIT);
-    if (KINDS.get(this.#kind)?.isFilter === true)
+    if (KINDS.get(this.kind)?.isFilter === true)
       this.require(
         crowded.length === 0,
         "the other entries stay",
@@ -228,11 +231,11 @@ export class Trial {
   }
 
   #checkOtherObjects(before: ResourceLab, related: readonly string[]): void {
-    const own = resourceKey(this.#kind, this.#parsed(this.spec));
+    const own = resourceKey(this.kind, this.#parsed(this.spec));
     for (const kind of [...KINDS.keys()].filter((each) => !related.includes(each))) {
       const after = readingOf(this.lab, kind);
       for (const [key, spec] of readingOf(before, kind)) {
-        if (isDeepStrictEqual(spec, after.get(key)) || (kind === this.#kind && key === own)) continue;
+        if (isDeepStrictEqual(spec, after.get(key)) || (kind === this.kind && key === own)) continue;
         // The helper policies and unit interfaces of a family come and go with the resource.
         if (!after.has(key) && String(valueAt(spec, "name")).startsWith("tenure-")) continue;
         this.require(false, `another object stays (${kind})`, before, [
@@ -243,7 +246,7 @@ export class Trial {
   }
 
   #parsed(spec: Spec): Spec {
-    return KINDS.get(this.#kind)!.schema.parse(spec) as Spec;
+    return KINDS.get(this.kind)!.schema.parse(spec) as Spec;
   }
 }
 
@@ -314,10 +317,6 @@ function isKeyCopy({ path }: Item): boolean {
 function isNamed(path: string, warnings: readonly string[]): boolean {
   const names = schemaPathOf(path).split("/").slice(2).map(localName);
   return warnings.some((each) => names.slice(-4).some((name) => name !== "config" && each.includes(name)));
-}
-
-function warningsOf(lab: ResourceLab): string[] {
-  return (lab.warnings ?? []).map((each: unknown) => (typeof each === "string" ? each : JSON.stringify(each)));
 }
 
 /** Puts the documents. The lab reports a refusal as a plain Error. */
