@@ -43,11 +43,11 @@ const patterns = Object.assign(
   { code: "patterns" },
 );
 
-const validators = new WeakMap<DefinitionDocument, Result<ValidateFunction>>();
+const validators = new WeakMap<DefinitionDocument["parameters"], Result<ValidateFunction>>();
 
-/** Compiled once a definition. Error: `definition-schema`. */
+/** Compiled once a schema. Error: `definition-schema`. */
 export function parameterSchema(definition: DefinitionDocument): Result<ValidateFunction> {
-  return getOrCreate(validators, definition, () => compileSchema(definition));
+  return getOrCreate(validators, definition.parameters, () => compileSchema(definition));
 }
 
 /** Only asked whether a schema is one: to compile the schema of schemas takes far longer than any of these. */

@@ -118,11 +118,14 @@ export function providerConfigsOf(definitions: readonly DefinitionDocument[]): R
   );
 }
 
+/** One object, so that all resource documents share its validator. */
+const NO_PARAMETERS = { type: "object", properties: {} };
+
 export function emptyDefinition(value: PositionedValue): Omit<DefinitionDocument, "name" | "version"> {
   const { position } = value;
   return {
     kind: "definition",
-    parameters: { type: "object", properties: {} },
+    parameters: NO_PARAMETERS,
     parametersPosition: position,
     rules: [],
     position,
