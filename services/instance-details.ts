@@ -92,6 +92,8 @@ export interface DeviceResources {
 export interface PreviousResource extends ResourceSummary {
   /** Output of the kind's schema. */
   readonly spec: unknown;
+  /** The lists that it gave with `exclusive: true`. */
+  readonly replaced?: readonly string[] | undefined;
 }
 
 export interface ResourceSummary {

@@ -39,10 +39,15 @@ async function revertedLinks(put: PutInstance, { documents, choice }: PutSources
   if (revert.isRepaired) return then.filter(({ device }) => choice.repairs(put.name, device));
   const stated = [...put.yields].flatMap(([device, all]) => all.map(({ text }) => ({ device, path: text })));
   const known = new Set([...then, ...stated].map(linkedNode));
-  const restored = ownedIn(await store.linksOf(renames.get(put.name) ?? put.name)).filter(
-    (link) => !link.implied && !link.absent && !known.has(linkedNode(link)) && !put.waitingOn?.has(link.device),
+  const owned = ownedIn(await store.linksOf(renames.get(put.name) ?? put.name)).filter(
+    (link) => !link.implied && !link.absent && !put.waitingOn?.has(link.device),
   );
-  const errors = restored.slice(0, 20).map(
+  const dropped = [...(put.edits ?? [])].flatMap(([device, edits]) =>
+    edits.flatMap(({ drops }) => drops.map((path) => ({ device, path }))),
+  );
+  const restored = new Map([...owned, ...dropped].map((each) => [linkedNode(each), each]));
+  for (const each of known) restored.delete(each);
+  const errors = [...restored.values()].slice(0, 20).map(
     ({ device, path }): Diagnostic => ({
       code: "revert-conflict",
       severity: "error",

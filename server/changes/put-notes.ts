@@ -1,10 +1,11 @@
 /** The last stage of a put: what its plan says besides the changes. */
 import { compareText } from "../../model/compare-text.ts";
-import { formatPlace } from "../../model/diagnostic.ts";
+import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
 import { getOrCreate, grouped } from "../../model/grouped.ts";
 import { isWithin, listPathText, parentPathText, subtreeRoots } from "../../model/path.ts";
 import type { Difference } from "../../plan/documents/difference.ts";
 import { valueToJson } from "../../plan/documents/node-json.ts";
+import { counted } from "../../plan/text/value-text.ts";
 import type { DeviceId, Inconsistency } from "../../services/desired-state.ts";
 import { overridesOf } from "../../services/overrides/overrides.ts";
 import { requirementText } from "../../services/ownership/draft/list-order.ts";
@@ -18,6 +19,7 @@ import type { PutDocuments } from "./put-documents.ts";
 
 /** Of each service and decision. */
 const SHOWN_NODES = 10;
+const SHOWN_NOTICES = 200;
 
 export async function putNotes(
   documents: PutDocuments,
@@ -42,14 +44,25 @@ export async function putNotes(
     ),
     notCorrected: merged([...(await described(documents, left)), ...drift], choice),
     undone: merged([...(await described(documents, undone)), ...choice.undone], choice),
-    notices: warnings.map(
-      ({ message, places, remedy = "" }) => `${places.map(formatPlace).join(", ")}: ${message}; ${remedy}.`,
-    ),
+    notices: noticesOf([...warnings, ...(proposal.warnings ?? [])]),
   };
   return {
     ...(unchanged.length > 0 && { unchanged: { services: unchanged.length, devices: theirs.length, unread } }),
     ...Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)),
   };
+}
+
+function noticesOf(warnings: readonly Diagnostic[]): readonly string[] {
+  const shown = warnings
+    .slice(0, SHOWN_NOTICES)
+    .map(
+      ({ message, places, remedy }) =>
+        `${places.map(formatPlace).join(", ")}: ${[message, remedy ?? []].flat().join("; ")}.`,
+    );
+  const more = warnings.length - shown.length;
+  return more === 0
+    ? shown
+    : [...shown, `${counted(more, "more warning")} about the documents; put fewer at a time to see them.`];
 }
 
 type Override = Inconsistency & { readonly service: string };

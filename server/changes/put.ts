@@ -4,7 +4,7 @@ import type { ProposalFinding, SubmissionDocument } from "../../contract/documen
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isSelector, selectDevices } from "../../model/device-selector.ts";
-import { formatPlace } from "../../model/diagnostic.ts";
+import { type Result, formatPlace } from "../../model/diagnostic.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
 import { emptyInstanceWarning } from "../../services/compile/empty-instance.ts";
 import type { CompileOptions, PreparedInstance } from "../../services/compile/prepare-instances.ts";
@@ -13,7 +13,7 @@ import type { DesiredState } from "../../services/desired-state.ts";
 import { withOrigins } from "../../services/documents/origins.ts";
 import { writtenTargets } from "../../services/nested/nested-targets.ts";
 import { definitionsIn } from "../../services/nested/parts.ts";
-import { type Change, type PutInstance, proposeInSteps } from "../../services/ownership/propose.ts";
+import { type Change, type Proposal, type PutInstance, proposeInSteps } from "../../services/ownership/propose.ts";
 import { Allocator } from "../../services/pools/allocator.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
 import { literalWarnings } from "../services/service-secrets.ts";
@@ -30,7 +30,7 @@ import { holdersAfterSplits } from "./put-splits.ts";
 import { targetFinder } from "./put-targets.ts";
 import { providerConfigs } from "./resources/provider-configs.ts";
 import { includableServices } from "./resources/retry-options.ts";
-import { retryWaiting, waitingWarnings } from "./resources/retry-waiting.ts";
+import { retryWaiting, waitingWarnings, withoutRefusedRetries } from "./resources/retry-waiting.ts";
 
 /** Each stage reports all its errors. The scope and the guards follow in `proposals.ts`, as for every change. */
 export async function compilePut(
@@ -42,13 +42,14 @@ export async function compilePut(
   const choice = await chooseChanges(documents, terms);
   const compiled = await compileChanges(context, documents, choice, terms);
   const proposed = await proposeChanges(context, documents, choice, compiled);
-  const warnings = [...compiled.warnings, ...resourceWarnings(proposed)];
-  return { ...proposed, warnings, terms: await putNotes(documents, choice, proposed.proposal) };
+  return { ...proposed, warnings: compiled.warnings, terms: await putNotes(documents, choice, proposed.proposal) };
 }
 
 interface CompiledChanges {
   readonly state: DesiredState;
   readonly changes: readonly Change[];
+  /** The names of the waiting instances among them. */
+  readonly retried: ReadonlySet<string>;
   readonly warnings: readonly ProposalFinding[];
 }
 
@@ -78,6 +79,7 @@ async function compileChanges(
     canonicalText: (json) => canonicalText(json as object),
     breathe: () => setImmediate(),
     providerConfigs: await providerConfigs(store, definitions),
+    repairs: choice.repairs,
   };
   const sources = await poolSources(context, store, {
     given: definitions,
@@ -121,33 +123,28 @@ async function compileChanges(
     ...emptyWarnings(state, puts),
     ...selectorWarnings(prepared, records),
   ];
-  return { state, changes, warnings };
+  return { state, changes, retried: new Set(retried.map(({ name }) => name)), warnings };
 }
 
 function proposeChanges(
   context: CompileContext,
   { store, instances, definitions, writes }: PutDocuments,
   { repairs, alsoRead }: PutChoice,
-  { state: narrow, changes }: CompiledChanges,
+  { state: narrow, changes, retried }: CompiledChanges,
 ): Promise<Pick<CompiledSubmission, "state" | "proposal">> {
   const submitted = new Map(instances.map(({ written }) => [written.name, written.position]));
   return proposeNarrowly(store, narrow, async (state) => {
     const options = { repairs, alsoRead, submitted, linksElsewhere: await linksElsewhere(store, state, changes) };
-    const steps = proposeInSteps(state, await schemasFor(context, state), changes, writes, options);
-    return withNestedBasis(orRefuse(await inTurns(steps)), definitions, { store, state });
+    const schemas = await schemasFor(context, state);
+    const propose = (all: readonly Change[]): Promise<Result<Proposal>> =>
+      inTurns(proposeInSteps(state, schemas, all, writes, options));
+    const result = await propose(changes);
+    const ready = withoutRefusedRetries(changes, retried, result);
+    return withNestedBasis(orRefuse(ready.length < changes.length ? await propose(ready) : result), definitions, {
+      store,
+      state,
+    });
   });
-}
-
-function resourceWarnings({
-  state,
-  proposal,
-}: Pick<CompiledSubmission, "state" | "proposal">): readonly ProposalFinding[] {
-  return (proposal.warnings ?? []).map((each) => ({
-    ...each,
-    name: state.devices.get(each.device)?.name ?? each.device,
-    code: "resource",
-    severity: "warning",
-  }));
 }
 
 function emptyWarnings({ devices }: DesiredState, puts: readonly PutInstance[]): readonly ProposalFinding[] {

@@ -12,24 +12,27 @@ const MAX_SHOWN = 3;
 
 /** The values by device, or the errors. An error that several devices share is reported once, with their names. */
 export function byDevice<T>(results: readonly DeviceResult<T>[]): Result<ReadonlyMap<DeviceId, T>> {
-  const values = new Map<DeviceId, T>();
-  const errors = new Map<string, { readonly diagnostic: Diagnostic; readonly devices: string[] }>();
-  for (const { id, device, result } of results) {
-    if (result.kind === "ok") values.set(id, result.value);
-    for (const diagnostic of result.kind === "ok" ? [] : result.diagnostics) {
+  const errors = mergedDiagnostics(
+    results.map(({ device, result }) => [device, result.kind === "ok" ? [] : result.diagnostics]),
+  );
+  if (errors.length > 0) return failure(errors);
+  return ok(new Map(results.flatMap(({ id, result }) => (result.kind === "ok" ? [[id, result.value]] : []))));
+}
+
+/** Takes diagnostics by device name. */
+export function mergedDiagnostics(all: readonly (readonly [string, readonly Diagnostic[]])[]): readonly Diagnostic[] {
+  const distinct = new Map<string, { readonly diagnostic: Diagnostic; readonly devices: string[] }>();
+  for (const [device, diagnostics] of all)
+    for (const diagnostic of diagnostics) {
       const key = JSON.stringify([diagnostic.code, diagnostic.message, diagnostic.places]);
-      const known = errors.get(key);
-      if (known === undefined) errors.set(key, { diagnostic, devices: [device] });
+      const known = distinct.get(key);
+      if (known === undefined) distinct.set(key, { diagnostic, devices: [device] });
       else if (known.devices.at(-1) !== device) known.devices.push(device);
     }
-  }
-  if (errors.size === 0) return ok(values);
-  return failure(
-    [...errors.values()].map(({ diagnostic, devices }) => ({
-      ...diagnostic,
-      message: `on ${namesOf(devices)}: ${diagnostic.message}`,
-    })),
-  );
+  return [...distinct.values()].map(({ diagnostic, devices }) => ({
+    ...diagnostic,
+    message: `on ${namesOf(devices)}: ${diagnostic.message}`,
+  }));
 }
 
 export function namesOf(names: readonly string[]): string {

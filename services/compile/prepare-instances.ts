@@ -7,6 +7,7 @@ import { checkParameters } from "../documents/parameters.ts";
 import type { SecretKeeper } from "./secret-values.ts";
 import type { ReadRules } from "../../plan/device/profile/read-rules.ts";
 import type { DefinitionDocument, InstanceDocument, ProviderConfig } from "../documents/document-types.ts";
+import type { Repairs } from "../ownership/apply-changes.ts";
 import type { Change } from "../ownership/propose.ts";
 import type { PreviousResource } from "../instance-details.ts";
 import type { Allocator } from "../pools/allocator.ts";
@@ -71,6 +72,8 @@ export interface ResourceOptions {
   readonly alongside?: readonly Change[];
   /** By device id, the resources of each instance's last put. Without them, no item counts as deleted from a list. */
   readonly previous?: ReadonlyMap<string, ReadonlyMap<DeviceId, readonly PreviousResource[]>>;
+  /** Default: every put repairs. */
+  readonly repairs?: Repairs;
   /** Default: the target's present labels and variables. */
   readonly metadataOf?: (target: InstanceTarget) => DeviceMetadata;
 }

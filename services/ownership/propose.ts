@@ -27,7 +27,8 @@ import { type DeviceDraft, draftsOf, writtenPaths } from "./draft/device-draft.t
 import type { Explanation } from "./explanation.ts";
 import { type Judged, judgedBy } from "./judged.ts";
 import { missingParents } from "./checks/missing-parents.ts";
-import { type ResourceWarning, readBack } from "../resources/read-back.ts";
+import { mergedDiagnostics } from "../compile/device-results.ts";
+import { readBack } from "../resources/read-back.ts";
 import { judgedPaths } from "../status.ts";
 import { type DeviceChange, type Repairs, applyChanges, changesOn, effectiveYields } from "./apply-changes.ts";
 import { type DeviceRequest, type DeviceWish, type Effect, effectOf, wishOf } from "./device-wish.ts";
@@ -46,7 +47,7 @@ export interface Proposal {
   /** One for each of these devices. */
   readonly wishes: readonly DeviceWish[];
   /** Of resources. */
-  readonly warnings?: readonly ResourceWarning[];
+  readonly warnings?: readonly Diagnostic[];
 }
 
 export type ProposeDiagnosticCode = "conflict" | "unknown-service" | "parent-missing" | DependencyDiagnosticCode;
@@ -114,11 +115,20 @@ export function* proposeInSteps(
     options;
   const broken = brokenDocuments(statuses, drafts, submitted, onDevices);
   if (broken.length > 0) return failure(broken);
-  const readings = yield* mapInSteps(drafts, ([id, draft]) => readBack(draft, on(id), applied.get(id)?.explanations));
-  const [differing, warnings] = [readings.flatMap((each) => each.errors), readings.flatMap((each) => each.warnings)];
+  const findings = mergedDiagnostics(
+    yield* mapInSteps(drafts, ([id, draft]) => [
+      draft.base.name,
+      readBack(draft, on(id), applied.get(id)?.explanations),
+    ]),
+  );
+  const differing = findings.filter(({ severity }) => severity === "error");
   if (differing.length > 0) return failure(differing);
   const repairOnly = read.flatMap(([id, { isRequested }]) => (isRequested || !repairs ? [] : id));
-  return ok({ ...proposal, ...(repairOnly.length > 0 && { repairOnly }), ...(warnings.length > 0 && { warnings }) });
+  return ok({
+    ...proposal,
+    ...(repairOnly.length > 0 && { repairOnly }),
+    ...(findings.length > 0 && { warnings: findings }),
+  });
 }
 
 export function propose(...request: Parameters<typeof proposeInSteps>): Result<Proposal> {

@@ -84,14 +84,15 @@ async function compileDevice(
   resources: readonly ExpandedResource[],
   changes: readonly Change[],
   target: InstanceTarget,
-  { providerConfigs = new Map(), inputLog, previous: lastPuts }: ResourceOptions,
+  { providerConfigs = new Map(), inputLog, previous: lastPuts, repairs }: ResourceOptions,
 ): Promise<Result<readonly InstanceOnDevice[]>> {
   const { id: device, schema, readRules, desired = { items: new Map(), links: [] } } = target;
   const family = familyOf(readRules === undefined ? [...schema.roots.values()] : managedRoots(schema, readRules));
   if (family === undefined) return allOk(resources.slice(0, 1).map(noFamily));
   const previous = new Map(resources.map(({ service }) => [service, lastPuts?.get(service)?.get(device) ?? []]));
+  const isRepaired = (service: string): boolean => repairs === undefined || repairs(service, device) !== undefined;
   const mapped = mapDevice(
-    { resources, replaced: replacedOn(device, changes), previous, desired },
+    { resources, replaced: replacedOn(device, changes), previous, isRepaired, desired },
     { target, family, providerConfigs },
   );
   if (mapped.kind === "error") return mapped;

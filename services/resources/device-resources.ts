@@ -2,18 +2,17 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type Diagnostic, type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
-import { isWithin } from "../../model/path.ts";
 import { KINDS } from "../../resources/families.ts";
 import { cachedReader } from "../../resources/read-resources.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
-import type { DesiredDevice, ServiceLink } from "../desired-state.ts";
+import type { DesiredDevice } from "../desired-state.ts";
 import type { PreviousResource } from "../instance-details.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
-import { optionalValuesEqual } from "../ownership/draft/device-draft.ts";
 import { carriedSettings } from "./carried-settings.ts";
 import { SubmissionView } from "./desired-view.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
+import { initialNodes } from "./initial-nodes.ts";
 import { createdNodes, leavingNodes, pathsAndAncestors } from "./leaving-nodes.ts";
 import { Starts } from "./resource-edit.ts";
 import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
@@ -25,6 +24,7 @@ export interface DeviceSubmission {
   readonly replaced: ReadonlyMap<string, readonly Yield[]>;
   /** By instance. */
   readonly previous: ReadonlyMap<string, readonly PreviousResource[]>;
+  readonly isRepaired: (service: string) => boolean;
   readonly desired: Pick<DesiredDevice, "items" | "links">;
 }
 
@@ -49,13 +49,13 @@ export function mapDevice(submission: DeviceSubmission, context: MappingContext)
  * no mapping relies on a node, or is obstructed by one, that the same put deletes.
  */
 function mapEdits(submission: DeviceSubmission, context: MappingContext): Result<readonly MappedResource[]> {
-  const { resources, replaced, previous, desired } = submission;
+  const { resources, replaced, desired } = submission;
   const { family, target } = context;
   const [schema, services] = [target.schema, new Set(replaced.keys())];
   const viewWithout = (hidden: Iterable<string>): SubmissionView =>
     new SubmissionView(schema, desired, new Set(hidden), services);
   const links = desired.links.filter(({ service }) => services.has(service));
-  const starts = new Starts({ family, resources, previous, links, config: { schema, desired: viewWithout([]) } });
+  const starts = new Starts({ ...submission, family, links, config: { schema, desired: viewWithout([]) } });
   function* mapWithout(hidden: readonly string[]): Generator<MappedResource> {
     const view = viewWithout(hidden);
     for (const yields of replaced.values()) view.add(yields);
@@ -87,42 +87,6 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
   }
   const errors = mapped.flatMap(errorsOf);
   return errors.length > 0 ? failure(errors) : ok(withDeletedItems(mapped, submission, context));
-}
-
-/**
- * A mapping writes some nodes only into a new entry, such as the severity of a new log server. They stay for as long as
- * a first put of the document, `fresh`, would write them as they are.
- */
-function initialNodes(
-  fresh: readonly MappedResource[],
-  links: readonly ServiceLink[],
-): (mapped: MappedResource) => MappedResource {
-  const byResource = new Map(fresh.map(({ resource, yields }) => [resource, yields]));
-  const own = new Map(
-    (fresh.length === 0 ? [] : links).flatMap((link) =>
-      link.relation === "owns" && !link.absent ? [[link.path, link]] : [],
-    ),
-  );
-  return (mapped) => {
-    const initial = byResource.get(mapped.resource);
-    if (initial === undefined) return mapped;
-    const stated = new Set(mapped.yields.flatMap(({ text, relation }) => (relation === "owns" ? text : [])));
-    const deleted = new Set([
-      ...mapped.yields.flatMap(({ text, absent, exclusive }) => (absent && !exclusive ? text : [])),
-      ...(mapped.edit?.drops ?? []),
-    ]);
-    const staying = initial.filter(
-      ({ text, value, relation, absent, once }) =>
-        relation === "owns" &&
-        !absent &&
-        !once &&
-        own.has(text) &&
-        optionalValuesEqual(own.get(text)?.value, value) &&
-        !stated.has(text) &&
-        !isWithin(text, deleted),
-    );
-    return { ...mapped, yields: [...mapped.yields, ...staying] };
-  };
 }
 
 /** In the order of the kinds. A resource whose precondition fails is deferred for as long as others make progress. */

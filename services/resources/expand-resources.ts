@@ -1,7 +1,8 @@
 /** Evaluates the `resources` of a definition for one device. */
-import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
+import { type PositionedValue, roundedData } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, allOk, failure, mapOk } from "../../model/diagnostic.ts";
 import { KINDS } from "../../resources/families.ts";
+import { replaceableLists, valuesAt } from "../../resources/lists.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
 import { type DataTemplate, readDataTemplate } from "../compile/data-template.ts";
 import { scopeOn } from "../compile/expression.ts";
@@ -27,6 +28,8 @@ export interface ExpandedResource {
   /** The spec with its expressions filled in, for positions. */
   readonly source: PositionedValue;
   readonly spec: unknown;
+  /** Of an exclusive resource: the lists that it gives. */
+  readonly replaced: readonly string[] | undefined;
   readonly summary: ResourceSummary;
   readonly chain?: Chain;
 }
@@ -82,6 +85,11 @@ function checked(service: string, rule: ResourceRule, source: PositionedValue): 
     rule,
     source,
     spec,
+    // The spec cannot tell an omitted list from an empty one, but its source can.
+    replaced:
+      rule.exclusive === true
+        ? replaceableLists(kind).filter((field) => valuesAt(roundedData(source), field).length > 0)
+        : undefined,
     summary: { kind: rule.kind, ...kind.identify(spec) },
   }));
 }

@@ -17,7 +17,10 @@ export function previousResources(
       if (preconditions !== undefined) return [device, previous];
       const expanded = stored && target && expandResources(stored, target);
       const all = expanded?.kind === "ok" ? expanded.value : [];
-      return [device, all.map(({ summary, spec }, index) => ({ ...resources[index], ...summary, spec }))];
+      return [
+        device,
+        all.map(({ summary, spec, replaced }, index) => ({ ...resources[index], ...summary, spec, replaced })),
+      ];
     }),
   );
 }

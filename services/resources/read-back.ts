@@ -1,12 +1,11 @@
 /** Reads each resource back from the result of a put. A fault in a mapping then refuses the put. */
-import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
+import type { Diagnostic } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { isWithin } from "../../model/path.ts";
 import { KINDS } from "../../resources/families.ts";
 import type { ResourceNote } from "../../resources/mapping/mapping.ts";
 import { type ResourceReader, cachedReader, objectIn } from "../../resources/read-resources.ts";
 import { type SpecDifference, specDifferences } from "../../resources/spec-differences.ts";
-import type { DeviceId } from "../desired-state.ts";
 import type { DeviceChange } from "../ownership/apply-changes.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import type { Explanation } from "../ownership/explanation.ts";
@@ -14,27 +13,15 @@ import { SubmissionView } from "./desired-view.ts";
 import { pathsAndAncestors } from "./leaving-nodes.ts";
 import { lossWarnings } from "./lost-settings.ts";
 import type { ResourceEdit } from "./resource-edit.ts";
-import { fieldOf, labelOf, positionOf, resourceError } from "./resource-yields.ts";
+import { resourceError, resourceWarning } from "./resource-yields.ts";
 
-export interface ResourceWarning {
-  readonly device: DeviceId;
-  /** The field, such as `spec.servers`. */
-  readonly path: string;
-  readonly message: string;
-}
-
-export interface ReadBack {
-  readonly errors: readonly Diagnostic[];
-  readonly warnings: readonly ResourceWarning[];
-}
-
-/** Needs a draft with the changes applied. */
+/** Needs a draft with the changes applied. Returns errors and warnings. */
 export function readBack(
   draft: DeviceDraft,
   changes: readonly DeviceChange[],
   explanations: readonly Explanation[] = [],
-): ReadBack {
-  const [errors, warnings]: [Diagnostic[], ResourceWarning[]] = [[], []];
+): readonly Diagnostic[] {
+  const found: Diagnostic[] = [];
   const readers = new Map<DeviceChange | undefined, ResourceReader>();
   const lost = lossWarnings(draft);
   for (const change of changes)
@@ -52,20 +39,17 @@ export function readBack(
         ? { refusals: [], notes: [] }
         : verdictOn(edit, object, keepers);
       for (const { field, message } of refusals)
-        errors.push({
+        found.push({
           ...resourceError(resource, {
             ...{ reason: "ReadBackDiffers", field },
-            message: `on ${draft.base.name} the result would not be as written: ${message}`,
+            message: `the result would not be as written: ${message}`,
           }),
           remedy: "change the document, or first change that configuration with tenure set or tenure delete",
         });
-      for (const { field, message } of [...edit.warnings, ...notes, ...lost(edit)]) {
-        const source = formatPlace({ kind: "source", position: positionOf(resource, field) });
-        const text = `${source}: ${labelOf(resource)}: ${message}`;
-        warnings.push({ device: draft.base.device, path: fieldOf(field), message: text });
-      }
+      for (const note of [...edit.warnings, ...notes, ...laterItems(edit), ...lost(edit)])
+        found.push(resourceWarning(resource, note));
     }
-  return { errors, warnings };
+  return found;
 }
 
 /** A service's overridden nodes are read as it states them. The plan lists those overrides itself. */
@@ -134,6 +118,16 @@ function verdictOn(
       .filter(isKept)
       .map(({ field, message }) => ({ field, message: `${message}, because service ${services.join(", ")} needs it` })),
   };
+}
+
+/** A watched list reports them as overrides instead. */
+function laterItems({ resource: { rule, replaced = [] }, unlisted }: ResourceEdit): readonly ResourceNote[] {
+  return unlisted
+    .filter((field) => replaced.includes(field) && KINDS.get(rule.kind)?.lists?.[field]?.isWatched !== true)
+    .map((field) => ({
+      field,
+      message: `${field} has items that were added after the last put; --repair deletes them`,
+    }));
 }
 
 /** The other services that keep a node which this one gives up. */

@@ -47,6 +47,7 @@ export interface StartSources {
   readonly config: DeviceConfig;
   readonly resources: readonly ExpandedResource[];
   readonly previous: ReadonlyMap<string, readonly PreviousResource[]>;
+  readonly isRepaired: (service: string) => boolean;
   /** Of the services that the put replaces. */
   readonly links: readonly ServiceLink[];
 }
@@ -72,7 +73,7 @@ export class Starts {
   }
 
   #find({ service, summary }: ExpandedResource, resource: Resource): Start {
-    const { spec, providerConfig, replaced = [] } = resource;
+    const { spec, providerConfig } = resource;
     const kind = KINDS.get(resource.kind);
     if (kind === undefined) throw new RangeError(`unknown kind ${resource.kind}`);
     const byObject = getOrCreate(this.#previous, service, () =>
@@ -81,6 +82,9 @@ export class Starts {
     const recorded = byObject.get(objectKey(summary)) ?? [];
     const next = (this.#next.get(objectKey(summary)) ?? []).map((each) => each.spec);
     const changed = recorded.map((each) => each.spec).filter((each) => !next.some((one) => isSameSpec(one, each)));
+    // An item that came into a list after the document replaced it is a later decision.
+    const settled = this.#sources.isRepaired(service) ? [] : recorded.flatMap((each) => each.replaced ?? []);
+    const replaced = (resource.replaced ?? []).filter((field) => !settled.includes(field));
     const present = objectIn(this.read(resource.kind, providerConfig), resource.kind, spec);
     const dropped = droppedItems(kind, { next, previous: changed, present: present?.spec, replaced });
     const unlisted = (present?.spec === undefined ? [] : replaceableLists(kind)).filter((field) => {

@@ -1,14 +1,13 @@
 /** Turns one resource into yields, and the errors of its family into diagnostics with positions. */
-import { positionAt, roundedData } from "../../codec/yaml/read-yaml.ts";
+import { positionAt } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, mapOk, ok } from "../../model/diagnostic.ts";
 import { parentPathText, segmentKey } from "../../model/path.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import { KINDS } from "../../resources/families.ts";
 import type { ModelFamily } from "../../resources/family.ts";
-import { replaceableLists, valuesAt } from "../../resources/lists.ts";
 import { mapResource } from "../../resources/map-resource.ts";
 import { type ResourceReader, objectIn } from "../../resources/read-resources.ts";
-import type { ConfigView, MappingOutput, ResourceItem } from "../../resources/mapping/mapping.ts";
+import type { ConfigView, MappingOutput, ResourceItem, ResourceNote } from "../../resources/mapping/mapping.ts";
 import type { ResourceError } from "../../resources/mapping/errors.ts";
 import { checkedReference } from "../compile/secret-reference.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
@@ -61,7 +60,7 @@ export function resourceYields(
   if (config.kind === "error")
     return { service, resource, summary, yields: [], errors: config.diagnostics, preconditions: [] };
   const providerConfig = config.value;
-  const request = { kind, spec, providerConfig, exclusive, replaced: replacedLists(resource) };
+  const request = { kind, spec, providerConfig, exclusive, replaced: resource.replaced };
   const start = starts.of(resource, request);
   const { origin, present, before, dropped, unlisted, earlierItems } = start;
   const remaining = origin === "adopted" ? objectIn(read(kind, providerConfig), kind, spec) : undefined;
@@ -85,7 +84,7 @@ export function resourceYields(
     errors: terminal.length > 0 ? terminal : results.flatMap((each) => (each.kind === "error" ? each.diagnostics : [])),
     preconditions: errors.map(({ field, message }) => ({
       message: `${within}${labelOf(resource)}: ${message}`,
-      field: fieldOf(field),
+      field: fieldName(stepsOf(field)),
       position: positionOf(resource, field),
     })),
     edit: {
@@ -101,14 +100,12 @@ function wholeItem(item: ResourceItem): ResourceItem {
   return isEntry && item.relation === "owns" && item.absent !== true ? { ...item, scope: "subtree" } : item;
 }
 
-/** The spec cannot tell an omitted list from an empty one, but its source can. */
-function replacedLists({ rule, source }: ExpandedResource): readonly string[] | undefined {
-  const kind = rule.exclusive === true ? KINDS.get(rule.kind) : undefined;
-  return kind && replaceableLists(kind).filter((field) => valuesAt(roundedData(source), field).length > 0);
-}
-
 export function resourceError(resource: ExpandedResource, { reason, field, message }: ResourceError): Diagnostic {
   return specError(reason, stepsOf(field), positionOf(resource, field), `${labelOf(resource)}: ${message}`);
+}
+
+export function resourceWarning(resource: ExpandedResource, note: ResourceNote): Diagnostic {
+  return { ...resourceError(resource, { ...note, reason: "InvalidArgument" }), code: "resource", severity: "warning" };
 }
 
 function yieldOf(
@@ -148,11 +145,7 @@ function inListedOrder(yields: readonly Yield[]): Yield[] {
   });
 }
 
-export function fieldOf(field: string): string {
-  return fieldName(stepsOf(field));
-}
-
-export function labelOf({ summary }: ExpandedResource): string {
+function labelOf({ summary }: ExpandedResource): string {
   return `${summary.kind} ${summary.name}`.trimEnd();
 }
 
@@ -160,6 +153,6 @@ function stepsOf(field: string): string[] {
   return field === "" ? [] : field.split(".");
 }
 
-export function positionOf({ source, rule }: ExpandedResource, field: string): SourcePosition {
+function positionOf({ source, rule }: ExpandedResource, field: string): SourcePosition {
   return field === "" ? rule.position : positionAt(source, stepsOf(field));
 }

@@ -91,7 +91,7 @@ export async function compileOffline(
   const findings = compliance.flatMap(({ diagnostics }) => diagnostics);
   const refusals = findings.filter(({ severity }) => severity === "error");
   if (refusals.length > 0) throw refusal(refusals);
-  const warnings = [...(pools.kind === "ok" ? pools.warnings : []), ...findings];
+  const warnings = [...(pools.kind === "ok" ? pools.warnings : []), ...(proposal.warnings ?? []), ...findings];
   return { changes, proposal, warnings, devices: changed, violations: policy === undefined ? [] : errors, compliance };
 }
 

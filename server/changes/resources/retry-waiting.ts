@@ -92,6 +92,23 @@ async function retry(
   return options.allocator?.record(retried) ?? retried;
 }
 
+/** The same holds for one whose result does not read back as its document. */
+export function withoutRefusedRetries(
+  changes: readonly Change[],
+  retried: ReadonlySet<string>,
+  result: Result<unknown>,
+): readonly Change[] {
+  const places =
+    result.kind === "ok"
+      ? []
+      : result.diagnostics.flatMap(({ code, places }) => (code === "ReadBackDiffers" ? places : []));
+  const sources = new Set(places.map((place) => place.kind === "source" && place.position.source));
+  return changes.filter((change) => {
+    const edits = change.kind === "put" && retried.has(change.name) ? [...(change.edits?.values() ?? [])].flat() : [];
+    return !edits.some(({ resource }) => sources.has(resource.rule.position.source));
+  });
+}
+
 /** The instance with the documents of its last put, for the named devices. */
 export async function preparedAsStored(
   store: DesiredNow,

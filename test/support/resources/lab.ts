@@ -6,7 +6,7 @@ import { SubmissionView } from "../../../services/resources/desired-view.ts";
 import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { compareText } from "../../../model/compare-text.ts";
 import type { DeviceMetadata } from "../../../model/device-metadata.ts";
-import type { Diagnostic, Result } from "../../../model/diagnostic.ts";
+import { type Diagnostic, type Result, formatPlace } from "../../../model/diagnostic.ts";
 import type { Item } from "../../../model/item.ts";
 import type { Schema } from "../../../model/schema.ts";
 import {
@@ -189,8 +189,8 @@ export class ResourceLab {
   #accept(changes: readonly Change[]): void {
     const { body, warnings = [], explanations } = valueOf(this.#propose(changes));
     this.#state = acceptBody(this.#state, body);
-    this.warnings = warnings.map(({ message }) => message);
-    this.warnedFields = warnings.map(({ path }) => path);
+    this.warnings = warnings.map(({ message }) => message.replace("on r1: ", ""));
+    this.warnedFields = warnings.map(({ places }) => formatPlace(places[1]!));
     this.explanations = explanations;
   }
 

@@ -1,0 +1,132 @@
+/** Edits of adopted resources through the server, where the previous document comes from the store. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { readModules } from "../../simulator/simulator-config.ts";
+import { DirectoryLab } from "../support/directory-lab.ts";
+import { type Site, startSite } from "../support/pipeline-site.ts";
+import { ciSet } from "../support/resources/ci-sets.ts";
+
+let site: Site;
+beforeAll(async () => {
+  site = await startSite({ engine: "in-process" });
+});
+afterAll(() => site.stop());
+
+const part = (name: string, content: string): string =>
+  `<${name} xmlns="http://yang.juniper.net/junos-qfx/conf/${name}">${content}</${name}>`;
+const configuration = (...parts: string[]): string =>
+  `<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root">${parts.join("")}</configuration>`;
+const ntpXml = (...hosts: number[]): string =>
+  part(
+    "system",
+    `<ntp>${hosts.map((host) => `<server><name>192.0.2.${host}</name><key>${host}</key></server>`).join("")}</ntp>`,
+  );
+const memberXml = (port: number): string =>
+  `<interface><name>xe-0/0/${port}</name><ether-options><ieee-802.3ad><bundle>ae0</bundle></ieee-802.3ad></ether-options></interface>`;
+
+async function labWith(name: string, ...parts: string[]) {
+  const modules = await readModules(ciSet("junos").paths);
+  const [device] = await site.imported([name], { modules, initialConfigXml: configuration(...parts) });
+  const lab = new DirectoryLab(site, name);
+  const write = (kind: string, spec: object, more: object = {}): Promise<void> =>
+    lab.write(`${kind}.yaml`, { kind, name: `${name}-${kind.toLowerCase()}`, targets: [name], spec, ...more });
+  const ntp = (hosts: number[], more: object = {}, spec: object = {}): Promise<void> =>
+    write("NTP", { servers: hosts.map((host) => ({ address: `192.0.2.${host}` })), ...spec }, more);
+  const found = (pattern: RegExp): number[] =>
+    [...device.configXml("running").matchAll(pattern)].map(([, each]) => Number(each)).sort();
+  return { device, lab, write, ntp, found, servers: () => found(/<server>\s*<name>192\.0\.2\.(\d+)/gu) };
+}
+
+test.each([
+  ["plain", {}],
+  ["renamed", { name: "clock", renamedFrom: "renamed-ntp" }],
+  ["restoring", { onRemove: "restore" }],
+])(
+  "case 346: a server deleted from an adopted document (%s) goes whole, and an unlisted one stays",
+  async (name, more) => {
+    const { lab, ntp, servers } = await labWith(name, ntpXml(1, 2, 3));
+    await ntp([1, 2]);
+    expect((await lab.put("--adopt")).operations).toBe(0);
+    await ntp([1], more);
+    const plan = await lab.put();
+    expect(plan.operations).toBe(1);
+    expect(plan.text).toMatch(/deletes settings that no document states: .*192\.0\.2\.2.*\(key 2\)/u);
+    expect(servers()).toEqual([1, 3]);
+    expect(await lab.tenure(0, "service", "put", lab.path)).toContain("No changes");
+    await lab.tenure(0, "check");
+  },
+);
+
+test("a value from a variable counts as it was at the last put", async () => {
+  const { lab, write, servers, found } = await labWith("moved", ntpXml(1, 3));
+  await lab.tenure(0, "device", "set", "moved", "--var", "host=1");
+  await write("NTP", { servers: [{ address: "192.0.2.${vars.host}" }] });
+  await lab.put("--adopt");
+  await lab.tenure(0, "device", "set", "moved", "--var", "host=7");
+  await lab.apply("service", "refresh", "moved-ntp");
+  expect([servers(), found(/<key>(\d+)/gu)]).toEqual([
+    [3, 7],
+    [1, 3],
+  ]);
+});
+
+test("an edit that has to wait still deletes its items when it proceeds", async () => {
+  const vlans = part(
+    "vlans",
+    [10, 11, 12].map((id) => `<vlan><name>v${id}</name><vlan-id>${id}</vlan-id></vlan>`).join(""),
+  );
+  const trunk = part(
+    "interfaces",
+    `<interface><name>xe-0/0/1</name><unit><name>0</name><family><ethernet-switching><interface-mode>trunk</interface-mode>
+     <vlan><members>10-12</members></vlan></ethernet-switching></family></unit></interface>`,
+  );
+  const { lab, write } = await labWith("waits", vlans, trunk);
+  const port = (ids: number[]): Promise<void> =>
+    write("Interface", { name: "xe-0/0/1", switchport: { mode: "trunk", vlans: ids } });
+  await port([10, 11]);
+  await lab.put("--adopt");
+  await port([10, 30]);
+  expect((await lab.put()).operations).toBe(0);
+  await write("VLAN", { id: 30 });
+  await lab.put();
+  const rows = await lab.tenure(0, "query", "--kind", "Interface", "--devices", "waits", "--json");
+  expect(rows.replaceAll(/\s/gu, "")).toContain('"vlans":[10,12,30]');
+});
+
+test("a reverted deletion is not repeated by the next edit", async () => {
+  const { lab, ntp, servers } = await labWith("undone", ntpXml(1, 2));
+  await ntp([1, 2]);
+  await lab.put("--adopt");
+  await ntp([1]);
+  await lab.apply("plan", "revert", (await lab.put()).plan);
+  expect(servers()).toEqual([1, 2]);
+  await ntp([1, 4]);
+  expect(await lab.refusedPut()).toMatch(/192\.0\.2\.2.* was restored by/u);
+  await lab.put("--repair");
+  expect(servers()).toEqual([1, 4]);
+});
+
+test("accepted items of exclusive lists outlive an edit, until a repair", async () => {
+  const lag = part("interfaces", `${memberXml(1)}<interface><name>ae0</name></interface>`);
+  const { device, lab, write, ntp, servers, found } = await labWith("later", ntpXml(1), lag);
+  const members = (): number[] => found(/xe-0\/0\/(\d)<\/name>\s*<ether-options>\s*<ieee/gu);
+  const put = async (hosts: number[], ports: number[]): Promise<string> => {
+    await ntp(hosts, { exclusive: true });
+    await write("LAG", { name: "ae0", members: ports.map((port) => `xe-0/0/${port}`) }, { exclusive: true });
+    return (await lab.put()).text;
+  };
+  await put([1], [1]);
+  device.edit(configuration(ntpXml(9), part("interfaces", memberXml(9))));
+  await lab.accept("later", "incident");
+  const text = await put([1, 2], [1, 2]);
+  expect([servers(), members()]).toEqual([
+    [1, 2, 9],
+    [1, 2, 9],
+  ]);
+  expect(text).toMatch(/Not corrected\n.*192\.0\.2\.9/u);
+  expect(text).toContain("members has items that were added after the last put");
+  await lab.put("--repair");
+  expect([servers(), members()]).toEqual([
+    [1, 2],
+    [1, 2],
+  ]);
+});
