@@ -90,6 +90,12 @@ export function listPath(entry: InstancePath): InstancePath {
   return last === undefined ? entry : [...entry.slice(0, -1), { kind: "node", module: last.module, name: last.name }];
 }
 
+/** The closest list entry at or above a node; the node itself where there is none. */
+export function holderOf(path: InstancePath): InstancePath {
+  const end = path.map(({ kind }) => kind).lastIndexOf("entry");
+  return end < 0 ? path : path.slice(0, end + 1);
+}
+
 export function segmentsEqual(a: PathSegment, b: PathSegment): boolean {
   return segmentKey(a) === segmentKey(b);
 }

@@ -3,7 +3,7 @@
  * of the user who logged in, what refers to these (an ACL bound to the interface), and what all of them refer to (a VRF, the ACL itself).
  * Who changes any of it may lock everybody out, and nobody has to write it down for each device.
  */
-import { type InstancePath, formatInstancePath, isAncestorPath } from "../model/path.ts";
+import { type InstancePath, formatInstancePath, holderOf, isAncestorPath } from "../model/path.ts";
 import type { DataSchemaNode, Schema } from "../model/schema.ts";
 import { type Children, type DataTree, findNode, hasChildren, pathText, segmentOf } from "../model/tree.ts";
 import type { Value } from "../model/value.ts";
@@ -114,12 +114,6 @@ function usersNamed(tree: DataTree, schemaPath: string, user: string): readonly 
 function leafAt(schema: Schema, schemaPath: string): ValueSchema | undefined {
   const node = nodeAtSchemaPath(schema, schemaPath);
   return node?.kind === "leaf" || node?.kind === "leaf-list" ? node : undefined;
-}
-
-/** The closest list entry around a value; the value alone where there is none. */
-function holderOf(path: InstancePath): InstancePath {
-  const end = path.map(({ kind }) => kind).lastIndexOf("entry");
-  return end < 0 ? path : path.slice(0, end + 1);
 }
 
 /** Follows references one step, in both directions. Those that look where another leaf says name too much by their value alone. */

@@ -23,7 +23,7 @@ import {
   readFormat,
   treeOfContent,
 } from "../../graph/documents/typed-documents.ts";
-import { withOwners } from "../../server/plans/planning/missing-owners.ts";
+import { ownerLookup, withOwners } from "../../server/plans/planning/missing-owners.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../../server/validation-policy.ts";
 import { changeReader } from "../../services/resources/read-change.ts";
@@ -109,6 +109,10 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
   if (target.goalBefore === observed.content && cachedTree(schema, target.goalAfter) === undefined)
     cacheLikelyGoal(observed, change);
   const earlier = target.earlier && { since: target.earlier.since, text: await documents.get(target.earlier.goal) };
+  const owners =
+    request.purpose === "plan"
+      ? await optional<OwnersDocument>(documents, target.owners, "tenure-owners/1")
+      : undefined;
   return {
     direction,
     includeDrift,
@@ -118,7 +122,7 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
     profile,
     device,
     access,
-    ...(request.purpose === "plan" && { readChange: changeReader(profile) }),
+    ...(request.purpose === "plan" && { readChange: changeReader(profile, owners && ownerLookup(owners)) }),
     policy: await readPolicyDocument((digest) => documents.get(digest), target.validationPolicy),
     observed: { ...observed.read, tree: observed.tree },
     goalBefore,
@@ -159,7 +163,7 @@ async function storeSection(
 ): Promise<string> {
   const { target, observed, documents, write } = request;
   const owners =
-    plan.operations.length === 0
+    plan.operations.length === 0 || proposal !== undefined
       ? undefined
       : await optional<OwnersDocument>(documents, target.owners, "tenure-owners/1");
   const operations = owners === undefined ? plan.operations : withOwners(plan.operations, owners);

@@ -5,7 +5,7 @@ import type { ServerContext } from "../../server/server-context.ts";
 import { route } from "../http/route.ts";
 
 export function addImpactRoutes(app: FastifyInstance, request: RequestContext, control?: ServerContext): void {
-  const context = { ...request, quirksOf: control?.quirksOf };
+  const context = { ...request, profileOf: control?.profileOf.bind(control) };
   route(app, "GET /v1/devices/:device/impact", ({ params, query }) => nodeImpact(context, params.device, query));
   route(app, "GET /v1/services/:service/impact", ({ params, query }) => serviceImpact(context, params.service, query));
 }

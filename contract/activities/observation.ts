@@ -23,7 +23,7 @@ export interface PlanTarget {
   readonly validationPolicy?: string;
   /** Drift plans: what was wanted when the device was last seen to have all of it, by revision and digest; absent where that is wanted now. */
   readonly earlier?: { readonly since: number; readonly goal: string };
-  /** Drift plans: digest of the OwnersDocument; absent where no service owns anything there. */
+  /** Digest of the OwnersDocument; for a change, only if it deletes list entries, and with dependants. Absent if it would be empty. */
   readonly owners?: string;
   /** Digest of the ChecksDocument; absent without health checks. */
   readonly checks?: string;

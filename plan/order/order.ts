@@ -9,6 +9,7 @@ import { type DataTree, emptyTree, isUserOrdered } from "../../model/tree.ts";
 import { type CaseSwitch, caseSwitches, showAtFirst } from "../compare/case-switch.ts";
 import type { Finding } from "../finding.ts";
 import { type ConditionOrder, conditionOrders } from "./conditions.ts";
+import { type Dependency, dependencyOrders } from "./dependencies.ts";
 import { Heap } from "./heap.ts";
 import { type Operation, operationPath } from "../operation.ts";
 import { type OperationReferences, ReferenceReader } from "./references.ts";
@@ -22,6 +23,7 @@ export interface OrderOptions {
   /** The tree that the operations are made for. Without it references that no operation touches are not known. */
   readonly observed?: DataTree;
   readonly softReferences?: readonly SoftReference[];
+  readonly dependencies?: readonly Dependency[];
 }
 
 export interface OrderedOperations {
@@ -48,7 +50,9 @@ export function orderOperations(
   const edges = referenceEdges(operations, switches, reader);
   for (const [from, to] of chains) edges[from]?.add(to);
 
-  const components = addConditions(edges, conditionOrders(schema, operations));
+  const required = addConditions(edges, conditionOrders(schema, operations));
+  const wanted = dependencyOrders(operations, options.dependencies ?? []);
+  const components = wanted.length === 0 ? required : addConditions(edges, wanted);
   const componentOf = new Array<number>(edges.length).fill(0);
   for (const [component, members] of components.entries())
     for (const member of members) componentOf[member] = component;

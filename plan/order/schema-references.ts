@@ -17,8 +17,9 @@ import {
 import { hasReference } from "../../model/subtree-summary.ts";
 import { type LeafrefName, type LeafrefPath, parseLeafrefPath } from "../../model/yang/types/leafref-path.ts";
 import { appendTo, getOrCreate } from "../../model/grouped.ts";
+import { softTargets } from "./soft-targets.ts";
 
-/** A reference that only convention knows: values of the leaf `from` name values of the leaf `to`. Both are schema paths. */
+/** A reference that only convention knows: values of the leaf `from` name values of the leaf `to`. Both are schema paths or patterns. */
 export interface SoftReference {
   readonly from: string;
   readonly to: string;
@@ -35,6 +36,8 @@ export interface LeafReferences {
   readonly leaf: ValueSchema;
   /** Schema paths of the leafs whose values it names. */
   readonly targets: ReadonlyMap<string, ReferenceStrength>;
+  /** The targets that only the profile declares. */
+  readonly soft: readonly string[];
   /** Set where it is an instance-identifier, which names any node (9.13). */
   readonly instances?: ReferenceStrength;
 }
@@ -53,12 +56,13 @@ export class SchemaReferences {
   readonly #within = new Map<DataSchemaNode, readonly LeafReferences[]>();
   readonly #defaults = new Map<ParentSchemaNode, readonly DataSchemaNode[]>();
   readonly #schema: Schema;
+  readonly #soft: ReadonlyMap<DataSchemaNode, readonly string[]>;
 
   private constructor(schema: Schema, soft: readonly SoftReference[]) {
     this.#schema = schema;
-    const conventions = new Map<string, string[]>();
-    for (const { from, to } of soft) conventions.set(from, [...(conventions.get(from) ?? []), to]);
-    for (const root of schema.roots.values()) this.#read(root, conventions);
+    this.#soft = softTargets(schema, soft);
+    const ways = new Set([...this.#soft.keys()].flatMap((leaf) => [...ancestorsOf(leaf), leaf]));
+    for (const root of schema.roots.values()) this.#read(root, ways);
   }
 
   /** The same object for the same schema and the same list. */
@@ -105,17 +109,18 @@ export class SchemaReferences {
     );
   }
 
-  #read(node: DataSchemaNode, soft: ReadonlyMap<string, readonly string[]>): void {
-    if (!node.config) return;
-    if (!hasReference(node) && ![...soft.keys()].some((from) => from.startsWith(node.schemaPath))) return;
-    if (isParentSchema(node)) for (const child of node.children.values()) this.#read(child, soft);
+  /** `ways` has the leafs with soft references and their ancestors. */
+  #read(node: DataSchemaNode, ways: ReadonlySet<DataSchemaNode>): void {
+    if (!node.config || (!hasReference(node) && !ways.has(node))) return;
+    if (isParentSchema(node)) for (const child of node.children.values()) this.#read(child, ways);
     if (node.kind !== "leaf" && node.kind !== "leaf-list") return;
     const targets = new Map<string, ReferenceStrength>();
-    for (const target of soft.get(node.schemaPath) ?? []) targets.set(target, "needed");
+    const soft = this.#soft.get(node) ?? [];
+    for (const target of soft) targets.set(target, "needed");
     const leafrefs: LeafrefType[] = [];
     const instances = collect(node.type, targets, leafrefs);
     if (targets.size === 0 && instances === undefined) return;
-    const references: LeafReferences = { leaf: node, targets, ...(instances === undefined ? {} : { instances }) };
+    const references: LeafReferences = { leaf: node, targets, soft, ...(instances === undefined ? {} : { instances }) };
     this.#leafs.set(node, references);
     for (const target of targets.keys()) appendTo(this.#referrers, target, references);
     for (const guide of new Set(leafrefs.flatMap((type) => this.#guidesAlong(node, type)))) {

@@ -81,7 +81,9 @@ export function reviewDevice(
         sortNaturally(lines, ({ path }) => path).flatMap((line) => ownershipNote(service, line) ?? []),
       ),
       ...(direction === "accept" ? acceptedNotes(section) : findingNotes(section, direction, all)),
-      ...(section.effects ?? []).map(({ kind, message }) => warning(`${message}.`, `effects on ${kind} resources`)),
+      ...(section.effects ?? []).map(({ kind, message }) =>
+        warning(`${message}.`, kind === "reference" ? "broken references" : `effects on ${kind} resources`),
+      ),
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
       ...(section.checks ?? []).map((check) => note(checkText(check))),
       ...writeNotes(section),

@@ -4,17 +4,18 @@ import type { DataTree } from "../../model/tree.ts";
 import type { SectionEffect } from "../documents/plan-document.ts";
 import type { ManagementAccess } from "../management-path.ts";
 import { type Operation, operationPath, pathsOf } from "../operation.ts";
+import type { Dependency } from "../order/dependencies.ts";
 import { PathIndex } from "../../model/paths/path-index.ts";
 
-/** A change as the device's model family reads it. */
+/** A change as the device's model family and references explain it. */
 export interface ChangeMeaning {
   readonly effects: readonly (Omit<SectionEffect, "operations"> & { readonly paths: readonly InstancePath[] })[];
+  readonly dependencies: () => readonly Dependency[];
   /** Management access beside the `known` paths. */
   readonly managementPaths: (access: ManagementAccess, known: readonly InstancePath[]) => readonly InstancePath[];
 }
 
-/** Undefined for a device without a model family. */
-export type ReadChange = (before: DataTree, after: DataTree) => ChangeMeaning | undefined;
+export type ReadChange = (before: DataTree, after: DataTree) => ChangeMeaning;
 
 export function sectionEffects({ effects }: ChangeMeaning, operations: readonly Operation[]): readonly SectionEffect[] {
   if (effects.length === 0) return [];

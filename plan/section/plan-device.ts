@@ -17,6 +17,7 @@ import type { AcceptedDrift } from "../drift.ts";
 import type { Finding } from "../finding.ts";
 import { classifyOperations } from "../impact.ts";
 import { type Operation, impliedDeletes } from "../operation.ts";
+import type { Dependency } from "../order/dependencies.ts";
 import { orderOperations } from "../order/order.ts";
 import { tellRecorded, tellUndone } from "../recorded.ts";
 import { findingsNewTo, judgeChange, refusedBy, validationFindings } from "../validation-findings.ts";
@@ -45,8 +46,15 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
   yield;
   const { accepted, ...wanted } = wantedOperations(planning);
   yield;
-  const { operations, findings } = yield* orderAndAttribute(planning, wanted);
-  const expected = applyOperations(observed.tree, operations);
+  const first = order(planning, wanted.operations);
+  const expected = applyOperations(observed.tree, first.operations);
+  yield;
+  const meaning = first.operations.length === 0 ? undefined : input.readChange?.(observed.tree, expected);
+  yield;
+  // Only the expected configuration shows which resources use a new object.
+  const dependencies = first.operations.length > 1 ? (meaning?.dependencies() ?? []) : [];
+  const ordered = dependencies.length === 0 ? first : order(planning, wanted.operations, dependencies);
+  const { operations, findings } = yield* attribute(planning, wanted, ordered);
   yield;
   const endangered = endangeredNodes(
     { planned: observed.tree, expected, operations },
@@ -54,7 +62,6 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
     input.protocol,
   );
   const management = operations.length === 0 ? { paths: [], findings: [] } : managementOf(input, expected);
-  const meaning = operations.length === 0 ? undefined : input.readChange?.(observed.tree, expected);
   yield;
   const validation = validate(planning, expected, accepted);
   yield;
@@ -103,14 +110,22 @@ function managedPart({ input, scope }: Pick<Planning, "input" | "scope">, goal: 
   return withoutImportedState(input.seal(scope.index.prune(goal)), { protocol, stored, running: observed.tree });
 }
 
-function* orderAndAttribute(planning: Planning, wanted: Comparison): Steps<Comparison> {
-  const { input, whens, options } = planning;
+function order(
+  { input, whens }: Planning,
+  operations: readonly Operation[],
+  dependencies: readonly Dependency[] = [],
+): Comparison {
   const observed = input.observed.tree;
   const { softReferences } = input.profile.quirks;
-  const ordered = orderOperations(observed.schema, wanted.operations, { observed, softReferences });
-  yield;
+  const ordered = orderOperations(observed.schema, operations, { observed, softReferences, dependencies });
+  return { ...ordered, operations: whens.withDeletes(ordered.operations) };
+}
+
+function* attribute(planning: Planning, wanted: Comparison, ordered: Comparison): Steps<Comparison> {
+  const { input, options } = planning;
+  const observed = input.observed.tree;
   const otherwise = (input.includeDrift ? undefined : input.cause) ?? { kind: "drift" };
-  let operations = attributeOperations(whens.withDeletes(ordered.operations), input.attributions, otherwise);
+  let operations = attributeOperations(ordered.operations, input.attributions, otherwise);
   yield;
   let { findings } = wanted;
   if (input.earlier !== undefined && (operations.length > 0 || findings.some(({ kind }) => kind === "drift"))) {

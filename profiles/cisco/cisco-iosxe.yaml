@@ -28,6 +28,52 @@ managementPaths:
   - /Cisco-IOS-XE-native:native/line
 wholeDevice: ["/Cisco-IOS-XE-native:native/hostname"]
 
+softReferences:
+  - from: /native/router/bgp/address-family/*/*/vrf?/*-unicast/peer-group?/neighbor/route-map/route-map-name
+    to: /native/route-map/name
+  - from: /native/router/bgp/template/peer-policy/route-map*/route-map-name
+    to: /native/route-map/name
+  - from: /native/vrf/definition/address-family/*/import|export/map
+    to: /native/route-map/name
+  - from: /native/router/bgp/address-family/*/ipv4|vpnv4/vrf?/*-unicast/peer-group?/neighbor/prefix-list/prefix-list-name
+    to: /native/ip/prefix-list|prefix-lists/*prefixes/name
+  - from: /native/route-map/route-map-*seq/match/ip/*/prefix-list*
+    to: /native/ip/prefix-list|prefix-lists/*prefixes/name
+  - from: /native/router/bgp/address-family/*/ipv6|vpnv6/vrf?/*-unicast/peer-group?/neighbor/prefix-list/prefix-list-name
+    to: /native/ipv6/prefix-list|prefix-lists/*prefixes/name
+  - from: /native/route-map/route-map-*seq/match/ipv6/*/prefix-list*
+    to: /native/ipv6/prefix-list|prefix-lists/*prefixes/name
+  - from: /native/interface/*/Port-channel?/ip/access-group/*/acl/acl-name
+    to: /native/ip/access-list/standard|extended/name
+  - from: /native/line/vty/access-class/*/access-list
+    to: /native/ip/access-list/standard|extended/name
+  - from: /native/route-map/route-map-*seq/match/ip/*/access-list*
+    to: /native/ip/access-list/standard|extended/name
+  - from: /native/interface/*/Port-channel?/ipv6/traffic-filter/access-list
+    to: /native/ipv6/access-list/named-acl/name
+  - from: /native/line/vty/ipv6/access-class/*/access-class-name
+    to: /native/ipv6/access-list/named-acl/name
+  - from: /native/route-map/route-map-*seq/match/bgp-route-map-match?/community|bgp-community/name|community-list
+    to: /native/ip/community-list/standard|expanded/name
+  - from: /native/route-map/route-map-*seq/match/bgp-route-map-match?/as-path/access-list
+    to: /native/ip/as-path/access-list/name
+  - from: /native/router/bgp/address-family/*/*/vrf?/*-unicast/peer-group?/neighbor/filter-list/as-path-list
+    to: /native/ip/as-path/access-list/name
+  - from: /native/router/bgp/neighbor/peer-group/peer-group-name
+    to: /native/router/bgp/peer-group/neighbor/id
+  - from: /native/router/bgp/address-family/with-vrf/*/vrf/*-unicast/neighbor/peer-group/peer-group-name
+    to: /native/router/bgp/address-family/with-vrf/*/vrf/*-unicast/peer-group/neighbor/id
+  - from: /native/router/bgp/peer-group?/neighbor/inherit/peer-session
+    to: /native/router/bgp/template/peer-session/name
+  - from: /native/router/bgp/address-family/*/*/vrf?/*-unicast/peer-group?/neighbor/inherit/peer-session
+    to: /native/router/bgp/template/peer-session/name
+  - from: /native/router/bgp/address-family/*/*/vrf?/*-unicast/peer-group?/neighbor/inherit/peer-policy
+    to: /native/router/bgp/template/peer-policy/name
+  - from: /native/interface/*/Port-channel?/service-policy/input|output
+    to: /native/policy/policy-map/name
+  - from: /native/policy/policy-map/class/name
+    to: /native/policy/class-map/name
+
 secrets:
   - { leaf: "*password", returned: encoded-once }
   - { leaf: "*password1", returned: encoded-once }

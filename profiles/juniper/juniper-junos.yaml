@@ -31,6 +31,42 @@ managementPaths:
   - /junos-conf-root:configuration/junos-conf-system:system/root-authentication
 wholeDevice: ["/junos-conf-root:configuration/junos-conf-system:system/host-name"]
 
+softReferences:
+  - from: /configuration/routing-instances?/instance?/protocols/*/group?/neighbor|peer?/import|export
+    to: /configuration/policy-options/policy-statement/name
+  - from: /configuration/routing-instances?/instance?/routing-options/forwarding-table?/export|instance-import|instance-export
+    to: /configuration/policy-options/policy-statement/name
+  - from: /configuration/routing-instances/instance/vrf-import|vrf-export
+    to: /configuration/policy-options/policy-statement/name
+  - from: /configuration/policy-options/policy-statement/term?/from/policy
+    to: /configuration/policy-options/policy-statement/name
+  - from: /configuration/policy-options/policy-statement/term?/from/prefix-list|prefix-list-filter/name|list_name
+    to: /configuration/policy-options/prefix-list/name
+  - from: /configuration/firewall/family?/*?/filter/term/from/*prefix-list/name
+    to: /configuration/policy-options/prefix-list/name
+  - from: /configuration/policy-options/policy-statement/term?/from/route-filter-list/name
+    to: /configuration/policy-options/route-filter-list/name
+  - from: /configuration/policy-options/policy-statement/term?/from|then/community/community-name?
+    to: /configuration/policy-options/community/name
+  - from: /configuration/policy-options/policy-statement/term?/from/as-path
+    to: /configuration/policy-options/as-path/name
+  - from: /configuration/policy-options/policy-statement/term?/from/as-path-group
+    to: /configuration/policy-options/as-path-group/name
+  - from: /configuration/interfaces/interface|interface-range/unit/family/inet/filter/input*|output*/filter-name?
+    to: /configuration/firewall/family?/inet?/filter/name
+  - from: /configuration/interfaces/interface|interface-range/unit/family/inet6/filter/input*|output*/filter-name?
+    to: /configuration/firewall/family/inet6/filter/name
+  - from: /configuration/interfaces/interface|interface-range/unit/family/ethernet-switching/filter/input*|output*/filter-name?
+    to: /configuration/firewall/family/ethernet-switching/filter/name
+  - from: /configuration/firewall/family?/*?/filter/term/then/policer
+    to: /configuration/firewall/policer/name
+  - from: /configuration/interfaces/interface/unit/family/*/policer/input|output
+    to: /configuration/firewall/policer/name
+  - from: /configuration/routing-instances?/instance?/protocols/bgp/group?/neighbor?/authentication-key-chain
+    to: /configuration/security/authentication-key-chains/key-chain/name
+  - from: /configuration/system/login/user/class
+    to: /configuration/system/login/class/name
+
 secrets:
   - { typedef: "junos*:unreadable", returned: encoded-once }
   - { leaf: "*password", returned: encoded-once }

@@ -13,7 +13,7 @@ import {
   segmentOf,
 } from "../../model/tree.ts";
 import type { z } from "zod";
-import type { ModelFamily } from "../family.ts";
+import type { Found, ModelFamily } from "../family.ts";
 import type { CORE_KINDS } from "../kinds.ts";
 import type { RouteFilter } from "../kinds/bgp.ts";
 import type { ConfigView } from "../mapping/mapping.ts";
@@ -33,6 +33,9 @@ export interface DeviceObject<Spec = unknown> extends StatusSubject {
   readonly paths: readonly InstancePath[];
   readonly filters?: readonly RouteFilter[] | undefined;
   readonly vlanPaths?: readonly InstancePath[];
+  /** Why it has no spec. */
+  readonly reason?: string;
+  readonly unreadFields?: Found["unreadFields"];
 }
 
 type Objects<Spec> = ReadonlyMap<string, DeviceObject<Spec>>;
@@ -43,6 +46,14 @@ export interface KindChange<Spec = unknown> extends Readonly<Record<Side, Object
   readonly differences: readonly InstancePath[];
   /** `read` threw an exception, so both sides are empty. */
   readonly hasFailed: boolean;
+}
+
+/** The resources of one configuration. */
+export interface DeviceResources {
+  readonly family: ModelFamily;
+  readonly objects: <Kind extends KindName>(kind: Kind) => Objects<SpecOf<Kind>>;
+  /** `read` threw an exception, so there are no objects. */
+  readonly hasFailed: (kind: KindName) => boolean;
 }
 
 export class ConfigChange {
@@ -58,6 +69,14 @@ export class ConfigChange {
 
   of<Kind extends KindName>(kind: Kind): KindChange<SpecOf<Kind>> {
     return getOrCreate(this.#kinds, kind, () => this.#readBoth(kind)) as KindChange<SpecOf<Kind>>;
+  }
+
+  side(side: Side): DeviceResources {
+    return {
+      family: this.#family,
+      objects: (kind) => this.of(kind)[side],
+      hasFailed: (kind) => this.of(kind).hasFailed,
+    };
   }
 
   /** Descriptions do not count. */
@@ -80,12 +99,13 @@ export class ConfigChange {
   #read(kind: KindName, desired: ConfigView): Objects<unknown> {
     const { found, unread } = readResources(kind, this.#family, { schema: this.trees.before.schema, desired });
     const objects = new Map<string, DeviceObject>();
-    for (const [key, { spec, nodes, filters, vlanNodes = [] }] of found)
+    for (const [key, { spec, nodes, filters, vlanNodes = [], unreadFields }] of found)
       objects.set(key, {
         ...subjectOf(kind, spec),
         spec,
         paths: pathsOf(nodes),
         filters,
+        unreadFields,
         vlanPaths: pathsOf(vlanNodes),
       });
     for (const each of unread) {

@@ -1,18 +1,20 @@
 /** Says in vendor-neutral words what a change takes away or opens. It claims only what `read` knows. */
-import { appendTo } from "../../model/grouped.ts";
+import { appendTo, grouped } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath, isWithin, segmentKey } from "../../model/path.ts";
+import type { DataTree } from "../../model/tree.ts";
 import { CORE_KINDS } from "../kinds.ts";
 import type { AclSpec } from "../kinds/acl.ts";
+import { findMentions } from "../references/mentions.ts";
+import { definitionOf, filterName } from "../references/named-objects.ts";
+import { specUsers } from "../references/object-users.ts";
 import {
   type ConfigChange,
   type DeviceObject,
   type KindChange,
   type KindName,
   SIDES,
-  type Side,
   type SpecOf,
 } from "./config-change.ts";
-import { type FilterKind, definitionOf, filterName, filterUses, isFilterKind } from "./filter-uses.ts";
 import { reservedAddressWarnings } from "./interface-effects.ts";
 import { changedFilterPaths, filterEffects, newPeerEffects } from "./route-filters.ts";
 import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.ts";
@@ -36,13 +38,14 @@ interface Pair<Spec = unknown> {
 }
 
 type Sentence = Omit<Effect, "kind">;
+type FilterKind = "ACL" | "PrefixList" | "RoutingPolicy";
 
 export function findEffects(change: ConfigChange): readonly Effect[] {
   return (Object.keys(CORE_KINDS) as KindName[]).flatMap((kind) => {
     const { hasFailed, differences } = change.of(kind);
     const sentences = hasFailed
       ? causedBy(when(differences.length > 0, `the effect on ${kind} resources is unknown`), () => differences)
-      : isFilterKind(kind)
+      : kind === "ACL" || kind === "PrefixList" || kind === "RoutingPolicy"
         ? filterSentences(change, kind)
         : pairsOf(change, kind).flatMap((pair) => objectSentences(change, kind, pair));
     const warnings = kind === "Interface" ? addressWarnings(change) : [];
@@ -84,7 +87,8 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
   const pairs: readonly Pair[] = pairsOf(change, kind);
   const objects = pairs.flatMap(({ before, after }) => [before ?? [], after ?? []].flat());
   const [oldUses, newUses] = SIDES.map((side) => filterUses(change.trees[side], kind, objects));
-  const [known, stillKnown] = [namesInSpecs(change, kind, "before"), namesInSpecs(change, kind, "after")];
+  // Peers and policies report a detachment themselves.
+  const [known, stillKnown] = [specUsers(change.side("before"), kind), specUsers(change.side("after"), kind)];
   const isMet = metByReferrers(change, kind);
   return pairs.flatMap(({ label, object, before, after, differences }) => {
     const name = filterName(object);
@@ -125,15 +129,19 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
   });
 }
 
-/** The filters that peers and policies name. Those report a detachment themselves. */
-function namesInSpecs(change: ConfigChange, kind: FilterKind, side: Side): ReadonlySet<string | undefined> {
-  if (kind === "ACL") return new Set();
-  if (kind === "RoutingPolicy") {
-    const filters = [...change.of("BGPPeer")[side].values()].flatMap((peer) => peer.filters ?? []);
-    return new Set(filters.flatMap(({ policies }) => policies));
-  }
-  const statements = [...change.of("RoutingPolicy")[side].values()].flatMap(({ spec }) => spec?.statements ?? []);
-  return new Set(statements.map(({ match }) => match?.prefixList));
+/** By `filterName`. */
+function filterUses(tree: DataTree, kind: FilterKind, filters: readonly DeviceObject[]): Map<string, InstancePath[]> {
+  const sought = Array.from(grouped(filters, filterName), ([name, all]) => ({
+    kind,
+    name,
+    definition: all.flatMap((each) => definitionOf(kind, each)),
+  }));
+  return new Map(
+    Array.from(findMentions(tree, sought), ([{ name }, mentions]) => [
+      name,
+      mentions.filter(({ strength }) => strength === "use").map(({ path }) => path),
+    ]),
+  );
 }
 
 /** Is the path at or below a change that the reading of peers or policies met? */

@@ -11,7 +11,7 @@ import type { DesiredDevice, DeviceWrites, RevisionBody } from "../../services/d
 import type { CurrentGoal } from "../devices/current-goals.ts";
 import { keptDocument } from "../devices/goal-cache.ts";
 import { seenRevision } from "../devices/record-condition.ts";
-import { ownersOf } from "../plans/planning/missing-owners.ts";
+import { ownersOf, servicesAfter } from "../plans/planning/missing-owners.ts";
 import { servicesOfDriftPlan, targetChecks } from "../plans/planning/target-checks.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
@@ -55,8 +55,12 @@ export async function planTarget(
   if (writes !== undefined && (writes.moduleSet ?? desired.moduleSet) === desired.moduleSet)
     context.currentGoals.propose(device, current.written, { body: document.body, goal: goalAfter });
   const services = body.services.filter((each) => each.kind === "put");
+  // Only a list entry can be a named object.
+  const owners =
+    writes?.remove.some((path) => path.endsWith("]")) === true ? servicesAfter(desired, writes) : undefined;
   return {
     ...base,
+    ...(owners && { owners: await store.documents.put(canonicalText(owners)) }),
     ...(await targetChecks(context, record, { services, ifWritten: [] }, options)),
     goalAfter,
     wish: entriesFor(document.wishes, [device])[0]?.wish,

@@ -7,7 +7,7 @@ import { compareNatural } from "../../model/natural-order.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import type { Steps } from "../../model/steps.ts";
 import { UnmanagedIndex } from "../../model/unmanaged.ts";
-import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
 import { sharedTurns } from "../../runtime/in-turns.ts";
 import { removalOf } from "../../services/desired-state.ts";
@@ -15,6 +15,7 @@ import { parseDevicePath } from "../../services/edits/device-path.ts";
 import type { ImpactDevice } from "../../services/impact/device-impact.ts";
 import { type ImpactSubject, findImpact } from "../../services/impact/find-impact.ts";
 import { entryOfKey } from "../../services/impact/shrinking-tree.ts";
+import { familyFor } from "../../services/resources/read-change.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
 import { desiredOf, validPath } from "../history/desired-configuration.ts";
 import { revisionOf } from "../history/revision-query.ts";
@@ -22,7 +23,7 @@ import type { RequestContext } from "../request-context.ts";
 import { notFound } from "../request-error.ts";
 
 export interface ImpactContext extends RequestContext {
-  readonly quirksOf?: ((device: DeviceRecord) => DeviceQuirks) | undefined;
+  readonly profileOf?: ((device: DeviceRecord) => DeviceProfile) | undefined;
 }
 
 /** No further device is read once this many data nodes are in memory. */
@@ -76,7 +77,7 @@ function* oneStep(): Steps<void> {
 }
 
 async function analyse(
-  { store, schemas, quirksOf }: ImpactContext,
+  { store, schemas, profileOf }: ImpactContext,
   subject: ImpactSubject,
   revision: number,
 ): Promise<Omit<ImpactView, "revision" | "subject">> {
@@ -95,12 +96,13 @@ async function analyse(
     nodes += desired.items.size;
     const { unmanaged = [], excludedModules = [] } = (await deviceScope(store, id)) ?? {};
     if (unmanaged.length + excludedModules.length > 0) gaps.unmanaged.push(record.name);
-    const softReferences = quirksOf?.(record).softReferences ?? [];
+    const [profile, schema] = [profileOf?.(record), await schemas.get(desired.moduleSet)];
     const links = desired.links.map((link) => ({
       ...link,
       onRemove: removalOf(link, stored.get(link.service)?.details),
     }));
-    return { desired: { ...desired, links }, schema: await schemas.get(desired.moduleSet), softReferences };
+    const family = familyFor(schema, profile);
+    return { desired: { ...desired, links }, schema, family, softReferences: profile?.quirks.softReferences };
   }
 
   const turns = sharedTurns(TURN_MS, PAUSE_MS);
@@ -114,7 +116,7 @@ async function analyse(
     ...about(gaps.unimported, "not imported, so not examined."),
     ...about(gaps.skipped, `not examined, because the analysis reached its limit of ${String(MAX_NODES)} data nodes.`),
     ...notEvaluated.map((each) => `${each.device}: ${each.message}`),
-    ...(quirksOf === undefined ? ["this server has no device profiles, so soft references are not followed."] : []),
+    ...(profileOf === undefined ? ["this server has no device profiles, so soft references are not followed."] : []),
   ];
   const services = (effect: string): readonly string[] =>
     steps.flatMap((step) => (step.effect === effect ? (step.service ?? []) : [])).sort(compareNatural);

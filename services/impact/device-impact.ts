@@ -1,19 +1,17 @@
 /** The questions that an impact analysis asks of one device. */
 import { isAtOrBelow, isWithin, parentPathText } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
-import type { SoftReference } from "../../plan/order/schema-references.ts";
 import type { DesiredDevice, ServiceLink } from "../desired-state.ts";
 import { Referrers } from "../ownership/checks/referrers.ts";
 import { requiresDefault } from "../ownership/draft/default-in-effect.ts";
 import { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import { release } from "../ownership/draft/release.ts";
 import type { Explanation } from "../ownership/explanation.ts";
-import { type BrokenReference, ShrinkingTree } from "./shrinking-tree.ts";
+import { type BrokenReference, type ImpactModel, ShrinkingTree } from "./shrinking-tree.ts";
 
-export interface ImpactDevice {
+export interface ImpactDevice extends ImpactModel {
   readonly desired: DesiredDevice;
   readonly schema: Schema;
-  readonly softReferences: readonly SoftReference[];
 }
 
 interface ServiceNode {
@@ -35,16 +33,16 @@ export interface Released {
 
 export class DeviceImpact {
   readonly name: string;
-  readonly #softReferences: readonly SoftReference[];
+  readonly #model: ImpactModel;
   readonly #base: DeviceDraft;
   readonly #referrers: Referrers;
   /** Without the services released so far. */
   #released: DeviceDraft | undefined;
   #tree: ShrinkingTree | undefined;
 
-  constructor({ desired, schema, softReferences }: ImpactDevice) {
+  constructor({ desired, schema, ...model }: ImpactDevice) {
     this.name = desired.name;
-    this.#softReferences = softReferences;
+    this.#model = model;
     this.#base = new DeviceDraft(desired, schema);
     this.#referrers = new Referrers(this.#base);
   }
@@ -66,7 +64,7 @@ export class DeviceImpact {
 
   /** Adds to the earlier losses. */
   lose(paths: readonly string[]): readonly BrokenReference[] {
-    this.#tree ??= new ShrinkingTree(this.#base, this.#referrers, this.#softReferences);
+    this.#tree ??= new ShrinkingTree(this.#base, this.#referrers, this.#model);
     return this.#tree.remove(paths);
   }
 

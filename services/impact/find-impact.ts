@@ -8,6 +8,7 @@ import { subtreeRoots } from "../../model/path.ts";
 import type { DeviceId, ServiceLink } from "../desired-state.ts";
 import { DeviceImpact, type ImpactDevice, type Released } from "./device-impact.ts";
 import type { DeviceRemoval, ImpactStep } from "./impact-step.ts";
+import type { BrokenReference } from "./shrinking-tree.ts";
 
 export type ImpactSubject = { readonly device: DeviceId; readonly path: string } | { readonly service: string };
 
@@ -123,11 +124,11 @@ class Search {
     }
   }
 
-  #addNode(device: DeviceImpact, node: Omit<Step, "effect" | "device">, parent: Cause): void {
+  #addNode(device: DeviceImpact, { stays, ...node }: BrokenReference, parent: Cause): void {
     if (this.#isLost(device, node.path)) return;
     const cause = this.#add({ ...node, device: device.name }, parent);
     // A violated `must` makes the node invalid, but does not take its content away.
-    if (node.reason !== "must") this.#lose(device, node.path, cause);
+    if (node.reason !== "must" && stays !== true) this.#lose(device, node.path, cause);
     this.#addServices(device, node.reason === "must" ? device.linksAt(node.path) : device.linksIn(node.path), cause);
   }
 

@@ -1,6 +1,5 @@
 /** A device's configuration from which nodes are taken away, and the references that each loss breaks. */
 import { treeFromItems } from "../../codec/items.ts";
-import { appendTo, getOrCreate } from "../../model/grouped.ts";
 import {
   formatInstancePath,
   formatSegment,
@@ -9,14 +8,25 @@ import {
   parentPathText,
   subtreeRoots,
 } from "../../model/path.ts";
-import { type Children, type DataNode, type DataTree, hasChildren, pathText, segmentOf } from "../../model/tree.ts";
+import { type Children, type DataNode, type DataTree, hasChildren, segmentOf } from "../../model/tree.ts";
 import { type ValidationFinding, validateTree } from "../../model/validation/validate-tree.ts";
+import { lostValues } from "../../plan/order/dangling-references.ts";
 import { leafInstances } from "../../plan/order/leaf-instances.ts";
 import { SchemaReferences, type SoftReference, type ValueSchema } from "../../plan/order/schema-references.ts";
 import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
+import { ConfigChange } from "../../resources/effects/config-change.ts";
+import type { ModelFamily } from "../../resources/family.ts";
 import type { Referrers } from "../ownership/checks/referrers.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
+import { ReferenceIndex, unknownUses } from "../references/reference-index.ts";
 import type { ReferenceReason } from "./impact-step.ts";
+
+/** What is known of a device's references beside its schema. */
+export interface ImpactModel {
+  readonly family?: ModelFamily | undefined;
+  /** Undefined if the profile is not known. */
+  readonly softReferences: readonly SoftReference[] | undefined;
+}
 
 export interface BrokenReference {
   readonly path: string;
@@ -24,9 +34,9 @@ export interface BrokenReference {
   /** At or below one of the removed paths; unknown for a condition or a default value. */
   readonly target?: string | undefined;
   readonly condition?: string | undefined;
+  /** `path` is a resource that uses the target, and is not lost with it. */
+  readonly stays?: true;
 }
-
-type Removed = readonly (readonly [path: string, node: DataNode])[];
 
 const REASONS: Readonly<Partial<Record<ValidationFinding["code"], ReferenceReason>>> = {
   "reference-missing": "leafref",
@@ -42,37 +52,41 @@ export function entryOfKey(path: string): string {
 }
 
 export class ShrinkingTree {
-  /** The expressions that the validator could not evaluate. */
+  /** Why more may break: expressions that could not be evaluated, and possible users that were not read. */
   readonly notEvaluated = new Set<string>();
   readonly #base: DeviceDraft;
   readonly #referrers: Referrers;
-  readonly #soft: readonly SoftReference[];
+  readonly #soft: ImpactModel["softReferences"];
   readonly #whole: DataTree;
+  readonly #index: ReferenceIndex;
   #tree: DataTree;
   /** Violations that exist without any loss, and those already reported. */
   #known: Set<string> | undefined;
 
   /** Needs an unchanged draft and its referrers. */
-  constructor(base: DeviceDraft, referrers: Referrers, soft: readonly SoftReference[]) {
+  constructor(base: DeviceDraft, referrers: Referrers, { family, softReferences }: ImpactModel) {
     const items = Array.from(base.base.items.values(), ({ item }) => item);
     const tree = treeFromItems(base.schema, items);
     if (tree.kind === "error") throw new RangeError(`desired state of ${base.base.name} does not fit its modules`);
     this.#base = base;
     this.#referrers = referrers;
-    this.#soft = soft;
+    this.#soft = softReferences;
     this.#tree = this.#whole = tree.value;
+    const resources = family && new ConfigChange(family, tree.value, tree.value).side("before");
+    this.#index = new ReferenceIndex({ tree: tree.value, resources, softReferences });
   }
 
   /** A path may name a whole list. */
   remove(paths: readonly string[]): readonly BrokenReference[] {
-    const removed: [string, DataNode][] = [];
+    const before = this.#tree;
+    const removed: string[] = [];
     const [roots, above] = [new Set(paths), new Set(paths.flatMap(subtreeRoots))];
     const kept = (children: Children, parent: string): Children => {
       const left = new Map(children);
       for (const [key, node] of children) {
         const path = childPath(parent, node);
         if (roots.has("/") || roots.has(path) || roots.has(listPathText(path))) {
-          removed.push([path, node]);
+          removed.push(path);
           left.delete(key);
         } else if (hasChildren(node) && above.has(path)) {
           const rest = kept(node.children, path);
@@ -83,7 +97,10 @@ export class ShrinkingTree {
       return left;
     };
     this.#tree = { ...this.#tree, roots: kept(this.#tree.roots, "") };
-    return removed.length === 0 ? [] : [...this.#instances(roots), ...this.#violations(paths), ...this.#named(removed)];
+    if (removed.length === 0) return [];
+    const invalid = [...this.#instances(roots), ...this.#violations(paths)];
+    const listed = new Set(invalid.map(({ path }) => path));
+    return [...invalid, ...this.#named(before).filter(({ path }) => !listed.has(path))];
   }
 
   /** The validator decides what is broken; `Referrers` says which lost node a leafref meant. */
@@ -121,35 +138,20 @@ export class ShrinkingTree {
       .map(({ path, text }) => ({ path, reason: "instance-identifier", target: text }));
   }
 
-  /** Soft references and leafrefs with `require-instance false` to a value that no remaining node has. */
-  #named(removed: Removed): readonly BrokenReference[] {
-    const references = SchemaReferences.of(this.#tree.schema, this.#soft);
-    const lost = new Map<ValueSchema, (readonly [text: string, path: string])[]>();
-    const visit = (path: string, node: DataNode): void => {
-      if (node.kind === "leaf" || node.kind === "leaf-list-entry")
-        appendTo(lost, node.schema, [pathText(node.value), path]);
-      if (node.kind === "entry")
-        for (const [index, value] of node.keys.entries()) {
-          const key = node.schema.keys[index];
-          if (key !== undefined) appendTo(lost, key, [pathText(value), path]);
-        }
-      if (hasChildren(node)) for (const child of node.children.values()) visit(childPath(path, child), child);
-    };
-    for (const [path, node] of removed) visit(path, node);
-    const gone = new Map<ValueSchema, ReadonlyMap<string, string>>();
-    return [...lost].flatMap(([to, values]) =>
-      references.to(to.schemaPath).flatMap(({ leaf, targets }) => {
-        const isSoft = this.#soft.some((each) => each.from === leaf.schemaPath && each.to === to.schemaPath);
-        if (!isSoft && targets.get(to.schemaPath) !== "free") return [];
-        const byValue = getOrCreate(gone, to, () => {
-          const left = new Set(this.#valuesOf(to).map(({ text }) => text));
-          return new Map(values.filter(([text]) => !left.has(text)));
-        });
-        return this.#valuesOf(leaf).flatMap(({ path, text }): BrokenReference | [] =>
-          byValue.has(text) ? { path, reason: isSoft ? "soft-reference" : "leafref", target: byValue.get(text) } : [],
-        );
-      }),
-    );
+  /** What the validator does not check: soft references, optional leafrefs and the uses that resource kinds know. */
+  #named(before: DataTree): readonly BrokenReference[] {
+    const [after, index] = [this.#tree, this.#index];
+    const values = after.roots.size === 0 ? [] : lostValues(before, after);
+    const loss = { after, values, objects: index.lostObjects(after, values) };
+    const { references, unknown } = index.brokenBy(loss);
+    for (const message of [...unknownUses(unknown).map((each) => each.message), ...index.namesakes(loss)])
+      this.notEvaluated.add(message);
+    return references.map(({ from, to, kind, isWhole }) => ({
+      path: formatInstancePath(from),
+      reason: kind === "soft" ? "soft-reference" : "leafref",
+      target: formatInstancePath(to),
+      ...(isWhole && { stays: true }),
+    }));
   }
 
   #valuesOf(leaf: ValueSchema): readonly { readonly path: string; readonly text: string }[] {

@@ -1,4 +1,5 @@
 /** Lets the planner read a change through the device's model family. */
+import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { managedRoots } from "../../plan/device/scope/managed-scope.ts";
@@ -7,17 +8,25 @@ import { ConfigChange } from "../../resources/effects/config-change.ts";
 import { findEffects } from "../../resources/effects/find-effects.ts";
 import { managementObjects } from "../../resources/effects/management-objects.ts";
 import { familyOf } from "../../resources/families.ts";
+import type { ModelFamily } from "../../resources/family.ts";
+import { type ReferenceContext, objectDependencies, referenceEffects } from "../references/reference-effects.ts";
 
-export function changeReader(profile: DeviceProfile | undefined): ReadChange {
+export function familyFor(schema: Schema, profile: DeviceProfile | undefined): ModelFamily | undefined {
+  return familyOf(profile === undefined ? [...schema.roots.values()] : managedRoots(schema, profile));
+}
+
+export function changeReader(profile: DeviceProfile | undefined, ownersIn?: ReferenceContext["ownersIn"]): ReadChange {
   return (before, after) => {
-    const family = familyOf(
-      profile === undefined ? [...before.schema.roots.values()] : managedRoots(before.schema, profile),
-    );
-    if (family === undefined) return undefined;
-    const change = new ConfigChange(family, before, after);
+    const family = familyFor(before.schema, profile);
+    const change = family && new ConfigChange(family, before, after);
+    const softReferences = profile?.quirks.softReferences;
     return {
-      effects: findEffects(change),
-      managementPaths: (access, paths) => managementObjects(change, { ...access, paths }),
+      effects: [
+        ...(change ? findEffects(change) : []),
+        ...referenceEffects({ trees: { before, after }, change, softReferences, ownersIn }),
+      ],
+      dependencies: () => (change ? objectDependencies(change) : []),
+      managementPaths: (access, paths) => (change ? managementObjects(change, { ...access, paths }) : []),
     };
   };
 }
@@ -28,5 +37,5 @@ export function effectMessages(
   before: DataTree,
   after: DataTree,
 ): readonly string[] {
-  return changeReader(profile)(before, after)?.effects.map(({ message }) => message) ?? [];
+  return changeReader(profile)(before, after).effects.map(({ message }) => message);
 }

@@ -3,12 +3,14 @@ import { describePeer } from "../support/peer-suite.ts";
 import { CI_SETS, missingSet } from "../support/resources/ci-sets.ts";
 import { editSuite } from "../support/resources/edits/edit-suite.ts";
 import { familySuite } from "../support/resources/family-suite.ts";
+import { referenceLaws } from "../support/resources/laws/reference-laws.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
 import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
 
 for (const set of CI_SETS) {
   describePeer(set.title, missingSet(set), () => {
     familySuite(set);
+    referenceLaws(set);
     editSuite(set);
     if (set.family === "junos") junosSuite(set);
     if (set.family === "srlinux") srlinuxSuite(set);

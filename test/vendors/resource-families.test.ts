@@ -5,6 +5,7 @@ import { families } from "../../simulator/families/families.ts";
 import { effectSuite } from "../support/resources/effect-suite.ts";
 import { editSuite } from "../support/resources/edits/edit-suite.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
+import { referenceLaws } from "../support/resources/laws/reference-laws.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
 import { IETF_LACKS, IOSXE_LACKS } from "../support/resources/samples.ts";
@@ -166,6 +167,7 @@ for (const each of cases) {
     if (paths.every((path) => existsSync(path))) {
       const set = { implement: RESOURCE_MODULES[each.family], ...each, paths };
       familySuite(set);
+      if (WITH_EFFECTS.includes(each.title)) referenceLaws(set);
       editSuite(set);
       if (each.title === "junos-24.4") junosSuite(set);
       if (each.title === "srlinux-24.10") srlinuxSuite(set);

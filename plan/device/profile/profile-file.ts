@@ -8,6 +8,7 @@ import { jsonData, positionAt, readYaml } from "../../../codec/yaml/read-yaml.ts
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../../model/diagnostic.ts";
 import { type DataSchemaNode, type Schema, isParentSchema } from "../../../model/schema.ts";
 import { exemptionSchema } from "../../../model/validation/policy-document.ts";
+import { isPattern } from "../../order/soft-targets.ts";
 import type { DeviceQuirks } from "../device-quirks.ts";
 import { nodePatternOf, qualifiedPath } from "./node-patterns.ts";
 import { discoveryRules } from "./discovery-rules.ts";
@@ -34,6 +35,10 @@ const nodePattern = z
     "/module:name/name, entries by [key='value'] or all of them",
   )
   .transform(fullPattern);
+const leafPath = z.union(
+  [schemaPath, z.string().regex(/^(\/[\w.*-]+(\|[\w.*-]+)*\??)+$/)],
+  "/module:name/name, or a pattern without modules such as /name/*/one|other/optional?/name",
+);
 const patterns = (description: string) => z.array(nodePattern).exactOptional().describe(description);
 const identifier = z.string().regex(new RegExp(`^${NAME}:${NAME}$`), "module:name");
 const word = z.union([z.string(), z.int().transform(String)]);
@@ -103,7 +108,7 @@ const quirks = z.object({
     .describe("List entries that are operational state: never imported, compared or written."),
   prunedWhenEmpty: patterns("Lists and containers that the device deletes with their last child."),
   softReferences: z
-    .array(z.strictObject({ from: schemaPath, to: schemaPath }))
+    .array(z.strictObject({ from: leafPath, to: leafPath }))
     .exactOptional()
     .describe("Leafs that refer to other nodes without a leafref."),
   sessionReset: z.array(schemaPath).exactOptional().describe("Nodes whose change resets sessions."),
@@ -222,10 +227,12 @@ export function checkProfilePaths(
         : [],
     ),
     ...(own.sameValues ?? []).map(({ path }, at) => [["sameValues", at, "path"], path, LEAF] as const),
-    ...(own.softReferences ?? []).flatMap(({ from, to }, at) => [
-      [["softReferences", at, "from"], from, VALUES] as const,
-      [["softReferences", at, "to"], to, VALUES] as const,
-    ]),
+    // A pattern need not match, because it covers several releases.
+    ...(own.softReferences ?? []).flatMap((rule, at) =>
+      (["from", "to"] as const)
+        .filter((end) => !isPattern(rule[end]))
+        .map((end) => [["softReferences", at, end], rule[end], VALUES] as const),
+    ),
     ...(["deviceMade", "undeletable", "reserved", "sessionReset", "wholeDevice"] as const).flatMap((list) =>
       (own[list] ?? []).map((path, at) => [[list, at], path, ANY] as const),
     ),
