@@ -12,7 +12,7 @@ import { changeKind } from "./nested-diff.ts";
 import type { Note, SharedNote } from "./notes.ts";
 import type { PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
 import type { Abridged } from "./services/definition-lines.ts";
-import { notCorrectedLines } from "./services/difference-text.ts";
+import { notCorrectedBlocks } from "./services/difference-text.ts";
 import { fileLines } from "../text/override-text.ts";
 
 export function reviewPlan(
@@ -29,9 +29,13 @@ export function reviewPlan(
   const repairs = devices.flatMap(({ name, lines, notes, repairs: part }) =>
     part === undefined ? [] : { name, notes: lines.length === 0 ? notes : [], ...part },
   );
-  const notCorrected = { title: "Not corrected", devices: [], lines: [], notes: notCorrectedLines(header) };
   const totals = totalsOf(header, devices);
-  const blocks = [...headerBlocks(header, cut), ...deviceBlocks(requested), ...deviceBlocks(repairs), notCorrected];
+  const blocks = [
+    ...headerBlocks(header, cut),
+    ...deviceBlocks(requested),
+    ...deviceBlocks(repairs),
+    ...notCorrectedBlocks(header),
+  ];
   // The most serious come last, beside the totals.
   const notes = [...sharedNotes(devices, "warning"), ...sharedNotes(devices, "risk"), ...headerWarnings(header, cut)];
   const broken = (header.affected ?? [])

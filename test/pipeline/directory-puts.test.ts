@@ -129,6 +129,17 @@ describe("overrides", () => {
     expect((await lab.plan("plan", "revert", (await lab.put()).plan)).text).not.toContain("breaks");
   });
 
+  test("a repair leaves a node that a rule only depends on, and the plan says why", async () => {
+    const [device] = await site.imported(["p1"]);
+    const lab = new DirectoryLab(site, "p");
+    await lab.apply("set", "p1", MTU, "9000");
+    await lab.write("one.yaml", ...ruled("p-one", ["p1"], [contact("x"), { ...mtu(9000), relation: "depends" }]));
+    await lab.put();
+    await lab.apply("set", "p1", MTU, "1400");
+    expect((await lab.put("--repair")).text).toMatch(/Not corrected\n.*mtu is 1400[^]*a rule only depends on/u);
+    expect(mtuOn(device)).toBe("1400");
+  });
+
   test("a changed file may not break an unchanged one", async () => {
     await site.imported(["f1"]);
     const lab = new DirectoryLab(site, "f");
@@ -181,6 +192,27 @@ describe("case 360: reverts", () => {
     await lab.apply("plan", "create", "--device", "l1");
     expect((await lab.put()).header.notCorrected).toMatchObject([{ reason: "revert" }]);
     expect((await lab.put("--repair")).text).toMatch(/l1 +repair of service l-one\n/u);
+  });
+
+  test("a put that records nothing lists a revert or an override, and does not claim that the files match", async () => {
+    await site.imported(["o1"]);
+    const lab = new DirectoryLab(site, "o");
+    const record = (): Promise<string> => lab.tenure(0, "service", "put", lab.path, "--record");
+    await lab.write("one.yaml", ...instance("o-one", "o1", { mtu: 1500, contact: "x" }));
+    await lab.put();
+    expect(await record()).toBe("No changes. Desired state already matches; nothing was recorded.\n");
+
+    await lab.write("one.yaml", ...instance("o-one", "o1", { mtu: 9000, contact: "x" }));
+    await lab.apply("plan", "revert", (await lab.put()).plan);
+    expect(await record()).toMatch(
+      /^Not corrected\n.*o-one differs from its file[^]*\nNo changes; nothing was recorded\.\n$/u,
+    );
+
+    await lab.put("--repair");
+    await lab.apply("set", "o1", MTU, "1400");
+    expect(await record()).toMatch(
+      /^Not corrected\n.*mtu is 1400, not 9000[^]*\nNo changes; nothing was recorded\.\n$/u,
+    );
   });
 
   test("a revert stands after a refresh, and after its file moved to another origin", async () => {

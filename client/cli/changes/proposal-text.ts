@@ -13,7 +13,7 @@ import {
 import { type TextLine, reviewText } from "../../../plan/review/review-text.ts";
 import type { ReviewBlock } from "../../../plan/review/review.ts";
 import { type Abridged, definitionWarnings } from "../../../plan/review/services/definition-lines.ts";
-import { notCorrectedLines, putWarnings } from "../../../plan/review/services/difference-text.ts";
+import { notCorrectedBlocks, putWarnings } from "../../../plan/review/services/difference-text.ts";
 import { grouped } from "../../../model/grouped.ts";
 import type { DeviceChanges } from "../../../plan/review/device-review.ts";
 import { foldWarnings } from "../../../plan/review/fold-warnings.ts";
@@ -26,8 +26,7 @@ const ABRIDGED: Abridged = { showAll: "--json shows all" };
 export function proposalLines(proposal: ProposalDocument): readonly TextLine[] {
   const { to, findings = [], moreFindings, unchanged } = proposal;
   const devices = deviceChanges(proposal);
-  const notCorrected = { title: "Not corrected", devices: [], lines: [], notes: notCorrectedLines(proposal) };
-  const blocks = [servicesBlock(proposal), ...deviceBlocks(devices), notCorrected];
+  const blocks = [servicesBlock(proposal), ...deviceBlocks(devices), ...notCorrectedBlocks(proposal)];
   const warnings = [...leftAloneTexts(proposal), ...definitionWarnings(proposal, ABRIDGED), ...putWarnings(proposal)];
   const review = reviewText({
     terms: to === undefined ? [] : [`Back to revision ${to}.`],
@@ -98,13 +97,19 @@ export function followLines({ wishes, explanations }: ProposalDocument): readonl
   ];
 }
 
-export function nothingToDo({ kind, to, explanations }: ProposalDocument): readonly string[] {
+/** For a change that recorded nothing. Its files may still differ from desired state, after an override or a revert. */
+export function nothingToDo(proposal: ProposalDocument): readonly TextLine[] {
+  const { kind, to, explanations } = proposal;
   const lost = leftAloneTexts({
     explanations: explanations.filter((each) => each.kind === "left-alone" && each.services !== undefined),
   });
   if (lost.length > 0) return [...lost.map((text) => `Warning: ${text}`), "No changes. Nothing else differs."];
   if (kind === "rollback" && to === undefined) return ["nothing of that plan is left to revert"];
-  return to === undefined
-    ? ["No changes. Desired state already matches; nothing was recorded."]
-    : [`No changes. Desired state already matches revision ${String(to)}.`];
+  if (to !== undefined) return [`No changes. Desired state already matches revision ${String(to)}.`];
+  const blocks = notCorrectedBlocks(proposal);
+  return reviewText({
+    blocks,
+    foldedWarnings: putWarnings(proposal).map((text) => ({ text, details: [] })),
+    summary: `No changes${blocks.length === 0 ? ". Desired state already matches" : ""}; nothing was recorded.`,
+  });
 }

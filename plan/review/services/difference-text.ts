@@ -4,6 +4,9 @@ import { revisionText } from "../../text/revision-text.ts";
 import { counted, namesText, valueText } from "../../text/value-text.ts";
 import { deviceRanges } from "../device-ranges.ts";
 import { pathWords } from "../path-words.ts";
+import type { ReviewBlock } from "../review.ts";
+
+const NOT_REPAIRED = "A paused service or device is not repaired, nor is a node that a rule only depends on.";
 
 function differenceText(difference: Difference): string {
   const { service, reason, devices = [], path = "", requirement, required, found, more, decision } = difference;
@@ -21,11 +24,13 @@ function differenceText(difference: Difference): string {
   }[reason];
 }
 
-export function notCorrectedLines({ notCorrected = [] }: PutNotes): readonly string[] {
+/** Empty if there is nothing to list. */
+export function notCorrectedBlocks({ notCorrected = [] }: PutNotes): readonly ReviewBlock[] {
   const listed = notCorrected.filter(({ reason }) => reason !== "unreadable");
   const names = new Set(listed.flatMap(({ service, reason }) => (reason === "paused" ? [] : service)));
-  const remedy = `To correct ${namesText([...names])}, add --repair SERVICE. A paused service or device is not repaired.`;
-  return [...listed.map(differenceText), ...(names.size === 0 ? [] : [remedy])];
+  const remedy = `To correct ${namesText([...names])}, add --repair SERVICE.`;
+  const notes = [...listed.map(differenceText), ...(names.size === 0 ? [] : [remedy, NOT_REPAIRED])];
+  return notes.length === 0 ? [] : [{ title: "Not corrected", devices: [], lines: [], notes }];
 }
 
 export function putWarnings({ notCorrected = [], undone = [], notices = [] }: PutNotes): readonly string[] {
