@@ -1,16 +1,9 @@
 /** What a rule says of single nodes. Waivers, `required` and `unique` need more than one node, and come later. */
 import { getOrCreate } from "../../model/grouped.ts";
+import { namesIn } from "../query/expression-names.ts";
 import type { UnreadFields } from "../query/subject.ts";
 import { unlessUnread, unreadFieldGaps } from "../query/unread-fields.ts";
-import {
-  type Expression,
-  type Outcome,
-  namedPart,
-  namesIn,
-  readExpression,
-  shownPart,
-  valueLine,
-} from "./rule-expression.ts";
+import { type Expression, type Outcome, namedPart, readExpression, shownPart, valueLine } from "./rule-expression.ts";
 import type { ComplianceRule, RuleNode, Violation } from "./rule-types.ts";
 
 /** A node's use of a value that must be unique. */

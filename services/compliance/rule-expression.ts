@@ -3,6 +3,7 @@ import { compareText } from "../../model/compare-text.ts";
 import { type CelProblem, readCel } from "../compile/cel.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
 import { type StateValue, isList } from "../health/condition.ts";
+import { withoutStrings } from "../query/expression-names.ts";
 
 export const EXPRESSION_FIELDS = ["where", "condition", "uniqueBy"] as const;
 
@@ -11,12 +12,11 @@ export type Expression = (value: StateValue) => Outcome;
 
 /** For each node, so that the result for one node does not depend on the others. */
 const MAX_COST = 1_000_000;
-const STRINGS = /'((?:\\.|[^'\\])*)'|"((?:\\.|[^"\\])*)"/gu;
 
 export function readExpression(text: string): Expression | CelProblem {
   const program = readCel(text, { variables: new Set(["value"]), parameters: undefined });
   if (typeof program !== "function") return program;
-  if (/\ballocate\s*\(/u.test(text.replaceAll(STRINGS, "''")))
+  if (/\ballocate\s*\(/u.test(withoutStrings(text)))
     return { kind: "name", message: "a compliance rule cannot call allocate()" };
   return (value) => {
     const outcome = program({ value }, new CompileBudget({ cost: MAX_COST, items: 0 }));
@@ -24,17 +24,6 @@ export function readExpression(text: string): Expression | CelProblem {
     const { kind, message } = outcome.problem;
     return { problem: kind === "limit" ? `it processes more than ${String(MAX_COST)} values` : message };
   };
-}
-
-/** Every identifier and string of the expressions: the members that they can select by name. */
-export function namesIn(expressions: readonly string[]): ReadonlySet<string> {
-  return new Set(
-    expressions.flatMap((text) => [
-      ...Array.from(text.matchAll(STRINGS), ([, single, double]) => single ?? double ?? ""),
-      // The variable is no member, though many lists have a leaf of that name.
-      ...(text.replaceAll(STRINGS, "''").match(/(?<=\.\s*)[A-Za-z_]\w*/gu) ?? []),
-    ]),
-  );
 }
 
 /** The value with only the named members. */

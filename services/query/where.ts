@@ -1,8 +1,8 @@
 /** The condition of one query. */
 import { type CelProblem, type CelProgram, readCel } from "../compile/cel.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
-import { namesIn } from "../compliance/rule-expression.ts";
 import type { StateValue } from "../health/condition.ts";
+import { namesIn } from "./expression-names.ts";
 import { QueryLimitError } from "./limits.ts";
 
 /** A string says why there is no result. */
