@@ -24,9 +24,9 @@ export function prefixExtent(prefix: Prefix, length: number): Extent {
   return { space, first: prefix.value, last, length, step: sizeOf({ ...prefix, length }), gaps: [] };
 }
 
-/** Without every value that one of the spans overlaps. */
+/** The whole range or prefix, without every value that one of the spans overlaps. */
 export function excluding(extent: Extent, spans: readonly Span[]): Extent {
-  const all = [...extent.gaps, ...spans.flatMap((span) => positionsOf(extent, span) ?? [])];
+  const all = spans.flatMap((span) => positionsOf(extent, span) ?? []);
   const gaps: Indexes[] = [];
   for (const gap of all.sort((a, b) => compareIndexes(a.from, b.from))) {
     const previous = gaps.at(-1);
