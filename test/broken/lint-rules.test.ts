@@ -7,7 +7,7 @@ import { createTemporaryTree } from "./temporary-tree.ts";
 /** Clocks and randomness compile everywhere; in pure folders the linter refuses them. */
 
 const root = join(import.meta.dirname, "..", "..");
-const pureFolders = ["model", "codec", "plan", "goal", "resources", "services", "contract", "workflows"];
+const { pureFolders } = (await import(join(root, "scripts/lib/layers.mjs"))) as { pureFolders: readonly string[] };
 
 const NOW = "export const probe = Date.now();\n";
 const EXPORT_ALL = 'export * from "./other.ts";\n';
@@ -67,6 +67,11 @@ describe.each(pureFolders)("%s", (folder) => {
   test("a date made from an argument is accepted", () => {
     expect(rulesAgainst(folder, DATE_OF_ARGUMENT)).toEqual([]);
   });
+});
+
+test("the linter's pure folders are those of the import table", () => {
+  const { overrides } = JSON.parse(readFileSync(join(root, ".oxlintrc.json"), "utf8"));
+  expect(overrides[0].files).toEqual([`{${pureFolders.join()}}/**/*.ts`]);
 });
 
 test("an I/O folder may read the clock, and still names its exports", () => {
