@@ -4,7 +4,7 @@ import type { DataSchemaNode } from "../model/schema.ts";
 import type { CORE_KINDS } from "./kinds.ts";
 import type { ConfigNode } from "./mapping/config-node.ts";
 import type { StatusKind, StatusReader, StatusSubject } from "./status.ts";
-import type { RouteFilter } from "./kinds/bgp.ts";
+import type { PeerSession, RouteFilter } from "./kinds/bgp.ts";
 import type { Kind } from "./kinds/kind.ts";
 
 export interface ReadRequest {
@@ -38,6 +38,8 @@ export interface Found<Spec = unknown> {
   readonly nodes: readonly ConfigNode[];
   /** Only for a BGPPeer: one for each active address family and direction. */
   readonly filters?: readonly RouteFilter[];
+  /** Only for a BGPPeer. */
+  readonly session?: PeerSession;
   /** The fields that `spec` may lack or understate for this object, each with the reason. */
   readonly unreadFields?: Readonly<Record<string, string>> | undefined;
   /** Only for an Interface whose mode the kind cannot express: the VLAN settings that it has. */

@@ -32,6 +32,7 @@ export interface DeviceObject<Spec = unknown> extends StatusSubject {
   /** Its own entry comes first. */
   readonly paths: readonly InstancePath[];
   readonly filters?: readonly RouteFilter[] | undefined;
+  readonly foreignProtocols?: readonly string[] | undefined;
   readonly vlanPaths?: readonly InstancePath[];
   /** Why it has no spec. */
   readonly reason?: string;
@@ -99,13 +100,14 @@ export class ConfigChange {
   #read(kind: KindName, desired: ConfigView): Objects<unknown> {
     const { found, unread } = readResources(kind, this.#family, { schema: this.trees.before.schema, desired });
     const objects = new Map<string, DeviceObject>();
-    for (const [key, { spec, nodes, filters, vlanNodes = [], unreadFields }] of found)
+    for (const [key, { spec, nodes, filters, session, vlanNodes = [], unreadFields }] of found)
       objects.set(key, {
         ...subjectOf(kind, spec),
         spec,
         paths: pathsOf(nodes),
         filters,
         unreadFields,
+        foreignProtocols: session?.foreignProtocols,
         vlanPaths: pathsOf(vlanNodes),
       });
     for (const each of unread) {

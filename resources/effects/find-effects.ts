@@ -16,7 +16,7 @@ import {
   type SpecOf,
 } from "./config-change.ts";
 import { reservedAddressWarnings } from "./interface-effects.ts";
-import { changedFilterPaths, filterEffects, newPeerEffects } from "./route-filters.ts";
+import { changedFilterPaths, filterEffects, foreignRouteEffects, newPeerEffects } from "./route-filters.ts";
 import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.ts";
 import { labelOf, when } from "./wording.ts";
 
@@ -76,6 +76,7 @@ function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf
   return [
     ...causedBy(when(vlanPaths.length > 0, `the VLANs of ${object.name} change`), () => vlanPaths),
     ...causedBy(before === after ? [] : specEffects(kind, label, before.spec, after.spec), differences),
+    ...causedBy(foreignRouteEffects(label, before, after), differences),
     ...causedBy(filterEffects(change, label, before, after), () => [
       ...changedFilterPaths(change, after),
       ...(JSON.stringify(before.filters) === JSON.stringify(after.filters) ? [] : differences()),

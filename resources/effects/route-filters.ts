@@ -1,12 +1,12 @@
 /** Which routes a BGP session lets through, before and after a change. */
 import { grouped } from "../../model/grouped.ts";
 import type { InstancePath } from "../../model/path.ts";
-import type { RouteFilter } from "../kinds/bgp.ts";
+import { OTHER_PROTOCOLS, type RouteFilter } from "../kinds/bgp.ts";
 import { type IpVersion, ipVersionOf } from "../kinds/fields.ts";
 import { type PolicyStatement, lengthRange } from "../kinds/policy.ts";
 import { subjectKey } from "../read-resources.ts";
 import type { ConfigChange, DeviceObject, KindName, Side, SpecOf } from "./config-change.ts";
-import { IP_NAMES } from "./wording.ts";
+import { IP_NAMES, when } from "./wording.ts";
 
 /** `some` includes the case that nothing is known. */
 type Passed = "all" | "none" | "some";
@@ -39,6 +39,18 @@ export function filterEffects(
     const sentences = general.size === 1 ? [...general] : filters.map((filter) => sentence(filter, filter.family));
     return sentences.flatMap((each) => (each === undefined ? [] : `${label} ${each}`));
   });
+}
+
+/** Routes that reach a peer only because its export policies see the whole routing table. */
+export function foreignRouteEffects(label: string, before: DeviceObject, after: DeviceObject): string[] {
+  const [old = [], now = []] = [before.foreignProtocols, after.foreignProtocols];
+  const beyond = (these: readonly string[], others: readonly string[]): string =>
+    others.includes(OTHER_PROTOCOLS) ? "" : these.filter((each) => !others.includes(each)).join(", ");
+  const [added, lost] = [beyond(now, old), beyond(old, now)];
+  return [
+    ...when(added !== "", `${label} may advertise ${added} routes that BGP does not redistribute`),
+    ...when(lost !== "", `${label} advertises ${lost} routes only if BGP redistributes them`),
+  ];
 }
 
 /** The changed policies that a peer names, and their changed prefix lists. */

@@ -63,27 +63,51 @@ export const peerKind: Kind<PeerSpec> = {
     path: ["localAddress"],
     error: "expected the IP version of address",
   }),
-  lists: { addressFamilies: { hasDefault: true } },
+  lists: { addressFamilies: { hasDefault: true }, importPolicy: {}, exportPolicy: {} },
   defaults: ({ address }) => ({ enabled: true, addressFamilies: [ipVersionOf(address)] }),
   identify: (spec) => ({ ...peerSubject(spec.address, spec.vrf), ...(spec.enabled === false && { disabled: true }) }),
 };
 
+export const DIRECTIONS = ["import", "export"] as const;
+export type Direction = (typeof DIRECTIONS)[number];
+
 /** The policies in effect for one address family and direction of a session, inherited ones included. */
-export interface RouteFilter {
-  readonly family: IpVersion;
-  readonly direction: "import" | "export";
+export interface RouteFilter<Family extends string = IpVersion> {
+  readonly family: Family;
+  readonly direction: Direction;
   /** In the order of evaluation. */
   readonly policies: readonly string[];
   /** For routes that no policy decides. */
   readonly otherwise: "accept" | "reject" | "unknown";
 }
 
+/** In `foreignProtocols`: a policy accepts routes whatever their protocol. */
+export const OTHER_PROTOCOLS = "connected, static and IGP";
+
+/** Facts about a peer for which its spec has no field. */
+export interface PeerSession {
+  /** The AS number that the peer sees. */
+  readonly localAs: number | undefined;
+  /** The filters of the active families besides IPv4 and IPv6 unicast, by the device's names. */
+  readonly otherFamilies: readonly RouteFilter<string>[];
+  /** The filters of families that the device may or may not activate. */
+  readonly possibleFamilies?: readonly RouteFilter<string>[];
+  /** The protocols whose routes the export policies may advertise although BGP does not redistribute them. */
+  readonly foreignProtocols?: readonly string[];
+}
+
+export interface PeerPolicy {
+  readonly direction: Direction;
+  readonly field: `${Direction}Policy`;
+  readonly policy: string;
+}
+
 export function keepaliveOf({ holdTime }: PeerSpec): number | undefined {
   return holdTime === undefined ? undefined : Math.floor(holdTime / 3);
 }
 
-export function peerPolicies(spec: PeerSpec): { direction: "import" | "export"; field: string; policy: string }[] {
-  return (["import", "export"] as const).flatMap((direction) => {
+export function peerPolicies(spec: PeerSpec): PeerPolicy[] {
+  return DIRECTIONS.flatMap((direction) => {
     const field = `${direction}Policy` as const;
     const policy = spec[field];
     return policy === undefined ? [] : [{ direction, field, policy }];

@@ -148,6 +148,12 @@ export class ConfigNode {
     return at.schema.type.kind === "identityref" ? text?.replace(/^.*:/u, "") : text;
   }
 
+  /** The leaf's default in the device's modules. */
+  defaultOf(path: string): string | undefined {
+    const at = this.at(path).#at;
+    return "schema" in at && at.schema?.kind === "leaf" ? at.schema.defaultText : undefined;
+  }
+
   /** The leaf's value, if it is set and is a number. */
   number(path: string): number | undefined {
     const text = this.value(path);
@@ -200,6 +206,12 @@ export class ConfigNode {
     if (typeof value !== "object" || value.secretRef !== EXISTING_SECRET.secretRef) node.#own(node.#item(value));
     else if (node.exists()) node.keepPresent("");
     else node.refuse("InvalidArgument", field, "the device has no secret to keep; give a reference such as env:NAME");
+  }
+
+  /** Owns the first entry of a leaf-list in the user's order. */
+  setFirst(path: string, value: Scalar): void {
+    const item = this.at(path).#item(value);
+    this.#yield("text" in item ? { ...item, insert: { where: "first" } } : item);
   }
 
   /** Writes a leaf even with its default value, for a default that the device does not apply. */

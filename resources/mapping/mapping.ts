@@ -43,6 +43,7 @@ export interface ResourceItem {
   readonly absent?: true;
   readonly exclusive?: Exclusion;
   readonly scope?: "subtree";
+  readonly insert?: { readonly where: "first" };
   /** It is written, and the service does not own it afterwards. */
   readonly once?: true;
   /** A dependency that keeps a node which the service created. */

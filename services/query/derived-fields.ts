@@ -1,7 +1,7 @@
 /** Members of a resource's `value` that its spec does not have, because no document sets them. */
 import { z } from "zod";
 import type { Found } from "../../resources/family.ts";
-import type { BgpSpec, PeerSpec } from "../../resources/kinds/bgp.ts";
+import type { BgpSpec, PeerSpec, RouteFilter } from "../../resources/kinds/bgp.ts";
 import type { Reading } from "../../resources/read-resources.ts";
 import type { UnreadFields } from "./subject.ts";
 
@@ -17,20 +17,42 @@ interface DerivedFields {
   readonly of: (read: (kind: string) => Reading) => (found: Found) => Derived;
 }
 
+function withoutPolicy(filters: readonly RouteFilter<string>[]): string[] {
+  return filters.flatMap(({ family, direction, policies }) => (policies.length === 0 ? `${family} ${direction}` : []));
+}
+
+function peerFields({ spec, filters = [], session }: Found): Derived {
+  const missing = withoutPolicy([...filters, ...(session?.otherFamilies ?? [])]);
+  const [possible] = missing.length === 0 ? withoutPolicy(session?.possibleFamilies ?? []) : [];
+  const unread: Record<string, string> = {};
+  if (possible !== undefined) unread["withoutPolicy"] = `${possible} has no policy, and the family may be active`;
+  if (session?.localAs === undefined) unread["localAs"] = "its BGP process has no AS number";
+  for (const { direction, policies } of [...filters, ...(session?.otherFamilies ?? [])]) {
+    const field = `${direction}Policy` as const;
+    if (policies.length > 0 && (spec as PeerSpec)[field] === undefined)
+      unread[field] = "the peer has several policies, or not the same in each address family";
+  }
+  return { fields: { localAs: session?.localAs, withoutPolicy: missing }, unread };
+}
+
 const peer: DerivedFields = {
   schema: z.object({ localAs: z.int().optional(), withoutPolicy: z.array(z.string()) }),
+  of: () => peerFields,
+};
+
+/** Where export policies see the whole routing table, they can redistribute too. */
+const bgp: DerivedFields = {
+  schema: z.object({}),
   of(read) {
-    const processes = [...read("BGP").found.values()].map(({ spec }) => spec as BgpSpec);
-    const asOf = (vrf: string | undefined): number | undefined => processes.find((each) => each.vrf === vrf)?.asn;
-    return ({ spec, filters }) => ({
-      fields: {
-        localAs: asOf((spec as PeerSpec).vrf) ?? asOf(undefined),
-        withoutPolicy: filters
-          ?.filter(({ policies }) => policies.length === 0)
-          .map(({ family, direction }) => `${family} ${direction}`),
-      },
-    });
+    const peers = [...read("BGPPeer").found.values()].filter(({ session }) => session?.foreignProtocols?.[0]);
+    return ({ spec }) => {
+      const found = peers.map((each) => each.spec as PeerSpec).find(({ vrf }) => vrf === (spec as BgpSpec).vrf);
+      return found ? { unread: { redistribute: `the export policy of ${found.address} may redistribute too` } } : {};
+    };
   },
 };
 
-export const DERIVED_FIELDS: ReadonlyMap<string, DerivedFields> = new Map([["BGPPeer", peer]]);
+export const DERIVED_FIELDS: ReadonlyMap<string, DerivedFields> = new Map([
+  ["BGP", bgp],
+  ["BGPPeer", peer],
+]);

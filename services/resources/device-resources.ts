@@ -61,7 +61,8 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
     for (const yields of replaced.values()) view.add(yields);
     const read = hidden.length === 0 ? starts.read : cachedReader(family, { schema, desired: viewWithout(hidden) });
     for (const each of inOrder(resources, (resource) => resourceYields(resource, { view, read, starts }, context))) {
-      if (each.errors.length === 0) view.add(each.yields);
+      // An error may be gone in the next pass, once the nodes that these yields replace are hidden.
+      view.add(each.yields);
       yield each;
     }
   }

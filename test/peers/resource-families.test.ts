@@ -5,6 +5,7 @@ import { editSuite } from "../support/resources/edits/edit-suite.ts";
 import { familySuite } from "../support/resources/family-suite.ts";
 import { referenceLaws } from "../support/resources/laws/reference-laws.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
+import { bgpLaws } from "../support/resources/laws/bgp-laws.ts";
 import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
 
 for (const set of CI_SETS) {
@@ -12,6 +13,7 @@ for (const set of CI_SETS) {
     familySuite(set);
     referenceLaws(set);
     editSuite(set);
+    bgpLaws(set);
     if (set.family === "junos") junosSuite(set);
     if (set.family === "srlinux") srlinuxSuite(set);
   });

@@ -7,6 +7,7 @@ import { editSuite } from "../support/resources/edits/edit-suite.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
 import { referenceLaws } from "../support/resources/laws/reference-laws.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
+import { bgpLaws } from "../support/resources/laws/bgp-laws.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
 import { IETF_LACKS, IOSXE_LACKS } from "../support/resources/samples.ts";
 import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
@@ -168,6 +169,7 @@ for (const each of cases) {
       const set = { implement: RESOURCE_MODULES[each.family], ...each, paths };
       familySuite(set);
       if (WITH_EFFECTS.includes(each.title)) referenceLaws(set);
+      bgpLaws(set);
       editSuite(set);
       if (each.title === "junos-24.4") junosSuite(set);
       if (each.title === "srlinux-24.10") srlinuxSuite(set);

@@ -1,13 +1,14 @@
 /** Reads BGP neighbors, with the settings that they inherit from peer groups and templates. */
 import type { Found, Unread } from "../../family.ts";
-import type { PeerSpec, RouteFilter } from "../../kinds/bgp.ts";
+import { DIRECTIONS, type Direction, type PeerSpec, type RouteFilter } from "../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../kinds/fields.ts";
+import { named } from "../../kinds/kind.ts";
 import { asPlain, plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { peerSubject } from "../../status.ts";
 import { chosenInterface, native, sourceAddressOf } from "./native.ts";
 import { common } from "../../mapping/common-value.ts";
-import { addressFamily, isActiveByDefault, vrfsOf } from "./kinds/bgp.ts";
+import { addressFamily, isActiveByDefault, unreadScopes, vrfsOf } from "./kinds/bgp.ts";
 
 /** A global neighbor has one entry for the session and one in each address family. A VRF neighbor has only the latter. */
 export interface Neighbor {
@@ -19,7 +20,7 @@ export interface Neighbor {
 /** An entry, then those that it inherits from. */
 export type Chain = readonly [own: ConfigNode, ...inherited: ConfigNode[]];
 
-export const DIRECTIONS = { import: "in", export: "out" } as const;
+export const INOUT = { import: "in", export: "out" } as const;
 const GROUP = "peer-group/peer-group-name";
 /** IOS-XE nests no more session templates. */
 const TEMPLATE_DEPTH = 8;
@@ -63,12 +64,27 @@ export function sessionChain({ bgp, vrf }: Neighbor, entry: ConfigNode): Chain {
 }
 
 export function familyChain(neighbor: Neighbor, version: IpVersion): Chain {
-  const { bgp, vrf } = neighbor;
-  const entry = familyEntryOf(neighbor, version);
+  return chainIn(neighbor, addressFamily(neighbor.bgp, version, neighbor.vrf));
+}
+
+function chainIn(neighbor: Neighbor, family: ConfigNode): Chain {
+  const entry = entryIn(family, neighbor.address);
   const group = sessionEntries(neighbor)[0]?.value(GROUP);
   const template = entry.value("inherit/peer-policy");
-  const templates = template === undefined ? [] : [bgp.at("template/peer-policy", template)];
-  return [entry, ...groupsIn([addressFamily(bgp, version, vrf)], group), ...templates];
+  const templates = template === undefined ? [] : [neighbor.bgp.at("template/peer-policy", template)];
+  return [entry, ...groupsIn([family], group), ...templates];
+}
+
+/** The containers, such as `vpnv4-unicast`, of the configured families besides IPv4 and IPv6 unicast. */
+export function otherFamilies(bgp: ConfigNode, vrf: string | undefined): ConfigNode[] {
+  const entries = bgp.at(`address-family/${vrf === undefined ? "no-vrf" : "with-vrf"}`).children();
+  return entries
+    .flatMap((entry) => (vrf === undefined ? entry : entry.at("vrf", vrf)).children())
+    .filter((family) => family.supports("neighbor") && !/^ipv[46]-unicast$/u.test(family.name));
+}
+
+export function entriesIn(families: readonly ConfigNode[], address: string): ConfigNode[] {
+  return families.map((family) => entryIn(family, address)).filter((entry) => entry.exists());
 }
 
 export function activeFamilies(neighbor: Neighbor): IpVersion[] {
@@ -86,10 +102,10 @@ export function firstIn<Value>(
   return chain.map(read).find((value) => value !== undefined);
 }
 
-export function routeMapOf(node: ConfigNode, direction: keyof typeof DIRECTIONS): string | undefined {
-  const inout = DIRECTIONS[direction];
-  const named = node.entries("route-map").find((each) => each.exists(inout));
-  return named?.key ?? node.at("route-map1|route-map", inout).value("route-map-name");
+export function routeMapOf(node: ConfigNode, direction: Direction): string | undefined {
+  const inout = INOUT[direction];
+  const byName = node.entries("route-map").find((each) => each.exists(inout));
+  return byName?.key ?? node.at("route-map1|route-map", inout).value("route-map-name");
 }
 
 export function multihopOf(node: ConfigNode): number | undefined {
@@ -103,22 +119,35 @@ export function updateSourceOf(node: ConfigNode): string | undefined {
 export function readPeers(root: ConfigNode): (Found<PeerSpec> | Unread)[] {
   return native(root)
     .entries("router/bgp")
-    .flatMap((bgp) =>
-      vrfsOf(bgp).flatMap((vrf) => {
-        const parents = vrf === undefined ? [bgp] : IP_VERSIONS.map((version) => addressFamily(bgp, version, vrf));
-        const keys = parents.flatMap((parent) => parent.entries("neighbor")).map(({ key }) => plainAddress(key));
-        return [...new Set(keys)]
-          .filter((address) => ipAddress.safeParse(address).success)
-          .map((address) => readPeer(root, { bgp, address, vrf }));
-      }),
-    );
+    .flatMap((bgp) => [
+      ...vrfsOf(bgp).flatMap((vrf) => readPeersIn(root, bgp, vrf)),
+      ...bgp.entries("bgp/listen/range").map((node) => ({
+        name: node.key,
+        nodes: [node],
+        reason: "it stands for dynamic sessions (bgp listen range)",
+      })),
+      ...unreadScopes(bgp),
+    ]);
 }
 
-function readPeer(root: ConfigNode, neighbor: Neighbor): Found<PeerSpec> | Unread {
-  const { address, vrf } = neighbor;
+function readPeersIn(root: ConfigNode, bgp: ConfigNode, vrf: string | undefined): (Found<PeerSpec> | Unread)[] {
+  const others = otherFamilies(bgp, vrf);
+  const parents = vrf === undefined ? [bgp] : [...IP_VERSIONS.map((each) => addressFamily(bgp, each, vrf)), ...others];
+  const entries = new Map(
+    parents.flatMap((parent) => parent.entries("neighbor")).map((each) => [plainAddress(each.key), each]),
+  );
+  return [...entries].flatMap(([address, entry]) => {
+    if (ipAddress.safeParse(address).success) return readPeer(root, { bgp, address, vrf }, others);
+    // Any other name is that of a peer group in an older release.
+    return address.includes("%") ? { ...named(address, vrf), nodes: [entry], reason: "its address has a zone" } : [];
+  });
+}
+
+function readPeer(root: ConfigNode, neighbor: Neighbor, others: readonly ConfigNode[]): Found<PeerSpec> | Unread {
+  const { bgp, address, vrf } = neighbor;
   const entries = sessionEntries(neighbor);
-  const activations = vrf === undefined ? IP_VERSIONS.map((version) => familyEntryOf(neighbor, version)) : [];
-  const nodes = [...entries, ...activations.filter((entry) => entry.exists())];
+  const unicast = vrf === undefined ? IP_VERSIONS.map((version) => addressFamily(bgp, version, vrf)) : [];
+  const nodes = [...entries, ...entriesIn([...unicast, ...others], address)];
   const sessions = entries.map((entry) => sessionChain(neighbor, entry));
   const session = <Value>(read: (node: ConfigNode) => Value | undefined): Value | undefined =>
     common(sessions.map((chain) => firstIn(chain, read)));
@@ -126,7 +155,7 @@ function readPeer(root: ConfigNode, neighbor: Neighbor): Found<PeerSpec> | Unrea
   if (peerAs === undefined) return { ...peerSubject(address, vrf), nodes, reason: "it has no remote AS" };
   const versions = activeFamilies(neighbor);
   const chains = versions.map((version) => familyChain(neighbor, version));
-  const policy = (direction: keyof typeof DIRECTIONS): string | undefined =>
+  const policy = (direction: Direction): string | undefined =>
     common(chains.map((chain) => firstIn(chain, (node) => routeMapOf(node, direction))));
   const atLeast = (min: number, value = 0): number | undefined => (value >= min ? value : undefined);
   const spec = {
@@ -147,24 +176,39 @@ function readPeer(root: ConfigNode, neighbor: Neighbor): Found<PeerSpec> | Unrea
     importPolicy: policy("import"),
     exportPolicy: policy("export"),
   };
-  return { spec, nodes, filters: versions.flatMap((version) => filtersOf(neighbor, version)) };
+  const otherFilters = others.flatMap((family) => {
+    const chain = chainIn(neighbor, family);
+    return chain[0].exists() && chain.some((each) => each.exists("activate")) ? filtersIn(bgp, chain, family.name) : [];
+  });
+  const isInherited = spec.password === undefined && sessions.flat().some((node) => node.exists("password"));
+  return {
+    spec,
+    nodes,
+    filters: versions.flatMap((version) => filtersOf(neighbor, version)),
+    session: {
+      localAs: session((node) => asPlain(node.value("local-as/as-no"))) ?? asPlain(bgp.key),
+      otherFamilies: otherFilters,
+    },
+    unreadFields: isInherited ? { password: "it is inherited" } : undefined,
+  };
 }
 
 export function filtersOf(neighbor: Neighbor, family: IpVersion): RouteFilter[] {
-  const chain = familyChain(neighbor, family);
-  return (["import", "export"] as const).map((direction) => {
+  return filtersIn(neighbor.bgp, familyChain(neighbor, family), family);
+}
+
+function filtersIn<Family extends string>(bgp: ConfigNode, chain: Chain, family: Family): RouteFilter<Family>[] {
+  return DIRECTIONS.map((direction) => {
     const policy = firstIn(chain, (node) => routeMapOf(node, direction));
     if (policy !== undefined) return { family, direction, policies: [policy], otherwise: "reject" };
     const hasOtherFilter = chain.some(
       (node) =>
         node.entries("inherit/peer-policy/template").length > 0 ||
-        ["prefix-list", "filter-list", "distribute-list"].some((list) =>
-          node
-            .entries(list)
-            .some((each) => each.keys.includes(DIRECTIONS[direction]) || each.exists(DIRECTIONS[direction])),
+        ["prefix-list", "filter-list1|filter-list", "distribute-list"].some((list) =>
+          node.entries(list).some((each) => each.keys.includes(INOUT[direction]) || each.exists(INOUT[direction])),
         ),
     );
-    const isUnknown = hasOtherFilter || neighbor.bgp.exists("bgp/safe-ebgp-policy");
+    const isUnknown = hasOtherFilter || bgp.exists("bgp/safe-ebgp-policy");
     return { family, direction, policies: [], otherwise: isUnknown ? "unknown" : "accept" };
   });
 }

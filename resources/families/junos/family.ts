@@ -21,7 +21,7 @@ import { userCapability } from "./kinds/user.ts";
 
 export const junos: ModelFamily = {
   name: "junos",
-  version: 2,
+  version: 3,
   recognises: ({ module }) => /^junos-.*conf-root$/u.test(module),
   kinds: {
     VRF: vrfCapability,

@@ -21,7 +21,7 @@ import { userCapability } from "./kinds/user.ts";
 
 export const srlinux: ModelFamily = {
   name: "srlinux",
-  version: 2,
+  version: 3,
   recognises: ({ module }) => module.startsWith("srl_nokia-"),
   kinds: {
     VRF: vrfCapability,

@@ -2,23 +2,26 @@ import type { Capability, ResourceRequest } from "../../../family.ts";
 import { type PeerSpec, keepaliveOf, peerPolicies } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
-import { refuseUnfilteredFamilies } from "../../../mapping/added-families.ts";
+import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
+import { editChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { IGNORED_MATCH, matchesOtherVersion } from "../kinds/routing-policy.ts";
 import { chooseInterface, interfaceWith, native } from "../native.ts";
 import { peerStatus } from "../status.ts";
-import { asShown, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
+import { addressFamily, asShown, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
 import {
   type Chain,
-  DIRECTIONS,
+  INOUT,
   type Neighbor,
   activeFamilies,
+  entriesIn,
   familyChain,
   familyEntryOf,
   filtersOf,
   firstIn,
   multihopOf,
+  otherFamilies,
   readPeers,
   routeMapOf,
   sessionChain,
@@ -44,7 +47,8 @@ const SESSION_IN_FAMILY =
 
 export const peerCapability: Capability<PeerSpec> = {
   read: ({ root }) => readPeers(root),
-  ensure(request) {
+  ensure(given) {
+    const request = peerRequest(given);
     const { root, spec, existing } = request;
     requireBgpVrf(request, spec.vrf);
     const entries = entriesOf(request);
@@ -58,27 +62,38 @@ export const peerCapability: Capability<PeerSpec> = {
       existing === undefined ? spec.addressFamilies?.includes("ipv4") === false : dropped.includes("ipv4");
     if (omitsIpv4 && isActiveByDefault(neighbor.bgp, "ipv4", spec.vrf))
       root.refuse("UnsupportedField", "addressFamilies", IPV4_BY_DEFAULT);
-    if (spec.vrf !== undefined && dropped.length > 0 && !sessions.some((entry) => entry.exists()))
+    if (existing && spec.vrf !== undefined && dropped.length > 0 && !sessions.some((entry) => entry.exists()))
       root.refuse("UnsupportedField", "addressFamilies", SESSION_IN_FAMILY);
     refuseUnfilteredFamilies(request, (version) => filtersOf(neighbor, version));
     if (spec.addressFamilies === undefined && activeFamilies(neighbor).length === 0 && peerPolicies(spec).length > 0)
       root.refuse("InvalidArgument", "addressFamilies", "the peer has no unicast address family; list one");
     for (const session of sessions) setSession(sessionChain(neighbor, session), request);
     for (const version of written) setFamily(neighbor, version, request);
-    for (const version of dropped) familyEntryOf(neighbor, version).for("addressFamilies").remove();
+    for (const entry of dropped.map((version) => familyEntryOf(neighbor, version).for("addressFamilies")))
+      if (existing === undefined) entry.drop();
+      else entry.remove();
   },
   delete(request) {
-    const entries = entriesOf(request);
+    const entries = entriesOf(peerRequest(request));
     if (entries === undefined) return [];
-    const activations = entries.written.map((version) => familyEntryOf(entries.neighbor, version));
-    return request.spec.vrf === undefined ? [...entries.sessions, ...activations] : entries.sessions;
+    const { neighbor, sessions, written, dropped } = entries;
+    const { bgp, address, vrf } = neighbor;
+    const others = entriesIn(otherFamilies(bgp, vrf), address);
+    if (vrf !== undefined) return [...sessions, ...others];
+    const unwritten = IP_VERSIONS.filter((version) => !written.includes(version) && !dropped.includes(version));
+    const inactive = entriesIn(
+      unwritten.map((version) => addressFamily(bgp, version, vrf)),
+      address,
+    );
+    return [...sessions, ...written.map((version) => familyEntryOf(neighbor, version)), ...inactive, ...others];
   },
   status: peerStatus,
   notes: { localAddress: "as its interface", addressFamilies: "without ipv4: needs `no bgp default ipv4-unicast`" },
 };
 
-function entriesOf({ root, spec, existing }: Request): Entries | undefined {
-  const [bgp] = native(root).entries("router/bgp");
+function entriesOf({ root, spec, existing, leaving }: PeerRequest): Entries | undefined {
+  // While a put changes the AS number, the new process is the last.
+  const bgp = native(root).entries("router/bgp").at(-1);
   if (bgp === undefined) return undefined;
   const neighbor = { bgp, address: spec.address, vrf: spec.vrf };
   const active = existing === undefined ? [] : activeFamilies(neighbor);
@@ -93,7 +108,9 @@ function entriesOf({ root, spec, existing }: Request): Entries | undefined {
       );
     return changes || !active.includes(version) || chain[0].exists();
   });
-  const dropped = IP_VERSIONS.filter((version) => active.includes(version) && !wanted.includes(version));
+  const dropped = IP_VERSIONS.filter(
+    (version) => [...active, ...leaving].includes(version) && !wanted.includes(version),
+  );
   const sessions = sessionEntries(neighbor, written).filter(
     (entry) => spec.vrf === undefined || !dropped.some((version) => entry.path.some(({ name }) => name === version)),
   );
@@ -116,14 +133,16 @@ function setFlag([own, ...parents]: Chain, path: string, isSet: boolean | undefi
   else if (parent === undefined || own.exists(path)) own.toggle(path, isSet, field);
 }
 
-function setFamily(neighbor: Neighbor, version: IpVersion, { root, spec }: Request): void {
+function setFamily(neighbor: Neighbor, version: IpVersion, request: Request): void {
+  const { root, spec } = request;
   shareFamily(neighbor.bgp, version, spec.vrf);
   const chain = familyChain(neighbor, version);
   const [peer] = chain;
   if (!peer.exists() || peer.exists("activate") || !activeFamilies(neighbor).includes(version))
     peer.set("activate", true);
   setFlag(chain, "route-reflector-client", spec.routeReflectorClient, "routeReflectorClient");
-  for (const { direction, field, policy } of peerPolicies(spec)) {
+  for (const wanted of peerPolicies(spec)) {
+    const { direction, field, policy } = wanted;
     const read = (node: ConfigNode): string | undefined => routeMapOf(node, direction);
     const map = native(root).for(field).at("route-map", policy);
     if (map.exists() || firstIn(chain, read) !== policy) map.require(`route map ${policy}`);
@@ -134,8 +153,8 @@ function setFamily(neighbor: Neighbor, version: IpVersion, { root, spec }: Reque
         field,
         `${policy} cannot filter ${version}: ${IGNORED_MATCH}; use a peer and a policy for each version`,
       );
-    if (!inherits(chain, read, policy))
-      peer.for(field).at("route-map", DIRECTIONS[direction]).set("route-map-name", policy);
+    editChain(request, wanted, [read(peer) ?? []].flat(), false);
+    if (!inherits(chain, read, policy)) peer.for(field).at("route-map", INOUT[direction]).set("route-map-name", policy);
   }
 }
 

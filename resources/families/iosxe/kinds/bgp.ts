@@ -1,7 +1,8 @@
-import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import type { BgpSpec } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
+import { processFamilies, readRedistribution } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { isSwitch, native } from "../native.ts";
 import { requireVrf } from "../network.ts";
@@ -17,7 +18,7 @@ export const bgpCapability: Capability<BgpSpec> = {
   read: ({ root }) =>
     native(root)
       .entries("router/bgp")
-      .flatMap((bgp) => vrfsOf(bgp).map((vrf) => readInstance(bgp, vrf))),
+      .flatMap((bgp) => [...vrfsOf(bgp).map((vrf) => readInstance(bgp, vrf)), ...unreadScopes(bgp)]),
   ensure(request) {
     const { root, spec, existing } = request;
     const config = native(root);
@@ -31,14 +32,20 @@ export const bgpCapability: Capability<BgpSpec> = {
     if (spec.routerId !== undefined && spec.vrf === undefined) bgp.for("routerId").share(ROUTER_ID, spec.routerId);
     const active = existing?.spec?.addressFamilies ?? [];
     const hasSettings = (spec.maximumPaths ?? 1) > 1 || spec.redistribute.length > 0;
-    for (const version of spec.addressFamilies ?? active) {
+    const byDefault = IP_VERSIONS.filter((version) => isActiveByDefault(bgp, version, spec.vrf));
+    const { listed, deleted, withdrawn } = processFamilies(request, active, byDefault);
+    for (const version of IP_VERSIONS)
+      for (const source of withdrawn(version)) addressFamily(bgp, version, spec.vrf).drop(`${REDISTRIBUTE}/${source}`);
+    for (const version of deleted) familyEntry(bgp, version, spec.vrf).drop();
+    if (spec.vrf !== undefined && active.some((version) => !listed.includes(version))) root.deviates("routerId");
+    for (const version of listed) {
       if (active.includes(version) && !familyEntry(bgp, version, spec.vrf).exists() && !hasSettings) continue;
       const family = shareFamily(bgp, version, spec.vrf);
       if (spec.routerId !== undefined && spec.vrf !== undefined) family.for("routerId").share(ROUTER_ID, spec.routerId);
       setUnlessDefault(family.for("maximumPaths").at(PATHS), spec.maximumPaths, 1);
       for (const source of spec.redistribute) family.for("redistribute").at(`${REDISTRIBUTE}/${source}`).create();
     }
-    if (hasSettings && (spec.addressFamilies ?? active).length === 0)
+    if (hasSettings && listed.length === 0)
       root.refuse("InvalidArgument", "addressFamilies", "the process has no unicast address family; list one");
   },
   delete: ownedNodesOnly,
@@ -50,6 +57,14 @@ function readInstance(bgp: ConfigNode, vrf: string | undefined): Found<BgpSpec> 
     (version) => familyEntry(bgp, version, vrf).exists() || isActiveByDefault(bgp, version, vrf),
   );
   const families = versions.map((version) => addressFamily(bgp, version, vrf));
+  const { redistribute, unreadFields } = readRedistribution(
+    families.map((each) =>
+      each
+        .at(REDISTRIBUTE)
+        .children()
+        .map(({ name }) => name),
+    ),
+  );
   const spec = {
     asn: asPlain(bgp.key) ?? 0,
     routerId: common((vrf === undefined ? [bgp] : families).map((each) => each.value(ROUTER_ID))),
@@ -58,11 +73,21 @@ function readInstance(bgp: ConfigNode, vrf: string | undefined): Found<BgpSpec> 
     maximumPaths: common(
       families.map((each) => each.number(PATHS) ?? (each.exists("maximum-paths/eibgp") ? undefined : 1)),
     ),
-    redistribute: (["connected", "static"] as const).filter(
-      (source) => common(families.map((each) => each.exists(`${REDISTRIBUTE}/${source}`))) === true,
-    ),
+    redistribute,
   };
-  return { spec, nodes: vrf === undefined ? [bgp] : versions.map((version) => familyEntry(bgp, version, vrf)) };
+  const nodes = vrf === undefined ? [bgp] : versions.map((version) => familyEntry(bgp, version, vrf));
+  return { spec, nodes, unreadFields };
+}
+
+/** The hierarchical syntax of multi-topology routing. */
+export function unreadScopes(bgp: ConfigNode): Unread[] {
+  const scopes = bgp.at("scope").children();
+  return scopes.map((node) => ({
+    name: "",
+    vrf: `scope ${node.key || node.name}`,
+    nodes: [node],
+    reason: "resources do not cover scopes",
+  }));
 }
 
 /** The default VRF first. */
@@ -111,7 +136,7 @@ function relaxMultipath(bgp: ConfigNode, { spec, existing }: ResourceRequest<Bgp
 function enableRouting(request: ResourceRequest<BgpSpec>): void {
   const { root, spec, existing } = request;
   const routing = native(root).for("addressFamilies").at("ipv6/unicast-routing");
-  const needsIpv6 = existing?.spec?.addressFamilies?.includes("ipv6") !== true || routing.exists() || routing.wasOwn();
+  const needsIpv6 = existing?.spec?.addressFamilies?.includes("ipv6") !== true || routing.exists();
   if (spec.addressFamilies?.includes("ipv6") === true && needsIpv6) routing.share("", true);
   enableIpRouting(request);
 }
@@ -119,8 +144,7 @@ function enableRouting(request: ResourceRequest<BgpSpec>): void {
 /** `ip routing`, which a switch needs for a new routing process. */
 export function enableIpRouting(request: ResourceRequest<unknown>): void {
   const ip = native(request.root).at("ip");
-  const isOwn = ip.wasOwn("routing-conf/routing") || ip.wasOwn("routing");
-  const isOn = isOwn || ip.value("routing-conf/routing") === "true" || ip.exists("routing");
+  const isOn = ip.value("routing-conf/routing") === "true" || ip.exists("routing");
   if (!isSwitch(request) || (request.existing !== undefined && !isOn)) return;
   if (ip.supports("routing-conf")) ip.share("routing-conf/routing", true);
   else ip.share("routing");

@@ -1,137 +1,59 @@
-/** BGPPeer. A statement of the neighbor replaces that of its group, which replaces that of the protocol. */
 import type { Capability, ResourceRequest } from "../../../family.ts";
-import { type PeerSpec, type RouteFilter, instanceLabel, peerKind } from "../../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../../kinds/fields.ts";
+import {
+  DIRECTIONS,
+  type Direction,
+  type PeerPolicy,
+  type PeerSpec,
+  instanceLabel,
+  peerPolicies,
+} from "../../../kinds/bgp.ts";
+import { IP_VERSIONS } from "../../../kinds/fields.ts";
 import { asPlain, plainAddress } from "../../../kinds/notation.ts";
+import { peerRequest } from "../../../mapping/bgp-families.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
-import { peerSubject } from "../../../status.ts";
-import { AS_NUMBER, ROUTER_ID, instanceLeaf, redistributionPolicy } from "./bgp.ts";
+import { guardName, needsGuard, warnOfExports, warnOfOpenEnd } from "../../../mapping/export-guard.ts";
+import { editChain, mayInherit } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
-import { INET } from "../switchport.ts";
-import { instancesOf, policyStatement, routingInstance } from "../network.ts";
-import { type Read, described, inGroups, inheritedFrom, keysOf, unknownStatement } from "../reading.ts";
+import { ACCEPT_BGP, ensureGuard, foreignIn, rulesOf, userPolicies } from "../export-policies.ts";
+import {
+  type Levels,
+  chainOf,
+  familiesOf,
+  isDown,
+  isInternal,
+  namesOf,
+  nearest,
+  readPeers,
+  rejectsWithoutPolicy,
+} from "../neighbor.ts";
+import { policyStatement, routingInstance } from "../network.ts";
+import { inGroups, keysOf, unknownStatement } from "../reading.ts";
 import { peerStatus } from "../status.ts";
-
-type Levels = readonly [neighbor: ConfigNode, group: ConfigNode, bgp: ConfigNode];
-type Direction = RouteFilter["direction"];
-
-const DIRECTIONS = ["import", "export"] as const;
-const STATEMENTS = [
-  ...DIRECTIONS,
-  ...["type", "peer-as", "local-as", "family", "shutdown", "disable", "cluster", "defaults"],
-  ...["local-address", "authentication-key", "hold-time", "multihop"],
-];
+import { INET } from "../switchport.ts";
+import { AS_NUMBER, ROUTER_ID, instanceLeaf } from "./bgp.ts";
 
 export const peerCapability: Capability<PeerSpec> = {
-  read: ({ root }) =>
-    instancesOf(root).flatMap(({ node, vrf }) => {
-      const bgp = node.at("protocols/bgp");
-      const asn = instanceLeaf(root, node, AS_NUMBER).value("");
-      return bgp
-        .entries("group")
-        .flatMap((group) => group.entries("neighbor").map((peer) => readPeer(root, [peer, group, bgp], vrf, asn)));
-    }),
-  ensure(request) {
+  read: ({ root }) => readPeers(root),
+  ensure(given) {
+    const request = peerRequest(given);
+    const { root, spec } = request;
     const levels = levelsOf(request);
     setSession(levels, request);
     setEnabled(levels, request);
     setFamilies(levels, request);
     setReflector(levels, request);
-    for (const direction of DIRECTIONS) setPolicy(levels, direction, request);
+    for (const direction of DIRECTIONS) {
+      const wanted = peerPolicies(spec).find((each) => each.direction === direction);
+      const chain = wanted ? setPolicy(levels, wanted, request) : acceptByDefault(levels, direction, request);
+      if (direction === "import" || (spec.addressFamilies ?? familiesOf(levels)).length === 0) continue;
+      const policies = userPolicies(chain, spec.vrf);
+      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), chain[0] === guardName(spec.vrf));
+    }
   },
   delete: (request) => [levelsOf(request)[0]],
   status: peerStatus,
   notes: { routeReflectorClient: "the cluster ID is the router ID" },
 };
-
-function nearest(levels: readonly ConfigNode[], path: string): ConfigNode | undefined {
-  return levels.find((level) => level.exists(path));
-}
-
-function valueOf(levels: Levels, path: string): string | undefined {
-  return nearest(levels, path)?.value(path);
-}
-
-function isDown(level: ConfigNode): boolean {
-  return level.exists("shutdown") || level.exists("disable");
-}
-
-function isInternal([, group]: Levels): boolean {
-  return group.value("type") === "internal";
-}
-
-function chainOf(levels: Levels, direction: Direction): ConfigNode[] {
-  return levels.map((level) => level.entries(direction)).find((chain) => chain.length > 0) ?? [];
-}
-
-/** Without a `family` statement, a session has the family of its address. */
-function familiesOf(levels: Levels): IpVersion[] {
-  const family = nearest(levels, "family")?.at("family");
-  if (family === undefined) return [ipVersionOf(levels[0].key)];
-  return IP_VERSIONS.filter((each) => family.exists(`${INET[each]}/unicast`) || family.exists(`${INET[each]}/any`));
-}
-
-/** RFC 8212, which Junos follows only on request. */
-function rejectsWithoutPolicy(levels: Levels, direction: Direction): boolean {
-  const setting = valueOf(levels, `defaults/ebgp/no-policy/${direction === "import" ? "receive" : "advertise"}`);
-  return !isInternal(levels) && setting?.startsWith("reject") === true;
-}
-
-function filterOf(levels: Levels, family: IpVersion, direction: Direction): RouteFilter {
-  const policies = chainOf(levels, direction).map(({ key }) => key);
-  if (policies.some(isExpression)) return { family, direction, policies, otherwise: "unknown" };
-  const rejects = policies.length === 0 && rejectsWithoutPolicy(levels, direction);
-  return { family, direction, policies, otherwise: rejects ? "reject" : "accept" };
-}
-
-function isExpression(policy: string): boolean {
-  return /[(!&|]/u.test(policy);
-}
-
-function readPeer(root: ConfigNode, levels: Levels, vrf: string | undefined, asn: string | undefined): Read<PeerSpec> {
-  const [peer] = levels;
-  const address = plainAddress(peer.key);
-  const families = familiesOf(levels);
-  const policyOf = (direction: Direction): string | undefined => {
-    const [policy = "", ...more] = chainOf(levels, direction).map(({ key }) => key);
-    return more.length > 0 || ["", redistributionPolicy(vrf)].includes(policy) || isExpression(policy)
-      ? undefined
-      : policy;
-  };
-  const atLeast = (least: number, value = 0): number | undefined => (value >= least ? value : undefined);
-  const localAs = valueOf(levels, "local-as/as-number") ?? asn;
-  const obstacle = levels.map((level) => inheritedFrom(root, level, STATEMENTS)).find((each) => each !== undefined);
-  const read = described(
-    peerKind,
-    { subject: peerSubject(address, vrf), nodes: [peer, ...inheritedNodes(levels)], obstacle },
-    {
-      address,
-      peerAs: asPlain(isInternal(levels) ? (peer.value("peer-as") ?? localAs) : valueOf(levels, "peer-as")),
-      vrf,
-      description: peer.value("description"),
-      enabled: !levels.some(isDown),
-      localAddress: valueOf(levels, "local-address"),
-      password: nearest(levels, "authentication-key")?.secret("authentication-key"),
-      holdTime: atLeast(3, nearest(levels, "hold-time")?.number("hold-time")),
-      multihop: atLeast(2, nearest(levels, "multihop")?.number("multihop/ttl")),
-      routeReflectorClient: isInternal(levels) ? nearest(levels, "cluster") !== undefined : undefined,
-      addressFamilies: families.length > 0 ? families : undefined,
-      importPolicy: policyOf("import"),
-      exportPolicy: policyOf("export"),
-    },
-  );
-  if ("reason" in read) return read;
-  return { ...read, filters: families.flatMap((family) => DIRECTIONS.map((each) => filterOf(levels, family, each))) };
-}
-
-/** The statements of the group and the protocol that apply to the neighbor. */
-function inheritedNodes(levels: Levels): ConfigNode[] {
-  const depth = levels[0].path.length;
-  return [
-    ...STATEMENTS.flatMap((path) => nearest(levels, path)?.at(path) ?? []),
-    ...DIRECTIONS.flatMap((direction) => chainOf(levels, direction)),
-  ].filter(({ path }) => path.length <= depth);
-}
 
 /** Every neighbor is in one group, and a group is either internal or external. */
 function levelsOf({ root, spec, providerConfig, existing }: ResourceRequest<PeerSpec>): Levels {
@@ -139,7 +61,8 @@ function levelsOf({ root, spec, providerConfig, existing }: ResourceRequest<Peer
   const bgp = instance.at("protocols/bgp");
   const neighborOf = (group: ConfigNode): ConfigNode =>
     group.for("address").at("neighbor", group.spelledKey("neighbor", spec.address, plainAddress));
-  const present = bgp.entries("group").find((each) => neighborOf(each).exists());
+  // A neighbor that the service created follows its document into another group.
+  const present = existing && bgp.entries("group").find((each) => neighborOf(each).exists());
   const { peerGroup = present?.key } = configSchema.parse(providerConfig);
   if (present !== undefined && peerGroup !== present.key)
     root.refuse("InvalidArgument", "address", `the neighbor exists in group ${present.key}; remove it there first`);
@@ -153,7 +76,9 @@ function levelsOf({ root, spec, providerConfig, existing }: ResourceRequest<Peer
   if (existing === undefined || asn.exists()) asn.require(instanceLabel(spec));
   const type = asPlain(asn.value("")) === spec.peerAs ? "internal" : "external";
   const group = bgp.at("group", peerGroup ?? `tenure-${type}`);
-  const presentType = group.value("type");
+  const isOnlyUse = existing === undefined && neighborOf(group).exists() && group.entries("neighbor").length === 1;
+  const isFree = isOnlyUse && group.exists("type") && !group.at("type").isUnowned;
+  const presentType = isFree ? type : group.value("type");
   if (presentType !== undefined || !group.exists()) group.share("type", presentType ?? type);
   const isChanged = existing?.spec !== undefined && existing.spec.peerAs !== spec.peerAs;
   if (isChanged && asn.exists() && (presentType ?? "external") !== type)
@@ -181,8 +106,10 @@ function setSession(levels: Levels, { spec, providerConfig, existing }: Resource
   if (multihop !== peer && multihop.number("multihop/ttl") === spec.multihop) multihop.dependOn("multihop/ttl");
   else if (spec.multihop !== undefined) {
     peer.set("multihop/ttl", spec.multihop, "multihop");
-    if (multihop !== peer && multihop.exists("multihop/no-nexthop-change"))
-      peer.set("multihop/no-nexthop-change", true, "multihop");
+    // The neighbor's statement replaces the whole inherited one.
+    const keep = "multihop/no-nexthop-change";
+    if (multihop.exists(keep) && nearest(levels.slice(1), "multihop")?.exists(keep) === true)
+      peer.for("multihop").share(keep, true);
   }
   const { bfd } = configSchema.parse(providerConfig);
   peer.set("bfd-liveness-detection/minimum-interval", bfd?.minimumInterval);
@@ -207,11 +134,9 @@ function setFamilies(levels: Levels, { spec: { addressFamilies }, existing }: Re
   const holder = nearest(levels, "family");
   const present = familiesOf(levels);
   const isSame = IP_VERSIONS.every((each) => present.includes(each) === addressFamilies.includes(each));
-  const isOwn = addressFamilies.some((each) => peer.wasOwn(`family/${INET[each]}/unicast`));
-  if (isSame && !isOwn && holder !== peer && (holder ?? existing?.spec) !== undefined) return;
+  if (isSame && holder !== peer && (holder ?? existing?.spec) !== undefined) return;
   if (
     existing &&
-    !isOwn &&
     holder &&
     holder !== peer &&
     unknownStatement(holder.at("family"), /^inet6?\/unicast$/u) !== undefined
@@ -244,21 +169,42 @@ function setReflector(levels: Levels, { root, spec }: ResourceRequest<PeerSpec>)
   }
 }
 
-function setPolicy(levels: Levels, direction: Direction, { root, spec, existing }: ResourceRequest<PeerSpec>): void {
-  const [peer] = levels;
-  const field = `${direction}Policy` as const;
-  const name = spec[field];
-  const chain = chainOf(levels, direction);
-  if (name === undefined) {
-    if (existing !== undefined || chain.length > 0 || !rejectsWithoutPolicy(levels, direction)) return;
-    const accept = policyStatement(root, "tenure-accept-bgp").share();
-    peer.set(direction, accept.share("from/protocol", "bgp").share("then/accept", true).key);
-    return;
-  }
-  const policy = policyStatement(root.for(field), name);
-  const attached = chain.find(({ key }) => key === name);
+/** Gives the resulting chain. */
+function acceptByDefault(
+  levels: Levels,
+  direction: Direction,
+  { root, existing }: ResourceRequest<PeerSpec>,
+): string[] {
+  const [peer, ...above] = levels;
+  const isBare = keysOf(peer, direction).every((name) => name === ACCEPT_BGP) && chainOf(above, direction).length === 0;
+  if (existing !== undefined || !isBare || !rejectsWithoutPolicy(levels, direction)) return namesOf(levels, direction);
+  const accept = policyStatement(root, ACCEPT_BGP).share();
+  peer.set(direction, accept.share("from/protocol", "bgp").share("then/accept", true).key);
+  return [accept.key];
+}
+
+/** Gives the resulting chain. */
+function setPolicy(levels: Levels, wanted: PeerPolicy, request: ResourceRequest<PeerSpec>): string[] {
+  const { root, spec } = request;
+  const { direction, field, policy } = wanted;
+  const peer = levels[0].for(field);
+  const [own, chain] = [keysOf(peer, direction), namesOf(levels, direction)];
+  const definition = policyStatement(root.for(field), policy);
   // An attached policy may be defined in a configuration group.
-  if (attached === undefined || policy.exists()) policy.require(`policy ${name}`);
-  if (attached !== undefined && keysOf(peer, direction).length === 0) attached.dependOn("");
-  else peer.set(direction, name, field);
+  if (!chain.includes(policy) || definition.exists()) definition.require(`policy ${policy}`);
+  if (own.length === 0 && mayInherit(request, wanted, userPolicies(chain, spec.vrf))) {
+    for (const entry of chainOf(levels, direction)) if (entry.key === policy) entry.dependOn("");
+    return chain;
+  }
+  const { kept, replaced } = editChain(request, wanted, userPolicies(own, spec.vrf), true);
+  const isGuarded =
+    direction === "export" && (own[0] === guardName(spec.vrf) || (kept.length === 0 && needsGuard(request)));
+  const head = isGuarded ? [ensureGuard(root.for(field), spec.vrf)] : [];
+  for (const guard of head) peer.setFirst(direction, guard);
+  peer.set(direction, policy);
+  // The other policies that the mappings add would accept routes before a new one sees them.
+  const isHiding = (name: string): boolean => !own.includes(policy) && ![...head, ...kept].includes(name);
+  for (const entry of peer.entries(direction)) if (replaced.includes(entry.key) || isHiding(entry.key)) entry.drop();
+  warnOfOpenEnd(request, wanted, rulesOf(root, [...kept, policy]));
+  return [...head, ...kept, policy];
 }

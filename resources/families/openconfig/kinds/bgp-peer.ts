@@ -1,11 +1,23 @@
 /** BGP neighbors. A neighbor inherits from its peer group, and an address family from its neighbor. */
 import type { Capability, Found, ReadRequest, ResourceRequest, Unread } from "../../../family.ts";
-import { type PeerSpec, type RouteFilter, instanceLabel, keepaliveOf, peerKind } from "../../../kinds/bgp.ts";
+import {
+  DIRECTIONS,
+  type Direction,
+  type PeerPolicy,
+  type PeerSession,
+  type PeerSpec,
+  type RouteFilter,
+  instanceLabel,
+  keepaliveOf,
+  peerKind,
+} from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../../kinds/fields.ts";
+import { named } from "../../../kinds/kind.ts";
 import { asPlain, plainAddress } from "../../../kinds/notation.ts";
-import { refuseUnfilteredFamilies } from "../../../mapping/added-families.ts";
+import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import type { Scalar } from "../../../mapping/location.ts";
+import { type ChainEdit, editChain, mayInherit } from "../../../mapping/policy-chain.ts";
 import { peerSubject } from "../../../status.ts";
 import {
   ACCEPT_ALL,
@@ -19,9 +31,10 @@ import {
   familyEntry,
   globalFamilies,
   isFamilyOn,
+  unreadProcesses,
 } from "./bgp.ts";
 import { ownedEntry } from "../entries.ts";
-import { addressKey, flag, foundAs, holds, valuesAt } from "../found.ts";
+import { addressKey, flag, foundAs, holds, valuesAt, withoutModule } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { defaultInstance, isEos, networkInstance, routingInstances } from "../network.ts";
 import { peerStatus } from "../status.ts";
@@ -34,8 +47,7 @@ const MULTIHOP = "ebgp-multihop/config/enabled";
 const TTL = "ebgp-multihop/config/multihop-ttl";
 const CLIENT = "route-reflector/config/route-reflector-client";
 const LOCAL_ADDRESS = "transport/config/local-address";
-const DIRECTIONS = ["import", "export"] as const;
-type Direction = (typeof DIRECTIONS)[number];
+const PASSWORD = "config/auth-password";
 
 interface Session {
   readonly root: ConfigNode;
@@ -46,25 +58,32 @@ interface Session {
 }
 
 export const peerCapability: Capability<PeerSpec> = {
-  read: (request) =>
-    routingInstances(request).flatMap(({ instance, vrf }) => {
+  read: (request) => [
+    ...routingInstances(request).flatMap(({ instance, vrf }) => {
       const bgp = bgpOf(instance, request);
-      return bgp.entries(NEIGHBOR).map((peer) => readPeer(sessionOf(request, bgp, peer), vrf));
+      const dynamic = bgp.entries("global/dynamic-neighbor-prefixes/dynamic-neighbor-prefix").map((node) => ({
+        ...named(node.key, vrf),
+        nodes: [node],
+        reason: "it stands for dynamic sessions (dynamic-neighbor-prefix)",
+      }));
+      return [...bgp.entries(NEIGHBOR).map((peer) => readPeer(sessionOf(request, bgp, peer), vrf)), ...dynamic];
     }),
-  ensure(request) {
+    ...unreadProcesses(request),
+  ],
+  ensure(given) {
+    const request = peerRequest(given);
     const { spec, existing } = request;
     const session = neighbor(request);
-    setSession(session, spec);
-    refuseUnfilteredFamilies(request, (version) => DIRECTIONS.map((each) => filterOf(session, version, each)));
-    if (spec.addressFamilies !== undefined) setFamilies(session, spec.addressFamilies, existing === undefined);
+    setSession(session, request);
+    refuseUnfilteredFamilies(request, (version) => filtersOf(session, version));
+    setFamilies(session, request);
     const versions = spec.addressFamilies ?? filteredFamilies(session, true);
     for (const direction of DIRECTIONS) {
-      const policy = spec[`${direction}Policy`];
-      if (policy !== undefined) {
-        for (const version of versions) attach(session, version, direction, policy);
-        attachAtNeighbor(session, versions, direction, policy);
-      } else if (existing === undefined) acceptEverything(session, versions, direction);
-      else openAddedFamilies(session, versions, direction, existing.filters ?? []);
+      const field = `${direction}Policy` as const;
+      const policy = spec[field];
+      if (policy !== undefined) setPolicy(session, versions, { direction, field, policy }, request);
+      else if (existing === undefined) acceptEverything(session, versions, direction);
+      else openAddedFamilies(session, versions, direction, request);
     }
   },
   delete: (request) => [neighbor(request).peer],
@@ -98,9 +117,7 @@ function inherited(levels: readonly ConfigNode[], path: string): string | undefi
 function readPeer(session: Session, vrf: string | undefined): Found<PeerSpec> | Unread {
   const { peer, levels } = session;
   const number = (path: string): number | undefined => levels.find((level) => level.exists(path))?.number(path);
-  const filters = filteredFamilies(session, false).flatMap((version) =>
-    DIRECTIONS.map((direction) => filterOf(session, version, direction)),
-  );
+  const filters = filteredFamilies(session, false).flatMap((version) => filtersOf(session, version));
   const policy = (direction: Direction): string | undefined =>
     common(
       filters
@@ -114,7 +131,7 @@ function readPeer(session: Session, vrf: string | undefined): Found<PeerSpec> | 
     description: peer.value("config/description"),
     enabled: inherited(levels, "config/enabled") !== "false",
     localAddress: inherited(levels, LOCAL_ADDRESS),
-    password: peer.value("config/auth-password") === "" ? undefined : peer.secret("config/auth-password"),
+    password: peer.value(PASSWORD) === "" ? undefined : peer.secret(PASSWORD),
     holdTime: number(HOLD_TIME),
     multihop: !peer.supports(MULTIHOP) || inherited(levels, MULTIHOP) === "true" ? number(TTL) : undefined,
     routeReflectorClient: flag(inherited(levels, CLIENT)),
@@ -123,7 +140,35 @@ function readPeer(session: Session, vrf: string | undefined): Found<PeerSpec> | 
     exportPolicy: policy("export"),
   };
   const found = foundAs(peerKind, peerSubject(plainAddress(peer.key), vrf), fields, levels);
-  return "reason" in found ? found : { ...found, filters };
+  if ("reason" in found) return found;
+  const isInherited = fields.password === undefined && (inherited(levels, PASSWORD) ?? "") !== "";
+  const unreadFields = isInherited ? { password: "it is inherited" } : undefined;
+  return { ...found, filters, session: factsOf(session), unreadFields };
+}
+
+function factsOf(session: Session): PeerSession {
+  const { root, global, levels } = session;
+  const isOn = (family: string): boolean | undefined =>
+    levels.map((level) => isFamilyOn(level, family)).find((each) => each !== undefined);
+  const others = otherFamiliesAt(levels);
+  // A neighbor that names no family may get those of its process.
+  const isBare = !isEos(root) && levels.every((level) => !level.exists("afi-safis"));
+  const inherits = otherFamiliesAt([global]).filter((family) => isFamilyOn(global, family));
+  const possible = [
+    ...others.filter((family) => isOn(family) === undefined),
+    ...(isBare ? [...globalFamilies(root, global), ...inherits] : []),
+  ];
+  return {
+    localAs: asPlain(inherited(levels, "config/local-as")) || asPlain(global.value("config/as")),
+    otherFamilies: others.filter(isOn).flatMap((family) => filtersOf(session, family)),
+    possibleFamilies: possible.flatMap((family) => filtersOf(session, family)),
+  };
+}
+
+/** The families besides IPv4 and IPv6 unicast that have an entry. */
+function otherFamiliesAt(levels: readonly ConfigNode[]): string[] {
+  const names = levels.flatMap((level) => level.entries("afi-safis/afi-safi")).map(({ key }) => withoutModule(key));
+  return [...new Set(names)].filter((name) => !/^IPV[46]_UNICAST$/u.test(name)).map((name) => name.toLowerCase());
 }
 
 /** Undefined if nothing says. Only EOS is known to give a neighbor the families of its process. */
@@ -140,21 +185,25 @@ function filteredFamilies(session: Session, orSwitchedOff: boolean): IpVersion[]
 }
 
 /** The `apply-policy/config` containers that apply to a family, the most specific first. */
-function policyLevels({ levels }: Session, version: IpVersion): ConfigNode[] {
+function policyLevels({ levels }: Session, version: string): ConfigNode[] {
   return levels.flatMap((level) => [familyAt(level, version).at(POLICIES), level.at(POLICIES)]);
 }
 
-function chainHolder(session: Session, version: IpVersion, direction: Direction): ConfigNode | undefined {
+function chainHolder(session: Session, version: string, direction: Direction): ConfigNode | undefined {
   return policyLevels(session, version).find((level) => valuesAt(level, `${direction}-policy`).length > 0);
 }
 
 /** Where a resource writes policies. */
-function policyConfig(peer: ConfigNode, version: IpVersion): ConfigNode {
+function policyConfig(peer: ConfigNode, version: string): ConfigNode {
   const config = familyAt(peer, version).at(POLICIES);
   return config.supports("") ? config : peer.at(POLICIES);
 }
 
-function filterOf(session: Session, family: IpVersion, direction: Direction): RouteFilter {
+function filtersOf<Family extends string>(session: Session, family: Family): RouteFilter<Family>[] {
+  return DIRECTIONS.map((direction) => filterOf(session, family, direction));
+}
+
+function filterOf<Family extends string>(session: Session, family: Family, direction: Direction): RouteFilter<Family> {
   const holder = chainHolder(session, family, direction);
   const policies = holder === undefined ? [] : valuesAt(holder, `${direction}-policy`);
   if (policies.at(-1) === ACCEPT_ALL && acceptsAll(session.root))
@@ -171,7 +220,7 @@ function filterOf(session: Session, family: IpVersion, direction: Direction): Ro
   return { family, direction, policies, otherwise: isEos(session.root) ? "accept" : "unknown" };
 }
 
-function setSession({ peer, levels }: Session, spec: PeerSpec): void {
+function setSession({ peer, levels }: Session, { spec, existing }: PeerRequest): void {
   /** Writes nothing if the neighbor inherits the value, or if it is `implied`. Tells whether the value is new. */
   const set = (
     path: string,
@@ -183,17 +232,20 @@ function setSession({ peer, levels }: Session, spec: PeerSpec): void {
     if (value === undefined) return false;
     const present = inherited(levels, path) ?? implied;
     const isNew = present === undefined || meaning(present) !== meaning(String(value));
-    if (isNew || peer.exists(path) || peer.wasOwn(path, value))
-      peer.set(path, peer.spelled(path, value, meaning), field);
+    const isDefault = !peer.exists(path) && peer.defaultOf(path) === String(value);
+    // The model's default is in effect only if the group has no other value.
+    if (isDefault && isNew && present !== undefined) peer.for(field).setExplicitly(path, value);
+    else if (isNew || peer.exists(path)) peer.set(path, peer.spelled(path, value, meaning), field);
+    if (isDefault && present === undefined) peer.deviates(field);
     return isNew;
   };
   set("config/peer-as", spec.peerAs, "peerAs", asPlain);
   peer.set("config/description", spec.description, "description");
-  const isCreated = !peer.exists() || peer.isOwn;
   // Where the model has the default, an existing peer requires it, so that a shutdown is seen.
-  const isStated = isCreated ? peer.supports("config/enabled") : peer.effective("config/enabled") === "true";
+  const isStated =
+    existing === undefined ? peer.supports("config/enabled") : peer.effective("config/enabled") === "true";
   set("config/enabled", spec.enabled, "enabled", String, isStated ? undefined : "true");
-  peer.set("config/auth-password", spec.password, "password");
+  peer.set(PASSWORD, spec.password, "password");
   set(LOCAL_ADDRESS, spec.localAddress, "localAddress", plainAddress);
   const keepalive = keepaliveOf(spec);
   if (
@@ -207,8 +259,10 @@ function setSession({ peer, levels }: Session, spec: PeerSpec): void {
 }
 
 /** A family that is not listed is switched off wherever the device might activate it. */
-function setFamilies(session: Session, listed: readonly IpVersion[], isNew: boolean): void {
+function setFamilies(session: Session, { spec, existing, leaving }: PeerRequest): void {
   const { root, global, levels } = session;
+  const [listed, isNew] = [spec.addressFamilies, existing === undefined];
+  if (listed === undefined) return;
   const peer = session.peer.for("addressFamilies");
   const activates = isNew || listed.some((version) => isActive(session, version) !== true);
   const implied = activates
@@ -218,8 +272,9 @@ function setFamilies(session: Session, listed: readonly IpVersion[], isNew: bool
     const family = familyAt(peer, version);
     const isOn = isActive(session, version) === true;
     if (listed.includes(version)) {
-      if (isNew || !isOn || holds(family, "config/enabled", true)) enableFamily(peer, version);
-    } else if (family.supports("config/enabled")) {
+      if (isNew || !isOn || isFamilyOn(peer, version) === true) enableFamily(peer, version);
+    } else if (leaving.includes(version) && !mayInheritFamily(session, version)) family.drop();
+    else if (family.supports("config/enabled")) {
       const mayBeOn = isOn || (isActive(session, version) === undefined && implied.includes(version));
       if (mayBeOn || holds(family, "config/enabled", false)) familyEntry(peer, version).set("config/enabled", false);
     } else if (levels.slice(1).some((group) => isFamilyOn(group, version)))
@@ -232,43 +287,57 @@ function setFamilies(session: Session, listed: readonly IpVersion[], isNew: bool
   }
 }
 
-/** Appends the policy to the family's chain, unless it is in effect already. */
-function attach(session: Session, version: IpVersion, direction: Direction, policy: string): void {
-  const field = `${direction}Policy`;
-  const list = `${direction}-policy`;
-  const peer = session.peer.for(field);
-  const definition = session.root.for(field).at(POLICY, policy);
-  const holder = chainHolder(session, version, direction);
-  const config = policyConfig(peer, version);
-  if (holder !== undefined && valuesAt(holder, list).includes(policy) && !config.wasOwn(list, policy)) {
-    definition.dependOn("");
-    const isInGroup = holder.path.some(({ name }) => name === "peer-group");
-    if (!isInGroup) holder.set(list, policy, field);
-    return;
-  }
-  definition.require(`policy ${policy}`);
-  if (familyAt(peer, version).supports(POLICIES)) familyEntry(peer, version);
-  config.set(list, policy);
-  // IOS-XR and NX-OS, which have no default policies, take one policy. Elsewhere ours would hide the new one.
-  if (!config.supports(`default-${list}`)) config.at(list).only();
-  else for (const entry of config.entries(list)) if (entry.key === ACCEPT_ALL && policy !== ACCEPT_ALL) entry.remove();
+function mayInheritFamily({ root, global, levels: [, group] }: Session, version: IpVersion): boolean {
+  return (group && isFamilyOn(group, version)) ?? globalFamilies(root, global).includes(version);
 }
 
 /** Some devices read policies only at the neighbor. On the others, the policies of a family take precedence. */
-function attachAtNeighbor(
+function setPolicy(session: Session, versions: readonly IpVersion[], wanted: PeerPolicy, request: PeerRequest): void {
+  const { direction, field, policy } = wanted;
+  const [list, config] = [`${direction}-policy`, session.peer.for(field).at(POLICIES)];
+  const edits = versions.flatMap((version) => attach(session, version, wanted, request) ?? []);
+  if (!repeatsAtNeighbor(session, direction) || edits.some((each) => each.config.text === config.text)) return;
+  const isAttached = versions.every((version) => filterOf(session, version, direction).policies.includes(policy));
+  if (isAttached && !holds(config, list, policy)) return;
+  config.set(list, policy);
+  const isReplaced = ({ key }: ConfigNode): boolean => edits.some(({ replaced }) => replaced.includes(key));
+  for (const entry of config.entries(list).filter(isReplaced)) entry.drop();
+}
+
+interface Attachment extends ChainEdit {
+  /** The `apply-policy/config` that has the policy. */
+  readonly config: ConfigNode;
+}
+
+/** Undefined if the peer inherits the policy. */
+function attach(
   session: Session,
-  versions: readonly IpVersion[],
-  direction: Direction,
-  policy: string,
-): void {
-  const list = `${direction}-policy`;
-  const config = session.peer.at(POLICIES);
-  const isInEffect = versions.every((version) => {
-    const holder = chainHolder(session, version, direction);
-    return holder !== undefined && valuesAt(holder, list).includes(policy);
-  });
-  if (repeatsAtNeighbor(session, direction) && (!isInEffect || holds(config, list, policy)))
-    config.set(list, policy, `${direction}Policy`);
+  version: IpVersion,
+  wanted: PeerPolicy,
+  request: PeerRequest,
+): Attachment | undefined {
+  const { direction, field, policy } = wanted;
+  const [peer, list] = [session.peer.for(field), `${direction}-policy`];
+  const [holder, { policies }] = [chainHolder(session, version, direction), filterOf(session, version, direction)];
+  const isAttached = holder !== undefined && valuesAt(holder, list).includes(policy);
+  const definition = session.root.for(field).at(POLICY, policy);
+  if (isAttached) definition.dependOn("");
+  else definition.require(`policy ${policy}`);
+  const isInGroup = holder?.path.some(({ name }) => name === "peer-group") === true;
+  if (isInGroup && mayInherit(request, wanted, policies)) return undefined;
+  // A chain at the neighbor is edited there, unless it also filters other families.
+  const isEdited = request.exclusive !== undefined || policies.includes(request.previous?.[field] ?? "");
+  const staysThere = !isInGroup && (isAttached || (isEdited && otherFamiliesAt(session.levels).length === 0));
+  const config = (staysThere ? holder : undefined) ?? policyConfig(peer, version);
+  if (config.path.some(({ name }) => name === "afi-safi")) familyEntry(peer, version);
+  // IOS-XR and NX-OS, which have no default policies, take one policy.
+  const takesSeveral = config.supports(`default-${list}`) || isAttached;
+  const chain = valuesAt(config, list).filter((name) => name !== ACCEPT_ALL);
+  const edit = editChain(request, wanted, chain, takesSeveral);
+  config.set(list, policy, field);
+  for (const entry of config.entries(list))
+    if (edit.replaced.includes(entry.key) || (entry.key === ACCEPT_ALL && !isAttached)) entry.drop();
+  return { ...edit, config };
 }
 
 /** EOS reads the policies of the family. A family that resources do not manage would inherit those of the neighbor. */
@@ -277,7 +346,7 @@ function repeatsAtNeighbor({ root, peer }: Session, direction: Direction): boole
     !isEos(root) &&
     peer.supports(`${POLICIES}/default-${direction}-policy`) &&
     peer.supports(`afi-safis/afi-safi/${POLICIES}/default-${direction}-policy`) &&
-    peer.entries("afi-safis/afi-safi").every(({ key }) => /:IPV[46]_UNICAST$/u.test(key))
+    otherFamiliesAt([peer]).length === 0
   );
 }
 
@@ -286,8 +355,7 @@ function acceptEverything(session: Session, versions: readonly IpVersion[], dire
   const { peer } = session;
   const leaf = `default-${direction}-policy`;
   const open = versions.filter(
-    (version) =>
-      filterOf(session, version, direction).policies.length === 0 || policyConfig(peer, version).wasOwn(leaf),
+    (version) => filterOf(session, version, direction).policies.length === 0 || isOpened(session, version, direction),
   );
   for (const version of open) acceptInFamily(session, version, direction);
   if (repeatsAtNeighbor(session, direction) && open.length === versions.length)
@@ -299,15 +367,27 @@ function openAddedFamilies(
   session: Session,
   versions: readonly IpVersion[],
   direction: Direction,
-  filters: readonly RouteFilter[],
+  { spec, previous, existing }: PeerRequest,
 ): void {
-  const present = filters.filter((each) => each.direction === direction);
+  if (spec.addressFamilies === undefined) return;
+  for (const version of previous?.addressFamilies ?? [])
+    if (versions.includes(version) && isOpened(session, version, direction))
+      acceptInFamily(session, version, direction);
+  const present = (existing?.filters ?? []).filter((each) => each.direction === direction);
   if (present.length === 0 || present.some((each) => each.policies.length > 0 || each.otherwise !== "accept")) return;
   for (const version of versions) {
     const { policies, otherwise } = filterOf(session, version, direction);
     const isAdded = present.every(({ family }) => family !== version) && !familyAt(session.peer, version).exists();
     if (isAdded && policies.length === 0 && otherwise !== "accept") acceptInFamily(session, version, direction);
   }
+}
+
+/** By a service, with `acceptInFamily`. */
+function isOpened({ peer }: Session, version: IpVersion, direction: Direction): boolean {
+  const config = policyConfig(peer, version);
+  const leaf = config.at(`default-${direction}-policy`);
+  if (leaf.supports("")) return leaf.value("") === "ACCEPT_ROUTE" && !leaf.isUnowned;
+  return config.entries(`${direction}-policy`).some(({ key, isUnowned }) => key === ACCEPT_ALL && !isUnowned);
 }
 
 function acceptInFamily({ root, peer }: Session, version: IpVersion, direction: Direction): void {

@@ -1,15 +1,16 @@
 /** The BGP process of a network instance. */
-import { type Capability, type ReadRequest, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type ReadRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { type BgpSpec, bgpKind } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { named } from "../../../kinds/kind.ts";
 import { asPlain } from "../../../kinds/notation.ts";
+import { processFamilies, readRedistribution } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { configSchema } from "../config.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { flag, foundAs, helper, holds } from "../found.ts";
-import { isEos, networkInstance, routingInstances } from "../network.ts";
+import { flag, foundAs, helper, holds, withoutModule } from "../found.ts";
+import { INSTANCES, isEos, networkInstance, routingInstances } from "../network.ts";
 import { protocolsIn, staticName } from "../protocols.ts";
 
 export const POLICY = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
@@ -20,8 +21,8 @@ const MAXIMUM = "use-multiple-paths/ebgp/config/maximum-paths";
 const MULTIPATH = "use-multiple-paths/config/enabled";
 
 export const bgpCapability: Capability<BgpSpec> = {
-  read: (request) =>
-    routingInstances(request).flatMap(({ instance, vrf }) => {
+  read: (request) => [
+    ...routingInstances(request).flatMap(({ instance, vrf }) => {
       const { root } = request;
       const bgp = bgpOf(instance, request);
       const global = bgp.at("global");
@@ -29,19 +30,27 @@ export const bgpCapability: Capability<BgpSpec> = {
       const connections = instance.entries(CONNECTION).filter(({ keys }) => keys[1]?.endsWith(":BGP"));
       if (asn === 0 || (connections.length === 0 && hasOnlyRouteTargets(bgp))) return [];
       const versions = globalFamilies(root, global);
+      const sourcesOf = (version: IpVersion): string[] =>
+        [...new Set(connections.map(({ key }) => withoutModule(key)))]
+          .filter((source) => redistributes(root, instance, source, version))
+          .map((source) => (source === SOURCES.connected ? "connected" : source.toLowerCase()));
+      const { redistribute, unreadFields } = readRedistribution(
+        (versions.length > 0 ? versions : IP_VERSIONS).map(sourcesOf),
+      );
       const fields = {
         asn,
         vrf,
         routerId: global.value("config/router-id"),
         addressFamilies: versions,
         maximumPaths: common(multipathLevels(global, versions).map(pathsAt)),
-        redistribute: Object.entries(SOURCES)
-          .filter(([, source]) => common(versions.map((each) => redistributes(root, instance, source, each))))
-          .map(([name]) => name),
+        redistribute: versions.length > 0 ? redistribute : [],
       };
       // The AS number comes first, because EOS has the protocol's entry also without a process.
-      return [foundAs(bgpKind, named(String(asn), vrf), fields, [global.at("config/as"), global, ...connections])];
+      const found = foundAs(bgpKind, named(String(asn), vrf), fields, [global.at("config/as"), global, ...connections]);
+      return ["reason" in found ? found : { ...found, unreadFields }];
     }),
+    ...unreadProcesses(request),
+  ],
   ensure(request) {
     const { root, spec, existing } = request;
     const instance = networkInstance(request, spec.vrf).for("");
@@ -51,18 +60,50 @@ export const bgpCapability: Capability<BgpSpec> = {
     const active = existing === undefined ? [] : globalFamilies(root, global);
     for (const version of spec.addressFamilies ?? []) {
       const isNew = !active.includes(version);
-      if (isNew || holds(familyAt(global, version), "config/enabled", true)) enableFamily(global, version);
+      if (isNew || isFamilyOn(global, version) === true) enableFamily(global, version);
       // An augmentation of EOS, which does not route by default.
       helper(instance, `config/${version}-routing-enabled`, true, isNew);
     }
-    const versions = spec.addressFamilies ?? (active.length > 0 ? active : ["ipv4"]);
+    const byDefault = isEos(root) ? globalFamilies(root, global).filter((version) => version === "ipv4") : [];
+    const {
+      listed: versions,
+      deleted,
+      withdrawn,
+    } = processFamilies(request, active.length > 0 ? active : ["ipv4"], byDefault);
+    for (const version of deleted) familyAt(global, version).drop();
+    for (const version of IP_VERSIONS)
+      for (const source of withdrawn(version))
+        instance.at(CONNECTION, SOURCES[source], "BGP", version.toUpperCase()).drop();
+    // Neither the default nor the settings of a process without address families are read.
+    if (spec.maximumPaths === 1) root.deviates("maximumPaths");
+    if (spec.addressFamilies === undefined && active.length === 0) root.deviates("redistribute");
     if (spec.maximumPaths !== undefined) setMultipath(global.for("maximumPaths"), versions, spec.maximumPaths);
     for (const version of versions)
       for (const source of spec.redistribute)
-        redistribute(root.for("redistribute"), instance.for("redistribute"), SOURCES[source], version);
+        connect(root.for("redistribute"), instance.for("redistribute"), SOURCES[source], version);
   },
   delete: ownedNodesOnly,
 };
+
+/** BGP beside the one process of each routing instance. */
+export function unreadProcesses(request: ReadRequest): Unread[] {
+  const { root } = request;
+  const known = new Map(routingInstances(request).map(({ instance }) => [instance.key, bgpName(instance, request)]));
+  const hasSessions = (bgp: ConfigNode): boolean =>
+    bgp.exists("neighbors") || bgp.exists("global/dynamic-neighbor-prefixes");
+  const unread = (node: ConfigNode, vrf: string, reason: string): Unread => ({ name: "", vrf, nodes: [node], reason });
+  const processes = root.entries(`${INSTANCES}/network-instance`).flatMap((instance) =>
+    protocolsIn(instance, "BGP")
+      .filter((each) => each.keys[1] !== known.get(instance.key) && hasSessions(each.at("bgp")))
+      .map((each) =>
+        unread(each, `${instance.key} (protocol ${each.keys[1] ?? ""})`, "resources cover one process in each VRF"),
+      ),
+  );
+  const outside = root.at("openconfig-bgp:bgp");
+  return hasSessions(outside)
+    ? [...processes, unread(outside, "(none)", "it is outside the network instances")]
+    : processes;
+}
 
 /** What a VRF resource leaves on EOS. */
 function hasOnlyRouteTargets(bgp: ConfigNode): boolean {
@@ -92,8 +133,9 @@ function protocolName(instance: ConfigNode, identifier: string): string {
   return protocolsIn(instance, identifier)[0]?.keys[1] ?? identifier;
 }
 
-export function familyAt(parent: ConfigNode, version: IpVersion): ConfigNode {
-  return parent.at("afi-safis/afi-safi", `${version.toUpperCase()}_UNICAST`);
+/** `family` is an IP version, or the name of another family in any case. */
+export function familyAt(parent: ConfigNode, family: string): ConfigNode {
+  return parent.at("afi-safis/afi-safi", `${family.toUpperCase()}${/^ipv[46]$/u.test(family) ? "_UNICAST" : ""}`);
 }
 
 export function familyEntry(parent: ConfigNode, version: IpVersion): ConfigNode {
@@ -105,8 +147,8 @@ export function enableFamily(parent: ConfigNode, version: IpVersion): void {
 }
 
 /** Undefined if this level does not say. NX-OS has no `enabled` leaf: there the entry is the switch. */
-export function isFamilyOn(parent: ConfigNode, version: IpVersion): boolean | undefined {
-  const family = familyAt(parent, version);
+export function isFamilyOn(parent: ConfigNode, name: string): boolean | undefined {
+  const family = familyAt(parent, name);
   if (family.supports("config/enabled")) return flag(family.value("config/enabled"));
   return family.exists() || undefined;
 }
@@ -149,7 +191,7 @@ function redistributes(root: ConfigNode, instance: ConfigNode, source: string, v
 }
 
 /** A table connection refers to two tables, and each table to its protocol. An existing one keeps its policies. */
-function redistribute(root: ConfigNode, instance: ConfigNode, source: string, version: IpVersion): void {
+function connect(root: ConfigNode, instance: ConfigNode, source: string, version: IpVersion): void {
   const family = { "address-family": version.toUpperCase() };
   const connection = ownedEntry(instance, CONNECTION, { "src-protocol": source, "dst-protocol": "BGP", ...family });
   const isNew =

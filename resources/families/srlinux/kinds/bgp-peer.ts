@@ -1,167 +1,113 @@
 /**
- * A neighbor inherits from its group and then from the BGP instance. SR Linux rejects all eBGP routes that no policy
- * accepts, so new peers get policies from a group of their own. `ebgp-default-policy` is not changed, because that would
- * open other sessions too.
+ * SR Linux rejects all eBGP routes that no policy accepts, so new peers get policies from a group of their own.
+ * `ebgp-default-policy` is not changed, because that would open other sessions too.
  */
-import type { Capability, Found, ResourceRequest, Unread } from "../../../family.ts";
-import { type PeerSpec, type RouteFilter, instanceLabel, keepaliveOf, peerPolicies } from "../../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../../kinds/fields.ts";
-import { named } from "../../../kinds/kind.ts";
-import { refuseUnfilteredFamilies } from "../../../mapping/added-families.ts";
+import type { Capability, ResourceRequest } from "../../../family.ts";
+import {
+  DIRECTIONS,
+  type PeerPolicy,
+  type PeerSpec,
+  instanceLabel,
+  keepaliveOf,
+  peerPolicies,
+} from "../../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
+import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { guardName, needsGuard, warnOfExports, warnOfOpenEnd } from "../../../mapping/export-guard.ts";
 import type { Scalar } from "../../../mapping/location.ts";
-import { addressFamily, exportPolicy, exportRoutes, isExported } from "./bgp.ts";
+import { editChain, mayInherit } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
-import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
+import { ACCEPT_ALL, ensureGuard, exportRoutes, foreignIn, isOpen, rulesOf, takesGuard } from "../export-policies.ts";
+import {
+  GROUP,
+  KEEPALIVE,
+  type Levels,
+  type Neighbor,
+  PEER_FIELDS,
+  acceptsByDefault,
+  activeFamilies,
+  addressFamily,
+  chainOf,
+  filtersOf,
+  isActive,
+  otherFamilies,
+  ownerOf,
+  policiesAt,
+  policiesOf,
+  policyOwner,
+  policyScopes,
+  readPeers,
+} from "../neighbor.ts";
+import { networkInstance } from "../network.ts";
 import { peerStatus } from "../status.ts";
 import { adminState, isEnabled } from "../values.ts";
 import { POLICY } from "./routing-policy.ts";
-import { common } from "../../../mapping/common-value.ts";
-
-type Levels = readonly [peer: ConfigNode, group: ConfigNode, bgp: ConfigNode];
-type Direction = RouteFilter["direction"];
-
-const GROUP = "tenure";
-const ACCEPT_ALL = "tenure-import";
-const KEEPALIVE = "timers/keepalive-interval";
 
 export const peerCapability: Capability<PeerSpec> = {
-  read: ({ root }) =>
-    root.entries(INSTANCE).flatMap((instance) => {
-      const bgp = instance.at("protocols/bgp");
-      return bgp
-        .entries("neighbor")
-        .map((peer) =>
-          readPeer(root, vrfOf(instance), [peer, bgp.at("group", peer.value("peer-group") ?? GROUP), bgp]),
-        );
-    }),
-  ensure(request) {
+  read: ({ root }) => readPeers(root),
+  ensure(given) {
+    const request = peerRequest(given);
     const { root, spec, existing } = request;
     const bgp = bgpOf(request);
     const peer = bgp.for("address").at("neighbor", spec.address);
     const levels = [peer, peerGroup(request, bgp, peer), bgp] as const;
+    const neighbor = { root, vrf: spec.vrf, levels };
     peer.set("peer-group", levels[1].key);
     setSession(levels, spec, existing !== undefined);
-    setFamilies(levels, spec, existing !== undefined);
-    refuseUnfilteredFamilies(request, (family) => filtersOf(root, spec.vrf, levels, spec.peerAs, family));
-    for (const { direction, field, policy } of peerPolicies(spec)) {
-      root.for(field).at(POLICY, policy).require(`policy ${policy}`);
-      for (const version of policyScopes(spec.addressFamilies ?? activeFamilies(levels))) {
-        const owner = policyOwner(levels, version, direction);
-        const isInherited = !isBelow(owner, peer);
-        if (existing !== undefined && isInherited && common(policiesAt(owner, direction)) === policy) continue;
-        (isInherited ? peer : owner).set(`${direction}-policy`, policy, field);
-      }
+    setFamilies(levels, request);
+    refuseUnfilteredFamilies(request, (family) => filtersOf(neighbor, spec.peerAs, family));
+    for (const version of policyScopes(spec.addressFamilies ?? activeFamilies(levels))) {
+      const written = peerPolicies(spec).map((wanted) => setPolicy(neighbor, version, wanted, request));
+      if (version === undefined) continue;
+      const chain = (spec.exportPolicy && written.at(-1)) || chainOf(levels, version, "export");
+      const policies = chain.filter((name) => name !== guardName(spec.vrf));
+      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), chain[0] === guardName(spec.vrf));
     }
   },
   delete: (request) => [bgpOf(request).for("address").at("neighbor", request.spec.address)],
   status: peerStatus,
 };
 
-function readPeer(root: ConfigNode, vrf: string | undefined, levels: Levels): Found<PeerSpec> | Unread {
-  const [peer, group] = levels;
-  const number = (path: string): number | undefined => ownerOf(levels, path)?.number(path);
-  const [address, peerAs, nodes] = [peer.key, number("peer-as"), [peer]];
-  if (address.includes("%")) return { ...named(address, vrf), nodes, reason: "its address has a zone" };
-  if (peerAs === undefined) return { ...named(address, vrf), nodes, reason: "neither it nor its group has a peer AS" };
-  const families = activeFamilies(levels);
-  const policy = (direction: Direction): string | undefined => {
-    const names = policyScopes(families).map((version) => common(chainOf(levels, version, direction)));
-    return isOpen(root, vrf, direction, common(names)) ? undefined : common(names);
-  };
-  const filters = families.flatMap((family) => filtersOf(root, vrf, levels, peerAs, family));
-  const local = ipAddress.safeParse(inherited(levels, "transport/local-address")).data;
-  const [holdTime = 0, hops = 0] = [number("timers/hold-time"), number("multihop/maximum-hops")];
-  const hasUsualTimers = holdTime >= 3 && [undefined, Math.floor(holdTime / 3)].includes(number(KEEPALIVE));
-  const spec = {
-    address,
-    peerAs,
-    vrf,
-    description: peer.value("description"),
-    enabled: isEnabled(peer) && isEnabled(group),
-    localAddress: local !== undefined && ipVersionOf(local) === ipVersionOf(address) ? local : undefined,
-    password: peer.secret("authentication/password"),
-    holdTime: hasUsualTimers ? holdTime : undefined,
-    multihop: hops > 1 && inherited(levels, "multihop/admin-state") === "enable" ? hops : undefined,
-    routeReflectorClient: inherited(levels, "route-reflector/client") === "true",
-    addressFamilies: families.length > 0 ? families : undefined,
-    importPolicy: policy("import"),
-    exportPolicy: policy("export"),
-  };
-  return { spec, nodes, filters };
+/** Gives the resulting chain. */
+function setPolicy(
+  neighbor: Neighbor,
+  version: IpVersion | undefined,
+  wanted: PeerPolicy,
+  request: PeerRequest,
+): string[] {
+  const { root, vrf, levels } = neighbor;
+  const { direction, field, policy } = wanted;
+  const [[peer], list] = [levels, `${direction}-policy`];
+  root.for(field).at(POLICY, policy).require(`policy ${policy}`);
+  const owner = policyOwner(levels, version, direction);
+  const [chain, policies] = [policiesAt(owner, direction), policiesOf(neighbor, version, direction)];
+  const isInherited = owner.path[peer.path.length - 1]?.name !== peer.name;
+  if (isInherited && request.existing !== undefined && mayInherit(request, wanted, policies)) return chain;
+  const holder = isInherited ? peer : owner;
+  const { kept } = editChain(request, wanted, isInherited ? [] : policies, holder.value(list) === undefined);
+  const isGuarded =
+    direction === "export" &&
+    ((!isInherited && chain[0] === guardName(vrf)) ||
+      (takesGuard(root) &&
+        version !== undefined &&
+        kept.length === 0 &&
+        needsGuard(request) &&
+        !inheritsOthers(levels, request)));
+  const head = isGuarded ? [ensureGuard(root.for(field), vrf)] : [];
+  const result = [...head, ...kept, policy];
+  for (const guard of head) holder.for(field).setFirst(list, guard);
+  holder.set(list, policy, field);
+  for (const entry of holder.entries(list)) if (!result.includes(entry.key)) entry.drop();
+  if (acceptsByDefault(levels, request.spec.peerAs, direction))
+    warnOfOpenEnd(request, wanted, rulesOf(root, [...kept, policy]));
+  return result;
 }
 
-function chainOf(levels: Levels, version: IpVersion | undefined, direction: Direction): string[] {
-  return policiesAt(policyOwner(levels, version, direction), direction);
-}
-
-function filtersOf(
-  root: ConfigNode,
-  vrf: string | undefined,
-  levels: Levels,
-  peerAs: number,
-  family: IpVersion,
-): RouteFilter[] {
-  const [, , bgp] = levels;
-  const isInternal = String(peerAs) === (inherited(levels, "local-as/as-number") ?? bgp.value("autonomous-system"));
-  return (["import", "export"] as const).map((direction) => {
-    const policies = chainOf(levels, family, direction);
-    if (isOpen(root, vrf, direction, common(policies))) return { family, direction, policies: [], otherwise: "accept" };
-    const accepts = isInternal || bgp.value(`ebgp-default-policy/${direction}-reject-all`) === "false";
-    return { family, direction, policies, otherwise: accepts ? "accept" : "reject" };
-  });
-}
-
-function ownerOf(levels: readonly ConfigNode[], path: string): ConfigNode | undefined {
-  return levels.find((level) => level.value(path) !== undefined);
-}
-
-function inherited(levels: readonly ConfigNode[], path: string): string | undefined {
-  return ownerOf(levels, path)?.value(path);
-}
-
-function familyLevels(levels: Levels, version: IpVersion): ConfigNode[] {
-  return levels.map((level) => addressFamily(level, version));
-}
-
-function activeFamilies(levels: Levels): IpVersion[] {
-  return IP_VERSIONS.filter((version) => inherited(familyLevels(levels, version), "admin-state") === "enable");
-}
-
-/** A peer without an IP family, such as an EVPN peer, still has the policies of the session. */
-function policyScopes(families: readonly IpVersion[]): readonly (IpVersion | undefined)[] {
-  return families.length > 0 ? families : [undefined];
-}
-
-/** Older releases take one policy, newer ones a list. */
-function policiesAt(level: ConfigNode, direction: Direction): string[] {
-  const single = level.value(`${direction}-policy`);
-  return single === undefined ? level.entries(`${direction}-policy`).map(({ key }) => key) : [single];
-}
-
-/** The most specific level that has policies. They replace those of the others. */
-function policyOwner(levels: Levels, version: IpVersion | undefined, direction: Direction): ConfigNode {
-  const candidates = levels.flatMap((level) =>
-    version === undefined ? [level] : [addressFamily(level, version), level],
-  );
-  return candidates.find((level) => policiesAt(level, direction).length > 0) ?? levels[2];
-}
-
-function isBelow(node: ConfigNode, peer: ConfigNode): boolean {
-  return node.path[peer.path.length - 1]?.name === peer.name;
-}
-
-/** The policy is that of the group for new peers, and passes all BGP routes. */
-function isOpen(root: ConfigNode, vrf: string | undefined, direction: Direction, name: string | undefined): boolean {
-  const policy = direction === "import" ? root.at(POLICY, ACCEPT_ALL) : exportPolicy(root, vrf);
-  if (
-    name !== policy.key ||
-    policy.entries("statement").some((each) => each.value("action/policy-result") !== "accept")
-  )
-    return false;
-  return direction === "import"
-    ? policy.value("default-action/policy-result") === "accept"
-    : isExported(root, vrf, "bgp");
+/** A new peer in an existing group gets that group's families. */
+function inheritsOthers(levels: Levels, { present }: PeerRequest): boolean {
+  return present === undefined && levels[1].key !== GROUP && otherFamilies(levels).length > 0;
 }
 
 function bgpOf({ root, spec }: ResourceRequest<PeerSpec>): ConfigNode {
@@ -176,9 +122,9 @@ function peerGroup(
   bgp: ConfigNode,
   peer: ConfigNode,
 ): ConfigNode {
-  const name = configSchema.parse(providerConfig).peerGroup ?? peer.value("peer-group") ?? GROUP;
+  const name = configSchema.parse(providerConfig).peerGroup ?? (existing && peer.value("peer-group")) ?? GROUP;
   const group = bgp.at("group", name);
-  const isIntact = (["import", "export"] as const).every((direction) =>
+  const isIntact = DIRECTIONS.every((direction) =>
     isOpen(root, spec.vrf, direction, common(policiesAt(group, direction))),
   );
   if (name !== GROUP || (existing !== undefined && group.exists() && !isIntact))
@@ -190,17 +136,17 @@ function peerGroup(
     .share("export-policy", exportRoutes(root, spec.vrf, "bgp").key);
 }
 
-/** Sets a leaf of the first level, unless `mayInherit` and another level supplies that value. */
+/** Sets a leaf of the first level, unless an existing peer inherits that value. */
 function override(
   levels: readonly ConfigNode[],
-  mayInherit: boolean,
+  isExisting: boolean,
   path: string,
   value: Scalar | undefined,
   field: string,
 ): void {
   const owner = ownerOf(levels, path);
   if (value === undefined) return;
-  if (mayInherit && owner !== levels[0] && owner?.value(path) === String(value)) owner.for(field).dependOn(path);
+  if (isExisting && owner !== levels[0] && owner?.value(path) === String(value)) owner.for(field).dependOn(path);
   else levels[0]?.set(path, value, field);
 }
 
@@ -210,13 +156,12 @@ function setSession(levels: Levels, spec: PeerSpec, isExisting: boolean): void {
     override(levels, isExisting, path, value, field);
   };
   set("peer-as", spec.peerAs, "peerAs");
-  peer.set("description", spec.description, "description");
+  PEER_FIELDS.write(peer, spec);
   if (isEnabled(group) || !isExisting || (spec.enabled === false && !isEnabled(peer)))
     peer.set("admin-state", adminState(spec.enabled), "enabled");
   else if (spec.enabled === true)
     peer.refuse("InvalidArgument", "enabled", `BGP group ${group.key} is disabled; enable it first`);
   else if (spec.enabled === false) group.dependOn("admin-state");
-  peer.set("authentication/password", spec.password, "password");
   set("transport/local-address", spec.localAddress, "localAddress");
   set("timers/hold-time", spec.holdTime, "holdTime");
   // Without the leaf, the keepalive interval is a third of the hold time.
@@ -228,17 +173,18 @@ function setSession(levels: Levels, spec: PeerSpec, isExisting: boolean): void {
 }
 
 /** A neighbor inherits every address family that it does not disable. */
-function setFamilies(levels: Levels, { addressFamilies }: PeerSpec, isExisting: boolean): void {
+function setFamilies(levels: Levels, { spec: { addressFamilies }, existing, leaving }: PeerRequest): void {
   if (addressFamilies === undefined) return;
+  const [peer, group, bgp] = levels;
+  const isExisting = existing !== undefined;
   for (const version of IP_VERSIONS) {
-    const families = familyLevels(levels, version);
+    const families = levels.map((level) => addressFamily(level, version));
     const isListed = addressFamilies.includes(version);
-    if (isListed || !isExisting || ownerOf(families, "admin-state") !== undefined)
+    if (isExisting && leaving.includes(version) && !isActive([group, bgp], version))
+      addressFamily(peer, version).drop();
+    else if (!isExisting || ownerOf(families, "admin-state") !== undefined || isListed !== isActive(levels, version))
       override(families, isExisting, "admin-state", adminState(isListed), "addressFamilies");
   }
-  const [peer, group, bgp] = levels;
-  if (isExisting || group.key !== GROUP) return;
-  for (const { key } of bgp.entries("afi-safi").filter(isEnabled))
-    if (!/(?:^|:)ipv[46]-unicast$/u.test(key))
-      peer.at("afi-safi", key).set("admin-state", "disable", "addressFamilies");
+  if (!isExisting && group.key === GROUP)
+    for (const family of otherFamilies([bgp])) addressFamily(peer, family).set("admin-state", "disable");
 }

@@ -1,15 +1,22 @@
-/** SR Linux redistributes only through export policies, so each network instance gets one for its new peers. */
-import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
 import type { BgpSpec } from "../../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
-import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
+import { IP_VERSIONS } from "../../../kinds/fields.ts";
+import { processFamilies, withdrawnSources } from "../../../mapping/bgp-families.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { isEnabled } from "../values.ts";
-import { POLICY } from "./routing-policy.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { addsSource, warnOfBypass } from "../../../mapping/export-guard.ts";
+import {
+  SOURCES,
+  exportPolicy,
+  exportRoutes,
+  guardPolicy,
+  isExported,
+  passRoutes,
+  takesGuard,
+} from "../export-policies.ts";
+import { activeFamilies, addressFamily, chainOf, levelsOf } from "../neighbor.ts";
+import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
 
-/** A /32 on a loopback is a host route. */
-const SOURCES = { connected: ["local", "host"], static: ["static"] } as const;
 const PATH_LIMITS = ["ebgp/maximum-paths", "maximum-paths", "max-paths-level-1"] as const;
 
 export const bgpCapability: Capability<BgpSpec> = {
@@ -19,7 +26,7 @@ export const bgpCapability: Capability<BgpSpec> = {
       const asn = bgp.number("autonomous-system");
       if (asn === undefined) return [];
       const vrf = vrfOf(instance);
-      const families = activeFamilies(bgp);
+      const families = activeFamilies([bgp]);
       const limits = families.map((version) => {
         const multipath = addressFamily(bgp, version).at("multipath");
         return multipath.value("allow-multiple-as") === "false" ? undefined : pathLimit(multipath).number("");
@@ -36,51 +43,53 @@ export const bgpCapability: Capability<BgpSpec> = {
       };
       return [{ spec, nodes: [bgp, ...(spec.redistribute.length > 0 ? [exportPolicy(root, vrf)] : [])] }];
     }),
-  ensure({ root, spec }) {
+  ensure(request) {
+    const { root, spec } = request;
     const bgp = networkInstance(root, spec.vrf).for("").at("protocols/bgp").share();
     bgp.for("asn").share("autonomous-system", spec.asn);
     const routerId = spec.routerId ?? bgp.value("router-id");
     if (routerId === undefined) root.refuse("InvalidArgument", "routerId", "SR Linux needs a router ID");
     else bgp.for("routerId").share("router-id", routerId);
+    const byDefault = IP_VERSIONS.filter((each) => addressFamily(bgp, each).defaultOf("admin-state") === "enable");
+    const { listed, deleted } = processFamilies(request, activeFamilies([bgp]), byDefault);
     for (const version of spec.addressFamilies ?? []) addressFamily(bgp, version).share("admin-state", "enable");
+    for (const version of deleted) addressFamily(bgp, version).drop();
+    // The default is not written.
+    if (spec.maximumPaths === 1) root.deviates("maximumPaths");
     if (spec.maximumPaths !== undefined)
-      for (const version of spec.addressFamilies ?? activeFamilies(bgp)) {
+      for (const version of listed) {
         const multipath = addressFamily(bgp, version).for("maximumPaths").at("multipath");
         pathLimit(multipath).set("", spec.maximumPaths);
         if (multipath.exists("allow-multiple-as")) multipath.set("allow-multiple-as", true);
       }
-    for (const source of spec.redistribute)
-      for (const protocol of SOURCES[source]) exportRoutes(root.for("redistribute"), spec.vrf, protocol);
+    setRedistribution(request, bgp);
   },
   delete: ownedNodesOnly,
-  notes: { routerId: "required", redistribute: "to BGPPeers in group tenure without exportPolicy" },
+  notes: { routerId: "required", redistribute: "not to adopted peers outside group tenure" },
 };
 
-export function addressFamily(parent: ConfigNode, version: IpVersion): ConfigNode {
-  return parent.for("addressFamilies").at("afi-safi", `${version}-unicast`);
-}
-
-function activeFamilies(bgp: ConfigNode): IpVersion[] {
-  return IP_VERSIONS.filter((version) => isEnabled(addressFamily(bgp, version)));
+function setRedistribution(request: ResourceRequest<BgpSpec>, bgp: ConfigNode): void {
+  const { vrf, redistribute } = request.spec;
+  const root = request.root.for("redistribute");
+  const [policy, guard, isNew] = [exportPolicy(root, vrf), guardPolicy(root, vrf), addsSource(request)];
+  for (const protocol of redistribute.flatMap((source) => SOURCES[source])) {
+    exportRoutes(root, vrf, protocol);
+    if (takesGuard(root) && (isNew || guard.exists())) passRoutes(root, vrf, protocol);
+  }
+  for (const protocol of withdrawnSources(request).flatMap((source) => SOURCES[source]))
+    for (const each of [policy, guard]) each.at("statement", protocol).drop();
+  const bypassing = (isNew ? bgp.entries("neighbor") : []).filter((peer) => {
+    const levels = levelsOf(bgp, peer);
+    const chains = activeFamilies(levels).map((version) => chainOf(levels, version, "export"));
+    return chains.some((chain) => !chain.includes(policy.key) && !chain.includes(guard.key));
+  });
+  warnOfBypass(
+    root,
+    bypassing.map(({ key }) => `neighbor ${key}`),
+  );
 }
 
 function pathLimit(multipath: ConfigNode): ConfigNode {
   const present = PATH_LIMITS.find((path) => multipath.exists(path));
   return present === undefined ? multipath.firstOf(...PATH_LIMITS) : multipath.at(present);
-}
-
-export function exportPolicy(root: ConfigNode, vrf: string | undefined): ConfigNode {
-  return root.at(POLICY, `tenure-export-${vrf ?? "default"}`);
-}
-
-export function isExported(root: ConfigNode, vrf: string | undefined, protocol: string): boolean {
-  const statement = exportPolicy(root, vrf).at("statement", protocol);
-  return statement.effective("match/protocol") === protocol && statement.value("action/policy-result") === "accept";
-}
-
-/** Adds a protocol to the export policy of a network instance, and returns the policy. */
-export function exportRoutes(root: ConfigNode, vrf: string | undefined, protocol: string): ConfigNode {
-  const policy = exportPolicy(root, vrf).share();
-  policy.at("statement", protocol).share().share("match/protocol", protocol).share("action/policy-result", "accept");
-  return policy;
 }

@@ -1,0 +1,177 @@
+/** Reads BGP sessions. A statement of the neighbor replaces that of its group, which replaces that of the protocol. */
+import { getOrCreate } from "../../../model/grouped.ts";
+import type { Unread } from "../../family.ts";
+import { DIRECTIONS, type Direction, type PeerSpec, type RouteFilter, peerKind } from "../../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../kinds/fields.ts";
+import { named } from "../../kinds/kind.ts";
+import { asPlain, plainAddress } from "../../kinds/notation.ts";
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { guardName } from "../../mapping/export-guard.ts";
+import { peerSubject } from "../../status.ts";
+import { foreignIn, userPolicies } from "./export-policies.ts";
+import { AS_NUMBER, instanceLeaf, unreadInstances } from "./kinds/bgp.ts";
+import { instancesOf } from "./network.ts";
+import { type Read, described, inGroups, inheritedFrom } from "./reading.ts";
+import { INET } from "./switchport.ts";
+
+export type Levels = readonly [neighbor: ConfigNode, group: ConfigNode, bgp: ConfigNode];
+
+interface Process {
+  readonly root: ConfigNode;
+  readonly vrf: string | undefined;
+  readonly asn: string | undefined;
+  /** By export chain. */
+  readonly foreign: Map<string, readonly string[]>;
+}
+
+const STATEMENTS = [
+  ...DIRECTIONS,
+  ...["type", "peer-as", "local-as", "family", "shutdown", "disable", "cluster", "defaults"],
+  ...["local-address", "authentication-key", "hold-time", "multihop"],
+];
+
+export function readPeers(root: ConfigNode): Read<PeerSpec>[] {
+  const peers = instancesOf(root).flatMap(({ node, vrf }) => {
+    const bgp = node.at("protocols/bgp");
+    const process = { root, vrf, asn: instanceLeaf(root, node, AS_NUMBER).value(""), foreign: new Map() };
+    const groups = bgp.entries("group");
+    const inherited = inGroups(root, bgp).flatMap((each) => each.entries("group"));
+    return [
+      ...groups.flatMap((group) => group.entries("neighbor").map((peer) => readPeer(process, [peer, group, bgp]))),
+      ...[...groups, ...inherited].flatMap((group) => dynamicPeers(group, vrf)),
+      ...inherited.flatMap((group) => inheritedPeers(group, groups, vrf)),
+    ];
+  });
+  return [...peers, ...unreadInstances(root)];
+}
+
+function dynamicPeers(group: ConfigNode, vrf: string | undefined): Unread[] {
+  return ["allow", "dynamic-neighbor"].flatMap((list) =>
+    group.entries(list).map((node) => ({
+      ...named(node.key, vrf),
+      nodes: [node],
+      reason: `it stands for dynamic sessions (${list} in group ${group.key})`,
+    })),
+  );
+}
+
+/** The neighbors that exist only in a configuration group. */
+function inheritedPeers(group: ConfigNode, own: readonly ConfigNode[], vrf: string | undefined): Unread[] {
+  return group
+    .entries("neighbor")
+    .filter(({ key }) => !key.startsWith("<") && !own.some((each) => each.at("neighbor", key).exists()))
+    .map((node) => ({ ...peerSubject(node.key, vrf), nodes: [node], reason: "it comes from apply-groups" }));
+}
+
+export function nearest(levels: readonly ConfigNode[], path: string): ConfigNode | undefined {
+  return levels.find((level) => level.exists(path));
+}
+
+function valueOf(levels: Levels, path: string): string | undefined {
+  return nearest(levels, path)?.value(path);
+}
+
+export function isDown(level: ConfigNode): boolean {
+  return level.exists("shutdown") || level.exists("disable");
+}
+
+export function isInternal([, group]: Levels): boolean {
+  return group.value("type") === "internal";
+}
+
+export function chainOf(levels: readonly ConfigNode[], direction: Direction): ConfigNode[] {
+  return levels.map((level) => level.entries(direction)).find((chain) => chain.length > 0) ?? [];
+}
+
+export function namesOf(levels: readonly ConfigNode[], direction: Direction): string[] {
+  return chainOf(levels, direction).map(({ key }) => key);
+}
+
+/** Without a `family` statement, a session has the family of its address. */
+export function familiesOf(levels: Levels): IpVersion[] {
+  const family = nearest(levels, "family")?.at("family");
+  if (family === undefined) return [ipVersionOf(levels[0].key)];
+  return IP_VERSIONS.filter((each) => family.exists(`${INET[each]}/unicast`) || family.exists(`${INET[each]}/any`));
+}
+
+function otherFamiliesOf(levels: Levels): string[] {
+  return (nearest(levels, "family")?.at("family").children() ?? []).flatMap((family) => {
+    if (family.name.startsWith("apply-")) return [];
+    if (!/^inet6?$/u.test(family.name)) return family.name;
+    return family
+      .children()
+      .flatMap(({ name }) => (/^(?:unicast$|any$|apply-)/u.test(name) ? [] : `${family.name}-${name}`));
+  });
+}
+
+/** RFC 8212, which Junos follows only on request. */
+export function rejectsWithoutPolicy(levels: Levels, direction: Direction): boolean {
+  const setting = valueOf(levels, `defaults/ebgp/no-policy/${direction === "import" ? "receive" : "advertise"}`);
+  return !isInternal(levels) && setting?.startsWith("reject") === true;
+}
+
+function filterOf(levels: Levels, vrf: string | undefined, direction: Direction): Omit<RouteFilter, "family"> {
+  const chain = namesOf(levels, direction);
+  const policies = userPolicies(chain, vrf);
+  if (policies.some(isExpression)) return { direction, policies, otherwise: "unknown" };
+  const rejects = chain.length === 0 && rejectsWithoutPolicy(levels, direction);
+  return { direction, policies, otherwise: rejects ? "reject" : "accept" };
+}
+
+function isExpression(policy: string): boolean {
+  return /[(!&|]/u.test(policy);
+}
+
+function readPeer({ root, vrf, asn, foreign }: Process, levels: Levels): Read<PeerSpec> {
+  const [peer] = levels;
+  const address = plainAddress(peer.key);
+  const families = familiesOf(levels);
+  const [imported, exported] = [filterOf(levels, vrf, "import"), filterOf(levels, vrf, "export")];
+  const single = ({ policies, otherwise }: typeof imported): string | undefined =>
+    policies.length === 1 && otherwise !== "unknown" ? policies[0] : undefined;
+  const atLeast = (least: number, value = 0): number | undefined => (value >= least ? value : undefined);
+  const localAs = valueOf(levels, "local-as/as-number") ?? asn;
+  const obstacle = levels.map((level) => inheritedFrom(root, level, STATEMENTS)).find((each) => each !== undefined);
+  const isClient = nearest(isInternal(levels) ? levels : [peer], "cluster") !== undefined;
+  const read = described(
+    peerKind,
+    { subject: peerSubject(address, vrf), nodes: [peer, ...inheritedNodes(levels)], obstacle },
+    {
+      address,
+      peerAs: asPlain(isInternal(levels) ? (peer.value("peer-as") ?? localAs) : valueOf(levels, "peer-as")),
+      vrf,
+      description: peer.value("description"),
+      enabled: !levels.some(isDown),
+      localAddress: valueOf(levels, "local-address"),
+      password: nearest(levels, "authentication-key")?.secret("authentication-key"),
+      holdTime: atLeast(3, nearest(levels, "hold-time")?.number("hold-time")),
+      multihop: atLeast(2, nearest(levels, "multihop")?.number("multihop/ttl")),
+      routeReflectorClient: isInternal(levels) || isClient ? isClient : undefined,
+      addressFamilies: families.length > 0 ? families : undefined,
+      importPolicy: single(imported),
+      exportPolicy: single(exported),
+    },
+  );
+  if ("reason" in read) return read;
+  const isContained = families.length === 0 || namesOf(levels, "export")[0] === guardName(vrf);
+  const chain = isContained ? [] : exported.policies;
+  const otherFamilies = otherFamiliesOf(levels);
+  return {
+    ...read,
+    filters: families.flatMap((family) => [imported, exported].map((each) => ({ family, ...each }))),
+    session: {
+      localAs: asPlain(localAs),
+      otherFamilies: otherFamilies.flatMap((family) => [imported, exported].map((each) => ({ family, ...each }))),
+      foreignProtocols: getOrCreate(foreign, JSON.stringify(chain), () => foreignIn(root, vrf, chain)),
+    },
+  };
+}
+
+/** The statements of the group and the protocol that apply to the neighbor. */
+function inheritedNodes(levels: Levels): ConfigNode[] {
+  const depth = levels[0].path.length;
+  return [
+    ...STATEMENTS.flatMap((path) => nearest(levels, path)?.at(path) ?? []),
+    ...DIRECTIONS.flatMap((direction) => chainOf(levels, direction)),
+  ].filter(({ path }) => path.length <= depth);
+}

@@ -1,0 +1,106 @@
+/** The address families of a BGP process or peer during a put. */
+import type { ResourceRequest } from "../family.ts";
+import type { BgpSpec, PeerSpec, RouteFilter } from "../kinds/bgp.ts";
+import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../kinds/fields.ts";
+
+const SOURCES = ["connected", "static"] as const;
+
+export interface PeerRequest extends ResourceRequest<PeerSpec> {
+  /** The families that the edit takes from the peer, with their settings. */
+  readonly leaving: readonly IpVersion[];
+}
+
+/** Families replace a peer's list with that of the spec. With `exclusive: false`, the spec gets the present ones too. */
+export function peerRequest(request: ResourceRequest<PeerSpec>): PeerRequest {
+  const { spec, previous, present, existing, exclusive } = request;
+  const listed = spec.addressFamilies;
+  if (listed === undefined) return { ...request, leaving: [] };
+  const implied = existing === undefined && previous !== undefined ? [ipVersionOf(spec.address)] : [];
+  const earlier = [...request.dropped("addressFamilies"), ...(previous?.addressFamilies ?? implied)];
+  const leaving = IP_VERSIONS.filter((each) => earlier.includes(each) && !listed.includes(each));
+  const kept = exclusive === false ? (present?.spec?.addressFamilies ?? []) : [];
+  const added = kept.filter((each) => !listed.includes(each) && !leaving.includes(each));
+  return { ...request, leaving, spec: { ...spec, addressFamilies: [...listed, ...added] } };
+}
+
+/**
+ * Where policies belong to an address family, a family that is added to a peer does not get those of the others.
+ * `filtersOf` gives what a family has or inherits once it is active.
+ */
+export function refuseUnfilteredFamilies(
+  { root, spec, previous, present, existing }: ResourceRequest<PeerSpec>,
+  filtersOf: (family: IpVersion) => readonly RouteFilter[],
+): void {
+  const active = present?.filters?.map(({ family }) => family) ?? [];
+  // A peer that the service created has the policies of other services, and its new families accept all routes.
+  const filters =
+    existing?.filters ??
+    (present?.filters ?? []).filter(({ direction, policies }) =>
+      policies.some((name) => name !== previous?.[`${direction}Policy`]),
+    );
+  const added = (spec.addressFamilies ?? []).filter((family) => !active.includes(family));
+  for (const { family, direction, policies, otherwise } of added.flatMap(filtersOf)) {
+    const field = `${direction}Policy` as const;
+    if (spec[field] !== undefined || policies.length > 0 || (existing !== undefined && otherwise === "reject"))
+      continue;
+    const filtered = filters.find(
+      (each) =>
+        each.direction === direction && (each.policies.length > 0 || !["accept", otherwise].includes(each.otherwise)),
+    );
+    if (filtered === undefined) continue;
+    const message = `the peer's ${direction} filter for ${filtered.family} would not apply to ${family}; give ${field}`;
+    root.refuse("InvalidArgument", field, message);
+  }
+}
+
+export function withdrawnSources(request: ResourceRequest<BgpSpec>): BgpSpec["redistribute"] {
+  return SOURCES.filter((source) => request.dropped("redistribute").includes(source));
+}
+
+export interface ProcessFamilies {
+  /** Those that get the settings of the spec. */
+  readonly listed: readonly IpVersion[];
+  /** Those to delete with their settings. */
+  readonly deleted: readonly IpVersion[];
+  /** The sources that a family stops redistributing. */
+  readonly withdrawn: (version: IpVersion) => BgpSpec["redistribute"];
+}
+
+/** `byDefault`: the families that the device activates without configuration, so that deleting them has no effect. */
+export function processFamilies(
+  request: ResourceRequest<BgpSpec>,
+  active: readonly IpVersion[],
+  byDefault: readonly IpVersion[],
+): ProcessFamilies {
+  const { root, spec, previous, present } = request;
+  const listed = spec.addressFamilies ?? active;
+  const dropped = IP_VERSIONS.filter((each) => request.dropped("addressFamilies").includes(each));
+  const deleted = dropped.filter((each) => !byDefault.includes(each));
+  for (const version of dropped.filter((each) => byDefault.includes(each)))
+    root.deviates("addressFamilies", `${version} stays active, because the device activates it by default`);
+  // A setting is read only if all families have it, and a family may stay for the sake of a peer.
+  const after = [...(present?.spec?.addressFamilies ?? []), ...byDefault];
+  if (after.some((each) => !listed.includes(each)))
+    for (const field of ["redistribute", "maximumPaths"] as const) root.deviates(field);
+  const sources = withdrawnSources(request);
+  const earlier = [...listed, ...(previous?.addressFamilies ?? (request.exclusive === true ? active : []))];
+  return {
+    listed,
+    deleted,
+    withdrawn: (version) =>
+      dropped.includes(version) ? [...sources, ...spec.redistribute] : earlier.includes(version) ? sources : [],
+  };
+}
+
+/** The sources that every family has. Any other route source leaves the field unread. */
+export function readRedistribution(
+  sourcesByFamily: readonly (readonly string[])[],
+): Pick<BgpSpec, "redistribute"> & { readonly unreadFields: Readonly<Record<string, string>> } {
+  const redistribute = SOURCES.filter(
+    (source) => sourcesByFamily.length > 0 && sourcesByFamily.every((each) => each.includes(source)),
+  );
+  const other = sourcesByFamily.flat().find((source) => !redistribute.some((each) => each === source));
+  if (other === undefined) return { redistribute, unreadFields: {} };
+  const where = other === "connected" || other === "static" ? " in only one address family" : "";
+  return { redistribute, unreadFields: { redistribute: `the process also redistributes ${other}${where}` } };
+}

@@ -1,0 +1,95 @@
+/**
+ * Junos and SR Linux apply export policies to the whole routing table, other devices only to the BGP table. A guard, the
+ * first policy of the chain, rejects the routes that are neither BGP routes nor redistributed.
+ */
+import type { ResourceRequest } from "../family.ts";
+import { type BgpSpec, type PeerPolicy, type PeerSpec, OTHER_PROTOCOLS } from "../kinds/bgp.ts";
+import type { ConfigNode } from "./config-node.ts";
+
+/** A term of a policy, or its default action. */
+export interface PolicyRule {
+  /** The device's names. Empty: any protocol. */
+  readonly protocols: readonly string[];
+  readonly matchesAll: boolean;
+  readonly action: "accept" | "reject" | undefined;
+}
+
+/** Stands for a policy that cannot be read. */
+export const UNKNOWN_RULE: PolicyRule = { protocols: [], matchesAll: false, action: "accept" };
+
+export function guardName(vrf: string | undefined): string {
+  return `tenure-guard-${vrf ?? "default"}`;
+}
+
+function isFinal({ matchesAll, action }: PolicyRule): boolean {
+  return matchesAll && action !== undefined;
+}
+
+/** The protocols besides the expected ones whose routes the rules may accept. */
+export function foreignProtocols(rules: readonly PolicyRule[], isExpected: (protocol: string) => boolean): string[] {
+  const reached = rules.slice(0, rules.findIndex(isFinal) + 1 || undefined);
+  const accepted = reached.flatMap(({ action, protocols }) =>
+    action !== "accept" ? [] : protocols.length === 0 ? OTHER_PROTOCOLS : protocols,
+  );
+  return [...new Set(accepted)].filter((protocol) => !isExpected(protocol));
+}
+
+/**
+ * An adopted peer may announce its own prefixes through its export policy, and a guard would withdraw them. So only
+ * the first policy of an adopted peer gets one.
+ */
+export function needsGuard({ spec, present, existing }: ResourceRequest<PeerSpec>): boolean {
+  if (present === undefined) return true;
+  const { filters, session } = present;
+  // The routes of other address families, such as EVPN, have protocols of their own.
+  if (filters === undefined || session === undefined || session.otherFamilies.length > 0) return false;
+  if (filters.every(({ direction, policies }) => direction === "import" || policies.length === 0)) return true;
+  const isChanged = present.spec?.exportPolicy !== spec.exportPolicy;
+  return existing === undefined && (isChanged || (session.foreignProtocols ?? []).length > 0);
+}
+
+/** `foreign` is the result of `foreignProtocols` for the chain behind the guard, if there is one. */
+export function warnOfExports(
+  root: ConfigNode,
+  chain: readonly string[],
+  foreign: readonly string[],
+  isGuarded: boolean,
+): void {
+  const policy = `export policy ${chain.join(", ")}`;
+  const named = foreign.filter((each) => each !== OTHER_PROTOCOLS);
+  if (isGuarded && named.length > 0)
+    root.warn(
+      "exportPolicy",
+      `${policy} accepts ${named.join(", ")} routes, but they are not advertised unless BGP redistributes them`,
+    );
+  if (!isGuarded && foreign.length > 0)
+    root.warn(
+      "exportPolicy",
+      `${policy} applies to the whole routing table here, and may advertise ${foreign.join(", ")} routes that BGP does not redistribute`,
+    );
+}
+
+/** For a chain that ends in a default of the device that accepts. */
+export function warnOfOpenEnd(
+  { root, present }: ResourceRequest<PeerSpec>,
+  { direction, field, policy }: PeerPolicy,
+  rules: readonly PolicyRule[],
+): void {
+  const isAttached = present?.filters?.some((each) => each.direction === direction && each.policies.includes(policy));
+  if (isAttached !== true && !rules.some(isFinal))
+    root.warn(field, `BGP routes that ${policy} does not decide are accepted here; most devices reject them`);
+}
+
+export function addsSource({ spec, present }: ResourceRequest<BgpSpec>): boolean {
+  return spec.redistribute.some((source) => present?.spec?.redistribute.includes(source) !== true);
+}
+
+/** `peers` names the neighbors or groups with an export chain that does not follow `redistribute`. */
+export function warnOfBypass(root: ConfigNode, peers: readonly string[]): void {
+  const more = peers.length > 3 ? ` and ${String(peers.length - 3)} more` : "";
+  if (peers.length > 0)
+    root.warn(
+      "redistribute",
+      `it has no effect on ${peers.slice(0, 3).join(", ")}${more}; there, only the export policy decides`,
+    );
+}

@@ -1,0 +1,343 @@
+/** Edits of BGP processes and peers, and sessions that the kinds cannot express. */
+import { readFileSync } from "node:fs";
+import { beforeAll, describe, expect, test } from "vitest";
+import { itemsOf } from "../../../../codec/items.ts";
+import type { Schema } from "../../../../model/schema.ts";
+import { withoutPauses } from "../../../../model/steps.ts";
+import { evaluateRule, judgeDevice } from "../../../../services/compliance/evaluate-rule.ts";
+import { ruleAnswer } from "../../../../services/compliance/rule-answer.ts";
+import { readServiceDocuments } from "../../../../services/documents/documents.ts";
+import { nodeReader } from "../../../../services/query/node-reader.ts";
+import { waitingConditions } from "../../../../services/resources/conditions.ts";
+import { valueOf } from "../../results.ts";
+import type { FamilyCase } from "../family-suite.ts";
+import { ResourceLab, resource } from "../lab.ts";
+import { compileSet } from "../module-set.ts";
+import { evaluateRoute } from "../routes/evaluate-route.ts";
+
+type Values = Readonly<Record<string, unknown>>;
+
+const both = ["ipv4", "ipv6"];
+const process = { asn: 65001, routerId: "192.0.2.254", addressFamilies: both };
+const peer = { address: "192.0.2.1", peerAs: 65002 };
+const bgp = (fields: object = {}, more: object = {}): object => resource("BGP", "bgp", { ...process, ...fields }, more);
+const session = (fields: object = {}, more: object = {}): object =>
+  resource("BGPPeer", "peer", { ...peer, ...fields }, more);
+const policies = ["one", "two"].map((name) =>
+  resource("RoutingPolicy", name, { name, statements: [], otherwise: "accept" }),
+);
+const below = (parent: string, values: Values): Values =>
+  Object.fromEntries(Object.entries(values).map(([path, value]) => [`${parent}/${path}`, value]));
+
+const XE = "/native/router/bgp[id='65001']";
+const JUNOS = "/configuration/protocols/bgp/group[name='tenure-external']";
+const SRL = "/srl_nokia-network-instance:network-instance[name='default']/protocols/bgp";
+const openconfig = (instance: string, name = "BGP"): string =>
+  `/network-instances/network-instance[name='${instance}']/protocols/protocol[identifier='openconfig-policy-types:BGP'][name='${name}']/bgp`;
+
+/** Configuration to add to `bgp()` and `session()`. Each of `dynamic` stands for sessions without a neighbor entry. */
+function nativeOf({ family, title }: FamilyCase): { dynamic: Values[]; otherFamily: Values; localAs: Values } {
+  const oc = openconfig(title.startsWith("eos") ? "default" : "DEFAULT");
+  const neighbor = `${oc}/neighbors/neighbor[neighbor-address='192.0.2.1']`;
+  if (family === "iosxe")
+    return {
+      dynamic: [{ [`${XE}/bgp/listen/range[network-range='198.51.100.0/24'][peer-group='hosts']`]: undefined }],
+      otherFamily: {
+        [`${XE}/address-family/no-vrf/vpnv4[af-name='unicast']/vpnv4-unicast/neighbor[id='192.0.2.1']/activate`]:
+          undefined,
+      },
+      localAs: { [`${XE}/neighbor[id='192.0.2.1']/local-as/as-no`]: 65002 },
+    };
+  if (family === "junos")
+    return {
+      dynamic: [
+        { [`${JUNOS}/allow`]: "198.51.100.0/24" },
+        { [`${JUNOS}/dynamic-neighbor[name='hosts']/allow`]: "198.51.100.0/24" },
+        ...["", "routing-instances/instance[name='red']/"].map((instance) => ({
+          "/configuration/apply-groups": "g",
+          [`/configuration/groups[name='g']/${instance}protocols/bgp/group[name='x']/neighbor[name='192.0.2.7']/peer-as`]:
+            "65007",
+        })),
+      ],
+      otherFamily: { [`${JUNOS}/neighbor[name='192.0.2.1']/family/evpn/signaling`]: undefined },
+      localAs: { [`${JUNOS}/local-as/as-number`]: "65002" },
+    };
+  if (family === "srlinux")
+    return {
+      dynamic: ["accept/match[prefix='198.51.100.0/24']", "interface[interface-name='ethernet-1/1.0']"].map(
+        (entry) => ({
+          [`${SRL}/dynamic-neighbors/${entry}/peer-group`]: "tenure",
+        }),
+      ),
+      otherFamily: {
+        [`${SRL}/neighbor[peer-address='192.0.2.1']/afi-safi[afi-safi-name='srl_nokia-common:evpn']/admin-state`]:
+          "enable",
+      },
+      localAs: { [`${SRL}/group[group-name='tenure']/local-as/as-number`]: 65002 },
+    };
+  const prefix = "dynamic-neighbor-prefixes/dynamic-neighbor-prefix[prefix='198.51.100.0/24']";
+  return {
+    dynamic: [
+      { [`${oc}/global/${prefix}/config/prefix`]: "198.51.100.0/24" },
+      { [`${openconfig("DEFAULT", "other")}/neighbors/neighbor[neighbor-address='192.0.2.7']/config/peer-as`]: 65007 },
+    ],
+    otherFamily: {
+      [`${neighbor}/afi-safis/afi-safi[afi-safi-name='openconfig-bgp-types:L2VPN_EVPN']/config/enabled`]: true,
+    },
+    localAs: { [`${neighbor}/config/local-as`]: 65002 },
+  };
+}
+
+/** The result of a rule on the lab's device. Without `document`, of the starter rule for eBGP policies. */
+export function complianceOf(lab: ResourceLab, schema: Schema, document?: object): string {
+  const text =
+    document === undefined
+      ? readFileSync(new URL("../../../../examples/compliance/ebgp-policies.yaml", import.meta.url), "utf8")
+      : JSON.stringify({ kind: "compliance", name: "r", devices: "*", ...document });
+  const rule = valueOf(readServiceDocuments("r.yaml", text))[0].compliance;
+  const items = itemsOf(lab.tree()).map(
+    (item) => ({ item, setBy: { kind: "import" }, since: 1, retained: false }) as const,
+  );
+  const answer = withoutPauses(nodeReader(rule.subject, { schema }).read({ items }));
+  return evaluateRule(rule, [judgeDevice(rule, { name: "r1" }, ruleAnswer(answer, { schema }))], 0)[0]!.result;
+}
+
+export function bgpLaws(set: FamilyCase): void {
+  const { family, title } = set;
+  if (family === "ietf") return;
+  const takesOne = family === "iosxe" || /^(?:srlinux-23|iosxr|nxos)/u.test(title);
+  const seesWholeTable = family === "junos" || (family === "srlinux" && !takesOne);
+
+  describe("BGP", () => {
+    let schema: Schema;
+    beforeAll(async () => {
+      schema = await compileSet(set);
+    });
+
+    async function put(lab: ResourceLab, ...documents: readonly object[]): Promise<string> {
+      expect((await lab.put(documents)).flatMap(waitingConditions)).toEqual([]);
+      const [text, warnings] = [lab.text(), lab.warnings.join("\n")];
+      await lab.put(documents);
+      expect(lab.text(), "after a second put").toBe(text);
+      return warnings;
+    }
+    async function imported(...documents: readonly object[]): Promise<ResourceLab> {
+      const lab = new ResourceLab(schema);
+      await lab.put([...policies, ...documents]);
+      lab.forgetServices();
+      return lab;
+    }
+    async function adopt(lab: ResourceLab, ...documents: readonly object[]): Promise<string> {
+      const before = lab.text();
+      const warnings = await put(lab, ...documents);
+      expect(lab.text(), "after adoption").toBe(before);
+      return warnings;
+    }
+    const read = (lab: ResourceLab, kind: string): Values => [...lab.read(kind).found.values()][0]?.spec as Values;
+    const chains = (lab: ResourceLab, direction: string): unknown =>
+      [...lab.read("BGPPeer").found.values()][0]?.filters?.flatMap((each) =>
+        each.direction === direction ? each.policies.join() : [],
+      );
+    const advertised = (lab: ResourceLab): string[] =>
+      (["bgp", "connected", "static", "ospf"] as const).filter(
+        (protocol) =>
+          evaluateRoute(
+            family,
+            lab.tree(),
+            { peer: peer.address, direction: "export" },
+            { prefix: "10.0.0.0/8", protocol },
+          ) !== "rejected",
+      );
+
+    test("items that leave an adopted process leave the device", async () => {
+      const all = bgp({ redistribute: ["connected", "static"] });
+      const lab = await imported(all);
+      await adopt(lab, all);
+      for (const fields of [
+        { redistribute: ["static"] },
+        { redistribute: ["static"], addressFamilies: ["ipv4"] },
+        { addressFamilies: ["ipv4"] },
+      ]) {
+        await put(lab, bgp(fields));
+        expect(read(lab, "BGP")["redistribute"]).toEqual(fields.redistribute ?? []);
+        if (fields.addressFamilies) expect(lab.text()).not.toMatch(/inet6|ipv6[-_]unicast| ipv6 unicast$/imu);
+      }
+    });
+
+    test("a source that no document listed stays, unless the document is exclusive", async () => {
+      const lab = await imported(bgp({ redistribute: ["connected", "static"] }));
+      await adopt(lab, bgp({ redistribute: ["static"] }, { exclusive: false }));
+      const other = lab.fork();
+      await put(lab, bgp());
+      expect(read(lab, "BGP")["redistribute"]).toEqual(["connected"]);
+      await put(other, bgp({ redistribute: ["static"], addressFamilies: ["ipv4"] }, { exclusive: true }));
+      expect(read(other, "BGP")).toMatchObject({ redistribute: ["static"], addressFamilies: ["ipv4"] });
+    });
+
+    test("a created process changes its AS number together with its peers", async () => {
+      const [lab, fresh] = [await imported(), await imported()];
+      await put(lab, bgp(), session());
+      for (const each of [lab, fresh]) await put(each, bgp({ asn: peer.peerAs }), session());
+      expect(lab.text()).toBe(fresh.text());
+    });
+
+    test.each([
+      [undefined, ["ipv4"]],
+      [true, ["ipv4"]],
+      [false, both],
+    ])("with exclusive: %s, a peer that lists ipv4 has %j", async (exclusive, addressFamilies) => {
+      const lab = await imported(bgp(), session({ addressFamilies: both }));
+      const listed = lab.fork();
+      await put(lab, session({ addressFamilies: ["ipv4"] }, { exclusive }));
+      expect(read(lab, "BGPPeer")).toMatchObject({ addressFamilies });
+      await adopt(listed, session({ addressFamilies: both }, { exclusive }));
+      await put(listed, session({ addressFamilies: ["ipv4"] }, { exclusive }));
+      expect(read(listed, "BGPPeer")).toMatchObject({ addressFamilies: ["ipv4"] });
+    });
+
+    test.each(["import", "export"])("a new %s policy replaces the one that the document named", async (direction) => {
+      const named = (name: string, more?: object): object => session({ [`${direction}Policy`]: name }, more);
+      const lab = await imported(bgp(), named("one"));
+      const [appended, added] = [lab.fork(), lab.fork()];
+      await adopt(lab, named("one"));
+      expect(await put(lab, named("two"))).not.toContain("chain");
+      expect(lab.text()).toBe((await imported(bgp(), named("two"))).text());
+
+      const warnings = await put(appended, named("two"));
+      expect(chains(appended, direction)).toEqual([takesOne ? "two" : "one,two"]);
+      expect(warnings.includes(`the ${direction} chain is one, two`)).toBe(!takesOne);
+      await put(appended, named("two", { exclusive: true }));
+      expect(appended.text()).toBe(lab.text());
+
+      const refusals = await added.refusals([named("two", { exclusive: false })]);
+      expect(refusals.map(({ code }) => code)).toEqual(takesOne ? ["UnsupportedField"] : []);
+    });
+
+    if (seesWholeTable) {
+      const filtered = session({ exportPolicy: "one" });
+      /** The peer as an engineer, or an earlier release, configures it. */
+      const unguarded = async (): Promise<ResourceLab> => {
+        const lab = await imported(bgp(), session());
+        const path =
+          family === "junos"
+            ? `${JUNOS}/neighbor[name='192.0.2.1']/export`
+            : `${SRL}/neighbor[peer-address='192.0.2.1']/export-policy`;
+        await lab.configure({ [path]: "one" });
+        return lab;
+      };
+
+      test("case 310: an export policy sees BGP routes and what BGP redistributes", async () => {
+        const lab = await imported();
+        await put(lab, bgp(), filtered);
+        for (const redistribute of [[], ["static"], ["connected", "static"], ["connected"], []]) {
+          await put(lab, bgp({ redistribute }));
+          expect(advertised(lab)).toEqual(["bgp", ...redistribute]);
+        }
+      });
+
+      test("case 310: an adopted peer keeps its routes, and the plan says which", async () => {
+        const lab = await unguarded();
+        expect(await adopt(lab, filtered)).toContain("export policy one applies to the whole routing table");
+        expect(await put(lab, session({ exportPolicy: "two" }))).toContain("export policy two applies to the whole");
+        expect(advertised(lab)).toEqual(["bgp", "connected", "static", "ospf"]);
+        expect(complianceOf(lab, schema, { resource: "BGP", condition: "size(value.redistribute) == 0" })).toBe(
+          "unknown",
+        );
+        expect(await put(lab, bgp({ redistribute: ["static"] }))).toContain("no effect on neighbor 192.0.2.1");
+        const statements = [{ name: "10", match: { protocol: "bgp" }, action: "accept" }];
+        await put(lab, resource("RoutingPolicy", "narrow", { name: "narrow", statements }));
+        expect(await put(lab, session({ exportPolicy: "narrow" }))).toBe("");
+      });
+
+      test("case 310: the guard goes before the policy of a peer that an earlier release created", async () => {
+        const lab = await imported(bgp());
+        const neighbor =
+          family === "junos" ? `${JUNOS}/neighbor[name='192.0.2.1']` : `${SRL}/neighbor[peer-address='192.0.2.1']`;
+        const leafs =
+          family === "junos" ? { "peer-as": "65002", export: "one" } : { "peer-as": 65002, "export-policy": "one" };
+        const rules = [
+          { path: neighbor },
+          ...Object.entries(below(neighbor, leafs)).map(([path, value]) => ({ path, value })),
+        ];
+        await lab.put([
+          { kind: "definition", name: "earlier", version: "1", rules },
+          { kind: "service", name: "peer", definition: "earlier", targets: ["r1"] },
+        ]);
+        await put(lab, filtered);
+        expect(advertised(lab)).toEqual(["bgp"]);
+      });
+
+      test("case 310: the guard follows redistribution that was configured without one", async () => {
+        const lab = await imported(bgp());
+        await lab.configure(
+          family === "junos"
+            ? {
+                "/configuration/protocols/bgp/export": "tenure-export-default",
+                ...below(
+                  "/configuration/policy-options/policy-statement[name='tenure-export-default']/term[name='ipv4']",
+                  {
+                    "from/family": "inet",
+                    "from/protocol": "static",
+                    "then/accept": undefined,
+                  },
+                ),
+              }
+            : below(
+                "/srl_nokia-routing-policy:routing-policy/policy[name='tenure-export-default']/statement[name='static']",
+                {
+                  "match/protocol": "srl_nokia-common:static",
+                  "action/policy-result": "accept",
+                },
+              ),
+        );
+        await adopt(lab, bgp({ addressFamilies: ["ipv4"], redistribute: ["static"] }));
+        await put(lab, filtered);
+        expect(advertised(lab)).toEqual(["bgp", "static"]);
+        await put(lab, bgp({ addressFamilies: ["ipv4"] }));
+        expect(advertised(lab)).toEqual(["bgp"]);
+      });
+
+      test("case 310: the plan names a protocol that a policy accepts in vain", async () => {
+        const statements = [{ name: "10", match: { protocol: "static" }, action: "accept" }];
+        const lab = await imported(bgp(), resource("RoutingPolicy", "own", { name: "own", statements }));
+        expect(await put(lab, session({ exportPolicy: "own" }))).toContain("own accepts static routes, but");
+      });
+    }
+
+    test("case 348: a policy that only redistributes is no export policy", async () => {
+      const lab = await imported(bgp({ redistribute: ["static"] }), session({ importPolicy: "one" }));
+      expect(complianceOf(lab, schema)).toBe("fail");
+    });
+
+    // The deviations of these devices remove some of the nodes.
+    if (/^(?:eos|iosxr|nxos|junos-18)/u.test(title)) return;
+    const native = nativeOf(set);
+
+    test.each(native.dynamic)("case 348: sessions without a neighbor are unread: %j", async (values) => {
+      const lab = await imported(bgp(), session({ importPolicy: "one", exportPolicy: "one" }));
+      expect(complianceOf(lab, schema)).toBe("pass");
+      await lab.configure(values);
+      expect(lab.read("BGPPeer").unread).toHaveLength(1);
+      expect(complianceOf(lab, schema)).toBe("unknown");
+    });
+
+    test("case 348: every address family needs a policy, and the local AS decides what is eBGP", async () => {
+      const lab = await imported(bgp(), session());
+      await lab.configure(native.otherFamily);
+      const condition = "value.withoutPolicy.exists(each, each.matches('vpn.* import'))";
+      expect(complianceOf(lab, schema, { resource: "BGPPeer", condition })).toBe("pass");
+      await lab.configure(native.localAs);
+      expect(complianceOf(lab, schema)).toBe("not-applicable");
+    });
+
+    if (family === "iosxe")
+      test("case 346: a removed peer leaves every address family", async () => {
+        const lab = await imported(bgp(), session());
+        const inactive = `${XE}/address-family/no-vrf/ipv6[af-name='unicast']/ipv6-unicast/neighbor[id='192.0.2.1']`;
+        await lab.configure({ ...native.otherFamily, [inactive]: undefined });
+        await adopt(lab, session());
+        lab.remove("peer");
+        expect(lab.text()).not.toContain("192.0.2.1");
+      });
+  });
+}
