@@ -78,6 +78,11 @@ export interface Capability<Spec = unknown> {
   exclusive?(request: ResourceRequest<Spec>, field: string): void;
   /** The lists that it replaces if the document does not say `exclusive`. Other families add to them. */
   readonly replaces?: readonly string[];
+  /**
+   * Matches the paths of list entries on which `ensure` depends only because it needs any entry that differs from them
+   * in the last key alone.
+   */
+  readonly needsAnyEntry?: RegExp;
   readonly status?: StatusReader;
   /** Fields that no revision of the model can express, each with the reason. */
   readonly unsupported?: Readonly<Record<string, string>>;

@@ -69,6 +69,7 @@ function reasonKey(place: Pick<ServiceLink, "device" | "path">, required: Servic
 export function servicesNear(drafts: ReadonlyMap<DeviceId, DeviceDraft>): Set<string> {
   const near = new Set<string>();
   for (const draft of drafts.values()) {
+    for (const service of draft.relinked) near.add(service);
     const touched = new Set(draft.touched());
     let roots: ReadonlySet<string> | undefined;
     for (const link of draft.links()) {

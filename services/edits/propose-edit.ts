@@ -12,6 +12,7 @@ import { conflictsOf } from "../ownership/checks/conflicts.ts";
 import { deleteNodes } from "../ownership/draft/delete-nodes.ts";
 import { type DeviceDraft, draftsOf } from "../ownership/draft/device-draft.ts";
 import { endOtherCases } from "../ownership/draft/end-other-cases.ts";
+import { followEntries } from "../ownership/draft/follow-entries.ts";
 import type { Explanation } from "../ownership/explanation.ts";
 import { structuralOverrides } from "../ownership/checks/overrides.ts";
 import { placeEntries, placedLists } from "../ownership/draft/placement.ts";
@@ -36,7 +37,7 @@ export function* proposeEdit(
     const edit = edits.get(id);
     if (edit === undefined) continue;
     yield;
-    const applied = applyEdit(draft, edit, { kind: "edit", actor });
+    const applied = applyEdit(draft, edit, { kind: "edit", actor }, state.services);
     if (applied.kind === "error") return applied;
     explained.push(applied.value);
     const asserted = [...edit.yields.map(({ text }) => text), ...placedLists(edit.yields), ...edit.clear];
@@ -60,7 +61,12 @@ function nothingToDo({ clear: [path] }: CompiledEdit): Diagnostic {
   );
 }
 
-function applyEdit(draft: DeviceDraft, { yields, clear }: CompiledEdit, setBy: Setter): Result<readonly Explanation[]> {
+function applyEdit(
+  draft: DeviceDraft,
+  { yields, clear }: CompiledEdit,
+  setBy: Setter,
+  services: DesiredState["services"],
+): Result<readonly Explanation[]> {
   const { schema, base } = draft;
   const conflicts = conflictsOf(
     yields.map((each) => ({ device: base.name, schema, yield: each, instance: each.writer })),
@@ -74,6 +80,7 @@ function applyEdit(draft: DeviceDraft, { yields, clear }: CompiledEdit, setBy: S
   deleteNodes(draft, surplus, setBy, explain);
   for (const each of yields) writeNode(draft, each, setBy, explain);
   const errors = [...keyProblems(draft, yields), ...placeEntries(draft, yields, () => setBy, explain)];
+  followEntries(draft, services);
   return errors.length > 0 ? failure(errors) : ok([...explain, ...structuralOverrides(draft, explain)]);
 }
 

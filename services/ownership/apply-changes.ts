@@ -13,6 +13,7 @@ import { structuralOverrides } from "./checks/overrides.ts";
 import { assertYields, needsNode } from "./draft/assert-yields.ts";
 import { deleteNodes } from "./draft/delete-nodes.ts";
 import { type DeviceDraft, linkText, linksEqual } from "./draft/device-draft.ts";
+import { followEntries } from "./draft/follow-entries.ts";
 import { keepNodes, withAncestors } from "./draft/keep-nodes.ts";
 import { type ComparedOutput, NOTHING_OVERRIDDEN, type Overridden, compareOutput } from "./draft/overridden.ts";
 import { placeEntries, placedLists } from "./draft/placement.ts";
@@ -121,7 +122,11 @@ export interface Applied {
 }
 
 /** Rules 1, 2, 4, 5, 8. Releases what is no longer yielded only after everything new is asserted, so that nothing is deleted and created again. */
-export function applyChanges(draft: DeviceDraft, changes: readonly DeviceChange[]): Applied {
+export function applyChanges(
+  draft: DeviceDraft,
+  changes: readonly DeviceChange[],
+  services: DesiredState["services"],
+): Applied {
   const explain: Explanation[] = [];
   const writers = new Map<string, string>();
   const ended = changes.flatMap(
@@ -187,6 +192,7 @@ export function applyChanges(draft: DeviceDraft, changes: readonly DeviceChange[
       changed: new Set(changes.flatMap(({ service, requested }) => (requested.length > 0 ? service : []))),
     },
   );
+  followEntries(draft, services);
   const overrides = structuralOverrides(draft, explain);
   for (const each of overrides) writers.set(each.path, each.service);
   const explanations = withRepairs([...explain, ...overrides, ...unmetDependencies(draft, changes)], changes);

@@ -1,6 +1,6 @@
 /**
  * From an observation to a write set: an import or an accepted drift makes desired state what the device shows.
- * Definitions, parameters and links stay; services whose requirements are no longer met become inconsistent (rule 7).
+ * Definitions, parameters and links stay (but see `followEntries`); services whose requirements are no longer met become inconsistent (rule 7).
  */
 import { type Item, itemsEqual, itemsEqualButTypes } from "../../model/item.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -17,6 +17,7 @@ import type {
   StatusWrite,
 } from "../desired-state.ts";
 import { type DeviceDraft, draftsOf, linksEqual, optionalValuesEqual } from "./draft/device-draft.ts";
+import { followEntries } from "./draft/follow-entries.ts";
 import { type Judged, judgedBy } from "./judged.ts";
 import { retypeItem, retypeLink, retypeWords } from "./retype.ts";
 import { judgedPaths, servicesNear, statusOf, statusesEqual, unmetRequirement } from "../status.ts";
@@ -64,6 +65,7 @@ export function observeChange(
       retype(draft);
     }
     take(draft, each, options);
+    followEntries(draft, state.services);
     evidence.push(...evidenceOf(draft, each));
     if (draft.touched().length > 0) touched.add(each.device);
   }
@@ -96,7 +98,7 @@ function basisOfObservation(
   const services = statusWrites.map((each) => each.service);
   const judged = new Map<DeviceId, Judged>();
   for (const [id, draft] of drafts) {
-    const paths = judgedPaths(services, draft);
+    const paths = [...judgedPaths(services, draft), ...draft.readSet];
     if (options.setBy.kind === "import") {
       if (paths.length > 0) judged.set(id, { paths, stands: [], references: [] });
       continue;

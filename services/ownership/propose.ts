@@ -91,7 +91,9 @@ export function* proposeInSteps(
   const on = (id: DeviceId): readonly DeviceChange[] => onDevices.get(id) ?? [];
   const refused = [...unknownServices(state, given), ...conflictsOf(submittedYields(drafts, given, on))];
   if (refused.length > 0) return failure(refused);
-  const applied = new Map(yield* mapInSteps(drafts, ([id, draft]) => [id, applyChanges(draft, on(id))]));
+  const applied = new Map(
+    yield* mapInSteps(drafts, ([id, draft]) => [id, applyChanges(draft, on(id), state.services)]),
+  );
   const misplaced = [...applied.values()].flatMap(({ errors }) => errors);
   const unmet = misplaced.length > 0 ? misplaced : yield* dependencyErrors(drafts, changes, on, options);
   if (unmet.length > 0) return failure(unmet);

@@ -39,6 +39,8 @@ interface OrderEdit {
 export class DeviceDraft {
   readonly base: DesiredDevice;
   readonly schema: Schema;
+  /** Services whose links changed without a put of their own. */
+  readonly relinked = new Set<string>();
   /** undefined marks a removed item. */
   readonly #items = new Map<string, DesiredItem | undefined>();
   /** Undefined: an item changed since `touched` was last asked. */
