@@ -1,6 +1,17 @@
 /** PrefixList and RoutingPolicy. */
 import { z } from "zod";
-import { asNumber, integer, ipVersionOf, isAscending, listOf, name, network, sequence, splitPrefix } from "./fields.ts";
+import {
+  type IpVersion,
+  asNumber,
+  integer,
+  ipVersionOf,
+  isAscending,
+  listOf,
+  name,
+  network,
+  sequence,
+  splitPrefix,
+} from "./fields.ts";
 import { type Kind, named } from "./kind.ts";
 
 const prefixEntry = z.strictObject(
@@ -81,6 +92,10 @@ const policy = z.strictObject({
 export type PrefixListSpec = z.output<typeof prefixList>;
 export type PolicySpec = z.output<typeof policy>;
 export type PolicyStatement = z.output<typeof statement>;
+
+export function listVersion({ entries }: PrefixListSpec): IpVersion {
+  return ipVersionOf(entries[0]?.prefix ?? "");
+}
 
 export const prefixListKind: Kind<PrefixListSpec> = {
   lists: { entries: { key: ["prefix", "ge", "le"], isWatched: true, isWhole: ["sequence"] } },

@@ -5,6 +5,8 @@ import { families } from "../../simulator/families/families.ts";
 import { effectSuite } from "../support/resources/effect-suite.ts";
 import { editSuite } from "../support/resources/edits/edit-suite.ts";
 import { type FamilyCase, familySuite } from "../support/resources/family-suite.ts";
+import { policyLaws } from "../support/resources/laws/policy-laws.ts";
+import { routeLaws } from "../support/resources/laws/route-laws.ts";
 import { referenceLaws } from "../support/resources/laws/reference-laws.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
 import { bgpLaws } from "../support/resources/laws/bgp-laws.ts";
@@ -168,6 +170,8 @@ for (const each of cases) {
     if (paths.every((path) => existsSync(path))) {
       const set = { implement: RESOURCE_MODULES[each.family], ...each, paths };
       familySuite(set);
+      policyLaws(set);
+      routeLaws(set);
       if (WITH_EFFECTS.includes(each.title)) referenceLaws(set);
       bgpLaws(set);
       editSuite(set);

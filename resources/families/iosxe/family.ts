@@ -22,7 +22,7 @@ import { ntpCapability } from "./kinds/ntp.ts";
 
 export const iosxe: ModelFamily = {
   name: "iosxe",
-  version: 3,
+  version: 4,
   recognises: ({ module }) => module === "Cisco-IOS-XE-native",
   kinds: {
     VRF: vrfCapability,

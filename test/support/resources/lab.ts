@@ -165,6 +165,10 @@ export class ResourceLab {
     return copy;
   }
 
+  get state(): DesiredState {
+    return this.#state;
+  }
+
   get desired(): DesiredDevice {
     return this.#state.devices.get("r1")!;
   }

@@ -1,6 +1,5 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
-import { ipVersionOf } from "../../../kinds/fields.ts";
-import { type PrefixListSpec, lengthBounds, lengthRange, prefixListKind } from "../../../kinds/policy.ts";
+import { type PrefixListSpec, lengthBounds, lengthRange, listVersion, prefixListKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 
@@ -37,7 +36,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
           "an IETF prefix set has no deny entries or sequence numbers; reject prefixes in a RoutingPolicy",
         );
       const { from, to } = lengthRange(entry);
-      set.at(PREFIXES, entry.prefix, from, to).create();
+      set.at(PREFIXES, entry.prefix, from, to).create().item();
     }
   },
   delete: (request) => [prefixSet(request)],
@@ -45,5 +44,5 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
 };
 
 function prefixSet({ root, spec }: ResourceRequest<PrefixListSpec>): ConfigNode {
-  return root.at(SETS, spec.name, ipVersionOf(spec.entries[0]?.prefix ?? ""));
+  return root.at(SETS, spec.name, listVersion(spec));
 }

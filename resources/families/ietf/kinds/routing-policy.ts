@@ -9,16 +9,11 @@ const STATEMENTS = "statements/statement";
 /** The statement that holds `otherwise`. */
 const LAST = "otherwise";
 const PREFIX_SET = "conditions/match-prefix-set/prefix-set";
+const OPTIONS = "conditions/match-prefix-set/match-set-options";
 const PROTOCOL = "conditions/source-protocol";
 const RESULT = "actions/policy-result";
 const SOURCES = { connected: "direct", static: "static" } as const;
-const KNOWN = [
-  PREFIX_SET,
-  "conditions/match-prefix-set/match-set-options=any",
-  `${PROTOCOL}=direct`,
-  `${PROTOCOL}=static`,
-  RESULT,
-];
+const KNOWN = [PREFIX_SET, `${OPTIONS}=any`, `${PROTOCOL}=direct`, `${PROTOCOL}=static`, RESULT];
 
 export const policyCapability: Capability<PolicySpec> = {
   read: ({ root }) =>
@@ -29,7 +24,7 @@ export const policyCapability: Capability<PolicySpec> = {
       const [problem] = entries.flatMap((each) => problemOf(each) ?? []);
       return checked(policyKind, { name: policy.key, statements, otherwise: last ?? "continue" }, [policy], problem);
     }),
-  ensure({ root, spec }) {
+  ensure({ root, spec, exclusive }) {
     const policy = root.at(POLICIES, spec.name).for("statements");
     policy.at("statements").only();
     const { otherwise = "reject" } = spec;
@@ -39,23 +34,25 @@ export const policyCapability: Capability<PolicySpec> = {
         root.refuse("InvalidArgument", "statements", `the statement name ${LAST} is reserved; choose another`);
       else statements.push({ name: LAST, action: otherwise });
     }
+    if (exclusive === true && statements.length === 0) policy.exclusive([STATEMENTS]);
     for (const { name, match: { prefixList, protocol } = {}, set = {}, action } of statements) {
       if (unlessEmpty(set) !== undefined)
         root.refuse("UnsupportedField", "statements", "RFC 9067 cannot set BGP attributes");
-      const entry = policy.at(STATEMENTS, name).create();
+      const entry = policy.at(STATEMENTS, name).create().item();
       if (prefixList !== undefined) {
         const sets = root.for("statements");
         const present = sets.entries(SETS).find(({ key }) => key === prefixList);
         (present ?? sets.at(SETS, prefixList, "ipv4")).require(`prefix list ${prefixList}`);
       }
       entry.set(PREFIX_SET, prefixList);
+      if (prefixList !== undefined && entry.value(OPTIONS) === "any") entry.set(OPTIONS, "any");
       if (protocol === "bgp") root.refuse("UnsupportedField", "statements", "the IETF modules have no protocol bgp");
       else entry.set(PROTOCOL, protocol && SOURCES[protocol]);
       entry.set(RESULT, `${action}-route`);
     }
   },
   delete: ({ root, spec }) => [root.at(POLICIES, spec.name)],
-  notes: { statements: "without set", otherwise: `a statement named ${LAST}` },
+  notes: { statements: "without set or protocol bgp", otherwise: `a statement named ${LAST}` },
 };
 
 function lastAction(policy: ConfigNode): PolicyStatement["action"] | undefined {

@@ -6,7 +6,7 @@ import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../.
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
 import { editChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
-import { IGNORED_MATCH, matchesOtherVersion } from "../kinds/routing-policy.ts";
+import { IGNORED_MATCH, IGNORED_PREPEND, matchesOtherVersion, prepends } from "../kinds/routing-policy.ts";
 import { chooseInterface, interfaceWith, native } from "../native.ts";
 import { peerStatus } from "../status.ts";
 import { addressFamily, asShown, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
@@ -146,6 +146,7 @@ function setFamily(neighbor: Neighbor, version: IpVersion, request: Request): vo
     const read = (node: ConfigNode): string | undefined => routeMapOf(node, direction);
     const map = native(root).for(field).at("route-map", policy);
     if (map.exists() || firstIn(chain, read) !== policy) map.require(`route map ${policy}`);
+    if (spec.peerAs === asPlain(neighbor.bgp.key) && prepends(map)) root.warn(field, IGNORED_PREPEND);
     const isInUse = firstIn(chain, read) === policy && activeFamilies(neighbor).includes(version);
     if (!isInUse && matchesOtherVersion(map, version))
       root.refuse(

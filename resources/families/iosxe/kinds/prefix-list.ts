@@ -1,15 +1,24 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
-import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../../kinds/fields.ts";
-import { type PrefixEntry, type PrefixListSpec, lengthBounds, lengthRange } from "../../../kinds/policy.ts";
+import { grouped } from "../../../../model/grouped.ts";
+import type { Capability, Found, Unread } from "../../../family.ts";
+import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import {
+  type PrefixEntry,
+  type PrefixListSpec,
+  lengthBounds,
+  lengthRange,
+  listVersion,
+} from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { numberEntries } from "../../../mapping/entry-places.ts";
 import { native, plainPrefix } from "../native.ts";
-import { keep } from "../values.ts";
-import { type Present, bySequence, numbered, presentNode } from "../filters/sequence.ts";
 
 /** Newer releases have one list of all entries, keyed by name and number. Older ones nest the entries in their list. */
 const FLAT = "prefix-lists/prefixes";
 const NESTED = "prefix-list/prefixes";
 const UNNUMBERED = "prefix-lists/name-only-prefixes";
+const DESCRIPTION = "prefix-lists/prefix-list-description";
+/** The path of an entry, in either form. */
+export const ENTRY_PATH = /\/prefix-lists?\/prefixes\[name=.*\](?:\/seq)?\[no='\d+'\]$/u;
 
 function containerOf(root: ConfigNode, version: IpVersion): ConfigNode {
   return native(root).at(version === "ipv4" ? "ip" : "ipv6");
@@ -19,84 +28,119 @@ function allNodes(ip: ConfigNode): ConfigNode[] {
   return [FLAT, NESTED, UNNUMBERED].flatMap((path) => ip.entries(path));
 }
 
-/** Empty if the list does not exist. */
-export function prefixListNodes(root: ConfigNode, version: IpVersion, name: string): ConfigNode[] {
+function listNodes(root: ConfigNode, version: IpVersion, name: string): ConfigNode[] {
   return allNodes(containerOf(root, version)).filter(({ key }) => key === name);
 }
 
-/** A list without entries matches every route, so its first entry must outlast the list's own resource. */
-export function dependOnList(nodes: readonly ConfigNode[]): void {
+/** The IP versions that have entries in a list of this name. A list without entries matches every route. */
+export function listVersions(root: ConfigNode, name: string): IpVersion[] {
+  return IP_VERSIONS.filter((version) => {
+    const nodes = listNodes(root, version, name);
+    return entryNodes(nodes).length > 0 || hasUnnumbered(nodes);
+  });
+}
+
+/** Depends on the first entry, so that it outlasts the list's own resource. */
+export function dependOnList(root: ConfigNode, version: IpVersion, name: string): void {
   const dependOn = (node: ConfigNode): void => {
     if (node.isDeleted) return;
     const children = node.children();
     if (children.length === 0 || node.keys.length > 0) node.dependOn("");
     children.forEach(dependOn);
   };
-  const first = entriesIn(nodes).present.find(({ node }) => !node.isDeleted);
-  if (first !== undefined) dependOn(first.node);
+  const first = entryNodes(listNodes(root, version, name)).find((node) => !node.isDeleted && readEntry(node));
+  if (first !== undefined) dependOn(first);
 }
 
 export const prefixListCapability: Capability<PrefixListSpec> = {
   read: ({ root }) =>
-    IP_VERSIONS.flatMap((version) => {
-      const lists = new Map<string, ConfigNode[]>();
-      for (const node of allNodes(containerOf(root, version)))
-        lists.set(node.key, [...(lists.get(node.key) ?? []), node]);
-      return [...lists].map(([name, nodes]) => readList(name, nodes));
-    }),
-  ensure({ root, spec }) {
-    const version = ipVersionOf(spec.entries[0]?.prefix ?? "");
-    const ip = containerOf(root.for("entries"), version);
-    const nodes = prefixListNodes(root.for("entries"), version, spec.name);
+    IP_VERSIONS.flatMap((version) =>
+      [...grouped(allNodes(containerOf(root, version)), ({ key }) => key)].map(([name, nodes]) =>
+        readList(name, nodes),
+      ),
+    ),
+  ensure({ root, spec, present }) {
+    const ip = containerOf(root.for("entries"), listVersion(spec));
+    const nodes = listNodes(root.for("entries"), listVersion(spec), spec.name);
     for (const node of nodes) node.only();
     const list = ip.supports(FLAT) ? undefined : ip.at(NESTED, spec.name).create();
-    if (list?.exists("description") === true) keep(list.at("description"));
-    const { present } = entriesIn(nodes);
-    for (const entry of numbered(spec.entries, present)) {
-      const node = presentNode<PrefixEntry>(entry, present);
-      if (node === undefined)
-        writeEntry(list?.at("seq", entry.sequence) ?? ip.at(FLAT, spec.name, entry.sequence), entry);
-      else keep(node);
+    list?.set("description", list.value("description"));
+    // `present` is the IPv4 list if both versions have the name.
+    const earlier = present?.nodes?.[0]?.path[1]?.name === ip.name ? present.nodes : nodes;
+    const before = new Map(entryNodes(earlier).map((node) => [sequenceOf(node), node]));
+    const { places, warning, refusal, duplicate } = numberEntries<PrefixEntry>(
+      [...before.values()].flatMap((node) => readEntry(node) ?? []),
+      spec.entries,
+    );
+    const problem = refusal ?? duplicate;
+    if (problem !== undefined) root.refuse("InvalidArgument", "entries", problem);
+    if (warning !== undefined) root.warn("entries", warning);
+    for (const { entry, key } of places) {
+      const was = before.get(key);
+      // A release with the flat list may still show the nested one.
+      const isNested = list !== undefined || was?.name === "seq";
+      writeEntry(isNested ? ip.at(NESTED, spec.name).at("seq", key) : ip.at(FLAT, spec.name, key), entry, was);
     }
   },
   exclusive({ root, spec }) {
-    const ip = containerOf(root, ipVersionOf(spec.entries[0]?.prefix ?? ""));
+    const ip = containerOf(root, listVersion(spec));
     if (ip.supports(FLAT)) ip.exclusive([FLAT], { leaf: "name", values: [spec.name] });
     else ip.at(NESTED, spec.name).exclusive(["seq"]);
   },
-  delete: ownedNodesOnly,
+  delete: ({ root, spec }) =>
+    [containerOf(root, listVersion(spec)).at(DESCRIPTION, spec.name)].filter((each) => each.exists()),
 };
 
 /** The IPv6 lists of older releases have a container for each action. */
-function writeEntry(node: ConfigNode, { action, prefix, ge, le }: PrefixEntry): void {
-  const hasLeaf = node.create().supports("action");
-  if (hasLeaf) node.set("action", action);
-  const match = hasLeaf ? node : node.at(action);
-  match.set("ip", prefix.toUpperCase());
-  match.set("ge", ge);
-  match.set("le", le);
+function matchOf(node: ConfigNode, action: PrefixEntry["action"]): ConfigNode {
+  return node.supports("action") ? node : node.at(action);
 }
 
-function entriesIn(nodes: readonly ConfigNode[]): { present: Present<PrefixEntry>[]; isComplete: boolean } {
-  const entries = nodes.flatMap((node) => (node.keys.length > 1 ? [node] : node.entries("seq")));
-  const present = entries.flatMap((node) => {
-    const action = (["permit", "deny"] as const).find(
-      (each) => node.value("action") === each || node.exists(`${each}/ip`),
-    );
-    const match = node.exists("action") ? node : node.at(action ?? "");
-    const text = match.value("ip");
-    if (action === undefined || text === undefined) return [];
-    const prefix = plainPrefix(text);
-    const { from, to } = lengthRange({ prefix, ge: match.number("ge"), le: match.number("le") });
-    return [{ node, entry: { sequence: Number(node.keys.at(-1)), action, prefix, ...lengthBounds(prefix, from, to) } }];
-  });
-  const hasUnnumbered = nodes.some((node) => node.children().some(({ name }) => name === "permit" || name === "deny"));
-  return { present: bySequence<PrefixEntry>(present), isComplete: !hasUnnumbered && present.length === entries.length };
+/** Keeps the notation of the present entry with that number. */
+function writeEntry(node: ConfigNode, entry: PrefixEntry, was: ConfigNode | undefined): void {
+  const old = was && readEntry(was);
+  const spelled = old?.prefix === entry.prefix ? was && matchOf(was, old.action) : undefined;
+  const bounds = spelled && old?.ge === entry.ge && old?.le === entry.le ? boundsOf(spelled) : entry;
+  if (node.create().item().supports("action")) node.set("action", entry.action);
+  const match = matchOf(node, entry.action);
+  match.set("ip", spelled?.value("ip") ?? entry.prefix.toUpperCase());
+  match.set("ge", bounds.ge);
+  match.set("le", bounds.le);
+}
+
+function boundsOf(match: ConfigNode): Pick<PrefixEntry, "ge" | "le"> {
+  return { ge: match.number("ge"), le: match.number("le") };
+}
+
+function sequenceOf(node: ConfigNode): number {
+  return Number(node.keys.at(-1));
+}
+
+function entryNodes(nodes: readonly ConfigNode[]): ConfigNode[] {
+  return nodes
+    .flatMap((node) => (node.keys.length > 1 ? [node] : node.entries("seq")))
+    .sort((a, b) => sequenceOf(a) - sequenceOf(b));
+}
+
+function hasUnnumbered(nodes: readonly ConfigNode[]): boolean {
+  return nodes.some((node) => node.children().some(({ name }) => name === "permit" || name === "deny"));
+}
+
+function readEntry(node: ConfigNode): PrefixEntry | undefined {
+  const action = (["permit", "deny"] as const).find(
+    (each) => node.value("action") === each || node.exists(`${each}/ip`),
+  );
+  const text = action && matchOf(node, action).value("ip");
+  if (action === undefined || text === undefined) return undefined;
+  const prefix = plainPrefix(text);
+  const { from, to } = lengthRange({ prefix, ...boundsOf(matchOf(node, action)) });
+  return { sequence: sequenceOf(node), action, prefix, ...lengthBounds(prefix, from, to) };
 }
 
 function readList(name: string, nodes: readonly ConfigNode[]): Found<PrefixListSpec> | Unread {
-  const { present, isComplete } = entriesIn(nodes);
-  if (!isComplete) return { name, nodes, reason: "an entry lacks its number, action or prefix" };
-  if (present.length === 0) return { name, nodes, reason: "it has no entries" };
-  return { spec: { name, entries: present.map(({ entry }) => entry) }, nodes };
+  const all = entryNodes(nodes);
+  const entries = all.flatMap((node) => readEntry(node) ?? []);
+  if (entries.length < all.length || hasUnnumbered(nodes))
+    return { name, nodes, reason: "an entry lacks its number, action or prefix" };
+  return entries.length === 0 ? { name, nodes, reason: "it has no entries" } : { spec: { name, entries }, nodes };
 }

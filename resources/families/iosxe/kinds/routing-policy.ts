@@ -1,35 +1,28 @@
 import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
-import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import type { IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import { PROTOCOLS, type PolicySpec, type PolicyStatement } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { meaningOf, numberEntries } from "../../../mapping/entry-places.ts";
+import { unlessEmpty } from "../../../mapping/whole-objects.ts";
 import { native } from "../native.ts";
 import { asShown } from "../kinds/bgp.ts";
 import { readPeers } from "../neighbor.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { keep, leavesOf } from "../values.ts";
-import { dependOnList, prefixListNodes } from "./prefix-list.ts";
-import {
-  type Numbered,
-  type Present,
-  type Sequenced,
-  bySequence,
-  isSameEntry,
-  numbered,
-  presentNode,
-  withoutFinal,
-} from "../filters/sequence.ts";
+import { leavesOf } from "../values.ts";
+import { ENTRY_PATH, dependOnList, listVersions } from "./prefix-list.ts";
 
 /** A statement whose name is its sequence number. */
-type Clause = Omit<PolicyStatement, "name"> & Sequenced;
+type Clause = Omit<PolicyStatement, "name"> & { readonly sequence?: number };
 
 const CLAUSES = "route-map-without-order-seq";
 const MATCH_LIST = {
-  ipv4: "match/ip/address/prefix-list-ordered|prefix-list",
-  ipv6: "match/ipv6/address/prefix-list",
+  ipv4: ["match/ip/address/prefix-list-ordered", "match/ip/address/prefix-list"],
+  ipv6: ["match/ipv6/address/prefix-list"],
 } as const;
 const SOURCE = "match/source-protocol";
 const MED = "set/metric/values/value";
+const BGP_SETS = ["set/bgp-route-map-set", "set"] as const;
 const PREPEND = "as-path/prepend/as-container/as-number";
 const ACCEPT_ALL: Clause = { action: "accept" };
 const REJECT_ALL: Clause = { action: "reject" };
@@ -43,7 +36,7 @@ export const policyCapability: Capability<PolicySpec> = {
     native(root)
       .entries("route-map")
       .map((map) => readMap(root, map)),
-  ensure({ root, spec }) {
+  ensure({ root, spec, present }) {
     const map = native(root).for("name").at("route-map", spec.name).create().for("statements").only();
     const { otherwise } = spec;
     if (otherwise === "continue")
@@ -60,19 +53,30 @@ export const policyCapability: Capability<PolicySpec> = {
       );
       return;
     }
-    const { present } = clausesOf(root, map);
+    const before = present?.nodes?.[0] ?? map;
     // A route map without entries does not exist.
     const last = otherwise === "accept" ? ACCEPT_ALL : clauses.length === 0 ? REJECT_ALL : undefined;
+    const wanted = last === undefined || means(clauses.at(-1), last) ? clauses : [...clauses, last];
+    const { places, warning, refusal } = numberEntries<Clause>(clausesOf(root, before).clauses, wanted, {
+      max: 65_535,
+    });
+    if (refusal !== undefined)
+      root.refuse("InvalidArgument", "statements", "otherwise: accept needs an entry after 65535; choose lower names");
+    if (warning !== undefined) root.warn("statements", warning);
+    const moved = new Set(places.map(({ was }) => was?.sequence));
     const added = new Set<IpVersion | undefined>();
-    for (const clause of numbered<Clause>(clauses, present, isSameEntry(clauses.at(-1), last) ? undefined : last)) {
-      const version = requirePrefixList(root.for("statements"), clause.match?.prefixList);
-      const node = presentNode<Clause>(clause, present);
-      if (node === undefined) writeClause(root, map.at(CLAUSES, clause.sequence), clause, version);
-      else keep(node);
-      if (node === undefined) added.add(version);
+    for (const { entry, key, was, isSame } of places) {
+      const version = requirePrefixList(root.for("statements"), entry.match?.prefixList);
+      const old = before.at(CLAUSES, was?.sequence ?? key);
+      // An entry that cannot be read is continued by the statement with its number.
+      const continues = old.exists() && (entry.sequence === undefined ? isSame : was !== undefined || !moved.has(key));
+      writeClause(root, map.at(CLAUSES, key), entry, { version, old: continues ? old : undefined });
+      if (was?.match?.prefixList !== entry.match?.prefixList) added.add(version);
     }
     for (const version of added) if (version !== undefined) refuseOtherVersion(root, spec.name, version);
+    if (spec.statements.some(({ set }) => set?.prepend !== undefined)) warnOfInternalPeers(root, spec.name);
   },
+  needsAnyEntry: ENTRY_PATH,
   delete: ownedNodesOnly,
   notes: {
     statements: "names are ascending numbers; with a prefix list, only for peers of its IP version",
@@ -103,41 +107,79 @@ function localAs(root: ConfigNode): string | undefined {
   return native(root).entries("router/bgp")[0]?.key;
 }
 
-function versionsWith(root: ConfigNode, name: string): IpVersion[] {
-  return IP_VERSIONS.filter((version) => prefixListNodes(root, version, name).length > 0);
+export const IGNORED_PREPEND = "IOS-XE does not prepend to the AS path on an iBGP session, unlike other families";
+
+export function prepends(map: ConfigNode): boolean {
+  return map.entries(CLAUSES).some((clause) => BGP_SETS.some((set) => clause.exists(`${set}/${PREPEND}`)));
+}
+
+function warnOfInternalPeers(root: ConfigNode, name: string): void {
+  for (const peer of readPeers(root)) {
+    if ("reason" in peer || peer.spec.peerAs !== asPlain(localAs(root))) continue;
+    if (peer.filters?.some(({ policies }) => policies.includes(name)) === true)
+      root.warn("statements", `peer ${peer.spec.address} uses ${name}, and ${IGNORED_PREPEND}`);
+  }
 }
 
 function requirePrefixList(root: ConfigNode, name: string | undefined): IpVersion | undefined {
   if (name === undefined) return undefined;
-  const [version, other] = versionsWith(root, name);
+  const [version, other] = listVersions(root, name);
   if (version === undefined) native(root).waitFor(`prefix list ${name}`);
-  else if (other === undefined) dependOnList(prefixListNodes(root, version, name));
+  else if (other === undefined) dependOnList(root, version, name);
   else root.refuse("InvalidArgument", "statements", `the device has an IPv4 and an IPv6 prefix list named ${name}`);
   return version;
 }
 
+function means(clause: Clause | undefined, other: Clause): boolean {
+  return clause !== undefined && meaningOf(clause) === meaningOf(other);
+}
+
+/** `old` is the present entry that the clause continues. Its descriptions and its notation stay. */
 function writeClause(
   root: ConfigNode,
   node: ConfigNode,
   { match, set, action }: Clause,
-  version: IpVersion | undefined,
+  { version, old }: { readonly version: IpVersion | undefined; readonly old: ConfigNode | undefined },
 ): void {
-  node.create().setExplicitly("operation", action === "accept" ? "permit" : "deny");
-  if (version !== undefined) node.set(MATCH_LIST[version], match?.prefixList);
+  const used = old === undefined ? new Map<string, string[]>() : leavesOf(old);
+  const write = (
+    paths: readonly string[],
+    value: string | number | undefined,
+    meaning: (text: string) => unknown = String,
+  ): void => {
+    if (value === undefined) return;
+    const forms = paths.filter((path) => used.has(path));
+    for (const path of forms.length > 0 ? forms : [paths.find((each) => node.supports(each)) ?? paths[0] ?? ""]) {
+      const [text] = used.get(path) ?? [];
+      const isSame = text !== undefined && JSON.stringify(meaning(text)) === JSON.stringify(meaning(String(value)));
+      node.set(path, isSame ? text : value);
+    }
+  };
+  node.create().item();
+  if (old === undefined || used.has("operation") || action === "reject")
+    node.setExplicitly("operation", action === "accept" ? "permit" : "deny");
+  node.set("description", old?.value("description"));
+  for (const { key } of old?.entries("descriptions") ?? []) node.at("descriptions", key).create();
+  if (version !== undefined) write(MATCH_LIST[version], match?.prefixList);
   if (match?.protocol !== undefined) {
-    const value = match.protocol === "bgp" ? localAs(root) : true;
-    if (value === undefined) native(root).for("statements").waitFor("BGP");
-    node.at(SOURCE).create().set(match.protocol, value);
+    const source = node.at(SOURCE).create();
+    if (match.protocol !== "bgp") source.set(match.protocol, true);
+    else if (localAs(root) === undefined) native(root).for("statements").waitFor("BGP");
+    else write([`${SOURCE}/bgp`], localAs(root), asPlain);
   }
-  node.set(MED, set?.med);
-  const bgp = node.firstOf("set/bgp-route-map-set", "set");
-  bgp.set("local-preference", set?.localPreference);
+  write([MED], set?.med, Number);
+  const inBgp = (leaf: string): string[] => BGP_SETS.map((each) => `${each}/${leaf}`);
+  write(inBgp("local-preference"), set?.localPreference, Number);
   if (set?.prepend !== undefined)
-    bgp.set(PREPEND, Array<string>(set.prepend.count).fill(asShown(root, set.prepend.asn)).join(" "));
+    write(inBgp(PREPEND), Array<string>(set.prepend.count).fill(asShown(root, set.prepend.asn)).join(" "), asPath);
+}
+
+function asPath(text: string): (number | undefined)[] {
+  return text.trim().split(/\s+/u).map(asPlain);
 }
 
 /** The clause, or the setting that the kind cannot express. */
-function readClause(root: ConfigNode, node: ConfigNode): Numbered<Clause> | string {
+function readClause(root: ConfigNode, node: ConfigNode): Clause | string {
   const leaves = [...leavesOf(node)];
   const unknown = leaves.find(([path]) => !UNDERSTOOD.test(path));
   if (unknown !== undefined) return unknown[0];
@@ -151,10 +193,10 @@ function readClause(root: ConfigNode, node: ConfigNode): Numbered<Clause> | stri
   if (lists.length > 1 || protocols.length > 1) return "several alternatives in one match";
   const [prefixList] = lists;
   const version = valuesAt(/^match\/ipv6/u).length > 0 ? "ipv6" : "ipv4";
-  if (prefixList !== undefined && versionsWith(root, prefixList).join() !== version)
-    return `prefix list ${prefixList}, which is missing or ambiguous`;
-  const path = valuesAt(/as-number$/u).flatMap((text) => text.trim().split(/\s+/u));
-  const asn = common(path.map(asPlain));
+  if (prefixList !== undefined && listVersions(root, prefixList).join() !== version)
+    return `prefix list ${prefixList}, which is missing, empty or ambiguous`;
+  const path = valuesAt(/as-number$/u).flatMap(asPath);
+  const asn = common(path);
   if (path.length > 0 && asn === undefined) return "different AS numbers to prepend";
   const [preference] = valuesAt(/local-preference$/u);
   const match = { prefixList, protocol: protocols[0] };
@@ -165,32 +207,31 @@ function readClause(root: ConfigNode, node: ConfigNode): Numbered<Clause> | stri
   };
   return {
     sequence: Number(node.key),
-    ...(!isSameEntry(match, undefined) && { match }),
-    ...(!isSameEntry(set, undefined) && { set }),
+    ...(unlessEmpty(match) && { match }),
+    ...(unlessEmpty(set) && { set }),
     action: node.value("operation") === "deny" ? "reject" : "accept",
   };
 }
 
-function clausesOf(root: ConfigNode, map: ConfigNode): { present: Present<Clause>[]; problems: string[] } {
-  const present: Present<Clause>[] = [];
+function clausesOf(root: ConfigNode, map: ConfigNode): { clauses: Clause[]; problems: string[] } {
+  const clauses: Clause[] = [];
   const problems = map.entries("route-map-seq").length > 0 ? ["it has entries in route-map-seq"] : [];
-  for (const node of map.entries(CLAUSES)) {
-    const entry = readClause(root, node);
-    if (typeof entry === "string") problems.push(`entry ${node.key} has ${entry}`);
-    else present.push({ node, entry });
+  for (const node of map.entries(CLAUSES).sort((a, b) => Number(a.key) - Number(b.key))) {
+    const clause = readClause(root, node);
+    if (typeof clause === "string") problems.push(`entry ${node.key} has ${clause}`);
+    else clauses.push(clause);
   }
-  return { present: bySequence(present), problems };
+  return { clauses, problems };
 }
 
 function readMap(root: ConfigNode, map: ConfigNode): Found<PolicySpec> | Unread {
-  const { present, problems } = clausesOf(root, map);
-  const reason = problems[0] ?? (present.length === 0 ? "it has no entries" : undefined);
+  const { clauses, problems } = clausesOf(root, map);
+  const reason = problems[0] ?? (clauses.length === 0 ? "it has no entries" : undefined);
   if (reason !== undefined) return { name: map.key, nodes: [map], reason };
-  const all = present.map(({ entry }) => entry);
-  const clauses = withoutFinal(all, ACCEPT_ALL);
-  const statements = clauses.map(({ sequence, ...rest }) => ({ name: String(sequence), ...rest }));
-  return {
-    spec: { name: map.key, statements, otherwise: clauses.length < all.length ? "accept" : "reject" },
-    nodes: [map],
-  };
+  const endsOpen = means(clauses.at(-1), ACCEPT_ALL) && !means(clauses.at(-2), ACCEPT_ALL);
+  const statements = (endsOpen ? clauses.slice(0, -1) : clauses).map(({ sequence, ...rest }) => ({
+    name: String(sequence),
+    ...rest,
+  }));
+  return { spec: { name: map.key, statements, otherwise: endsOpen ? "accept" : "reject" }, nodes: [map] };
 }

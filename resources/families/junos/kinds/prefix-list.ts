@@ -31,6 +31,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
       refuse("a Junos prefix list cannot deny; reject those prefixes in an earlier statement of the policy");
     const hidden = hiddenEntry(spec.entries);
     if (hidden !== undefined) refuse(`${hidden}; put them into two lists`);
+    if (spec.entries.some(({ sequence }) => sequence !== undefined)) root.deviates("entries.sequence");
     const isPlain = list.name === "prefix-list";
     const items = list.entries(isPlain ? "prefix-list-item" : "rf_list");
     const present = new Map(items.map((item) => [meaningOf(readEntry(item)), item]));
@@ -38,7 +39,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
       const [type, value] = matchTypeOf(entry);
       if (isPlain && type !== "exact") refuse(`${spec.name} exists as a prefix-list, which has no ge or le`);
       const item = isPlain ? list.at("prefix-list-item", entry.prefix) : list.at("rf_list", entry.prefix, type, value);
-      (present.get(meaningOf(entry)) ?? item).create();
+      (present.get(meaningOf(entry)) ?? item).create().item();
     }
   },
   delete: (request) => [prefixListEntry(request)],

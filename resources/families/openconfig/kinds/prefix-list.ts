@@ -1,11 +1,12 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
-import { ipVersionOf, splitPrefix } from "../../../kinds/fields.ts";
+import { splitPrefix } from "../../../kinds/fields.ts";
 import { plainAddress } from "../../../kinds/notation.ts";
 import {
   type PrefixEntry,
   type PrefixListSpec,
   lengthBounds,
   lengthRange,
+  listVersion,
   prefixListKind,
 } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
@@ -27,7 +28,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
   ensure(request) {
     const { root, spec, existing } = request;
     const set = prefixSet(request).for("entries");
-    const mode = ipVersionOf(spec.entries[0]?.prefix ?? "").toUpperCase();
+    const mode = listVersion(spec).toUpperCase();
     const present = set.value("config/mode");
     if (set.supports("config/mode") && (existing === undefined || present !== undefined))
       set.set("config/mode", present === "MIXED" ? present : mode);
@@ -46,7 +47,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
           "an OpenConfig prefix set has no deny entries or sequence numbers; reject prefixes in a RoutingPolicy",
         );
       const [prefix = entry.prefix, range = rangeText(entry)] = keys.get(meaning(entry)) ?? [];
-      ownedEntry(set, "prefixes/prefix", { "ip-prefix": prefix, "masklength-range": range });
+      ownedEntry(set, "prefixes/prefix", { "ip-prefix": prefix, "masklength-range": range }).item();
     }
   },
   delete: (request) => [prefixSet(request)],

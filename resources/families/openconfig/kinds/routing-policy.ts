@@ -2,14 +2,7 @@ import type { Capability, ResourceRequest } from "../../../family.ts";
 import { isAscending } from "../../../kinds/fields.ts";
 import { PROTOCOLS, type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import {
-  checked,
-  isSameSpec,
-  localValue,
-  restate,
-  unknownSetting,
-  unlessEmpty,
-} from "../../../mapping/whole-objects.ts";
+import { checked, isSameSpec, localValue, unknownSetting, unlessEmpty } from "../../../mapping/whole-objects.ts";
 import { ownedEntry } from "../entries.ts";
 import { isEos } from "../network.ts";
 import { PREFIX_SETS } from "./prefix-list.ts";
@@ -25,10 +18,19 @@ const INSTANCE = "conditions/match-protocol-instance/config";
 const RESULT = "actions/config/policy-result";
 const BGP = "actions/bgp-actions";
 const PREPEND = `${BGP}/set-as-path-prepend/config`;
+const MED = `${BGP}/config/set-med`;
+const MED_ACTION = `${BGP}/config/set-med-action`;
+const TYPE = "config/policy-type";
+/** Leafs that qualify another one, each with the value that the kind means. */
+const QUALIFIERS = [
+  { leaf: "conditions/match-prefix-set/config/match-set-options", value: "ANY", of: PREFIX_SET },
+  { leaf: MED_ACTION, value: "SET", of: MED },
+  { leaf: `${BGP}/set-as-path-prepend-type/config/asn-prepend-type`, value: "SINGLE", of: `${PREPEND}/asn` },
+];
 const KNOWN = [
   "config/name",
   PREFIX_SET,
-  "conditions/match-prefix-set/config/match-set-options=ANY",
+  ...QUALIFIERS.map(({ leaf, value }) => `${leaf}=${value}`),
   ...Object.values(SOURCES).flatMap((source) => [
     `${PROTOCOL}=${source}`,
     `${INSTANCE}/protocol-identifier=${source}`,
@@ -36,9 +38,7 @@ const KNOWN = [
   ]),
   RESULT,
   `${BGP}/config/set-local-pref`,
-  `${BGP}/config/set-med`,
-  `${BGP}/config/set-med-action=SET`,
-  `${BGP}/set-as-path-prepend-type/config/asn-prepend-type=SINGLE`,
+  MED,
   `${PREPEND}/asn`,
   `${PREPEND}/repeat-n`,
 ];
@@ -49,19 +49,21 @@ export const policyCapability: Capability<PolicySpec> = {
       const entries = policy.entries(STATEMENTS);
       const last = lastAction(policy);
       const statements = (last === undefined ? entries : entries.slice(0, -1)).map(readStatement);
-      const unknown = unknownSetting(policy, ["config/name", "config/policy-type=ROUTE_MAP", "statements"]);
+      const unknown = unknownSetting(policy, ["config/name", `${TYPE}=ROUTE_MAP`, "statements"]);
       const [problem] =
         unknown === undefined ? entries.flatMap((each) => problemOf(each) ?? []) : [`it has ${unknown}`];
       return checked(policyKind, { name: policy.key, statements, otherwise: last ?? implied(root) }, [policy], problem);
     }),
   ensure(request) {
-    const { root, spec, existing } = request;
+    const { root, spec, existing, present, exclusive } = request;
     const policy = definition(request).for("statements").only();
+    const before = present?.nodes?.[0] ?? policy;
+    if (before.value(TYPE) === "ROUTE_MAP") policy.set(TYPE, "ROUTE_MAP");
     const { otherwise = "reject" } = spec;
     const statements = [...spec.statements];
     // EOS has no route map without statements, and accepts all routes for a missing one.
-    const isEmptied = statements.length === 0 && policy.entries(STATEMENTS).length > 0;
-    const hasLast = lastAction(policy) !== undefined || policy.at(STATEMENTS, LAST).wasOwn();
+    const isEmptied = statements.length === 0 && before.entries(STATEMENTS).length > 0;
+    const hasLast = lastAction(before) !== undefined;
     const staysImplied = existing !== undefined && !hasLast && otherwise === implied(root) && !isEmptied;
     if (otherwise === "continue") {
       if (isEos(root))
@@ -74,11 +76,15 @@ export const policyCapability: Capability<PolicySpec> = {
     const names = statements.map(({ name }) => name);
     const isReordered = !isSameSpec(
       names,
-      policy.entries(STATEMENTS).map(({ key }) => key),
+      before.entries(STATEMENTS).map(({ key }) => key),
     );
     if (isEos(root) && isReordered && !isAscending(names.map((name) => ({ sequence: Number(name) + 1 }))))
       root.refuse("UnsupportedField", "statements", "EOS orders statements by name; name them with ascending numbers");
-    for (const statement of statements) setStatement(request, policy, statement);
+    for (const statement of statements) {
+      const entry = ownedEntry(policy, STATEMENTS, { name: statement.name }).item();
+      setStatement(root, entry, before.at(STATEMENTS, statement.name), statement);
+    }
+    if (exclusive === true && statements.length === 0) policy.exclusive([STATEMENTS]);
   },
   delete: (request) => [definition(request)],
   notes: { statements: "on EOS, named with ascending numbers", otherwise: `statement ${LAST}; no continue on EOS` },
@@ -100,9 +106,8 @@ function lastAction(policy: ConfigNode): PolicyStatement["action"] | undefined {
 }
 
 function problemOf(entry: ConfigNode): string | undefined {
-  const med = `${BGP}/config/set-med`;
   // A MED can also be relative, or the IGP metric.
-  const unknown = entry.exists(med) && entry.number(med) === undefined ? med : unknownSetting(entry, KNOWN);
+  const unknown = entry.exists(MED) && entry.number(MED) === undefined ? MED : unknownSetting(entry, KNOWN);
   if (unknown !== undefined) return `statement ${entry.key} has ${unknown}`;
   return /^(?:ACCEPT|REJECT)_ROUTE$/u.test(entry.value(RESULT) ?? "")
     ? undefined
@@ -123,7 +128,7 @@ function readStatement(entry: ConfigNode): PolicyStatement {
     }),
     set: unlessEmpty({
       localPreference: entry.number(`${BGP}/config/set-local-pref`),
-      med: entry.number(`${BGP}/config/set-med`),
+      med: entry.number(MED),
       // Without a number the device prepends its own, which the kind cannot say: it refuses AS 0.
       prepend: (asn ?? count) === undefined ? undefined : { asn: asn ?? 0, count: count ?? 1 },
     }),
@@ -131,28 +136,27 @@ function readStatement(entry: ConfigNode): PolicyStatement {
   };
 }
 
-function setStatement(
-  { root, existing }: ResourceRequest<PolicySpec>,
-  policy: ConfigNode,
-  statement: PolicyStatement,
-): void {
-  const { name, match: { prefixList, protocol } = {}, set = {}, action } = statement;
-  const entry = ownedEntry(policy, STATEMENTS, { name });
+/** `was` is the statement before the put, whose notation stays. */
+function setStatement(root: ConfigNode, entry: ConfigNode, was: ConfigNode, statement: PolicyStatement): void {
+  const { match: { prefixList, protocol } = {}, set: { localPreference, med, prepend } = {}, action } = statement;
   if (prefixList !== undefined)
     root.for("statements").at(PREFIX_SETS, prefixList).require(`prefix list ${prefixList}`, "config/name");
-  if (existing !== undefined && problemOf(entry) === undefined && isSameSpec(readStatement(entry), statement)) {
-    restate(entry);
-    return;
-  }
-  entry.set(PREFIX_SET, prefixList);
-  const source = protocol && SOURCES[protocol];
-  if (entry.supports(PROTOCOL)) entry.set(PROTOCOL, source);
-  else for (const leaf of ["identifier", "name"]) entry.set(`${INSTANCE}/protocol-${leaf}`, source);
-  entry.set(`${BGP}/config/set-local-pref`, set.localPreference);
-  entry.set(`${BGP}/config/set-med`, set.med);
-  if (set.med !== undefined && entry.supports(`${BGP}/config/set-med-action`))
-    entry.set(`${BGP}/config/set-med-action`, "SET");
-  entry.set(`${PREPEND}/asn`, set.prepend?.asn);
-  entry.set(`${PREPEND}/repeat-n`, set.prepend?.count);
+  const values: Record<string, string | number | undefined> = {
+    [PREFIX_SET]: prefixList,
+    [MED]: med,
+    [`${PREPEND}/asn`]: prepend?.asn,
+  };
+  for (const [leaf, value] of Object.entries(values)) entry.set(leaf, value);
+  for (const { leaf, value, of } of QUALIFIERS)
+    if (localValue(was, leaf) === value && (values[of] !== undefined || !was.exists(of))) entry.set(leaf, value);
+  const byInstance = [`${INSTANCE}/protocol-identifier`, `${INSTANCE}/protocol-name`];
+  const used = [PROTOCOL, ...byInstance].filter((leaf) => was.exists(leaf));
+  for (const leaf of used.length > 0 ? used : entry.supports(PROTOCOL) ? [PROTOCOL] : byInstance)
+    entry.set(leaf, protocol && SOURCES[protocol]);
+  entry.set(`${BGP}/config/set-local-pref`, localPreference);
+  if (med !== undefined && entry.supports(MED_ACTION) && (!was.exists(MED) || was.exists(MED_ACTION)))
+    entry.set(MED_ACTION, "SET");
+  if (prepend?.count !== 1 || !was.exists(`${PREPEND}/asn`) || was.exists(`${PREPEND}/repeat-n`))
+    entry.set(`${PREPEND}/repeat-n`, prepend?.count);
   entry.set(RESULT, `${action.toUpperCase()}_ROUTE`);
 }

@@ -1,5 +1,6 @@
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { splitPrefix } from "../../../kinds/fields.ts";
+import { plainAddress } from "../../../kinds/notation.ts";
 import {
   type PrefixEntry,
   type PrefixListSpec,
@@ -19,6 +20,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
       .map((set) => checked(prefixListKind, { name: set.key, entries: set.entries("prefix").map(readPrefix) }, [set])),
   ensure({ root, spec }) {
     const set = root.for("name").at(PREFIX_SET, spec.name).create().for("entries").only();
+    if (spec.entries.some(({ sequence }) => sequence !== undefined)) root.deviates("entries.sequence");
     const spellings = new Map(set.entries("prefix").map((each) => [rangeKey(readPrefix(each)), each]));
     for (const entry of spec.entries) {
       if (entry.action === "deny")
@@ -29,15 +31,16 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
         );
       const { from, to } = lengthRange(entry);
       const range = (entry.ge ?? entry.le) === undefined ? "exact" : `${String(from)}..${String(to)}`;
-      (spellings.get(rangeKey(entry)) ?? set.at("prefix", entry.prefix, range)).create();
+      (spellings.get(rangeKey(entry)) ?? set.at("prefix", entry.prefix, range)).create().item();
     }
   },
   delete: ownedNodesOnly,
   notes: { entries: "permit only; sequence is not stored" },
 };
 
-function readPrefix({ keys: [prefix = "", range = ""] }: ConfigNode): PrefixEntry {
-  const { length } = splitPrefix(prefix);
+function readPrefix({ keys: [text = "", range = ""] }: ConfigNode): PrefixEntry {
+  const { address, length } = splitPrefix(text);
+  const prefix = `${plainAddress(address)}/${String(length)}`;
   const [from = length, to = length] = range === "exact" ? [] : range.split("..").map(Number);
   return { action: "permit", prefix, ...lengthBounds(prefix, from, to) };
 }

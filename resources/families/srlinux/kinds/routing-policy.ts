@@ -16,7 +16,7 @@ const QUALIFIERS = /\/(?:method|operator|unique)$/u;
 
 export const policyCapability: Capability<PolicySpec> = {
   read: ({ root }) => root.entries(POLICY).map(readPolicy),
-  ensure({ root, spec }) {
+  ensure({ root, spec, exclusive }) {
     const policy = root.for("name").at(POLICY, spec.name).create().for("statements").only();
     const names: string[] = [];
     for (const statement of spec.statements) {
@@ -30,7 +30,7 @@ export const policyCapability: Capability<PolicySpec> = {
           : ([[name, match?.protocol]] as const);
       for (const [key, protocol] of parts) {
         names.push(key);
-        setStatement(root.for("statements"), policy.at("statement", key).create(), statement).set(
+        setStatement(root.for("statements"), policy.at("statement", key).create().item(), statement).set(
           "match/protocol",
           protocol,
         );
@@ -42,9 +42,10 @@ export const policyCapability: Capability<PolicySpec> = {
         "statements",
         "a statement for connected routes also uses the name NAME-host; rename one",
       );
+    if (exclusive === true && names.length === 0) policy.exclusive(["statement"]);
     const present = policy.value(OTHERWISE);
     if (spec.otherwise !== "continue") policy.set(OTHERWISE, spec.otherwise, "otherwise");
-    else if (present === "next-policy") policy.set(OTHERWISE, present, "otherwise");
+    else if (present?.startsWith("next-") === true) policy.set(OTHERWISE, present, "otherwise");
   },
   delete: ownedNodesOnly,
   notes: { statements: "connected is two statements, for local and host routes" },
