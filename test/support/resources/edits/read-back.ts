@@ -28,6 +28,7 @@ const DEFAULTS: Readonly<Record<string, readonly unknown[]>> = {
   mtu: [1500],
   port: [514],
   minLinks: [1],
+  maximumPaths: [1],
   nativeVlan: [1],
 };
 /** Fields that say where an item is; the order of the list shows that. */

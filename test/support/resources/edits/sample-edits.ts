@@ -76,7 +76,7 @@ export class SampleEdits {
     const sample = this.#sample(kind, random);
     const shape = shapeOf(kind, namesOn(start, sample), this.#set.lacks);
     const [edited, direct] = [new Trial(start, kind, this.#set), new Trial(start, kind, this.#set)];
-    const mode = random.of([true, false, undefined]);
+    const mode = [true, false, undefined][random.below(3)];
     const put = async (trial: Trial, spec: Spec, label: string): Promise<boolean> => {
       const outcome = await trial.put(spec, { label, exclusive: exclusiveFor(kind, spec, shape, mode) });
       tally.count(outcome, trial.refusal);
