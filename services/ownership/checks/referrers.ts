@@ -177,7 +177,10 @@ export class Referrers {
 
   /** A sibling without a plain value narrows nothing. */
   #keysFor({ schema: { module }, path }: LeafInstance, { guides }: Target): Reference["keys"] {
+    const parent = path.at(-2);
     return guides.flatMap(({ list, key, sibling }) => {
+      const ownKey = parent?.kind === "entry" ? parent.keys.find(({ name }) => name === sibling) : undefined;
+      if (ownKey !== undefined) return [{ list, key, value: ownKey.value }];
       const item = this.#draft.item(
         formatInstancePath([...path.slice(0, -1), { kind: "node", module, name: sibling }]),
       )?.item;
