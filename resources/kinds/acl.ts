@@ -10,7 +10,9 @@ import {
   name,
   network,
   sequence,
+  text,
 } from "./fields.ts";
+import { ICMP_TYPE_NAMES, NEIGHBOR_TYPES, icmpTypeNumber } from "./icmp.ts";
 import { type Kind, named } from "./kind.ts";
 
 export const IP_PROTOCOLS = { icmp: 1, tcp: 6, udp: 17, icmpv6: 58 } as const;
@@ -60,6 +62,7 @@ const addresses = z
 
 const entry = z
   .strictObject({
+    name: z.union([text, z.int()], "expected a name").transform(String).optional(),
     sequence,
     description,
     action: z.enum(["permit", "deny"]),
@@ -73,13 +76,37 @@ const entry = z
     sourcePort: ports,
     destination: addresses,
     destinationPort: ports,
+    icmpType: z
+      .union([integer(0, 255), z.enum(ICMP_TYPE_NAMES)], `expected 0 to 255, or ${ICMP_TYPE_NAMES.join(", ")}`)
+      .optional(),
+    icmpCode: integer(0, 255).optional(),
     log: z.boolean().optional(),
   })
   .refine(
     ({ protocol, sourcePort, destinationPort }) =>
       (sourcePort ?? destinationPort) === undefined || protocol === "tcp" || protocol === "udp",
     { path: ["protocol"], error: "ports need the protocol tcp or udp" },
+  )
+  .refine(({ protocol, icmpType }) => icmpType === undefined || protocol === "icmp" || protocol === "icmpv6", {
+    path: ["protocol"],
+    error: "icmpType needs the protocol icmp or icmpv6",
+  })
+  .refine(({ protocol, icmpType = 0 }) => !Number.isNaN(icmpTypeNumber(protocol, icmpType)), {
+    path: ["icmpType"],
+    error: "expected a type of ICMP; only ICMPv6 has this one",
+  })
+  .refine(({ icmpType, icmpCode }) => icmpCode === undefined || icmpType !== undefined, {
+    path: ["icmpCode"],
+    error: "icmpCode needs icmpType",
+  })
+  .transform(({ icmpType, ...rest }): typeof rest & { icmpType?: number | undefined } =>
+    icmpType === undefined ? rest : { ...rest, icmpType: icmpTypeNumber(rest.protocol, icmpType) },
   );
+
+function hasDistinctNames(entries: readonly AclEntry[]): boolean {
+  const names = entries.flatMap((each) => each.name ?? each.sequence ?? []).map(String);
+  return new Set(names).size === names.length;
+}
 
 const acl = z.strictObject({
   name,
@@ -87,15 +114,26 @@ const acl = z.strictObject({
   entries: z
     .array(entry)
     .min(1)
-    .refine(isAscending, "expected ascending sequence numbers on all entries, or none")
+    .refine((entries) => isAscending(entries.filter((each) => each.sequence !== undefined)), {
+      error: "expected ascending sequence numbers",
+      abort: true,
+    })
+    .refine(hasDistinctNames, "two entries have the same name")
     .describe(
-      "List of { action, protocol, source, sourcePort, destination, destinationPort, log, description, sequence }. " +
-        "The first match decides: permit or deny.",
+      "List of { action, protocol, source, sourcePort, destination, destinationPort, icmpType, icmpCode, log, " +
+        "description, name, sequence }. The first match decides: permit or deny.",
     ),
   otherwise: z
     .enum(["deny", "permit"])
     .optional()
     .describe("For packets that match nothing: deny (default) or permit."),
+  neighborDiscovery: z
+    .boolean()
+    .optional()
+    .describe(
+      "IPv6: true permits neighbor solicitations and advertisements before the last deny. Default: true if the resource " +
+        "creates and attaches the ACL.",
+    ),
   attach: listOf(
     z.strictObject({ interface: name, direction: z.enum(["in", "out"]) }),
     (each) => `${each.interface} ${each.direction}`,
@@ -111,20 +149,36 @@ export function unlessAny(prefix: string | undefined): string | undefined {
   return prefix?.endsWith("/0") === true ? undefined : prefix;
 }
 
-/** An entry that matches every packet is the last rule, and no later entry has an effect. */
+export function withoutAny<Entry extends AclEntry>(each: Entry): Entry {
+  return { ...each, source: unlessAny(each.source), destination: unlessAny(each.destination) };
+}
+
+export function matchesAll({ protocol, source, destination }: AclEntry): boolean {
+  return (protocol ?? unlessAny(source) ?? unlessAny(destination)) === undefined;
+}
+
+/** One of the entries that `neighborDiscovery` stands for. */
+export function isNeighborPermit({ protocol, icmpType = 0, icmpCode, ...rest }: AclEntry): boolean {
+  const isType = protocol === "icmpv6" && NEIGHBOR_TYPES.includes(icmpType) && icmpCode === undefined;
+  return isType && rest.action === "permit" && rest.log !== true && matchesAll(rest);
+}
+
+/** The positions of such entries directly before the first entry that matches every packet, or at the end. */
+export function neighborPlace(entries: readonly AclEntry[]): { readonly from: number; readonly to: number } {
+  const last = entries.findIndex(matchesAll);
+  const to = last < 0 ? entries.length : last;
+  return { from: entries.slice(0, to).map(isNeighborPermit).lastIndexOf(false) + 1, to };
+}
+
+/** An entry that matches every packet is the last rule, and no later entry has an effect. A put may add neighbor discovery. */
 function normalAcl(spec: AclSpec): AclSpec {
-  const entries = spec.entries.map((each) => ({
-    ...each,
-    source: unlessAny(each.source),
-    destination: unlessAny(each.destination),
-  }));
-  const last = entries.findIndex(
-    (each) => !each.log && (each.protocol ?? each.source ?? each.destination) === undefined,
-  );
+  const { from, to } = neighborPlace(spec.entries);
+  const last = spec.entries[to];
   return {
     ...spec,
-    entries: last < 0 ? entries : entries.slice(0, last),
-    otherwise: entries[last]?.action ?? spec.otherwise,
+    entries: [...spec.entries.slice(0, from), ...(last?.log === true ? [last] : [])].map(withoutAny),
+    otherwise: last?.action ?? spec.otherwise,
+    neighborDiscovery: undefined,
     attach: spec.attach?.map((each) => ({ ...each, interface: each.interface.replace(/\.0$/u, "") })),
   };
 }
@@ -146,18 +200,15 @@ export const aclKind: Kind<AclSpec> = {
     .refine(
       ({ version, entries }) => entries.every(({ protocol }) => protocol !== (version === "ipv4" ? "icmpv6" : "icmp")),
       { path: ["entries"], error: "expected icmp in an IPv4 ACL, and icmpv6 in an IPv6 ACL" },
-    ),
+    )
+    .refine(({ version, neighborDiscovery }) => version === "ipv6" || neighborDiscovery === undefined, {
+      path: ["neighborDiscovery"],
+      error: "only an IPv6 ACL has neighborDiscovery; add version: ipv6",
+    }),
   isFilter: true,
   isOrdered: true,
   endsOpen: ({ entries }) =>
-    entries
-      .slice(-1)
-      .some(
-        ({ action, protocol, source, destination, log }) =>
-          action === "permit" &&
-          log !== true &&
-          (protocol ?? unlessAny(source) ?? unlessAny(destination)) === undefined,
-      ),
+    entries.slice(-1).some((last) => last.action === "permit" && last.log !== true && matchesAll(last)),
   defaults: () => ({ otherwise: "deny" }),
   identify: (spec) => named(spec.version === "ipv4" ? spec.name : `${spec.name} (IPv6)`),
 };

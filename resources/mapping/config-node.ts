@@ -92,6 +92,11 @@ export class ConfigNode {
     return last?.kind === "entry" ? last.keys.map(({ value }) => value) : [];
   }
 
+  /** It is one of several alternatives in the device's modules. */
+  get isInChoice(): boolean {
+    return "schema" in this.#at && (this.#at.schema?.cases.length ?? 0) > 0;
+  }
+
   /** The local name of the node. */
   get name(): string {
     return this.path.at(-1)?.name ?? "";

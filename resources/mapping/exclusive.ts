@@ -32,7 +32,7 @@ export function listsInside(
   const named = items.filter((item) => item.field === "name" && item.schema.kind === "list").map(({ path }) => path);
   const roots = [...objects, ...named].map((path) => `${formatInstancePath(path)}/`);
   const lists = new Map<string, ResourceItem>();
-  for (const item of items.filter(({ absent }) => absent !== true))
+  for (const item of items.filter(({ absent, once }) => absent !== true && once !== true))
     for (let at: Location = item; at.schema !== undefined; at = parentOf(at)) {
       const { schema, text: entry } = at;
       const text = listPathText(entry);

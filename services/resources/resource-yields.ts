@@ -149,8 +149,8 @@ function labelOf({ summary }: ExpandedResource): string {
   return `${summary.kind} ${summary.name}`.trimEnd();
 }
 
-function stepsOf(field: string): string[] {
-  return field === "" ? [] : field.split(".");
+function stepsOf(field: string): (string | number)[] {
+  return field === "" ? [] : field.split(".").map((step) => (/^\d+$/u.test(step) ? Number(step) : step));
 }
 
 function positionOf({ source, rule }: ExpandedResource, field: string): SourcePosition {

@@ -8,6 +8,7 @@ import { routeLaws } from "../support/resources/laws/route-laws.ts";
 import { referenceLaws } from "../support/resources/laws/reference-laws.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
 import { bgpLaws } from "../support/resources/laws/bgp-laws.ts";
+import { aclLaws } from "../support/resources/laws/acl-laws.ts";
 import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
 
 for (const set of CI_SETS) {
@@ -16,6 +17,7 @@ for (const set of CI_SETS) {
     policyLaws(set);
     routeLaws(set);
     referenceLaws(set);
+    aclLaws(set);
     editSuite(set);
     bgpLaws(set);
     if (set.family === "junos") junosSuite(set);

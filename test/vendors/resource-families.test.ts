@@ -10,6 +10,7 @@ import { routeLaws } from "../support/resources/laws/route-laws.ts";
 import { referenceLaws } from "../support/resources/laws/reference-laws.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
 import { bgpLaws } from "../support/resources/laws/bgp-laws.ts";
+import { aclLaws } from "../support/resources/laws/acl-laws.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
 import { IETF_LACKS, IOSXE_LACKS } from "../support/resources/samples.ts";
 import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
@@ -47,6 +48,7 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     title: "eos-4.28",
     paths: ["aristanetworks/yang/EOS-4.28.0F", ...ietfModules],
     lacks: [
+      "ACL.neighborDiscovery",
       "NTP.vrf",
       "NTP.sourceAddress",
       "Syslog.vrf",
@@ -62,7 +64,7 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     ...eos,
     title: "eos-4.33",
     paths: ["aristanetworks/yang/EOS-4.33.1F", ...ietfModules],
-    lacks: ["StaticRoute.description", "SNMP"],
+    lacks: ["ACL.neighborDiscovery", "StaticRoute.description", "SNMP"],
   },
   {
     title: "openconfig-current",
@@ -77,7 +79,7 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     ...OPENCONFIG_SETS.iosxr,
     title: "iosxr-24.4",
     family: "openconfig",
-    lacks: ["VLAN", "NTP.sourceAddress", "DNS.vrf", "Syslog.vrf", "User.sshKeys", "SNMP"],
+    lacks: ["ACL.neighborDiscovery", "VLAN", "NTP.sourceAddress", "DNS.vrf", "Syslog.vrf", "User.sshKeys", "SNMP"],
     adapted: { svi: "omit" },
     // Cisco put this `must` on leafs that have a default.
     moduleFaults: [/^\.\.\/max-prefixes$/u],
@@ -89,6 +91,7 @@ const cases: readonly (Omit<FamilyCase, "implement"> & Partial<FamilyCase>)[] = 
     title: "nxos-10.5",
     family: "openconfig",
     lacks: [
+      "ACL.neighborDiscovery",
       "VRF.importTarget",
       "VRF.exportTarget",
       "BGPPeer.localAddress",
@@ -174,6 +177,7 @@ for (const each of cases) {
       routeLaws(set);
       if (WITH_EFFECTS.includes(each.title)) referenceLaws(set);
       bgpLaws(set);
+      aclLaws(set);
       editSuite(set);
       if (each.title === "junos-24.4") junosSuite(set);
       if (each.title === "srlinux-24.10") srlinuxSuite(set);

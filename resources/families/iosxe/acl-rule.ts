@@ -1,14 +1,25 @@
 /** One rule of a standard, extended or IPv6 ACL. */
-import { type AclEntry, type Ports, ipProtocol, portRange, portsOf, protocolNumber } from "../../kinds/acl.ts";
-import { ipAddress, network, splitPrefix } from "../../kinds/fields.ts";
+import {
+  type AclEntry,
+  type Ports,
+  ipProtocol,
+  portRange,
+  portsOf,
+  protocolNumber,
+  unlessAny,
+} from "../../kinds/acl.ts";
+import { type IpVersion, ipAddress, network, splitPrefix } from "../../kinds/fields.ts";
 import { dottedQuad, maskLength, plainAddress } from "../../kinds/notation.ts";
+import type { EntryPart } from "../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { plainPrefix } from "./native.ts";
 import { leavesOf } from "./values.ts";
-import { PORTS, PROTOCOLS, keywordOf, numberOf } from "./acl-keywords.ts";
-import type { Numbered } from "./filters/sequence.ts";
+import { ICMP_MESSAGES, PORTS, PROTOCOLS, keywordOf, numberOf } from "./acl-keywords.ts";
 
 export type AclType = "standard" | "extended" | "named-acl";
+
+export const versionOf = (type: AclType): IpVersion => (type === "named-acl" ? "ipv6" : "ipv4");
+export const ICMP_TYPE = "msg-type|msg-type-case";
 
 /** The leafs for an address. Alternatives are listed newest first. */
 interface Side {
@@ -33,8 +44,8 @@ const ALL_PORTS = { ...PORTS.tcp, ...PORTS.udp };
 /** Returns a leaf's value and marks it as understood. */
 type Take = (names: string) => string | undefined;
 
-/** The entry, or the setting that the kind cannot express. */
-export function readRule(rule: ConfigNode, type: AclType): Numbered<AclEntry> | string {
+/** The entry, or the setting that the kind cannot express. Undefined for a remark on its own. */
+export function readRule(rule: ConfigNode, type: AclType): AclEntry | string | undefined {
   const leaves = new Map(
     [...leavesOf(rule)].map(([path, [value]]) => [path.replace(/^(?:ace-rule|\w+\/std-ace)\//u, ""), value]),
   );
@@ -47,17 +58,23 @@ export function readRule(rule: ConfigNode, type: AclType): Numbered<AclEntry> | 
         return value;
       })
       .find((value) => value !== undefined);
-  take("sequence");
+  take("sequence|remarks");
+  const description = take("remark");
+  if (leaves.size === 0) return undefined;
   const action =
     type === "standard" ? rule.children().find(({ name }) => /^(?:permit|deny)$/u.test(name))?.name : take("action");
   const keyword = take("protocol") ?? "ip";
-  const protocol = /^ip(?:v6)?$/u.test(keyword)
-    ? undefined
-    : numberOf(PROTOCOLS[type === "named-acl" ? "ipv6" : "ipv4"], keyword);
+  const protocol = /^ip(?:v6)?$/u.test(keyword) ? undefined : numberOf(PROTOCOLS[versionOf(type)], keyword);
   const source = readAddress(take, SOURCES[type]);
   const destination = type === "standard" ? "any" : readAddress(take, DESTINATIONS[type]);
   const [sourcePort, destinationPort] = [readPorts(take, "src"), readPorts(take, "dst")];
-  const [description, log] = [take("remark"), take("log") !== undefined];
+  const log = take("log") !== undefined;
+  const message = take("named-msg-type");
+  const [icmpType, icmpCode] = (
+    message === undefined
+      ? [take(ICMP_TYPE), take("msg-code")]
+      : (ICMP_MESSAGES[versionOf(type)][message] ?? message).split("/")
+  ).map((text) => (text === undefined ? undefined : Number(text)));
   const [other] = leaves.keys();
   if (other !== undefined) return other;
   if (action !== "permit" && action !== "deny") return "no action";
@@ -67,7 +84,6 @@ export function readRule(rule: ConfigNode, type: AclType): Numbered<AclEntry> | 
   if (hasPorts && (!/^(?:tcp|udp|6|17)$/u.test(keyword) || /NaN|^-|65536/u.test([sourcePort, destinationPort].join())))
     return "unknown ports";
   return {
-    sequence: Number(rule.key),
     description,
     action,
     protocol: protocol === undefined ? undefined : ipProtocol(protocol),
@@ -75,6 +91,8 @@ export function readRule(rule: ConfigNode, type: AclType): Numbered<AclEntry> | 
     sourcePort,
     destination: destination === "any" ? undefined : destination,
     destinationPort,
+    icmpType,
+    icmpCode,
     log,
   };
 }
@@ -105,29 +123,89 @@ function readPorts(take: Take, side: "src" | "dst"): Ports | undefined {
   return from === undefined ? eq : portsOf(from, to ?? Number.NaN);
 }
 
-export function writeRule(rule: ConfigNode, type: AclType, entry: AclEntry): void {
-  const { action, protocol, source, sourcePort, destination, destinationPort } = entry;
-  if (entry.description !== undefined)
-    rule.refuse("UnsupportedField", "entries", "a remark of IOS-XE does not belong to an entry; omit description");
-  const ace = rule.create().at(type === "standard" ? `${action}/std-ace` : "ace-rule");
-  if (entry.log === true) ace.set("log", true);
-  writeAddress(ace, SOURCES[type], source, type === "standard");
-  if (type === "standard") {
-    if ((protocol ?? destination) !== undefined)
-      rule.refuse(
-        "UnsupportedField",
-        "entries",
-        "this is a standard ACL, which matches only the source; use another name",
-      );
-    return;
-  }
-  const [version, any] = type === "extended" ? (["ipv4", "ip"] as const) : (["ipv6", "ipv6"] as const);
-  ace.set("action", action);
-  ace.set("protocol", protocol === undefined ? any : keywordOf(PROTOCOLS[version], protocolNumber(protocol)));
-  writeAddress(ace, DESTINATIONS[type], destination, false);
-  if (protocol !== "tcp" && protocol !== "udp") return;
-  writePorts(ace, "src", protocol, sourcePort);
-  writePorts(ace, "dst", protocol, destinationPort);
+export function ruleParts(type: AclType): EntryPart[] {
+  return [REMARK, ...(type === "standard" ? STANDARD : extendedParts(type))];
+}
+
+const REMARK: EntryPart = {
+  fields: ["description"],
+  nodes: /^remark$/u,
+  write(rule, { description }) {
+    if (description === undefined) return undefined;
+    if (!rule.supports("remark") || rule.at("remark").isInChoice)
+      return "the device's modules take a remark only as an entry of its own; omit description";
+    if (!rule.supports("remark", description)) return "a remark has at most 100 characters; shorten description";
+    rule.set("remark", description);
+    return undefined;
+  },
+};
+
+/** The action is a container around the other nodes. */
+const STANDARD: readonly EntryPart[] = [
+  {
+    fields: ["action", "source"],
+    nodes: /\/std-ace\/(?!log)/u,
+    write(rule, { action, source }) {
+      writeAddress(rule.at(`${action}/std-ace`), SOURCES.standard, source, true);
+    },
+  },
+  {
+    fields: ["action", "log"],
+    nodes: /\/log$/u,
+    write(rule, { action, log }) {
+      if (log === true) rule.set(`${action}/std-ace/log`, true);
+    },
+  },
+  {
+    fields: ["protocol", "destination"],
+    nodes: /^$/u,
+    write: (_, { protocol, destination }) =>
+      (protocol ?? unlessAny(destination)) === undefined
+        ? undefined
+        : "this is a standard ACL, which matches only the source; use another name",
+  },
+];
+
+function extendedParts(type: Exclude<AclType, "standard">): EntryPart[] {
+  const version = versionOf(type);
+  const part = (fields: EntryPart["fields"], leafs: string, write: EntryPart["write"]): EntryPart => ({
+    fields,
+    nodes: new RegExp(`^ace-rule/(?:${leafs})$`, "u"),
+    write: (rule, entry) => write(rule.at("ace-rule"), entry),
+  });
+  const address = (field: "source" | "destination", side: Side): EntryPart =>
+    part([field], Object.values(side).join("|"), (ace, entry) => {
+      writeAddress(ace, side, entry[field], false);
+    });
+  // A port's keyword depends on the protocol.
+  const ports = (field: "sourcePort" | "destinationPort", side: "src" | "dst"): EntryPart =>
+    part([field, "protocol"], `${side}-(?:eq|gt|lt|range[12])`, (ace, entry) => {
+      writePorts(ace, side, entry.protocol === "udp" ? "udp" : "tcp", entry[field]);
+    });
+  return [
+    part(["action"], "action", (ace, { action }) => {
+      ace.set("action", action);
+    }),
+    part(["protocol"], "protocol", (ace, { protocol }) => {
+      const any = version === "ipv4" ? "ip" : "ipv6";
+      ace.set("protocol", protocol === undefined ? any : keywordOf(PROTOCOLS[version], protocolNumber(protocol)));
+    }),
+    address("source", SOURCES[type]),
+    address("destination", DESTINATIONS[type]),
+    ports("sourcePort", "src"),
+    ports("destinationPort", "dst"),
+    part(["icmpType", "icmpCode"], `${ICMP_TYPE}|msg-code|named-msg-type`, (ace, { icmpType, icmpCode }) => {
+      const numbers = [icmpType ?? [], icmpCode ?? []].flat().join("/");
+      const [keyword] = Object.entries(ICMP_MESSAGES[version]).find(([, each]) => each === numbers) ?? [];
+      ace.set("named-msg-type", keyword);
+      if (keyword !== undefined) return;
+      ace.set(ICMP_TYPE, icmpType);
+      ace.set("msg-code", icmpCode);
+    }),
+    part(["log"], "log", (ace, { log }) => {
+      if (log === true) ace.set("log", true);
+    }),
+  ];
 }
 
 /** IOS shows a prefix of length 0 as `any`, and a host of a standard ACL as a bare address. */

@@ -15,6 +15,7 @@ const cases: readonly Omit<FamilyCase, "implement">[] = [
     family: "openconfig",
     paths: published("openconfig", "ietf"),
     lacks: [
+      "ACL.neighborDiscovery",
       "VRF.importTarget",
       "VRF.exportTarget",
       "NTP.vrf",

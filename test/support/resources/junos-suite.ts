@@ -248,7 +248,7 @@ export function junosSuite(set: ModuleSet): void {
         ),
         ...[`${FILTER}/term[rest]/then/accept`, `${PORT}/unit[0]/family/inet/filter/input-list{edge}`],
       );
-      const entries = [{ action: "permit", protocol: "tcp", destinationPort: 22 }];
+      const entries = [{ name: "z", action: "permit", protocol: "tcp", destinationPort: 22 }];
       const attach = [{ interface: name, direction: "in" }];
       expect(specs(lab, "ACL")).toEqual([{ name: "edge", version: "ipv4", entries, otherwise: "permit", attach }]);
       const more = [{ action: "deny", source: "10.0.0.0/8" }, ...entries];

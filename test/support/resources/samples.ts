@@ -164,7 +164,12 @@ export function samplesFor(family: FamilyName): Sample[] {
     [
       "ACL",
       "inbound6",
-      { name: "inbound6", version: "ipv6", entries: [{ action: "permit", source: "2001:db8::/32" }] },
+      {
+        name: "inbound6",
+        version: "ipv6",
+        entries: [{ action: "permit", source: "2001:db8::/32" }],
+        neighborDiscovery: true,
+      },
     ],
     [
       "StaticRoute",

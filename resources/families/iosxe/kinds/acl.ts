@@ -1,55 +1,52 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
-import { type AclEntry, type AclSpec, aclKind, unlessAny } from "../../../kinds/acl.ts";
+import type { Capability, Unread } from "../../../family.ts";
+import { type AclSpec, matchesAll } from "../../../kinds/acl.ts";
 import type { IpVersion } from "../../../kinds/fields.ts";
+import {
+  type AclFormat,
+  type Attached,
+  ensureEntries,
+  plainLast,
+  readAcl,
+  unreadAcl,
+} from "../../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { checked } from "../../../mapping/whole-objects.ts";
+import { type AclType, ICMP_TYPE, readRule, ruleParts, versionOf } from "../acl-rule.ts";
 import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
-import { keep, leavesOf } from "../values.ts";
-import { type AclType, readRule, writeRule } from "../acl-rule.ts";
-import { type Present, bySequence, isSameEntry, numbered, presentNode, withoutFinal } from "../filters/sequence.ts";
-
-type Attachment = NonNullable<AclSpec["attach"]>[number] & { readonly acl: string; readonly node: ConfigNode };
 
 const LISTS = {
   standard: "ip/access-list/standard",
   extended: "ip/access-list/extended",
   "named-acl": "ipv6/access-list/named-acl",
 } as const;
+const OTHER_LISTS = {
+  "ip/access-list/role-based": "role-based",
+  "ip/access-list/fqdn": "FQDN",
+  "ipv6/access-list/role-based": "role-based IPv6",
+  "ipv6/access-list/named-rb-acl": "role-based IPv6",
+  "ipv6/access-list/fqdn": "FQDN IPv6",
+  "mac/access-list/extended": "MAC",
+} as const;
 const RULES = "access-list-seq-rule";
-const PERMIT_ALL: AclEntry = { action: "permit", source: undefined, destination: undefined };
 
 export const aclCapability: Capability<AclSpec> = {
   read({ root }) {
     const attached = { ipv4: attachments(root, "ipv4"), ipv6: attachments(root, "ipv6") };
-    return (["standard", "extended", "named-acl"] as const).flatMap((type) =>
-      native(root)
+    const acls = (["standard", "extended", "named-acl"] as const).flatMap((type) => {
+      const format = formatOf(type);
+      return native(root)
         .entries(LISTS[type])
-        .map((acl) =>
-          readAcl(
-            acl,
-            type,
-            attached[versionOf(type)].filter((each) => each.acl === acl.key),
-          ),
-        ),
-    );
+        .map((acl) => {
+          const other = acl.children().find(({ name }) => name !== RULES && name !== "name");
+          const uses = attached[format.version].filter((each) => each.acl === acl.key);
+          return readAcl(format, acl, uses, other && `it has ${other.name}`);
+        });
+    });
+    return [...acls, ...otherAcls(root)];
   },
-  ensure({ root, spec }) {
+  ensure(request) {
+    const { root, spec } = request;
     const type = typeOf(root, spec);
-    const acl = native(root).for("name").at(LISTS[type], spec.name).create().for("entries").only();
-    const { present, remarks } = rulesOf(acl, type);
-    const entries = spec.entries.map((entry) => ({
-      ...entry,
-      source: unlessAny(entry.source),
-      destination: unlessAny(entry.destination),
-    }));
-    const last = spec.otherwise === "permit" ? PERMIT_ALL : undefined;
-    const wanted = numbered<AclEntry>(entries, present, isSameEntry(entries.at(-1), last) ? undefined : last);
-    for (const entry of wanted) {
-      const node = presentNode<AclEntry>(entry, present);
-      if (node === undefined) writeRule(acl.at(RULES, entry.sequence), type, entry);
-      else keep(node);
-    }
-    for (const remark of remarks) if (!wanted.some(({ sequence }) => String(sequence) === remark.key)) keep(remark);
+    ensureEntries(request, formatOf(type), aclEntry(root, spec).for("entries").only());
     for (const { interface: name, direction } of spec.attach ?? []) {
       const port = interfaceNamed(root, name, "attach")?.require(`interface ${name}`);
       if (port === undefined) continue;
@@ -60,14 +57,17 @@ export const aclCapability: Capability<AclSpec> = {
       else if (!isAttached || node.exists(direction)) node.set(direction, true);
     }
   },
-  delete: ownedNodesOnly,
+  delete: ({ root, spec }) => [aclEntry(root, spec)],
   notes: {
-    entries: "no description; an IPv6 ACL may permit neighbor discovery implicitly",
+    entries: "no name; description is a remark, in an IPv6 ACL only on 16.9",
     otherwise: "permit is a last entry",
+    neighborDiscovery: "false adds a last deny",
   },
 };
 
-const versionOf = (type: AclType): IpVersion => (type === "named-acl" ? "ipv6" : "ipv4");
+function aclEntry(root: ConfigNode, spec: AclSpec): ConfigNode {
+  return native(root).for("name").at(LISTS[typeOf(root, spec)], spec.name);
+}
 
 /** The numbers 1 to 99 and 1300 to 1999 name standard ACLs. */
 function typeOf(root: ConfigNode, { name, version }: AclSpec): AclType {
@@ -77,40 +77,39 @@ function typeOf(root: ConfigNode, { name, version }: AclSpec): AclType {
     : "extended";
 }
 
-function rulesOf(
-  acl: ConfigNode,
-  type: AclType,
-): { present: Present<AclEntry>[]; remarks: ConfigNode[]; problems: string[] } {
-  const present: Present<AclEntry>[] = [];
-  const remarks: ConfigNode[] = [];
-  const problems = acl.children().flatMap(({ name }) => (name === RULES || name === "name" ? [] : [`it has ${name}`]));
-  for (const node of acl.entries(RULES)) {
-    const isRemark = [...leavesOf(node).keys()].every((path) => /^(?:sequence|remarks?)$/u.test(path));
-    const entry = isRemark ? undefined : readRule(node, type);
-    if (entry === undefined) remarks.push(node);
-    else if (typeof entry === "string") problems.push(`entry ${node.key} has ${entry}`);
-    else present.push({ node, entry });
-  }
-  return { present: bySequence(present), remarks, problems };
+function formatOf(type: AclType): AclFormat {
+  return {
+    version: versionOf(type),
+    list: RULES,
+    max: 2_147_483_647,
+    icmpType: type === "standard" ? "" : `ace-rule/${ICMP_TYPE}`,
+    isLineByLine: true,
+    read(rule) {
+      const entry = readRule(rule, type);
+      return typeof entry === "string" ? `entry ${rule.key} has ${entry}` : entry;
+    },
+    parts: ruleParts(type),
+    lastRule(stored) {
+      const last = plainLast(stored);
+      const isOpen = last?.action === "permit" && plainLast([last, ...stored.slice(0, -1)])?.action !== "permit";
+      return isOpen ? { otherwise: "permit", last } : { otherwise: "deny" };
+    },
+    lastEntry({ spec: { entries, otherwise = "deny", neighborDiscovery } }) {
+      // An explicit deny hides the entries for neighbor discovery that some platforms imply.
+      if (otherwise === "deny")
+        return neighborDiscovery === false && !entries.some(matchesAll) ? { action: "deny" } : undefined;
+      const isListed = entries.some((each) => matchesAll(each) && each.action === "permit" && each.log !== true);
+      return isListed ? undefined : { action: "permit" };
+    },
+  };
 }
 
-function readAcl(acl: ConfigNode, type: AclType, attached: readonly Attachment[]): Found<AclSpec> | Unread {
-  const { present, problems } = rulesOf(acl, type);
-  const all = present.map(({ entry }) => entry);
-  const entries = all.length > 1 ? [...withoutFinal(all, PERMIT_ALL)] : all;
-  const spec: AclSpec = {
-    name: acl.key,
-    version: versionOf(type),
-    entries,
-    otherwise: entries.length < all.length ? "permit" : "deny",
-    attach:
-      attached.length === 0
-        ? undefined
-        : attached.map((each) => ({ interface: each.interface, direction: each.direction })),
-  };
-  const nodes = [acl, ...attached.map(({ node }) => node)];
-  const reason = problems[0] ?? (all.length === 0 ? "it has no entries" : undefined);
-  return checked(aclKind, spec, nodes, reason);
+function otherAcls(root: ConfigNode): Unread[] {
+  return Object.entries(OTHER_LISTS).flatMap(([list, type]) =>
+    native(root)
+      .entries(list)
+      .map((acl) => unreadAcl(acl, `${acl.key} (${type})`, `it is a ${type} ACL`)),
+  );
 }
 
 function attachmentAt(
@@ -123,12 +122,12 @@ function attachmentAt(
     : { node: port.at("ipv6/traffic-filter", direction), leaf: "access-list" };
 }
 
-function attachments(root: ConfigNode, version: IpVersion): Attachment[] {
+function attachments(root: ConfigNode, version: IpVersion): (Attached & { readonly acl: string })[] {
   return allInterfaces(root).flatMap((port) =>
     (["in", "out"] as const).flatMap((direction) => {
       const { node, leaf } = attachmentAt(port, version, direction);
       const acl = node.value(leaf);
-      return acl === undefined ? [] : [{ interface: nameOf(port), direction, acl, node }];
+      return acl === undefined ? [] : [{ at: { interface: nameOf(port), direction }, acl, node }];
     }),
   );
 }

@@ -4,22 +4,32 @@ import {
   type AclEntry,
   type AclSpec,
   type Ports,
-  aclKind,
   ipProtocol,
   portRange,
   portsOf,
   protocolNumber,
 } from "../../../kinds/acl.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
-import { aclEntries, aclRules } from "../../../mapping/acl-entries.ts";
+import {
+  type AclFormat,
+  type Attached,
+  EXPLICIT_LAST_RULE,
+  type EntryPart,
+  ensureEntries,
+  leafPart,
+  readAcl,
+  unreadAcl,
+} from "../../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { checked, isSameSpec, localValue, restate, unknownSetting } from "../../../mapping/whole-objects.ts";
+import { localValue, unknownSetting } from "../../../mapping/whole-objects.ts";
+import { ICMP_IDENTITIES } from "../acl-icmp.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
 
 const SETS = "openconfig-acl:acl/acl-sets/acl-set";
 const INTERFACES = "openconfig-acl:acl/interfaces/interface";
 const ATTACHED = { in: "ingress-acl-sets/ingress-acl-set", out: "egress-acl-sets/egress-acl-set" } as const;
+const ENDS = ["source", "destination"] as const;
 const ANY = { ipv4: "0.0.0.0/0", ipv6: "::/0" } as const;
 const PROTOCOLS = new Map(
   Object.entries({
@@ -42,49 +52,29 @@ export const aclCapability: Capability<AclSpec> = {
     return root.entries(SETS).map((set) => {
       const version = versionOf(set);
       if (version === undefined)
-        return {
-          name: `${set.key} (${localValue(set, "config/type") ?? "other type"})`,
-          nodes: [set],
-          reason: "it is no IPv4 or IPv6 ACL",
-        };
-      const entries = sortedEntries(set);
+        return unreadAcl(
+          set,
+          `${set.key} (${localValue(set, "config/type") ?? "other type"})`,
+          "it is no IPv4 or IPv6 ACL",
+        );
       const attached = (byName.get(set.key) ?? []).filter(({ node }) => versionOf(node) === version);
-      const spec = {
-        name: set.key,
-        version,
-        ...aclRules(entries.map((each) => readEntry(each, version))),
-        attach: attached.length === 0 ? undefined : attached.map(({ at }) => at),
-      };
-      const [problem] = entries.flatMap((each) => problemOf(each, version) ?? []);
-      return checked(aclKind, spec, [set, ...attached.map(({ node }) => node)], problem);
+      return readAcl(FORMATS[version], set, attached);
     });
   },
   ensure(request) {
-    const { spec, existing } = request;
-    const { version } = spec;
-    const set = aclSet(request);
-    const list = set.for("entries").at("acl-entries").only();
-    // An entry with unknown matches, or with those of an earlier put, must not pass for the last rule.
-    const present = sortedEntries(set).map((each) => ({
-      ...readEntry(each, version),
-      ...((problemOf(each, version) !== undefined || matchLeafs(version).some((leaf) => each.wasOwn(leaf))) && {
-        description: "",
-      }),
-    }));
-    const nodeAt = (sequence: number): ConfigNode => list.at("acl-entry", sequence);
-    for (const wanted of aclEntries(spec, existing && present.length > 0 ? present : undefined, nodeAt)) {
-      const entry = ownedEntry(list, "acl-entry", { "sequence-id": wanted.sequence });
-      const isKept = existing !== undefined && entry.exists() && problemOf(entry, version) === undefined;
-      if (isKept && isSameSpec(readEntry(entry, version), { log: false, ...wanted })) restate(entry);
-      else setEntry(entry, version, wanted);
-    }
+    const { spec } = request;
+    ensureEntries(request, FORMATS[spec.version], aclSet(request));
     for (const each of spec.attach ?? []) attach(request, each);
   },
   delete: (request) => [aclSet(request)],
-  notes: { otherwise: "a last entry; an ACL without one is taken to deny" },
+  notes: {
+    entries: "no name; common ICMP types, and none in older modules or on EOS, IOS-XR and NX-OS",
+    otherwise: "a last entry; an ACL without one is taken to deny",
+    neighborDiscovery: "needs ICMP types",
+  },
 };
 
-type Attachment = NonNullable<AclSpec["attach"]>[number];
+const FORMATS = { ipv4: formatOf("ipv4"), ipv6: formatOf("ipv6") };
 
 function aclSet({ root, spec }: ResourceRequest<AclSpec>): ConfigNode {
   return ownedEntry(root, SETS, { name: spec.name, type: `ACL_${spec.version.toUpperCase()}` });
@@ -94,11 +84,7 @@ function versionOf({ keys }: ConfigNode): IpVersion | undefined {
   return IP_VERSIONS.find((version) => keys[1]?.endsWith(`ACL_${version.toUpperCase()}`));
 }
 
-function sortedEntries(set: ConfigNode): ConfigNode[] {
-  return set.entries("acl-entries/acl-entry").sort((a, b) => Number(a.key) - Number(b.key));
-}
-
-function attachments(root: ConfigNode): { node: ConfigNode; at: Attachment }[] {
+function attachments(root: ConfigNode): Attached[] {
   return root
     .entries(INTERFACES)
     .flatMap((port) =>
@@ -110,7 +96,7 @@ function attachments(root: ConfigNode): { node: ConfigNode; at: Attachment }[] {
     );
 }
 
-function attach({ root, spec }: ResourceRequest<AclSpec>, { interface: name, direction }: Attachment): void {
+function attach({ root, spec }: ResourceRequest<AclSpec>, { interface: name, direction }: Attached["at"]): void {
   const parent = root.for("attach");
   const present = parent.entries(INTERFACES).find((each) => (referredInterface(each) ?? each.key) === name);
   const port = sharedEntry(parent, INTERFACES, { id: present?.key ?? name });
@@ -128,29 +114,43 @@ function attach({ root, spec }: ResourceRequest<AclSpec>, { interface: name, dir
       "attach",
       `${name} already has ACL ${names.join(", ")} in that direction; detach it first`,
     );
-  ownedEntry(port, ATTACHED[direction], { "set-name": spec.name, type: `ACL_${spec.version.toUpperCase()}` });
+  ownedEntry(port, ATTACHED[direction], { "set-name": spec.name, type: `ACL_${spec.version.toUpperCase()}` }).item();
 }
 
-function matchLeafs(version: IpVersion): string[] {
-  return [
+function icmpOf(version: IpVersion): string {
+  return version === "ipv4" ? "ipv4/icmpv4/config" : "ipv6/icmpv6/config";
+}
+
+function formatOf(version: IpVersion): AclFormat {
+  const known = [
+    ...["sequence-id", "description"].map((leaf) => `config/${leaf}`),
+    ...["forwarding-action=ACCEPT", "forwarding-action=DROP", "log-action"].map((leaf) => `actions/config/${leaf}`),
     ...["protocol", "source-address", "destination-address"].map((leaf) => `${version}/config/${leaf}`),
-    ...["source-port", "destination-port"].map((leaf) => `transport/config/${leaf}`),
+    ...ENDS.map((end) => `transport/config/${end}-port`),
+    ...["type", "code"].map((leaf) => `${icmpOf(version)}/${leaf}`),
   ];
+  return {
+    ...EXPLICIT_LAST_RULE,
+    version,
+    list: "acl-entries/acl-entry",
+    max: 2 ** 32 - 1,
+    icmpType: `${icmpOf(version)}/type`,
+    read(node) {
+      const entry = unknownSetting(node, known) ?? readEntry(node, version);
+      return typeof entry === "string" ? `entry ${node.key} has ${entry}` : entry;
+    },
+    parts: entryParts(version),
+  };
 }
 
-function problemOf(entry: ConfigNode, version: IpVersion): string | undefined {
-  const unknown = unknownSetting(entry, [
-    "config/sequence-id",
-    "config/description",
-    ...["ACCEPT", "DROP"].map((action) => `actions/config/forwarding-action=${action}`),
-    "actions/config/log-action",
-    ...matchLeafs(version),
-  ]);
-  if (unknown !== undefined) return `entry ${entry.key} has ${unknown}`;
-  return entry.exists("actions/config/forwarding-action") ? undefined : `entry ${entry.key} has no action`;
-}
-
-function readEntry(entry: ConfigNode, version: IpVersion): AclEntry {
+/** The entry, or the setting that the kind cannot express. */
+function readEntry(entry: ConfigNode, version: IpVersion): AclEntry | string {
+  if (!entry.exists("actions/config/forwarding-action")) return "no action";
+  const [type, code] = ["type", "code"].map((leaf) => localValue(entry, `${icmpOf(version)}/${leaf}`));
+  const [icmpType, [, ...codes] = []] =
+    Object.entries(ICMP_IDENTITIES[version]).find(([, [each]]) => each === type) ?? [];
+  if (type !== undefined && icmpType === undefined) return `the ICMP type ${type}`;
+  if (code !== undefined && !codes.includes(code)) return `the ICMP code ${code}`;
   const protocol = localValue(entry, `${version}/config/protocol`);
   const address = (end: string): string | undefined => {
     const prefix = entry.value(`${version}/config/${end}-address`);
@@ -162,7 +162,6 @@ function readEntry(entry: ConfigNode, version: IpVersion): AclEntry {
   };
   const description = entry.value("config/description");
   return {
-    sequence: Number(entry.key),
     description: description === "" ? undefined : description,
     action: localValue(entry, "actions/config/forwarding-action") === "ACCEPT" ? "permit" : "deny",
     protocol: protocol === undefined ? undefined : ipProtocol(PROTOCOLS.get(protocol) ?? Number(protocol)),
@@ -170,23 +169,51 @@ function readEntry(entry: ConfigNode, version: IpVersion): AclEntry {
     sourcePort: ports("source"),
     destination: address("destination"),
     destinationPort: ports("destination"),
+    icmpType: icmpType === undefined ? undefined : Number(icmpType),
+    icmpCode: code === undefined ? undefined : codes.indexOf(code),
     log: localValue(entry, "actions/config/log-action") === "LOG_SYSLOG",
   };
 }
 
-function setEntry(entry: ConfigNode, version: IpVersion, wanted: AclEntry): void {
-  entry.set("config/description", wanted.description);
-  if (wanted.protocol !== undefined) {
-    const number = protocolNumber(wanted.protocol);
-    const identity = [...PROTOCOLS.keys()].find((each) => PROTOCOLS.get(each) === number);
-    const leaf = `${version}/config/protocol`;
-    entry.set(leaf, identity !== undefined && entry.supports(leaf, identity) ? identity : number);
-  }
-  for (const end of ["source", "destination"] as const) {
-    entry.set(`${version}/config/${end}-address`, wanted[end] ?? ANY[version]);
-    const ports = wanted[`${end}Port`];
-    entry.set(`transport/config/${end}-port`, typeof ports === "string" ? ports.replace("-", "..") : ports);
-  }
-  entry.set("actions/config/forwarding-action", wanted.action === "permit" ? "ACCEPT" : "DROP");
-  if (wanted.log === true) entry.set("actions/config/log-action", "LOG_SYSLOG");
+function entryParts(version: IpVersion): EntryPart[] {
+  const protocolLeaf = `${version}/config/protocol`;
+  return [
+    {
+      fields: [],
+      nodes: /^config\/sequence-id$/u,
+      write(node) {
+        node.set("config/sequence-id", node.key);
+      },
+    },
+    leafPart("description", "config/description"),
+    leafPart("protocol", protocolLeaf, (protocol, node) => {
+      const number = protocol === undefined ? undefined : protocolNumber(protocol);
+      return (
+        [...PROTOCOLS].find(([identity, each]) => each === number && node.supports(protocolLeaf, identity))?.[0] ??
+        number
+      );
+    }),
+    ...ENDS.flatMap((end) => [
+      leafPart(end, `${version}/config/${end}-address`, (prefix) => prefix ?? ANY[version]),
+      leafPart(`${end}Port`, `transport/config/${end}-port`, (ports) =>
+        typeof ports === "string" ? ports.replace("-", "..") : ports,
+      ),
+    ]),
+    {
+      fields: ["icmpType", "icmpCode"],
+      nodes: /\/icmpv[46]\//u,
+      write(node, { icmpType, icmpCode }) {
+        if (icmpType === undefined) return undefined;
+        const [type, ...codes] = ICMP_IDENTITIES[version][icmpType] ?? [];
+        const code = codes[icmpCode ?? -1];
+        if (type === undefined || (icmpCode !== undefined && code === undefined))
+          return "no OpenConfig identity is known for this ICMP type and code";
+        node.set(`${icmpOf(version)}/type`, type);
+        node.set(`${icmpOf(version)}/code`, code);
+        return undefined;
+      },
+    },
+    leafPart("action", "actions/config/forwarding-action", (action) => (action === "permit" ? "ACCEPT" : "DROP")),
+    leafPart("log", "actions/config/log-action", (log) => (log === true ? "LOG_SYSLOG" : undefined)),
+  ];
 }

@@ -1,18 +1,26 @@
 /** SR Linux accepts the packets that match no entry, so `otherwise: deny` is a last entry that drops everything. */
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import type { Capability, Unread } from "../../../family.ts";
 import {
   type AclEntry,
   type AclSpec,
   type Ports,
-  aclKind,
   ipProtocol,
+  matchesAll,
   portRange,
   portsOf,
 } from "../../../kinds/acl.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import {
+  type AclFormat,
+  type EntryPart,
+  ensureEntries,
+  leafPart,
+  plainLast,
+  readAcl,
+  unreadAcl,
+} from "../../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { checked, restate } from "../../../mapping/whole-objects.ts";
-import { ACL, type Binding, attachFilter, bindingsByFilter } from "../acl-binding.ts";
+import { ACL, attachFilter, bindingsByFilter } from "../acl-binding.ts";
 import { leafsOf, unknownLeaf } from "../values.ts";
 
 const LAST = 65_535;
@@ -20,94 +28,115 @@ const SIDES = ["source", "destination"] as const;
 /** The filters of these names have a fixed purpose. */
 const RESERVED = /^(?:system|capture)$/u;
 const ENTRY_LEAFS =
-  /^(?:sequence-id|description|action\/(?:(?:accept\/|drop\/)?log|collect-stats)|match\/(?:ipv[46]\/|transport\/)?(?:protocol|next-header|\w+-ip\/prefix|\w+-port\/.*))$/u;
+  /^(?:sequence-id|description|action\/(?:(?:accept\/|drop\/)?log|collect-stats)|match\/(?:ipv[46]\/|transport\/)?(?:protocol|next-header|icmp6?\/(?:type|code)|\w+-ip\/prefix|\w+-port\/.*))$/u;
 
 export const aclCapability: Capability<AclSpec> = {
   read({ root }) {
     const bindings = bindingsByFilter(root);
-    return IP_VERSIONS.flatMap((version) =>
-      [
+    const acls = IP_VERSIONS.flatMap((version) => {
+      const format = formatOf(root, version);
+      return [
         ...root.entries(`${ACL}/acl-filter`).filter(({ keys }) => keys[1] === version),
         ...root.entries(`${ACL}/${version}-filter`),
-      ].map((filter) => readFilter(filter, version, bindings.get(`${version} ${filter.key}`) ?? [])),
-    );
+      ].map((filter) => {
+        const obstacle = RESERVED.test(filter.key) ? "it is a system filter" : undefined;
+        return readAcl(format, filter, bindings.get(`${version} ${filter.key}`) ?? [], obstacle);
+      });
+    });
+    return [...acls, ...otherFilters(root)];
   },
-  ensure({ root, spec }) {
+  ensure(request) {
+    const { root, spec } = request;
     const { name, version } = spec;
-    const acl = root.at(ACL).for("name");
-    const filter = acl.supports("acl-filter") ? acl.at("acl-filter", name, version) : acl.at(`${version}-filter`, name);
     if (RESERVED.test(name)) root.refuse("InvalidArgument", "name", `SR Linux reserves ${name}; choose another name`);
-    setEntries(filter.create().for("entries"), spec);
-    attachFilter(root.for("attach"), filter.for("attach"), spec);
+    ensureEntries(request, formatOf(root, version), filterEntry(root, spec));
+    attachFilter(root.for("attach"), filterEntry(root, spec).for("attach"), spec);
   },
-  delete: ownedNodesOnly,
-  notes: { otherwise: "deny is entry 65535", attach: "to a subinterface; PORT means PORT.0" },
+  delete: ({ root, spec }) => [filterEntry(root, spec)],
+  notes: { entries: "no name", otherwise: "deny is entry 65535", attach: "to a subinterface; PORT means PORT.0" },
 };
 
-function readFilter(filter: ConfigNode, version: IpVersion, bindings: readonly Binding[]): Found<AclSpec> | Unread {
-  const nodes = [filter, ...bindings.map(({ node }) => node)];
-  const spec: AclSpec = { name: filter.key, version, entries: [] };
-  const unread = (reason: string): Unread => ({ name: aclKind.identify(spec).name, nodes, reason });
-  if (RESERVED.test(filter.key)) return unread("it is a system filter");
-  for (const node of listedEntries(filter)) {
-    const entry = readEntry(node, version);
-    if (typeof entry === "string") return unread(`entry ${node.key} ${entry}`);
-    spec.entries.push(entry);
-  }
-  if (spec.entries.length === 0) return unread("it has no entries");
-  const attach = bindings.map((each) => ({
-    interface: each.subinterface.replace(/\.0$/u, ""),
-    direction: each.direction,
-  }));
-  return checked(aclKind, { ...spec, otherwise: otherwiseOf(filter), ...(attach.length > 0 && { attach }) }, nodes);
+function filterEntry(root: ConfigNode, { name, version }: AclSpec): ConfigNode {
+  const acl = root.at(ACL).for("name");
+  return acl.supports("acl-filter") ? acl.at("acl-filter", name, version) : acl.at(`${version}-filter`, name);
 }
 
-function sortedEntries(filter: ConfigNode): ConfigNode[] {
-  return filter.entries("entry").sort((a, b) => Number(a.key) - Number(b.key));
+/** MAC filters, and the filters without a name that older releases have for the control plane and for captures. */
+function otherFilters(root: ConfigNode): Unread[] {
+  const named = [
+    ...root.entries(`${ACL}/acl-filter`).filter(({ keys }) => !IP_VERSIONS.some((version) => version === keys[1])),
+    ...root.entries(`${ACL}/mac-filter`),
+  ].map((filter) => unreadAcl(filter, `${filter.key} (${filter.keys[1] ?? "mac"})`, "it is no IPv4 or IPv6 ACL"));
+  const fixed = ["cpm-filter", "system-filter", "capture-filter"].flatMap((purpose) =>
+    root
+      .at(`${ACL}/${purpose}`)
+      .children()
+      .filter((filter) => filter.entries("entry").length > 0)
+      .map((filter) => unreadAcl(filter, `${purpose} (${filter.name})`, `it is the device's ${purpose}`)),
+  );
+  return [...named, ...fixed];
 }
 
-function dropsAll(entry: ConfigNode | undefined): boolean {
-  return entry?.exists("action/drop") === true && leafsOf(entry.at("match")).length === 0;
+/** Paths below an entry. Older releases have the conditions directly in `match`, and `log` in each action. */
+interface Paths {
+  readonly ip: string;
+  readonly transport: string;
+  readonly icmp: string;
+  log(action: string): string;
 }
 
-function otherwiseOf(filter: ConfigNode): "deny" | "permit" {
-  return dropsAll(sortedEntries(filter).at(-1)) ? "deny" : "permit";
-}
-
-/** Without the entry that stands for `otherwise`. */
-function listedEntries(filter: ConfigNode): ConfigNode[] {
-  const entries = sortedEntries(filter);
-  const last = filter.at("entry", LAST);
-  const isPlain = leafsOf(last).every(([path, value]) => path === "sequence-id" || value === "false");
-  return entries.length > 1 && dropsAll(last) && isPlain ? entries.slice(0, -1) : entries;
-}
-
-/** Older releases have the conditions directly in `match`, and `log` in each action. */
-function partsOf(
-  entry: ConfigNode,
-  version: IpVersion,
-  action: string,
-): Record<"ip" | "transport" | "log", ConfigNode> {
+function formatOf(root: ConfigNode, version: IpVersion): AclFormat {
+  const entry = filterEntry(root, { name: "any", version, entries: [] }).at("entry", LAST);
+  const first = (newer: string, older: string): string => (entry.supports(newer) ? newer : older);
+  const ip = first(`match/${version}`, "match");
+  const paths: Paths = {
+    ip,
+    transport: first("match/transport", "match"),
+    icmp: `${ip}/${version === "ipv4" ? "icmp" : "icmp6"}`,
+    log: (action) => first("action/log", `action/${action}/log`),
+  };
   return {
-    ip: entry.firstOf(`match/${version}`, "match"),
-    transport: entry.firstOf("match/transport", "match"),
-    log: entry.firstOf("action/log", `action/${action}/log`),
+    version,
+    list: "entry",
+    max: LAST - 1,
+    icmpType: `${paths.icmp}/type`,
+    read(node) {
+      const read = readEntry(node, paths);
+      return typeof read === "string" ? `entry ${node.key} ${read}` : read;
+    },
+    parts: entryParts(paths),
+    lastRule(stored) {
+      if (!endsInDeny(stored)) return { otherwise: "permit" };
+      return { otherwise: "deny", last: stored.at(-1)?.sequence === LAST ? plainLast(stored) : undefined };
+    },
+    lastEntry({ spec: { entries, otherwise } }, { last }) {
+      if (otherwise === "permit") return undefined;
+      const isTaken = entries.some(({ sequence = 0 }) => sequence >= LAST);
+      if (isTaken && !endsInDeny(entries))
+        root.refuse("InvalidArgument", "entries", "otherwise: deny needs the sequence number 65535; use a lower one");
+      return isTaken || (endsInDeny(entries) && last === undefined) ? undefined : { action: "deny", sequence: LAST };
+    },
   };
 }
 
+function endsInDeny(entries: readonly AclEntry[]): boolean {
+  return entries.slice(-1).some((last) => last.action === "deny" && matchesAll(last));
+}
+
 /** The entry, or why the kind cannot express it. */
-function readEntry(entry: ConfigNode, version: IpVersion): AclEntry | string {
+function readEntry(entry: ConfigNode, paths: Paths): AclEntry | string {
   const extra = unknownLeaf(entry, ENTRY_LEAFS);
   if (extra !== undefined) return `has ${extra}`;
   const action = ["accept", "drop"].find((each) => entry.exists(`action/${each}`));
   if (action === undefined) return "neither accepts nor drops";
-  const { ip, transport, log } = partsOf(entry, version, action);
+  const ip = entry.at(paths.ip);
   const protocol = ip.numeric("protocol|next-header");
-  const ports = SIDES.map((side) => transport.at(`${side}-port`));
+  const ports = SIDES.map((side) => entry.at(`${paths.transport}/${side}-port`));
   if (ports.some((each) => leafsOf(each).length > 0 && readPorts(each) === undefined)) return "has an open port range";
   const [sourcePort, destinationPort] = ports.map(readPorts);
+  const codes = entry.entries(`${paths.icmp}/code`).map(({ key }) => Number(key));
+  if (codes.length > 1) return "matches several ICMP codes";
   return {
-    sequence: Number(entry.key),
     description: entry.value("description"),
     action: action === "accept" ? "permit" : "deny",
     protocol: protocol === undefined ? undefined : ipProtocol(protocol),
@@ -115,7 +144,9 @@ function readEntry(entry: ConfigNode, version: IpVersion): AclEntry | string {
     sourcePort,
     destination: ip.value("destination-ip/prefix"),
     destinationPort,
-    log: log.value("") === "true" ? true : undefined,
+    icmpType: entry.numeric(`${paths.icmp}/type`),
+    icmpCode: codes[0],
+    log: entry.value(paths.log(action)) === "true" ? true : undefined,
   };
 }
 
@@ -126,49 +157,41 @@ function readPorts(ports: ConfigNode): Ports | undefined {
   return from === undefined || to === undefined ? undefined : portsOf(from, to);
 }
 
-function meaning(entry: AclEntry | string | undefined): string {
-  if (typeof entry !== "object") return "";
-  const { action, protocol, source, sourcePort, destination, destinationPort, description, log = false } = entry;
-  return JSON.stringify([action, protocol, source, sourcePort, destination, destinationPort, description, log]);
-}
-
-function setEntries(filter: ConfigNode, { entries, version, otherwise }: AclSpec): void {
-  filter.at("entry").only();
-  const listed = listedEntries(filter);
-  const isSame =
-    listed.length === entries.length &&
-    listed.every((each, index) => meaning(readEntry(each, version)) === meaning(entries[index]));
-  const numbers = entries.map(
-    ({ sequence }, index) => sequence ?? (isSame ? Number(listed[index]?.key) : 10 * (index + 1)),
-  );
-  for (const [index, entry] of entries.entries()) setEntry(filter.at("entry", numbers[index] ?? 0), version, entry);
-  if (otherwise === "permit") return;
-  const last = entries.at(-1);
-  const endsInDeny = last?.action === "deny" && (last.protocol ?? last.source ?? last.destination) === undefined;
-  if (!numbers.includes(LAST)) {
-    if (!endsInDeny || dropsAll(filter.at("entry", LAST)))
-      setEntry(filter.for("otherwise").at("entry", LAST), version, { action: "deny" });
-  } else if (!endsInDeny)
-    filter.refuse("InvalidArgument", "entries", "otherwise: deny needs the sequence number 65535; use a lower one");
-}
-
-function setEntry(node: ConfigNode, version: IpVersion, entry: AclEntry): void {
-  const action = entry.action === "permit" ? "accept" : "drop";
-  node.create().at(`action/${action}`).create();
-  if (meaning(readEntry(node, version)) === meaning(entry)) {
-    restate(node);
-    return;
-  }
-  const { ip, transport, log } = partsOf(node, version, action);
-  node.set("description", entry.description);
-  if (entry.log === true) log.set("", true);
-  ip.set("protocol|next-header", entry.protocol === "icmpv6" ? "icmp6" : entry.protocol);
-  for (const side of SIDES) {
-    ip.set(`${side}-ip/prefix`, entry[side]);
-    const ports = entry[`${side}Port`];
-    if (ports === undefined) continue;
-    const { from, to } = portRange(ports);
-    const leafs = from === to ? { operator: "eq", value: from } : { "range/start": from, "range/end": to };
-    for (const [path, value] of Object.entries(leafs)) transport.set(`${side}-port/${path}`, value);
-  }
+function entryParts(paths: Paths): EntryPart[] {
+  return [
+    {
+      fields: [],
+      nodes: /^action\/(?:accept|drop)$/u,
+      write(node, { action }) {
+        node.at(action === "permit" ? "action/accept" : "action/drop").create();
+      },
+    },
+    {
+      fields: ["action", "log"],
+      nodes: /\/log$/u,
+      write(node, { action, log }) {
+        if (log === true) node.set(paths.log(action === "permit" ? "accept" : "drop"), true);
+      },
+    },
+    leafPart("description", "description"),
+    leafPart("protocol", `${paths.ip}/protocol|next-header`, (protocol) =>
+      protocol === "icmpv6" ? "icmp6" : protocol,
+    ),
+    leafPart("icmpType", `${paths.icmp}/type`),
+    leafPart("icmpCode", `${paths.icmp}/code`),
+    ...SIDES.flatMap((side): EntryPart[] => [
+      leafPart(side, `${paths.ip}/${side}-ip/prefix`),
+      {
+        fields: [`${side}Port`],
+        nodes: new RegExp(`/${side}-port/`, "u"),
+        write(node, entry) {
+          const ports = entry[`${side}Port`];
+          if (ports === undefined) return;
+          const { from, to } = portRange(ports);
+          const leafs = from === to ? { operator: "eq", value: from } : { "range/start": from, "range/end": to };
+          for (const [path, value] of Object.entries(leafs)) node.set(`${paths.transport}/${side}-port/${path}`, value);
+        },
+      },
+    ]),
+  ];
 }

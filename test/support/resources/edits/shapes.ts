@@ -112,6 +112,7 @@ export function shapeOf(kind: string, names: Names, lacks: readonly string[] = [
             { action: "deny", source: "198.18.0.0/24" },
             { action: "permit", protocol: 47, destination: "198.18.1.1/32" },
             { action: "deny", source: "2001:db8:71::/48" },
+            { action: "permit", protocol: "icmp", icmpType: 3, icmpCode: 4 },
           ],
           fields: {
             action: ["permit", "deny"],

@@ -73,7 +73,7 @@ export class NativeNode {
     for (const child of this.children) {
       const path = prefix + child.name;
       if (known.test(path)) continue;
-      if (child.#children.size === 0) throw new Error(`the route evaluator does not know ${path}`);
+      if (child.#children.size === 0) throw new Error(`the evaluator does not know ${path}`);
       child.expectOnly(known, `${path}/`);
     }
     return this;
