@@ -20,7 +20,7 @@ import { vrfCapability } from "./kinds/vrf.ts";
 
 export const openconfig: ModelFamily = {
   name: "openconfig",
-  version: 3,
+  version: 4,
   recognises: ({ module }) => /^openconfig-(interfaces|network-instance|system|vlan)$/u.test(module),
   kinds: {
     VRF: vrfCapability,
