@@ -141,7 +141,9 @@ function referenceEdges(
   for (const [thing, made] of makers) {
     inOrder(made, pointers.get(thing));
     // What moves elsewhere while something points at it has to be there before it goes here.
-    if (removers.has(thing) && reader.isPointedAt(thing)) inOrder(made, removers.get(thing));
+    const removing = (removers.get(thing) ?? []).flatMap((index) => operations[index] ?? []);
+    if (removing.length > 0 && reader.isPointedAt(thing) && !reader.outlasts(thing, removing))
+      inOrder(made, removers.get(thing));
   }
   for (const [thing, released] of indexOf(references, ({ releases }) => releases))
     inOrder(released, removers.get(thing));

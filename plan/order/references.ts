@@ -2,11 +2,12 @@
  * Which operations are about the same thing under two names: a leafref and the leaf it points at (RFC 7950, 9.9), an instance-identifier and
  * the node it names (9.13), and plain strings that a profile declares to be references although the schema does not say so.
  */
-import { getOrCreate } from "../../model/grouped.ts";
-import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import { getOrCreate, grouped } from "../../model/grouped.ts";
+import { type InstancePath, formatInstancePath, isWithin } from "../../model/path.ts";
 import { type DataNode, type DataTree, type ParentNode, NO_CHILDREN, hasChildren, pathText } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
-import { leafInstances } from "./leaf-instances.ts";
+import { nodeAtSchemaPath } from "../../model/yang/tree/schema-path.ts";
+import { type LeafInstance, leafInstances } from "./leaf-instances.ts";
 import { type Operation, impliedDeletes, operationPath } from "../operation.ts";
 import { schemaAlong } from "../schema-along.ts";
 import { SchemaReferences, type SoftReference, type ValueSchema } from "./schema-references.ts";
@@ -35,6 +36,7 @@ export class ReferenceReader {
   readonly #references: SchemaReferences;
   /** By schema path of the target. */
   readonly #pointedAt = new Map<string, ReadonlySet<string>>();
+  readonly #holders = new Map<string, ReadonlyMap<string, readonly LeafInstance[]>>();
 
   /** Needs the tree that the operations are made for: what they do not touch refers to things as well. */
   constructor(observed: DataTree, softReferences?: readonly SoftReference[]) {
@@ -84,6 +86,22 @@ export class ReferenceReader {
       );
     });
     return found.has(thing);
+  }
+
+  /**
+   * Whether the thing exists throughout these operations, as a name that several entries share and one of them keeps.
+   * False for the target of a leafref, whose predicates may select one of those entries.
+   */
+  outlasts(thing: string, removers: readonly Operation[]): boolean {
+    const target = thing.slice(0, thing.indexOf(" "));
+    const leaf = nodeAtSchemaPath(this.#observed.schema, target);
+    if (leaf?.kind !== "leaf" || removers.some(({ op }) => op !== "delete")) return false;
+    if (this.#references.to(target).some(({ soft }) => !soft.includes(target))) return false;
+    const holders = getOrCreate(this.#holders, target, () =>
+      grouped([...leafInstances(this.#observed, leaf)], ({ text }) => nameOf(target, text)),
+    );
+    const deleted = new Set(removers.map(operationPath));
+    return holders.get(thing)?.some(({ path }) => !isWithin(formatInstancePath(path), deleted)) === true;
   }
 
   #default(path: InstancePath, value: Value | undefined, side: Side): void {

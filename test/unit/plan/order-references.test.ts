@@ -225,3 +225,15 @@ it("costs the sum, not the product, of those that make one value and those that 
   // Eight times the operations; their product would show as 64.
   expectGrowth({ work: order, sizes: [250, 2000], below: 30 });
 });
+
+it("case 311: entries that share a name are deleted first, unless none of them stays", () => {
+  const soft = [{ from: "/net/interface/label", to: "/net/attachment/vrf" }];
+  const net = (...attached: string[]): object => ({
+    vrf: [{ name: "v" }],
+    interface: ["a", "b", "c"].map((name) => ({ name, label: "v" })),
+    attachment: attached.map((name) => ({ vrf: "v", interface: name })),
+  });
+  const verbs = (from: object, to: object): unknown => steps(from, to, soft).map((each) => each.split(" ")[0]);
+  expect(verbs(net("a", "b"), net("a", "c"))).toEqual(["delete", "create"]);
+  expect(verbs(net("a", "b"), net("c"))).toEqual(["create", "delete", "delete"]);
+});

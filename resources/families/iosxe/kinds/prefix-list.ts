@@ -11,12 +11,14 @@ import {
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { numberEntries } from "../../../mapping/entry-places.ts";
 import { native, plainPrefix } from "../native.ts";
+import { leavesOf } from "../values.ts";
 
 /** Newer releases have one list of all entries, keyed by name and number. Older ones nest the entries in their list. */
 const FLAT = "prefix-lists/prefixes";
 const NESTED = "prefix-list/prefixes";
 const UNNUMBERED = "prefix-lists/name-only-prefixes";
 const DESCRIPTION = "prefix-lists/prefix-list-description";
+const ALL_REPLACED = "the list is in use and no entry keeps its number";
 /** The path of an entry, in either form. */
 export const ENTRY_PATH = /\/prefix-lists?\/prefixes\[name=.*\](?:\/seq)?\[no='\d+'\]$/u;
 
@@ -75,6 +77,16 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
     const problem = refusal ?? duplicate;
     if (problem !== undefined) root.refuse("InvalidArgument", "entries", problem);
     if (warning !== undefined) root.warn("entries", warning);
+    if (before.size > 0 && places.every(({ key }) => !before.has(key)) && isInUse(root, spec.name)) {
+      // The plan creates the entries of a flat list first, and those of a nested one last.
+      if (list !== undefined) root.warn("entries", `${ALL_REPLACED}, so it is empty and matches every route meanwhile`);
+      else if (places.some(({ isSame }) => isSame))
+        root.refuse(
+          "InvalidArgument",
+          "entries",
+          `${ALL_REPLACED}, so old and new entries would be equal meanwhile; keep one number`,
+        );
+    }
     for (const { entry, key } of places) {
       const was = before.get(key);
       // A release with the flat list may still show the nested one.
@@ -90,6 +102,12 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
   delete: ({ root, spec }) =>
     [containerOf(root, listVersion(spec)).at(DESCRIPTION, spec.name)].filter((each) => each.exists()),
 };
+
+function isInUse(root: ConfigNode, name: string): boolean {
+  return [...native(root).entries("route-map"), ...native(root).entries("router/bgp")].some((node) =>
+    [...leavesOf(node)].some(([path, values]) => path.includes("prefix-list") && values.includes(name)),
+  );
+}
 
 /** The IPv6 lists of older releases have a container for each action. */
 function matchOf(node: ConfigNode, action: PrefixEntry["action"]): ConfigNode {

@@ -171,6 +171,18 @@ function iosxeLaws(newLab: () => ResourceLab): void {
     expect(lab.warnings).toEqual([expect.stringContaining("renumbered (30 to 5)")]);
   });
 
+  test("case 311: renumbering every entry of a list in use is refused, or warns that the list is empty meanwhile", async () => {
+    const lab = newLab();
+    await lab.put([list(hosts(1, 2)), policy([matchesList])]);
+    const renumbered = list(hosts(1, 2).map((each, index) => ({ ...each, sequence: index + 1 })));
+    if (lab.text().includes("prefix-lists"))
+      expect(await lab.refusals([renumbered])).toMatchObject([{ message: expect.stringContaining("keep one number") }]);
+    else {
+      await lab.put([renumbered]);
+      expect(lab.warnings.join()).toContain("matches every route meanwhile");
+    }
+  });
+
   test("case 333: an import that lacks the first entry breaks a policy only if the list is then empty", async () => {
     const lab = newLab();
     await lab.put([list(hosts(1, 2))]);
