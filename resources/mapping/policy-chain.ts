@@ -1,25 +1,22 @@
 /** A peer's chain of import or export policies during a put. */
 import type { ResourceRequest } from "../family.ts";
 import type { PeerPolicy, PeerSpec } from "../kinds/bgp.ts";
+import type { ConfigNode } from "./config-node.ts";
 
-export interface ChainEdit {
-  /** The other policies that stay in the chain. */
-  readonly kept: readonly string[];
-  readonly replaced: readonly string[];
-}
+type Request = ResourceRequest<PeerSpec>;
 
 /**
- * `chain` has the policies at the place where the spec's policy goes. It replaces the one that the previous document
- * named. Without `exclusive`, it replaces the others only where the device takes one policy.
+ * The policies of `chain` that stay beside that of the spec. It replaces the one that the previous document named.
+ * Without `exclusive`, it replaces the others only where the device takes one policy.
  */
-export function editChain(
-  { root, previous, exclusive }: ResourceRequest<PeerSpec>,
+export function keptPolicies(
+  { root, previous, exclusive }: Request,
   { direction, field, policy }: PeerPolicy,
   chain: readonly string[],
   takesSeveral: boolean,
-): ChainEdit {
-  const others = chain.filter((name) => name !== policy);
-  const kept = (exclusive ?? !takesSeveral) ? [] : others.filter((name) => name !== previous?.[field]);
+): string[] {
+  const kept =
+    (exclusive ?? !takesSeveral) ? [] : chain.filter((name) => name !== policy && name !== previous?.[field]);
   const remedy = "give exclusive: true to replace";
   if (kept.length > 0 && !takesSeveral)
     root.refuse("UnsupportedField", field, `the device takes one ${direction} policy; ${remedy} ${kept.join(", ")}`);
@@ -28,14 +25,29 @@ export function editChain(
     const outcome = "and the first policy that accepts or rejects a route decides";
     root.deviates(field, `the ${direction} chain is ${result.join(", ")}, ${outcome}; ${remedy} it`);
   }
-  return { kept, replaced: others.filter((name) => !kept.includes(name)) };
+  return kept;
+}
+
+/**
+ * Puts the policy into the leaf or leaf-list `list`, in place of the entries that are not `staying`. The rules for
+ * exclusive lists decide about those that reach an exclusive chain later.
+ */
+export function setChain(
+  request: Request,
+  { field, policy }: PeerPolicy,
+  list: ConfigNode,
+  staying: readonly string[],
+): void {
+  list.set("", policy, field);
+  if (request.exclusive === true) list.for(field).exclusive([""]);
+  else for (const entry of list.entries("")) if (entry.key !== policy && !staying.includes(entry.key)) entry.drop();
 }
 
 /** The chain that the peer inherits does what the spec asks, so the peer needs none of its own. */
-export function mayInherit(request: ResourceRequest<PeerSpec>, wanted: PeerPolicy, chain: readonly string[]): boolean {
+export function mayInherit(request: Request, wanted: PeerPolicy, chain: readonly string[]): boolean {
   const isReplaced = (name: string): boolean =>
     name !== wanted.policy && (request.exclusive === true || name === request.previous?.[wanted.field]);
   if (!chain.includes(wanted.policy) || chain.some(isReplaced)) return false;
-  editChain(request, wanted, chain, true);
+  keptPolicies(request, wanted, chain, true);
   return true;
 }

@@ -4,7 +4,7 @@ import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
-import { editChain } from "../../../mapping/policy-chain.ts";
+import { keptPolicies } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { IGNORED_MATCH, IGNORED_PREPEND, matchesOtherVersion, prepends } from "../kinds/routing-policy.ts";
 import { chooseInterface, interfaceWith, native } from "../native.ts";
@@ -154,7 +154,7 @@ function setFamily(neighbor: Neighbor, version: IpVersion, request: Request): vo
         field,
         `${policy} cannot filter ${version}: ${IGNORED_MATCH}; use a peer and a policy for each version`,
       );
-    editChain(request, wanted, [read(peer) ?? []].flat(), false);
+    keptPolicies(request, wanted, [read(peer) ?? []].flat(), false);
     if (!inherits(chain, read, policy)) peer.for(field).at("route-map", INOUT[direction]).set("route-map-name", policy);
   }
 }

@@ -12,7 +12,7 @@ import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import { peerRequest } from "../../../mapping/bgp-families.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
 import { guardName, needsGuard, warnOfExports, warnOfOpenEnd } from "../../../mapping/export-guard.ts";
-import { editChain, mayInherit } from "../../../mapping/policy-chain.ts";
+import { keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { ACCEPT_BGP, ensureGuard, foreignIn, rulesOf, userPolicies } from "../export-policies.ts";
 import {
@@ -196,15 +196,14 @@ function setPolicy(levels: Levels, wanted: PeerPolicy, request: ResourceRequest<
     for (const entry of chainOf(levels, direction)) if (entry.key === policy) entry.dependOn("");
     return chain;
   }
-  const { kept, replaced } = editChain(request, wanted, userPolicies(own, spec.vrf), true);
+  const kept = keptPolicies(request, wanted, userPolicies(own, spec.vrf), true);
   const isGuarded =
     direction === "export" && (own[0] === guardName(spec.vrf) || (kept.length === 0 && needsGuard(request)));
   const head = isGuarded ? [ensureGuard(root.for(field), spec.vrf)] : [];
   for (const guard of head) peer.setFirst(direction, guard);
-  peer.set(direction, policy);
   // The other policies that the mappings add would accept routes before a new one sees them.
-  const isHiding = (name: string): boolean => !own.includes(policy) && ![...head, ...kept].includes(name);
-  for (const entry of peer.entries(direction)) if (replaced.includes(entry.key) || isHiding(entry.key)) entry.drop();
+  const added = own.includes(policy) ? own.filter((name) => userPolicies([name], spec.vrf).length === 0) : [];
+  setChain(request, wanted, peer.at(direction), [...head, ...kept, ...added]);
   warnOfOpenEnd(request, wanted, rulesOf(root, [...kept, policy]));
   return [...head, ...kept, policy];
 }

@@ -17,7 +17,7 @@ import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import type { Scalar } from "../../../mapping/location.ts";
-import { type ChainEdit, editChain, mayInherit } from "../../../mapping/policy-chain.ts";
+import { keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { peerSubject } from "../../../status.ts";
 import {
   ACCEPT_ALL,
@@ -295,27 +295,21 @@ function mayInheritFamily({ root, global, levels: [, group] }: Session, version:
 function setPolicy(session: Session, versions: readonly IpVersion[], wanted: PeerPolicy, request: PeerRequest): void {
   const { direction, field, policy } = wanted;
   const [list, config] = [`${direction}-policy`, session.peer.for(field).at(POLICIES)];
-  const edits = versions.flatMap((version) => attach(session, version, wanted, request) ?? []);
-  if (!repeatsAtNeighbor(session, direction) || edits.some((each) => each.config.text === config.text)) return;
+  const holders = versions.flatMap((version) => attach(session, version, wanted, request) ?? []);
+  if (!repeatsAtNeighbor(session, direction) || holders.some((each) => each.text === config.text)) return;
   const isAttached = versions.every((version) => filterOf(session, version, direction).policies.includes(policy));
   if (isAttached && !holds(config, list, policy)) return;
-  config.set(list, policy);
-  const isReplaced = ({ key }: ConfigNode): boolean => edits.some(({ replaced }) => replaced.includes(key));
-  for (const entry of config.entries(list).filter(isReplaced)) entry.drop();
+  const staying = valuesAt(config, list).filter((name) => name !== request.previous?.[field]);
+  setChain(request, wanted, config.at(list), staying);
 }
 
-interface Attachment extends ChainEdit {
-  /** The `apply-policy/config` that has the policy. */
-  readonly config: ConfigNode;
-}
-
-/** Undefined if the peer inherits the policy. */
+/** Gives the `apply-policy/config` that has the policy, unless the peer inherits it. */
 function attach(
   session: Session,
   version: IpVersion,
   wanted: PeerPolicy,
   request: PeerRequest,
-): Attachment | undefined {
+): ConfigNode | undefined {
   const { direction, field, policy } = wanted;
   const [peer, list] = [session.peer.for(field), `${direction}-policy`];
   const [holder, { policies }] = [chainHolder(session, version, direction), filterOf(session, version, direction)];
@@ -333,11 +327,9 @@ function attach(
   // IOS-XR and NX-OS, which have no default policies, take one policy.
   const takesSeveral = config.supports(`default-${list}`) || isAttached;
   const chain = valuesAt(config, list).filter((name) => name !== ACCEPT_ALL);
-  const edit = editChain(request, wanted, chain, takesSeveral);
-  config.set(list, policy, field);
-  for (const entry of config.entries(list))
-    if (edit.replaced.includes(entry.key) || (entry.key === ACCEPT_ALL && !isAttached)) entry.drop();
-  return { ...edit, config };
+  const kept = keptPolicies(request, wanted, chain, takesSeveral);
+  setChain(request, wanted, config.at(list), isAttached ? [...kept, ACCEPT_ALL] : kept);
+  return config;
 }
 
 /** EOS reads the policies of the family. A family that resources do not manage would inherit those of the neighbor. */

@@ -17,7 +17,7 @@ import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { guardName, needsGuard, warnOfExports, warnOfOpenEnd } from "../../../mapping/export-guard.ts";
 import type { Scalar } from "../../../mapping/location.ts";
-import { editChain, mayInherit } from "../../../mapping/policy-chain.ts";
+import { keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { ACCEPT_ALL, ensureGuard, exportRoutes, foreignIn, isOpen, rulesOf, takesGuard } from "../export-policies.ts";
 import {
@@ -86,7 +86,7 @@ function setPolicy(
   const isInherited = owner.path[peer.path.length - 1]?.name !== peer.name;
   if (isInherited && request.existing !== undefined && mayInherit(request, wanted, policies)) return chain;
   const holder = isInherited ? peer : owner;
-  const { kept } = editChain(request, wanted, isInherited ? [] : policies, holder.value(list) === undefined);
+  const kept = keptPolicies(request, wanted, isInherited ? [] : policies, holder.value(list) === undefined);
   const isGuarded =
     direction === "export" &&
     ((!isInherited && chain[0] === guardName(vrf)) ||
@@ -98,8 +98,7 @@ function setPolicy(
   const head = isGuarded ? [ensureGuard(root.for(field), vrf)] : [];
   const result = [...head, ...kept, policy];
   for (const guard of head) holder.for(field).setFirst(list, guard);
-  holder.set(list, policy, field);
-  for (const entry of holder.entries(list)) if (!result.includes(entry.key)) entry.drop();
+  setChain(request, wanted, holder.at(list), result);
   if (acceptsByDefault(levels, request.spec.peerAs, direction))
     warnOfOpenEnd(request, wanted, rulesOf(root, [...kept, policy]));
   return result;

@@ -4,6 +4,9 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { itemsOf } from "../../../../codec/items.ts";
 import type { Schema } from "../../../../model/schema.ts";
 import { withoutPauses } from "../../../../model/steps.ts";
+import { ConfigChange } from "../../../../resources/effects/config-change.ts";
+import { findEffects } from "../../../../resources/effects/find-effects.ts";
+import { familyOf } from "../../../../resources/families.ts";
 import { evaluateRule, judgeDevice } from "../../../../services/compliance/evaluate-rule.ts";
 import { ruleAnswer } from "../../../../services/compliance/rule-answer.ts";
 import { readServiceDocuments } from "../../../../services/documents/documents.ts";
@@ -208,6 +211,8 @@ export function bgpLaws(set: FamilyCase): void {
       expect(warnings.includes(`the ${direction} chain is one, two`)).toBe(!takesOne);
       await put(appended, named("two", { exclusive: true }));
       expect(appended.text()).toBe(lab.text());
+      await appended.put([resource("BGPPeer", "other", { ...peer, [`${direction}Policy`]: "one" })]);
+      expect(appended.status("peer")).toBe("inconsistent");
 
       const refusals = await added.refusals([named("two", { exclusive: false })]);
       expect(refusals.map(({ code }) => code)).toEqual(takesOne ? ["UnsupportedField"] : []);
@@ -247,6 +252,22 @@ export function bgpLaws(set: FamilyCase): void {
         const statements = [{ name: "10", match: { protocol: "bgp" }, action: "accept" }];
         await put(lab, resource("RoutingPolicy", "narrow", { name: "narrow", statements }));
         expect(await put(lab, session({ exportPolicy: "narrow" }))).toBe("");
+      });
+
+      test("case 310: the plan says when an edit of a policy lets other protocols through", async () => {
+        const lab = await unguarded();
+        const limited = (protocol: string): object =>
+          resource("RoutingPolicy", "own", {
+            name: "own",
+            statements: [{ name: "10", match: { protocol }, action: "accept" }],
+          });
+        await put(lab, limited("bgp"), session({ exportPolicy: "own" }, { exclusive: true }));
+        const before = lab.tree();
+        await put(lab, limited("static"));
+        const effects = findEffects(new ConfigChange(familyOf([...schema.roots.values()])!, before, lab.tree()));
+        expect(effects.map(({ message }) => message)).toContain(
+          "peer 192.0.2.1 may advertise static routes that BGP does not redistribute",
+        );
       });
 
       test("case 310: the guard goes before the policy of a peer that an earlier release created", async () => {
