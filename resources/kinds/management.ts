@@ -2,6 +2,7 @@
 import { z } from "zod";
 import { integer, listOf, name, secret, text } from "./fields.ts";
 import { type Kind, named } from "./kind.ts";
+import { withoutUnitZero } from "./routing.ts";
 
 const user = z.strictObject({
   name,
@@ -47,13 +48,18 @@ const EMPTY = "expected at least one field";
 
 export const userKind: Kind<UserSpec> = {
   schema: user,
-  lists: { name: { isWatched: true }, sshKeys: { isWatched: true } },
+  lists: { name: { isWatched: true }, sshKeys: { isWatched: true, carries: true } },
   identify: (spec) => named(spec.name),
 };
 export const snmpKind: Kind<SnmpSpec> = {
   schema: snmp.refine(hasField, EMPTY),
-  lists: { communities: { key: ["name"], isWatched: true } },
+  lists: { communities: { key: ["name"], isWatched: true, carries: true } },
   identify: () => named(""),
 };
-export const lldpKind: Kind<LldpSpec> = { schema: lldp, lists: { disabledInterfaces: {} }, identify: () => named("") };
+export const lldpKind: Kind<LldpSpec> = {
+  schema: lldp,
+  lists: { disabledInterfaces: {} },
+  normal: (spec) => ({ ...spec, disabledInterfaces: spec.disabledInterfaces?.map(withoutUnitZero) }),
+  identify: () => named(""),
+};
 export const bannerKind: Kind<BannerSpec> = { schema: banner.refine(hasField, EMPTY), identify: () => named("") };

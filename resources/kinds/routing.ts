@@ -17,7 +17,7 @@ const route = z.strictObject({
   nextHops: listOf(nextHop, (hop) => `${hop.address ?? ""} ${hop.interface ?? ""}`)
     .min(1)
     .optional()
-    .describe("List of { address, interface }. They replace the route's other next hops."),
+    .describe("List of { address, interface }. They replace the route's other next hops, unless exclusive is false."),
   discard: z.literal(true).optional().describe("true drops the traffic, in place of nextHops."),
   preference: integer(1, 255).optional().describe("Administrative distance."),
   description,
@@ -45,9 +45,20 @@ const ospf = z.strictObject({
 
 export type RouteSpec = z.output<typeof route>;
 export type OspfSpec = z.output<typeof ospf>;
+export type NextHop = z.output<typeof nextHop>;
+export type OspfInterface = z.output<typeof ospfInterface>;
+
+/** `PORT.0` is the port itself. An address stays as it is. */
+export function withoutUnitZero(name: string): string {
+  return name.replace(/((?:^| )[A-Za-z][^. ]*)\.0$/u, "$1");
+}
 
 export const routeKind: Kind<RouteSpec> = {
-  lists: { nextHops: { key: ["address", "interface"], isWatched: true, carries: true } },
+  lists: { nextHops: { key: ["address", "interface"], isWatched: true } },
+  normal: (spec) => ({
+    ...spec,
+    nextHops: spec.nextHops?.map((hop) => ({ ...hop, interface: hop.interface && withoutUnitZero(hop.interface) })),
+  }),
   schema: route
     .refine((spec) => (spec.nextHops === undefined) !== (spec.discard === undefined), {
       path: ["nextHops"],
@@ -70,5 +81,12 @@ export const ospfKind: Kind<OspfSpec> = {
     { path: ["areas"], error: "an interface is in two areas" },
   ),
   lists: { areas: { key: ["id"], onlyAdds: true, isGroup: true }, "areas.interfaces": { key: ["name"] } },
+  normal: (spec) => ({
+    ...spec,
+    areas: spec.areas.map(({ id, interfaces }) => ({
+      id,
+      interfaces: interfaces.map((each) => ({ ...each, name: withoutUnitZero(each.name) })),
+    })),
+  }),
   identify: (spec) => named("", spec.vrf),
 };

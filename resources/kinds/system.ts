@@ -40,6 +40,7 @@ const syslog = z.strictObject({
 export type NtpSpec = z.output<typeof ntp>;
 export type DnsSpec = z.output<typeof dns>;
 export type SyslogSpec = z.output<typeof syslog>;
+export type Severity = NonNullable<SyslogSpec["severity"]>;
 
 const identify = (spec: { readonly vrf?: string | undefined }): StatusSubject => named("", spec.vrf);
 

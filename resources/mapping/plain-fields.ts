@@ -10,10 +10,11 @@ type Table = Readonly<Record<string, PlainField<unknown, never>>>;
 
 export interface PlainFields<Rows extends Table> {
   read(node: ConfigNode): { [Field in keyof Rows]: ReturnType<Rows[Field]["read"]> };
-  /** Leaves undefined fields alone. */
+  /** Leaves undefined fields alone. For an item of a list, errors are reported on `list`. */
   write(
     node: ConfigNode,
     spec: { readonly [Field in keyof Rows]?: Parameters<Rows[Field]["write"]>[1] | undefined },
+    list?: string,
   ): void;
 }
 
@@ -23,8 +24,9 @@ export function plainFields<Rows extends Table>(rows: Rows): PlainFields<Rows> {
   return {
     read: (node) =>
       Object.fromEntries(all.map(([field, row]) => [field, row.read(node)])) as ReturnType<PlainFields<Rows>["read"]>,
-    write(node, spec) {
-      for (const [field, row] of all) if (spec[field] !== undefined) row.write(node, spec[field] as never, field);
+    write(node, spec, list) {
+      for (const [field, row] of all)
+        if (spec[field] !== undefined) row.write(node, spec[field] as never, list ?? field);
     },
   };
 }

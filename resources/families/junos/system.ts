@@ -1,8 +1,10 @@
+import type { Unread } from "../../family.ts";
 import { type Kind, named } from "../../kinds/kind.ts";
 import { plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import type { StatusSubject } from "../../status.ts";
 import { INSTANCE, routingInstance } from "./network.ts";
-import { type Read, described, keysOf } from "./reading.ts";
+import { type Read, described, inGroups, inheritedFrom, keysOf } from "./reading.ts";
 import type { EntryFilter } from "../../../model/exclusive-list.ts";
 
 export const SYSTEM = "configuration/system";
@@ -43,3 +45,37 @@ export function createInVrf(root: ConfigNode, entry: ConfigNode, vrf: string | u
 }
 
 export const LOGIN = "configuration/system/login";
+
+/** The entries that a list gets only from applied groups. */
+export function onlyInGroups(
+  root: ConfigNode,
+  [parent, list]: readonly [parent: ConfigNode, list: string],
+  subjectOf: (entry: ConfigNode) => StatusSubject = (entry) => named(entry.key, vrfOf(entry)),
+): Unread[] {
+  return inGroups(root, parent)
+    .flatMap((each) => each.entries(list))
+    .filter(({ key }) => !key.startsWith("<") && !parent.at(list, key).exists())
+    .map((entry) => ({ ...subjectOf(entry), nodes: [entry], reason: "it is configured in a group (apply-groups)" }));
+}
+
+/** For an object whose fields are leafs of `parent`. A field that only a group sets is unknown. */
+export function withGroupLeafs<Spec>(
+  root: ConfigNode,
+  [parent, leafs]: readonly [parent: ConfigNode, leafs: Readonly<Record<string, string>>],
+  objects: readonly Read<Spec>[],
+): readonly Read<Spec>[] {
+  const inherited = Object.entries(leafs).flatMap(([field, leaf]) => {
+    const reason = parent.exists(leaf) ? undefined : inheritedFrom(root, parent, [leaf]);
+    return reason === undefined ? [] : [[field, reason] as const];
+  });
+  if (inherited[0] === undefined) return objects;
+  if (objects.length === 0)
+    return [
+      {
+        name: "",
+        nodes: inGroups(root, parent).flatMap((each) => Object.values(leafs).map((leaf) => each.at(leaf))),
+        reason: inherited[0][1],
+      },
+    ];
+  return objects.map((each) => ("spec" in each ? { ...each, unreadFields: Object.fromEntries(inherited) } : each));
+}

@@ -16,8 +16,7 @@ export function allProtocols(
   );
 }
 
-/** The model names a single instance DEFAULT; EOS names it after the protocol. A service keeps the name that it created. */
+/** The model names a single instance DEFAULT; EOS names it after the protocol. */
 export function staticName(root: ConfigNode, instance: ConfigNode): string {
-  const isNamedStatic = isEos(root) || instance.at("protocols/protocol", "STATIC", "STATIC").wasOwn();
-  return protocolsIn(instance, "STATIC")[0]?.keys[1] ?? (isNamedStatic ? "STATIC" : "DEFAULT");
+  return protocolsIn(instance, "STATIC")[0]?.keys[1] ?? (isEos(root) ? "STATIC" : "DEFAULT");
 }

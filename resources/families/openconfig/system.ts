@@ -15,7 +15,7 @@ export const notes = { vrf: "needs a network-instance leaf" };
 export function serverEntry(parent: ConfigNode, list: string, key: string, address: string): ConfigNode {
   return ownedEntry(parent.for(parent.supports(list) ? "servers" : ""), list, {
     [key]: addressKey(parent, list, address),
-  });
+  }).item();
 }
 
 /** In the resource's VRF. A server without a network instance is in that of its parent. */
@@ -53,8 +53,4 @@ export function setSource(parent: ConfigNode, path: string, address: string | un
 export function setVrf(root: ConfigNode, parent: ConfigNode, vrf: string | undefined): void {
   parent.set(INSTANCE, vrf, "vrf");
   if (vrf !== undefined) requireVrf(root, vrf);
-}
-
-export function nonBlank(text: string | undefined): string | undefined {
-  return text?.trimEnd() === "" ? undefined : text?.trimEnd();
 }

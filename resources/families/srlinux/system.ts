@@ -13,11 +13,11 @@ export function client(root: ConfigNode, name: string, vrf: string | undefined):
   const config = root.at(`${SYSTEM}/${name}`);
   const instance = networkInstance(root, vrf).key;
   const present = config.value("network-instance") ?? instance;
-  if (present !== instance)
-    root.refuse(
-      "InvalidArgument",
-      "vrf",
-      `${name} runs in network instance ${present}; set vrf: ${present}, or move it first`,
-    );
-  return config.share("network-instance", instance);
+  if (present === instance) return config.share("network-instance", instance);
+  root.refuse(
+    "InvalidArgument",
+    "vrf",
+    `${name} runs in network instance ${present}; set vrf: ${present}, or move it first`,
+  );
+  return config;
 }

@@ -15,7 +15,7 @@ export const dnsCapability: Capability<DnsSpec> = {
   ensure({ root, spec }) {
     const resolver = root.at(RESOLVER);
     for (const { address } of spec.servers) serverEntry(resolver, "udp-and-tcp/address", address);
-    for (const domain of spec.searchDomains) resolver.set("search", domain, "searchDomains");
+    for (const domain of spec.searchDomains) resolver.for("searchDomains").item("search", domain).set("search", domain);
   },
   exclusive({ root }, field) {
     root.at(RESOLVER).exclusive([field === "servers" ? "server" : "search"]);

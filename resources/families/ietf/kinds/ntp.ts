@@ -1,6 +1,7 @@
 import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
 import { type NtpSpec, ntpKind } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { commonSource, sourceInterface } from "../interface.ts";
 import { unsupported, serverEntry } from "../system.ts";
@@ -16,18 +17,29 @@ export const ntpCapability: Capability<NtpSpec> = {
       : root
           .entries(`${SYSTEM_NTP}/server`)
           .filter((each) => (each.value("association-type") ?? "server") === "server");
-    if (entries.length === 0) return [];
+    const read = new Set(entries.map(({ text }) => text));
+    const unread = [...root.entries(ASSOCIATIONS), ...root.entries(`${SYSTEM_NTP}/server`)]
+      .filter(({ text }) => !read.has(text))
+      .map((each) => {
+        const type = each.keys[1]?.replace(/^.*uc-/u, "") ?? each.value("association-type") ?? "server of ietf-system";
+        return unreadServer(each, each.value("udp/address") ?? each.key, undefined, `it is a ${type}`);
+      });
+    if (entries.length === 0) return unread;
     const servers = entries.map((each) => ({
       address: isNew ? each.key : (each.value("udp/address") ?? ""),
       prefer: each.value("prefer") === "true",
     }));
     const problem = !isNew && root.value(`${SYSTEM_NTP}/enabled`) === "false" ? "NTP is disabled" : undefined;
     const nodes = [root.at(isNew ? "ietf-ntp:ntp" : SYSTEM_NTP)];
-    return [checked(ntpKind, { servers, sourceAddress: commonSource(root, entries, "source") }, nodes, problem)];
+    return [
+      checked(ntpKind, { servers, sourceAddress: commonSource(root, entries, "source") }, nodes, problem),
+      ...unread,
+    ];
   },
   ensure(request) {
     if (usesAssociations(request.root)) setAssociations(request);
     else setSystemServers(request);
+    warnOfOthers(request, ["sourceAddress"]);
   },
   exclusive({ root }) {
     root.exclusive([ASSOCIATIONS, `${SYSTEM_NTP}/server`]);
@@ -47,7 +59,7 @@ function usesAssociations(root: ConfigNode): boolean {
 
 function setAssociations({ root, spec }: ResourceRequest<NtpSpec>): void {
   for (const { address, prefer } of spec.servers) {
-    const server = root.for("servers").at(ASSOCIATIONS, address, "uc-server").create();
+    const server = root.for("servers").at(ASSOCIATIONS, address, "uc-server").create().item();
     if (prefer === true || server.exists("prefer")) server.set("prefer", prefer);
     server.set("source", sourceInterface(root, spec.sourceAddress), "sourceAddress");
   }

@@ -1,33 +1,49 @@
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
-import { leaveArea } from "../../../mapping/ospf-areas.ts";
+import { type AreaModel, setInterfaces } from "../../../mapping/ospf-areas.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { requireInterface } from "../interface.ts";
 import { PROTOCOLS, unsupported, protocols, protocolEntry } from "../routing.ts";
 
 const AREAS = "ospf/areas/area";
 const INTERFACES = "interfaces/interface";
-const OSPF_LEAFS = { name: ["name"], passive: ["passive"], cost: ["cost"], pointToPoint: ["interface-type"] };
+const MODEL: AreaModel = {
+  areas: AREAS,
+  interfaces: INTERFACES,
+  nameOf: ({ key }) => key,
+  leafs: { name: ["name"], passive: ["passive"], cost: ["cost"], pointToPoint: ["interface-type"] },
+};
 
 export const ospfCapability: Capability<OspfSpec> = {
   read: ({ root }) =>
     protocols(root, "ospfv2").map((protocol) => {
       const areas = protocol.entries(AREAS).map((area) => ({
         id: area.key,
-        interfaces: area.entries(INTERFACES).map((entry) => ({
-          name: entry.key,
-          passive: entry.exists("passive") ? entry.value("passive") === "true" : undefined,
-          cost: entry.number("cost"),
-          pointToPoint: entry.exists("interface-type") ? entry.value("interface-type") === "point-to-point" : undefined,
-        })),
+        interfaces: area
+          .entries(INTERFACES)
+          .filter((entry) => entry.value("enabled") !== "false")
+          .map((entry) => ({
+            name: entry.key,
+            passive: entry.exists("passive") ? entry.value("passive") === "true" : undefined,
+            cost: entry.number("cost"),
+            pointToPoint: entry.exists("interface-type")
+              ? entry.value("interface-type") === "point-to-point"
+              : undefined,
+          })),
       }));
       const spec = {
         routerId: protocol.value("ospf/explicit-router-id"),
         areas: areas.filter(({ interfaces }) => interfaces.length > 0),
       };
-      return checked(ospfKind, spec, [protocol]);
+      return checked(
+        ospfKind,
+        spec,
+        [protocol],
+        protocol.value("ospf/enabled") === "false" ? "it is disabled" : undefined,
+      );
     }),
-  ensure({ root, spec }) {
+  ensure(request) {
+    const { root, spec } = request;
     if (!root.supports(`${PROTOCOLS}/${AREAS}`)) {
       root.refuse("UnsupportedField", "", "the device's modules lack ietf-ospf");
       return;
@@ -38,19 +54,20 @@ export const ospfCapability: Capability<OspfSpec> = {
     protocol.set("ospf/explicit-router-id", spec.routerId, "routerId");
     for (const { id, interfaces } of spec.areas) {
       const area = protocol.at(AREAS, id).share();
-      for (const wanted of interfaces) {
-        const { name, passive, cost, pointToPoint } = wanted;
-        for (const other of protocol.entries(AREAS))
-          if (other.key !== id && other.at(INTERFACES, name).exists())
-            leaveArea(other.at(INTERFACES, name), wanted, OSPF_LEAFS);
-        requireInterface(root.for("areas"), name);
-        const entry = area.at(INTERFACES, name).create();
-        entry.set("passive", passive);
-        entry.set("cost", cost);
-        const type = entry.value("interface-type") ?? "broadcast";
-        if (pointToPoint === true) entry.set("interface-type", "point-to-point");
-        if (pointToPoint === false) entry.set("interface-type", type === "point-to-point" ? "broadcast" : type);
-      }
+      setInterfaces(request, MODEL, {
+        ...{ process: protocol, area, interfaces },
+        write({ name, passive, cost, pointToPoint }) {
+          requireInterface(root.for("areas"), name);
+          const entry = area.at(INTERFACES, name).create();
+          if (entry.exists("enabled")) entry.set("enabled", true);
+          entry.set("passive", passive);
+          entry.set("cost", cost);
+          const type = entry.value("interface-type") ?? "broadcast";
+          if (pointToPoint === true) entry.set("interface-type", "point-to-point");
+          if (pointToPoint === false) entry.set("interface-type", type === "point-to-point" ? "broadcast" : type);
+          return entry;
+        },
+      });
     }
   },
   delete: ownedNodesOnly,

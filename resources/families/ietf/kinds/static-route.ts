@@ -1,14 +1,18 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
 import { IP_VERSIONS, ipVersionOf } from "../../../kinds/fields.ts";
-import { type RouteSpec, routeKind } from "../../../kinds/routing.ts";
+import { type NextHop, type RouteSpec, routeKind } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { checked, isSameSpec, restate } from "../../../mapping/whole-objects.ts";
+import { stateRank } from "../../../mapping/distances.ts";
+import { type PresentHop, editHops, inheritLeaf, keepsOtherHops, takeIndex } from "../../../mapping/next-hops.ts";
+import { checked } from "../../../mapping/whole-objects.ts";
 import { requireInterface } from "../interface.ts";
 import { unsupported, protocols, protocolEntry } from "../routing.ts";
 
 const HOPS = "next-hop-list/next-hop";
-
-type Hop = NonNullable<RouteSpec["nextHops"]>[number];
+const TARGET = [
+  ["address", "next-hop-address"],
+  ["interface", "outgoing-interface"],
+] as const;
 
 export const routeCapability: Capability<RouteSpec> = {
   read: ({ root }) =>
@@ -33,44 +37,58 @@ export const routeCapability: Capability<RouteSpec> = {
         );
       }),
   ensure(request) {
-    const { root, spec, existing } = request;
-    const route = routeEntry(request);
+    const { root, spec } = request;
+    const route = routeEntry(request).share();
     route.set("description", spec.description, "description");
-    const parent = route
-      .for(spec.discard ? "discard" : "nextHops")
-      .at("next-hop")
-      .only();
-    if (spec.discard) parent.set("special-next-hop", "blackhole");
+    const parent = route.for(spec.discard ? "discard" : "nextHops").at("next-hop");
+    if (spec.discard) parent.only().set("special-next-hop", "blackhole");
+    else setNextHops(request, route.for("nextHops"));
     if (spec.discard && spec.preference !== undefined)
       root.refuse("UnsupportedField", "preference", "the IETF modules give a discard route no preference");
-    const { nextHops = [] } = spec;
-    const present = hopsOf(route);
-    const isSimple = nextHops.length === 1 && parent.entries(HOPS).length === 0;
-    const taken = new Set(present.map(({ key }) => key));
-    const reusable = parent.entries(HOPS).filter((each) => !nextHops.some((hop) => isSameSpec(readHop(each), hop)));
-    const becomesList = nextHops.length > 1 && parent.entries(HOPS).length === 0;
-    if (becomesList && spec.preference === undefined && (existing?.spec?.preference ?? 1) !== 1)
-      root.refuse("InvalidArgument", "preference", "the route's next hop becomes a list; state its preference");
-    let index = 1;
-    for (const hop of nextHops) {
-      const kept = present.find((each) => (isSimple || each.keys.length > 0) && isSameSpec(readHop(each), hop));
-      while (taken.has(String(index))) index++;
-      const entry = isSimple ? parent : parent.at(HOPS, (kept ?? reusable.shift())?.key ?? index++).create();
-      if (kept !== undefined) for (const leaf of entry.children()) if (leaf.name !== "preference") restate(leaf);
-      if (kept === undefined) entry.set("next-hop-address", hop.address);
-      if (kept === undefined) entry.set("outgoing-interface", hop.interface);
-      if (hop.interface !== undefined) requireInterface(root.for("nextHops"), hop.interface);
-      entry.set(
-        "preference",
-        spec.preference ?? kept?.number("preference") ?? existing?.spec?.preference,
-        "preference",
-      );
-    }
+    stateRank(request);
   },
-  delete: (request) => [routeEntry(request)],
+  exclusive(request) {
+    routeEntry(request)
+      .for("nextHops")
+      .exclusive([`next-hop/${HOPS}`]);
+  },
+  delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request)]),
+  replaces: ["nextHops"],
   unsupported,
   notes: { preference: "needs ietf-rib-extension" },
 };
+
+function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): void {
+  const { root, spec, previous, present, exclusive } = request;
+  const parent = route.at("next-hop");
+  const withHops = (of: ConfigNode): PresentHop[] => hopsOf(of).map((node) => ({ hop: readHop(node), node }));
+  const [now, before] = [withHops(route), present?.nodes?.flatMap(withHops) ?? []];
+  const edit = editHops(request, { now, before });
+  const taken = new Set([...now, ...before].map(({ node }) => node.key));
+  // A route that others may add to starts as a list.
+  const isList =
+    parent.entries(HOPS).length > 0 || edit.wanted.length > 1 || (exclusive === false && before.length === 0);
+  const stated = edit.wanted.map((wanted) => {
+    const { hop, was, isListed } = wanted;
+    const entry = isList ? parent.at(HOPS, was?.keys[0] ?? takeIndex(taken)).succeeds(was) : parent;
+    if (isList && isListed) entry.create().item();
+    else if (isList && !entry.exists()) entry.carry();
+    for (const [field, leaf] of TARGET) {
+      if (hop[field] === undefined && was?.exists(leaf) === true) entry.remove(leaf);
+      else if (isListed) entry.set(leaf, hop[field]);
+      else if (hop[field] !== undefined && !entry.exists()) entry.carry(leaf, hop[field]);
+    }
+    if (isListed && hop.interface !== undefined) requireInterface(root.for("nextHops"), hop.interface);
+    entry.set("preference", spec.preference, "preference");
+    if ((spec.preference ?? previous?.preference) === undefined) inheritLeaf(entry, "preference", wanted, edit);
+    inheritLeaf(entry, "tag", wanted, edit);
+    return entry.text;
+  });
+  for (const { node } of edit.unwanted) if (node.keys.length > 0 && !stated.includes(node.text)) node.remove();
+  // The other cases of the choice.
+  for (const other of parent.children())
+    if (other.name === "special-next-hop" || (isList && other.name !== "next-hop-list")) other.remove();
+}
 
 function routeEntry({ root, spec }: ResourceRequest<RouteSpec>): ConfigNode {
   const list = `static-routes/${ipVersionOf(spec.prefix)}/route`;
@@ -84,6 +102,6 @@ function hopsOf(route: ConfigNode): ConfigNode[] {
   return parent.exists("next-hop-address") || parent.exists("outgoing-interface") ? [parent] : parent.entries(HOPS);
 }
 
-function readHop(entry: ConfigNode): Hop {
+function readHop(entry: ConfigNode): NextHop {
   return { address: entry.value("next-hop-address"), interface: entry.value("outgoing-interface") };
 }

@@ -1,19 +1,26 @@
-import { type Capability, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
 import { type SyslogSpec, syslogKind } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { replacedServer, severityToWrite } from "../../../mapping/log-severity.ts";
+import { refuseTransport, unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { commonSource, sourceInterface } from "../interface.ts";
 import { unsupported } from "../system.ts";
 
 const REMOTE = "ietf-syslog:syslog/actions/remote";
+const UDP = "udp/udp";
 const SELECTORS = "filter/facility-list";
 
 export const syslogCapability: Capability<SyslogSpec> = {
   read({ root }) {
-    const destinations = root.entries(`${REMOTE}/destination`).filter((each) => each.entries("udp/udp").length > 0);
-    if (destinations.length === 0) return [];
+    const all = root.entries(`${REMOTE}/destination`);
+    const destinations = all.filter((each) => each.entries(UDP).length > 0);
+    const unread = all
+      .flatMap((each) => each.entries("tls/tls"))
+      .map((server) => unreadServer(server, server.key, undefined, "it uses TLS"));
+    if (destinations.length === 0) return unread;
     const servers = destinations
-      .flatMap((each) => each.entries("udp/udp"))
+      .flatMap((each) => each.entries(UDP))
       .map((each) => ({ address: each.key, port: each.number("port") }));
     const severities = new Set(destinations.map(severityOf));
     const spec = {
@@ -21,36 +28,58 @@ export const syslogCapability: Capability<SyslogSpec> = {
       severity: severities.size === 1 ? [...severities][0] : undefined,
       sourceAddress: commonSource(root, destinations, "source-interface"),
     };
-    return [checked(syslogKind, spec, destinations)];
+    return [checked(syslogKind, spec, destinations), ...unread];
   },
-  ensure({ root, spec, existing }) {
+  ensure(request) {
+    const { root, spec } = request;
     const remote = root.at(REMOTE).for("servers");
     for (const { address, port } of spec.servers) {
-      const destination = destinationOf(remote, address).create();
-      const present = destination.at("udp/udp", address).exists();
-      destination.at("udp/udp", address).create().set("port", port);
-      const severity = spec.severity ?? (present ? undefined : (existing?.spec?.severity ?? "informational"));
-      if (severity !== undefined) {
+      const destination = destinationFor(request, remote, address).create();
+      if (destination.entries("tls/tls").length > 0) refuseTransport(root, address, "tls");
+      // A destination goes with its last server.
+      if (destination.entries(UDP).every(({ key }) => spec.servers.some((each) => each.address === key)))
+        destination.item();
+      destination.at(UDP, address).create().item().set("port", port);
+      const severity = severityToWrite(request, {
+        isNew: !destination.exists(),
+        severityBefore(other, destinations) {
+          const earlier = holderOf(destinations, other);
+          return earlier && severityOf(earlier);
+        },
+      });
+      if (severity === undefined) destination.at("filter").disown();
+      else {
         const name = severity === "informational" ? "info" : severity;
         for (const other of destination.entries(SELECTORS))
           if (other.key === "all" && other.keys[1] !== name) other.remove();
         destination.for("severity").at(SELECTORS, "all", name).create();
       }
       destination.set("source-interface", sourceInterface(root, spec.sourceAddress), "sourceAddress");
+      // Selectors for single facilities stay.
+      if (destination.entries(SELECTORS).some(({ key }) => key !== "all")) root.deviates("severity");
     }
+    warnOfOthers(request, ["severity", "sourceAddress"]);
   },
-  exclusive({ root, spec }) {
+  exclusive(request) {
+    const { root, spec } = request;
     const remote = root.at(REMOTE);
     remote.exclusive(["destination"]);
-    for (const { address } of spec.servers) destinationOf(remote, address).exclusive(["udp/udp"]);
+    for (const { address } of spec.servers) destinationFor(request, remote, address).exclusive([UDP]);
   },
   delete: ownedNodesOnly,
   unsupported,
 };
 
-function destinationOf(remote: ConfigNode, address: string): ConfigNode {
-  const present = remote.entries("destination").find((each) => each.at("udp/udp", address).exists());
-  return remote.at("destination", present?.key ?? address);
+function holderOf(destinations: readonly ConfigNode[], address: string): ConfigNode | undefined {
+  return destinations.find((each) => each.at(UDP, address).exists());
+}
+
+/** A new server joins the destination of the one that it replaces, unless that is named after its server. */
+function destinationFor(request: ResourceRequest<SyslogSpec>, remote: ConfigNode, address: string): ConfigNode {
+  const replaced = replacedServer(request);
+  const earlier = replaced === undefined ? undefined : holderOf(request.present?.nodes ?? [], replaced);
+  const own = holderOf(remote.entries("destination"), address);
+  return remote.at("destination", own?.key ?? (earlier?.key === replaced ? undefined : earlier?.key) ?? address);
 }
 
 const SEVERITIES = ["emergency", "alert", "critical", "error", "warning", "notice", "informational", "debug"] as const;

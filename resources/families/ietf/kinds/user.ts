@@ -1,5 +1,6 @@
 import type { Capability } from "../../../family.ts";
 import { type UserSpec, userKind } from "../../../kinds/management.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { SYSTEM } from "../system.ts";
 
@@ -8,13 +9,7 @@ const USERS = `${SYSTEM}/authentication/user`;
 export const userCapability: Capability<UserSpec> = {
   read: ({ root }) =>
     root.entries(USERS).map((user) => {
-      const keys = user
-        .entries("authorized-key")
-        .map((each) =>
-          [each.value("algorithm"), each.value("key-data"), ...(/^key-\d+$/u.test(each.key) ? [] : [each.key])].join(
-            " ",
-          ),
-        );
+      const keys = user.entries("authorized-key").map(keyText);
       const spec = {
         name: user.key,
         passwordHash: user.secret("password"),
@@ -22,20 +17,25 @@ export const userCapability: Capability<UserSpec> = {
       };
       return checked(userKind, spec, [user]);
     }),
-  ensure({ root, spec }) {
+  ensure({ root, spec, previous }) {
     const user = root.at(USERS, spec.name);
     user.set("password", spec.passwordHash, "passwordHash");
     const present = user.entries("authorized-key");
     const taken = new Set(present.map(({ key }) => key));
-    for (const [algorithm, data, ...comment] of (spec.sshKeys ?? []).map((key) => key.split(" "))) {
-      const kept = present.find((each) => each.value("key-data") === data);
+    for (const text of spec.sshKeys ?? []) {
+      const [algorithm, data, ...comment] = text.split(" ");
+      // A key that the device has under another comment stays, unless the document changed the comment.
+      const isRenamed = (each: ConfigNode): boolean =>
+        keyText(each) !== text && previous?.sshKeys?.includes(keyText(each)) === true;
+      const kept = present.find((each) => each.value("key-data") === data && !isRenamed(each));
       let name = kept?.key ?? comment.join(" ");
       for (let number = 1; kept === undefined && (name === "" || taken.has(name)); number++)
         name = `key-${String(number)}`;
       taken.add(name);
-      const entry = user.for("sshKeys").at("authorized-key", name).create();
+      const entry = user.for("sshKeys").at("authorized-key", name).create().item();
       entry.set("algorithm", algorithm);
       entry.set("key-data", data);
+      if (commentOf(name).join() !== comment.join(" ")) root.deviates("sshKeys");
     }
   },
   exclusive({ root, spec }, field) {
@@ -45,3 +45,12 @@ export const userCapability: Capability<UserSpec> = {
   delete: ({ root, spec }) => [root.at(USERS, spec.name)],
   unsupported: { role: "the IETF modules have no roles; access follows the device's NACM groups" },
 };
+
+/** The name of an entry is the key's comment, unless it is a number that was given for lack of one. */
+function commentOf(name: string): string[] {
+  return /^key-\d+$/u.test(name) ? [] : [name];
+}
+
+function keyText(entry: ConfigNode): string {
+  return [entry.value("algorithm"), entry.value("key-data"), ...commentOf(entry.key)].join(" ");
+}

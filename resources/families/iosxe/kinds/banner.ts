@@ -1,35 +1,30 @@
-import { type Capability, ownedNodesOnly } from "../../../family.ts";
-import type { BannerSpec } from "../../../kinds/management.ts";
-import { native } from "../native.ts";
+import { bannerKind } from "../../../kinds/management.ts";
+import type { PlainField } from "../../../mapping/plain-fields.ts";
+import { encodedLeaf, textLeafs } from "../../../mapping/text-leafs.ts";
 
-const BANNERS = ["login", "motd"] as const;
-const trimmed = (text: string): string => text.trimEnd();
+const BANNER = "Cisco-IOS-XE-native:native/banner";
 
-export const bannerCapability: Capability<BannerSpec> = {
-  read({ root }) {
-    const leafs = BANNERS.map((field) => native(root).at(`banner/${field}/banner`));
-    const [login, motd] = leafs.map((leaf) => leaf.value("")?.trimEnd());
-    const nodes = leafs.filter((leaf) => leaf.exists());
-    return nodes.length === 0 ? [] : [{ spec: { login, motd }, nodes }];
-  },
-  ensure({ root, spec }) {
-    for (const field of BANNERS) {
-      const [leaf, text] = [native(root).at(`banner/${field}/banner`), spec[field]];
-      if (text === undefined) continue;
-      const delimiter = leaf.value("")?.trimEnd() === text ? undefined : earlyDelimiter(text);
+export const bannerCapability = textLeafs(
+  bannerKind,
+  { login: `${BANNER}/login/banner`, motd: `${BANNER}/motd/banner` },
+  bannerLeaf,
+);
+
+function bannerLeaf(path: string): PlainField<string> {
+  const { read, write } = encodedLeaf(path);
+  return {
+    read,
+    write(root, text, field) {
+      const delimiter = read(root) === text ? undefined : earlyDelimiter(text);
       if (delimiter !== undefined) {
         const problem = `IOS-XE may end the banner at "${delimiter}" and run the next lines as commands`;
-        root.refuse(
-          "InvalidArgument",
-          field,
-          `${problem}; use neither ^ nor its first character again before the last line`,
-        );
+        const remedy = "use neither ^ nor its first character again before the last line";
+        root.refuse("InvalidArgument", field, `${problem}; ${remedy}`);
       }
-      leaf.set("", leaf.spelled("", text, trimmed), field);
-    }
-  },
-  delete: ownedNodesOnly,
-};
+      write(root, text, field);
+    },
+  };
+}
 
 /** The model calls the first character a delimiter, and the device itself delimits a banner with `^C`. */
 function earlyDelimiter(text: string): string | undefined {

@@ -35,15 +35,23 @@ export const dnsCapability: Capability<DnsSpec> = {
       return nodes.length === 0 ? [] : [{ spec: { servers, searchDomains, vrf }, nodes }];
     });
   },
-  ensure({ root, spec }) {
+  ensure({ root, spec, exclusive, dropped }) {
     const ip = native(root).at("ip").for("servers");
     const parent =
       spec.vrf === undefined ? ip.at("name-server") : ip.at("name-server/vrf", requireVrf(root, spec.vrf).key).share();
     const present = dnsServers(parent);
     const list = dnsList(parent, spec);
-    for (const { address } of spec.servers)
+    const single = parent.value("server-ip");
+    const isKnown = [...spec.servers.map(({ address }) => address), ...dropped("servers")].includes(single ?? "");
+    if (exclusive === false && single !== undefined && !isKnown)
+      root.refuse("UnsupportedField", "servers", `the device's modules hold one server for a VRF, which is ${single}`);
+    for (const { address } of spec.servers) {
       parent.set(list, present.map(addressIn).find((each) => plainAddress(each) === address) ?? address);
-    for (const domain of spec.searchDomains) ip.set(DOMAINS, domain, "searchDomains");
+      // Also in the deprecated copy of the list.
+      for (const each of DNS_LISTS.flatMap((name) => parent.entries(name)))
+        if (plainAddress(each.key) === address) each.item();
+    }
+    for (const domain of spec.searchDomains) ip.for("searchDomains").item(DOMAINS, domain).set(DOMAINS, domain);
   },
   exclusive({ root, spec }, field) {
     const ip = native(root).at("ip");

@@ -4,6 +4,7 @@ import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
 import { setUnlessDefault } from "../values.ts";
 
 const LLDP_INTERVAL = 30;
+const LLDP_HOLD_TIME = 120;
 const LLDP_DIRECTIONS = ["lldp/transmit", "lldp/receive"];
 
 export const lldpCapability: Capability<LldpSpec> = {
@@ -22,9 +23,16 @@ export const lldpCapability: Capability<LldpSpec> = {
     const lldp = native(root).at("lldp");
     lldp.toggle("run", spec.enabled, "enabled");
     setUnlessDefault(lldp.for("interval").at("timer"), spec.interval, LLDP_INTERVAL);
+    const holdTime = lldp.number("holdtime") ?? LLDP_HOLD_TIME;
+    // Other platforms derive the hold time from the interval.
+    if (spec.enabled && (spec.interval ?? 0) >= holdTime)
+      root.warn(
+        "interval",
+        `neighbours forget this device after its lldp holdtime of ${String(holdTime)} s; raise that too`,
+      );
     for (const name of spec.disabledInterfaces ?? []) {
       const port = interfaceNamed(root, name, "disabledInterfaces")?.share();
-      for (const path of LLDP_DIRECTIONS) port?.set(path, false);
+      for (const path of LLDP_DIRECTIONS) port?.item(path).set(path, false);
     }
   },
   delete: ownedNodesOnly,

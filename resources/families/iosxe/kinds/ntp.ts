@@ -3,6 +3,8 @@ import { ipVersionOf } from "../../../kinds/fields.ts";
 import { plainAddress } from "../../../kinds/notation.ts";
 import type { NtpSpec } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { common } from "../../../mapping/common-value.ts";
+import { unreadServer } from "../../../mapping/servers.ts";
 import { chooseInterface, chosenInterface, interfaceWith, native, sourceAddressOf } from "../native.ts";
 import { requireVrf } from "../network.ts";
 import { perVrf, inVrf } from "../per-vrf.ts";
@@ -15,30 +17,53 @@ function ntpServers(parent: ConfigNode): ConfigNode[] {
 
 export const ntpCapability: Capability<NtpSpec> = {
   read({ root }) {
-    const source = chosenInterface(native(root).at("ntp/source"));
-    return perVrf(native(root).at("ntp/server")).flatMap(({ vrf, node }) => {
+    const ntp = native(root).at("ntp");
+    const peers = perVrf(ntp.at("peer")).flatMap(({ vrf, node }) =>
+      ntpServers(node).map((peer) => unreadServer(peer, peer.key, vrf, "it is a peer")),
+    );
+    const found = perVrf(ntp.at("server")).flatMap(({ vrf, node }) => {
       const nodes = ntpServers(node);
       const servers = nodes.map((each) => ({ address: plainAddress(each.key), prefer: each.exists("prefer") }));
       const version = servers.every(({ address }) => ipVersionOf(address) === "ipv6") ? "ipv6" : "ipv4";
+      const source = common(nodes.map((each) => each.value("source") ?? chosenInterface(ntp.at("source"))));
       const sourceAddress = sourceAddressOf(root, source, version);
       return nodes.length === 0 ? [] : [{ spec: { servers, vrf, sourceAddress }, nodes }];
     });
+    return [...found, ...peers];
   },
   ensure({ root, spec }) {
     const all = native(root).for("servers").at("ntp/server");
     const parent = spec.vrf === undefined ? all : all.at("vrf", requireVrf(root, spec.vrf).key);
     for (const { address, prefer } of spec.servers) {
       const present = ntpServers(parent).find(({ key }) => plainAddress(key) === address);
-      (present ?? parent.at("server-list", address)).create().toggle("prefer", prefer, "servers");
+      (present ?? parent.at("server-list", address)).create().item().toggle("prefer", prefer, "servers");
     }
-    if (spec.sourceAddress === undefined) return;
-    const source = native(root).for("sourceAddress").at("ntp/source");
-    const context = { field: "sourceAddress", vrf: spec.vrf, present: chosenInterface(source) };
-    chooseInterface(source, interfaceWith(root, spec.sourceAddress, context));
+    if (spec.sourceAddress !== undefined) setSource(root, spec, spec.sourceAddress);
   },
   exclusive({ root, spec }) {
     inVrf(native(root).at("ntp/server"), spec.vrf).exclusive(NTP_LISTS);
   },
   delete: ownedNodesOnly,
-  notes: { sourceAddress: "as its interface" },
+  notes: { sourceAddress: "as its interface; for all VRFs" },
 };
+
+/** The device has one source for all VRFs, which a server may override. */
+function setSource(root: ConfigNode, { vrf, servers }: NtpSpec, address: string): void {
+  const ntp = native(root).for("sourceAddress").at("ntp");
+  const entries = ntpServers(inVrf(ntp.at("server"), vrf));
+  const [global, own] = [chosenInterface(ntp.at("source")), common(entries.map((each) => each.value("source")))];
+  const name = interfaceWith(root, address, { field: "sourceAddress", vrf, present: own ?? global });
+  if (name === undefined) return;
+  const isKnown = (server: { readonly address: string }): boolean =>
+    entries.some(({ key }) => plainAddress(key) === server.address);
+  if (name === own && name !== global && servers.every(isKnown)) {
+    for (const entry of entries) entry.dependOn("source");
+    return;
+  }
+  chooseInterface(ntp.at("source"), name);
+  const other = entries.find((each) => (each.value("source") ?? name) !== name);
+  if (other !== undefined)
+    root.deviates("sourceAddress", `server ${other.key} keeps its own source ${other.value("source") ?? ""}`);
+  if (name !== global && perVrf(ntp.at("server")).some((each) => each.vrf !== vrf && ntpServers(each.node).length > 0))
+    root.warn("sourceAddress", "the device has one NTP source, so this also changes it for the servers of other VRFs");
+}

@@ -1,20 +1,21 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { named } from "../../../kinds/kind.ts";
 import { addressBits, areaId } from "../../../kinds/notation.ts";
-import type { OspfSpec } from "../../../kinds/routing.ts";
+import { type OspfInterface, type OspfSpec, withoutUnitZero } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { allInterfaces, interfaceNamed, nameOf, native, vrfOf } from "../native.ts";
+import { allInterfaces, interfaceNamed, nameOf, native, prefixesOf, typeAndNumber, vrfOf } from "../native.ts";
+import { type Statement, splitStatements, statementFor, statementsOf } from "../network-statements.ts";
 import { requireVrf } from "../network.ts";
-import { keep } from "../values.ts";
 import { enableIpRouting } from "./bgp.ts";
-
-type OspfInterface = OspfSpec["areas"][number]["interfaces"][number];
 
 /** 16.9 has one list, `router/ospf`, with the VRF as a leaf. */
 const PROCESSES = "router/router-ospf/ospf";
-/** How many free numbers are searched for the process of an earlier put, whose number must stay. */
-const SPARE_IDS = 256;
 const PASSIVE = "passive-interface/interface";
+
+interface Process {
+  readonly process: ConfigNode;
+  readonly statements: readonly Statement[];
+}
 
 export const ospfCapability: Capability<OspfSpec> = {
   read: ({ root }) => processesOf(root).map((process) => readProcess(root, process)),
@@ -24,19 +25,20 @@ export const ospfCapability: Capability<OspfSpec> = {
     const process = processIn(root, spec.vrf);
     enableIpRouting(request);
     process.set("router-id", spec.routerId, "routerId");
-    const passive: string[] = [];
+    const statements = statementsOf(process);
+    const passive = new Map<string, boolean | undefined>();
     for (const { id, interfaces } of spec.areas)
       for (const wanted of interfaces) {
         const port = interfaceNamed(root, wanted.name, "areas")?.require(`interface ${wanted.name}`, "vrf/forwarding");
         if (port?.exists() !== true) continue;
         if (vrfOf(port) !== spec.vrf) port.waitFor(`interface ${wanted.name} in VRF ${spec.vrf ?? "default"}`);
-        setArea(root, process, port, id);
+        setArea(root, { process, statements }, port, id);
         setLink(settingsOf(port), wanted);
-        if (wanted.passive === true) passive.push(nameOf(port));
+        passive.set(nameOf(port), wanted.passive);
         if (wanted.passive !== undefined) setPassive(process.for("areas"), nameOf(port), wanted.passive);
       }
-    if (!native(root).supports(PROCESSES) && new Set([...passive, process.value(PASSIVE) ?? passive[0]]).size > 1)
-      root.refuse("UnsupportedField", "areas", "the device's modules hold only one passive interface");
+    removeInterfaces(request, { process: process.for("areas"), statements });
+    if (!native(root).supports(PROCESSES)) refuseSecondPassive(request, process, passive);
   },
   delete: ownedNodesOnly,
   notes: { areas: "`ip ospf N area` on the interface; 16.9: one passive interface" },
@@ -56,12 +58,9 @@ function processIn(root: ConfigNode, vrf: string | undefined): ConfigNode {
   const own = all.filter((process) => vrfOfProcess(process) === vrf);
   if (own.length > 1) root.refuse("InvalidArgument", "vrf", "the VRF has several OSPF processes; use a rule");
   const taken = new Set(all.map(({ key }) => Number(key)));
-  const free = Array.from({ length: taken.size + SPARE_IDS }, (_, index) => index + 1).filter((id) => !taken.has(id));
-  const earlier = free.find((id) => {
-    const entry = processEntry(root, id, vrf);
-    return entry.wasOwn() && (entry.keys[1] ?? entry.ownValue("vrf")) === vrf;
-  });
-  const process = processEntry(root, Number(own[0]?.key ?? earlier ?? free[0]), vrf).share();
+  let free = 1;
+  while (taken.has(free)) free++;
+  const process = processEntry(root, Number(own[0]?.key ?? free), vrf).share();
   return vrf === undefined || process.keys.length > 1 ? process : process.share("vrf", vrf);
 }
 
@@ -77,33 +76,104 @@ function settingsOf(port: ConfigNode): ConfigNode {
   return port.firstOf("ip/router-ospf/ospf", "ip/ospf");
 }
 
-/** As the device spells it. `ip ospf N area` wins over `network`, and of those the most specific one. */
-function areaOf(process: ConfigNode, port: ConfigNode): string | undefined {
-  const memberships = settingsOf(port).entries("process-id");
-  const own = memberships.find(({ key }) => key === process.key);
-  if (memberships.length > 0) return own?.value("area") ?? own?.entries("area")[0]?.key;
-  const address = port.value("ip/address/primary/address");
-  if (address === undefined || vrfOf(port) !== vrfOfProcess(process)) return undefined;
-  const bits = addressBits(address);
-  const matches = process.entries("network").flatMap((network) => {
-    const [base = "", wildcard = ""] = network.keys.map(addressBits);
-    const isMatch = Array.from(bits).every((bit, index) => wildcard[index] === "1" || base[index] === bit);
-    return isMatch ? [{ network, size: wildcard.replaceAll("0", "").length }] : [];
-  });
-  return matches.sort((a, b) => a.size - b.size)[0]?.network.value("area");
+/** An unnumbered interface has the address of another. */
+function addressOf(root: ConfigNode, port: ConfigNode): string | undefined {
+  const [type, number] = typeAndNumber(port.value("ip/unnumbered") ?? "");
+  return (type === "" ? port : native(root).at(`interface/${type}`, number)).value("ip/address/primary/address");
 }
 
-function setArea(root: ConfigNode, process: ConfigNode, port: ConfigNode, id: string): void {
-  const membership = settingsOf(port).at("process-id", process.key);
-  if (areaId(areaOf(process, port) ?? "") === id) {
-    if (membership.exists()) keep(membership);
+function hasMembership(port: ConfigNode): boolean {
+  return settingsOf(port).entries("process-id").length > 0;
+}
+
+/** As the device spells it. `ip ospf N area` wins over `network`. */
+function areaOf(root: ConfigNode, { process, statements }: Process, port: ConfigNode): string | undefined {
+  const own = settingsOf(port).at("process-id", process.key);
+  if (hasMembership(port)) return own.value("area") ?? own.entries("area")[0]?.key;
+  const address = statements.length > 0 && vrfOf(port) === vrfOfProcess(process) ? addressOf(root, port) : undefined;
+  return address && statementFor(statements, address)?.node.value("area");
+}
+
+function setArea(root: ConfigNode, ospf: Process, port: ConfigNode, id: string): void {
+  const membership = settingsOf(port).at("process-id", ospf.process.key).item();
+  const present = areaOf(root, ospf, port);
+  const isThere = areaId(present ?? "") === id;
+  if (isThere && !membership.exists()) return;
+  const spellings = isThere ? [present] : allInterfaces(root).map((each) => areaOf(root, ospf, each));
+  const area = spellings.find((each) => areaId(each ?? "") === id) ?? Number.parseInt(addressBits(id), 2);
+  membership.create().at("secondaries").disown();
+  if (!isThere)
+    for (const other of settingsOf(port).entries("process-id")) if (other.key !== membership.key) other.remove();
+  if (!membership.supports("area/area-id")) {
+    membership.set("area", area);
     return;
   }
-  const spellings = allInterfaces(root).flatMap((each) => areaOf(process, each) ?? []);
-  const area = spellings.find((each) => areaId(each) === id) ?? Number.parseInt(addressBits(id), 2);
-  settingsOf(port).at("process-id").only();
-  if (!membership.create().supports("area/area-id")) membership.set("area", area);
-  else membership.at("area", area).create();
+  const [earlier] = membership.entries("area");
+  membership.at("area", area).succeeds(earlier).create().at("secondaries").disown();
+  if (!isThere) earlier?.remove();
+}
+
+/** Takes the interfaces that left the document out of the process, with their settings and their emptied areas. */
+function removeInterfaces({ root, spec, dropped, present }: ResourceRequest<OspfSpec>, ospf: Process): void {
+  const { process, statements } = ospf;
+  const listed = new Set(spec.areas.flatMap(({ interfaces }) => interfaces.map(({ name }) => withoutUnitZero(name))));
+  const names = new Set(
+    dropped("areas.interfaces")
+      .map(withoutUnitZero)
+      .filter((name) => !listed.has(name)),
+  );
+  const areas = present?.spec?.areas ?? [];
+  const inUse = [
+    ...spec.areas,
+    ...areas.filter(({ interfaces }) => interfaces.some(({ name }) => !names.has(name) && !listed.has(name))),
+  ];
+  for (const area of process.entries("area")) {
+    const isArea = ({ id }: { readonly id: string }): boolean => id === areaId(area.key);
+    if (areas.some(isArea) && !inUse.some(isArea)) area.drop();
+  }
+  if (names.size === 0) return;
+  const ports = allInterfaces(root).filter((port) => vrfOf(port) === spec.vrf);
+  const leaving = ports.filter((port) => names.has(nameOf(port)));
+  const staying = ports.filter((port) => !names.has(nameOf(port)) && !hasMembership(port));
+  for (const port of leaving) {
+    const address = addressOf(root, port);
+    const isCovered = address !== undefined && statementFor(statements, address) !== undefined;
+    const twin = isCovered ? staying.find((each) => addressOf(root, each) === address) : undefined;
+    if (twin !== undefined) {
+      const problem = `${nameOf(port)} would stay in OSPF: a network statement matches the address that it shares with ${nameOf(twin)}`;
+      root.refuse("InvalidArgument", "areas", `${problem}; delete both, or give that one its own ip ospf area`);
+    }
+    const isElsewhere = settingsOf(port)
+      .entries("process-id")
+      .some(({ key }) => key !== process.key);
+    if (!isElsewhere) settingsOf(port).drop();
+    passiveNode(process, nameOf(port))?.drop();
+  }
+  const isUnknown = staying.some((port) => port.exists("ip/address/dhcp") || port.exists("ip/address/negotiated"));
+  const addresses = (port: ConfigNode): string[] =>
+    [addressOf(root, port) ?? [], prefixesOf(port, "ipv4").map((each) => each.replace(/\/.*/u, ""))].flat();
+  splitStatements(process, {
+    leaving: leaving.flatMap((port) => addressOf(root, port) ?? []),
+    staying: isUnknown ? undefined : staying.flatMap(addresses),
+  });
+}
+
+/** `listed` has the value of `passive` for each interface of the document. */
+function refuseSecondPassive(
+  { root, previous, dropped }: ResourceRequest<OspfSpec>,
+  process: ConfigNode,
+  listed: ReadonlyMap<string, boolean | undefined>,
+): void {
+  const passive = new Set([...listed].flatMap(([name, isPassive]) => (isPassive === true ? name : [])));
+  const present = process.value(PASSIVE);
+  const earlier = previous?.areas.flatMap(({ interfaces }) => interfaces).find(({ name }) => name === present);
+  const ends =
+    earlier?.passive === true ||
+    listed.get(present ?? "") === false ||
+    dropped("areas.interfaces").includes(present ?? "");
+  if (present !== undefined && !ends) passive.add(present);
+  if (passive.size > 1)
+    root.refuse("UnsupportedField", "areas", "the device's modules hold only one passive interface");
 }
 
 function isPointToPoint(settings: ConfigNode): boolean {
@@ -142,8 +212,9 @@ function readProcess(root: ConfigNode, process: ConfigNode): Found<OspfSpec> | U
   const vrf = vrfOfProcess(process);
   const areas = new Map<string, OspfInterface[]>();
   const nodes = [process];
+  const statements = statementsOf(process);
   for (const port of allInterfaces(root)) {
-    const area = areaOf(process, port);
+    const area = areaOf(root, { process, statements }, port);
     if (area === undefined) continue;
     const [name, settings] = [nameOf(port), settingsOf(port)];
     const passive = isPassiveByDefault(process) ? undefined : passiveNode(process, name) !== undefined;
@@ -152,6 +223,8 @@ function readProcess(root: ConfigNode, process: ConfigNode): Found<OspfSpec> | U
     nodes.push(settings);
   }
   if (areas.size === 0) return { ...named("", vrf), nodes, reason: "no interface is in the process" };
+  if (process.exists("shutdown") && process.value("shutdown") !== "false")
+    return { ...named("", vrf), nodes, reason: "it is shut down" };
   const spec = {
     vrf,
     routerId: process.value("router-id"),

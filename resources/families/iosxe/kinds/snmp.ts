@@ -1,20 +1,11 @@
-import { type Capability, ownedNodesOnly } from "../../../family.ts";
-import type { SnmpSpec } from "../../../kinds/management.ts";
-import { native } from "../native.ts";
+import type { Capability } from "../../../family.ts";
+import { type SnmpSpec, snmpKind } from "../../../kinds/management.ts";
+import { textLeaf } from "../../../mapping/plain-fields.ts";
+import { textLeafs } from "../../../mapping/text-leafs.ts";
 
-const SNMP_FIELDS = ["contact", "location"] as const;
-const snmpLeaf = (field: string): string => `snmp-server/Cisco-IOS-XE-snmp:${field}|${field}`;
+const leaf = (name: string): string => `Cisco-IOS-XE-native:native/snmp-server/Cisco-IOS-XE-snmp:${name}|${name}`;
 
 export const snmpCapability: Capability<SnmpSpec> = {
-  read({ root }) {
-    const leafs = SNMP_FIELDS.map((field) => native(root).at(snmpLeaf(field)));
-    const [contact, location] = leafs.map((leaf) => leaf.value(""));
-    const nodes = leafs.filter((leaf) => leaf.exists());
-    return nodes.length === 0 ? [] : [{ spec: { contact, location }, nodes }];
-  },
-  ensure({ root, spec }) {
-    for (const field of SNMP_FIELDS) native(root).set(snmpLeaf(field), spec[field], field);
-  },
-  delete: ownedNodesOnly,
+  ...textLeafs(snmpKind, { contact: leaf("contact"), location: leaf("location") }, textLeaf),
   unsupported: { communities: "the community is a list key, which cannot be kept secret" },
 };

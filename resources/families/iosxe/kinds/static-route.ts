@@ -1,15 +1,22 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type Found, type Unread } from "../../../family.ts";
 import { type IpVersion, ipVersionOf, splitPrefix } from "../../../kinds/fields.ts";
 import { named } from "../../../kinds/kind.ts";
 import { maskLength, netmask, plainAddress } from "../../../kinds/notation.ts";
-import type { RouteSpec } from "../../../kinds/routing.ts";
+import type { NextHop, RouteSpec } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { stateRank } from "../../../mapping/distances.ts";
+import {
+  type HopEdit,
+  type PresentHop,
+  addsHops,
+  editHops,
+  inheritLeaf,
+  keepsOtherHops,
+} from "../../../mapping/next-hops.ts";
 import { interfaceNamed, native, plainPrefix } from "../native.ts";
 import { requireVrf } from "../network.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { leavesOf, setUnlessDefault } from "../values.ts";
-
-type NextHop = NonNullable<RouteSpec["nextHops"]>[number];
 
 const MODELS = {
   ipv4: { routes: "ip/route", list: "ip-route-interface-forwarding-list", hops: "fwd-list", distance: "metric" },
@@ -29,35 +36,41 @@ export const routeCapability: Capability<RouteSpec> = {
         table.entries(list).map((route) => readRoute(route, version, table === all ? undefined : table.key)),
       );
     }),
-  ensure({ root, spec, existing, stored }) {
+  ensure(request) {
+    const { root, spec, previous, present } = request;
     const version = ipVersionOf(spec.prefix);
+    const { hops, distance } = MODELS[version];
     const route = routeEntry(root, spec)
-      .create()
+      .share()
       .for(spec.discard ? "discard" : "nextHops");
-    const present = hopsOf(route, version);
-    const wanted = spec.nextHops ?? [{ interface: DISCARD }];
+    const edit = editHops(request, {
+      now: hopsOf(route, version),
+      before: present?.nodes?.flatMap((each) => hopsOf(each, version)) ?? [],
+      discard: { interface: DISCARD },
+    });
     const name = spec.description;
-    if (name?.includes(" ") === true && name !== existing?.spec?.description)
+    if (name?.includes(" ") === true && name !== present?.spec?.description)
       root.refuse("UnsupportedField", "description", "IOS-XE takes one word as the name of a route");
-    for (const hop of wanted) {
-      const known = present.find((each) => isSameHop(each.hop, hop))?.node;
-      if (hop.interface !== undefined && hop.interface !== DISCARD && known === undefined)
+    for (const wanted of edit.wanted) {
+      const { hop, node, was, isListed } = wanted;
+      if (hop.interface !== undefined && hop.interface !== DISCARD && node === undefined)
         interfaceNamed(root, hop.interface, "nextHops")?.require(`interface ${hop.interface}`);
-      const node = (known ?? newHop(route, version, hop)).create();
-      // A new next hop takes over the route's settings. On a second put, the hops that had them may be gone.
-      const inherited = (leaf: string, field: "preference" | "description"): string | undefined => {
-        if (known !== undefined || existing === undefined) return undefined;
-        return present.length === 0
-          ? stored()?.[field]?.toString()
-          : common(present.map((each) => each.node.value(leaf)));
-      };
-      const { distance } = MODELS[version];
-      const preference = inherited(distance, "preference");
-      if (spec.preference === undefined) node.set(distance, preference === "1" ? undefined : preference);
-      else setUnlessDefault(node.for("preference").at(distance), spec.preference, 1);
-      node.set("name", name ?? inherited("name", "description"), "description");
+      const entry = node ?? newHop(route, version, hop).succeeds(was);
+      if (isListed) entry.create().item();
+      setUnlessDefault(entry.for("preference").at(distance), spec.preference, 1);
+      entry.set("name", name, "description");
+      if ((spec.preference ?? previous?.preference) === undefined) inheritLeaf(entry, distance, wanted, edit);
+      if ((name ?? previous?.description) === undefined) inheritLeaf(entry, "name", wanted, edit);
+      if (node === undefined) inheritLeaf(entry, "tag", wanted, edit);
     }
-    removeOtherHops(route, version, wanted);
+    const listed = new Set(edit.wanted.flatMap(({ node, isListed }) => (isListed ? node?.text : [])));
+    // An interface goes with its last address.
+    for (const port of route.entries(hops))
+      if (port.entries(VIA).length > 0 && port.entries(VIA).every(({ text }) => listed.has(text))) port.item();
+    removeOtherHops(route, version, edit);
+    if (!addsHops(request))
+      for (const other of route.children()) if (![hops, "prefix", "mask"].includes(other.name)) other.only();
+    stateRank(request, "IOS-XE");
   },
   exclusive({ root, spec }) {
     const { hops } = MODELS[ipVersionOf(spec.prefix)];
@@ -66,7 +79,8 @@ export const routeCapability: Capability<RouteSpec> = {
     for (const hop of spec.nextHops ?? [])
       if (hop.interface !== undefined) route.at(hops, hop.interface).exclusive([VIA]);
   },
-  delete: ownedNodesOnly,
+  delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request.root, request.spec)]),
+  replaces: ["nextHops"],
   notes: { description: "one word" },
 };
 
@@ -80,8 +94,8 @@ function routeEntry(root: ConfigNode, { prefix, vrf }: RouteSpec): ConfigNode {
   return table.at(list, address, netmask(length));
 }
 
-function hopsOf(route: ConfigNode, version: IpVersion): { readonly hop: NextHop; readonly node: ConfigNode }[] {
-  return route.entries(MODELS[version].hops).flatMap((node): { hop: NextHop; node: ConfigNode }[] => {
+function hopsOf(route: ConfigNode, version: IpVersion): PresentHop[] {
+  return route.entries(MODELS[version].hops).flatMap((node): PresentHop[] => {
     if (/^[\d.]+$|^[\da-f]*:[\da-f:.]*$/iu.test(node.key)) return [{ hop: { address: plainAddress(node.key) }, node }];
     const via = node
       .entries(VIA)
@@ -90,29 +104,22 @@ function hopsOf(route: ConfigNode, version: IpVersion): { readonly hop: NextHop;
   });
 }
 
-function isSameHop(a: NextHop, b: NextHop): boolean {
-  return a.address === b.address && a.interface === b.interface;
-}
-
 function newHop(route: ConfigNode, version: IpVersion, hop: NextHop): ConfigNode {
   const address = hop.address?.toUpperCase();
   const entry = route.at(MODELS[version].hops, hop.interface ?? address ?? "");
   return hop.interface === undefined || address === undefined ? entry : entry.at(VIA, address);
 }
 
-function removeOtherHops(route: ConfigNode, version: IpVersion, wanted: readonly NextHop[]): void {
-  const { hops } = MODELS[version];
-  const ports = wanted.flatMap((hop) => hop.interface ?? []);
-  if (wanted.some((hop) => hop.address === undefined && ports.filter((port) => port === hop.interface).length > 1))
+function removeOtherHops(route: ConfigNode, version: IpVersion, { wanted, unwanted }: HopEdit): void {
+  const ports = wanted.flatMap(({ hop }) => hop.interface ?? []);
+  if (wanted.some(({ hop }) => hop.address === undefined && ports.filter((port) => port === hop.interface).length > 1))
     route.refuse("UnsupportedField", "nextHops", "the model cannot list an interface both with and without an address");
-  for (const { hop, node } of hopsOf(route, version)) {
-    if (wanted.some((each) => isSameHop(each, hop))) continue;
+  for (const { hop, node } of unwanted) {
     if (hop.interface === undefined) node.remove();
-    else if (!ports.includes(hop.interface)) route.at(hops, hop.interface).remove();
+    else if (!ports.includes(hop.interface)) route.at(MODELS[version].hops, hop.interface).remove();
     else if (hop.address === undefined) node.only();
     else node.remove();
   }
-  for (const other of route.children()) if (![hops, "prefix", "mask"].includes(other.name)) other.only();
 }
 
 function readRoute(route: ConfigNode, version: IpVersion, vrf: string | undefined): Found<RouteSpec> | Unread {

@@ -1,13 +1,13 @@
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../../kinds/fields.ts";
 import { plainAddress } from "../../../kinds/notation.ts";
-import { SYSLOG_PORT, type SyslogSpec } from "../../../kinds/system.ts";
+import { SYSLOG_PORT, type Severity, type SyslogSpec } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { replacedServer } from "../../../mapping/log-severity.ts";
+import { unreadServer } from "../../../mapping/servers.ts";
 import { interfaceWith, native, sourceAddressOf } from "../native.ts";
 import { requireVrf } from "../network.ts";
 import { keep } from "../values.ts";
-
-type Severity = NonNullable<SyslogSpec["severity"]>;
 
 /** In the order of their numbers. */
 const SEVERITIES: readonly (readonly [Severity, keyword: string])[] = [
@@ -32,9 +32,10 @@ export const syslogCapability: Capability<SyslogSpec> = {
   read({ root }) {
     const logging = native(root).at("logging");
     const all = udpHosts(logging);
+    const unread = otherHosts(logging);
     if (all.length === 0 && logging.exists("trap/severity"))
-      return [{ name: "", nodes: [logging.at("trap")], reason: "it has a severity but no UDP server" }];
-    return [...new Set(all.map(({ vrf }) => vrf))].map((vrf) => {
+      return [{ name: "", nodes: [logging.at("trap")], reason: "it has a severity but no UDP server" }, ...unread];
+    const found = [...new Set(all.map(({ vrf }) => vrf))].map((vrf) => {
       const hosts = all.filter((host) => host.vrf === vrf);
       const servers = [...new Map(hosts.map(({ address, ports }) => [address, { address, port: ports[0] }])).values()];
       const version = servers.every(({ address }) => ipVersionOf(address) === "ipv6") ? "ipv6" : "ipv4";
@@ -42,12 +43,13 @@ export const syslogCapability: Capability<SyslogSpec> = {
       const spec = { servers, severity: severityOf(logging), vrf, sourceAddress };
       return { spec, nodes: hosts.map(({ entry }) => entry) };
     });
+    return [...found, ...unread];
   },
   ensure(request) {
     const { root, spec } = request;
     const logging = native(root).at("logging");
     if (spec.vrf !== undefined) requireVrf(root, spec.vrf);
-    for (const server of spec.servers) setHost(logging.for("servers"), server, spec.vrf);
+    for (const server of spec.servers) setHost(logging.for("servers"), server, request);
     setSeverity(logging.for("severity"), request);
     if (spec.sourceAddress !== undefined) setSource(root, spec.sourceAddress, spec.vrf);
   },
@@ -69,12 +71,15 @@ function hostList(version: IpVersion, hasVrf: boolean, hasTransport: boolean): s
   return version === "ipv6" ? `host/ipv6/${list}` : `host/${list}`;
 }
 
-function udpHosts(logging: ConfigNode): Host[] {
+function allHosts(logging: ConfigNode): ConfigNode[] {
   const lists = IP_VERSIONS.flatMap((version) =>
     [false, true].flatMap((hasVrf) => [hostList(version, hasVrf, false), hostList(version, hasVrf, true)]),
   );
-  return lists
-    .flatMap((list) => logging.entries(list))
+  return lists.flatMap((list) => logging.entries(list));
+}
+
+function udpHosts(logging: ConfigNode): Host[] {
+  return allHosts(logging)
     .map((entry) => {
       const ports = ["port-config", "port"].flatMap((list) => entry.entries(`transport/udp/${list}`));
       const hasDefault = !entry.name.includes("transport") || entry.exists("transport/udp/default-port");
@@ -88,17 +93,61 @@ function udpHosts(logging: ConfigNode): Host[] {
     .filter(({ ports }) => ports.length > 0);
 }
 
-function setHost(logging: ConfigNode, { address, port }: SyslogSpec["servers"][number], vrf: string | undefined): void {
+/** The destinations besides one UDP port for each address. */
+function otherHosts(logging: ConfigNode): Unread[] {
+  const seen = new Set<string>();
+  const repeated = udpHosts(logging).filter(({ address, vrf, ports }) => {
+    const count = seen.size;
+    return seen.add(`${address} ${vrf ?? ""}`).size === count || new Set(ports).size > 1;
+  });
+  return [
+    ...allHosts(logging).flatMap((host) =>
+      host
+        .at("transport")
+        .children()
+        .filter(({ name }) => name !== "udp")
+        .map(({ name }) => unreadServer(host, host.key, host.keys[1], `it uses ${name.toUpperCase()}`)),
+    ),
+    ...repeated.map(({ entry, address, vrf }) => unreadServer(entry, address, vrf, "it has several UDP ports")),
+    ...IP_VERSIONS.flatMap((version) => logging.entries(`host/fqdn/${version}`)).map((host) =>
+      unreadServer(host, host.key, undefined, "it is in the list fqdn"),
+    ),
+  ];
+}
+
+function setHost(
+  logging: ConfigNode,
+  server: SyslogSpec["servers"][number],
+  request: ResourceRequest<SyslogSpec>,
+): void {
+  const { address } = server;
+  const {
+    spec: { vrf },
+    previous,
+    present: object,
+  } = request;
+  const hadPort = previous?.servers.some((each) => each.address === address && each.port !== undefined) === true;
+  const port = server.port ?? (hadPort ? SYSLOG_PORT : undefined);
   const hosts = udpHosts(logging).filter((host) => host.address === address && host.vrf === vrf);
   const present = hosts.find(({ ports }) => port === undefined || ports.includes(port));
   if (present !== undefined) {
     present.entry.create();
-    present.entry.at("transport").children().forEach(keep);
+    for (const { entry } of hosts) entry.item();
+    for (const each of present.entry.at("transport").children())
+      if (each.name === "udp" && port !== undefined) keep(each);
+      else each.disown();
+    if (hosts.flatMap(({ ports }) => ports).length > 1) logging.deviates("servers.port");
     return;
   }
   const hasPort = port !== undefined && port !== SYSLOG_PORT;
   const list = hostList(ipVersionOf(address), vrf !== undefined, hasPort);
-  const entry = logging.at(list, ...(vrf === undefined ? [address] : [address, vrf])).create();
+  const entry = logging
+    .at(list, ...(vrf === undefined ? [address] : [address, vrf]))
+    .create()
+    .item();
+  const earlier = (of: string | undefined): ConfigNode | undefined =>
+    object?.nodes?.find(({ key }) => plainAddress(key) === of);
+  entry.succeeds(earlier(address) ?? earlier(replacedServer(request)));
   for (const host of hosts) if (host.entry.name !== entry.name) host.entry.remove();
   if (!hasPort) return;
   const udp = entry.at("transport/udp").only();
@@ -115,11 +164,13 @@ function setSeverity(logging: ConfigNode, { spec, existing }: ResourceRequest<Sy
   const leaf = logging.at("trap/severity");
   const present = severityOf(logging);
   if (spec.severity === undefined) return;
+  if (spec.severity !== present && udpHosts(logging).some(({ vrf }) => vrf !== spec.vrf))
+    logging.warn("severity", "the device has one severity, so this also changes it for the servers of other VRFs");
   if (spec.severity === present) {
     if (leaf.exists()) leaf.share("", leaf.value(""));
   } else if (spec.severity !== "informational")
     leaf.share("", SEVERITIES.find(([severity]) => severity === spec.severity)?.[1]);
-  else if (existing === undefined && !leaf.isOwn) {
+  else if (existing === undefined) {
     const message = `the device has one severity for all servers; give its present one, ${present ?? "unknown"}`;
     logging.refuse("InvalidArgument", "severity", message);
   }

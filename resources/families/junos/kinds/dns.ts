@@ -1,28 +1,30 @@
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { type DnsSpec, dnsKind } from "../../../kinds/system.ts";
 import { inheritedFrom, keysOf } from "../reading.ts";
-import { SYSTEM, inVrf, readByVrf, entryOf, createInVrf } from "../system.ts";
+import { SYSTEM, inVrf, readByVrf, entryOf, createInVrf, onlyInGroups } from "../system.ts";
 
 export const dnsCapability: Capability<DnsSpec> = {
   read({ root }) {
     const system = root.at(SYSTEM);
     const all = system.entries("name-server");
     const obstacle = inheritedFrom(root, system, ["name-server", "domain-search"]);
-    return readByVrf(dnsKind, all, obstacle, (servers) => ({
+    const found = readByVrf(dnsKind, all, obstacle, (servers) => ({
       servers: servers.map(({ key }) => ({ address: key })),
-      // They are global, so only one resource gets them.
-      searchDomains: servers[0] === all[0] ? keysOf(system, "domain-search") : [],
+      searchDomains: keysOf(system, "domain-search"),
     }));
+    return [...found, ...onlyInGroups(root, [system, "name-server"])];
   },
   ensure({ root, spec }) {
     const system = root.at(SYSTEM);
     for (const { address } of spec.servers)
-      createInVrf(root, entryOf(system.for("servers"), "name-server", address), spec.vrf);
-    for (const domain of spec.searchDomains) system.set("domain-search", domain, "searchDomains");
+      createInVrf(root, entryOf(system.for("servers"), "name-server", address), spec.vrf).item();
+    for (const domain of spec.searchDomains)
+      system.for("searchDomains").item("domain-search", domain).set("domain-search", domain);
   },
   exclusive({ root, spec }, field) {
     if (field === "servers") root.at(SYSTEM).exclusive(["name-server"], inVrf(spec.vrf));
     else root.at(SYSTEM).exclusive(["domain-search"]);
   },
   delete: ownedNodesOnly,
+  notes: { searchDomains: "global, also with vrf" },
 };

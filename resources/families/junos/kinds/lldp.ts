@@ -2,7 +2,7 @@ import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { named } from "../../../kinds/kind.ts";
 import { type LldpSpec, lldpKind } from "../../../kinds/management.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { described, inheritedFrom, resourceName } from "../reading.ts";
+import { described, inGroups, inheritedFrom, resourceName } from "../reading.ts";
 
 const LLDP = "configuration/protocols/lldp";
 
@@ -14,9 +14,10 @@ function hasActivePort(lldp: ConfigNode): boolean {
 export const lldpCapability: Capability<LldpSpec> = {
   read({ root }) {
     const lldp = root.at(LLDP);
-    if (!lldp.exists()) return [];
     const disabled = lldp.entries("interface").filter((port) => port.key !== "all" && port.exists("disable"));
     const obstacle = inheritedFrom(root, lldp, ["disable", "interface"]);
+    if (!lldp.exists())
+      return obstacle === undefined ? [] : [{ name: "", nodes: inGroups(root, lldp), reason: obstacle }];
     const fields = {
       enabled: !lldp.exists("disable") && hasActivePort(lldp),
       interval: lldp.number("advertisement-interval"),
@@ -29,12 +30,15 @@ export const lldpCapability: Capability<LldpSpec> = {
     if (spec.enabled || lldp.exists("disable") || existing?.spec?.enabled !== false)
       lldp.toggle("disable", !spec.enabled, "enabled");
     const all = lldp.for("enabled").at("interface", "all");
-    if (spec.enabled && (!hasActivePort(lldp) || (all.exists() && !all.exists("disable"))))
-      all.create().remove("disable");
+    const coversAll = (all.exists() && !all.exists("disable")) || (spec.enabled && !hasActivePort(lldp));
+    if (spec.enabled && coversAll) all.create().remove("disable");
+    else if (all.exists()) all.share();
     lldp.set("advertisement-interval", spec.interval, "interval");
     for (const name of spec.disabledInterfaces ?? []) {
       const port = lldp.for("disabledInterfaces").at("interface", lldp.spelledKey("interface", name, resourceName));
-      port.create().set("disable", true);
+      port.share().item("disable").set("disable", true);
+      // Without `all`, the entry is what makes the port run LLDP again.
+      if (coversAll) port.item();
     }
   },
   delete: ownedNodesOnly,

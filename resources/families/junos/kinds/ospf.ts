@@ -3,41 +3,65 @@ import { named } from "../../../kinds/kind.ts";
 import { areaId } from "../../../kinds/notation.ts";
 import { type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { leaveArea } from "../../../mapping/ospf-areas.ts";
+import { type AreaModel, setInterfaces } from "../../../mapping/ospf-areas.ts";
+import { flagLeaf, numberLeaf, plainFields } from "../../../mapping/plain-fields.ts";
 import { ROUTER_ID } from "./bgp.ts";
 import { type Instance, instancesOf, routingInstance } from "../network.ts";
-import { type Read, described, inheritedFrom, resourceName, unitName } from "../reading.ts";
+import { type Read, described, inGroups, inheritedFrom, resourceName, unitName } from "../reading.ts";
 
 const OSPF = "protocols/ospf";
-const OSPF_LEAFS = { name: ["name"], passive: ["passive"], cost: ["metric"], pointToPoint: ["interface-type"] };
+const MODEL: AreaModel = {
+  areas: "area",
+  interfaces: "interface",
+  nameOf: ({ key }) => key,
+  leafs: { name: ["name"], passive: ["passive"], cost: ["metric"], pointToPoint: ["interface-type"] },
+};
+const INTERFACE = plainFields({ passive: flagLeaf("passive"), cost: numberLeaf("metric") });
 
 export const ospfCapability: Capability<OspfSpec> = {
   read: ({ root }) =>
     instancesOf(root)
-      .filter(({ node }) => node.entries(`${OSPF}/area`).length > 0)
+      .filter(({ node }) =>
+        [node.at(OSPF), ...inGroups(root, node.at(OSPF))].some((each) => each.entries("area").length > 0),
+      )
       .map((instance) => readOspf(root, instance)),
-  ensure({ root, spec }) {
+  ensure(request) {
+    const { root, spec, present } = request;
     const instance = routingInstance(root, spec.vrf);
-    const ospf = instance.for("").at(OSPF).for("areas");
-    if (ospf.exists("disable")) root.refuse("InvalidArgument", "areas", "OSPF is disabled; delete its disable first");
+    const process = instance.for("").at(OSPF).for("areas");
+    if (process.exists("disable"))
+      root.refuse("InvalidArgument", "areas", "OSPF is disabled; delete its disable first");
     if (spec.routerId !== undefined) instance.for("routerId").share(ROUTER_ID, spec.routerId);
+    if (spec.routerId !== undefined && spec.routerId !== instance.value(ROUTER_ID) && instance.exists("protocols/bgp"))
+      root.warn("routerId", "BGP shares the router ID on Junos, so this also resets its sessions");
     for (const { id, interfaces } of spec.areas) {
-      const area = ospf.at("area", ospf.spelledKey("area", id, areaId)).share();
-      const others = ospf.entries("area").filter(({ key }) => key !== area.key);
-      for (const wanted of interfaces) {
-        const { name, passive, cost, pointToPoint } = wanted;
-        const entryIn = (each: ConfigNode): ConfigNode =>
-          each.at("interface", each.spelledKey("interface", unitName(name), unitName));
-        const entry = entryIn(area);
-        if (!entry.exists())
-          for (const other of others.map(entryIn)) if (other.exists()) leaveArea(other, wanted, OSPF_LEAFS);
-        if (entry.exists("disable")) entry.remove("disable");
-        entry.create().toggle("passive", passive, "areas");
-        entry.set("metric", cost);
-        if (pointToPoint === true) entry.set("interface-type", "p2p");
-        else if (pointToPoint === false && entry.value("interface-type") === "p2p") entry.remove("interface-type");
-      }
+      const area = process.at("area", process.spelledKey("area", id, areaId)).share();
+      setInterfaces(request, MODEL, {
+        ...{ process, area, interfaces },
+        write({ name, pointToPoint, ...fields }, key) {
+          const entry = area.at("interface", key ?? unitName(name)).create();
+          if (entry.exists("disable")) entry.remove("disable");
+          INTERFACE.write(entry, fields, "areas");
+          if (pointToPoint === true) entry.set("interface-type", "p2p");
+          else if (pointToPoint === false && entry.value("interface-type") === "p2p") entry.remove("interface-type");
+          return entry;
+        },
+      });
     }
+    const names = (of: OspfSpec | undefined): string[] =>
+      of?.areas.flatMap(({ interfaces }) => interfaces.map(({ name }) => resourceName(name))) ?? [];
+    const [listed, before, leaving] = [
+      names(spec),
+      names(present?.spec),
+      request.dropped("areas.interfaces").map(resourceName),
+    ];
+    const staying = leaving.find((name) => before.includes(name) && !listed.includes(name));
+    if (staying !== undefined && [...listed, ...before].includes("all") && !leaving.includes("all"))
+      root.refuse(
+        "InvalidArgument",
+        "areas",
+        `${staying} would stay in OSPF through interface all; disable or delete its entry first`,
+      );
   },
   delete: ownedNodesOnly,
   notes: { routerId: "shared with BGP" },
@@ -52,8 +76,7 @@ function readOspf(root: ConfigNode, { node, vrf }: Instance): Read<OspfSpec> {
       .filter((entry) => !entry.exists("disable"))
       .map((entry) => ({
         name: resourceName(entry.key),
-        passive: entry.exists("passive"),
-        cost: entry.number("metric"),
+        ...INTERFACE.read(entry),
         pointToPoint: entry.value("interface-type") === "p2p",
       })),
   }));

@@ -1,20 +1,16 @@
-import { type Capability, ownedNodesOnly } from "../../../family.ts";
-import { named } from "../../../kinds/kind.ts";
+import type { Capability } from "../../../family.ts";
 import { type SnmpSpec, snmpKind } from "../../../kinds/management.ts";
-import { described } from "../reading.ts";
+import { textLeaf } from "../../../mapping/plain-fields.ts";
+import { textLeafs } from "../../../mapping/text-leafs.ts";
+import { withGroupLeafs } from "../system.ts";
+
+const SNMP = "configuration/snmp";
+const LEAFS = { contact: "contact", location: "location" };
+
+const own = textLeafs(snmpKind, { contact: `${SNMP}/contact`, location: `${SNMP}/location` }, textLeaf);
 
 export const snmpCapability: Capability<SnmpSpec> = {
-  read({ root }) {
-    const snmp = root.at("configuration/snmp");
-    const nodes = [snmp.at("contact"), snmp.at("location")].filter((leaf) => leaf.exists());
-    const fields = Object.fromEntries(nodes.map((leaf) => [leaf.name, leaf.value("")]));
-    return nodes.length === 0 ? [] : [described(snmpKind, { subject: named(""), nodes, obstacle: undefined }, fields)];
-  },
-  ensure({ root, spec }) {
-    const snmp = root.at("configuration/snmp");
-    snmp.set("contact", spec.contact, "contact");
-    snmp.set("location", spec.location, "location");
-  },
-  delete: ownedNodesOnly,
+  ...own,
+  read: (request) => withGroupLeafs(request.root, [request.root.at(SNMP), LEAFS], own.read(request)),
   unsupported: { communities: "a Junos community is a list key, and a secret cannot be part of a path" },
 };

@@ -4,34 +4,57 @@ import { named } from "../../../kinds/kind.ts";
 import { plainAddress } from "../../../kinds/notation.ts";
 import { type RouteSpec, routeKind } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { stateRank } from "../../../mapping/distances.ts";
+import { type PresentHop, addsHops, editHops, keepsOtherHops } from "../../../mapping/next-hops.ts";
 import { type Instance, instancesOf, routingInstance } from "../network.ts";
 import { type Read, described, inheritedFrom, keysOf, plainPrefix, resourceName, unitName } from "../reading.ts";
+import { onlyInGroups } from "../system.ts";
 import { INET } from "../switchport.ts";
 
 const PREFERENCE = "preference/metric-value";
+const QUALIFIED = "qualified-next-hop";
 const DEFAULT_PREFERENCE = 5;
 const OTHER_TARGETS = ["reject", "receive", "next-table"];
 const OTHER_HOPS = ["lsp-next-hop", "static-lsp-next-hop", "p2mp-lsp-next-hop"];
 
 export const routeCapability: Capability<RouteSpec> = {
-  read: ({ root }) =>
-    instancesOf(root).flatMap((instance) =>
-      IP_VERSIONS.flatMap((version) => tablesOf(instance, version)).flatMap((table) =>
-        table.entries("route").map((route) => readRoute(root, table, route, instance.vrf)),
-      ),
-    ),
+  read: ({ root }) => instancesOf(root).flatMap((instance) => readRoutes(root, instance)),
   ensure(request) {
     const { spec, existing } = request;
-    const route = routeEntry(request);
-    setNextHops(route.for("nextHops"), spec);
+    const route = routeEntry(request).share();
+    setNextHops(request, route.for("nextHops"));
     if (spec.discard) route.set("discard", true, "discard");
     if (route.exists(PREFERENCE) || spec.preference !== existing?.spec?.preference)
       route.set(PREFERENCE, spec.preference, "preference");
     route.set("description", spec.description, "description");
+    stateRank(request, "Junos");
   },
-  delete: (request) => [routeEntry(request)],
+  exclusive(request) {
+    routeEntry(request).for("nextHops").exclusive(["next-hop", QUALIFIED]);
+  },
+  delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request)]),
+  replaces: ["nextHops"],
   notes: { nextHops: "directly connected ones" },
 };
+
+function readRoutes(root: ConfigNode, instance: Instance): Read<RouteSpec>[] {
+  const { node, vrf } = instance;
+  const tables = IP_VERSIONS.flatMap((version) => tablesOf(instance, version));
+  const others = node
+    .entries("routing-options/rib")
+    .filter((rib) => tables.every(({ text }) => text !== rib.at("static").text));
+  return [
+    ...tables.flatMap((table) => table.entries("route").map((route) => readRoute(root, table, route, vrf))),
+    ...tables.flatMap((table) => onlyInGroups(root, [table, "route"], ({ key }) => named(plainPrefix(key), vrf))),
+    ...others.flatMap((rib) =>
+      rib.entries("static/route").map((route) => ({
+        ...named(`${route.key} in ${rib.key}`, vrf),
+        nodes: [route],
+        reason: "the kind has no field for the routing table",
+      })),
+    ),
+  ];
+}
 
 /** The `static` containers for an IP version. New routes go into the first. */
 function tablesOf({ node, vrf }: Instance, version: IpVersion): readonly [ConfigNode, ...ConfigNode[]] {
@@ -56,13 +79,18 @@ function plainHop(hop: string): string {
   return isAddress(hop) ? plainAddress(hop) : unitName(hop);
 }
 
+function hopsOf(route: ConfigNode): PresentHop[] {
+  return [...route.entries("next-hop"), ...route.entries(QUALIFIED)].map((node) => {
+    const address = isAddress(node.key) ? plainAddress(node.key) : undefined;
+    const port = address === undefined ? node.key : node.value("interface");
+    return { hop: { address, interface: port && resourceName(port) }, node };
+  });
+}
+
 function readRoute(root: ConfigNode, table: ConfigNode, route: ConfigNode, vrf: string | undefined): Read<RouteSpec> {
   const prefix = plainPrefix(route.key);
-  const qualified = route.entries("qualified-next-hop");
-  const nextHops = [...route.entries("next-hop"), ...qualified].map((hop) => {
-    const port = isAddress(hop.key) ? hop.value("interface") : hop.key;
-    return { address: isAddress(hop.key) ? hop.key : undefined, interface: port && resourceName(port) };
-  });
+  const qualified = route.entries(QUALIFIED);
+  const nextHops = hopsOf(route).map(({ hop }) => hop);
   const other =
     OTHER_TARGETS.find((each) => route.exists(each)) ?? OTHER_HOPS.find((each) => keysOf(route, each).length > 0);
   const isRanked = qualified.some((hop) => hop.exists("preference") || hop.exists("metric"));
@@ -85,25 +113,29 @@ function readRoute(root: ConfigNode, table: ConfigNode, route: ConfigNode, vrf: 
   );
 }
 
-/** A next hop with both an address and an interface is a qualified one. */
-function setNextHops(route: ConfigNode, { nextHops = [], discard }: RouteSpec): void {
-  const kept = new Set<string>();
-  for (const { address, interface: port } of nextHops) {
-    const hop = address ?? unitName(port ?? "");
-    const qualified = route.at("qualified-next-hop", route.spelledKey("qualified-next-hop", hop, plainHop));
+/** A next hop with both an address and an interface, or with settings of its own, is a qualified one. */
+function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): void {
+  const edit = editHops(request, { now: hopsOf(route), before: request.present?.nodes?.flatMap(hopsOf) ?? [] });
+  const stated = new Set(edit.wanted.flatMap(({ node, isListed }) => (isListed ? [] : node?.text)));
+  for (const { hop, was } of edit.wanted.filter(({ isListed }) => isListed)) {
+    const { address, interface: port } = hop;
+    const key = address ?? unitName(port ?? "");
+    const qualified = route.at(QUALIFIED, route.spelledKey(QUALIFIED, key, plainHop));
     const unit = address === undefined || port === undefined ? undefined : unitName(port);
-    if (unit === undefined && !qualified.exists()) {
-      route.set("next-hop", route.spelledKey("next-hop", hop, plainHop));
+    const hasSettings = was?.children().some(({ name }) => name !== "name" && name !== "interface") === true;
+    if (unit === undefined && !hasSettings && !qualified.exists()) {
+      const text = route.spelledKey("next-hop", key, plainHop);
+      route.item("next-hop", text).set("next-hop", text);
       continue;
     }
-    if (kept.has(qualified.key))
+    if (stated.has(qualified.text))
       route.refuse("UnsupportedField", "nextHops", "Junos takes an address as a next hop on one interface only");
-    kept.add(qualified.create().key);
+    stated.add(qualified.succeeds(was).create().item().text);
     if (unit !== undefined) qualified.set("interface", qualified.spelled("interface", unit, unitName));
-    else if (qualified.exists("interface")) qualified.remove("interface");
+    else if (qualified.exists("interface") || was?.exists("interface") === true) qualified.remove("interface");
   }
-  route.at("next-hop").only();
-  for (const hop of route.entries("qualified-next-hop")) if (!kept.has(hop.key)) hop.remove();
-  for (const list of OTHER_HOPS) route.at(list).only();
-  for (const other of [...OTHER_TARGETS, ...(discard ? [] : ["discard"])]) if (route.exists(other)) route.remove(other);
+  for (const { node } of edit.unwanted) if (!stated.has(node.text)) node.remove();
+  if (!addsHops(request)) for (const list of OTHER_HOPS) route.at(list).only();
+  for (const other of [...OTHER_TARGETS, ...(request.spec.discard ? [] : ["discard"])])
+    if (route.exists(other)) route.remove(other);
 }

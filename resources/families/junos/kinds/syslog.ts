@@ -1,11 +1,14 @@
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { plainAddress } from "../../../kinds/notation.ts";
-import { SYSLOG_PORT, type SyslogSpec, syslogKind } from "../../../kinds/system.ts";
+import { SYSLOG_PORT, type Severity, type SyslogSpec, syslogKind } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { severityToWrite } from "../../../mapping/log-severity.ts";
+import { refuseTransport, unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
 import { choose, inheritedFrom } from "../reading.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { SYSTEM, inVrf, readByVrf, entryOf, createInVrf } from "../system.ts";
+import { SYSTEM, inVrf, readByVrf, entryOf, createInVrf, onlyInGroups, vrfOf } from "../system.ts";
 
+const SOURCE = "source-address";
 const SEVERITIES = {
   emergency: "emergency",
   alert: "alert",
@@ -20,37 +23,57 @@ const SEVERITIES = {
 export const syslogCapability: Capability<SyslogSpec> = {
   read({ root }) {
     const syslog = root.at(SYSTEM).at("syslog");
-    const hosts = syslog.entries("host").filter((host) => (host.value("transport") ?? "udp") === "udp");
-    const severityOf = (host: ConfigNode): string | undefined =>
-      Object.entries(SEVERITIES).find(([, leaf]) => host.at("contents", "any").exists(leaf))?.[0];
-    return readByVrf(syslogKind, hosts, inheritedFrom(root, syslog, ["host"]), (servers) => ({
+    const hosts = syslog.entries("host");
+    const udp = hosts.filter((host) => transportOf(host) === "udp");
+    const found = readByVrf(syslogKind, udp, inheritedFrom(root, syslog, ["host"]), (servers) => ({
       servers: servers.map((host) => ({ address: host.key, port: host.number("port") })),
       severity: common(servers.map(severityOf)),
-      sourceAddress: common(servers.map((host) => host.value("source-address"))),
+      sourceAddress: common(servers.map((host) => host.value(SOURCE) ?? syslog.value(SOURCE))),
     }));
+    const instance = vrfOf(syslog);
+    const unreadFields = instance && { vrf: `syslog has routing-instance ${instance} for hosts without one` };
+    return [
+      ...found.map((each) =>
+        unreadFields && "spec" in each && each.spec.vrf === undefined ? { ...each, unreadFields } : each,
+      ),
+      ...hosts
+        .filter((host) => !udp.includes(host))
+        .map((host) => unreadServer(host, host.key, vrfOf(host), `it uses ${transportOf(host).toUpperCase()}`)),
+      ...onlyInGroups(root, [syslog, "host"]),
+    ];
   },
-  ensure({ root, spec, existing }) {
+  ensure(request) {
+    const { root, spec } = request;
     const syslog = root.at(SYSTEM).at("syslog").for("servers");
     for (const { address, port } of spec.servers) {
-      const server = entryOf(syslog, "host", address);
+      const server = createInVrf(root, entryOf(syslog, "host", address), spec.vrf).item();
+      if (transportOf(server) !== "udp") refuseTransport(root, address, transportOf(server));
       const isNew = !server.exists();
-      createInVrf(root, server, spec.vrf);
-      const severity = spec.severity ?? (isNew ? (existing?.spec?.severity ?? "informational") : undefined);
-      if (severity !== undefined) {
-        const contents = server.at("contents", "any").create();
-        choose(contents, SEVERITIES[severity], [...Object.values(SEVERITIES), "none"], "severity");
-      }
+      const severity = severityToWrite(request, {
+        isNew,
+        severityBefore: (other, hosts) => severityOf(hosts.find(({ key }) => plainAddress(key) === other)),
+      });
+      const contents = server.at("contents", "any");
+      if (severity === undefined) contents.disown();
+      else choose(contents.create(), SEVERITIES[severity], [...Object.values(SEVERITIES), "none"], "severity");
       if (isNew || port !== SYSLOG_PORT || server.exists("port")) server.set("port", port);
-      if (spec.sourceAddress !== undefined)
-        server.set(
-          "source-address",
-          server.spelled("source-address", spec.sourceAddress, plainAddress),
-          "sourceAddress",
-        );
+      if (spec.sourceAddress === undefined) continue;
+      if (isNew || server.exists(SOURCE) || plainAddress(syslog.value(SOURCE) ?? "") !== spec.sourceAddress)
+        server.set(SOURCE, server.spelled(SOURCE, spec.sourceAddress, plainAddress), "sourceAddress");
+      else syslog.dependOn(SOURCE);
     }
+    warnOfOthers(request, ["severity", "sourceAddress"]);
   },
   exclusive({ root, spec }) {
     root.at(SYSTEM).exclusive(["syslog/host"], inVrf(spec.vrf));
   },
   delete: ownedNodesOnly,
 };
+
+function transportOf(host: ConfigNode): string {
+  return host.value("transport") ?? "udp";
+}
+
+function severityOf(host: ConfigNode | undefined): Severity | undefined {
+  return (Object.keys(SEVERITIES) as Severity[]).find((each) => host?.at("contents", "any").exists(SEVERITIES[each]));
+}

@@ -3,7 +3,7 @@ import { named } from "../../../kinds/kind.ts";
 import { type UserSpec, userKind } from "../../../kinds/management.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { described, inheritedFrom, keysOf } from "../reading.ts";
-import { LOGIN } from "../system.ts";
+import { LOGIN, onlyInGroups } from "../system.ts";
 
 const PASSWORD = "authentication/encrypted-password";
 /** By the start of an OpenSSH key. */
@@ -15,8 +15,8 @@ const KEY_LISTS = {
 };
 
 export const userCapability: Capability<UserSpec> = {
-  read: ({ root }) =>
-    root.entries(`${LOGIN}/user`).map((user) => {
+  read: ({ root }) => [
+    ...root.entries(`${LOGIN}/user`).map((user) => {
       const sshKeys = Object.values(KEY_LISTS).flatMap((list) => keysOf(user, `authentication/${list}`));
       const obstacle = inheritedFrom(root, user, ["class", "authentication"]);
       return described(
@@ -30,8 +30,10 @@ export const userCapability: Capability<UserSpec> = {
         },
       );
     }),
+    ...onlyInGroups(root, [root.at(LOGIN), "user"]),
+  ],
   ensure(request) {
-    const { root, spec, existing } = request;
+    const { root, spec, previous, existing } = request;
     const user = userEntry(request);
     if (spec.name === "root") root.refuse("InvalidArgument", "name", "Junos keeps root under root-authentication");
     if (spec.role !== undefined)
@@ -44,12 +46,11 @@ export const userCapability: Capability<UserSpec> = {
         root.refuse("UnsupportedField", "sshKeys", "Junos takes RSA, DSA, ECDSA and Ed25519 keys");
       else {
         const keys = user.for("sshKeys").at("authentication");
-        keys
-          .at(
-            list,
-            keys.spelledKey(list, key, (text) => text.split(" ")[1]),
-          )
-          .create();
+        // A key that the device has under another comment stays, unless the document changed the comment.
+        const present = keys.spelledKey(list, key, (text) => text.split(" ")[1]);
+        const text = previous?.sshKeys?.includes(present) === true ? key : present;
+        keys.at(list, text).create().item();
+        if (text !== key) root.deviates("sshKeys");
       }
     }
   },

@@ -7,8 +7,8 @@ import { SYSTEM, SERVER, INSTANCE, notes, serverEntry, onlyServers, byVrf, setVr
 export const dnsCapability: Capability<DnsSpec> = {
   read(request) {
     const dns = request.root.at(`${SYSTEM}/dns`);
-    return byVrf(request, dns, dns.entries(SERVER)).map(([vrf, servers], index) => {
-      const search = index === 0 ? dns.entries("config/search") : [];
+    return byVrf(request, dns, dns.entries(SERVER)).map(([vrf, servers]) => {
+      const search = dns.entries("config/search");
       const fields = {
         servers: servers.map(({ key }) => ({ address: key })),
         searchDomains: search.map(({ key }) => key),
@@ -24,12 +24,13 @@ export const dnsCapability: Capability<DnsSpec> = {
       setVrf(root, server.supports(INSTANCE) ? server : dns, spec.vrf);
     }
     if (dns.supports(SERVER))
-      for (const domain of spec.searchDomains) dns.set("config/search", domain, "searchDomains");
+      for (const domain of spec.searchDomains)
+        dns.for("searchDomains").item("config/search", domain).set("config/search", domain);
   },
   exclusive(request, field) {
     if (field === "servers") onlyServers(request, "dns", SERVER);
     else request.root.exclusive([`${SYSTEM}/dns/config/search`]);
   },
   delete: ownedNodesOnly,
-  notes,
+  notes: { ...notes, searchDomains: "global, also with vrf" },
 };

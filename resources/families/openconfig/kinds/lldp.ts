@@ -20,12 +20,12 @@ export const lldpCapability: Capability<LldpSpec> = {
   },
   ensure({ root, spec, existing }) {
     const lldp = root.at(LLDP);
-    if (existing?.spec?.enabled !== spec.enabled || lldp.exists("config/enabled") || lldp.wasOwn("config/enabled"))
+    if (existing?.spec?.enabled !== spec.enabled || lldp.exists("config/enabled"))
       lldp.set("config/enabled", spec.enabled);
     lldp.set("config/hello-timer", spec.interval, "interval");
     for (const name of spec.disabledInterfaces ?? []) {
       requireInterface(root.for("disabledInterfaces"), name);
-      sharedEntry(lldp.for("disabledInterfaces"), "interfaces/interface", { name }).set("config/enabled", false);
+      sharedEntry(lldp.for("disabledInterfaces"), "interfaces/interface", { name }).item().set("config/enabled", false);
     }
   },
   delete: ownedNodesOnly,

@@ -1,6 +1,7 @@
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { named } from "../../../kinds/kind.ts";
 import { type NtpSpec, ntpKind } from "../../../kinds/system.ts";
+import { warnOfOthers } from "../../../mapping/servers.ts";
 import { flag, foundAs, helper } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { SYSTEM, SERVER, SOURCE, notes, serverEntry, onlyServers, byVrf, setSource, setVrf } from "../system.ts";
@@ -21,7 +22,8 @@ export const ntpCapability: Capability<NtpSpec> = {
       return foundAs(ntpKind, named("", vrf), fields, servers);
     });
   },
-  ensure({ root, spec }) {
+  ensure(request) {
+    const { root, spec } = request;
     const ntp = root.at(`${SYSTEM}/ntp`);
     const servers = spec.servers.map(({ address, prefer }) => {
       const server = serverEntry(ntp, SERVER, "address", address);
@@ -31,6 +33,9 @@ export const ntpCapability: Capability<NtpSpec> = {
       setSource(isGlobal ? ntp : server, isGlobal ? NTP_SOURCE : SOURCE, spec.sourceAddress);
       return server;
     });
+    // A source in each server does not reach those that the document does not list.
+    if (!ntp.supports(NTP_SOURCE) || servers.some((each) => each.exists(SOURCE)))
+      warnOfOthers(request, ["sourceAddress"]);
     helper(ntp, "config/enabled", true, ntp.exists("config/enabled") || servers.some((each) => !each.exists()));
   },
   exclusive(request) {

@@ -1,8 +1,9 @@
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { areaId } from "../../../kinds/notation.ts";
-import { type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
+import { type OspfInterface, type OspfSpec, ospfKind } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { leaveArea } from "../../../mapping/ospf-areas.ts";
+import { type AreaModel, setInterfaces } from "../../../mapping/ospf-areas.ts";
+import { takeIndex } from "../../../mapping/next-hops.ts";
 import { checked, localValue } from "../../../mapping/whole-objects.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { isEos, networkInstance } from "../network.ts";
@@ -12,16 +13,17 @@ import { allProtocols, protocolsIn } from "../protocols.ts";
 const AREAS = "ospfv2/areas/area";
 const INTERFACES = "interfaces/interface";
 const POINT_TO_POINT = "POINT_TO_POINT_NETWORK";
-const LEAFS = {
-  name: ["id", "interface", "subinterface"],
-  passive: ["passive"],
-  cost: ["metric"],
-  pointToPoint: ["network-type"],
+const MODEL: AreaModel = {
+  areas: AREAS,
+  interfaces: INTERFACES,
+  nameOf,
+  leafs: {
+    name: ["id", "interface", "subinterface"],
+    passive: ["passive"],
+    cost: ["metric"],
+    pointToPoint: ["network-type"],
+  },
 };
-/** How many free numbers are searched for the process of an earlier put, whose number must stay. */
-const SPARE_NUMBERS = 256;
-
-type OspfInterface = OspfSpec["areas"][number]["interfaces"][number];
 
 export const ospfCapability: Capability<OspfSpec> = {
   read: (request) =>
@@ -32,9 +34,13 @@ export const ospfCapability: Capability<OspfSpec> = {
           .entries(AREAS)
           .map((area) => ({ id: areaId(area.key), interfaces: area.entries(INTERFACES).map(readInterface) }))
           .filter(({ interfaces }) => interfaces.length > 0);
-        return checked(ospfKind, { vrf, routerId: protocol.value("ospfv2/global/config/router-id"), areas }, [
-          protocol,
-        ]);
+        const spec = { vrf, routerId: protocol.value("ospfv2/global/config/router-id"), areas };
+        return checked(
+          ospfKind,
+          spec,
+          [protocol],
+          protocol.value("config/enabled") === "false" ? "it is disabled" : undefined,
+        );
       }),
   ensure(request) {
     const { root, spec, existing } = request;
@@ -44,7 +50,7 @@ export const ospfCapability: Capability<OspfSpec> = {
       root.refuse("UnsupportedField", "areas", "the VRF has several OSPF processes; use a service definition");
     const name =
       (present.find(isConfigured) ?? present[0])?.keys[1] ??
-      (isEos(root) ? freeProcess(instance, allProtocols(request, "OSPF")) : "DEFAULT");
+      (isEos(root) ? freeProcess(allProtocols(request, "OSPF")) : "DEFAULT");
     const protocol = sharedEntry(instance, "protocols/protocol", { identifier: "OSPF", name });
     if (!protocol.supports(AREAS)) {
       root.refuse("UnsupportedField", "", "the device's modules have no OSPFv2");
@@ -56,14 +62,10 @@ export const ospfCapability: Capability<OspfSpec> = {
     const areas = protocol.for("areas");
     for (const { id, interfaces } of spec.areas) {
       const area = sharedEntry(areas, AREAS, { identifier: areas.spelledKey(AREAS, id, areaId) });
-      const others = areas
-        .entries(AREAS)
-        .filter(({ key }) => areaId(key) !== id)
-        .flatMap((each) => each.entries(INTERFACES));
-      for (const wanted of interfaces) {
-        for (const other of others) if (nameOf(other) === wanted.name) leaveArea(other, wanted, LEAFS);
-        setInterface(root.for("areas"), area, wanted);
-      }
+      setInterfaces(request, MODEL, {
+        ...{ process: areas, area, interfaces },
+        write: (wanted, key) => setInterface(root.for("areas"), area, wanted, key),
+      });
     }
   },
   delete: ownedNodesOnly,
@@ -74,11 +76,8 @@ function isConfigured(protocol: ConfigNode): boolean {
 }
 
 /** EOS numbers its processes across VRFs. */
-function freeProcess(instance: ConfigNode, all: readonly { readonly protocol: ConfigNode }[]): string {
-  const taken = new Set(all.map(({ protocol }) => protocol.keys[1]));
-  const numbers = Array.from({ length: taken.size + SPARE_NUMBERS }, (_, index) => String(index + 1));
-  const free = numbers.filter((number) => !taken.has(number));
-  return free.find((number) => instance.at("protocols/protocol", "OSPF", number).wasOwn()) ?? free[0] ?? "1";
+function freeProcess(all: readonly { readonly protocol: ConfigNode }[]): string {
+  return takeIndex(new Set(all.map(({ protocol }) => protocol.keys[1] ?? "")));
 }
 
 function nameOf(entry: ConfigNode): string {
@@ -95,19 +94,25 @@ function readInterface(entry: ConfigNode): OspfInterface {
   };
 }
 
-function setInterface(root: ConfigNode, area: ConfigNode, { name, passive, cost, pointToPoint }: OspfInterface): void {
-  const present = area.entries(INTERFACES).find((each) => nameOf(each) === name);
-  const entry = ownedEntry(area, INTERFACES, { id: present?.key ?? name });
+function setInterface(
+  root: ConfigNode,
+  area: ConfigNode,
+  { name, passive, cost, pointToPoint }: OspfInterface,
+  key: string | undefined,
+): ConfigNode {
+  const entry = ownedEntry(area, INTERFACES, { id: key ?? name });
+  const present = key === undefined ? undefined : entry;
   const refers =
     present === undefined ? entry.supports("interface-ref/config/interface") : referredInterface(present) !== undefined;
   if (present === undefined || refers) requireInterface(root, name);
   if (refers) referToInterface(root, entry, name);
   entry.set("config/passive", passive);
   entry.set("config/metric", cost);
-  if (pointToPoint === undefined) return;
+  if (pointToPoint === undefined) return entry;
   const isSo = readInterface(entry).pointToPoint === pointToPoint;
   entry.set(
     "config/network-type",
     isSo ? entry.value("config/network-type") : pointToPoint ? POINT_TO_POINT : "BROADCAST_NETWORK",
   );
+  return entry;
 }

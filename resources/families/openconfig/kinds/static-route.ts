@@ -1,10 +1,20 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
 import { plainAddress } from "../../../kinds/notation.ts";
-import { type RouteSpec, routeKind } from "../../../kinds/routing.ts";
+import { type NextHop, type RouteSpec, routeKind } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { stateRank } from "../../../mapping/distances.ts";
+import {
+  type PresentHop,
+  type WantedHop,
+  editHops,
+  inheritLeaf,
+  keepsOtherHops,
+  takeIndex,
+} from "../../../mapping/next-hops.ts";
 import { checked, isSameSpec, localValue } from "../../../mapping/whole-objects.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { networkInstance } from "../network.ts";
+import { platformOf } from "../platforms.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
 import { allProtocols, protocolsIn, staticName } from "../protocols.ts";
 
@@ -12,11 +22,9 @@ const ROUTES = "static-routes/static";
 const HOPS = "next-hops/next-hop";
 const DROP = "DROP";
 
-type Hop = NonNullable<RouteSpec["nextHops"]>[number];
-
 export const routeCapability: Capability<RouteSpec> = {
-  read: (request) =>
-    allProtocols(request, "STATIC").flatMap(({ protocol, vrf }) =>
+  read: (request) => [
+    ...allProtocols(request, "STATIC").flatMap(({ protocol, vrf }) =>
       protocol.entries(ROUTES).map((route) => {
         const entries = route.entries(HOPS);
         const hops = entries.map(readHop);
@@ -31,54 +39,56 @@ export const routeCapability: Capability<RouteSpec> = {
         return checked(routeKind, spec, [route], problemOf(entries));
       }),
     ),
+    ...request.root.entries(`openconfig-local-routing:local-routes/${ROUTES}`).map((route) => ({
+      name: `${route.key} in local-routes`,
+      nodes: [route],
+      reason: "it is outside the network instances",
+    })),
+  ],
   ensure(request) {
-    const { root, spec, existing } = request;
+    const { root, spec, previous, present } = request;
     const route = routeEntry(request);
     route.set("config/description", spec.description, "description");
     const parent = route.for(spec.discard ? "discard" : "nextHops");
-    const present = parent.entries(HOPS);
-    const taken = new Set(present.map(({ key }) => key));
-    const hops = spec.nextHops ?? [{ address: DROP }];
-    const others = present.filter((each) => !hops.some((hop) => isSameSpec(readHop(each), hop)));
-    // A new next hop takes the entry of a replaced one, with its preference. EOS derives AUTO_ indexes from the address.
-    const reusable = others.filter(({ key }) => !key.startsWith("AUTO_"));
-    const inherited = existing?.spec?.preference === 1 ? undefined : existing?.spec?.preference;
-    if (
-      spec.preference === undefined &&
-      inherited !== undefined &&
-      others.length === present.length &&
-      reusable.length === 0
-    )
-      root.refuse(
-        "InvalidArgument",
-        "preference",
-        `all next hops are replaced; state the preference, now ${String(inherited)}`,
-      );
-    const stated = hops.map((hop) => {
-      const kept = present.find((each) => isSameSpec(readHop(each), hop));
-      const old = kept ?? reusable.shift();
-      const entry = ownedEntry(parent, HOPS, { index: old?.key ?? takeIndex(taken) });
-      if (kept === undefined) entry.only();
-      entry.set("config/next-hop", kept === undefined ? hop.address : kept.value("config/next-hop"));
-      if (hop.interface !== undefined) {
-        requireInterface(root.for("nextHops"), hop.interface);
-        referToInterface(root, entry, hop.interface);
-      }
-      const model = old ?? present[0];
-      if (kept === undefined)
-        for (const leaf of ["config/metric", "config/recurse"]) entry.set(leaf, model?.value(leaf));
-      entry.set(
-        "config/preference",
-        spec.preference ?? (kept ? undefined : (old?.value("config/preference") ?? inherited)),
-        "preference",
-      );
+    const [now, before] = [hopsOf(parent), present?.nodes?.flatMap(hopsOf) ?? []];
+    const edit = editHops(request, { now, before, discard: { address: DROP } });
+    const taken = new Set([...now, ...before].map(({ node }) => node.key));
+    const stated = edit.wanted.map((wanted) => {
+      const { hop, node, was, isListed } = wanted;
+      // A new next hop takes the entry of the one that it replaces. EOS derives AUTO_ indexes from the address.
+      const index = node?.key ?? (was === undefined || was.key.startsWith("AUTO_") ? takeIndex(taken) : was.key);
+      const entry = isListed ? ownedEntry(parent, HOPS, { index }).item().succeeds(was) : parent.at(HOPS, index);
+      if (isListed) setHop(root, entry, wanted);
+      if (node === undefined && hop.address === DROP) entry.only();
+      entry.set("config/preference", spec.preference, "preference");
+      if ((spec.preference ?? previous?.preference) === undefined)
+        inheritLeaf(entry, "config/preference", wanted, edit);
+      for (const leaf of ["config/metric", "config/recurse"]) inheritLeaf(entry, leaf, wanted, edit);
       return entry.key;
     });
-    for (const other of others) if (!stated.includes(other.key)) other.remove();
+    for (const { node } of edit.unwanted) if (!stated.includes(node.key)) node.remove();
+    stateRank(request, platformOf(root));
   },
-  delete: (request) => [routeEntry(request)],
+  exclusive(request) {
+    routeEntry(request).for("nextHops").exclusive([HOPS]);
+  },
+  delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request)]),
+  replaces: ["nextHops"],
   notes: { preference: "not in older modules", description: "not in older modules or on EOS" },
 };
+
+function setHop(root: ConfigNode, entry: ConfigNode, { hop, node, was }: WantedHop): void {
+  const target = node === undefined ? hop.address : node.value("config/next-hop");
+  if (target !== undefined) entry.set("config/next-hop", target);
+  else if (was?.exists("config/next-hop") === true) entry.remove("config/next-hop");
+  if (node === undefined) entry.at("interface-ref").only();
+  if (hop.interface === undefined) {
+    if (was?.exists("interface-ref") === true) entry.remove("interface-ref");
+    return;
+  }
+  requireInterface(root.for("nextHops"), hop.interface);
+  referToInterface(root, entry, hop.interface);
+}
 
 function routeEntry(request: ResourceRequest<RouteSpec>): ConfigNode {
   const { root, spec } = request;
@@ -90,14 +100,20 @@ function routeEntry(request: ResourceRequest<RouteSpec>): ConfigNode {
     identifier: "STATIC",
     name: holder?.keys[1] ?? staticName(root, instance),
   });
-  return ownedEntry(protocol, ROUTES, { prefix: protocol.spelledKey(ROUTES, spec.prefix, plainPrefix) });
+  return (keepsOtherHops(request) ? sharedEntry : ownedEntry)(protocol, ROUTES, {
+    prefix: protocol.spelledKey(ROUTES, spec.prefix, plainPrefix),
+  });
 }
 
 function plainPrefix(prefix: string): string {
   return prefix.replace(/^[^/]+/u, plainAddress);
 }
 
-function readHop(entry: ConfigNode): Hop {
+function hopsOf(route: ConfigNode): PresentHop[] {
+  return route.entries(HOPS).map((node) => ({ hop: readHop(node), node }));
+}
+
+function readHop(entry: ConfigNode): NextHop {
   const text = entry.value("config/next-hop");
   const name =
     text?.endsWith(`:${DROP}`) === true || text?.endsWith(":LOCAL_LINK") === true
@@ -121,11 +137,4 @@ function problemOf(hops: readonly ConfigNode[]): string | undefined {
       .some(({ name }) => name.endsWith("network-instance")),
   );
   return leaks ? "a next hop is in another VRF" : undefined;
-}
-
-function takeIndex(taken: Set<string>): string {
-  let index = 1;
-  while (taken.has(String(index))) index++;
-  taken.add(String(index));
-  return String(index);
 }

@@ -4,7 +4,7 @@ import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.t
 import { checked } from "../../../mapping/whole-objects.ts";
 import { ownedEntry } from "../entries.ts";
 import { isEos } from "../network.ts";
-import { nonBlank } from "../system.ts";
+import { nonBlank } from "../../../mapping/text-leafs.ts";
 
 const USERS = "openconfig-system:system/aaa/authentication/users/user";
 const ADMIN = "SYSTEM_ROLE_ADMIN";
@@ -30,7 +30,16 @@ export const userCapability: Capability<UserSpec> = {
     user.set("config/password-hashed", spec.passwordHash, "passwordHash");
     const [key, ...more] = spec.sshKeys ?? [];
     if (more.length > 0) root.refuse("UnsupportedField", "sshKeys", "an OpenConfig user has one SSH key");
-    if (key !== undefined) user.set("config/ssh-key", user.spelled("config/ssh-key", key, nonBlank), "sshKeys");
+    const present = nonBlank(user.value("config/ssh-key"));
+    const isOther = present !== undefined && present !== key && !request.dropped("sshKeys").includes(present);
+    if (key !== undefined && isOther && request.exclusive === false)
+      root.refuse(
+        "UnsupportedField",
+        "sshKeys",
+        "an OpenConfig user has one SSH key, and this one has another; give exclusive: true to replace it",
+      );
+    if (key !== undefined)
+      user.item("config/ssh-key").set("config/ssh-key", user.spelled("config/ssh-key", key, nonBlank), "sshKeys");
     // An augmentation of EOS, where a user without a password could otherwise log in without one.
     if (!user.supports("config/password-mode")) return;
     const setsHash = spec.passwordHash !== undefined && spec.passwordHash.secretRef !== EXISTING_SECRET.secretRef;
@@ -43,7 +52,11 @@ export const userCapability: Capability<UserSpec> = {
     else if (spec.sshKeys?.length === 0) root.at(USERS, spec.name).remove("config/ssh-key");
   },
   delete: (request) => [userEntry(request)],
-  notes: { role: "read-only only on EOS", sshKeys: "one key, which replaces the present one" },
+  replaces: ["sshKeys"],
+  notes: {
+    role: "read-only only on EOS",
+    sshKeys: "one key, which replaces the present one unless exclusive is false",
+  },
 };
 
 function userEntry({ root, spec }: ResourceRequest<UserSpec>): ConfigNode {

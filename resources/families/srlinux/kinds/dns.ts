@@ -11,8 +11,9 @@ export const dnsCapability: Capability<DnsSpec> = {
   },
   ensure({ root, spec }) {
     const dns = client(root, "dns", spec.vrf);
-    for (const { address } of spec.servers) dns.set("server-list", address, "servers");
-    for (const domain of spec.searchDomains) dns.set("search-list", domain, "searchDomains");
+    for (const { address } of spec.servers) dns.for("servers").item("server-list", address).set("server-list", address);
+    for (const domain of spec.searchDomains)
+      dns.for("searchDomains").item("search-list", domain).set("search-list", domain);
   },
   exclusive({ root }, field) {
     root.at(`${SYSTEM}/dns`).exclusive([field === "servers" ? "server-list" : "search-list"]);

@@ -22,7 +22,7 @@ export const lldpCapability: Capability<LldpSpec> = {
     lldp.set("hello-timer", spec.interval, "interval");
     for (const name of spec.disabledInterfaces ?? []) {
       root.for("disabledInterfaces").at(INTERFACE, name).require(`interface ${name}`);
-      lldp.for("disabledInterfaces").at("interface", name).share().set("admin-state", "disable");
+      lldp.for("disabledInterfaces").at("interface", name).share().item().set("admin-state", "disable");
     }
   },
   delete: ownedNodesOnly,

@@ -18,7 +18,7 @@ export const ntpCapability: Capability<NtpSpec> = {
     const ntp = client(root, "ntp", spec.vrf).share("admin-state", "enable");
     ntp.set("source-address", spec.sourceAddress, "sourceAddress");
     for (const { address, prefer } of spec.servers) {
-      const server = ntp.for("servers").at("server", address).create();
+      const server = ntp.for("servers").at("server", address).create().item();
       if (prefer === true || server.exists("prefer")) server.set("prefer", prefer);
     }
   },

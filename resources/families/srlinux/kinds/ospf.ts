@@ -2,15 +2,28 @@ import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../
 import { named } from "../../../kinds/kind.ts";
 import type { OspfSpec } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { type AreaModel, setInterfaces } from "../../../mapping/ospf-areas.ts";
 import { INSTANCE, networkInstance, referredName, subinterfaceName, subinterfaceOf, vrfOf } from "../network.ts";
 import { isEnabled } from "../values.ts";
 
 const OSPF = "protocols/ospf/instance";
+const MODEL: AreaModel = {
+  areas: "area",
+  interfaces: "interface",
+  nameOf: referredName,
+  leafs: {
+    name: ["interface-name", "interface", "subinterface", "admin-state"],
+    passive: ["passive"],
+    cost: ["metric"],
+    pointToPoint: ["interface-type"],
+  },
+};
 
 export const ospfCapability: Capability<OspfSpec> = {
   read: ({ root }) =>
     root.entries(INSTANCE).flatMap((instance) => ospfProcesses(instance).map((ospf) => readOspf(instance, ospf))),
-  ensure({ root, spec }) {
+  ensure(request) {
+    const { root, spec, previous } = request;
     const instance = networkInstance(root, spec.vrf).for("");
     const processes = ospfProcesses(instance);
     const ospf = (processes[0] ?? instance.at(OSPF, "tenure")).share();
@@ -21,33 +34,28 @@ export const ospfCapability: Capability<OspfSpec> = {
     ospf.share("version", "ospf-v2").share("admin-state", "enable");
     const routerId = spec.routerId ?? routerIdOf(instance, ospf);
     if (routerId === undefined) root.refuse("InvalidArgument", "routerId", "SR Linux needs a router ID");
+    else if (spec.routerId === undefined && previous?.routerId !== undefined && instance.exists("router-id"))
+      instance.dependOn("router-id");
     else if (ospf.exists("router-id") || routerId !== instance.value("router-id"))
       ospf.for("routerId").share("router-id", routerId);
     else instance.dependOn("router-id");
-    const areas = ospf.for("areas").entries("area");
-    const present = new Map(
-      areas.flatMap((area) =>
-        area.entries("interface").map((entry) => [referredName(entry), { area: area.key, entry }]),
-      ),
-    );
-    for (const { id, interfaces } of spec.areas)
-      for (const { name, passive, cost, pointToPoint } of interfaces) {
-        const full = subinterfaceName(name);
-        subinterfaceOf(root.for("areas"), full).require(`subinterface ${full}`);
-        const old = present.get(full);
-        if (old !== undefined && old.area !== id)
-          root.refuse("InvalidArgument", "areas", `${full} is in area ${old.area}; remove it from that area first`);
-        const entry = ospf
-          .for("areas")
-          .at("area", id)
-          .share()
-          .at("interface", old?.entry.key ?? full)
-          .create();
-        if (entry.exists("admin-state")) entry.set("admin-state", "enable");
-        entry.set("metric", cost);
-        entry.set("passive", passive);
-        if (pointToPoint !== undefined) entry.set("interface-type", pointToPoint ? "point-to-point" : "broadcast");
-      }
+    const process = ospf.for("areas");
+    for (const { id, interfaces } of spec.areas) {
+      const area = process.at("area", id).share();
+      setInterfaces(request, MODEL, {
+        ...{ process, area, interfaces },
+        write({ name, passive, cost, pointToPoint }, key) {
+          const full = subinterfaceName(name);
+          subinterfaceOf(root.for("areas"), full).require(`subinterface ${full}`);
+          const entry = area.at("interface", key ?? full).create();
+          if (entry.exists("admin-state")) entry.set("admin-state", "enable");
+          entry.set("metric", cost);
+          entry.set("passive", passive);
+          if (pointToPoint !== undefined) entry.set("interface-type", pointToPoint ? "point-to-point" : "broadcast");
+          return entry;
+        },
+      });
+    }
   },
   delete: ownedNodesOnly,
   notes: { routerId: "required, unless the network instance has one" },

@@ -1,8 +1,10 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import type { Capability, Found, ResourceRequest, Unread } from "../../../family.ts";
 import { ipVersionOf } from "../../../kinds/fields.ts";
 import { named } from "../../../kinds/kind.ts";
 import type { RouteSpec } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { stateRank } from "../../../mapping/distances.ts";
+import { type HopEdit, type PresentHop, editHops, keepsOtherHops, takeIndex } from "../../../mapping/next-hops.ts";
 import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
 import { isEnabled, unknownLeaf } from "../values.ts";
 
@@ -12,24 +14,31 @@ const HOP_LEAFS = /^(?:index|ip-address|admin-state|resolve|failure-detection\/.
 
 type Target = Pick<RouteSpec, "nextHops" | "discard">;
 
-/** Routes may share a next-hop group. So a route whose next hops change gets a group of its own. */
+/** Routes may share a next-hop group. If its next hops change, such a route gets a group of its own. */
 export const routeCapability: Capability<RouteSpec> = {
   read: ({ root }) =>
     root.entries(INSTANCE).flatMap((instance) => instance.entries(ROUTE).map((route) => readRoute(instance, route))),
-  ensure({ root, spec, isExclusive }) {
+  ensure(request) {
+    const { root, spec } = request;
     const instance = networkInstance(root, spec.vrf).for("");
-    const route = instance.for("prefix").at(ROUTE, spec.prefix).create();
+    const route = instance.for("prefix").at(ROUTE, spec.prefix).share();
     if (spec.nextHops?.some((hop) => hop.interface !== undefined) === true)
       root.refuse("UnsupportedField", "nextHops", "an SR Linux next hop is an address; omit interface");
     if (!isEnabled(instance.at("static-routes")))
       root.refuse("InvalidArgument", "prefix", `static routes are disabled in ${instance.key}; enable them first`);
     if (route.exists("admin-state")) route.set("admin-state", "enable");
     route.set("preference", spec.preference, "preference");
-    const group = nextHopGroup(instance.for("nextHops"), route, spec);
-    route.set("next-hop-group", group.key);
-    if (isExclusive) group.exclusive(["nexthop"]);
+    const group = nextHopGroup(request, instance.for("nextHops"), route);
+    if (keepsOtherHops(request)) route.share("next-hop-group", group.key);
+    else route.set("next-hop-group", group.key);
+    if (request.exclusive === true) group.exclusive(["nexthop"]);
+    stateRank(request, "SR Linux");
   },
-  delete: ownedNodesOnly,
+  delete: (request) =>
+    keepsOtherHops(request)
+      ? []
+      : [networkInstance(request.root, request.spec.vrf).for("prefix").at(ROUTE, request.spec.prefix)],
+  replaces: ["nextHops"],
   unsupported: { description: "an SR Linux static route has no description" },
   notes: { nextHops: "addresses only; group tenure-PREFIX" },
 };
@@ -63,39 +72,56 @@ function readTarget(group: ConfigNode | undefined, prefix: string): Target | str
   return addresses.length > 0 ? { nextHops: addresses.map((address) => ({ address })) } : "it has no enabled next hop";
 }
 
-function targetKey(target: Target | string): string | undefined {
-  return typeof target === "string"
-    ? undefined
-    : (target.nextHops ?? [])
-        .map(({ address }) => address)
-        .sort()
-        .join();
+function hopsOf(group: ConfigNode | undefined): PresentHop[] {
+  return (group?.entries("nexthop") ?? [])
+    .filter((node) => isEnabled(node) && node.exists("ip-address"))
+    .map((node) => ({ hop: { address: node.value("ip-address") }, node }));
 }
 
-function nextHopGroup(instance: ConfigNode, route: ConfigNode, spec: RouteSpec): ConfigNode {
-  const present = groupOf(instance, route);
-  const own = instance.at(GROUP, `tenure-${spec.prefix}`);
-  if (present !== undefined && targetKey(readTarget(present, spec.prefix)) === targetKey(spec)) {
-    present.share();
-    if (present.exists("blackhole")) present.share("blackhole");
-    for (const hop of present.entries("nexthop").filter(isEnabled))
-      if (hop.exists("ip-address")) hop.share().share("ip-address", hop.value("ip-address"));
-    return present;
+/** Another route or MPLS entry that uses the group. */
+function otherUser(instance: ConfigNode, group: ConfigNode, route: ConfigNode): ConfigNode | undefined {
+  return [...instance.entries(ROUTE), ...instance.entries("mpls/static-entry")].find(
+    (each) => each.text !== route.text && each.value("next-hop-group") === group.key,
+  );
+}
+
+function nextHopGroup(request: ResourceRequest<RouteSpec>, instance: ConfigNode, route: ConfigNode): ConfigNode {
+  const { spec } = request;
+  const earlier = request.present?.nodes?.[1];
+  const target = readTarget(earlier, spec.prefix);
+  const present = typeof target === "string" ? undefined : groupOf(instance, route);
+  const edit = editHops(request, { now: hopsOf(present), before: hopsOf(earlier) });
+  if (present !== undefined) {
+    const hasHops = edit.leaving.length + edit.unwanted.length === 0 && edit.wanted.every(({ node }) => node);
+    const isSame = hasHops && present.exists("blackhole") === (spec.discard === true);
+    if (isSame || otherUser(instance, present, route) === undefined) return setHops(present.share(), spec, edit);
   }
-  const isUser = (other: ConfigNode): boolean => other.key !== route.key && other.value("next-hop-group") === own.key;
-  const user = own.exists() ? instance.entries(ROUTE).find(isUser) : undefined;
+  const own = instance.at(GROUP, `tenure-${spec.prefix}`);
+  const user = own.exists() ? otherUser(instance, own, route) : undefined;
   if (user !== undefined)
     own.refuse(
       "InvalidArgument",
       "nextHops",
       `the route ${user.key} also uses the group ${own.key}; give it another group first`,
     );
-  own.create().only();
-  if (spec.discard) own.for("discard").at("blackhole").create();
-  for (const [index, { address }] of (spec.nextHops ?? []).entries())
-    own
-      .at("nexthop", index + 1)
-      .create()
-      .set("ip-address", address);
-  return own;
+  if (typeof target === "string" && keepsOtherHops(request))
+    own.refuse("InvalidArgument", "nextHops", `cannot add to the route's next hops: ${target}`);
+  return setHops(own.create().only(), spec, edit);
+}
+
+/** A next hop keeps its index, also in a new group, and passes it on to its replacement. */
+function setHops(group: ConfigNode, { discard }: RouteSpec, { wanted, before, leaving }: HopEdit): ConfigNode {
+  const taken = new Set([...group.entries("nexthop"), ...before.map(({ node }) => node)].map(({ key }) => key));
+  const stated = wanted.map(({ hop: { address }, was, isListed }) => {
+    const entry = group.at("nexthop", was?.key ?? takeIndex(taken)).succeeds(was);
+    if (!isListed) return entry.exists() ? entry.text : entry.carry().carry("ip-address", address).text;
+    if (entry.value("ip-address") === address) entry.share().share("ip-address", address);
+    else entry.create("subtree").set("ip-address", address);
+    return entry.text;
+  });
+  const gone = discard ? group.entries("nexthop") : leaving.map(({ node }) => group.at("nexthop", node.key));
+  for (const entry of gone) if (!stated.includes(entry.text)) entry.drop();
+  if (discard) group.for("discard").share("blackhole");
+  else if (group.exists("blackhole")) group.remove("blackhole");
+  return group;
 }

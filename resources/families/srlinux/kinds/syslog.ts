@@ -1,7 +1,9 @@
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
-import type { SyslogSpec } from "../../../kinds/system.ts";
+import type { Severity, SyslogSpec } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { severityToWrite } from "../../../mapping/log-severity.ts";
+import { refuseTransport, unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
 import { SYSTEM, notes, clientVrf, client } from "../system.ts";
 
 export const syslogCapability: Capability<SyslogSpec> = {
@@ -10,26 +12,37 @@ export const syslogCapability: Capability<SyslogSpec> = {
     const nodes = logging.entries("remote-server").filter(isUdp);
     const spec = {
       servers: nodes.map((server) => ({ address: server.key, port: server.number("remote-port") })),
-      severity: common(nodes.map((server) => severityOf(logging, server).value(""))) as SyslogSpec["severity"],
+      severity: common(nodes.map((server) => severityOf(logging, server).value(""))) as Severity | undefined,
       vrf: clientVrf(root, logging),
       sourceAddress: common(nodes.map((server) => server.value("source-address"))),
     };
-    return nodes.length > 0 ? [{ spec, nodes }] : [];
+    const others = logging.entries("remote-server").filter((server) => !isUdp(server));
+    return [
+      ...(nodes.length > 0 ? [{ spec, nodes }] : []),
+      ...others.map((server) => unreadServer(server, server.key, spec.vrf, "it uses TCP")),
+    ];
   },
-  ensure({ root, spec, existing }) {
+  ensure(request) {
+    const { root, spec } = request;
     const logging = root.at(`${SYSTEM}/logging`);
     const hasNew = spec.servers.some(({ address }) => !logging.at("remote-server", address).exists());
     if (hasNew || spec.vrf !== undefined || logging.exists("network-instance")) client(root, "logging", spec.vrf);
     for (const { address, port } of spec.servers) {
-      const server = logging.for("servers").at("remote-server", address).create();
-      if (!isUdp(server))
-        root.refuse("InvalidArgument", "servers", `${address} is configured for TCP; delete it first`);
+      const server = logging.for("servers").at("remote-server", address).create().item();
+      if (!isUdp(server)) refuseTransport(root, address, "tcp");
       server.set("remote-port", port);
       server.set("source-address", spec.sourceAddress, "sourceAddress");
-      // A server without a severity receives nothing.
-      const fallback = server.exists() ? undefined : (existing?.spec?.severity ?? "informational");
-      severityOf(logging, server).set("", spec.severity ?? fallback, "severity");
+      const severity = severityToWrite(request, {
+        isNew: !server.exists(),
+        severityBefore(other, servers) {
+          const earlier = servers.find(({ key }) => key === other);
+          return earlier && (severityOf(logging, earlier).value("") as Severity | undefined);
+        },
+      });
+      if (severity === undefined) for (const facility of server.entries("facility")) facility.disown();
+      else severityOf(logging, server).set("", severity, "severity");
     }
+    warnOfOthers(request, ["severity", "sourceAddress"]);
   },
   exclusive({ root }) {
     root.exclusive([`${SYSTEM}/logging/remote-server`]);

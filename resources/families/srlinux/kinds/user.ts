@@ -29,7 +29,7 @@ export const userCapability: Capability<UserSpec> = {
     if (spec.role !== undefined) setRole(root.for("role"), user.for("role"), spec.role);
     else if (existing === undefined && !isBuiltIn) root.refuse("InvalidArgument", "role", "a new user needs a role");
     user.set("password", spec.passwordHash, "passwordHash");
-    for (const key of spec.sshKeys ?? []) user.set("ssh-key", key, "sshKeys");
+    for (const key of spec.sshKeys ?? []) user.for("sshKeys").item("ssh-key", key).set("ssh-key", key);
   },
   exclusive({ root, spec: { name } }, field) {
     const authentication = root.at(AUTHENTICATION);

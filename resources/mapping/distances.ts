@@ -1,0 +1,42 @@
+/** A static route's preference is one number, but each platform ranks the routing protocols differently. */
+import type { ResourceRequest } from "../family.ts";
+import type { RouteSpec } from "../kinds/routing.ts";
+
+type Distances = Readonly<Record<"OSPF" | "external OSPF" | "eBGP" | "iBGP", number>>;
+
+const CISCO: Distances = { OSPF: 110, "external OSPF": 110, eBGP: 20, iBGP: 200 };
+const JUNOS: Distances = { OSPF: 10, "external OSPF": 150, eBGP: 170, iBGP: 170 };
+
+/** The defaults. */
+const DISTANCES = {
+  "IOS-XE": CISCO,
+  "IOS-XR": CISCO,
+  "NX-OS": CISCO,
+  EOS: { ...CISCO, eBGP: 200 },
+  Junos: JUNOS,
+  "SR Linux": JUNOS,
+} as const;
+
+export type Platform = keyof typeof DISTANCES;
+
+/** Without a platform, the rank is known only if all platforms agree on it. */
+export function stateRank({ root, spec: { preference } }: ResourceRequest<RouteSpec>, platform?: Platform): void {
+  if (preference === undefined) return;
+  const tables = platform === undefined ? Object.values(DISTANCES) : [DISTANCES[platform]];
+  const [rank = "", ...others] = new Set(tables.map((distances) => rankOf(preference, distances)));
+  const effect = others.length === 0 ? rank : "has an unknown rank against BGP and OSPF";
+  root.means({
+    field: "preference",
+    value: String(preference),
+    platform: platform ?? "other platforms",
+    effect: platform === "IOS-XE" && preference === 255 ? "keeps the route out of the routing table" : effect,
+  });
+}
+
+function rankOf(preference: number, distances: Distances): string {
+  const parts = ["beats", "ties with", "loses to"].flatMap((verb, index) => {
+    const protocols = Object.entries(distances).filter(([, each]) => Math.sign(preference - each) === index - 1);
+    return protocols.length === 0 ? [] : `${verb} ${protocols.map(([name]) => name).join(", ")}`;
+  });
+  return `by default ${parts.join(" and ")}`;
+}

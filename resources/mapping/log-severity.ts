@@ -1,0 +1,35 @@
+/** For families in which each syslog server has its own severity. */
+import type { ResourceRequest } from "../family.ts";
+import type { Severity, SyslogSpec } from "../kinds/system.ts";
+import type { ConfigNode } from "./config-node.ts";
+
+export interface LogServer {
+  readonly isNew: boolean;
+  /** The severity that a server had before the put. `nodes` are those of the object as it was read. */
+  readonly severityBefore: (address: string, nodes: readonly ConfigNode[]) => Severity | undefined;
+}
+
+/**
+ * Undefined leaves the server's selectors as they are. A server without any receives nothing, so a new one gets the
+ * severity of the one that it replaces, or of the others.
+ */
+export function severityToWrite(
+  request: ResourceRequest<SyslogSpec>,
+  { isNew, severityBefore }: LogServer,
+): Severity | undefined {
+  const { spec, previous, present } = request;
+  if (spec.severity !== undefined) return spec.severity;
+  if (previous?.severity !== undefined) return "informational";
+  if (!isNew) return undefined;
+  const replaced = replacedServer(request);
+  if (replaced !== undefined) return severityBefore(replaced, present?.nodes ?? []);
+  return present?.spec?.severity ?? "informational";
+}
+
+/** The address of the only server that leaves, if only one is new. */
+export function replacedServer({ spec, present, dropped }: ResourceRequest<SyslogSpec>): string | undefined {
+  const known = new Set(present?.spec?.servers.map(({ address }) => address));
+  const leaving = dropped("servers").filter((address) => known.has(address));
+  const added = spec.servers.filter(({ address }) => !known.has(address));
+  return leaving.length === 1 && added.length === 1 ? leaving[0] : undefined;
+}

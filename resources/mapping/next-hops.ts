@@ -1,0 +1,99 @@
+/** How a put changes the next hops of a route, on any family. */
+import type { ResourceRequest } from "../family.ts";
+import { type NextHop, type RouteSpec, withoutUnitZero } from "../kinds/routing.ts";
+import { common } from "./common-value.ts";
+import type { ConfigNode } from "./config-node.ts";
+
+type Request = ResourceRequest<RouteSpec>;
+
+export interface PresentHop {
+  readonly hop: NextHop;
+  readonly node: ConfigNode;
+}
+
+export interface WantedHop {
+  readonly hop: NextHop;
+  /** Undefined for a new next hop. */
+  readonly node: ConfigNode | undefined;
+  /** Before the put: its own node, or that of the next hop which it replaces. Only for reading. */
+  readonly was: ConfigNode | undefined;
+  /** False for one that stays although the document does not list it. */
+  readonly isListed: boolean;
+}
+
+export interface HopEdit {
+  readonly wanted: readonly WantedHop[];
+  /** Those that the mapping has to remove. The core deletes the others that leave, if they are marked as items. */
+  readonly unwanted: readonly PresentHop[];
+  /** The next hops before the put, and those of them that leave. */
+  readonly before: readonly PresentHop[];
+  readonly leaving: readonly PresentHop[];
+}
+
+interface Hops {
+  readonly now: readonly PresentHop[];
+  readonly before: readonly PresentHop[];
+  /** For a family that discards through a next hop. */
+  readonly discard?: NextHop;
+}
+
+/** A route cannot both forward and discard, so one replaces the other in any case. */
+export function addsHops({ exclusive, spec, present }: Request): boolean {
+  return exclusive === false && spec.nextHops !== undefined && present?.spec?.discard !== true;
+}
+
+/** Then the route is not the resource's to delete. */
+export function keepsOtherHops(request: Request): boolean {
+  const { present, spec } = request;
+  if (!addsHops(request) || present === undefined) return false;
+  return present.spec?.nextHops?.some((hop) => !includes(spec.nextHops ?? [], hop) && stays(request, hop)) ?? true;
+}
+
+export function editHops(request: Request, { now, before, discard }: Hops): HopEdit {
+  const listed = request.spec.nextHops ?? (discard === undefined ? [] : [discard]);
+  const nodeIn = (hops: readonly PresentHop[], hop: NextHop): ConfigNode | undefined =>
+    hops.find((each) => keyOf(each.hop) === keyOf(hop))?.node;
+  const unlisted = now.filter(({ hop }) => !includes(listed, hop));
+  const leaving = before.filter(({ hop }) => !includes(listed, hop) && !stays(request, hop));
+  const replaced = leaving.map(({ node }) => node);
+  return {
+    wanted: [
+      ...listed.map((hop) => {
+        const node = nodeIn(now, hop);
+        return { hop, node, was: nodeIn(before, hop) ?? node ?? replaced.shift(), isListed: true };
+      }),
+      ...unlisted
+        .filter(({ hop }) => stays(request, hop))
+        .map((each) => ({ ...each, was: each.node, isListed: false })),
+    ],
+    unwanted: addsHops(request) ? [] : unlisted,
+    ...{ before, leaving },
+  };
+}
+
+/** For a setting of the route that the family has in each next hop, and that no document states. */
+export function inheritLeaf(entry: ConfigNode, leaf: string, { was }: WantedHop, { before }: HopEdit): void {
+  const value = was === undefined ? common(before.map(({ node }) => node.value(leaf))) : was.value(leaf);
+  if (entry.exists(leaf)) entry.at(leaf).disown();
+  else if (value !== undefined && entry.supports(leaf)) entry.carry(leaf, value);
+}
+
+/** The lowest number that is not in `taken`, to which it is added. */
+export function takeIndex(taken: Set<string>): string {
+  let index = 1;
+  while (taken.has(String(index))) index++;
+  taken.add(String(index));
+  return String(index);
+}
+
+function stays(request: Request, hop: NextHop): boolean {
+  return addsHops(request) && !request.dropped("nextHops").some((key) => withoutUnitZero(key) === keyOf(hop));
+}
+
+function includes(hops: readonly NextHop[], hop: NextHop): boolean {
+  return hops.some((each) => keyOf(each) === keyOf(hop));
+}
+
+function keyOf({ address, interface: port }: NextHop): string {
+  return [address, port && withoutUnitZero(port)].filter((each) => each !== undefined).join(" ");
+}
