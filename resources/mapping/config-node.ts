@@ -275,8 +275,10 @@ export class ConfigNode {
   drop(path = ""): void {
     const at = this.at(path).#at;
     if ("reason" in at || !this.#mapping.desired.has(at)) return;
-    if (at.schema?.kind !== "container" || at.schema.presence) this.#mapping.drops.push(at.text);
-    else for (const child of this.at(path).children()) child.drop();
+    this.#mapping.drops.push(at.text);
+    // A container without presence exists only through its content.
+    if (at.schema?.kind === "container" && !at.schema.presence)
+      for (const child of this.at(path).children()) child.drop();
   }
 
   /** Writes a node that the document does not state, and leaves it unowned. Without a value: an entry or a container. */

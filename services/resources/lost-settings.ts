@@ -1,7 +1,8 @@
 /** Names the settings that a resource deletes although no document stated them. */
 import { grouped } from "../../model/grouped.ts";
 import { type Item, isConfigured } from "../../model/item.ts";
-import { isWithin, parentPathText } from "../../model/path.ts";
+import { isWithin, parentPathText, schemaPathOf } from "../../model/path.ts";
+import { pathText } from "../../model/tree.ts";
 import { displayValue } from "../../model/value.ts";
 import type { ResourceNote } from "../../resources/mapping/mapping.ts";
 import { listed } from "../../resources/spec-differences.ts";
@@ -21,11 +22,13 @@ export function lossWarnings(draft: DeviceDraft): (edit: ResourceEdit) => readon
       ...yields.flatMap(({ text, absent, exclusive }) => (absent && !exclusive ? text : [])),
     ]);
     const moved = new Set(
-      yields
-        .flatMap(({ text, absent }) => (absent || draft.base.items.has(text) ? [] : (draft.item(text)?.item ?? [])))
-        .map(settingText),
+      yields.flatMap(({ text, absent, once }) => {
+        const item = absent || draft.base.items.has(text) ? undefined : draft.item(text)?.item;
+        return item === undefined ? [] : [settingText(item), ...(once ? [settingText(item, "any list")] : [])];
+      }),
     );
-    const own = lost.filter((item) => isWithin(parentPathText(item.path), roots) && !moved.has(settingText(item)));
+    const isMoved = (item: Item): boolean => moved.has(settingText(item)) || moved.has(settingText(item, "any list"));
+    const own = lost.filter((item) => isWithin(parentPathText(item.path), roots) && !isMoved(item));
     const settings = [...grouped(own, ({ path }) => rootOf(path, roots))].map(([root, items]) => {
       const names = items.map((item) => `${item.path.slice(root.length + 1)} ${valueText(item)}`.trimEnd());
       return `${root.slice(parentPathText(root).length + 1)} (${listed(names)})`;
@@ -55,9 +58,10 @@ function rootOf(path: string, roots: ReadonlySet<string>): string {
   return isWithin(parent, roots) ? rootOf(parent, roots) : path;
 }
 
-/** A setting may move to an entry of another list. */
-function settingText(item: Item): string {
-  return `${item.path.slice(parentPathText(item.path).length)} ${valueText(item)}`;
+/** A setting that is carried along may move to an entry of another list. */
+function settingText(item: Item, place = schemaPathOf(item.path)): string {
+  const value = itemValue(item);
+  return `${place} ${item.path.slice(parentPathText(item.path).length)} ${value ? pathText(value) : ""}`;
 }
 
 /** Only a number or a boolean is shown: other values may be secrets. */

@@ -9,6 +9,7 @@ import { referenceLaws } from "../support/resources/laws/reference-laws.ts";
 import { junosSuite } from "../support/resources/junos-suite.ts";
 import { bgpLaws } from "../support/resources/laws/bgp-laws.ts";
 import { aclLaws } from "../support/resources/laws/acl-laws.ts";
+import { systemLaws } from "../support/resources/laws/system-laws.ts";
 import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
 
 for (const set of CI_SETS) {
@@ -20,6 +21,7 @@ for (const set of CI_SETS) {
     aclLaws(set);
     editSuite(set);
     bgpLaws(set);
+    systemLaws(set);
     if (set.family === "junos") junosSuite(set);
     if (set.family === "srlinux") srlinuxSuite(set);
   });

@@ -29,7 +29,9 @@ async function routeWarnings(preference: number | undefined, ...families: Family
       breathe: () => Promise.resolve(),
     }),
   );
-  const warned = [...put!.edits!].map(([device, edits]) => [device, edits.flatMap(({ warnings }) => warnings)] as const);
+  const warned = [...put!.edits!].map(
+    ([device, edits]) => [device, edits.flatMap(({ warnings }) => warnings)] as const,
+  );
   return Object.fromEntries(warned.flatMap(([device, all]) => all.map(({ message }) => [device, message])));
 }
 

@@ -12,7 +12,10 @@ export function requireInterface(root: ConfigNode, name: string): void {
 export function commonSource(root: ConfigNode, entries: readonly ConfigNode[], leaf: string): string | undefined {
   const names = new Set(entries.map((each) => each.value(leaf)));
   const [name] = names;
-  if (names.size !== 1 || name === undefined) return undefined;
+  return names.size !== 1 || name === undefined ? undefined : sourceAddressOf(root, name);
+}
+
+export function sourceAddressOf(root: ConfigNode, name: string): string | undefined {
   const port = root.at(`${INTERFACES}/interface`, name);
   const address = IP_VERSIONS.flatMap((version) => port.entries(`${version}/address`))[0]?.key;
   return address !== undefined && holderOf(root, address)?.key === name ? address : undefined;

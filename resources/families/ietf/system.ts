@@ -1,4 +1,5 @@
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { sourceAddressOf, sourceInterface } from "./interface.ts";
 
 export const unsupported = { vrf: "the IETF modules do not bind this service to a VRF" };
 
@@ -11,3 +12,11 @@ export function serverEntry(parent: ConfigNode, leaf: string, address: string): 
 }
 
 export const SYSTEM = "ietf-system:system";
+
+/** The modules store the interface, which is read as its first address. */
+export function setSource(root: ConfigNode, entry: ConfigNode, leaf: string, address: string | undefined): void {
+  const name = sourceInterface(root, address);
+  entry.set(leaf, name, "sourceAddress");
+  if (name !== undefined && sourceAddressOf(root, name) !== address)
+    root.deviates("sourceAddress", `the source is interface ${name}, which has other addresses too`);
+}

@@ -3,8 +3,8 @@ import { type NtpSpec, ntpKind } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
-import { commonSource, sourceInterface } from "../interface.ts";
-import { unsupported, serverEntry } from "../system.ts";
+import { commonSource } from "../interface.ts";
+import { unsupported, serverEntry, setSource } from "../system.ts";
 
 const ASSOCIATIONS = "ietf-ntp:ntp/unicast-configuration";
 const SYSTEM_NTP = "ietf-system:system/ntp";
@@ -61,7 +61,7 @@ function setAssociations({ root, spec }: ResourceRequest<NtpSpec>): void {
   for (const { address, prefer } of spec.servers) {
     const server = root.for("servers").at(ASSOCIATIONS, address, "uc-server").create().item();
     if (prefer === true || server.exists("prefer")) server.set("prefer", prefer);
-    server.set("source", sourceInterface(root, spec.sourceAddress), "sourceAddress");
+    setSource(root, server, "source", spec.sourceAddress);
   }
 }
 

@@ -4,8 +4,8 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { replacedServer, severityToWrite } from "../../../mapping/log-severity.ts";
 import { refuseTransport, unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
-import { commonSource, sourceInterface } from "../interface.ts";
-import { unsupported } from "../system.ts";
+import { commonSource } from "../interface.ts";
+import { setSource, unsupported } from "../system.ts";
 
 const REMOTE = "ietf-syslog:syslog/actions/remote";
 const UDP = "udp/udp";
@@ -54,7 +54,7 @@ export const syslogCapability: Capability<SyslogSpec> = {
           if (other.key === "all" && other.keys[1] !== name) other.remove();
         destination.for("severity").at(SELECTORS, "all", name).create();
       }
-      destination.set("source-interface", sourceInterface(root, spec.sourceAddress), "sourceAddress");
+      setSource(root, destination, "source-interface", spec.sourceAddress);
       // Selectors for single facilities stay.
       if (destination.entries(SELECTORS).some(({ key }) => key !== "all")) root.deviates("severity");
     }

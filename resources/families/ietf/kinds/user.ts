@@ -17,11 +17,11 @@ export const userCapability: Capability<UserSpec> = {
       };
       return checked(userKind, spec, [user]);
     }),
-  ensure({ root, spec, previous }) {
+  ensure({ root, spec, previous, present: object }) {
     const user = root.at(USERS, spec.name);
     user.set("password", spec.passwordHash, "passwordHash");
     const present = user.entries("authorized-key");
-    const taken = new Set(present.map(({ key }) => key));
+    const taken = new Set([...present, ...(object?.nodes?.[0]?.entries("authorized-key") ?? [])].map(({ key }) => key));
     for (const text of spec.sshKeys ?? []) {
       const [algorithm, data, ...comment] = text.split(" ");
       // A key that the device has under another comment stays, unless the document changed the comment.

@@ -4,7 +4,7 @@ import type { DnsSpec } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { native } from "../native.ts";
 import { requireVrf } from "../network.ts";
-import { perVrf, inVrf } from "../per-vrf.ts";
+import { perVrf, inVrf } from "../servers.ts";
 
 const DOMAINS = "domain/list/domain-name";
 const DNS_LISTS = ["no-vrf-ordered", "no-vrf", "server-ip-list-ordered", "server-ip-list"];

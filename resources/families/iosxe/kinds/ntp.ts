@@ -1,13 +1,12 @@
-import { type Capability, ownedNodesOnly } from "../../../family.ts";
-import { ipVersionOf } from "../../../kinds/fields.ts";
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
 import { plainAddress } from "../../../kinds/notation.ts";
 import type { NtpSpec } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { unreadServer } from "../../../mapping/servers.ts";
-import { chooseInterface, chosenInterface, interfaceWith, native, sourceAddressOf } from "../native.ts";
+import { chooseInterface, chosenInterface, interfaceWith, native } from "../native.ts";
 import { requireVrf } from "../network.ts";
-import { perVrf, inVrf } from "../per-vrf.ts";
+import { inVrf, perVrf, sourceFor, warnOfOtherSource } from "../servers.ts";
 
 const NTP_LISTS = ["server-list", "ip", "ipv6"];
 
@@ -24,21 +23,21 @@ export const ntpCapability: Capability<NtpSpec> = {
     const found = perVrf(ntp.at("server")).flatMap(({ vrf, node }) => {
       const nodes = ntpServers(node);
       const servers = nodes.map((each) => ({ address: plainAddress(each.key), prefer: each.exists("prefer") }));
-      const version = servers.every(({ address }) => ipVersionOf(address) === "ipv6") ? "ipv6" : "ipv4";
       const source = common(nodes.map((each) => each.value("source") ?? chosenInterface(ntp.at("source"))));
-      const sourceAddress = sourceAddressOf(root, source, version);
+      const sourceAddress = sourceFor(root, source, servers);
       return nodes.length === 0 ? [] : [{ spec: { servers, vrf, sourceAddress }, nodes }];
     });
     return [...found, ...peers];
   },
-  ensure({ root, spec }) {
+  ensure(request) {
+    const { root, spec } = request;
     const all = native(root).for("servers").at("ntp/server");
     const parent = spec.vrf === undefined ? all : all.at("vrf", requireVrf(root, spec.vrf).key);
     for (const { address, prefer } of spec.servers) {
       const present = ntpServers(parent).find(({ key }) => plainAddress(key) === address);
       (present ?? parent.at("server-list", address)).create().item().toggle("prefer", prefer, "servers");
     }
-    if (spec.sourceAddress !== undefined) setSource(root, spec, spec.sourceAddress);
+    if (spec.sourceAddress !== undefined) setSource(request, spec.sourceAddress);
   },
   exclusive({ root, spec }) {
     inVrf(native(root).at("ntp/server"), spec.vrf).exclusive(NTP_LISTS);
@@ -48,12 +47,14 @@ export const ntpCapability: Capability<NtpSpec> = {
 };
 
 /** The device has one source for all VRFs, which a server may override. */
-function setSource(root: ConfigNode, { vrf, servers }: NtpSpec, address: string): void {
+function setSource(request: ResourceRequest<NtpSpec>, address: string): void {
+  const [{ root }, { vrf, servers }] = [request, request.spec];
   const ntp = native(root).for("sourceAddress").at("ntp");
   const entries = ntpServers(inVrf(ntp.at("server"), vrf));
   const [global, own] = [chosenInterface(ntp.at("source")), common(entries.map((each) => each.value("source")))];
   const name = interfaceWith(root, address, { field: "sourceAddress", vrf, present: own ?? global });
   if (name === undefined) return;
+  warnOfOtherSource(request, name);
   const isKnown = (server: { readonly address: string }): boolean =>
     entries.some(({ key }) => plainAddress(key) === server.address);
   if (name === own && name !== global && servers.every(isKnown)) {

@@ -5,8 +5,9 @@ import { SYSLOG_PORT, type Severity, type SyslogSpec } from "../../../kinds/syst
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { replacedServer } from "../../../mapping/log-severity.ts";
 import { unreadServer } from "../../../mapping/servers.ts";
-import { interfaceWith, native, sourceAddressOf } from "../native.ts";
+import { interfaceWith, native } from "../native.ts";
 import { requireVrf } from "../network.ts";
+import { sourceFor, warnOfOtherSource } from "../servers.ts";
 import { keep } from "../values.ts";
 
 /** In the order of their numbers. */
@@ -38,8 +39,7 @@ export const syslogCapability: Capability<SyslogSpec> = {
     const found = [...new Set(all.map(({ vrf }) => vrf))].map((vrf) => {
       const hosts = all.filter((host) => host.vrf === vrf);
       const servers = [...new Map(hosts.map(({ address, ports }) => [address, { address, port: ports[0] }])).values()];
-      const version = servers.every(({ address }) => ipVersionOf(address) === "ipv6") ? "ipv6" : "ipv4";
-      const sourceAddress = sourceAddressOf(root, sourceOf(logging, vrf)?.name, version);
+      const sourceAddress = sourceFor(root, sourceOf(logging, vrf)?.name, servers);
       const spec = { servers, severity: severityOf(logging), vrf, sourceAddress };
       return { spec, nodes: hosts.map(({ entry }) => entry) };
     });
@@ -51,7 +51,7 @@ export const syslogCapability: Capability<SyslogSpec> = {
     if (spec.vrf !== undefined) requireVrf(root, spec.vrf);
     for (const server of spec.servers) setHost(logging.for("servers"), server, request);
     setSeverity(logging.for("severity"), request);
-    if (spec.sourceAddress !== undefined) setSource(root, spec.sourceAddress, spec.vrf);
+    if (spec.sourceAddress !== undefined) setSource(request, spec.sourceAddress);
   },
   exclusive({ root, spec: { vrf } }) {
     const lists = IP_VERSIONS.flatMap((version) =>
@@ -187,11 +187,13 @@ function sourceOf(logging: ConfigNode, vrf: string | undefined): { name: string;
   return entry && { name: entry.key, node: entry };
 }
 
-function setSource(root: ConfigNode, address: string, vrf: string | undefined): void {
+function setSource(request: ResourceRequest<SyslogSpec>, address: string): void {
+  const [{ root }, { vrf }] = [request, request.spec];
   const logging = native(root).for("sourceAddress").at("logging");
   const present = sourceOf(logging, vrf);
   const source = interfaceWith(root, address, { field: "sourceAddress", vrf, present: present?.name });
   if (source === undefined) return;
+  warnOfOtherSource(request, source);
   if (present?.name === source) {
     keep(present.node);
     return;

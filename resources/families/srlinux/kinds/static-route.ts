@@ -4,7 +4,14 @@ import { named } from "../../../kinds/kind.ts";
 import type { RouteSpec } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { stateRank } from "../../../mapping/distances.ts";
-import { type HopEdit, type PresentHop, editHops, keepsOtherHops, takeIndex } from "../../../mapping/next-hops.ts";
+import {
+  type HopEdit,
+  type PresentHop,
+  addsHops,
+  editHops,
+  keepsOtherHops,
+  takeIndex,
+} from "../../../mapping/next-hops.ts";
 import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
 import { isEnabled, unknownLeaf } from "../values.ts";
 
@@ -94,7 +101,7 @@ function nextHopGroup(request: ResourceRequest<RouteSpec>, instance: ConfigNode,
   if (present !== undefined) {
     const hasHops = edit.leaving.length + edit.unwanted.length === 0 && edit.wanted.every(({ node }) => node);
     const isSame = hasHops && present.exists("blackhole") === (spec.discard === true);
-    if (isSame || otherUser(instance, present, route) === undefined) return setHops(present.share(), spec, edit);
+    if (isSame || otherUser(instance, present, route) === undefined) return setHops(request, present.share(), edit);
   }
   const own = instance.at(GROUP, `tenure-${spec.prefix}`);
   const user = own.exists() ? otherUser(instance, own, route) : undefined;
@@ -106,11 +113,12 @@ function nextHopGroup(request: ResourceRequest<RouteSpec>, instance: ConfigNode,
     );
   if (typeof target === "string" && keepsOtherHops(request))
     own.refuse("InvalidArgument", "nextHops", `cannot add to the route's next hops: ${target}`);
-  return setHops(own.create().only(), spec, edit);
+  return setHops(request, own.create().only(), edit);
 }
 
 /** A next hop keeps its index, also in a new group, and passes it on to its replacement. */
-function setHops(group: ConfigNode, { discard }: RouteSpec, { wanted, before, leaving }: HopEdit): ConfigNode {
+function setHops(request: ResourceRequest<RouteSpec>, group: ConfigNode, edit: HopEdit): ConfigNode {
+  const [{ spec }, { wanted, before, leaving }] = [request, edit];
   const taken = new Set([...group.entries("nexthop"), ...before.map(({ node }) => node)].map(({ key }) => key));
   const stated = wanted.map(({ hop: { address }, was, isListed }) => {
     const entry = group.at("nexthop", was?.key ?? takeIndex(taken)).succeeds(was);
@@ -119,9 +127,14 @@ function setHops(group: ConfigNode, { discard }: RouteSpec, { wanted, before, le
     else entry.create("subtree").set("ip-address", address);
     return entry.text;
   });
-  const gone = discard ? group.entries("nexthop") : leaving.map(({ node }) => group.at("nexthop", node.key));
-  for (const entry of gone) if (!stated.includes(entry.text)) entry.drop();
-  if (discard) group.for("discard").share("blackhole");
+  const startsDiscarding = spec.discard === true && !group.exists("blackhole");
+  for (const { key } of startsDiscarding ? group.entries("nexthop") : leaving.map(({ node }) => node)) {
+    const entry = group.at("nexthop", key);
+    if (stated.includes(entry.text) || !entry.exists()) continue;
+    if (addsHops(request)) entry.drop();
+    else entry.remove();
+  }
+  if (spec.discard) group.for("discard").share("blackhole");
   else if (group.exists("blackhole")) group.remove("blackhole");
   return group;
 }

@@ -29,6 +29,7 @@ const DEFAULTS: Readonly<Record<string, readonly unknown[]>> = {
   port: [514],
   minLinks: [1],
   maximumPaths: [1],
+  preference: [1, 5],
   nativeVlan: [1],
 };
 /** Fields that say where an item is; the order of the list shows that. */

@@ -204,9 +204,11 @@ export class Trial {
   /** Those that were deleted and did not move to another entry. */
   #lostSettings(before: ResourceLab, changes: readonly NodeChange[]): string[] {
     const linked = new Set(before.desired.links.map(({ path }) => path));
-    const moved = new Set(changes.flatMap(({ after }) => (after ? schemaPathOf(nodeText(after)) : [])));
+    // The entry may be in another list, such as that of the other IP version.
+    const inEntry = (item: Item): string => nodeText(item).replace(/^.*\](?=\/)/u, "");
+    const moved = new Set(changes.flatMap(({ after }) => (after ? inEntry(after) : [])));
     return changes.flatMap(({ path, before: old, after }) => {
-      if (after !== undefined || old === undefined || moved.has(schemaPathOf(nodeText(old)))) return [];
+      if (after !== undefined || old === undefined || moved.has(inEntry(old))) return [];
       const isSetting = old.kind === "leaf" && !linked.has(path) && !isKeyCopy(old);
       return isSetting || this.#settings.includes(path) ? path : [];
     });

@@ -86,7 +86,9 @@ export function systemLaws(set: FamilyCase): void {
   describe("routes and system services", () => {
     beforeAll(async () => {
       base = new ResourceLab(await compileSet(set));
-      await base.put([1, 2, 3, 4].map((n) => resource("Interface", `p${n}`, { name: port(n), ipv4: [`10.${n}.0.1/24`] })));
+      await base.put(
+        [1, 2, 3, 4].map((n) => resource("Interface", `p${n}`, { name: port(n), ipv4: [`10.${n}.0.1/24`] })),
+      );
       base.forgetServices();
     });
 
@@ -101,7 +103,10 @@ export function systemLaws(set: FamilyCase): void {
       "OSPF.areas.interfaces": (...items) => ospf(["0.0.0.0", ...items]),
       "NTP.servers": (...items) => ({ servers: at(...items.map((n) => `192.0.2.${n}`)) }),
       "DNS.servers": (...items) => ({ servers: at(...items.map((n) => `192.0.2.${n}`)) }),
-      "DNS.searchDomains": (...items) => ({ servers: at("192.0.2.1"), searchDomains: items.map((n) => `d${n}.example`) }),
+      "DNS.searchDomains": (...items) => ({
+        servers: at("192.0.2.1"),
+        searchDomains: items.map((n) => `d${n}.example`),
+      }),
       "Syslog.servers": (...items) => ({ servers: at(...items.map((n) => `192.0.2.${n}`)) }),
       "SNMP.communities": (...items) => ({
         communities: items.map((n) => ({ name: `c${n}`, secret: { secretRef: `env:C${n}` } })),
@@ -133,19 +138,24 @@ export function systemLaws(set: FamilyCase): void {
       await expectItems(added, 1);
     });
 
-    test.each([
-      ["StaticRoute", route("10.1.0.2"), SETTINGS.hop[family], "10.1.0.2", "10.2.0.2"] as const,
-      ["NTP", { servers: at("192.0.2.1") }, SETTINGS.ntp[family], "192.0.2.1", "192.0.2.9"] as const,
-      ["Syslog", { servers: [{ address: "192.0.2.1", port: 1514 }] }, SETTINGS.syslog[family], "192.0.2.1", "192.0.2.9"] as const,
-    ].filter(([kind]) => has(kind)))(
-      "cases 325 and 346: a changed address of %s keeps its settings",
-      async (kind, spec, setting, from, to) => {
-        const lab = await adopted(kind, spec, setting);
-        const before = lab.text();
-        expect(await put(lab, kind, JSON.parse(JSON.stringify(spec).replace(from, to)) as Spec)).toBe("");
-        expect(lab.text().split("\n").sort()).toEqual(before.replaceAll(from, to).split("\n").sort());
-      },
-    );
+    test.each(
+      [
+        ["StaticRoute", route("10.1.0.2"), SETTINGS.hop[family], "10.1.0.2", "10.2.0.2"] as const,
+        ["NTP", { servers: at("192.0.2.1") }, SETTINGS.ntp[family], "192.0.2.1", "192.0.2.9"] as const,
+        [
+          "Syslog",
+          { servers: [{ address: "192.0.2.1", port: 1514 }] },
+          SETTINGS.syslog[family],
+          "192.0.2.1",
+          "192.0.2.9",
+        ] as const,
+      ].filter(([kind]) => has(kind)),
+    )("cases 325 and 346: a changed address of %s keeps its settings", async (kind, spec, setting, from, to) => {
+      const lab = await adopted(kind, spec, setting);
+      const before = lab.text();
+      expect(await put(lab, kind, JSON.parse(JSON.stringify(spec).replace(from, to)) as Spec)).toBe("");
+      expect(lab.text().split("\n").sort()).toEqual(before.replaceAll(from, to).split("\n").sort());
+    });
 
     if (has("StaticRoute.preference"))
       test("a route's preference reaches its added next hops, and ends with its field", async () => {
@@ -179,7 +189,11 @@ export function systemLaws(set: FamilyCase): void {
 
     if ((family === "junos" || family === "srlinux") && set.title !== "junos-18.2")
       test("a syslog server over TCP is unread, and is not taken for one over UDP", async () => {
-        const lab = await imported("Syslog", { servers: at("192.0.2.1", "192.0.2.2") }, [/='192.0.2.1'\]$/u, "transport", "tcp"]);
+        const lab = await imported("Syslog", { servers: at("192.0.2.1", "192.0.2.2") }, [
+          /='192.0.2.1'\]$/u,
+          "transport",
+          "tcp",
+        ]);
         expect(read(lab, "Syslog")).toMatchObject({ servers: at("192.0.2.2") });
         expect(unread(lab, "Syslog")).toEqual(["192.0.2.1: it uses TCP"]);
         expect(await refusal(lab, "Syslog", { servers: at("192.0.2.1") })).toContain("configured for TCP");
@@ -196,7 +210,9 @@ export function systemLaws(set: FamilyCase): void {
 
     if (family === "junos") {
       test("an interface that `interface all` would keep in OSPF is refused", async () => {
-        const areas = (...names: string[]): Spec => ({ areas: [{ id: 0, interfaces: names.map((name) => ({ name })) }] });
+        const areas = (...names: string[]): Spec => ({
+          areas: [{ id: 0, interfaces: names.map((name) => ({ name })) }],
+        });
         const lab = await adopted("OSPF", areas("all", port(1)));
         expect(await refusal(lab, "OSPF", areas("all"))).toContain(`${port(1)} would stay in OSPF`);
       });
@@ -276,7 +292,10 @@ export function systemLaws(set: FamilyCase): void {
     });
 
     test("case 346: an OSPF interface leaves with its settings", async () => {
-      const both = { routerId: "10.0.0.1", areas: [{ id: 0, interfaces: [{ name: port(1) }, { name: port(2), passive: true }] }] };
+      const both = {
+        routerId: "10.0.0.1",
+        areas: [{ id: 0, interfaces: [{ name: port(1) }, { name: port(2), passive: true }] }],
+      };
       const timer = `ip/${isOld ? "" : "router-ospf/"}ospf/hello-interval`;
       const lab = await adopted("OSPF", both, [/GigabitEthernet\[name='2'\]$/u, timer, 3]);
       expect(await put(lab, "OSPF", ospf(["0.0.0.0", 1]))).toContain("hello-interval 3");
@@ -296,7 +315,10 @@ export function systemLaws(set: FamilyCase): void {
         "/native/ntp/peer/server-list[ip-address='192.0.2.1']": undefined,
         "/native/logging/host/ipv4-host-transport-list[ipv4-host='192.0.2.2']/transport/tcp/port[.='601']": undefined,
       });
-      expect([...unread(lab, "NTP"), ...unread(lab, "Syslog")]).toEqual(["192.0.2.1: it is a peer", "192.0.2.2: it uses TCP"]);
+      expect([...unread(lab, "NTP"), ...unread(lab, "Syslog")]).toEqual([
+        "192.0.2.1: it is a peer",
+        "192.0.2.2: it uses TCP",
+      ]);
     });
 
     if (has("LLDP.interval"))
@@ -308,5 +330,7 @@ export function systemLaws(set: FamilyCase): void {
 
 /** For `JSON.stringify`: the order of a list does not count. */
 function sorted(_: string, value: unknown): unknown {
-  return Array.isArray(value) ? value.map((each) => JSON.stringify(each, sorted).replaceAll(/["\\]/gu, "")).sort() : value;
+  return Array.isArray(value)
+    ? value.map((each) => JSON.stringify(each, sorted).replaceAll(/["\\]/gu, "")).sort()
+    : value;
 }
