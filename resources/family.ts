@@ -61,7 +61,7 @@ export interface Capability<Spec = unknown> {
   read(request: ReadRequest): readonly (Found<Spec> | Unread)[];
   /**
    * The list of ports, or the container of such lists, without module names. Give it only if `read` uses an entry for no
-   * other port than its own (PORT and every PORT.N). The compliance check of a change then reads only the changed ports.
+   * other port than its own (PORT and every PORT.N). A put and its compliance check then read only the changed ports.
    */
   readonly ports?: string;
   /**

@@ -1,8 +1,10 @@
 /** The resources that a device's configuration has. */
+import { getOrCreate } from "../model/grouped.ts";
 import { KINDS, capabilitiesOf } from "./families.ts";
 import type { Found, ModelFamily, Unread } from "./family.ts";
 import { ConfigNode } from "./mapping/config-node.ts";
 import { type Mapping, newMapping } from "./mapping/mapping.ts";
+import { portView } from "./mapping/port-view.ts";
 import type { StatusSubject } from "./status.ts";
 
 export type DeviceConfig = Pick<Mapping, "schema" | "desired">;
@@ -57,13 +59,20 @@ export function objectIn(
 
 export type ResourceReader = (kind: string, providerConfig: unknown) => Reading;
 
-/** For a configuration that does not change. */
-export function cachedReader(family: ModelFamily, device: DeviceConfig): ResourceReader {
+/** For a configuration that does not change. With `wanted`, it may leave out other objects. */
+export function cachedReader(
+  family: ModelFamily,
+  device: DeviceConfig,
+  wanted?: readonly (StatusSubject & { readonly kind: string })[],
+): ResourceReader {
   const readings = new Map<string, Reading>();
   return (kind, providerConfig) => {
     const key = JSON.stringify([kind, providerConfig]);
-    const reading = readings.get(key) ?? readResources(kind, family, device, providerConfig);
-    readings.set(key, reading);
-    return reading;
+    return getOrCreate(readings, key, () => {
+      const ports = capabilitiesOf(family).get(kind)?.ports;
+      const names = wanted?.flatMap((each) => (each.kind === kind ? each.name : []));
+      const desired = ports !== undefined && names ? portView(device.desired, ports, names) : device.desired;
+      return readResources(kind, family, { ...device, desired }, providerConfig);
+    });
   };
 }

@@ -17,16 +17,18 @@ import { GrowingPaths, SortedPaths } from "../ownership/sorted-paths.ts";
 export class SubmissionView implements ConfigView {
   readonly #schema: Schema;
   readonly #items: DesiredDevice["items"];
-  readonly #owned = new Set<string>();
+  #owned = new Set<string>();
   readonly #hidden: ReadonlySet<string>;
   readonly #orders = new Map<string, readonly string[]>();
-  readonly #created = new Set<string>();
+  #created = new Set<string>();
   readonly #deleted = new Set<string>();
   readonly #yielded = new Map<string, Value | undefined>();
   /** The yielded nodes and their ancestors that are not stored. */
   readonly #yieldedPaths = new GrowingPaths();
   /** By parent, then by list. Every resource of a kind may look through the same list. */
   readonly #children = new Map<string, Map<string, readonly Location[]>>();
+  /** By the start of their paths, hidden ones included. */
+  #storedChildren = new Map<string, readonly Location[]>();
 
   constructor(
     schema: Schema,
@@ -42,6 +44,13 @@ export class SubmissionView implements ConfigView {
       this.#owned.add(path);
       if (existedBefore === undefined && replaced.has(service)) this.#created.add(path);
     }
+  }
+
+  /** The stored configuration again, without these nodes. */
+  without(hidden: Iterable<string>): SubmissionView {
+    const view = new SubmissionView(this.#schema, { items: this.#items, links: [] }, new Set(hidden));
+    [view.#owned, view.#created, view.#storedChildren] = [this.#owned, this.#created, this.#storedChildren];
+    return view;
   }
 
   add(all: readonly Pick<Yield, "text" | "value" | "relation" | "absent" | "exclusive" | "implied">[]): void {
@@ -110,19 +119,16 @@ export class SubmissionView implements ConfigView {
   #findChildren(parent: Location, only: DataSchemaNode | undefined): readonly Location[] {
     const list = only && formatSegment({ kind: "node", module: only.module, name: only.name }, parent.schema?.module);
     const prefix = `${parent.text}/${list === undefined ? "" : `${list}[`}`;
-    const texts = new Set<string>();
-    let last = "\0";
-    for (let path of [...this.#storedBelow(prefix), ...this.#yieldedPaths.startingWith(prefix)]) {
-      if (path.startsWith(last)) continue;
-      while (parentPathText(path) !== (parent.text || "/")) path = parentPathText(path);
-      texts.add(path);
-      last = `${path}/`;
-    }
-    const found = [...texts].flatMap((text) => {
-      const parsed = parseInstancePath(this.#schema, text);
-      if (parsed.kind === "error") return [];
-      return [{ path: parsed.value.path, text, schema: schemaAlong(this.#schema, parsed.value.path).at(-1) }];
-    });
+    const below = (paths: readonly string[]): readonly Location[] => childrenAmong(this.#schema, parent, paths);
+    const stored = getOrCreate(this.#storedChildren, prefix, () =>
+      below(
+        SortedPaths.of(this.#items)
+          .startingWith(prefix)
+          .filter((path) => this.#items.get(path)?.item.kind !== "order"),
+      ),
+    ).filter(({ text }) => this.#hidden.size === 0 || this.#isStored(text));
+    const added = below(this.#yieldedPaths.startingWith(prefix)).filter(({ text }) => !this.#isStored(text));
+    const found = [...stored, ...added];
     return only && isUserOrdered(only) ? this.#ordered(found, prefix.slice(0, -1)) : found;
   }
 
@@ -141,16 +147,27 @@ export class SubmissionView implements ConfigView {
     return exists(path) || SortedPaths.of(this.#items).some(`${path}/`, exists);
   }
 
-  #storedBelow(prefix: string): string[] {
-    return SortedPaths.of(this.#items)
-      .startingWith(prefix)
-      .filter((path) => this.#stored(path) !== undefined);
-  }
-
   #stored(path: string): DesiredItem | undefined {
     const stored = this.#items.get(path);
     return stored?.item.kind === "order" || this.#hidden.has(path) ? undefined : stored;
   }
+}
+
+/** `paths` are sorted, and lie below the parent. */
+function childrenAmong(schema: Schema, parent: Location, paths: readonly string[]): readonly Location[] {
+  const texts = new Set<string>();
+  let last = "\0";
+  for (let path of paths) {
+    if (path.startsWith(last)) continue;
+    while (parentPathText(path) !== (parent.text || "/")) path = parentPathText(path);
+    texts.add(path);
+    last = `${path}/`;
+  }
+  return [...texts].flatMap((text) => {
+    const parsed = parseInstancePath(schema, text);
+    if (parsed.kind === "error") return [];
+    return [{ path: parsed.value.path, text, schema: schemaAlong(schema, parsed.value.path).at(-1) }];
+  });
 }
 
 function textOf(value: Value | undefined): string | undefined {

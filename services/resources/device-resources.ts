@@ -2,6 +2,7 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type Diagnostic, type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
+import { isWithin } from "../../model/path.ts";
 import { KINDS } from "../../resources/families.ts";
 import { cachedReader } from "../../resources/read-resources.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
@@ -52,14 +53,15 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
   const { resources, replaced, desired } = submission;
   const { family, target } = context;
   const [schema, services] = [target.schema, new Set(replaced.keys())];
-  const viewWithout = (hidden: Iterable<string>): SubmissionView =>
-    new SubmissionView(schema, desired, new Set(hidden), services);
+  const stored = new SubmissionView(schema, desired, new Set(), services);
   const links = desired.links.filter(({ service }) => services.has(service));
-  const starts = new Starts({ ...submission, family, links, config: { schema, desired: viewWithout([]) } });
+  const starts = new Starts({ ...submission, family, links, config: { schema, desired: stored } });
+  const summaries = resources.map(({ summary }) => summary);
   function* mapWithout(hidden: readonly string[]): Generator<MappedResource> {
-    const view = viewWithout(hidden);
+    const view = stored.without(hidden);
     for (const yields of replaced.values()) view.add(yields);
-    const read = hidden.length === 0 ? starts.read : cachedReader(family, { schema, desired: viewWithout(hidden) });
+    const read =
+      hidden.length === 0 ? starts.read : cachedReader(family, { schema, desired: stored.without(hidden) }, summaries);
     for (const each of inOrder(resources, (resource) => resourceYields(resource, { view, read, starts }, context))) {
       // An error may be gone in the next pass, once the nodes that these yields replace are hidden.
       view.add(each.yields);
@@ -78,7 +80,10 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
     if (target.budget?.takeItem(each.yields.length) === false) return tooManyItems(each.resource);
     mapped.push(each);
   }
-  const created = leavingWith(mapped).length === 0 ? [] : createdNodes(desired, services);
+  const items = new Set(
+    mapped.flatMap(({ edit }) => [...(edit?.earlierItems.keys() ?? [])].filter((path) => !edit?.listItems.has(path))),
+  );
+  const created = leavingWith(mapped).every((path) => isWithin(path, items)) ? [] : createdNodes(desired, services);
   const withInitial = initialNodes(created.length === 0 ? [] : [...mapWithout(created)], links);
   for (const hidden = new Set<string>(); ; mapped = [...mapWithout([...hidden])]) {
     mapped = mapped.map(withInitial);

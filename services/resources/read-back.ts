@@ -30,7 +30,11 @@ export function readBack(
       const overridden = change.held.outputs.size + change.held.roots.size > 0 ? change : undefined;
       const reader = (): ResourceReader =>
         getOrCreate(readers, overridden, () =>
-          cachedReader(family, { schema: draft.schema, desired: resultView(draft, overridden) }),
+          cachedReader(
+            family,
+            { schema: draft.schema, desired: resultView(draft, overridden) },
+            changes.flatMap(({ edits }) => edits.map((each) => each.resource.summary)),
+          ),
         );
       const isSame = draft.touched().length === 0 && overridden === undefined && edit.before.spec !== undefined;
       const object = isSame ? edit.before : readObject(edit, reader());

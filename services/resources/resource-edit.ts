@@ -64,7 +64,11 @@ export class Starts {
 
   constructor(sources: StartSources) {
     this.#sources = sources;
-    this.read = cachedReader(sources.family, sources.config);
+    this.read = cachedReader(
+      sources.family,
+      sources.config,
+      sources.resources.map(({ summary }) => summary),
+    );
     this.#next = grouped(sources.resources, ({ summary }) => objectKey(summary));
   }
 

@@ -63,7 +63,11 @@ export function resourceYields(
   const request = { kind, spec, providerConfig, exclusive, replaced: resource.replaced };
   const start = starts.of(resource, request);
   const { origin, present, before, dropped, unlisted, earlierItems } = start;
-  const remaining = origin === "adopted" ? objectIn(read(kind, providerConfig), kind, spec) : undefined;
+  // A filter is replaced whole, and may not be readable without some of its nodes.
+  const remaining =
+    origin === "adopted" && KINDS.get(kind)?.isFilter !== true
+      ? objectIn(read(kind, providerConfig), kind, spec)
+      : undefined;
   const existing = origin === "adopted" && remaining?.spec === undefined ? present : remaining;
   const { items, errors, staysDisabled, warnings, deviations, meanings, drops, listItems, successors } = mapResource(
     request,
