@@ -77,7 +77,7 @@ export interface Capability<Spec = unknown> {
    */
   exclusive?(request: ResourceRequest<Spec>, field: string): void;
   /** The lists that it replaces if the document does not say `exclusive`. Other families add to them. */
-  readonly replaces?: readonly string[];
+  replaces?(spec: Spec, present: Spec): readonly string[];
   /**
    * Matches the paths of list entries on which `ensure` depends only because it needs any entry that differs from them
    * in the last key alone.

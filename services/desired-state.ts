@@ -39,6 +39,8 @@ export interface ServiceLink {
   readonly relation: LinkRelation;
   /** Required value of a leaf, leaf-list entry; undefined where only existence is required. */
   readonly value: Value | undefined;
+  /** For a leaf that holds a list in one value: the items of others, which stay when the link ends. */
+  readonly rest?: Value | undefined;
   /** Requires that nothing exists at or below the path. */
   readonly absent?: true | undefined;
   /** With `absent`, on a list: the entries in which the service owns or depends on something may exist. */
@@ -58,11 +60,11 @@ export interface ServiceLink {
 
 /** With the `onRemove` of its instance. A node that `restore` keeps may get another value. */
 export function removalOf(
-  { onRemove, kept, existedBefore }: ServiceLink,
+  { onRemove, kept, existedBefore, rest }: ServiceLink,
   details: InstanceDetails | undefined,
 ): OnRemove {
   const removal = details?.inputs?.onRemove;
-  return kept || removal === "keep" || (removal === "restore" && existedBefore) ? "keep" : onRemove;
+  return kept || rest || removal === "keep" || (removal === "restore" && existedBefore) ? "keep" : onRemove;
 }
 
 export interface ExistedBefore {

@@ -1,9 +1,7 @@
 /** What an interface loses or opens. */
-import { type InterfaceSpec, type Switchport, isRouted } from "../kinds/interface.ts";
+import { type InterfaceSpec, type Switchport, ALL_VLANS, isRouted } from "../kinds/interface.ts";
 import { reservedRole, vlanRanges } from "../kinds/notation.ts";
 import { missing, replaced, shutdown, when } from "./wording.ts";
-
-const ALL_VLANS = Array.from({ length: 4094 }, (_, index) => index + 1);
 
 export function interfaceEffects(before: InterfaceSpec, after: InterfaceSpec): string[] {
   const { name } = after;

@@ -13,7 +13,7 @@ import {
   vrf,
 } from "./fields.ts";
 import type { Kind } from "./kind.ts";
-import { reservedRole } from "./notation.ts";
+import { reservedRole, vlanRanges } from "./notation.ts";
 
 const switchport = z.discriminatedUnion(
   "mode",
@@ -42,6 +42,9 @@ const fields = z.strictObject({
 
 export type InterfaceSpec = z.output<typeof fields>;
 export type Switchport = z.output<typeof switchport>;
+export type Trunk = Extract<Switchport, { mode: "trunk" }>;
+
+export const ALL_VLANS: readonly number[] = Array.from({ length: 4094 }, (_, index) => index + 1);
 
 export const interfaceKind: Kind<InterfaceSpec> = {
   schema: fields
@@ -54,9 +57,9 @@ export const interfaceKind: Kind<InterfaceSpec> = {
       error: "only a subinterface (PORT.N) has a tag; for an access port, use switchport",
     }),
   lists: {
-    ipv4: { isWatched: true },
-    ipv6: { isWatched: true },
-    "switchport.vlans": { isWatched: true, hasDefault: true, all: Array.from({ length: 4094 }, (_, at) => at + 1) },
+    ipv4: { isWatched: true, carries: true },
+    ipv6: { isWatched: true, carries: true },
+    "switchport.vlans": { isWatched: true, hasDefault: true, all: ALL_VLANS },
   },
   normal: ({ name, switchport, ...spec }) => ({
     ...spec,
@@ -93,6 +96,18 @@ export function addsToTrunk(switchport: Switchport, present: Switchport | undefi
   if (switchport.mode !== "trunk" || present?.mode !== "trunk" || switchport.vlans === "all") return false;
   const named = new Set(carriedVlans(switchport));
   return !Array.isArray(present.vlans) || present.vlans.some((id) => !named.has(id));
+}
+
+/** The tag of a subinterface. Deleting `vlan` from a document returns it to the unit's number. */
+export function tagOf(spec: InterfaceSpec, previous: InterfaceSpec | undefined, present: number | undefined): number {
+  return spec.vlan ?? (previous?.vlan === undefined ? present : undefined) ?? splitName(spec.name).unit;
+}
+
+/** For messages. Equal settings give equal texts. */
+export function switchportText(port: Switchport): string {
+  if (port.mode === "access") return `access VLAN ${String(port.vlan ?? 1)}`;
+  const vlans = port.vlans === "all" ? "all VLANs" : port.vlans ? `VLANs ${vlanRanges(port.vlans)}` : "no VLANs";
+  return `a trunk with ${vlans}${(port.nativeVlan ?? 1) === 1 ? "" : ` and native VLAN ${String(port.nativeVlan)}`}`;
 }
 
 /** Unit 0 is the port itself. */

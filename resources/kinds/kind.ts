@@ -31,6 +31,8 @@ export interface Kind<Spec = unknown> {
   readonly isFilter?: true;
   /** By dotted path. `name` stands for all objects of the kind. */
   readonly lists?: Readonly<Record<string, ListField>>;
+  /** Later kinds in the same put may remove the cause of a refusal, so it is mapped again after them. */
+  readonly defersRefusals?: true;
   /** One form for specs that mean the same, to compare a document with what is read back. */
   normal?(spec: Spec): Spec;
   /** Values for omitted fields. They apply only if the resource creates the object. */

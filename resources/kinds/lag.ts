@@ -14,6 +14,7 @@ export type LagSpec = z.output<typeof lag>;
 export const lagKind: Kind<LagSpec> = {
   schema: lag,
   lists: { members: {} },
+  defersRefusals: true,
   defaults: () => ({ lacp: "active" }),
   identify: (spec) => named(spec.name),
 };

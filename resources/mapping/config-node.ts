@@ -219,6 +219,12 @@ export class ConfigNode {
     this.#yield("text" in item ? { ...item, insert: { where: "first" } } : item);
   }
 
+  /** Owns a leaf that also holds items of others. It gets the value `rest` when the service gives it up. */
+  setPart(value: Scalar, rest: Scalar): void {
+    const [item, other] = [this.#item(value), this.#item(rest)];
+    this.#yield("text" in item && "text" in other && other.value ? { ...item, rest: other.value } : item);
+  }
+
   /** Writes a leaf even with its default value, for a default that the device does not apply. */
   setExplicitly(path: string, value: Scalar): void {
     this.#yield(this.at(path).#item(value));

@@ -40,6 +40,8 @@ export interface ResourceItem {
   readonly relation: "owns" | "depends";
   readonly value?: PlainValue;
   readonly secretRef?: string;
+  /** The value of the leaf without the items of the document. */
+  readonly rest?: PlainValue;
   readonly absent?: true;
   readonly exclusive?: Exclusion;
   readonly scope?: "subtree";

@@ -30,6 +30,8 @@ export interface Yield {
   readonly implied?: true | undefined;
   /** It is written, and the service gets no link to it. */
   readonly once?: true;
+  /** The leaf gets this value when the service gives it up. */
+  readonly rest?: Value;
   /** A dependency that keeps a node which the service created. */
   readonly keeps?: true;
   readonly insert?: Placement | undefined;

@@ -18,7 +18,7 @@ import { keepNodes, withAncestors } from "./draft/keep-nodes.ts";
 import { type ComparedOutput, NOTHING_OVERRIDDEN, type Overridden, compareOutput } from "./draft/overridden.ts";
 import { placeEntries, placedLists } from "./draft/placement.ts";
 import { release } from "./draft/release.ts";
-import { restoreNodes } from "./draft/restore-nodes.ts";
+import { restoreNodes, restoreRests } from "./draft/restore-nodes.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Change } from "./change.ts";
 
@@ -160,7 +160,7 @@ export function applyChanges(
   );
   for (const each of explain) if (each.kind === "case-ended") writers.set(each.path, each.service);
   const released = ended.flatMap(({ links, removal }) => {
-    if (removal === undefined) return links;
+    if (removal === undefined) return restoreRests(draft, links, explain);
     if (removal === "restore") return restoreNodes(draft, links, explain);
     keepNodes(draft, links, explain, removal === "keep" ? "on-remove-keep" : removal);
     return [];

@@ -18,6 +18,7 @@ import { createdNodes, leavingNodes, pathsAndAncestors } from "./leaving-nodes.t
 import { Starts } from "./resource-edit.ts";
 import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
 import { inChain } from "../nested/chain.ts";
+import { ownedIn } from "../ownership/apply-changes.ts";
 
 export interface DeviceSubmission {
   readonly resources: readonly ExpandedResource[];
@@ -92,7 +93,7 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
     if (hidden.size === before) break;
   }
   const errors = mapped.flatMap(errorsOf);
-  return errors.length > 0 ? failure(errors) : ok(withDeletedItems(mapped, submission, context));
+  return errors.length > 0 ? failure(errors) : ok(withoutSuperseded(withDeletedItems(mapped, submission, context)));
 }
 
 /** In the order of the kinds. A resource whose precondition fails is deferred for as long as others make progress. */
@@ -106,12 +107,24 @@ function* inOrder(
     const deferred: ExpandedResource[] = [];
     for (const resource of open) {
       const mapped = map(resource);
-      if (!isLastPass && mapped.errors.length === 0 && mapped.preconditions.length > 0) deferred.push(resource);
+      const mayPass =
+        mapped.errors.length > 0 ? KINDS.get(resource.rule.kind)?.defersRefusals : mapped.preconditions.length > 0;
+      if (!isLastPass && mayPass === true) deferred.push(resource);
       else yield mapped;
     }
     isLastPass = deferred.length === open.length;
     open = deferred;
   }
+}
+
+/** A value that is only carried gives way to one that a later mapping writes, whatever the order of the services. */
+function withoutSuperseded(all: readonly MappedResource[]): readonly MappedResource[] {
+  if (!all.some(({ yields }) => yields.some(({ once }) => once))) return all;
+  const last = new Map(all.flatMap((each) => ownedIn(each.yields).map(({ text }) => [text, each])));
+  return all.map((each) => ({
+    ...each,
+    yields: each.yields.filter(({ once, text }) => !once || last.get(text) === each),
+  }));
 }
 
 function errorsOf({ errors, resource }: MappedResource): readonly Diagnostic[] {

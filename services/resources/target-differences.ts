@@ -32,7 +32,7 @@ export function withTargetWarnings(edits: Edits): Edits {
 function listWarnings(edit: ResourceEdit, others: readonly ResourceEdit[]): readonly ResourceNote[] {
   const { kind, exclusive } = edit.resource.rule;
   const replaces = ({ family }: ResourceEdit, field: string): boolean =>
-    capabilitiesOf(family).get(kind)?.replaces?.includes(field) === true;
+    capabilitiesOf(family).get(kind)?.replaces?.(edit.resource.spec, edit.before.spec).includes(field) === true;
   return (exclusive === undefined && others.length > 1 ? edit.unlisted : []).flatMap((field) => {
     const isReplaced = replaces(edit, field);
     const differing = others.flatMap((other) => (replaces(other, field) === isReplaced ? [] : other.family.name));

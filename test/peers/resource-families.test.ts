@@ -10,6 +10,7 @@ import { junosSuite } from "../support/resources/junos-suite.ts";
 import { bgpLaws } from "../support/resources/laws/bgp-laws.ts";
 import { aclLaws } from "../support/resources/laws/acl-laws.ts";
 import { systemLaws } from "../support/resources/laws/system-laws.ts";
+import { portLaws } from "../support/resources/laws/port-laws.ts";
 import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
 
 for (const set of CI_SETS) {
@@ -22,6 +23,7 @@ for (const set of CI_SETS) {
     editSuite(set);
     bgpLaws(set);
     systemLaws(set);
+    portLaws(set);
     if (set.family === "junos") junosSuite(set);
     if (set.family === "srlinux") srlinuxSuite(set);
   });

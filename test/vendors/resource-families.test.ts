@@ -12,6 +12,7 @@ import { junosSuite } from "../support/resources/junos-suite.ts";
 import { bgpLaws } from "../support/resources/laws/bgp-laws.ts";
 import { aclLaws } from "../support/resources/laws/acl-laws.ts";
 import { systemLaws } from "../support/resources/laws/system-laws.ts";
+import { portLaws } from "../support/resources/laws/port-laws.ts";
 import { RESOURCE_MODULES } from "../support/resources/module-set.ts";
 import { IETF_LACKS, IOSXE_LACKS } from "../support/resources/samples.ts";
 import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
@@ -181,6 +182,7 @@ for (const each of cases) {
       aclLaws(set);
       systemLaws(set);
       editSuite(set);
+      portLaws(set);
       if (each.title === "junos-24.4") junosSuite(set);
       if (each.title === "srlinux-24.10") srlinuxSuite(set);
       if (WITH_EFFECTS.includes(each.title))

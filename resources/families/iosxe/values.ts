@@ -4,7 +4,7 @@ import type { ConfigNode } from "../../mapping/config-node.ts";
 /** IOS-XE does not show a default, so a leaf that is written with one would never be verified. */
 export function setUnlessDefault(leaf: ConfigNode, value: number | undefined, hidden: number | undefined): void {
   if (value === undefined) return;
-  if (value !== hidden || (leaf.number("") === value && !leaf.isOwn)) leaf.set("", value);
+  if (value !== hidden || leaf.number("") === value) leaf.set("", value);
   else leaf.remove();
 }
 

@@ -1,10 +1,13 @@
 /** `family ethernet-switching` on unit 0. */
+import type { ResourceRequest } from "../../family.ts";
 import { IP_VERSIONS } from "../../kinds/fields.ts";
-import { type Switchport, addsToTrunk, carriedVlans } from "../../kinds/interface.ts";
+import { type InterfaceSpec, type Switchport, ALL_VLANS, addsToTrunk } from "../../kinds/interface.ts";
 import { parseVlans } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { deletedList, editEntries, editTrunk, trunkOf } from "../../mapping/trunk-vlans.ts";
 import { VLAN, requireVlans } from "./network.ts";
 import { keysOf, unknownStatement } from "./reading.ts";
+import { releaseUnit } from "./unit-references.ts";
 
 export const INET = { ipv4: "inet", ipv6: "inet6" } as const;
 export const SWITCHING = "family/ethernet-switching";
@@ -54,15 +57,15 @@ export function readSwitchport(root: ConfigNode, port: ConfigNode): Switchport |
   return { mode, vlan: ids[0] ?? idsOf(root, "default")?.[0] };
 }
 
-export function setSwitchport(
-  root: ConfigNode,
-  port: ConfigNode,
-  switchport: Switchport,
-  { isInherited, isExclusive }: { readonly isInherited: boolean; readonly isExclusive: boolean },
-): void {
+export function setSwitchport(request: ResourceRequest<InterfaceSpec>, port: ConfigNode, isInherited: boolean): void {
+  const [root, { switchport }] = [request.root.for("switchport"), request.spec];
   const unit = port.at("unit", 0);
   const switching = unit.at(SWITCHING);
   const wasTrunk = isTrunk(port);
+  if (switchport === undefined) {
+    if (wasTrunk && deletedList(request).length > 0) setTrunkVlans(request, port);
+    return;
+  }
   for (const version of IP_VERSIONS) unit.remove(`family/${INET[version]}`);
   const present = readSwitchport(root, port);
   if (typeof present === "object" && addsToTrunk(switchport, present)) switching.share(modeLeaf(switching), "trunk");
@@ -77,38 +80,37 @@ export function setSwitchport(
   const isNativeSet = switchport.nativeVlan === nativeVlanOf(root, port);
   if (switchport.nativeVlan !== undefined)
     nativeLeaf(port).set("", isNativeSet ? nativeLeaf(port).value("") : switchport.nativeVlan);
-  const members = switching.entries("vlan/members");
-  const all = members.find(({ key }) => key === "all");
-  const isNewTrunk = (!wasTrunk && !isInherited) || switching.wasOwn("vlan/members", "all");
-  const hasOwnNative = root
-    .entries(VLAN)
-    .some((vlan) => vlan.number("vlan-id") === switchport.nativeVlan && switching.wasOwn("vlan/members", vlan.key));
-  const listed = isNativeSet && !hasOwnNative ? { ...switchport, nativeVlan: undefined } : switchport;
-  if (switchport.vlans === undefined ? isNewTrunk : switchport.vlans === "all") {
-    switching.set("vlan/members", "all");
-    if (all === undefined) for (const member of members) member.remove();
-  } else if (isExclusive && switchport.vlans !== undefined) {
-    const carriesNative =
-      all !== undefined || members.some(({ key }) => idsOf(root, key)?.includes(switchport.nativeVlan ?? 0));
-    addMembers(root, switching, carriedVlans(carriesNative ? switchport : listed), "exactly");
-  } else if (all !== undefined) all.dependOn("");
-  else addMembers(root, switching, carriedVlans(listed));
+  const isOpen = switchport.vlans === undefined && deletedList(request).length === 0;
+  if (isOpen && !wasTrunk && !isInherited) allowAll(switching);
+  else if (isOpen && keysOf(switching, "vlan/members").includes("all")) switching.share("vlan/members", "all");
+  else setTrunkVlans(request, port);
 }
 
-/** `exactly` does not count on a member that also carries other VLANs. */
-function addMembers(root: ConfigNode, switching: ConfigNode, ids: readonly number[], how?: "exactly"): void {
-  const wanted = new Set(ids);
-  const missing = new Set(ids);
-  for (const member of switching.entries("vlan/members")) {
-    const carried = idsOf(root, member.key) ?? [];
-    if (!carried.some((id) => wanted.has(id))) continue;
-    if (how === "exactly" && !carried.every((id) => wanted.has(id))) continue;
-    for (const id of carried) missing.delete(id);
-    root.at(VLAN, member.key).dependOn("vlan-id");
-    if (carried.every((id) => wanted.has(id))) switching.set("vlan/members", member.key);
-    else member.dependOn("");
+function allowAll(switching: ConfigNode): void {
+  switching.set("vlan/members", "all");
+  if (!keysOf(switching, "vlan/members").includes("all"))
+    for (const member of switching.entries("vlan/members")) member.remove();
+}
+
+function setTrunkVlans(request: ResourceRequest<InterfaceSpec>, port: ConfigNode): void {
+  const root = request.root.for("switchport");
+  const switching = port.at("unit", 0).at(SWITCHING);
+  const entries = switching
+    .entries("vlan/members")
+    .map((node) => ({ node, ids: node.key === "all" ? ALL_VLANS : (idsOf(root, node.key) ?? []) }));
+  const edit = editTrunk(request, {
+    ...{ isTrunk: isTrunk(port), carried: entries.flatMap(({ ids }) => ids), nativeVlan: nativeVlanOf(root, port) },
+    areReplaced: false,
+  });
+  if (edit.wanted.size === ALL_VLANS.length) {
+    if (trunkOf(request.spec) !== undefined) allowAll(switching);
+    return;
   }
-  for (const { key } of requireVlans(root, [...missing])) switching.set("vlan/members", key);
+  const list = switching.at("vlan/members");
+  for (const { node, ids } of entries)
+    if (ids.some((id) => edit.wanted.has(id))) root.at(VLAN, node.key).dependOn("vlan-id");
+  const missing = editEntries(request, edit, { list, entries, separator: "-" });
+  for (const { key } of requireVlans(root, missing)) list.set("", key);
 }
 
 /** An access port has one member, or none for the default VLAN. */
@@ -124,10 +126,11 @@ function setAccessVlan(root: ConfigNode, switching: ConfigNode, vlan: number | u
 }
 
 /** Deletes a unit that has only the factory settings of a switch. False if it has more. */
-export function removeFactoryUnit(unit: ConfigNode): boolean {
+export function removeFactoryUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, field: string): boolean {
   const isFactory =
     unknownStatement(unit, /^family\/ethernet-switching(?:$|\/storm-control|\/vlan\/members$)/u) === undefined &&
     keysOf(unit, `${SWITCHING}/vlan/members`).every((member) => member === "default");
   if (isFactory) unit.remove();
+  if (isFactory && unit.key === "0") releaseUnit(root, port.key, field);
   return isFactory;
 }

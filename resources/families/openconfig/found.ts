@@ -43,10 +43,10 @@ export function addressKey(parent: ConfigNode, list: string, address: string): s
   return isPlain ? address : parent.spelledKey(list, address, plainAddress);
 }
 
-/** The leaf has this value, or has it from the service that is being put again. */
+/** The leaf or leaf-list has this value. */
 export function holds(node: ConfigNode, path: string, value: Scalar): boolean {
   const isSame = (text: string): boolean => text === String(value) || text.endsWith(`:${String(value)}`);
-  return node.number(path) === value || valuesAt(node, path).some(isSame) || node.wasOwn(path, value);
+  return node.number(path) === value || valuesAt(node, path).some(isSame);
 }
 
 /** A leaf that the user did not ask for. It is skipped if the modules lack it, or if nothing needs it. */

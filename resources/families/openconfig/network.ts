@@ -12,14 +12,13 @@ export function isEos(root: ConfigNode): boolean {
   return root.supports(`${INSTANCES}/network-instance/protocols/protocol/bgp/global/vpn-ipv4`);
 }
 
-/** The model recommends DEFAULT; the modules of EOS allow only `default`. A service keeps the name that it created. */
+/** The model recommends DEFAULT; the modules of EOS allow only `default`. */
 export function defaultInstanceName({ root, providerConfig }: ReadRequest): string {
   const all = root.entries(`${INSTANCES}/network-instance`);
   const existing =
     all.find((each) => each.effective("config/type") === "DEFAULT_INSTANCE") ??
     all.find((each) => /^(?:DEFAULT|default)$/u.test(each.key) && !each.exists("config/type"));
-  const isLowerCase = isEos(root) || root.at(`${INSTANCES}/network-instance`, "default").wasOwn();
-  return configSchema.parse(providerConfig).defaultInstance ?? existing?.key ?? (isLowerCase ? "default" : "DEFAULT");
+  return configSchema.parse(providerConfig).defaultInstance ?? existing?.key ?? (isEos(root) ? "default" : "DEFAULT");
 }
 
 export function defaultInstance(request: ReadRequest): ConfigNode {

@@ -105,21 +105,24 @@ export class Instances {
     const present = this.bridged.get(subinterface);
     const leaves = moves && present !== undefined && present.instance.key !== name;
     if (leaves) present.entry.for(field).remove();
-    attach(bridge, subinterface, leaves ? undefined : present);
+    attach(bridge, subinterface, leaves ? undefined : present).item();
   }
 }
 
-/** Without `vrf`, a subinterface stays in its network instance. */
-export function joinVrf(root: ConfigNode, vrf: string | undefined, subinterface: string): void {
+/** Without `vrf`, a subinterface stays in its network instance, unless it `leaves` that for the default one. */
+export function joinVrf(root: ConfigNode, vrf: string | undefined, subinterface: string, leaves: boolean): void {
   const present =
     memberOf(root.at(INSTANCE, vrf ?? "default"), subinterface) ?? new Instances(root).routed.get(subinterface);
-  attach(networkInstance(root, vrf ?? (present && vrfOf(present.instance))), subinterface, present);
+  const instance = networkInstance(root, vrf ?? (present && !leaves ? vrfOf(present.instance) : undefined));
+  const moves = present !== undefined && present.instance.key !== instance.key;
+  if (moves) present.entry.for("vrf").remove();
+  attach(instance, subinterface, moves ? undefined : present);
 }
 
 /** Puts an IRB subinterface into the MAC-VRF of a VLAN. */
 export function joinBridge(root: ConfigNode, id: number, subinterface: string): void {
   const present = memberOf(root.for("vlan").at(INSTANCE, bridgeName(id)), subinterface);
-  if (present === undefined) new Instances(root).joinVlan("vlan", id, subinterface);
+  if (present === undefined) new Instances(root).joinVlan("vlan", id, subinterface, true);
   else attach(present.instance.require(`VLAN ${String(id)}`, "type"), subinterface, present);
 }
 
@@ -130,14 +133,14 @@ function memberOf(instance: ConfigNode, subinterface: string): Member | undefine
 }
 
 /** A subinterface belongs to at most one routing instance and one MAC-VRF. */
-function attach(instance: ConfigNode, subinterface: string, present: Member | undefined): void {
+function attach(instance: ConfigNode, subinterface: string, present: Member | undefined): ConfigNode {
   if (present !== undefined && present.instance.key !== instance.key)
     instance.refuse(
       "InvalidArgument",
       "name",
       `${subinterface} is in network instance ${present.instance.key}; remove the subinterface from it first`,
     );
-  instance.at("interface", present?.entry.key ?? subinterface).share();
+  return instance.at("interface", present?.entry.key ?? subinterface).share();
 }
 
 export function bridgeName(id: number): string {

@@ -1,9 +1,15 @@
 /** A switchport is a port with bridged subinterfaces, one for each VLAN. */
-import { type Switchport, carriedVlans } from "../../kinds/interface.ts";
+import type { ResourceRequest } from "../../family.ts";
+import { type InterfaceSpec, type Switchport, type Trunk, carriedVlans } from "../../kinds/interface.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
-import { type Instances, TAG } from "./network.ts";
+import { trunkOf, unlistsNative } from "../../mapping/trunk-vlans.ts";
+import { type Instances, TAG, referredName } from "./network.ts";
 
 const UNTAGGED = "vlan/encap/untagged";
+/** Lists with settings for one subinterface. */
+const BINDINGS = ["srl_nokia-acl:acl/interface", "srl_nokia-qos:qos/interfaces/interface"];
+
+type Request = ResourceRequest<InterfaceSpec>;
 
 export function isBridged(subinterface: ConfigNode): boolean {
   return subinterface.effective("type") === "bridged";
@@ -38,18 +44,30 @@ export function readSwitchport(port: ConfigNode, instances: Instances): Switchpo
 }
 
 /** Returns the subinterfaces of the VLANs that the spec names. */
-export function setSwitchport(port: ConfigNode, switchport: Switchport, instances: Instances): ConfigNode[] {
-  if (switchport.mode === "trunk") return setTrunk(port, switchport, instances);
+export function setSwitchport(port: ConfigNode, request: Request, instances: Instances): ConfigNode[] {
+  const { switchport } = request.spec;
+  if (switchport === undefined) return [];
+  if (switchport.mode === "trunk") return setTrunk(port, switchport, request, instances);
   const present = port.entries("subinterface");
-  const subinterface = present.find(isBridged) ?? port.at("subinterface", 0);
+  const subinterface =
+    present.find((each) => isBridged(each) && !each.exists("vlan/encap")) ?? port.at("subinterface", 0);
   const obstacle = present.find((each) => each.exists("vlan/encap") || isInRoutedUse(port, each, instances));
   if (obstacle !== undefined) refuseFor(port, obstacle, "switchport", "an access port");
   if (!isBridged(subinterface) || port.exists("vlan-tagging")) port.share("vlan-tagging", false);
   if (switchport.vlan !== undefined)
     instances.joinVlan("switchport", switchport.vlan, nameIn(port, subinterface), true);
-  else if (!isBridged(subinterface))
+  else if (!isBridged(subinterface) || carriedVlans(request.previous?.switchport ?? switchport).length > 0)
     port.refuse("InvalidArgument", "switchport", "SR Linux has no default VLAN; give vlan");
-  return [subinterface.share().share("type", "bridged")];
+  return [subinterface.share().item().share("type", "bridged")];
+}
+
+/** Deletes the ACL and QoS bindings of the subinterfaces that the put deletes. */
+export function dropBindings({ root, present }: Request, port: ConfigNode): void {
+  const gone = (present?.nodes?.[0]?.entries("subinterface") ?? [])
+    .filter(({ key }) => !port.at("subinterface", key).exists())
+    .map((each) => nameIn(port, each));
+  for (const list of gone.length === 0 ? [] : BINDINGS)
+    for (const entry of root.entries(list)) if (gone.includes(referredName(entry))) entry.drop();
 }
 
 /** Allows no other bridged subinterfaces, and takes the present ones out of their MAC-VRFs. */
@@ -69,23 +87,32 @@ export function enableTagging(port: ConfigNode, field: string, retagged?: Config
   port.share("vlan-tagging", true);
 }
 
-function setTrunk(port: ConfigNode, trunk: Switchport & { mode: "trunk" }, instances: Instances): ConfigNode[] {
+function setTrunk(port: ConfigNode, trunk: Trunk, request: Request, instances: Instances): ConfigNode[] {
   const present = port.entries("subinterface");
   const ids = carriedVlans(trunk);
   if (trunk.vlans === "all" || (ids.length === 0 && !present.some(isBridged)))
     port.refuse("UnsupportedField", "switchport", "an SR Linux trunk cannot carry all VLANs; list them in vlans");
+  if (unlistsNative(request)) {
+    const message = `VLAN ${String(trunk.nativeVlan)} stays, because it is the native VLAN`;
+    if (request.exclusive === undefined) port.warn("switchport.vlans", message);
+    else port.refuse("InvalidArgument", "switchport.vlans", `${message}; delete nativeVlan too`);
+  }
   enableTagging(port, "switchport");
   const byVlan = new Map(present.map((each) => [each.number(TAG), each]));
   const untagged = present.find((each) => each.exists(UNTAGGED));
-  if (untagged !== undefined) byVlan.set(trunkVlan(port, untagged, instances) ?? trunk.nativeVlan, untagged);
+  const presentNative = untagged && (trunkVlan(port, untagged, instances) ?? trunk.nativeVlan);
+  if (untagged !== undefined) byVlan.set(presentNative, untagged);
+  const native = trunk.nativeVlan ?? (trunkOf(request.previous)?.nativeVlan === undefined ? presentNative : undefined);
   return ids.map((id) => {
     const subinterface = byVlan.get(id) ?? port.at("subinterface", id);
     const isTaken = byVlan.has(id) ? !isBridged(subinterface) : subinterface.exists("vlan/encap");
     if (isTaken) refuseFor(port, subinterface, "switchport", `VLAN ${String(id)}`);
     instances.joinVlan("switchport", id, nameIn(port, subinterface));
-    subinterface.share().share("type", "bridged");
-    if (id !== trunk.nativeVlan && subinterface !== untagged) return subinterface.share(TAG, id);
-    if (untagged !== undefined && subinterface !== untagged) refuseFor(port, untagged, "switchport", "the native VLAN");
+    subinterface.share().item().share("type", "bridged");
+    if (id !== native && subinterface === untagged) subinterface.remove(UNTAGGED);
+    if (id !== native) return subinterface.share(TAG, id);
+    if (untagged !== undefined && !ids.includes(presentNative ?? 0))
+      refuseFor(port, untagged, "switchport", "the native VLAN");
     if (subinterface.exists(TAG)) subinterface.remove("vlan/encap/single-tagged");
     return subinterface.share(UNTAGGED);
   });

@@ -93,6 +93,7 @@ export function assertYields(
         existedBefore: existedBefore(each.text, known),
       }),
       value: each.value,
+      ...(each.rest && { rest: each.rest }),
       onRemove: each.onRemove,
       ...chainOf(each),
       ...(known?.kept && { kept: true }),

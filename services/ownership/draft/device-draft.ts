@@ -294,6 +294,7 @@ export function linksEqual(a: ServiceLink | undefined, b: ServiceLink): boolean 
     placementsEqual(a.insert, b.insert) &&
     a.existedBefore?.since === b.existedBefore?.since &&
     optionalValuesEqual(a.existedBefore?.value, b.existedBefore?.value) &&
+    optionalValuesEqual(a.rest, b.rest) &&
     optionalValuesEqual(a.value, b.value)
   );
 }

@@ -14,16 +14,30 @@ export function restoreNodes(
   ended: readonly ServiceLink[],
   explain: Explanation[],
 ): readonly ServiceLink[] {
-  for (const { device, path, service, relation, value, existedBefore } of ended.filter(needsNode)) {
+  for (const { device, path, service, relation, value, existedBefore, rest } of ended.filter(needsNode)) {
     const item = draft.item(path)?.item;
     const before = item && itemValue(item);
     if (relation !== "owns" || item?.kind !== "leaf" || !before || !value || !sameText(before, value)) continue;
     const others = draft.linksAt(path).flatMap((link) => (link.value ? [{ ...link, value: link.value }] : []));
     const owner = others.find((link) => link.relation === "owns");
-    const after = owner?.value ?? existedBefore?.value;
+    const after = owner?.value ?? rest ?? existedBefore?.value;
     if (!after || sameText(after, before) || others.some((link) => sameText(link.value, before))) continue;
     draft.put({ ...item, value: after }, { kind: "service", service: owner?.service ?? service });
     explain.push({ kind: "set", device, path, service, before, after });
   }
   return ended.filter(({ existedBefore }) => existedBefore === undefined);
+}
+
+/** Returns the links to release. A leaf with a `rest` gets that value if it can, and is never deleted. */
+export function restoreRests(
+  draft: DeviceDraft,
+  ended: readonly ServiceLink[],
+  explain: Explanation[],
+): readonly ServiceLink[] {
+  return ended.flatMap((link): ServiceLink | [] => {
+    if (link.rest === undefined) return link;
+    const before = draft.item(link.path);
+    restoreNodes(draft, [link], explain);
+    return draft.item(link.path) === before ? { ...link, onRemove: "keep" } : [];
+  });
 }

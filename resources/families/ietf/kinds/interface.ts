@@ -36,7 +36,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     for (const version of mtuVersions(port, spec)) port.set(`${version}/mtu`, spec.mtu, "mtu");
     for (const version of IP_VERSIONS)
       for (const { address, length } of spec[version].map(splitPrefix)) {
-        const entry = port.for(version).at(`${version}/address`, address).create();
+        const entry = port.for(version).at(`${version}/address`, address).create().item();
         if (entry.exists("netmask")) entry.set("netmask", netmask(length));
         else entry.set("prefix-length", length);
       }

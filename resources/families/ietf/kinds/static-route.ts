@@ -53,7 +53,7 @@ export const routeCapability: Capability<RouteSpec> = {
       .exclusive([`next-hop/${HOPS}`]);
   },
   delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request)]),
-  replaces: ["nextHops"],
+  replaces: () => ["nextHops"],
   unsupported,
   notes: { preference: "needs ietf-rib-extension" },
 };

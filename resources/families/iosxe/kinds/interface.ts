@@ -1,10 +1,20 @@
-import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
-import { splitPrefix } from "../../../kinds/fields.ts";
-import { type InterfaceSpec, isRouted, splitName, switchportObstacle } from "../../../kinds/interface.ts";
+import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { IP_VERSIONS, splitPrefix } from "../../../kinds/fields.ts";
+import {
+  type InterfaceSpec,
+  type Switchport,
+  isRouted,
+  splitName,
+  switchportObstacle,
+  switchportText,
+  tagOf,
+} from "../../../kinds/interface.ts";
 import { netmask, plainAddress } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { keepsPrimary } from "../../../mapping/interface-addresses.ts";
+import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { configSchema } from "../config.ts";
-import { membersOf } from "./lag.ts";
+import { lagOf, membersOf } from "./lag.ts";
 import {
   allInterfaces,
   interfaceNamed,
@@ -18,8 +28,18 @@ import {
 } from "../native.ts";
 import { requireVrf } from "../network.ts";
 import { interfaceStatus } from "../status.ts";
-import { SWITCHPORT, hasSwitchportSettings, readSwitchport, setSwitchport, vlanSettings } from "../switchport.ts";
-import { setUnlessDefault } from "../values.ts";
+import {
+  SWITCHPORT,
+  carrySwitchport,
+  hasSwitchportSettings,
+  readSwitchport,
+  setSwitchport,
+  settingsText,
+  templateOf,
+  unreadVlans,
+  vlanSettings,
+} from "../switchport.ts";
+import { leavesOf, setUnlessDefault } from "../values.ts";
 
 const TAG = "encapsulation/dot1Q/vlan-id";
 const ETHERNET = /Ethernet$|GigE$|^Port-channel$/u;
@@ -28,7 +48,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
   read: ({ root }) => allInterfaces(root).map((port) => readInterface(root, port)),
   ports: "/native/interface",
   ensure(request) {
-    const { root, spec, existing } = request;
+    const { root, spec, existing, previous } = request;
     const { unit } = splitName(spec.name);
     const port = interfaceNamed(root, spec.name, "name")?.share();
     if (port === undefined) return;
@@ -38,13 +58,15 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     if (spec.mtu !== undefined) setMtu(root, port.for("mtu"), spec.mtu, spec.ipv6.length > 0);
     if (unit === 0) port.set("load-interval", configSchema.parse(request.providerConfig).loadInterval);
     else if (spec.vlan !== undefined || existing === undefined || port.exists(TAG))
-      port.for("vlan").share(TAG, spec.vlan ?? port.value(TAG) ?? unit);
+      port.for("vlan").share(TAG, tagOf(spec, previous, port.number(TAG)));
     if (isRouted(spec) && ETHERNET.test(port.name)) makeRouted(request, port);
     const obstacle = switchportObstacle(spec, existing?.spec);
     if (obstacle !== undefined) root.refuse("InvalidArgument", "switchport", obstacle);
-    if (spec.switchport !== undefined) setSwitchport(port.for("switchport"), spec.switchport);
-    if (spec.vrf !== undefined) setVrf(root, port.for("vrf"), spec.vrf);
-    setAddresses(port, spec);
+    if (spec.switchport !== undefined) makeSwitched(request, port.for("switchport"));
+    alignLag(request, port.for("switchport"), setSwitchport(port.for("switchport"), request));
+    if (spec.vrf !== undefined) setVrf(request, port.for("vrf"), spec.vrf);
+    setIpv4(request, port.for("ipv4").at("ip/address"));
+    setIpv6(request, port.for("ipv6").at("ipv6/address"));
   },
   exclusive({ root, spec }, field) {
     const port = interfaceNamed(root, spec.name, "name")?.for(field);
@@ -54,11 +76,18 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     port?.exclusive(["ip/address/secondary"]);
     if (spec.ipv4.length === 0) port?.remove("ip/address/primary");
   },
+  replaces: ({ ipv4 }, { ipv4: [primary] }) => [
+    "switchport.vlans",
+    ...(primary === undefined || ipv4.includes(primary) ? [] : ["ipv4"]),
+  ],
   delete: ownedNodesOnly,
   status: interfaceStatus,
 };
 
-function readInterface(root: ConfigNode, port: ConfigNode): Found<InterfaceSpec> {
+function readInterface(root: ConfigNode, port: ConfigNode): Found<InterfaceSpec> | Unread {
+  const template = templateOf(root, port);
+  if (template !== undefined)
+    return { name: nameOf(port), nodes: [port], reason: `it inherits from source template ${template}` };
   const linkLocal = port.entries("ipv6/address/link-local-address").map(({ key }) => `${plainAddress(key)}/64`);
   const ipv6 = [...prefixesOf(port, "ipv6"), ...linkLocal];
   const [mtu, ipv6Mtu] = ["ip/mtu", "ipv6/mtu"].map((path) => port.number(path) ?? linkMtu(root, port));
@@ -72,9 +101,23 @@ function readInterface(root: ConfigNode, port: ConfigNode): Found<InterfaceSpec>
     vrf: vrfOf(port),
     vlan: isSubinterface(port) ? port.number(TAG) : undefined,
   };
-  if (isRouted(spec) || isSubinterface(port)) return { spec, nodes: [port] };
+  const isSwitched = !isRouted(spec) && !isSubinterface(port);
+  const unread = unreadFields({
+    ipv4: otherAddress(port.at("ip"), /^(?:primary|secondary)\//u),
+    ipv6: otherAddress(port.at("ipv6"), /^(?:prefix-list$|link-local-address)/u),
+    vlan: port.exists("encapsulation/dot1Q/second-dot1q") ? "it has a second tag" : undefined,
+    switchport: isSwitched ? unreadVlans(port) : undefined,
+  });
+  if (!isSwitched) return { spec, nodes: [port], ...unread };
   const switchport = readSwitchport(port);
-  return { spec: { ...spec, switchport }, nodes: [port], vlanNodes: switchport ? [] : vlanSettings(port) };
+  return { spec: { ...spec, switchport }, nodes: [port], vlanNodes: switchport ? [] : vlanSettings(port), ...unread };
+}
+
+/** Names an address that is not given as ADDRESS/LENGTH, such as one from DHCP. */
+function otherAddress(ip: ConfigNode, known: RegExp): string | undefined {
+  if (ip.exists("unnumbered")) return `it has ${ip.name} unnumbered`;
+  const other = [...leavesOf(ip.at("address")).keys()].find((path) => path !== "" && !known.test(path));
+  return other && `it has ${ip.name} address ${other.replaceAll("/", " ")}`;
 }
 
 function isSubinterface(port: ConfigNode): boolean {
@@ -101,7 +144,7 @@ function setMtu(root: ConfigNode, port: ConfigNode, mtu: number, getsIpv6: boole
   const isPort = ETHERNET.test(port.name) && !isSubinterface(port);
   const hasIpMtu = port.exists("ip/mtu") || port.exists("ipv6/mtu");
   const present = linkMtu(root, port);
-  const setsLink = isPort && (!hasIpMtu || mtu > (present ?? 0) || port.at("mtu").isOwn);
+  const setsLink = isPort && (!hasIpMtu || mtu > (present ?? 0));
   if (setsLink) setUnlessDefault(port.at("mtu"), mtu, systemMtu(root));
   if (isPort && !hasIpMtu) return;
   const link = setsLink ? mtu : present;
@@ -127,8 +170,35 @@ function makeRouted(request: ResourceRequest<InterfaceSpec>, port: ConfigNode): 
   }
 }
 
-function setVrf(root: ConfigNode, port: ConfigNode, vrf: string): void {
-  const isLegacy = requireVrf(root, vrf).name === "vrf";
+/** The service's own `no switchport` is deleted instead, because the device does not show the default. */
+function makeSwitched({ previous }: ResourceRequest<InterfaceSpec>, port: ConfigNode): void {
+  const leaf = port.at(SWITCHPORT);
+  if (leaf.exists() && (leaf.isUnowned || previous === undefined || !isRouted(previous))) leaf.share("", true);
+}
+
+/** IOS-XE bundles a port only if it has the settings of its port channel, and passes changes of that on to its members. */
+function alignLag(request: ResourceRequest<InterfaceSpec>, port: ConfigNode, result: Switchport | undefined): void {
+  const { root, spec, present } = request;
+  const before = present?.spec?.switchport && switchportText(present.spec.switchport);
+  if (result === undefined || switchportText(result) === before) return;
+  const lag = lagOf(root, port);
+  if (lag !== undefined && settingsText(root, lag) !== switchportText(result))
+    root.warn("switchport", `${spec.name} is bundled only if ${nameOf(lag)} has the same switchport settings`);
+  for (const member of port.name === "Port-channel" ? membersOf(root.for("switchport"), port) : []) {
+    const settings = settingsText(root, member);
+    if (settings === switchportText(result)) continue;
+    const follows = settings === (before ?? "");
+    if (follows) carrySwitchport(member, result);
+    const outcome = follows
+      ? "gets the same switchport settings; change any document of that port too"
+      : `has ${settings || "no switchport settings"}, and is not bundled until it has ${switchportText(result)}`;
+    if (!follows || settings !== "") root.warn("switchport", `its member ${nameOf(member)} ${outcome}`);
+  }
+}
+
+function setVrf({ root, spec }: ResourceRequest<InterfaceSpec>, port: ConfigNode, vrf: string): void {
+  const versions = IP_VERSIONS.filter((version) => spec[version].length > 0);
+  const isLegacy = requireVrf(root, vrf, versions).name === "vrf";
   const forms = ["vrf/forwarding", "ip-vrf/ip/vrf/forwarding", "ip/vrf/forwarding/word"];
   const used = forms.filter((path) => port.exists(path));
   const wanted = vrfOf(port) === vrf ? used : [isLegacy ? "ip-vrf/ip/vrf/forwarding" : "vrf/forwarding"];
@@ -136,22 +206,37 @@ function setVrf(root: ConfigNode, port: ConfigNode, vrf: string): void {
   for (const path of used) if (!wanted.includes(path)) port.remove(path);
 }
 
-function setAddresses(port: ConfigNode, spec: InterfaceSpec): void {
-  const ipv4 = port.for("ipv4").at("ip/address");
+function setIpv4(request: ResourceRequest<InterfaceSpec>, ipv4: ConfigNode): void {
+  const { root, spec, dropped } = request;
+  const primary = ipv4.at("primary");
+  const isKept = keepsPrimary(request, primary.value("address"));
   for (const [index, { address, length }] of spec.ipv4.map(splitPrefix).entries()) {
-    const entry = index === 0 ? ipv4.at("primary") : ipv4.at("secondary", address).create();
-    if (index === 0) entry.set("address", address);
-    else entry.set("secondary", true);
+    const secondary = ipv4.at("secondary", address);
+    const entry = index === 0 && !isKept ? primary : secondary.create().item();
+    if (entry === secondary) entry.set("secondary", true);
+    else entry.set("address", address);
     entry.set("mask", netmask(length));
-    if (index === 0 && ipv4.at("secondary", address).exists()) ipv4.at("secondary", address).remove();
+    if (entry === primary && secondary.exists()) secondary.remove();
+    if (isKept) primary.dependOn("address", "mask");
   }
-  const ipv6 = port.for("ipv6").at("ipv6/address");
+  const [other] = spec.ipv4.length === 0 && dropped("ipv4").length > 0 ? ipv4.entries("secondary") : [];
+  if (other !== undefined && !primary.exists("address") && request.exclusive !== true)
+    root.refuse("InvalidArgument", "ipv4", `the secondary address ${other.key} needs a primary one; list it in ipv4`);
+}
+
+function setIpv6({ root, spec }: ResourceRequest<InterfaceSpec>, ipv6: ConfigNode): void {
   for (const prefix of spec.ipv6) {
     if (prefix.startsWith("fe80:")) {
       const key = ipv6.spelledKey("link-local-address", splitPrefix(prefix).address, plainAddress);
-      ipv6.at("link-local-address", key).create().set("link-local", true);
+      ipv6.at("link-local-address", key).create().item().set("link-local", true);
+      // IOS-XE stores no length for it.
+      if (!prefix.endsWith("/64")) root.deviates("ipv6");
     }
     // The key is a plain string, and IOS prints addresses in upper case.
-    else ipv6.at("prefix-list", ipv6.spelledKey("prefix-list", prefix.toUpperCase(), plainPrefix)).create();
+    else
+      ipv6
+        .at("prefix-list", ipv6.spelledKey("prefix-list", prefix.toUpperCase(), plainPrefix))
+        .create()
+        .item();
   }
 }

@@ -1,9 +1,12 @@
-import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import type { LagSpec } from "../../../kinds/lag.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { allInterfaces, interfaceNamed, isSwitch, nameOf, native } from "../native.ts";
+import { allInterfaces, interfaceNamed, isSwitch, nameOf, native, prefixesOf, vrfOf } from "../native.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { IP_VERSIONS } from "../../../kinds/fields.ts";
+import { switchportText } from "../../../kinds/interface.ts";
 import { setUnlessDefault } from "../values.ts";
+import { SWITCHPORT, carrySwitchport, readSwitchport, settingsText } from "../switchport.ts";
 
 const GROUP = "Cisco-IOS-XE-ethernet:channel-group|channel-group";
 const MIN_LINKS = { switch: "port-channel/min-links", router: "Cisco-IOS-XE-ethernet:lacp|lacp/min-bundle" } as const;
@@ -11,6 +14,11 @@ const MODES = { active: "active", passive: "passive", off: "on" } as const;
 
 export function membersOf(root: ConfigNode, lag: ConfigNode): ConfigNode[] {
   return allInterfaces(root).filter((port) => port.value(`${GROUP}/number`) === lag.key);
+}
+
+export function lagOf(root: ConfigNode, port: ConfigNode): ConfigNode | undefined {
+  const number = port.value(`${GROUP}/number`);
+  return number === undefined ? undefined : native(root).at("interface/Port-channel", number);
 }
 
 export const lagCapability: Capability<LagSpec> = {
@@ -29,15 +37,19 @@ export const lagCapability: Capability<LagSpec> = {
     const present = membersOf(root, lag);
     const mode = spec.lacp === undefined ? undefined : MODES[spec.lacp];
     for (const name of spec.members) {
-      const group = interfaceNamed(root, name, "members")?.share().at(GROUP);
-      const peer = present.find((port) => nameOf(port) === name) ?? present[0];
-      group?.set("number", lag.key);
-      group?.set("mode", mode ?? peer?.value(`${GROUP}/mode`), "lacp");
+      const port = interfaceNamed(root, name, "members")?.share();
+      if (port === undefined) continue;
+      if (lagOf(root, port)?.key !== lag.key) admit(request, lag, port);
+      const group = port.at(GROUP).item("number").item("mode");
+      const peer = present.find((each) => nameOf(each) === name) ?? present[0];
+      const before = request.present?.spec?.lacp;
+      group.set("number", lag.key);
+      group.set("mode", mode ?? peer?.value(`${GROUP}/mode`) ?? (before && MODES[before]), "lacp");
     }
     // The members of a port channel cannot mix LACP with static bundling.
+    const named = [...spec.members, ...request.dropped("members")];
     for (const port of present)
-      if (mode !== undefined && !spec.members.includes(nameOf(port)) && !port.at(`${GROUP}/number`).isOwn)
-        port.for("lacp").share(`${GROUP}/mode`, mode);
+      if (mode !== undefined && !named.includes(nameOf(port))) port.for("lacp").share(`${GROUP}/mode`, mode);
     const path =
       Object.values(MIN_LINKS).find((each) => lag.exists(each)) ?? MIN_LINKS[isSwitch(request) ? "switch" : "router"];
     setUnlessDefault(lag.for("minLinks").at(path), spec.minLinks, 1);
@@ -45,6 +57,27 @@ export const lagCapability: Capability<LagSpec> = {
   delete: ownedNodesOnly,
   notes: { minLinks: "port-channel min-links on a switch, else lacp min-bundle" },
 };
+
+/** IOS-XE suspends a member whose switchport settings differ from those of the port channel. */
+function admit(request: ResourceRequest<LagSpec>, lag: ConfigNode, port: ConfigNode): void {
+  const { root } = request;
+  const refuse = (message: string): void => {
+    root.refuse("InvalidArgument", "members", `${nameOf(port)} has ${message}`);
+  };
+  const [own, wanted, switchport] = [settingsText(root, port), settingsText(root, lag), readSwitchport(lag)];
+  if (IP_VERSIONS.some((version) => prefixesOf(port, version).length > 0) || vrfOf(port) !== undefined)
+    refuse("addresses or a VRF, which a member cannot have; delete them first");
+  else if (allInterfaces(root).some((each) => nameOf(each).startsWith(`${nameOf(port)}.`)))
+    refuse("subinterfaces, which a member cannot have; delete them first");
+  else if (own === "" && switchport !== undefined && wanted === switchportText(switchport))
+    carrySwitchport(port, switchport);
+  else if (own !== wanted)
+    refuse(
+      `${own || "no switchport settings"}, but ${nameOf(lag)} has ${wanted || "no switchport settings"}; give both the same switchport in an Interface, or delete the port's settings`,
+    );
+  else if (lag.value(SWITCHPORT) === "false" && (port.exists(SWITCHPORT) || isSwitch(request)))
+    port.carry(SWITCHPORT, false);
+}
 
 function readLag(lag: ConfigNode, members: readonly ConfigNode[]): (Found<LagSpec> | Unread)[] {
   if (members.length === 0) return [];

@@ -80,7 +80,7 @@ export const routeCapability: Capability<RouteSpec> = {
       if (hop.interface !== undefined) route.at(hops, hop.interface).exclusive([VIA]);
   },
   delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request.root, request.spec)]),
-  replaces: ["nextHops"],
+  replaces: () => ["nextHops"],
   notes: { description: "one word" },
 };
 

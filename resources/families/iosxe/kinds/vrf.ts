@@ -5,8 +5,7 @@ import { plainCommunity } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { native } from "../native.ts";
 import { common } from "../../../mapping/common-value.ts";
-
-type Direction = "import" | "export";
+import { DIRECTIONS, type Direction, unreadTargets, warnOfOtherTargets } from "../../../mapping/route-targets.ts";
 
 const LEGACY = "it is defined with `ip vrf`; convert it with `vrf upgrade-cli`";
 
@@ -17,18 +16,20 @@ export const vrfCapability: Capability<VrfSpec> = {
       .entries("ip/vrf")
       .map((vrf) => ({ name: vrf.key, nodes: [vrf], reason: LEGACY })),
   ],
-  ensure({ root, spec, existing }) {
+  ensure(request) {
+    const { root, spec, existing } = request;
     if (native(root).at("ip/vrf", spec.name).exists()) root.refuse("InvalidArgument", "name", LEGACY);
     const vrf = native(root).for("name").at("vrf/definition", spec.name).share();
     vrf.set("description", spec.description, "description");
     if (spec.routeDistinguisher !== undefined)
       vrf.set("rd", vrf.spelled("rd", spec.routeDistinguisher, plainCommunity), "routeDistinguisher");
+    for (const direction of DIRECTIONS) warnOfOtherTargets(request, direction, allTargets(vrf, direction));
     const needsFamilies = familiesOf(vrf).length === 0 && (spec.importTarget ?? spec.exportTarget) !== undefined;
     for (const version of IP_VERSIONS) {
       const family = vrf.at(`address-family/${version}`);
       if (existing !== undefined && !needsFamilies && !family.exists()) continue;
       family.share();
-      for (const direction of ["import", "export"] as const) {
+      for (const direction of DIRECTIONS) {
         const field = `${direction}Target` as const;
         const target = spec[field];
         if (target === undefined) continue;
@@ -53,7 +54,11 @@ function readVrf(vrf: ConfigNode): Found<VrfSpec> {
     importTarget: onlyTarget("import"),
     exportTarget: onlyTarget("export"),
   };
-  return { spec, nodes: [vrf] };
+  return { spec, nodes: [vrf], ...unreadTargets(spec, (direction) => allTargets(vrf, direction)) };
+}
+
+function allTargets(vrf: ConfigNode, direction: Direction): string[] {
+  return familiesOf(vrf).flatMap((family) => targetsOf(vrf, family, direction).map(({ key }) => plainCommunity(key)));
 }
 
 function familiesOf(vrf: ConfigNode): ConfigNode[] {

@@ -1,14 +1,16 @@
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
-import { compareText } from "../../../../model/compare-text.ts";
-import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../../kinds/fields.ts";
-import { type InterfaceSpec, ianaTypeOf, interfaceKind, isRouted, splitName } from "../../../kinds/interface.ts";
+import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import { type InterfaceSpec, ianaTypeOf, interfaceKind, isRouted, splitName, tagOf } from "../../../kinds/interface.ts";
 import { named } from "../../../kinds/kind.ts";
-import { addressBits } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { markPrimary, primaryFirst, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
+import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { INSTANCE, INTERFACE, VLAN, isVrf, requireVlans, routingInstance } from "../network.ts";
 import { type Read, described, inGroups, inheritedFrom, keysOf, plainPrefix, rangeOf, unitName } from "../reading.ts";
 import { interfaceStatus } from "../status.ts";
 import { INET, SWITCHING, isTrunk, readSwitchport, removeFactoryUnit, setSwitchport } from "../switchport.ts";
+import { leaveSpanningTree } from "../unit-references.ts";
+import { bundleOf } from "./lag.ts";
 
 const ETHERNET = /^(?:[fgx]e-|et-|mge-|ae|reth)/u;
 const IP_MTUS = ["family/inet/mtu", "family/inet6/mtu"];
@@ -48,19 +50,29 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const unit = port.at("unit", number);
     if (number === 0) setPort(port, request);
     else setUnit(port, unit.share(), request);
-    if (spec.switchport !== undefined) {
-      const isInherited = inheritance(root, port, unit) !== undefined;
-      setSwitchport(root.for("switchport"), port.for("switchport"), spec.switchport, {
-        isInherited,
-        isExclusive: request.isExclusive,
-      });
+    const [bundle] = bundleOf(port);
+    if (bundle !== undefined && !unit.exists() && (number > 0 || isRouted(spec) || spec.switchport !== undefined))
+      root.refuse(
+        "InvalidArgument",
+        "name",
+        `${name} is a member of ${bundle.value("") ?? ""}; configure that instead`,
+      );
+    if (number === 0) {
+      setSwitchport(
+        request,
+        port.for("switchport"),
+        spec.switchport !== undefined && inheritance(root, port, unit) !== undefined,
+      );
+      const wasSwitched = request.present?.nodes?.[0]?.at("unit", 0).exists(SWITCHING) === true;
+      if (wasSwitched && spec.switchport === undefined && (isRouted(spec) || !unit.exists(SWITCHING)))
+        leaveSpanningTree(root, name);
     }
     if (spec.switchport !== undefined || spec.vrf !== undefined) setVrf(request);
     if (!isRouted(spec)) return;
     // Switches ship with this family on every port, and it excludes all others.
     if (number === 0) unit.toggle(SWITCHING, false, "name");
     if (spec.vrf === undefined || unit.exists() || request.existing?.spec?.vrf !== spec.vrf) unit.share();
-    setAddresses(unit, spec);
+    setAddresses(unit, request);
   },
   exclusive({ root, spec }, field) {
     const { port, unit } = splitName(spec.name);
@@ -101,14 +113,22 @@ function ipMtuOf(unit: ConfigNode): number | undefined {
   return IP_MTUS.map((path) => unit.number(path)).find((mtu) => mtu !== undefined);
 }
 
-/** The primary address is the one so marked, else the lowest. */
 function addressesOf(unit: ConfigNode, version: IpVersion): string[] {
-  const rank = (entry: ConfigNode): string =>
-    entry.exists("primary") ? "" : addressBits(splitPrefix(entry.key).address);
-  return unit
-    .entries(`family/${INET[version]}/address`)
-    .sort((a, b) => compareText(rank(a), rank(b)))
-    .map(({ key }) => plainPrefix(key));
+  return primaryFirst(unit.at(`family/${INET[version]}`)).map(({ key }) => plainPrefix(key));
+}
+
+/** Statements that give a unit addresses or VLANs in ways for which the kind has no field. */
+function unreadIn(unit: ConfigNode): Pick<Found, "unreadFields"> {
+  const first = (...paths: readonly string[]): string | undefined => {
+    const path = paths.find((each) => unit.exists(each) || unit.entries(each).length > 0);
+    return path && `it has ${path.replaceAll("/", " ")}`;
+  };
+  return unreadFields({
+    ipv4: first("family/inet/dhcp", "family/inet/unnumbered-address"),
+    ipv6: first("family/inet6/dhcpv6-client", "family/inet6/unnumbered-address"),
+    vlan: first("vlan-tags", "vlan-id-list", "vlan-id-range"),
+    switchport: first("family/bridge"),
+  });
 }
 
 function readPort(root: ConfigNode, port: ConfigNode, { instances, inherited }: References): Read<InterfaceSpec> {
@@ -125,7 +145,7 @@ function readPort(root: ConfigNode, port: ConfigNode, { instances, inherited }: 
     (inherited.has(`${port.key}.0`) ? INHERITS_INSTANCE : undefined) ??
     (typeof switchport === "string" ? switchport : undefined) ??
     (unit.exists("disable") && port.entries("unit").length > 1 ? "only its unit 0 is disabled" : undefined);
-  return described(
+  const found = described(
     interfaceKind,
     { subject: named(port.key), nodes: [port, ...(member ? [member.entry] : [])], obstacle },
     {
@@ -139,6 +159,7 @@ function readPort(root: ConfigNode, port: ConfigNode, { instances, inherited }: 
       switchport,
     },
   );
+  return { ...found, ...unreadIn(unit) };
 }
 
 function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, references: References): Read<InterfaceSpec> {
@@ -150,7 +171,7 @@ function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, referenc
     inheritance(root, port, unit) ??
     (references.inherited.has(name) ? INHERITS_INSTANCE : undefined) ??
     (unit.exists(SWITCHING) ? "it is switched, and not unit 0" : undefined);
-  return described(
+  const found = described(
     interfaceKind,
     { subject: named(name), nodes, obstacle },
     {
@@ -164,6 +185,7 @@ function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, referenc
       vlan: (vlan ?? unit).number("vlan-id"),
     },
   );
+  return { ...found, ...unreadIn(unit) };
 }
 
 function setPort(port: ConfigNode, request: Request): void {
@@ -190,7 +212,8 @@ function setPortMtu(port: ConfigNode, mtu: number, { root, spec, existing }: Req
   for (const path of limits) if (!isSame || unit.number(path) === mtu) unit.set(path, mtu, "mtu");
   const staysTrunk = isTrunk(port) && !isRouted(spec);
   const frame = mtu + headerOf(spec.switchport === undefined ? staysTrunk : spec.switchport.mode === "trunk");
-  if (limits.length > 0 && !port.wasOwn("mtu") && (isSame || (port.number("mtu") ?? 0) > frame)) return;
+  const isRaised = port.number("mtu") === frame && !port.at("mtu").isUnowned;
+  if (limits.length > 0 && !isRaised && (isSame || (port.number("mtu") ?? 0) > frame)) return;
   port.set("mtu", frame, "mtu");
   const larger = port.entries("unit").find((each) => each.key !== "0" && (ipMtuOf(each) ?? 0) > mtu);
   if (larger !== undefined && !isSame)
@@ -204,22 +227,22 @@ function setUnit(port: ConfigNode, unit: ConfigNode, request: Request): void {
   else if (spec.enabled === false) unit.for("enabled").share("disable", true);
   if (spec.mtu !== undefined) setUnitMtu(port, unit, spec.mtu, request);
   if (existing !== undefined && spec.vlan === undefined) return;
-  const id = spec.vlan ?? unit.number("vlan-id") ?? Number(unit.key);
+  const id = tagOf(spec, request.previous, unit.number("vlan-id"));
   if (ianaTypeOf(port.key) === "l3ipvlan") {
     const previous = vlansByUnit(root).get(spec.name);
     if (previous !== undefined && previous.number("vlan-id") !== id) previous.for("vlan").remove("l3-interface");
     for (const vlan of requireVlans(root.for("vlan"), [id])) vlan.share("l3-interface", spec.name);
   } else if (spec.vlan !== undefined || ETHERNET.test(port.key)) {
-    if (port.exists("vlan-tagging") || !unit.exists("vlan-id")) setTagging(port);
+    if (port.exists("vlan-tagging") || !unit.exists("vlan-id")) setTagging(root, port);
     unit.for("vlan").share("vlan-id", id);
   }
 }
 
 /** A tagged port takes no untagged unit. */
-function setTagging(port: ConfigNode): void {
+function setTagging(root: ConfigNode, port: ConfigNode): void {
   if (port.exists("flexible-vlan-tagging")) return;
   const untagged = port.at("unit", 0);
-  if (!port.exists("vlan-tagging") && untagged.exists() && !removeFactoryUnit(untagged)) {
+  if (!port.exists("vlan-tagging") && untagged.exists() && !removeFactoryUnit(root, port, untagged, "name")) {
     const settings = untagged.exists(SWITCHING) ? "switchport settings" : "an untagged unit 0";
     port.refuse("InvalidArgument", "name", `${port.key} has ${settings}; delete that first`);
   }
@@ -229,9 +252,10 @@ function setTagging(port: ConfigNode): void {
 function setUnitMtu(port: ConfigNode, unit: ConfigNode, mtu: number, { root, spec, existing }: Request): void {
   const isSame = existing?.spec?.mtu === mtu;
   const isIpv6Only = unit.exists("family/inet6") && !unit.exists("family/inet") && spec.ipv4.length === 0;
-  const needs = [!isIpv6Only, spec.ipv6.length > 0 || unit.exists("family/inet6")];
+  const hasIpv6 = addressesOf(unit, "ipv6").length > 0 || unit.at("family/inet6").isUnowned;
+  const needs = [!isIpv6Only, spec.ipv6.length > 0 || hasIpv6];
   for (const [index, path] of IP_MTUS.entries())
-    if (isSame ? unit.number(path) === mtu || unit.wasOwn(path) : needs[index] === true) unit.set(path, mtu, "mtu");
+    if (isSame ? unit.number(path) === mtu : needs[index] === true) unit.set(path, mtu, "mtu");
   if (isSame || !ETHERNET.test(port.key)) return;
   const frame = mtu + headerOf(true);
   const isInherited = (inheritedFrom(root, port, ["mtu"]) ?? rangeOf(root, port.key, ["mtu"])) !== undefined;
@@ -247,24 +271,22 @@ function setVrf({ root, spec }: Request): void {
     present.entry.for("vrf").remove();
   if (spec.vrf === undefined) return;
   const instance = routingInstance(root, spec.vrf);
-  instance.at("interface", instance.spelledKey("interface", name, unitName)).share();
+  instance
+    .at("interface", instance.spelledKey("interface", name, unitName))
+    .share()
+    .item();
 }
 
-function setAddresses(unit: ConfigNode, spec: InterfaceSpec): void {
-  const [present] = addressesOf(unit, "ipv4");
-  const isComplete = spec.ipv4.every((prefix) => addressesOf(unit, "ipv4").includes(prefix));
+function setAddresses(unit: ConfigNode, request: Request): void {
   for (const version of IP_VERSIONS) {
-    const list = `family/${INET[version]}/address`;
-    for (const [index, prefix] of spec[version].entries()) {
-      const address = unit
-        .for(version)
-        .at(list, unit.spelledKey(list, prefix, plainPrefix))
-        .create();
-      if (version !== "ipv4" || index > 0 || spec.ipv4.length === 1) continue;
-      if (prefix === present && isComplete && !address.exists("primary") && !address.wasOwn("primary")) continue;
-      address.set("primary", true);
-      for (const other of unit.entries(list))
-        if (other.key !== address.key && other.exists("primary")) other.for(version).remove("primary");
-    }
+    const ip = unit.for(version).at(`family/${INET[version]}`);
+    const listed = request.spec[version].map((prefix) =>
+      ip
+        .at("address", ip.spelledKey("address", prefix, plainPrefix))
+        .create()
+        .item(),
+    );
+    if (version === "ipv4") markPrimary(request, ip, listed);
   }
+  warnOfVirtualAddresses(request);
 }

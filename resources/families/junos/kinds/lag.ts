@@ -50,29 +50,34 @@ export const lagCapability: Capability<LagSpec> = {
     if (existing === undefined) lag.share();
     const lacp = lag.for("lacp").at(`${OPTIONS}/lacp`);
     if (spec.lacp === "off") for (const each of lacp.children()) each.remove();
-    else if (
-      spec.lacp !== undefined &&
-      (spec.lacp !== existing?.spec?.lacp || lacp.exists(spec.lacp) || lacp.wasOwn(spec.lacp))
-    )
+    else if (spec.lacp !== undefined && (spec.lacp !== existing?.spec?.lacp || lacp.exists(spec.lacp)))
       choose(lacp, spec.lacp, ["active", "passive"], "lacp");
     lag.set(`${OPTIONS}/minimum-links`, spec.minLinks, "minLinks");
-    for (const member of spec.members) addMember(root.for("members").at(INTERFACE, member), spec.name);
+    for (const member of spec.members) addMember(root.for("members"), member, spec.name);
+    for (const member of request.dropped("members")) removeMember(root.at(INTERFACE, member), spec.name);
   },
   delete: ownedNodesOnly,
   notes: { name: "aeN" },
 };
 
-function bundleOf(port: ConfigNode): ConfigNode[] {
+export function bundleOf(port: ConfigNode): ConfigNode[] {
   return [port.at(ON_SWITCHES), port.at(ON_ROUTERS)].filter((leaf) => leaf.exists());
 }
 
-function addMember(port: ConfigNode, lag: string): void {
+/** Its other settings under `802.3ad` are invalid without a bundle. */
+function removeMember(port: ConfigNode, lag: string): void {
+  if (bundleOf(port).some((leaf) => leaf.value("") !== lag)) return;
+  for (const path of [ON_SWITCHES, ON_ROUTERS]) port.drop(path.replace("/bundle", ""));
+}
+
+function addMember(root: ConfigNode, name: string, lag: string): void {
+  const port = root.at(INTERFACE, name);
   const [present] = bundleOf(port);
   const isSwitch = /^junos-(?:qfx|ex)-/u.test(port.path[0]?.module ?? "") || port.exists("ether-options");
   (present ?? port.firstOf(isSwitch ? ON_SWITCHES : ON_ROUTERS, ON_SWITCHES)).set("", lag);
   if (present !== undefined) return;
   for (const unit of port.entries("unit"))
-    if (!removeFactoryUnit(unit))
+    if (!removeFactoryUnit(root, port, unit, "members"))
       port.refuse("InvalidArgument", "members", `a member cannot have units; delete ${port.key}.${unit.key} first`);
 }
 

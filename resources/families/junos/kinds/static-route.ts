@@ -33,7 +33,7 @@ export const routeCapability: Capability<RouteSpec> = {
     routeEntry(request).for("nextHops").exclusive(["next-hop", QUALIFIED]);
   },
   delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request)]),
-  replaces: ["nextHops"],
+  replaces: () => ["nextHops"],
   notes: { nextHops: "directly connected ones" },
 };
 

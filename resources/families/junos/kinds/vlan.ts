@@ -14,9 +14,10 @@ export const vlanCapability: Capability<VlanSpec> = {
       return described(vlanKind, { subject, nodes: [vlan], obstacle }, { id, name: vlan.key });
     }),
   ensure(request) {
-    const { root, spec } = request;
+    const { root, spec, existing } = request;
     const vlan = vlanEntry(request).create();
-    const present = findVlan(root, spec.id)?.key ?? vlan.key;
+    // Another name would be another entry, without the settings of an adopted one.
+    const present = existing?.spec?.name ?? findVlan(root, spec.id)?.key ?? vlan.key;
     if (present !== vlan.key)
       root.refuse("InvalidArgument", "name", `Junos identifies a VLAN by its name, and this one exists as ${present}`);
     vlan.set("vlan-id", spec.id, "id");

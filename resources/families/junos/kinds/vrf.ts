@@ -3,6 +3,8 @@ import { named } from "../../../kinds/kind.ts";
 import { type VrfSpec, vrfKind } from "../../../kinds/network.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { DIRECTIONS } from "../../../mapping/route-targets.ts";
+import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { described, inheritedFrom, keysOf } from "../reading.ts";
 import { INSTANCE, isVrf, policyStatement } from "../network.ts";
 
@@ -16,7 +18,7 @@ export const vrfCapability: Capability<VrfSpec> = {
       const obstacle = isVrf(vrf)
         ? inheritedFrom(root, vrf, VRF_STATEMENTS)
         : `its instance-type is ${vrf.value("instance-type") ?? ""}`;
-      return described(
+      const found = described(
         vrfKind,
         { subject: named(vrf.key), nodes: [vrf], obstacle },
         {
@@ -27,10 +29,16 @@ export const vrfCapability: Capability<VrfSpec> = {
           exportTarget: targetOf(vrf, "export"),
         },
       );
+      const [importTarget, exportTarget] = DIRECTIONS.map((direction) => {
+        const policies = keysOf(vrf, `vrf-${direction}`).filter((name) => name !== REJECT);
+        return policies.length === 0 ? undefined : `its targets are in vrf-${direction} ${policies.join(", ")}`;
+      });
+      return { ...found, ...unreadFields({ importTarget, exportTarget }) };
     }),
-  ensure({ root, spec, existing }) {
+  ensure({ root, spec, existing, previous }) {
     const vrf = root.for("name").at(INSTANCE, spec.name).share();
-    const type = vrf.value("instance-type");
+    const isPlain = existing === undefined && !vrf.exists("route-distinguisher") && !vrf.exists("vrf-target");
+    const type = isPlain && isVrf(vrf) ? undefined : vrf.value("instance-type");
     if (!isVrf(vrf)) root.refuse("InvalidArgument", "name", `the instance exists with type ${type ?? ""}`);
     const becomesVpn = VPN_FIELDS.some(
       (field) => spec[field] !== undefined && plainCommunity(spec[field]) !== existing?.spec?.[field],
@@ -46,14 +54,15 @@ export const vrfCapability: Capability<VrfSpec> = {
       !root.exists("configuration/routing-options/route-distinguisher-id")
     )
       root.refuse("InvalidArgument", "routeDistinguisher", "Junos needs a route distinguisher with route targets");
-    for (const direction of ["import", "export"] as const) {
+    for (const direction of DIRECTIONS) {
       const target = spec[`${direction}Target`];
+      const policies = keysOf(vrf, `vrf-${direction}`);
       if (target !== undefined) setTarget(vrf.for(`${direction}Target`), direction, target);
       // An instance of type vrf needs a target or a policy in each direction.
       else if (
-        (becomesVpn || (type === "vrf" && vrf.wasOwn(`vrf-${direction}`, REJECT))) &&
+        (becomesVpn || (type === "vrf" && (policies.length > 0 || previous?.[`${direction}Target`] !== undefined))) &&
         targetOf(vrf, direction) === undefined &&
-        keysOf(vrf, `vrf-${direction}`).length === 0
+        policies.every((name) => name === REJECT)
       )
         vrf.share(`vrf-${direction}`, policyStatement(root, REJECT).share().share("then/reject", true).key);
     }

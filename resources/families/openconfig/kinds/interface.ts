@@ -21,6 +21,9 @@ import { configSchema } from "../config.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { addressKey, flag, foundAs, helper, holds } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { keepsPrimary, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
+import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { trunkOf } from "../../../mapping/trunk-vlans.ts";
 import { isEos, requireVrf, routingInstances } from "../network.ts";
 import { interfaceStatus } from "../status.ts";
 import { setSwitchport, switchedVlan, switchportOf } from "../switchport.ts";
@@ -68,24 +71,21 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const unit = unitOf(port, index, name);
     const { type, own, layer3 } = unit;
     helper(port, "config/type", type, !port.exists());
-    if (index > 0) setTag(unit, spec);
+    if (index > 0) setTag(unit, request);
     own.set("config/description", spec.description, "description");
     if (spec.enabled !== undefined) own.for("enabled").share("config/enabled", spec.enabled);
     if (spec.mtu !== undefined) setMtu(request, unit, spec.mtu);
     const obstacle = switchportObstacle(spec, request.existing?.spec);
     if (obstacle !== undefined) root.refuse("InvalidArgument", "switchport", obstacle);
-    if (spec.switchport !== undefined) {
-      setSwitchport(switchedVlan(port.for("switchport"), type), spec.switchport, request.isExclusive);
-      if (isEos(root) && (layer3.value(ROUTED) === "true" || holds(layer3, ROUTED, false)))
-        layer3.set(ROUTED, false, "switchport");
-    }
+    if (index === 0) setSwitchport(switchedVlan(port.for("switchport"), type), request);
+    if (spec.switchport !== undefined && isEos(root)) stopRouting(request, layer3.for("switchport").at(ROUTED));
     if (layer3.name === "routed-vlan") {
       const vlan = layer3.value("config/vlan") ?? /\d+$/u.exec(name)?.[0] ?? name;
       helper(layer3, "config/vlan", vlan, !port.exists());
     }
-    if (index > 0 && isRouted(spec)) routeParent(root, unit);
-    for (const version of IP_VERSIONS)
-      if (spec[version].length > 0) setAddresses(unit, version, spec[version], request.isExclusive);
+    if (index > 0 && isRouted(spec)) routeParent(request, unit);
+    for (const version of IP_VERSIONS) if (spec[version].length > 0) setAddresses(request, unit, version);
+    warnOfVirtualAddresses(request);
     if (spec.vrf !== undefined) bind(request, unit, spec.vrf);
   },
   exclusive({ root, spec }, field) {
@@ -95,6 +95,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     if (field === "switchport.vlans") switchedVlan(port, type).exclusive(["trunk-vlans"]);
     else layer3.exclusive([`${field}/${ADDRESS}`]);
   },
+  replaces: (_, present) => (trunkOf(present)?.vlans === "all" ? ["switchport.vlans"] : []),
   delete: ownedNodesOnly,
   status: interfaceStatus,
   notes: { mtu: "IP MTU; port mtu + 14 (trunk: 18), except on EOS and NX-OS" },
@@ -152,21 +153,38 @@ function readUnit(request: ReadRequest, unit: Unit, binding: Binding | undefined
     vlan: index === 0 ? undefined : (own.number(TAGS[0]) ?? own.number(TAGS[1])),
     switchport,
   };
-  return foundAs(interfaceKind, { name }, fields, binding === undefined ? [own] : [own, binding.entry]);
+  const found = foundAs(interfaceKind, { name }, fields, binding === undefined ? [own] : [own, binding.entry]);
+  const hasOtherTags = index > 0 && fields.vlan === undefined && own.exists("vlan/match");
+  const unread = unreadFields({
+    ipv4: otherAddress(layer3.at("ipv4")),
+    ipv6: otherAddress(layer3.at("ipv6")),
+    vlan: hasOtherTags ? "it matches several tags, or two" : undefined,
+  });
+  return { ...found, ...unread };
 }
 
-function setTag({ port, index, own }: Unit, spec: InterfaceSpec): void {
+function otherAddress(ip: ConfigNode): string | undefined {
+  if (ip.value("config/dhcp-client") === "true") return "it gets an address from DHCP";
+  return ip.value("unnumbered/config/enabled") === "true" ? "it is unnumbered" : undefined;
+}
+
+/** The service's own value is deleted instead, because a port of EOS switches by default. */
+function stopRouting({ previous }: ResourceRequest<InterfaceSpec>, enabled: ConfigNode): void {
+  if (enabled.exists() && (enabled.isUnowned || previous === undefined || !isRouted(previous))) enabled.set("", false);
+}
+
+function setTag({ port, index, own }: Unit, { spec, previous }: ResourceRequest<InterfaceSpec>): void {
   sharedEntry(port, SUBINTERFACE, { index });
   const present = TAGS.find((path) => own.exists(path));
   const tag = present === undefined ? own.for("vlan").firstOf(...TAGS) : own.for("vlan").at(present);
-  const isKept = own.exists() && spec.vlan === undefined && present === undefined && !tag.wasOwn("", index);
-  if (!isKept) tag.share("", spec.vlan ?? tag.value("") ?? index);
+  const isKept = own.exists() && spec.vlan === undefined && present === undefined;
+  if (!isKept) tag.share("", spec.vlan ?? (previous?.vlan === undefined ? tag.value("") : undefined) ?? index);
 }
 
 /** The subinterfaces of a switchport do not route. An EOS port is a switchport until IPv4 is enabled on it. */
-function routeParent(root: ConfigNode, { port, layer3 }: Unit): void {
+function routeParent({ root, existing }: ResourceRequest<InterfaceSpec>, { port, layer3 }: Unit): void {
   const parent = unitOf(port, 0);
-  const isNew = !layer3.exists() || layer3.isOwn;
+  const isNew = !layer3.exists() || existing === undefined;
   const switchport = activeSwitchport(root, parent);
   // Some devices report access VLAN 1 for a port with factory settings.
   if (isNew && switchport !== undefined && (switchport.mode === "trunk" || (switchport.vlan ?? 1) !== 1))
@@ -178,10 +196,10 @@ function routeParent(root: ConfigNode, { port, layer3 }: Unit): void {
   else if (isEos(root) && (isNew || holds(parent.layer3, ROUTED, true))) sharedLayer3(parent).share(ROUTED, true);
 }
 
-function setAddresses(unit: Unit, version: IpVersion, prefixes: readonly string[], isExclusive: boolean): void {
+function setAddresses(request: ResourceRequest<InterfaceSpec>, unit: Unit, version: IpVersion): void {
   const ip = sharedLayer3(unit).for(version).at(version);
-  const entries = prefixes.map(splitPrefix).map(({ address, length }) => {
-    const entry = ownedEntry(ip, ADDRESS, { ip: addressKey(ip, ADDRESS, address) });
+  const entries = request.spec[version].map(splitPrefix).map(({ address, length }) => {
+    const entry = ownedEntry(ip, ADDRESS, { ip: addressKey(ip, ADDRESS, address) }).item();
     entry.set("config/prefix-length", length);
     return entry;
   });
@@ -194,6 +212,11 @@ function setAddresses(unit: Unit, version: IpVersion, prefixes: readonly string[
   );
   const [first, ...others] = entries;
   if (version === "ipv6" || first?.supports(ADDRESS_TYPE) !== true) return;
+  if (keepsPrimary(request, addressesOf(unit.layer3, version)[0])) {
+    for (const entry of entries)
+      if (!entry.exists() || holds(entry, ADDRESS_TYPE, "SECONDARY")) entry.set(ADDRESS_TYPE, "SECONDARY");
+    return;
+  }
   const wasSecondary = first.value(ADDRESS_TYPE) === "SECONDARY";
   const isNewPrimary =
     !first.exists() || (wasSecondary && others.some((each) => each.value(ADDRESS_TYPE) !== "SECONDARY"));
@@ -201,7 +224,7 @@ function setAddresses(unit: Unit, version: IpVersion, prefixes: readonly string[
   for (const entry of others)
     if (isNewPrimary || !entry.exists() || holds(entry, ADDRESS_TYPE, "SECONDARY"))
       entry.set(ADDRESS_TYPE, "SECONDARY");
-  if (isExclusive) return;
+  if (request.exclusive === true) return;
   // A second primary address would replace the first.
   const listed = new Set(entries.map(({ key }) => key));
   for (const entry of ip.entries(ADDRESS))
@@ -268,5 +291,5 @@ function bind(request: ResourceRequest<InterfaceSpec>, unit: Unit, vrf: string):
   if (isNeeded("config/interface", port.key)) binding.set("config/interface", port.key);
   if (layer3.name === "routed-vlan" || !isNeeded("config/subinterface", index)) return;
   binding.set("config/subinterface", index);
-  if (present === undefined || layer3.exists() || layer3.wasOwn()) sharedLayer3(unit);
+  if (present === undefined || layer3.exists()) sharedLayer3(unit);
 }

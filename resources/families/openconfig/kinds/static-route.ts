@@ -73,7 +73,7 @@ export const routeCapability: Capability<RouteSpec> = {
     routeEntry(request).for("nextHops").exclusive([HOPS]);
   },
   delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request)]),
-  replaces: ["nextHops"],
+  replaces: () => ["nextHops"],
   notes: { preference: "not in older modules", description: "not in older modules or on EOS" },
 };
 

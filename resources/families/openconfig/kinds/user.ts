@@ -52,7 +52,7 @@ export const userCapability: Capability<UserSpec> = {
     else if (spec.sshKeys?.length === 0) root.at(USERS, spec.name).remove("config/ssh-key");
   },
   delete: (request) => [userEntry(request)],
-  replaces: ["sshKeys"],
+  replaces: () => ["sshKeys"],
   notes: {
     role: "read-only only on EOS",
     sshKeys: "one key, which replaces the present one unless exclusive is false",

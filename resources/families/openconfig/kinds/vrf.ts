@@ -6,6 +6,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { bgpGlobal, bgpOf } from "../kinds/bgp.ts";
 import { sharedEntry } from "../entries.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { DIRECTIONS, type Direction, unreadTargets, warnOfOtherTargets } from "../../../mapping/route-targets.ts";
 import { foundAs, helper, holds, valuesAt } from "../found.ts";
 import { INSTANCES, isEos, networkInstance, routingInstances } from "../network.ts";
 
@@ -24,7 +25,8 @@ export const vrfCapability: Capability<VrfSpec> = {
         importTarget: common(targetsOf(request, instance, "import")),
         exportTarget: common(targetsOf(request, instance, "export")),
       };
-      return [foundAs(vrfKind, { name }, fields, [instance])];
+      const unread = unreadTargets(fields, (direction) => targetsOf(request, instance, direction));
+      return [{ ...foundAs(vrfKind, { name }, fields, [instance]), ...unread }];
     }),
   ensure(request) {
     const { root, spec, existing } = request;
@@ -36,7 +38,8 @@ export const vrfCapability: Capability<VrfSpec> = {
     if (spec.routeDistinguisher !== undefined)
       vrf.set(RD, vrf.spelled(RD, spec.routeDistinguisher, plainCommunity), "routeDistinguisher");
     const isInBgp = !vrf.supports(TARGETS) && isEos(root);
-    for (const direction of ["import", "export"] as const) {
+    for (const direction of DIRECTIONS) {
+      warnOfOtherTargets(request, direction, targetsOf(request, vrf, direction).map(plainCommunity));
       const field = `${direction}Target` as const;
       const target =
         targetsOf(request, vrf, direction).find((each) => plainCommunity(each) === spec[field]) ?? spec[field];
@@ -53,7 +56,7 @@ export const vrfCapability: Capability<VrfSpec> = {
   notes: { importTarget: TARGET_NOTE, exportTarget: TARGET_NOTE },
 };
 
-function targetsOf(request: ReadRequest, vrf: ConfigNode, direction: "import" | "export"): string[] {
+function targetsOf(request: ReadRequest, vrf: ConfigNode, direction: Direction): string[] {
   if (vrf.supports(TARGETS)) return valuesAt(vrf, `${TARGETS}/${direction}-route-target`);
   const bgp = bgpOf(vrf, request);
   return IP_VERSIONS.flatMap((version) => valuesAt(bgp, `global/vpn-${version}/${direction}-target`));

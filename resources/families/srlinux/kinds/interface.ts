@@ -1,23 +1,26 @@
 import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
-import { IP_VERSIONS, type IpVersion, splitPrefix } from "../../../kinds/fields.ts";
-import { type InterfaceSpec, ianaTypeOf, isRouted, splitName } from "../../../kinds/interface.ts";
-import { addressBits } from "../../../kinds/notation.ts";
+import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import { type InterfaceSpec, ianaTypeOf, isRouted, splitName, tagOf } from "../../../kinds/interface.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { markPrimary, primaryFirst, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
+import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { configSchema } from "../config.ts";
 import { PortMtu } from "../mtu.ts";
 import { INTERFACE, Instances, TAG, joinBridge, joinVrf, vrfOf } from "../network.ts";
 import { interfaceStatus } from "../status.ts";
 import {
+  dropBindings,
   enableTagging,
   isBridged,
   isTagging,
   nameIn,
-  readSwitchport,
   onlyBridged,
+  readSwitchport,
   setSwitchport,
   trunkVlan,
 } from "../switchport.ts";
 import { adminState, isEnabled } from "../values.ts";
+import { MEMBER_OF } from "./lag.ts";
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
   read({ root }) {
@@ -25,7 +28,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     return root.entries(INTERFACE).flatMap((port) => readPort(port, new PortMtu(root, port), instances));
   },
   ensure(request) {
-    const { root, spec, providerConfig } = request;
+    const { root, spec, previous, providerConfig } = request;
     const { port: name, unit } = splitName(spec.name);
     const port = root.for("name").at(INTERFACE, name).share();
     const subinterface = port.at("subinterface", unit);
@@ -34,9 +37,13 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     if (spec.enabled !== undefined) own.for("enabled").share("admin-state", adminState(spec.enabled));
     if (unit === 0 && name.startsWith("ethernet-"))
       port.set("ethernet/port-speed", configSchema.parse(providerConfig).portSpeed);
+    const lag = port.value(MEMBER_OF);
+    if (lag !== undefined && !port.entries("subinterface")[0] && (unit > 0 || isRouted(spec) || spec.switchport))
+      root.refuse("InvalidArgument", "name", `${name} is a member of ${lag}; configure that instead`);
+    if (unit === 0) dropBindings(request, port);
     if (unit > 0) setVlan(port, request);
-    const bridged = spec.switchport && setSwitchport(port.for("switchport"), spec.switchport, new Instances(root));
-    if (request.isExclusive && spec.switchport?.mode === "trunk" && spec.switchport.vlans !== undefined)
+    const bridged = spec.switchport && setSwitchport(port.for("switchport"), request, new Instances(root));
+    if (request.exclusive === true && spec.switchport?.mode === "trunk" && spec.switchport.vlans !== undefined)
       onlyBridged(port.for("switchport"), bridged ?? [], new Instances(root));
     new PortMtu(root, port).set(spec, bridged ?? []);
     if (!isRouted(spec)) return;
@@ -44,8 +51,10 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       isTagging(port) && (unit > 0 || subinterface.exists()) ? [subinterface] : port.entries("subinterface");
     if (switched.some(isBridged))
       root.refuse("InvalidArgument", "name", `${spec.name} is a switchport; delete its bridged subinterface first`);
-    for (const version of IP_VERSIONS) setAddresses(subinterface.share().for(version).at(version), spec[version]);
-    joinVrf(root, spec.vrf, nameIn(port, subinterface));
+    for (const version of IP_VERSIONS)
+      setAddresses(request, subinterface.share().for(version).at(version), spec[version]);
+    warnOfVirtualAddresses(request);
+    joinVrf(root, spec.vrf, nameIn(port, subinterface), previous?.vrf !== undefined);
   },
   exclusive({ root, spec }, field) {
     const { port: name, unit } = splitName(spec.name);
@@ -69,9 +78,20 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
   const switchport = isRouted(plain) ? undefined : readSwitchport(port, instances);
   const isMixed = switchport !== undefined && subinterfaces.some((each) => each.key === "0" && !isBridged(each));
   const parts = subinterfaces.filter((each) => each.key === "0" || isBridged(each));
+  const unknown = subinterfaces
+    .filter(isBridged)
+    .find((each) =>
+      switchport?.mode === "access"
+        ? switchport.vlan === undefined
+        : switchport === undefined || trunkVlan(port, each, instances) === undefined,
+    );
   const own = {
     spec: { ...plain, mtu: isMixed ? undefined : mtu.read(), switchport },
     nodes: [port, ...parts.flatMap(memberships)],
+    ...unreadFields({
+      ...fromDhcp(port.at("subinterface", 0)),
+      switchport: unknown && `${nameIn(port, unknown)} is bridged, but not as one VLAN of a switchport`,
+    }),
   };
   const others = subinterfaces.flatMap((each): (Found<InterfaceSpec> | Unread)[] => {
     const name = nameIn(port, each);
@@ -79,12 +99,19 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
     if (each.key === "0") return [];
     const spec = { name, ...basics(each), ...routing(port, each, instances) };
     const vlan = ianaTypeOf(port.key) === "l3ipvlan" ? instances.vlanOf(name) : each.number(TAG);
-    if (!isBridged(each)) return [{ spec: { ...spec, mtu: mtu.readIp(each), vlan }, nodes }];
+    if (!isBridged(each))
+      return [{ spec: { ...spec, mtu: mtu.readIp(each), vlan }, nodes, ...unreadFields(fromDhcp(each)) }];
     if (switchport === undefined || (switchport.mode === "trunk" && trunkVlan(port, each, instances) === undefined))
       return [{ name, nodes, reason: "it is bridged, but not as one VLAN of a switchport" }];
     return spec.description === undefined && spec.enabled === true ? [] : [{ spec, nodes }];
   });
   return [own, ...others];
+}
+
+function fromDhcp(subinterface: ConfigNode): Record<IpVersion, string | undefined> {
+  const reason = (version: IpVersion): string | undefined =>
+    subinterface.exists(`${version}/dhcp-client`) ? "it gets an address from DHCP" : undefined;
+  return { ipv4: reason("ipv4"), ipv6: reason("ipv6") };
 }
 
 function basics(node: ConfigNode): Pick<InterfaceSpec, "description" | "enabled"> {
@@ -98,7 +125,8 @@ function routing(
   instances: Instances,
 ): Pick<InterfaceSpec, IpVersion | "vrf"> {
   const instance = instances.routed.get(nameIn(port, subinterface))?.instance;
-  const active = (ip: ConfigNode): string[] => (instance !== undefined && isEnabled(ip) ? addressesOf(ip) : []);
+  const active = (ip: ConfigNode): string[] =>
+    instance !== undefined && isEnabled(ip) ? primaryFirst(ip).map(({ key }) => key) : [];
   return {
     ipv4: active(subinterface.at("ipv4")),
     ipv6: active(subinterface.at("ipv6")),
@@ -106,16 +134,7 @@ function routing(
   };
 }
 
-/** The primary address comes first: the marked one, else the lowest. */
-function addressesOf(ip: ConfigNode): string[] {
-  const rank = (each: ConfigNode): string => (each.exists("primary") ? "" : addressBits(splitPrefix(each.key).address));
-  return ip
-    .entries("address")
-    .sort((a, b) => (rank(a) < rank(b) ? -1 : 1))
-    .map(({ key }) => key);
-}
-
-function setVlan(port: ConfigNode, { root, spec, existing }: ResourceRequest<InterfaceSpec>): void {
+function setVlan(port: ConfigNode, { root, spec, existing, previous }: ResourceRequest<InterfaceSpec>): void {
   const { unit } = splitName(spec.name);
   const type = ianaTypeOf(port.key);
   const subinterface = port.at("subinterface", unit).for("vlan");
@@ -123,23 +142,14 @@ function setVlan(port: ConfigNode, { root, spec, existing }: ResourceRequest<Int
   if (type === "l3ipvlan") joinBridge(root, spec.vlan ?? unit, spec.name);
   else {
     enableTagging(port, "name", subinterface);
-    subinterface.share(TAG, spec.vlan ?? subinterface.value(TAG) ?? unit);
+    subinterface.share(TAG, tagOf(spec, previous, subinterface.number(TAG)));
   }
 }
 
-function setAddresses(ip: ConfigNode, prefixes: readonly string[]): void {
-  const [first] = prefixes;
-  if (first === undefined) return;
-  if (ip.supports("admin-state")) ip.share("admin-state", "enable");
-  for (const prefix of prefixes) {
-    const address = ip.at("address", prefix).create();
-    if (prefix.startsWith("fe80:") && !address.exists()) address.set("type", "link-local-unicast");
-  }
-  if (ip.name !== "ipv4" || prefixes.length === 1) return;
-  const primary = ip.at("address", first);
-  const present = addressesOf(ip);
-  if (present[0] === first && !primary.exists("primary") && prefixes.every((each) => present.includes(each))) return;
-  primary.set("primary", true);
-  for (const other of ip.entries("address"))
-    if (other.key !== first && other.exists("primary")) other.remove("primary");
+function setAddresses(request: ResourceRequest<InterfaceSpec>, ip: ConfigNode, prefixes: readonly string[]): void {
+  if (prefixes.length > 0 && ip.supports("admin-state")) ip.share("admin-state", "enable");
+  const listed = prefixes.map((prefix) => ip.at("address", prefix).create().item());
+  for (const address of listed)
+    if (address.key.startsWith("fe80:") && !address.exists()) address.set("type", "link-local-unicast");
+  if (ip.name === "ipv4") markPrimary(request, ip, listed);
 }

@@ -4,7 +4,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { configSchema } from "../config.ts";
 import { INTERFACE } from "../network.ts";
 
-const MEMBER_OF = "ethernet/aggregate-id";
+export const MEMBER_OF = "ethernet/aggregate-id";
 const LAG_NAME = /^lag\d+$/u;
 
 export const lagCapability: Capability<LagSpec> = {
@@ -26,7 +26,7 @@ export const lagCapability: Capability<LagSpec> = {
       ];
     });
   },
-  ensure({ root, spec, existing, providerConfig }) {
+  ensure({ root, spec, existing, providerConfig, dropped }) {
     if (!LAG_NAME.test(spec.name)) root.refuse("InvalidArgument", "name", "expected a name such as lag1");
     const lag = root.for("name").at(INTERFACE, spec.name).share().at("lag");
     if (existing === undefined || lag.exists()) lag.create();
@@ -40,8 +40,10 @@ export const lagCapability: Capability<LagSpec> = {
         root.refuse("InvalidArgument", "members", `${name} is a member of ${present}; remove it from that LAG first`);
       else if (present === undefined && (port.exists("vlan-tagging") || port.entries("subinterface").length > 0))
         root.refuse("InvalidArgument", "members", `${name} has subinterfaces or vlan-tagging; delete them first`);
-      port.set(MEMBER_OF, spec.name);
+      port.item(MEMBER_OF).set(MEMBER_OF, spec.name);
     }
+    // Only a member may have a priority.
+    for (const name of dropped("members")) root.at(INTERFACE, name).drop("ethernet/lacp-port-priority");
   },
   delete: ownedNodesOnly,
   notes: { members: "portSpeed gives member-speed" },

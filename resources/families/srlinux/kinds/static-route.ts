@@ -45,7 +45,7 @@ export const routeCapability: Capability<RouteSpec> = {
     keepsOtherHops(request)
       ? []
       : [networkInstance(request.root, request.spec.vrf).for("prefix").at(ROUTE, request.spec.prefix)],
-  replaces: ["nextHops"],
+  replaces: () => ["nextHops"],
   unsupported: { description: "an SR Linux static route has no description" },
   notes: { nextHops: "addresses only; group tenure-PREFIX" },
 };

@@ -1,0 +1,37 @@
+/** Statements outside `interfaces` that refer to a port's unit 0. The modules do not declare these references. */
+import type { ConfigNode } from "../../mapping/config-node.ts";
+import { unitName } from "./reading.ts";
+
+const SPANNING_TREE = /^(?:stp|rstp|mstp|vstp)$/u;
+const UNRELATED = /^(?:interfaces|groups|policy-options|firewall|system)$/u;
+
+/** Junos refuses a commit with spanning tree on a port that does not switch. */
+export function leaveSpanningTree(root: ConfigNode, port: string): void {
+  const protocols = root.at("configuration/protocols").children();
+  for (const protocol of protocols.filter(({ name }) => SPANNING_TREE.test(name)))
+    for (const entry of nodesBelow(protocol, (each) => each.name === "interface" && unitName(each.key) === `${port}.0`))
+      entry.drop();
+}
+
+/** For a unit 0 that the put deletes. */
+export function releaseUnit(root: ConfigNode, port: string, field: string): void {
+  leaveSpanningTree(root, port);
+  const statements = root
+    .at("configuration")
+    .children()
+    .filter(({ name }) => !UNRELATED.test(name))
+    .flatMap((top) => nodesBelow(top, (each) => (each.value("") ?? each.key) === `${port}.0`))
+    .filter(({ path }) => !SPANNING_TREE.test(path[2]?.name ?? ""))
+    .map(({ path }) =>
+      path
+        .slice(1)
+        .flatMap((step) => [step.name, ...(step.kind === "entry" ? step.keys.map(({ value }) => value) : [])])
+        .join(" "),
+    );
+  if (statements.length > 0)
+    root.warn(field, `${port}.0 is deleted, but these statements still refer to it: ${statements.join("; ")}`);
+}
+
+function nodesBelow(parent: ConfigNode, isWanted: (node: ConfigNode) => boolean): ConfigNode[] {
+  return parent.children().flatMap((each) => (isWanted(each) ? each : nodesBelow(each, isWanted)));
+}
