@@ -3,6 +3,8 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { isWithin } from "../../model/path.ts";
 import { KINDS } from "../../resources/families.ts";
+import { valuesAt } from "../../resources/lists.ts";
+import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
 import type { ResourceNote } from "../../resources/mapping/mapping.ts";
 import { type ResourceReader, cachedReader, objectIn } from "../../resources/read-resources.ts";
 import { type SpecDifference, specDifferences } from "../../resources/spec-differences.ts";
@@ -50,7 +52,13 @@ export function readBack(
           }),
           remedy: "change the document, or first change that configuration with tenure set or tenure delete",
         });
-      for (const note of [...edit.warnings, ...notes, ...laterItems(edit), ...lost(edit)])
+      for (const note of [
+        ...edit.warnings,
+        ...notes,
+        ...stayingFields(edit, object.spec),
+        ...laterItems(edit),
+        ...lost(edit),
+      ])
         found.push(resourceWarning(resource, note));
     }
   return found;
@@ -122,6 +130,18 @@ function verdictOn(
       .filter(isKept)
       .map(({ field, message }) => ({ field, message: `${message}, because service ${services.join(", ")} needs it` })),
   };
+}
+
+/** A field that left the document keeps a value that the service did not set, such as an existing secret or an inherited one. */
+function stayingFields({ resource: { rule, spec }, previous }: ResourceEdit, read: unknown): readonly ResourceNote[] {
+  const defaults = previous === undefined ? undefined : KINDS.get(rule.kind)?.defaults?.(previous);
+  return Object.entries<unknown>(previous ?? {}).flatMap(([field, value]) => {
+    const isDefault = value === false ? field !== "enabled" : isSameSpec(value, valuesAt(defaults, field)[0]);
+    const stays =
+      value !== undefined && valuesAt(spec, field).length === 0 && isSameSpec(value, valuesAt(read, field)[0]);
+    const message = `${field} is no longer in the document, but keeps its value`;
+    return stays && !isDefault && !Array.isArray(value) ? { field, message } : [];
+  });
 }
 
 /** A watched list reports them as overrides instead. */

@@ -19,7 +19,7 @@ import type { PreviousResource, ResourceSummary } from "../instance-details.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
 
 /** A mapped resource, as the ownership rules and the read-back need it. */
-export interface ResourceEdit extends Pick<Edit, "dropped"> {
+export interface ResourceEdit extends Pick<Edit, "dropped" | "previous"> {
   readonly resource: ExpandedResource;
   readonly family: ModelFamily;
   readonly providerConfig: unknown;

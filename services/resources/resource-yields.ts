@@ -92,7 +92,7 @@ export function resourceYields(
       position: positionOf(resource, field),
     })),
     edit: {
-      ...{ resource, family, providerConfig, before, dropped, unlisted },
+      ...{ resource, family, providerConfig, before, previous: start.previous, dropped, unlisted },
       ...{ earlierItems, listItems, successors, drops, warnings, deviations, meanings },
     },
   };

@@ -102,6 +102,19 @@ describe("a put", () => {
     expect(lab.warnings).toEqual(["NTP: servers would still have 192.0.2.2, because service other needs it"]);
   });
 
+  test("warns if a field leaves the document and keeps a value that the service did not set", async () => {
+    const lab = new ResourceLab(schema);
+    const user = (more: object): object[] => [resource("User", "noc", { name: "noc", role: "admin", ...more })];
+    await lab.put(user({ passwordHash: { secretRef: "env:HASH" } }));
+    lab.forgetServices();
+    await lab.put(user({ passwordHash: { secretRef: "existing" } }));
+    await lab.put(user({}));
+    expect(lab.warnings).toEqual(["User noc: passwordHash is no longer in the document, but keeps its value"]);
+    await lab.put(user({ passwordHash: { secretRef: "env:OTHER" } }));
+    await lab.put(user({}));
+    expect([lab.warnings, lab.text().includes("password")]).toEqual([[], false]);
+  });
+
   test("that moves an item to a new service changes nothing", async () => {
     const lab = await adopted();
     const text = lab.text();
