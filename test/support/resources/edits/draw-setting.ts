@@ -24,8 +24,8 @@ export interface Setting {
   readonly path: string;
 }
 
-/** A put stores these encrypted. */
-const SECRET = /password|secret|key|community|text-name/u;
+/** Secrets, which a put stores encrypted, and an option that is part of a field. */
+const NOT_DRAWN = /password|secret|key|community|text-name|match-set-options/u;
 const MAX_DEPTH = 5;
 
 /** A new leaf, leaf-list entry or presence container in one of the subtrees, or undefined if the draw found none. */
@@ -57,7 +57,8 @@ function grafted(children: Children, [first, ...rest]: readonly DataNode[]): Chi
 /** The setting comes last, after the entries and containers above it. Empty if there is none on the way taken. */
 function descend(schema: Schema, parent: ParentSchemaNode, random: Random, depth: number): DataNode[] {
   const children = [...parent.children.values()].filter(
-    (each) => each.config && each.status === "current" && !SECRET.test(each.name) && !("isKey" in each && each.isKey),
+    (each) =>
+      each.config && each.status === "current" && !NOT_DRAWN.test(each.name) && !("isKey" in each && each.isKey),
   );
   if (children.length === 0 || depth === 0) return [];
   const child = random.of(children);

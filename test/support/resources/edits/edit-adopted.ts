@@ -23,10 +23,10 @@ export async function editAdopted(adopted: Trial, { shape, random, tally, isBrie
   while (open.length > 0) {
     const [first] = open.splice(random.below(open.length), 1);
     const trial = adopted.fork();
-    const mode = [true, true, false, undefined][random.below(4)];
+    const mode = [adopted.discovered, adopted.discovered, false, undefined][random.below(4)];
     const put = async ({ spec, label }: Edit): Promise<Outcome> => {
       const exclusive = exclusiveFor(trial.kind, spec, shape, mode);
-      return tally.count(await trial.put(spec, { label, exclusive, isOneItem: true }), trial.refusal);
+      return tally.count(await trial.put(spec, { label, exclusive, isOneItem: true }), trial.reason);
     };
     await tally.guard(async () => {
       if ((await put(first!)) === "refused") return;

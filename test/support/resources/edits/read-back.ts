@@ -99,15 +99,15 @@ function memberOf(value: unknown, key: string): unknown {
 }
 
 /** For comparing two readings: without undefined fields, and with the lists sorted whose order means nothing. */
-export function comparable(kind: string, value: unknown, field = ""): unknown {
+export function comparable(hasOrder: HasOrder, value: unknown, field = ""): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (!Array.isArray(value))
     return Object.fromEntries(
       Object.entries(value)
         .filter(([, each]) => each !== undefined && !(Array.isArray(each) && each.length === 0))
         .sort(([a], [b]) => a.localeCompare(b))
-        .map(([key, each]) => [key, comparable(kind, each, key)]),
+        .map(([key, each]) => [key, comparable(hasOrder, each, key)]),
     );
-  const items = value.map((each) => comparable(kind, each));
-  return isOrdered(kind, field) ? items : items.sort((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)));
+  const items = value.map((each) => comparable(hasOrder, each));
+  return hasOrder(field) ? items : items.sort((a, b) => JSON.stringify(a).localeCompare(JSON.stringify(b)));
 }

@@ -12,11 +12,11 @@ import { compileSet } from "../module-set.ts";
 import { NAMING, type Sample, policyService, samplesFor } from "../samples.ts";
 import { drawSetting } from "./draw-setting.ts";
 import { editAdopted, exclusiveFor } from "./edit-adopted.ts";
-import { type Spec, comparable, readingOf } from "./read-back.ts";
+import { type Spec, comparable, isOrdered, readingOf } from "./read-back.ts";
 import { type Shape, namesOn, shapeOf, valueAt, withValue } from "./shapes.ts";
 import { drawEdits } from "./spec-edits.ts";
 import type { Tally } from "./tally.ts";
-import { Trial, changesOf, newFindings, refusalOf, specOf } from "./trial.ts";
+import { type Limits, Trial, changesOf, newFindings, refusalOf, specOf } from "./trial.ts";
 
 const DRAWS = 8;
 const SETTINGS = 4;
@@ -25,8 +25,11 @@ const REFERRED = new Set(["VRF", "VLAN", "LAG", "Interface", "PrefixList", "BGP"
 /** A filter states all its entries, whatever `exclusive` says. */
 const WHOLE_LISTS = new Set(["entries", "statements"]);
 
+/** A Junos BGP process has address families only in its redistribution. */
+export const UNSTORED: Readonly<Record<string, readonly string[]>> = { junos: ["BGP.addressFamilies"] };
+
 export class SampleEdits {
-  readonly #set: FamilyCase;
+  readonly #set: FamilyCase & Limits;
   readonly #samples: readonly Sample[];
   readonly #empty: ResourceLab;
   readonly #full: ResourceLab;
@@ -40,7 +43,7 @@ export class SampleEdits {
   }
 
   constructor(set: FamilyCase, samples: readonly Sample[], empty: ResourceLab, full: ResourceLab) {
-    this.#set = set;
+    this.#set = { ...set, unstored: UNSTORED[set.family] };
     this.#samples = samples;
     this.#empty = empty;
     this.#full = full;
@@ -65,6 +68,10 @@ export class SampleEdits {
     const { proved, skipped } = await lab.discover({ kinds: [kind] });
     const draft = proved.find((each) => keyOf(kind, specOf(each)) === key);
     const adopted = new Trial(lab, kind, this.#set, settings);
+    // Drawn settings may contradict each other in a way that the schema does not forbid.
+    const differing = skipped.filter(({ reason }) => reason === "differs");
+    if (draft === undefined && settings.length > 0 && differing.length > 0)
+      return void tally.count("refused", `not discovered\n    ${JSON.stringify([settings, differing])}`);
     adopted.require(draft !== undefined, "an object that is read is discovered", lab, [JSON.stringify(skipped)]);
     await adopted.adopt(draft!);
     await editAdopted(adopted, { shape, random, tally, isBrief });
@@ -79,7 +86,7 @@ export class SampleEdits {
     const mode = [true, false, undefined][random.below(3)];
     const put = async (trial: Trial, spec: Spec, label: string): Promise<boolean> => {
       const outcome = await trial.put(spec, { label, exclusive: exclusiveFor(kind, spec, shape, mode) });
-      tally.count(outcome, trial.refusal);
+      tally.count(outcome, trial.reason);
       return outcome !== "refused";
     };
     // The surroundings of an Interface have the ports of the LAG, and so the LAG's own interface.
@@ -91,12 +98,19 @@ export class SampleEdits {
       await put(edited, spec, label);
     }
     if (await put(direct, edited.spec, "create")) {
-      const [read, alone] = [edited, direct].map((trial) => comparable(kind, withoutPlaces(trial.read())));
+      const hasOrder = (list: string): boolean =>
+        isOrdered(kind, list) && !this.#set.lossy?.includes(`${kind}.${list}`);
+      const [read, alone] = [edited, direct].map((trial) => comparable(hasOrder, withoutPlaces(trial.read())));
       const details = [`read ${JSON.stringify(read)}`, `alone ${JSON.stringify(alone)}`];
       edited.require(isDeepStrictEqual(read, alone), "it reads as the last document alone", direct.lab, details);
     }
+    // A value that the service overwrote does not return.
+    const overwritten = changesOf(start, edited.lab).flatMap(({ path, before, after }) =>
+      before?.kind === "leaf" && after ? path : [],
+    );
     edited.remove();
-    edited.require(changesOf(start, edited.lab).length === 0, "a removal leaves nothing of a created object", start);
+    const left = changesOf(start, edited.lab).filter(({ path }) => !overwritten.includes(path));
+    edited.require(left.length === 0, "a removal leaves nothing of a created object", start);
   }
 
   /** The document has one item of each of the device's lists and a new one: `true` replaces the list, `false` adds. */
@@ -129,7 +143,7 @@ export class SampleEdits {
         // Where an added item goes in an ordered list is the family's choice.
         const trial = new Trial(this.#full, kind, { ...this.#set, ignoresOrder: !exclusive && !WHOLE_LISTS.has(path) });
         const label = `on ${JSON.stringify(valueAt(present, path))}, put`;
-        tally.count(await trial.put(spec, { label, exclusive, reads: exclusive ? replaced : added }), trial.refusal);
+        tally.count(await trial.put(spec, { label, exclusive, reads: exclusive ? replaced : added }), trial.reason);
       });
   }
 

@@ -50,7 +50,7 @@ export function namesOn(lab: ResourceLab, spec: Spec): Names {
       .map(({ id }) => Number(id))
       .slice(0, ENOUGH),
     vrfs: names("VRF"),
-    policies: names("RoutingPolicy"),
+    policies: names("RoutingPolicy").filter((name) => !name.startsWith("tenure-")),
     prefixLists: names("PrefixList"),
   };
 }

@@ -1,4 +1,4 @@
-/** Counts the outcomes of edits, and keeps the shortest example of each broken law and each reason for a refusal. */
+/** Counts the outcomes of edits, and keeps the shortest example of each broken law and each reason for a refusal or warning. */
 import { type Outcome, Violation } from "./trial.ts";
 
 interface Example {
@@ -10,17 +10,22 @@ export class Tally {
   readonly counts: Record<Outcome, number> = { exact: 0, warned: 0, refused: 0 };
   readonly #total: Tally | undefined;
   readonly #violations = new Map<string, Example>();
-  readonly #refusals = new Map<string, Example>();
+  readonly #reasons = new Map<string, Example>();
 
   /** Outcomes also count in `total`. */
   constructor(total?: Tally) {
     this.#total = total;
   }
 
-  count(outcome: Outcome, refusal = ""): Outcome {
+  count(outcome: Outcome, reason = ""): Outcome {
     this.counts[outcome] += 1;
-    if (outcome === "refused") note(this.#refusals, refusal.split("\n")[0]!.replaceAll(/\d+/gu, "N"), refusal);
-    this.#total?.count(outcome, refusal);
+    // The first words of a reason stand for it.
+    const words = reason
+      .replaceAll(/\d+/gu, "N")
+      .split("\n")[0]!
+      .slice(0, outcome === "refused" ? 120 : 30);
+    if (outcome !== "exact" && reason !== "") note(this.#reasons, words, `${outcome}: ${reason}`);
+    this.#total?.count(outcome, reason);
     return outcome;
   }
 
@@ -45,8 +50,8 @@ export class Tally {
   }
 
   report(title: string): string {
-    const refusals = [...this.#refusals.values()].map(({ text, count }) => `  Refused ${count} times: ${text}\n`);
-    return `${title}: ${this.summary()}\n${refusals.join("")}`;
+    const reasons = [...this.#reasons.values()].map(({ text, count }) => `  ${count} times ${text}\n`);
+    return `${title}: ${this.summary()}\n${reasons.join("")}`;
   }
 }
 

@@ -22,6 +22,8 @@ export type Outcome = "exact" | "warned" | "refused";
 export interface Limits {
   /** `KIND.FIELD` whose value the model does not store as it was given. */
   readonly lossy?: readonly string[] | undefined;
+  /** `KIND.FIELD` that the model does not always store. */
+  readonly unstored?: readonly string[] | undefined;
   readonly ignoresOrder?: boolean;
   /** Match the `must` and `when` expressions that valid configuration fails. */
   readonly moduleFaults?: readonly (RegExp | undefined)[] | undefined;
@@ -53,8 +55,10 @@ const SHOWN_NODES = 24;
 
 export class Trial {
   lab: ResourceLab;
-  /** Why the last put was refused. */
-  refusal = "";
+  /** Why the last put was refused or warned of, and on further lines the steps to it. */
+  reason = "";
+  /** The `exclusive` of the adopted document. */
+  discovered: boolean | undefined;
   readonly kind: string;
   readonly #limits: Limits;
   /** Paths of settings without a field, besides the nodes that no service has a link to. */
@@ -87,6 +91,7 @@ export class Trial {
   async adopt(draft: Draft): Promise<void> {
     const before = this.lab.fork();
     this.#spec = specOf(draft);
+    this.discovered = parse(draft.body).exclusive;
     this.#steps.push(`adopt ${JSON.stringify(parse(draft.body))}`);
     await this.lab.put(documentText(draft, SERVICE, ["r1"]));
     this.require(changesOf(before, this.lab).length === 0, "adoption changes nothing", before);
@@ -103,12 +108,13 @@ export class Trial {
     const step = `${label}${exclusive === undefined ? "" : ` (exclusive: ${exclusive})`}: ${JSON.stringify(spec)}`;
     const refusal = (await refusalOf(after, documents)) ?? newFindings(before, after, this.#limits)[0];
     if (refusal !== undefined) {
-      this.refusal = `${refusal}\n    ${[...this.#steps, step].join("\n    ")}`;
+      this.reason = `${refusal}\n    ${[...this.#steps, step].join("\n    ")}`;
       return "refused";
     }
     this.#steps.push(step);
     this.lab = after;
     const { warnings } = after;
+    this.reason = [warnings[0]?.replace(/^(?:r\.yaml:[\d:]+ )?[^:]*: /u, ""), ...this.#steps].join("\n    ");
     this.#steps.push(...warnings.map((each) => `warning: ${each}`));
     const previous = this.#spec;
     this.#spec = spec;
@@ -171,13 +177,14 @@ export class Trial {
     for (const [field, value] of Object.entries(versions.wanted))
       if (spec[field] === undefined && Array.isArray(value))
         versions.wanted = withValue(versions.wanted, field, undefined);
-    const { lossy = [], ignoresOrder = false } = this.#limits;
+    const { lossy = [], unstored = [], ignoresOrder = false } = this.#limits;
     const isLossy = (field: string): boolean => lossy.includes(`${this.kind}.${field}`);
     // Of a lossy list only the order is lost.
     const isExcused = (path: string): boolean => {
       const [field = ""] = path.split(".");
       return (
         (isLossy(field) && !Array.isArray(spec[field])) ||
+        unstored.includes(`${this.kind}.${field}`) ||
         this.lab.warnedFields.some((each) => each.startsWith(`spec.${field}`))
       );
     };
@@ -191,9 +198,11 @@ export class Trial {
       (field) =>
         (spec[field] ?? previous?.[field]) === undefined &&
         !isExcused(field) &&
+        // A drawn setting can be part of a field, such as its value for one address family.
+        (valueAt(earlier, field) !== undefined || this.#settings.length === 0) &&
         !isDeepStrictEqual(
-          comparable(this.kind, valueAt(earlier, field) ?? []),
-          comparable(this.kind, valueAt(read, field) ?? []),
+          comparable(hasOrder, valueAt(earlier, field) ?? []),
+          comparable(hasOrder, valueAt(read, field) ?? []),
         ),
     );
     this.require(touched.length === 0, `an omitted field stays (${touched.join(", ")})`, before, [
@@ -201,7 +210,7 @@ export class Trial {
     ]);
   }
 
-  /** Those that were deleted and did not move to another entry. */
+  /** Those that were deleted and did not move to another entry. Before the first put, no link tells them from fields. */
   #lostSettings(before: ResourceLab, changes: readonly NodeChange[]): string[] {
     const linked = new Set(before.desired.links.map(({ path }) => path));
     // The entry may be in another list, such as that of the other IP version.
@@ -209,7 +218,7 @@ export class Trial {
     const moved = new Set(changes.flatMap(({ after }) => (after ? inEntry(after) : [])));
     return changes.flatMap(({ path, before: old, after }) => {
       if (after !== undefined || old === undefined || moved.has(inEntry(old))) return [];
-      const isSetting = old.kind === "leaf" && !linked.has(path) && !isKeyCopy(old);
+      const isSetting = linked.size > 0 && old.kind === "leaf" && !linked.has(path) && !isKeyCopy(old);
       return isSetting || this.#settings.includes(path) ? path : [];
     });
   }
