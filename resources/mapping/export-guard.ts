@@ -5,6 +5,7 @@
 import type { ResourceRequest } from "../family.ts";
 import { type BgpSpec, type PeerPolicy, type PeerSpec, OTHER_PROTOCOLS } from "../kinds/bgp.ts";
 import type { ConfigNode } from "./config-node.ts";
+import { isAddedPolicy } from "./policy-chain.ts";
 
 /** A term of a policy, or its default action. */
 export interface PolicyRule {
@@ -39,6 +40,7 @@ export function foreignProtocols(rules: readonly PolicyRule[], isExpected: (prot
  * the first policy of an adopted peer gets one.
  */
 export function needsGuard({ spec, present, existing }: ResourceRequest<PeerSpec>): boolean {
+  if (isAddedPolicy(spec.exportPolicy ?? "")) return false;
   if (present === undefined) return true;
   const { filters, session } = present;
   // The routes of other address families, such as EVPN, have protocols of their own.

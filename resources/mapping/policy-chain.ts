@@ -5,6 +5,10 @@ import type { ConfigNode } from "./config-node.ts";
 
 type Request = ResourceRequest<PeerSpec>;
 
+export function isAddedPolicy(name: string): boolean {
+  return /^tenure-(?:accept|accept-bgp|import|(?:export|guard)-.*)$/u.test(name);
+}
+
 /**
  * The policies of `chain` that stay beside that of the spec. It replaces the one that the previous document named.
  * Without `exclusive`, it replaces the others only where the device takes one policy.
@@ -17,6 +21,8 @@ export function keptPolicies(
 ): string[] {
   const kept =
     (exclusive ?? !takesSeveral) ? [] : chain.filter((name) => name !== policy && name !== previous?.[field]);
+  // Readers leave out the policies that the mappings add.
+  if (isAddedPolicy(policy)) root.deviates(field);
   const remedy = "give exclusive: true to replace";
   if (kept.length > 0 && !takesSeveral)
     root.refuse("UnsupportedField", field, `the device takes one ${direction} policy; ${remedy} ${kept.join(", ")}`);

@@ -1,5 +1,5 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
-import { type PeerSpec, keepaliveOf, peerPolicies } from "../../../kinds/bgp.ts";
+import { type PeerSpec, instanceLabel, keepaliveOf, peerPolicies } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
@@ -9,7 +9,7 @@ import { configSchema } from "../config.ts";
 import { IGNORED_MATCH, IGNORED_PREPEND, matchesOtherVersion, prepends } from "../kinds/routing-policy.ts";
 import { chooseInterface, interfaceWith, native } from "../native.ts";
 import { peerStatus } from "../status.ts";
-import { addressFamily, asShown, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
+import { addressFamily, asShown, hasFamily, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
 import {
   type Chain,
   INOUT,
@@ -135,6 +135,11 @@ function setFlag([own, ...parents]: Chain, path: string, isSet: boolean | undefi
 
 function setFamily(neighbor: Neighbor, version: IpVersion, request: Request): void {
   const { root, spec } = request;
+  if (!hasFamily(neighbor.bgp, version, spec.vrf))
+    root.warn(
+      "addressFamilies",
+      `${instanceLabel(spec)} gets the family ${version} too, without the settings of its other families`,
+    );
   shareFamily(neighbor.bgp, version, spec.vrf);
   const chain = familyChain(neighbor, version);
   const [peer] = chain;

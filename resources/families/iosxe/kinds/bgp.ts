@@ -53,9 +53,7 @@ export const bgpCapability: Capability<BgpSpec> = {
 };
 
 function readInstance(bgp: ConfigNode, vrf: string | undefined): Found<BgpSpec> {
-  const versions = IP_VERSIONS.filter(
-    (version) => familyEntry(bgp, version, vrf).exists() || isActiveByDefault(bgp, version, vrf),
-  );
+  const versions = IP_VERSIONS.filter((version) => hasFamily(bgp, version, vrf));
   const families = versions.map((version) => addressFamily(bgp, version, vrf));
   const { redistribute, unreadFields } = readRedistribution(
     families.map((each) =>
@@ -101,6 +99,10 @@ export function vrfsOf(bgp: ConfigNode): (string | undefined)[] {
 /** `bgp default ipv4-unicast`, which is on unless it is switched off. */
 export function isActiveByDefault(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): boolean {
   return version === "ipv4" && vrf === undefined && bgp.value("bgp/default/ipv4-unicast") !== "false";
+}
+
+export function hasFamily(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): boolean {
+  return familyEntry(bgp, version, vrf).exists() || isActiveByDefault(bgp, version, vrf);
 }
 
 function familyEntry(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): ConfigNode {

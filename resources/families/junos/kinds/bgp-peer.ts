@@ -12,7 +12,7 @@ import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import { peerRequest } from "../../../mapping/bgp-families.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
 import { guardName, needsGuard, warnOfExports, warnOfOpenEnd } from "../../../mapping/export-guard.ts";
-import { keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
+import { isAddedPolicy, keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { ACCEPT_BGP, ensureGuard, foreignIn, rulesOf, userPolicies } from "../export-policies.ts";
 import {
@@ -192,7 +192,8 @@ function setPolicy(levels: Levels, wanted: PeerPolicy, request: ResourceRequest<
   const definition = policyStatement(root.for(field), policy);
   // An attached policy may be defined in a configuration group.
   if (!chain.includes(policy) || definition.exists()) definition.require(`policy ${policy}`);
-  if (own.length === 0 && mayInherit(request, wanted, userPolicies(chain, spec.vrf))) {
+  const inherited = chain.filter((name) => name === policy || !isAddedPolicy(name));
+  if (own.length === 0 && mayInherit(request, wanted, inherited)) {
     for (const entry of chainOf(levels, direction)) if (entry.key === policy) entry.dependOn("");
     return chain;
   }
@@ -202,7 +203,7 @@ function setPolicy(levels: Levels, wanted: PeerPolicy, request: ResourceRequest<
   const head = isGuarded ? [ensureGuard(root.for(field), spec.vrf)] : [];
   for (const guard of head) peer.setFirst(direction, guard);
   // The other policies that the mappings add would accept routes before a new one sees them.
-  const added = own.includes(policy) ? own.filter((name) => userPolicies([name], spec.vrf).length === 0) : [];
+  const added = own.includes(policy) ? own.filter(isAddedPolicy) : [];
   setChain(request, wanted, peer.at(direction), [...head, ...kept, ...added]);
   warnOfOpenEnd(request, wanted, rulesOf(root, [...kept, policy]));
   return [...head, ...kept, policy];

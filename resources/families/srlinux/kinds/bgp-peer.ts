@@ -84,7 +84,12 @@ function setPolicy(
   const owner = policyOwner(levels, version, direction);
   const [chain, policies] = [policiesAt(owner, direction), policiesOf(neighbor, version, direction)];
   const isInherited = owner.path[peer.path.length - 1]?.name !== peer.name;
-  if (isInherited && request.existing !== undefined && mayInherit(request, wanted, policies)) return chain;
+  if (
+    isInherited &&
+    request.existing !== undefined &&
+    mayInherit(request, wanted, common(chain) === policy ? chain : policies)
+  )
+    return chain;
   const holder = isInherited ? peer : owner;
   const kept = keptPolicies(request, wanted, isInherited ? [] : policies, holder.value(list) === undefined);
   const isGuarded =

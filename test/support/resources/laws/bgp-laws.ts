@@ -325,6 +325,14 @@ export function bgpLaws(set: FamilyCase): void {
       });
     }
 
+    if (family !== "iosxe")
+      test("a document may name a policy that a mapping added", async () => {
+        const lab = await imported(bgp({ redistribute: ["static"] }), session());
+        const exportPolicy = family === "openconfig" ? "tenure-accept" : "tenure-export-default";
+        await put(lab, session({ exportPolicy }));
+        expect(advertised(lab)).toEqual(["bgp", "static"]);
+      });
+
     test("case 348: a policy that only redistributes is no export policy", async () => {
       const lab = await imported(bgp({ redistribute: ["static"] }), session({ importPolicy: "one" }));
       expect(complianceOf(lab, schema)).toBe("fail");
