@@ -104,3 +104,8 @@ export function readRedistribution(
   const where = other === "connected" || other === "static" ? " in only one address family" : "";
   return { redistribute, unreadFields: { redistribute: `the process also redistributes ${other}${where}` } };
 }
+
+/** Takes the path limit of each family. */
+export function unreadLimit(limits: readonly (number | undefined)[]): Readonly<Record<string, string>> {
+  return new Set(limits).size > 1 ? { maximumPaths: "the address families have different limits" } : {};
+}

@@ -2,7 +2,7 @@ import { type Capability, type Found, type ResourceRequest, type Unread, ownedNo
 import type { BgpSpec } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
-import { processFamilies, readRedistribution } from "../../../mapping/bgp-families.ts";
+import { processFamilies, readRedistribution, unreadLimit } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { isSwitch, native } from "../native.ts";
 import { requireVrf } from "../network.ts";
@@ -63,18 +63,17 @@ function readInstance(bgp: ConfigNode, vrf: string | undefined): Found<BgpSpec> 
         .map(({ name }) => name),
     ),
   );
+  const limits = families.map((each) => each.number(PATHS) ?? (each.exists("maximum-paths/eibgp") ? undefined : 1));
   const spec = {
     asn: asPlain(bgp.key) ?? 0,
     routerId: common((vrf === undefined ? [bgp] : families).map((each) => each.value(ROUTER_ID))),
     vrf,
     addressFamilies: versions.length === 0 ? undefined : versions,
-    maximumPaths: common(
-      families.map((each) => each.number(PATHS) ?? (each.exists("maximum-paths/eibgp") ? undefined : 1)),
-    ),
+    maximumPaths: common(limits),
     redistribute,
   };
   const nodes = vrf === undefined ? [bgp] : versions.map((version) => familyEntry(bgp, version, vrf));
-  return { spec, nodes, unreadFields };
+  return { spec, nodes, unreadFields: { ...unreadFields, ...unreadLimit(limits) } };
 }
 
 /** The hierarchical syntax of multi-topology routing. */

@@ -171,5 +171,6 @@ function readBgp(root: ConfigNode, { node, vrf }: Instance): Read<BgpSpec> {
     },
   );
   const paths = node.exists(MULTIPATH) && { maximumPaths: "multipath has no number of paths" };
-  return "reason" in read ? read : { ...read, unreadFields: { ...unreadFields, ...paths } };
+  const families = versions.length === 0 && { addressFamilies: "Junos has them only for each peer" };
+  return "reason" in read ? read : { ...read, unreadFields: { ...unreadFields, ...paths, ...families } };
 }

@@ -4,7 +4,7 @@ import { type BgpSpec, bgpKind } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { named } from "../../../kinds/kind.ts";
 import { asPlain } from "../../../kinds/notation.ts";
-import { processFamilies, readRedistribution } from "../../../mapping/bgp-families.ts";
+import { processFamilies, readRedistribution, unreadLimit } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { configSchema } from "../config.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
@@ -37,17 +37,18 @@ export const bgpCapability: Capability<BgpSpec> = {
       const { redistribute, unreadFields } = readRedistribution(
         (versions.length > 0 ? versions : IP_VERSIONS).map(sourcesOf),
       );
+      const limits = multipathLevels(global, versions).map(pathsAt);
       const fields = {
         asn,
         vrf,
         routerId: global.value("config/router-id"),
         addressFamilies: versions,
-        maximumPaths: common(multipathLevels(global, versions).map(pathsAt)),
+        maximumPaths: common(limits),
         redistribute: versions.length > 0 ? redistribute : [],
       };
       // The AS number comes first, because EOS has the protocol's entry also without a process.
       const found = foundAs(bgpKind, named(String(asn), vrf), fields, [global.at("config/as"), global, ...connections]);
-      return ["reason" in found ? found : { ...found, unreadFields }];
+      return ["reason" in found ? found : { ...found, unreadFields: { ...unreadFields, ...unreadLimit(limits) } }];
     }),
     ...unreadProcesses(request),
   ],

@@ -1,7 +1,7 @@
 import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
 import type { BgpSpec } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS } from "../../../kinds/fields.ts";
-import { processFamilies, withdrawnSources } from "../../../mapping/bgp-families.ts";
+import { processFamilies, unreadLimit, withdrawnSources } from "../../../mapping/bgp-families.ts";
 import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { addsSource, warnOfBypass } from "../../../mapping/export-guard.ts";
@@ -41,7 +41,8 @@ export const bgpCapability: Capability<BgpSpec> = {
           SOURCES[source].every((protocol) => isExported(root, vrf, protocol)),
         ),
       };
-      return [{ spec, nodes: [bgp, ...(spec.redistribute.length > 0 ? [exportPolicy(root, vrf)] : [])] }];
+      const nodes = [bgp, ...(spec.redistribute.length > 0 ? [exportPolicy(root, vrf)] : [])];
+      return [{ spec, nodes, unreadFields: unreadLimit(limits) }];
     }),
   ensure(request) {
     const { root, spec } = request;
