@@ -328,7 +328,8 @@ function attach(
   const takesSeveral = config.supports(`default-${list}`) || isAttached;
   const chain = valuesAt(config, list).filter((name) => name !== ACCEPT_ALL);
   const kept = keptPolicies(request, wanted, chain, takesSeveral);
-  setChain(request, wanted, config.at(list), isAttached ? [...kept, ACCEPT_ALL] : kept);
+  if (takesSeveral) setChain(request, wanted, config.at(list), isAttached ? [...kept, ACCEPT_ALL] : kept);
+  else config.at(list).only().set("", policy);
   return config;
 }
 

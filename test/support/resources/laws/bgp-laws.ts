@@ -97,12 +97,14 @@ export function complianceOf(lab: ResourceLab, schema: Schema, document?: object
     document === undefined
       ? readFileSync(new URL("../../../../examples/compliance/ebgp-policies.yaml", import.meta.url), "utf8")
       : JSON.stringify({ kind: "compliance", name: "r", devices: "*", ...document });
-  const rule = valueOf(readServiceDocuments("r.yaml", text))[0].compliance;
+  const [read] = valueOf(readServiceDocuments("r.yaml", text));
+  const rule = "compliance" in read ? read.compliance : expect.fail("no rule");
   const items = itemsOf(lab.tree()).map(
     (item) => ({ item, setBy: { kind: "import" }, since: 1, retained: false }) as const,
   );
-  const answer = withoutPauses(nodeReader(rule.subject, { schema }).read({ items }));
-  return evaluateRule(rule, [judgeDevice(rule, { name: "r1" }, ruleAnswer(answer, { schema }))], 0)[0]!.result;
+  const reader = nodeReader(rule.subject, { schema });
+  const answer = "read" in reader ? withoutPauses(reader.read({ items })) : expect.fail(reader.message);
+  return evaluateRule(rule, [judgeDevice(rule, { name: "r1" }, ruleAnswer(answer, { schema }))], 0)[0].result;
 }
 
 export function bgpLaws(set: FamilyCase): void {
@@ -325,7 +327,14 @@ export function bgpLaws(set: FamilyCase): void {
       });
     }
 
-    if (family !== "iosxe")
+    if (family === "srlinux" && takesOne)
+      test("case 310: a release that takes no guard gets a warning", async () => {
+        const warnings = await put(await imported(bgp()), session({ exportPolicy: "one" }));
+        expect(warnings).toContain("export policy one applies to the whole routing table");
+      });
+
+    // The route evaluator needs the leaf `enabled` of a family, which NX-OS lacks.
+    if (family !== "iosxe" && !title.startsWith("nxos"))
       test("a document may name a policy that a mapping added", async () => {
         const lab = await imported(bgp({ redistribute: ["static"] }), session());
         const exportPolicy = family === "openconfig" ? "tenure-accept" : "tenure-export-default";

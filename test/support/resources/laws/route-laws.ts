@@ -28,11 +28,15 @@ export function routeLaws(set: FamilyCase): void {
   // NX-OS lacks most actions of a statement.
   if (family === "ietf" || set.adapted?.["from-customers"] !== undefined) return;
 
+  // This release takes one export policy, and the plan warns of the other routes that it may accept.
+  const hasGuard = set.title !== "srlinux-23.3";
+
   function differences(lab: ResourceLab, routing: Routing): string[] {
     const tree = lab.tree();
-    return routing.peers.flatMap(({ address }) =>
+    return routing.peers.flatMap(({ address, exportPolicy }) =>
       ROUTES.flatMap((route) =>
         (route.protocol === "bgp" ? (["import", "export"] as const) : (["export"] as const)).flatMap((direction) => {
+          if (!hasGuard && route.protocol !== "bgp" && exportPolicy !== undefined) return [];
           const session = { peer: address, direction };
           const found = JSON.stringify(evaluateRoute(family, tree, session, route));
           const intended = JSON.stringify(intendedOutcome(routing, session, route));
