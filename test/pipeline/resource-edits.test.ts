@@ -130,3 +130,50 @@ test("accepted items of exclusive lists outlive an edit, until a repair", async 
     [1, 2],
   ]);
 });
+
+const IOSXE = "http://cisco.com/ns/yang/Cisco-IOS-XE-native";
+const NATIVE_MODULE = `module Cisco-IOS-XE-native { namespace "${IOSXE}"; prefix ios;
+  container native {
+    leaf hostname { type string; }
+    container ip { container prefix-lists { list prefixes { key "name no";
+      leaf name { type string; } leaf no { type uint32; } leaf action { type string; }
+      leaf ip { type string; } leaf ge { type uint8; } leaf le { type uint8; } } } }
+    list route-map { key name; leaf name { type string; }
+      list route-map-without-order-seq { key seq_no; leaf seq_no { type uint16; } leaf operation { type string; }
+        container match { container ip { container address { leaf-list prefix-list { type string; } } } } } } } }`;
+
+test("cases 311, 333: entries of a list in use change, move and go without breaking its policy", async () => {
+  const modules = [{ name: "Cisco-IOS-XE-native.yang", text: NATIVE_MODULE }];
+  const [device] = await site.imported(["edge"], {
+    family: "cisco-iosxe",
+    modules,
+    initialConfigXml: `<native xmlns="${IOSXE}"><hostname>edge</hostname></native>`,
+  });
+  const lab = new DirectoryLab(site, "edge");
+  const write = (kind: string, name: string, spec: object): Promise<void> =>
+    lab.write(`${name}.yaml`, { kind, name, targets: ["edge"], spec: { name, ...spec } });
+  const prefixes = (): string[] => device.configXml("running").match(/10\.\d(?=\.0\.0)/gu) ?? [];
+  const entry = (octet: number): object => ({ prefix: `10.${octet}.0.0/16` });
+  const edit = async (...entries: object[]): Promise<string> => {
+    await write("PrefixList", "own", { entries });
+    const { plan, text } = await lab.apply("service", "put", `${lab.path}/own.yaml`);
+    expect(text).not.toMatch(/breaks|inconsistent/u);
+    return plan;
+  };
+  await write("PrefixList", "own", { entries: [{ ...entry(1), le: 24 }, entry(2), entry(3), entry(4)] });
+  await write("RoutingPolicy", "out", { statements: [{ name: 10, match: { prefixList: "own" }, action: "accept" }] });
+  await lab.put();
+
+  await edit(entry(1), entry(2), entry(3), entry(4));
+  await edit(entry(1), entry(4), entry(2), entry(3));
+  await lab.apply("plan", "revert", await edit(entry(4), entry(2), entry(3)));
+  expect(prefixes().sort()).toEqual(["10.1", "10.2", "10.3", "10.4"]);
+  await lab.apply("delete", "edge", "/native/ip/prefix-lists/prefixes[name='own'][no='10']");
+  expect(await site.service("out")).toMatchObject({ status: { kind: "consistent" } });
+
+  await lab.apply("service", "remove", "own");
+  expect(prefixes()).toEqual(["10.4"]);
+  await lab.apply("service", "remove", "out");
+  expect(prefixes()).toEqual([]);
+  await lab.tenure(0, "check");
+});

@@ -149,7 +149,7 @@ function readEntry(node: ConfigNode): PrefixEntry | undefined {
     (each) => node.value("action") === each || node.exists(`${each}/ip`),
   );
   const text = action && matchOf(node, action).value("ip");
-  if (action === undefined || text === undefined) return undefined;
+  if (action === undefined || text === undefined || (node.exists("permit") && node.exists("deny"))) return undefined;
   const prefix = plainPrefix(text);
   const { from, to } = lengthRange({ prefix, ...boundsOf(matchOf(node, action)) });
   return { sequence: sequenceOf(node), action, prefix, ...lengthBounds(prefix, from, to) };
@@ -159,6 +159,6 @@ function readList(name: string, nodes: readonly ConfigNode[]): Found<PrefixListS
   const all = entryNodes(nodes);
   const entries = all.flatMap((node) => readEntry(node) ?? []);
   if (entries.length < all.length || hasUnnumbered(nodes))
-    return { name, nodes, reason: "an entry lacks its number, action or prefix" };
+    return { name, nodes, reason: "an entry lacks its number or prefix, or has not exactly one action" };
   return entries.length === 0 ? { name, nodes, reason: "it has no entries" } : { spec: { name, entries }, nodes };
 }

@@ -11,8 +11,6 @@ const PREPEND = "action/bgp/as-path/prepend";
 const PREFIX_MATCHES = ["match/prefix-set", "match/prefix/prefix-set"] as const;
 const STATEMENT_LEAFS =
   /^(?:name|match\/(?:protocol|prefix-set|prefix\/prefix-set)|action\/(?:policy-result|bgp\/(?:(?:local-preference|med)\/set|as-path\/prepend\/.*)))$/u;
-/** Leafs with a default, which have no effect without their siblings. */
-const QUALIFIERS = /\/(?:method|operator|unique)$/u;
 
 export const policyCapability: Capability<PolicySpec> = {
   read: ({ root }) => root.entries(POLICY).map(readPolicy),
@@ -51,6 +49,11 @@ export const policyCapability: Capability<PolicySpec> = {
   notes: { statements: "connected is two statements, for local and host routes" },
 };
 
+/** A leaf that has no effect without its siblings, or none at all. */
+function isQualifier([path, value]: readonly [string, string]): boolean {
+  return /\/(?:method|operator|unique)$/u.test(path) || (path.endsWith("/match-set-options") && value === "any");
+}
+
 function hostName(name: string): string {
   return `${name}-host`;
 }
@@ -77,7 +80,7 @@ function isConnectedPair(local: ConfigNode | undefined, host: ConfigNode | undef
   const rest = (entry: ConfigNode): string =>
     JSON.stringify(
       leafsOf(entry)
-        .filter(([path]) => path !== "name" && path !== "match/protocol")
+        .filter((leaf) => leaf[0] !== "name" && leaf[0] !== "match/protocol" && !isQualifier(leaf))
         .sort(),
     );
   return (
@@ -90,9 +93,7 @@ function isConnectedPair(local: ConfigNode | undefined, host: ConfigNode | undef
 
 /** The statement, or why the kind cannot express it. */
 function readStatement(entry: ConfigNode, isConnected: boolean): PolicyStatement | string {
-  const isKnown = ([path, value]: [string, string]): boolean =>
-    STATEMENT_LEAFS.test(path) || QUALIFIERS.test(path) || (path.endsWith("/match-set-options") && value === "any");
-  const extra = leafsOf(entry).find((leaf) => !isKnown(leaf));
+  const extra = leafsOf(entry).find((leaf) => !STATEMENT_LEAFS.test(leaf[0]) && !isQualifier(leaf));
   if (extra !== undefined) return `has ${extra[0]}`;
   const action = entry.value("action/policy-result");
   if (action !== "accept" && action !== "reject") return "neither accepts nor rejects";
@@ -120,8 +121,11 @@ function setStatement(root: ConfigNode, entry: ConfigNode, { match, set, action 
     root.at(PREFIX_SET, match.prefixList).require(`prefix list ${match.prefixList}`);
     const present = PREFIX_MATCHES.find((path) => entry.exists(path));
     (present === undefined ? entry.firstOf(...PREFIX_MATCHES) : entry.at(present)).set("", match.prefixList);
-    const options = "match/prefix/match-set-options";
-    if (entry.value(options) === "any") entry.set(options, "any");
+  }
+  for (const [path, value] of leafsOf(entry).filter(isQualifier)) {
+    const losesSet =
+      path.startsWith("match/prefix/") && match?.prefixList === undefined && entry.exists(PREFIX_MATCHES[1]);
+    if (value !== entry.defaultOf(path) && !losesSet) entry.set(path, value);
   }
   entry.set("action/policy-result", action);
   entry.set("action/bgp/local-preference/set", set?.localPreference);

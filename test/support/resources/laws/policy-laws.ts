@@ -109,6 +109,14 @@ export function policyLaws(set: FamilyCase): void {
       });
     });
 
+    test("an imported policy that accepts everything can get a statement and reject the rest", async () => {
+      const lab = await labWith("created", policy([], "accept"));
+      lab.forgetServices();
+      const statement = { name: "10", match: { protocol: "static" }, action: "accept" };
+      await lab.put([policy([statement])]);
+      expect(specOf(lab, "RoutingPolicy")).toEqual({ name: "p", statements: [statement], otherwise: "reject" });
+    });
+
     test("case 335: an exclusive list or policy loses entries that others added", async () => {
       const lab = await labWith("created", list(hosts(1, 2)), policy([rejectsStatic]));
       lab.forgetServices();
@@ -134,6 +142,21 @@ export function policyLaws(set: FamilyCase): void {
 
     if (family === "iosxe") iosxeLaws(() => new ResourceLab(schema));
     if (family === "junos") junosLaws(() => new ResourceLab(schema));
+    test.runIf(family === "srlinux" && !set.title.includes("23."))(
+      "case 325: a statement keeps a leaf that only qualifies others",
+      async () => {
+        const lab = await labWith("created", policy([rejectsStatic]));
+        await lab.configure({
+          "/routing-policy/policy[name='p']/statement[name='20']/match/prefix/match-set-options": "any",
+        });
+        expect(await operations(lab, policy([rejectsStatic]))).toEqual([]);
+        expect(signs(await operations(lab, policy([{ ...rejectsStatic, match: { protocol: "connected" } }])))).toBe(
+          "+~",
+        );
+        expect(lab.warnings).toEqual([]);
+      },
+    );
+
     if (family === "openconfig") openconfigLaws(() => new ResourceLab(schema));
   });
 }
@@ -181,6 +204,14 @@ function iosxeLaws(newLab: () => ResourceLab): void {
       await lab.put([renumbered]);
       expect(lab.warnings.join()).toContain("matches every route meanwhile");
     }
+  });
+
+  test("a list can change its IP version together with its policy", async () => {
+    const lab = newLab();
+    await lab.put([list(hosts(1)), policy([matchesList])]);
+    await lab.put([list([{ prefix: "2001:db8::/32" }]), policy([matchesList])]);
+    expect(lab.text()).toContain("match ipv6 address prefix-list l");
+    expect(lab.text()).not.toMatch(/10\.0\.1|match ip /u);
   });
 
   test("case 333: an import that lacks the first entry breaks a policy only if the list is then empty", async () => {
