@@ -41,7 +41,7 @@ export function markPrimary(request: Request, ip: ConfigNode, listed: readonly C
   }
   if (present?.key === first.key && !first.exists("primary") && listed.every((each) => each.exists())) return;
   first.set("primary", true);
-  for (const other of others) if (other.exists("primary")) other.remove("primary");
+  if (present?.key !== first.key) for (const other of others) if (other.exists("primary")) other.remove("primary");
 }
 
 /** A virtual address moves along with a changed address, but works only inside its subnet. */
@@ -61,4 +61,9 @@ export function warnOfVirtualAddresses({ root, spec, present, dropped }: Request
     if (outside.length > 0)
       root.warn(version, `the virtual address ${outside.join(", ")} is outside ${added.join(", ")}; change it too`);
   }
+}
+
+/** `entries` are in an exclusive list, but `read` does not give them, so no effect names their loss. */
+export function warnOfUnreadAddresses(root: ConfigNode, version: string, entries: readonly ConfigNode[]): void {
+  if (entries.length > 0) root.warn(version, `exclusive also deletes ${entries.map(({ key }) => key).join(", ")}`);
 }

@@ -11,8 +11,9 @@ import {
 } from "../../../kinds/interface.ts";
 import { netmask, plainAddress } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { keepsPrimary } from "../../../mapping/interface-addresses.ts";
+import { keepsPrimary, warnOfUnreadAddresses } from "../../../mapping/interface-addresses.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
 import { lagOf, membersOf } from "./lag.ts";
 import {
@@ -43,6 +44,7 @@ import { leavesOf, setUnlessDefault } from "../values.ts";
 
 const TAG = "encapsulation/dot1Q/vlan-id";
 const ETHERNET = /Ethernet$|GigE$|^Port-channel$/u;
+const PLAIN = plainFields({ description: textLeaf("description") });
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
   read: ({ root }) => allInterfaces(root).map((port) => readInterface(root, port)),
@@ -52,7 +54,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const { unit } = splitName(spec.name);
     const port = interfaceNamed(root, spec.name, "name")?.share();
     if (port === undefined) return;
-    port.set("description", spec.description, "description");
+    PLAIN.write(port, spec);
     if (spec.enabled === true) port.for("enabled").remove("shutdown");
     else if (spec.enabled === false) port.for("enabled").share("shutdown", true);
     if (spec.mtu !== undefined) setMtu(root, port.for("mtu"), spec.mtu, spec.ipv6.length > 0);
@@ -70,8 +72,13 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
   },
   exclusive({ root, spec }, field) {
     const port = interfaceNamed(root, spec.name, "name")?.for(field);
-    // The VLANs of a trunk are one value, which the resource always replaces.
-    if (field === "ipv6") port?.at("ipv6/address").exclusive(["prefix-list", "link-local-address"]);
+    // The VLANs of a trunk are one value, which the service owns.
+    if (field === "ipv6" && port !== undefined) {
+      port.at("ipv6/address").exclusive(["prefix-list", "link-local-address"]);
+      const known = [...prefixesOf(port, field), ...spec.ipv6];
+      const others = port.entries("ipv6/address/prefix-list").filter(({ key }) => !known.includes(plainPrefix(key)));
+      warnOfUnreadAddresses(root, field, others);
+    }
     if (field !== "ipv4") return;
     port?.exclusive(["ip/address/secondary"]);
     if (spec.ipv4.length === 0) port?.remove("ip/address/primary");
@@ -93,7 +100,7 @@ function readInterface(root: ConfigNode, port: ConfigNode): Found<InterfaceSpec>
   const [mtu, ipv6Mtu] = ["ip/mtu", "ipv6/mtu"].map((path) => port.number(path) ?? linkMtu(root, port));
   const spec: InterfaceSpec = {
     name: nameOf(port),
-    description: port.value("description"),
+    ...PLAIN.read(port),
     enabled: !port.exists("shutdown"),
     mtu: mtu === ipv6Mtu || (ipv6.length === 0 && !port.exists("ipv6/mtu")) ? mtu : undefined,
     ipv4: prefixesOf(port, "ipv4"),

@@ -1,7 +1,10 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
 import type { VlanSpec } from "../../../kinds/network.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { native } from "../native.ts";
+
+const PLAIN = plainFields({ name: textLeaf("name") });
 
 export const vlanCapability: Capability<VlanSpec> = {
   read: ({ root }) =>
@@ -9,11 +12,11 @@ export const vlanCapability: Capability<VlanSpec> = {
       .entries("vlan/vlan-list")
       .map((vlan) =>
         /^\d+$/u.test(vlan.key)
-          ? { spec: { id: Number(vlan.key), name: vlan.value("name") }, nodes: [vlan] }
+          ? { spec: { id: Number(vlan.key), ...PLAIN.read(vlan) }, nodes: [vlan] }
           : { name: vlan.key, nodes: [vlan], reason: "it is a range of VLANs" },
       ),
   ensure(request) {
-    vlanEntry(request).create().set("name", request.spec.name, "name");
+    PLAIN.write(vlanEntry(request).create(), request.spec);
   },
   delete: (request) => [vlanEntry(request)],
   notes: { id: "needs VTP mode transparent or off" },

@@ -6,8 +6,10 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { native } from "../native.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { DIRECTIONS, type Direction, unreadTargets, warnOfOtherTargets } from "../../../mapping/route-targets.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 
 const LEGACY = "it is defined with `ip vrf`; convert it with `vrf upgrade-cli`";
+const PLAIN = plainFields({ description: textLeaf("description") });
 
 export const vrfCapability: Capability<VrfSpec> = {
   read: ({ root }) => [
@@ -20,7 +22,7 @@ export const vrfCapability: Capability<VrfSpec> = {
     const { root, spec, existing } = request;
     if (native(root).at("ip/vrf", spec.name).exists()) root.refuse("InvalidArgument", "name", LEGACY);
     const vrf = native(root).for("name").at("vrf/definition", spec.name).share();
-    vrf.set("description", spec.description, "description");
+    PLAIN.write(vrf, spec);
     if (spec.routeDistinguisher !== undefined)
       vrf.set("rd", vrf.spelled("rd", spec.routeDistinguisher, plainCommunity), "routeDistinguisher");
     for (const direction of DIRECTIONS) warnOfOtherTargets(request, direction, allTargets(vrf, direction));
@@ -49,7 +51,7 @@ function readVrf(vrf: ConfigNode): Found<VrfSpec> {
   const rd = vrf.value("rd");
   const spec = {
     name: vrf.key,
-    description: vrf.value("description"),
+    ...PLAIN.read(vrf),
     routeDistinguisher: rd === undefined ? undefined : plainCommunity(rd),
     importTarget: onlyTarget("import"),
     exportTarget: onlyTarget("export"),

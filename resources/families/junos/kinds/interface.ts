@@ -5,6 +5,7 @@ import { named } from "../../../kinds/kind.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { markPrimary, primaryFirst, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { INSTANCE, INTERFACE, VLAN, isVrf, requireVlans, routingInstance } from "../network.ts";
 import { type Read, described, inGroups, inheritedFrom, keysOf, plainPrefix, rangeOf, unitName } from "../reading.ts";
 import { interfaceStatus } from "../status.ts";
@@ -15,6 +16,7 @@ import { bundleOf } from "./lag.ts";
 const ETHERNET = /^(?:[fgx]e-|et-|mge-|ae|reth)/u;
 const IP_MTUS = ["family/inet/mtu", "family/inet6/mtu"];
 const PORT_STATEMENTS = ["disable", "mtu", "native-vlan-id"];
+const PLAIN = plainFields({ description: textLeaf("description") });
 const UNIT_STATEMENTS = [
   ...["disable", "vlan-id", "family/inet/address", "family/inet6/address", ...IP_MTUS],
   ...["vlan", "interface-mode", "port-mode"].map((each) => `${SWITCHING}/${each}`),
@@ -29,6 +31,8 @@ interface References {
   /** Units that a group puts into an instance. */
   readonly inherited: ReadonlySet<string>;
   readonly vlans: ReadonlyMap<string | undefined, ConfigNode>;
+  /** The name of a VLAN that lists the unit itself, besides the members of the unit. */
+  readonly listing: ReadonlyMap<string, string>;
 }
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
@@ -36,7 +40,15 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const inherited = inGroups(root, root.at("configuration/routing-instances"))
       .flatMap((each) => each.entries("instance"))
       .flatMap((instance) => keysOf(instance, "interface").map(unitName));
-    const references = { instances: instancesByUnit(root), inherited: new Set(inherited), vlans: vlansByUnit(root) };
+    const listing = new Map(
+      root.entries(VLAN).flatMap((vlan) => keysOf(vlan, "interface").map((name) => [unitName(name), vlan.key])),
+    );
+    const references = {
+      instances: instancesByUnit(root),
+      inherited: new Set(inherited),
+      vlans: vlansByUnit(root),
+      listing,
+    };
     return root.entries(INTERFACE).flatMap((port) => {
       const units = port.entries("unit").filter(({ key }) => /^[1-9]\d*$/u.test(key));
       return [readPort(root, port, references), ...units.map((unit) => readUnit(root, port, unit, references))];
@@ -118,7 +130,7 @@ function addressesOf(unit: ConfigNode, version: IpVersion): string[] {
 }
 
 /** Statements that give a unit addresses or VLANs in ways for which the kind has no field. */
-function unreadIn(unit: ConfigNode): Pick<Found, "unreadFields"> {
+function unreadIn(unit: ConfigNode, listingVlan?: string): Pick<Found, "unreadFields"> {
   const first = (...paths: readonly string[]): string | undefined => {
     const path = paths.find((each) => unit.exists(each) || unit.entries(each).length > 0);
     return path && `it has ${path.replaceAll("/", " ")}`;
@@ -127,11 +139,15 @@ function unreadIn(unit: ConfigNode): Pick<Found, "unreadFields"> {
     ipv4: first("family/inet/dhcp", "family/inet/unnumbered-address"),
     ipv6: first("family/inet6/dhcpv6-client", "family/inet6/unnumbered-address"),
     vlan: first("vlan-tags", "vlan-id-list", "vlan-id-range"),
-    switchport: first("family/bridge"),
+    switchport: listingVlan === undefined ? first("family/bridge") : `VLAN ${listingVlan} lists it as an interface`,
   });
 }
 
-function readPort(root: ConfigNode, port: ConfigNode, { instances, inherited }: References): Read<InterfaceSpec> {
+function readPort(
+  root: ConfigNode,
+  port: ConfigNode,
+  { instances, inherited, listing }: References,
+): Read<InterfaceSpec> {
   const unit = port.at("unit", 0);
   const member = instances.get(`${port.key}.0`);
   const vrf = member && isVrf(member.instance) ? member.instance.key : undefined;
@@ -159,7 +175,7 @@ function readPort(root: ConfigNode, port: ConfigNode, { instances, inherited }: 
       switchport,
     },
   );
-  return { ...found, ...unreadIn(unit) };
+  return { ...found, ...unreadIn(unit, listing.get(`${port.key}.0`)) };
 }
 
 function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, references: References): Read<InterfaceSpec> {
@@ -176,7 +192,7 @@ function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, referenc
     { subject: named(name), nodes, obstacle },
     {
       name,
-      description: unit.value("description"),
+      ...PLAIN.read(unit),
       enabled: !unit.exists("disable"),
       mtu: ipMtuOf(unit),
       ipv4: addressesOf(unit, "ipv4"),
@@ -222,7 +238,7 @@ function setPortMtu(port: ConfigNode, mtu: number, { root, spec, existing }: Req
 
 function setUnit(port: ConfigNode, unit: ConfigNode, request: Request): void {
   const { root, spec, existing } = request;
-  unit.set("description", spec.description, "description");
+  PLAIN.write(unit, spec);
   if (spec.enabled === true) unit.for("enabled").remove("disable");
   else if (spec.enabled === false) unit.for("enabled").share("disable", true);
   if (spec.mtu !== undefined) setUnitMtu(port, unit, spec.mtu, request);

@@ -2,6 +2,7 @@ import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../
 import { named } from "../../../kinds/kind.ts";
 import { type LagSpec, lagKind } from "../../../kinds/lag.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { numberLeaf, plainFields } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
 import { INTERFACE } from "../network.ts";
 import { choose, described, inheritedFrom, interfaceTemplates } from "../reading.ts";
@@ -11,6 +12,7 @@ const ON_SWITCHES = "ether-options/ieee-802.3ad/bundle";
 const ON_ROUTERS = "gigether-options/ieee-802.3ad/bundle";
 const OPTIONS = "aggregated-ether-options";
 const NAME = /^ae(\d+)$/u;
+const PLAIN = plainFields({ minLinks: numberLeaf(`${OPTIONS}/minimum-links`) });
 
 export const lagCapability: Capability<LagSpec> = {
   read({ root }) {
@@ -36,7 +38,7 @@ export const lagCapability: Capability<LagSpec> = {
             name,
             members: members.map(({ port }) => port.key),
             lacp: lag.exists(`${OPTIONS}/lacp`) ? mode : "off",
-            minLinks: lag.number(`${OPTIONS}/minimum-links`),
+            ...PLAIN.read(lag),
           },
         );
       });
@@ -52,7 +54,7 @@ export const lagCapability: Capability<LagSpec> = {
     if (spec.lacp === "off") for (const each of lacp.children()) each.remove();
     else if (spec.lacp !== undefined && (spec.lacp !== existing?.spec?.lacp || lacp.exists(spec.lacp)))
       choose(lacp, spec.lacp, ["active", "passive"], "lacp");
-    lag.set(`${OPTIONS}/minimum-links`, spec.minLinks, "minLinks");
+    PLAIN.write(lag, spec);
     for (const member of spec.members) addMember(root.for("members"), member, spec.name);
     for (const member of request.dropped("members")) removeMember(root.at(INTERFACE, member), spec.name);
   },

@@ -5,12 +5,14 @@ import { asPlain } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { DIRECTIONS } from "../../../mapping/route-targets.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { described, inheritedFrom, keysOf } from "../reading.ts";
 import { INSTANCE, isVrf, policyStatement } from "../network.ts";
 
 const VPN_FIELDS = ["routeDistinguisher", "importTarget", "exportTarget"] as const;
 const VRF_STATEMENTS = ["instance-type", "route-distinguisher", "vrf-target", "vrf-import", "vrf-export"];
 const REJECT = "tenure-reject";
+const PLAIN = plainFields({ description: textLeaf("description") });
 
 export const vrfCapability: Capability<VrfSpec> = {
   read: ({ root }) =>
@@ -23,7 +25,7 @@ export const vrfCapability: Capability<VrfSpec> = {
         { subject: named(vrf.key), nodes: [vrf], obstacle },
         {
           name: vrf.key,
-          description: vrf.value("description"),
+          ...PLAIN.read(vrf),
           routeDistinguisher: plainCommunity(vrf.value("route-distinguisher/rd-type")),
           importTarget: targetOf(vrf, "import"),
           exportTarget: targetOf(vrf, "export"),
@@ -45,7 +47,7 @@ export const vrfCapability: Capability<VrfSpec> = {
     );
     if (becomesVpn || type !== undefined || existing === undefined)
       vrf.share("instance-type", becomesVpn ? "vrf" : (type ?? "virtual-router"));
-    vrf.set("description", spec.description, "description");
+    PLAIN.write(vrf, spec);
     if (spec.routeDistinguisher !== undefined)
       shareCommunity(vrf.for("routeDistinguisher"), "route-distinguisher/rd-type", community(spec.routeDistinguisher));
     else if (

@@ -21,9 +21,10 @@ import { configSchema } from "../config.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { addressKey, flag, foundAs, helper, holds } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { keepsPrimary, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
+import { keepsPrimary, warnOfUnreadAddresses, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { trunkOf } from "../../../mapping/trunk-vlans.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { isEos, requireVrf, routingInstances } from "../network.ts";
 import { interfaceStatus } from "../status.ts";
 import { setSwitchport, switchedVlan, switchportOf } from "../switchport.ts";
@@ -34,6 +35,7 @@ const ADDRESS = "addresses/address";
 const ADDRESS_TYPE = "config/type|addr-type";
 const ROUTED = "ipv4/config/enabled";
 const TAGS = ["vlan/match/single-tagged/config/vlan-id", "vlan/config/vlan-id"] as const;
+const PLAIN = plainFields({ description: textLeaf("config/description") });
 
 /** A port (unit 0) or one of its subinterfaces. */
 interface Unit {
@@ -72,7 +74,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const { type, own, layer3 } = unit;
     helper(port, "config/type", type, !port.exists());
     if (index > 0) setTag(unit, request);
-    own.set("config/description", spec.description, "description");
+    PLAIN.write(own, spec);
     if (spec.enabled !== undefined) own.for("enabled").share("config/enabled", spec.enabled);
     if (spec.mtu !== undefined) setMtu(request, unit, spec.mtu);
     const obstacle = switchportObstacle(spec, request.existing?.spec);
@@ -93,7 +95,15 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const port = root.at(INTERFACES).at("interface", name);
     const { type, layer3 } = unitOf(port, index, name);
     if (field === "switchport.vlans") switchedVlan(port, type).exclusive(["trunk-vlans"]);
-    else layer3.exclusive([`${field}/${ADDRESS}`]);
+    else {
+      const listed = spec[field === "ipv4" ? field : "ipv6"].map((prefix) => splitPrefix(prefix).address);
+      layer3.exclusive([`${field}/${ADDRESS}`]);
+      warnOfUnreadAddresses(
+        root,
+        field,
+        withoutLength(layer3.at(field)).filter(({ key }) => !listed.includes(key)),
+      );
+    }
   },
   replaces: (_, present) => (trunkOf(present)?.vlans === "all" ? ["switchport.vlans"] : []),
   delete: ownedNodesOnly,
@@ -144,7 +154,7 @@ function readUnit(request: ReadRequest, unit: Unit, binding: Binding | undefined
   const switchport = binding === undefined ? activeSwitchport(request.root, unit) : undefined;
   const fields = {
     name,
-    description: own.value("config/description"),
+    ...PLAIN.read(own),
     enabled: flag(own.effective("config/enabled")),
     mtu: mtuOf(request, unit, switchport),
     ipv4: addressesOf(layer3, "ipv4"),
@@ -163,7 +173,13 @@ function readUnit(request: ReadRequest, unit: Unit, binding: Binding | undefined
   return { ...found, ...unread };
 }
 
+function withoutLength(ip: ConfigNode): ConfigNode[] {
+  return ip.entries(ADDRESS).filter((entry) => !entry.exists("config/prefix-length"));
+}
+
 function otherAddress(ip: ConfigNode): string | undefined {
+  const [entry] = withoutLength(ip);
+  if (entry !== undefined) return `its address ${entry.key} has no prefix length`;
   if (ip.value("config/dhcp-client") === "true") return "it gets an address from DHCP";
   return ip.value("unnumbered/config/enabled") === "true" ? "it is unnumbered" : undefined;
 }

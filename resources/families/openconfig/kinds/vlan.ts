@@ -1,22 +1,24 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
 import { type VlanSpec, vlanKind } from "../../../kinds/network.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { ownedEntry } from "../entries.ts";
 import { foundAs } from "../found.ts";
 import { defaultInstance, networkInstance } from "../network.ts";
 
 const OLD_VLANS = "openconfig-vlan:vlans";
+const PLAIN = plainFields({ name: textLeaf("config/name") });
 
 export const vlanCapability: Capability<VlanSpec> = {
   read(request) {
     const old = request.root.entries(`${OLD_VLANS}/vlan`);
     const others = defaultInstance(request).entries("vlans/vlan");
     return [...old, ...others.filter(({ key }) => old.every((each) => each.key !== key))].map((vlan) =>
-      foundAs(vlanKind, { name: vlan.key }, { id: Number(vlan.key), name: vlan.value("config/name") }, [vlan]),
+      foundAs(vlanKind, { name: vlan.key }, { id: Number(vlan.key), ...PLAIN.read(vlan) }, [vlan]),
     );
   },
   ensure(request) {
-    vlanEntry(request).set("config/name", request.spec.name, "name");
+    PLAIN.write(vlanEntry(request), request.spec);
   },
   delete: (request) => [vlanEntry(request)],
 };

@@ -7,12 +7,14 @@ import { bgpGlobal, bgpOf } from "../kinds/bgp.ts";
 import { sharedEntry } from "../entries.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { DIRECTIONS, type Direction, unreadTargets, warnOfOtherTargets } from "../../../mapping/route-targets.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { foundAs, helper, holds, valuesAt } from "../found.ts";
 import { INSTANCES, isEos, networkInstance, routingInstances } from "../network.ts";
 
 const RD = "config/route-distinguisher";
 const TARGETS = "inter-instance-policies/import-export-policy/config";
 const TARGET_NOTE = "needs import-export-policy, or on EOS a BGP process";
+const PLAIN = plainFields({ description: textLeaf("config/description") });
 
 export const vrfCapability: Capability<VrfSpec> = {
   read: (request) =>
@@ -20,7 +22,7 @@ export const vrfCapability: Capability<VrfSpec> = {
       if (name === undefined) return [];
       const fields = {
         name,
-        description: instance.value("config/description"),
+        ...PLAIN.read(instance),
         routeDistinguisher: instance.value(RD),
         importTarget: common(targetsOf(request, instance, "import")),
         exportTarget: common(targetsOf(request, instance, "export")),
@@ -34,7 +36,7 @@ export const vrfCapability: Capability<VrfSpec> = {
     helper(vrf, "config/type", "L3VRF", existing === undefined);
     for (const version of IP_VERSIONS)
       helper(vrf, "config/enabled-address-families", version.toUpperCase(), existing === undefined);
-    vrf.set("config/description", spec.description, "description");
+    PLAIN.write(vrf, spec);
     if (spec.routeDistinguisher !== undefined)
       vrf.set(RD, vrf.spelled(RD, spec.routeDistinguisher, plainCommunity), "routeDistinguisher");
     const isInBgp = !vrf.supports(TARGETS) && isEos(root);

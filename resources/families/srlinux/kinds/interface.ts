@@ -4,6 +4,7 @@ import { type InterfaceSpec, ianaTypeOf, isRouted, splitName, tagOf } from "../.
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { markPrimary, primaryFirst, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
 import { PortMtu } from "../mtu.ts";
 import { INTERFACE, Instances, TAG, joinBridge, joinVrf, vrfOf } from "../network.ts";
@@ -22,6 +23,8 @@ import {
 import { adminState, isEnabled } from "../values.ts";
 import { MEMBER_OF } from "./lag.ts";
 
+const PLAIN = plainFields({ description: textLeaf("description") });
+
 export const interfaceCapability: Capability<InterfaceSpec> = {
   read({ root }) {
     const instances = new Instances(root);
@@ -33,7 +36,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const port = root.for("name").at(INTERFACE, name).share();
     const subinterface = port.at("subinterface", unit);
     const own = unit === 0 ? port : subinterface.share();
-    own.set("description", spec.description, "description");
+    PLAIN.write(own, spec);
     if (spec.enabled !== undefined) own.for("enabled").share("admin-state", adminState(spec.enabled));
     if (unit === 0 && name.startsWith("ethernet-"))
       port.set("ethernet/port-speed", configSchema.parse(providerConfig).portSpeed);
@@ -115,7 +118,7 @@ function fromDhcp(subinterface: ConfigNode): Record<IpVersion, string | undefine
 }
 
 function basics(node: ConfigNode): Pick<InterfaceSpec, "description" | "enabled"> {
-  return { description: node.value("description"), enabled: isEnabled(node) };
+  return { ...PLAIN.read(node), enabled: isEnabled(node) };
 }
 
 /** Addresses have no effect outside a network instance, or while their IP version is disabled. */

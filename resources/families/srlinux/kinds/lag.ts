@@ -1,11 +1,13 @@
 import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
 import type { LagSpec } from "../../../kinds/lag.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { numberLeaf, plainFields } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
 import { INTERFACE } from "../network.ts";
 
 export const MEMBER_OF = "ethernet/aggregate-id";
 const LAG_NAME = /^lag\d+$/u;
+const PLAIN = plainFields({ minLinks: numberLeaf("min-links") });
 
 export const lagCapability: Capability<LagSpec> = {
   read({ root }) {
@@ -20,7 +22,7 @@ export const lagCapability: Capability<LagSpec> = {
       if (own.length === 0) return lag.exists() ? [{ name, nodes, reason: "it has no members" }] : [];
       return [
         {
-          spec: { name, members: own.map(({ key }) => key), lacp: lacpOf(lag), minLinks: lag.number("min-links") },
+          spec: { name, members: own.map(({ key }) => key), lacp: lacpOf(lag), ...PLAIN.read(lag) },
           nodes,
         },
       ];
@@ -30,7 +32,7 @@ export const lagCapability: Capability<LagSpec> = {
     if (!LAG_NAME.test(spec.name)) root.refuse("InvalidArgument", "name", "expected a name such as lag1");
     const lag = root.for("name").at(INTERFACE, spec.name).share().at("lag");
     if (existing === undefined || lag.exists()) lag.create();
-    lag.set("min-links", spec.minLinks, "minLinks");
+    PLAIN.write(lag, spec);
     lag.set("member-speed", configSchema.parse(providerConfig).portSpeed);
     if (spec.lacp !== undefined) setLacp(lag.for("lacp"), spec.lacp);
     for (const name of spec.members) {

@@ -1,7 +1,10 @@
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import type { VrfSpec } from "../../../kinds/network.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { INSTANCE, isBridge } from "../network.ts";
+
+const PLAIN = plainFields({ description: textLeaf("description") });
 
 function vpnOf(vrf: ConfigNode): ConfigNode {
   return vrf.at("protocols/bgp-vpn/bgp-instance", vrf.entries("protocols/bgp-vpn/bgp-instance")[0]?.key ?? 1);
@@ -18,7 +21,7 @@ export const vrfCapability: Capability<VrfSpec> = {
           /^(?:target:)?([\d.]+:\d+)$/u.exec(vpn.value(path) ?? "")?.[1];
         const spec = {
           name: vrf.key,
-          description: vrf.value("description"),
+          ...PLAIN.read(vrf),
           routeDistinguisher: pair("route-distinguisher/rd"),
           importTarget: pair("route-target/import-rt"),
           exportTarget: pair("route-target/export-rt"),
@@ -28,7 +31,7 @@ export const vrfCapability: Capability<VrfSpec> = {
   ensure({ root, spec }) {
     const vrf = root.for("name").at(INSTANCE, spec.name).share().share("type", "ip-vrf");
     if (isBridge(vrf)) root.refuse("InvalidArgument", "name", `${spec.name} is a MAC-VRF; choose another name`);
-    vrf.set("description", spec.description, "description");
+    PLAIN.write(vrf, spec);
     const vpn = (field: string): ConfigNode => vpnOf(vrf.for(field));
     vpn("routeDistinguisher").set("route-distinguisher/rd", spec.routeDistinguisher);
     for (const direction of ["import", "export"] as const) {

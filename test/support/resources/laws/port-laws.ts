@@ -80,7 +80,7 @@ export function portLaws(set: FamilyCase): void {
       const all = { ipv4: [a, b], ipv6: ["2001:db8::1/64", "2001:db8:1::1/64"] };
       for (const index of [0, 1]) {
         const lab = await adopted(document(all, exclusive));
-        const rest = { ipv4: all.ipv4.toSpliced(index, 1), ipv6: all.ipv6.toSpliced(index, 1) };
+        const rest = { ipv4: [all.ipv4[index]], ipv6: [all.ipv6[index]] };
         await put(lab, document(rest, exclusive));
         expect(read(lab)).toMatchObject(rest);
       }
@@ -91,7 +91,7 @@ export function portLaws(set: FamilyCase): void {
       const before = lab.text();
       await put(lab, document({ ipv4: [c] }, false));
       const hasPrimary = family !== "ietf" && (family !== "openconfig" || lab.text().includes("SECONDARY"));
-      expect(hasPrimary ? read(lab)?.ipv4 : read(lab)?.ipv4.toSorted().toReversed()).toEqual([a, c]);
+      expect(hasPrimary ? read(lab)?.ipv4 : read(lab)?.ipv4.sort().reverse()).toEqual([a, c]);
       lab.remove("port");
       expect(lab.text()).toBe(before);
     });
@@ -163,7 +163,7 @@ export function portLaws(set: FamilyCase): void {
 
     test.each(MODES)("deleting the last VLAN does not open a trunk unannounced (exclusive: %s)", async (exclusive) => {
       const lab = await adopted(trunk([10], exclusive));
-      const open = trunk(undefined, exclusive === true ? false : exclusive);
+      const open = trunk(undefined, exclusive);
       if (exclusive !== undefined || family === "srlinux") expect(await refusal(lab, open)).toContain("all VLANs");
       else expect([await put(lab, open), vlansOf(lab)]).toEqual([expect.stringContaining("all VLANs"), "all"]);
     });
@@ -250,6 +250,12 @@ export function portLaws(set: FamilyCase): void {
         expect(await refusal(lab, document({}))).toContain("secondary address 10.6.0.1");
       });
 
+      test("exclusive names an address that it deletes although the kind cannot list it", async () => {
+        const lab = await imported();
+        await lab.configure({ [`${native}/ipv6/address/prefix-list[prefix='2001:DB8:5::/64']/eui-64`]: undefined });
+        expect(await put(lab, document({ ipv6: ["2001:db8::1/64"] }, true))).toContain("also deletes 2001:DB8:5::/64");
+      });
+
       test("an address from DHCP and several route targets are not read as none", async () => {
         const lab = await imported(resource("VRF", "red", { name: "red", importTarget: "1:1" }));
         await lab.configure({ [`${native}/ip/address/dhcp`]: undefined });
@@ -301,6 +307,13 @@ export function portLaws(set: FamilyCase): void {
         });
         expect((await put(lab, change())).includes(`protocols lldp interface ${p1}.0`)).toBe(losesUnit);
         expect(lab.text()).toContain(`rstp interface ${p2}\n`);
+      });
+
+      test("case 348: a port that a VLAN lists is not read as being without it", async () => {
+        const lab = await imported(trunk([10]));
+        await lab.configure({ [`/configuration/vlans/vlan[name='vlan20']/interface[name='${p1}.0']`]: undefined });
+        const [found] = lab.read("Interface").found.values();
+        expect(found?.unreadFields).toEqual({ switchport: "VLAN vlan20 lists it as an interface" });
       });
 
       test("an adopted VLAN is not replaced by one of another name", async () => {
