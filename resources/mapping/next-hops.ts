@@ -58,13 +58,13 @@ export function editHops(request: Request, { now, before, discard }: Hops): HopE
   const replaced = leaving.map(({ node }) => node);
   return {
     wanted: [
+      ...unlisted
+        .filter(({ hop }) => stays(request, hop))
+        .map((each) => ({ ...each, was: each.node, isListed: false })),
       ...listed.map((hop) => {
         const node = nodeIn(now, hop);
         return { hop, node, was: nodeIn(before, hop) ?? node ?? replaced.shift(), isListed: true };
       }),
-      ...unlisted
-        .filter(({ hop }) => stays(request, hop))
-        .map((each) => ({ ...each, was: each.node, isListed: false })),
     ],
     unwanted: addsHops(request) ? [] : unlisted,
     ...{ before, leaving },

@@ -13,6 +13,7 @@ const TARGET = [
   ["address", "next-hop-address"],
   ["interface", "outgoing-interface"],
 ] as const;
+const FIELD_LEAFS = ["next-hop-address", "outgoing-interface", "preference", "special-next-hop", "next-hop-list"];
 
 export const routeCapability: Capability<RouteSpec> = {
   read: ({ root }) =>
@@ -81,7 +82,8 @@ function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): vo
     if (isListed && hop.interface !== undefined) requireInterface(root.for("nextHops"), hop.interface);
     entry.set("preference", spec.preference, "preference");
     if ((spec.preference ?? previous?.preference) === undefined) inheritLeaf(entry, "preference", wanted, edit);
-    inheritLeaf(entry, "tag", wanted, edit);
+    if (!entry.exists()) inheritLeaf(entry, "tag", wanted, edit);
+    for (const setting of entry.children()) if (!FIELD_LEAFS.includes(setting.name)) setting.disown();
     return entry.text;
   });
   for (const { node } of edit.unwanted) if (node.keys.length > 0 && !stated.includes(node.text)) node.remove();

@@ -101,7 +101,7 @@ function setArea(root: ConfigNode, ospf: Process, port: ConfigNode, id: string):
   if (isThere && !membership.exists()) return;
   const spellings = isThere ? [present] : allInterfaces(root).map((each) => areaOf(root, ospf, each));
   const area = spellings.find((each) => areaId(each ?? "") === id) ?? Number.parseInt(addressBits(id), 2);
-  membership.create().at("secondaries").disown();
+  for (const setting of membership.create().children()) if (setting.name !== "area") setting.disown();
   if (!isThere)
     for (const other of settingsOf(port).entries("process-id")) if (other.key !== membership.key) other.remove();
   if (!membership.supports("area/area-id")) {
@@ -109,12 +109,14 @@ function setArea(root: ConfigNode, ospf: Process, port: ConfigNode, id: string):
     return;
   }
   const [earlier] = membership.entries("area");
-  membership.at("area", area).succeeds(earlier).create().at("secondaries").disown();
-  if (!isThere) earlier?.remove();
+  membership.at("area", area).succeeds(earlier).create();
+  for (const entry of membership.entries("area"))
+    if (!isThere) entry.remove();
+    else for (const setting of entry.text === earlier?.text ? entry.children() : [entry]) setting.disown();
 }
 
 /** Takes the interfaces that left the document out of the process, with their settings and their emptied areas. */
-function removeInterfaces({ root, spec, dropped, present }: ResourceRequest<OspfSpec>, ospf: Process): void {
+function removeInterfaces({ root, spec, dropped, previous, present }: ResourceRequest<OspfSpec>, ospf: Process): void {
   const { process, statements } = ospf;
   const listed = new Set(spec.areas.flatMap(({ interfaces }) => interfaces.map(({ name }) => withoutUnitZero(name))));
   const names = new Set(
@@ -129,7 +131,11 @@ function removeInterfaces({ root, spec, dropped, present }: ResourceRequest<Ospf
   ];
   for (const area of process.entries("area")) {
     const isArea = ({ id }: { readonly id: string }): boolean => id === areaId(area.key);
-    if (areas.some(isArea) && !inUse.some(isArea)) area.drop();
+    const isEmptied = [
+      ...(previous?.areas ?? []),
+      ...areas.filter((each) => each.interfaces.some(({ name }) => names.has(name))),
+    ].some(isArea);
+    if (isEmptied && !inUse.some(isArea)) area.drop();
   }
   if (names.size === 0) return;
   const ports = allInterfaces(root).filter((port) => vrfOf(port) === spec.vrf);

@@ -126,16 +126,20 @@ function setHost(
     previous,
     present: object,
   } = request;
-  const hadPort = previous?.servers.some((each) => each.address === address && each.port !== undefined) === true;
-  const port = server.port ?? (hadPort ? SYSLOG_PORT : undefined);
+  const earlierPort = previous?.servers.find((each) => each.address === address)?.port;
+  const port = server.port ?? (earlierPort === undefined ? undefined : SYSLOG_PORT);
   const hosts = udpHosts(logging).filter((host) => host.address === address && host.vrf === vrf);
   const present = hosts.find(({ ports }) => port === undefined || ports.includes(port));
   if (present !== undefined) {
     present.entry.create();
     for (const { entry } of hosts) entry.item();
-    for (const each of present.entry.at("transport").children())
-      if (each.name === "udp" && port !== undefined) keep(each);
-      else each.disown();
+    const transport = present.entry.at("transport");
+    for (const other of transport.children()) if (other.name !== "udp") other.disown();
+    for (const each of transport.at("udp").children()) {
+      const number = each.name === "default-port" ? SYSLOG_PORT : Number(each.key);
+      if (number === port) keep(each);
+      else if (number !== earlierPort) each.disown();
+    }
     if (hosts.flatMap(({ ports }) => ports).length > 1) logging.deviates("servers.port");
     return;
   }

@@ -4,7 +4,7 @@ import { waitingConditions } from "../../../../services/resources/conditions.ts"
 import type { FamilyCase } from "../family-suite.ts";
 import { ResourceLab, resource } from "../lab.ts";
 import { compileSet } from "../module-set.ts";
-import { type FamilyName, NAMING } from "../samples.ts";
+import { type FamilyName, NAMING, policyService } from "../samples.ts";
 
 type Spec = Readonly<Record<string, unknown>>;
 /** The end of the path of an item's entry, and a setting in it for which the kind has no field. */
@@ -89,6 +89,8 @@ export function systemLaws(set: FamilyCase): void {
       await base.put(
         [1, 2, 3, 4].map((n) => resource("Interface", `p${n}`, { name: port(n), ipv4: [`10.${n}.0.1/24`] })),
       );
+      // It also defines the role admin.
+      if (family === "srlinux") await base.put(policyService(family));
       base.forgetServices();
     });
 
@@ -300,6 +302,22 @@ export function systemLaws(set: FamilyCase): void {
       const lab = await adopted("OSPF", both, [/GigabitEthernet\[name='2'\]$/u, timer, 3]);
       expect(await put(lab, "OSPF", ospf(["0.0.0.0", 1]))).toContain("hello-interval 3");
       expect(lab.text()).toBe((await imported("OSPF", ospf(["0.0.0.0", 1]))).text());
+    });
+
+    test("an area's settings go with its last interface, if a document listed it", async () => {
+      const stub = network("", "").replace(/network.*/u, `area[${isOld ? "id" : "area-id"}='5']/stub`);
+      const lab = base.fork();
+      await lab.configure({
+        [network("10.1.0.1", "0.0.0.0")]: 0,
+        [network("10.2.0.1", "0.0.0.0")]: 5,
+        [stub]: undefined,
+      });
+      const unlisted = lab.fork();
+      await put(unlisted, "OSPF", ospf(["0.0.0.0", 1, 2]));
+      expect(unlisted.text()).toContain("stub");
+      await put(lab, "OSPF", ospf(["0.0.0.0", 1], ["0.0.0.5", 2]));
+      expect(await put(lab, "OSPF", ospf(["0.0.0.0", 1]))).toContain("stub");
+      expect(lab.text()).not.toMatch(/stub|area 5/u);
     });
 
     test("a tag moves to a next hop with an interface", async () => {
