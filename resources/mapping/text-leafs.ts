@@ -36,7 +36,7 @@ export function textLeafs<Spec extends object>(
       return given.length === 0 ? [] : [checked(kind, Object.fromEntries(given) as Spec, nodes)];
     },
     ensure({ root, spec }) {
-      fields.write(root, spec as Readonly<Record<string, string>>);
+      fields.write(root, spec);
     },
     delete: ownedNodesOnly,
   };

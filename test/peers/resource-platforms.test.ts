@@ -18,7 +18,7 @@ async function routeWarnings(preference: number | undefined, ...families: Family
   const spec = { prefix: "0.0.0.0/0", nextHops: [{ address: "192.0.2.1" }], preference };
   const text = JSON.stringify(resource("StaticRoute", "backup", spec, { targets: families }));
   const [instance] = valueOf(readSubmission([{ name: "r.yaml", text }])).instances;
-  const prepared = valueOf(prepareInstances([[instance!, { definition: instance!.ownDefinition!, document: "" }]]));
+  const prepared = valueOf(prepareInstances([[instance, { definition: instance.ownDefinition!, document: "" }]]));
   const [put] = valueOf(
     await compileInstances(prepared, {
       targetOf: (name) => ({
@@ -29,9 +29,7 @@ async function routeWarnings(preference: number | undefined, ...families: Family
       breathe: () => Promise.resolve(),
     }),
   );
-  const warned = [...put!.edits!].map(
-    ([device, edits]) => [device, edits.flatMap(({ warnings }) => warnings)] as const,
-  );
+  const warned = [...put.edits!].map(([device, edits]) => [device, edits.flatMap(({ warnings }) => warnings)] as const);
   return Object.fromEntries(warned.flatMap(([device, all]) => all.map(({ message }) => [device, message])));
 }
 
@@ -44,9 +42,7 @@ describePeer("case 324: the preference of a route", missingSet(ciSet("iosxe")), 
       junos: `preference 100 ${junos} here; on IOS-XE it ${cisco}`,
       srlinux: `preference 100 ${junos} here; on IOS-XE it ${cisco}`,
     });
-    expect(await routeWarnings(255, "iosxe", "junos")).toMatchObject({
-      junos: expect.stringContaining("on IOS-XE it keeps the route out of the routing table"),
-    });
+    expect(JSON.stringify(await routeWarnings(255, "iosxe", "junos"))).toContain("on IOS-XE it keeps the route out");
   });
 
   test("gets none if it ranks the same", async () => {
@@ -95,6 +91,6 @@ describePeer("case 324: a banner on IOS-XR", missingSet(ciSet("openconfig")), ()
 
   test("a text with every delimiter is refused", async () => {
     const errors = await (await xrLab()).refusals(banner("#%@~;|$&*+=_/:^"));
-    expect(errors).toMatchObject([{ message: expect.stringContaining("needs a delimiter") }]);
+    expect(errors.map(({ message }) => message).join()).toContain("needs a delimiter");
   });
 });

@@ -41,7 +41,7 @@ const sshKey = (end: string): string => `ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAACQD
 
 export function systemLaws(set: FamilyCase): void {
   const { family, lacks = [] } = set;
-  const has = (name: string): boolean => !lacks.includes(name) && !lacks.includes(name.split(".")[0]!);
+  const has = (name: string): boolean => !lacks.includes(name) && !lacks.includes(name.split(".")[0]);
   const port = (number: number): string => `${NAMING[family].port}${number}`;
   const ospf = (...areas: (readonly [id: string, ...ports: number[]])[]): Spec => ({
     routerId: "10.0.0.1",
@@ -114,11 +114,11 @@ export function systemLaws(set: FamilyCase): void {
         communities: items.map((n) => ({ name: `c${n}`, secret: { secretRef: `env:C${n}` } })),
       }),
       "LLDP.disabledInterfaces": (...items) => ({ enabled: true, disabledInterfaces: items.map(port) }),
-      ...(family !== "openconfig" && { "User.sshKeys": (...items) => user(...items.map((n) => `${" CDE"[n]!}g`)) }),
+      ...(family !== "openconfig" && { "User.sshKeys": (...items) => user(...items.map((n) => `${" CDE"[n]}g`)) }),
     };
 
     test.each(Object.keys(lists).filter(has))("case 345: %s loses, gains and replaces items", async (field) => {
-      const [kind = "", specOf] = [field.split(".")[0], lists[field]!];
+      const [kind, specOf] = [field.split(".")[0], lists[field]];
       const expectItems = async (lab: ResourceLab, ...items: number[]): Promise<void> => {
         const wanted = read(await imported(kind, specOf(...items)), kind);
         expect(JSON.stringify(read(lab, kind), sorted)).toBe(JSON.stringify(wanted, sorted));
@@ -181,7 +181,7 @@ export function systemLaws(set: FamilyCase): void {
     const setting = SETTINGS.ospf[family];
     if (has("OSPF") && setting !== undefined)
       test("case 346: an OSPF interface takes its settings to another area, and leaves whole", async () => {
-        const name = setting[1].split("/")[0]!;
+        const name = setting[1].split("/")[0];
         const lab = await adopted("OSPF", ospf(["0.0.0.0", 1, 2]), setting);
         expect(await put(lab, "OSPF", ospf(["0.0.0.0", 1], ["0.0.0.5", 2]))).toBe("");
         expect(lab.text()).toContain(name);
