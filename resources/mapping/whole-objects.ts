@@ -20,13 +20,6 @@ export function unknownSetting(node: ConfigNode, known: readonly string[], prefi
   return undefined;
 }
 
-/** Owns a list entry and its leafs as they are, so that the device's notation stays. */
-export function restate(node: ConfigNode): void {
-  if (node.keys.length > 0) node.create();
-  node.set("", node.value(""));
-  for (const child of node.children()) restate(child);
-}
-
 /** The object if the kind accepts the values that were read and there is no `problem`. */
 export function checked<Spec>(
   kind: Kind<Spec>,
