@@ -1,9 +1,10 @@
 /** What NTP, DNS and Syslog share. */
 import type { ResourceRequest } from "../../family.ts";
-import { ipVersionOf } from "../../kinds/fields.ts";
+import { IP_VERSIONS, ipVersionOf } from "../../kinds/fields.ts";
 import type { NtpSpec, SyslogSpec } from "../../kinds/system.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { sourceAddressOf } from "./native.ts";
+import { requireVrf } from "./network.ts";
 
 /** The default VRF, then the entries of the list `vrf`. */
 export function perVrf(parent: ConfigNode): { readonly vrf: string | undefined; readonly node: ConfigNode }[] {
@@ -12,6 +13,16 @@ export function perVrf(parent: ConfigNode): { readonly vrf: string | undefined; 
 
 export function inVrf(parent: ConfigNode, vrf: string | undefined): ConfigNode {
   return vrf === undefined ? parent : parent.at("vrf", vrf);
+}
+
+/** With the address families of these servers. A host name may resolve to either. */
+export function requireServerVrf(
+  root: ConfigNode,
+  vrf: string,
+  servers: readonly { readonly address: string }[],
+): ConfigNode {
+  const versions = servers.flatMap(({ address }) => (/^[\d.]+$|:/u.test(address) ? ipVersionOf(address) : IP_VERSIONS));
+  return requireVrf(root, vrf, [...new Set(versions)]);
 }
 
 /** The address of a source interface in the IP version of the servers, if it has one. */

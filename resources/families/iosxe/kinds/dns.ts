@@ -3,8 +3,7 @@ import { plainAddress } from "../../../kinds/notation.ts";
 import type { DnsSpec } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { native } from "../native.ts";
-import { requireVrf } from "../network.ts";
-import { perVrf, inVrf } from "../servers.ts";
+import { perVrf, inVrf, requireServerVrf } from "../servers.ts";
 
 const DOMAINS = "domain/list/domain-name";
 const DNS_LISTS = ["no-vrf-ordered", "no-vrf", "server-ip-list-ordered", "server-ip-list"];
@@ -38,7 +37,9 @@ export const dnsCapability: Capability<DnsSpec> = {
   ensure({ root, spec, exclusive, dropped }) {
     const ip = native(root).at("ip").for("servers");
     const parent =
-      spec.vrf === undefined ? ip.at("name-server") : ip.at("name-server/vrf", requireVrf(root, spec.vrf).key).share();
+      spec.vrf === undefined
+        ? ip.at("name-server")
+        : ip.at("name-server/vrf", requireServerVrf(root, spec.vrf, spec.servers).key).share();
     const present = dnsServers(parent);
     const list = dnsList(parent, spec);
     const single = parent.value("server-ip");

@@ -5,8 +5,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { unreadServer } from "../../../mapping/servers.ts";
 import { chooseInterface, chosenInterface, interfaceWith, native } from "../native.ts";
-import { requireVrf } from "../network.ts";
-import { inVrf, perVrf, sourceFor, warnOfOtherSource } from "../servers.ts";
+import { inVrf, perVrf, sourceFor, warnOfOtherSource, requireServerVrf } from "../servers.ts";
 
 const NTP_LISTS = ["server-list", "ip", "ipv6"];
 
@@ -32,7 +31,7 @@ export const ntpCapability: Capability<NtpSpec> = {
   ensure(request) {
     const { root, spec } = request;
     const all = native(root).for("servers").at("ntp/server");
-    const parent = spec.vrf === undefined ? all : all.at("vrf", requireVrf(root, spec.vrf).key);
+    const parent = spec.vrf === undefined ? all : all.at("vrf", requireServerVrf(root, spec.vrf, spec.servers).key);
     for (const { address, prefer } of spec.servers) {
       const present = ntpServers(parent).find(({ key }) => plainAddress(key) === address);
       (present ?? parent.at("server-list", address)).create().item().toggle("prefer", prefer, "servers");

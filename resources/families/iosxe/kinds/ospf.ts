@@ -21,7 +21,7 @@ export const ospfCapability: Capability<OspfSpec> = {
   read: ({ root }) => processesOf(root).map((process) => readProcess(root, process)),
   ensure(request) {
     const { root, spec } = request;
-    if (spec.vrf !== undefined) requireVrf(root, spec.vrf);
+    if (spec.vrf !== undefined) requireVrf(root, spec.vrf, ["ipv4"]);
     const process = processIn(root, spec.vrf);
     enableIpRouting(request);
     process.set("router-id", spec.routerId, "routerId");

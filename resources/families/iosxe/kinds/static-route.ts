@@ -88,7 +88,7 @@ function routeEntry(root: ConfigNode, { prefix, vrf }: RouteSpec): ConfigNode {
   const version = ipVersionOf(prefix);
   const { routes, list } = MODELS[version];
   const all = native(root).for("prefix").at(routes);
-  const table = vrf === undefined ? all : all.at("vrf", requireVrf(root, vrf).key).share();
+  const table = vrf === undefined ? all : all.at("vrf", requireVrf(root, vrf, [version]).key).share();
   if (version === "ipv6") return table.at(list, table.spelledKey(list, prefix.toUpperCase(), plainPrefix));
   const { address, length } = splitPrefix(prefix);
   return table.at(list, address, netmask(length));

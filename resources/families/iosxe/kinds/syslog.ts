@@ -6,8 +6,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { replacedServer } from "../../../mapping/log-severity.ts";
 import { unreadServer } from "../../../mapping/servers.ts";
 import { interfaceWith, native } from "../native.ts";
-import { requireVrf } from "../network.ts";
-import { sourceFor, warnOfOtherSource } from "../servers.ts";
+import { sourceFor, warnOfOtherSource, requireServerVrf } from "../servers.ts";
 import { keep } from "../values.ts";
 
 /** In the order of their numbers. */
@@ -48,7 +47,7 @@ export const syslogCapability: Capability<SyslogSpec> = {
   ensure(request) {
     const { root, spec } = request;
     const logging = native(root).at("logging");
-    if (spec.vrf !== undefined) requireVrf(root, spec.vrf);
+    if (spec.vrf !== undefined) requireServerVrf(root, spec.vrf, spec.servers);
     for (const server of spec.servers) setHost(logging.for("servers"), server, request);
     setSeverity(logging.for("severity"), request);
     if (spec.sourceAddress !== undefined) setSource(request, spec.sourceAddress);

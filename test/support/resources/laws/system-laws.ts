@@ -320,6 +320,18 @@ export function systemLaws(set: FamilyCase): void {
       expect(lab.text()).not.toMatch(/stub|area 5/u);
     });
 
+    test("case 333: IPv4 routes and servers do not depend on the IPv6 family of their VRF", async () => {
+      const lab = await imported("VRF", { name: "red" });
+      await lab.put([
+        resource("StaticRoute", "route", { ...route("10.1.0.2"), vrf: "red" }),
+        ...["NTP", "Syslog"].map((kind) =>
+          resource(kind, kind.toLowerCase(), { servers: at("192.0.2.1"), vrf: "red" }),
+        ),
+      ]);
+      const families = lab.desired.links.flatMap(({ path }) => /address-family\/(ipv\d)$/u.exec(path)?.[1] ?? []);
+      expect(families).toEqual(["ipv4", "ipv4", "ipv4"]);
+    });
+
     test("a tag moves to a next hop with an interface", async () => {
       const lab = await adopted("StaticRoute", route("10.1.0.2"), SETTINGS.hop.iosxe);
       const spec = { ...route(), nextHops: [{ address: "10.2.0.2", interface: port(2) }] };
