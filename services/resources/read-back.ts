@@ -135,7 +135,7 @@ function verdictOn(
 /** A field that left the document keeps a value that the service did not set, such as an existing secret or an inherited one. */
 function stayingFields({ resource: { rule, spec }, previous }: ResourceEdit, read: unknown): readonly ResourceNote[] {
   const defaults = previous === undefined ? undefined : KINDS.get(rule.kind)?.defaults?.(previous);
-  return Object.entries<unknown>(previous ?? {}).flatMap(([field, value]) => {
+  return Object.entries(previous ?? {}).flatMap(([field, value]: [string, unknown]) => {
     const isDefault = value === false ? field !== "enabled" : isSameSpec(value, valuesAt(defaults, field)[0]);
     const stays =
       value !== undefined && valuesAt(spec, field).length === 0 && isSameSpec(value, valuesAt(read, field)[0]);
