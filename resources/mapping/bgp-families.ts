@@ -76,8 +76,11 @@ export function processFamilies(
   const listed = spec.addressFamilies ?? active;
   const dropped = IP_VERSIONS.filter((each) => request.dropped("addressFamilies").includes(each));
   const deleted = dropped.filter((each) => !byDefault.includes(each));
-  for (const version of dropped.filter((each) => byDefault.includes(each)))
+  for (const version of dropped.filter((each) => byDefault.includes(each))) {
     root.deviates("addressFamilies", `${version} stays active, because the device activates it by default`);
+    if (spec.redistribute.length > 0) root.warn("redistribute", `redistribute no longer applies to ${version}`);
+    if ((spec.maximumPaths ?? 1) > 1) root.warn("maximumPaths", `maximumPaths no longer applies to ${version}`);
+  }
   // A setting is read only if all families have it, and a family may stay for the sake of a peer.
   const after = [...(present?.spec?.addressFamilies ?? []), ...byDefault];
   if (after.some((each) => !listed.includes(each)))

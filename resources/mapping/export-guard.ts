@@ -92,6 +92,6 @@ export function warnOfBypass(root: ConfigNode, peers: readonly string[]): void {
   if (peers.length > 0)
     root.warn(
       "redistribute",
-      `it has no effect on ${peers.slice(0, 3).join(", ")}${more}; there, only the export policy decides`,
+      `redistribute has no effect on ${peers.slice(0, 3).join(", ")}${more}; there, only the export policy decides`,
     );
 }

@@ -149,6 +149,8 @@ function setFamilies(levels: Levels, { spec: { addressFamilies }, existing }: Re
     const [unicast, any] = [family.at("unicast"), family.at("any")];
     if (addressFamilies.includes(version)) (any.exists() && !unicast.exists() ? any : unicast).create();
     else for (const each of [unicast, any]) if (each.exists()) each.remove();
+    if (!addressFamilies.includes(version) && any.exists())
+      peer.warn("addressFamilies", `deletes family ${INET[version]} any, which includes multicast`);
   }
 }
 

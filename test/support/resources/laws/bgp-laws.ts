@@ -179,6 +179,15 @@ export function bgpLaws(set: FamilyCase): void {
       expect(read(other, "BGP")).toMatchObject({ redistribute: ["static"], addressFamilies: ["ipv4"] });
     });
 
+    if (family === "iosxe" || title.startsWith("eos"))
+      test("the plan says that a family which is active by default stays", async () => {
+        const lab = await imported(bgp({ redistribute: ["static"] }));
+        await adopt(lab, bgp({ redistribute: ["static"] }));
+        const warnings = await put(lab, bgp({ redistribute: ["static"], addressFamilies: ["ipv6"] }));
+        expect(warnings).toMatch(/ipv4 stays active.*\n.*redistribute no longer applies to ipv4/u);
+        expect(lab.text().match(/redistribute\S* static|table-connection STATIC/gu)).toHaveLength(1);
+      });
+
     test("a created process changes its AS number together with its peers", async () => {
       const [lab, fresh] = [await imported(), await imported()];
       await put(lab, bgp(), session());
