@@ -9,7 +9,7 @@ import { Tally } from "./tally.ts";
 const RUNS = Number(process.env["TENURE_EDIT_RUNS"] ?? runCount(0, 10));
 
 export function editSuite(set: FamilyCase): void {
-  describe.runIf(RUNS > 0)("edits", () => {
+  describe("edits", () => {
     const total = new Tally();
     let edits: SampleEdits;
     beforeAll(async () => {

@@ -55,7 +55,9 @@ export class SampleEdits {
     const random = new Random(digest.readUInt32BE());
     const extra = random.below(4);
     await tally.guard(() => this.#adopted(kind, random, tally, isBrief));
-    if (!isBrief || extra === 0) await tally.guard(() => this.#created(kind, random, tally));
+    // Junos cannot rename an adopted VLAN, which has no other field.
+    const hasNoEdit = tally.counts.exact + tally.counts.warned < 2;
+    if (!isBrief || extra === 0 || hasNoEdit) await tally.guard(() => this.#created(kind, random, tally));
     if (!isBrief || extra === 1) await this.#exclusive(kind, random, tally);
   }
 

@@ -35,14 +35,13 @@ export function namesOn(lab: ResourceLab, spec: Spec): Names {
       .map(({ name }) => String(name))
       .slice(0, ENOUGH);
   const interfaces = specs<InterfaceSpec>("Interface");
-  const bundled = new Set(specs("LAG").flatMap(({ name, members }) => [name, members].flat()));
+  const bundled = specs("LAG").flatMap(({ name, members }) => [name, members].flat());
+  const taken = new Set([...bundled, ...interfaces.flatMap(({ name }) => /^(.+)\.\d+$/u.exec(name)?.[1] ?? [])]);
   const routed = interfaces.filter(({ ipv4, vrf }) => ipv4.length > 0 && vrf === spec["vrf"]).slice(0, ENOUGH);
   return {
     routed: routed.map(({ name }) => name),
     unused: interfaces
-      .filter(
-        ({ name, ipv4, ipv6, switchport }) => !bundled.has(name) && ipv4.length + ipv6.length === 0 && !switchport,
-      )
+      .filter(({ name, ipv4, ipv6, switchport }) => !taken.has(name) && ipv4.length + ipv6.length === 0 && !switchport)
       .map(({ name }) => name)
       .slice(0, ENOUGH),
     addresses: routed.map(({ ipv4 }) => ipv4[0]!.split("/")[0]!),

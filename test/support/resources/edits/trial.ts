@@ -120,7 +120,11 @@ export class Trial {
     this.#spec = spec;
     this.#checkReading(reads, previous, before);
     const changes = changesOf(before, this.lab);
-    const lost = this.#lostSettings(before, changes).filter((path) => !isNamed(path, warnings));
+    // The plan explains these: the other case of a choice.
+    const ended = after.explanations.flatMap((each) => (each.kind === "case-ended" ? each.path : []));
+    const lost = this.#lostSettings(before, changes).filter(
+      (path) => !isNamed(path, warnings) && !ended.some((root) => isAtOrBelow(path, root)),
+    );
     this.require(lost.length === 0, "a lost setting is named in a warning", before, lost);
     if (isOneItem) this.#checkOtherEntries(before, changes);
     if (warnings.length === 0 && !(exclusive === true && this.kind === "User"))
