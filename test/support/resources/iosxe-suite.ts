@@ -199,6 +199,13 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     expect(lab.text()).toBe("");
   });
 
+  test("a secret replaces a user's password, with a warning", async () => {
+    await given({ "/native/username[name='noc']/password/encryption": "7" });
+    await lab.put([resource("User", "user", { name: "noc", passwordHash: { secretRef: "env:NEW" } })]);
+    expect(lab.text()).not.toContain("password");
+    expect(lab.warnings).toEqual(["User noc: deletes the user's password, which the secret replaces"]);
+  });
+
   test("a banner cannot have lines after a possible delimiter, unless the device has it already", async () => {
     for (const motd of ["Hello^C\nmore", "#Hello#\nmore", " xHellox\nmore", "^\nmore"])
       expect(await refusal("Banner", { motd })).toContain("run the next lines as commands");

@@ -37,6 +37,7 @@ export const userCapability: Capability<UserSpec> = {
     }
     user.set("secret/encryption", configSchema.parse(providerConfig).secretType, "passwordHash");
     // IOS refuses a user with both a password and a secret.
+    if (user.exists("password")) root.warn("passwordHash", "deletes the user's password, which the secret replaces");
     user.for("passwordHash").at("password").only();
   },
   exclusive({ root }) {
