@@ -53,7 +53,7 @@ export class SampleEdits {
   async run(kind: string, seed: string, tally: Tally, isBrief = false): Promise<void> {
     const digest = createHash("sha256").update(`${this.#set.title} ${kind} ${seed}`).digest();
     const random = new Random(digest.readUInt32BE());
-    const extra = random.below(4);
+    const extra = random.below(8);
     await tally.guard(() => this.#adopted(kind, random, tally, isBrief));
     // Junos cannot rename an adopted VLAN, which has no other field.
     const hasNoEdit = tally.counts.exact + tally.counts.warned < 2;
@@ -66,7 +66,12 @@ export class SampleEdits {
     const sample = this.#sample(kind, random);
     const shape = shapeOf(kind, namesOn(this.#full, sample), this.#set.lacks);
     const key = keyOf(kind, sample);
-    const { lab, settings } = this.#decorated(await this.#grown(kind, sample, shape, random), kind, key, random);
+    const { lab, settings } = this.#decorated(
+      isBrief ? this.#full : await this.#grown(kind, sample, shape, random),
+      kind,
+      key,
+      random,
+    );
     const { proved, skipped } = await lab.discover({ kinds: [kind] });
     const draft = proved.find((each) => keyOf(kind, specOf(each)) === key);
     const adopted = new Trial(lab, kind, this.#set, settings);
