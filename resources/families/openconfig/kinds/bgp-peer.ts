@@ -84,6 +84,14 @@ export const peerCapability: Capability<PeerSpec> = {
       if (policy !== undefined) setPolicy(session, versions, { direction, field, policy }, request);
       else if (existing === undefined) acceptEverything(session, versions, direction);
       else openAddedFamilies(session, versions, direction, request);
+      const isClosed = ({ policies, otherwise }: RouteFilter): boolean =>
+        policies.length === 0 && otherwise !== "accept";
+      const losesPolicy = existing !== undefined && policy === undefined && request.previous?.[field] !== undefined;
+      if (losesPolicy && versions.some((version) => isClosed(filterOf(session, version, direction))))
+        request.root.warn(
+          field,
+          `without an ${direction} policy this device may reject every route, where other families pass them all`,
+        );
     }
   },
   delete: (request) => [neighbor(request).peer],

@@ -94,7 +94,13 @@ export function policyLaws(set: FamilyCase): void {
           list([{ prefix: "1.0.0.0/8", le: 24 }, ...hosts(2, 3)]),
           policy([matchesList]),
         );
-        for (const entries of [[{ prefix: "1.0.0.0/8" }, ...hosts(2, 3)], hosts(2, 3), hosts(4), hosts(5, 6)]) {
+        for (const entries of [
+          [{ prefix: "1.0.0.0/8" }, ...hosts(2, 3)],
+          hosts(2, 3),
+          hosts(3),
+          hosts(5),
+          hosts(5, 6),
+        ]) {
           await lab.put([list(entries)]);
           expect(entriesOf(lab)).toEqual(new Set(entries));
           expect(lab.explanations.filter(({ kind }) => kind === "overrides" || kind === "kept")).toEqual([]);
@@ -157,7 +163,8 @@ export function policyLaws(set: FamilyCase): void {
       },
     );
 
-    if (family === "openconfig") openconfigLaws(() => new ResourceLab(schema));
+    // EOS 4.28 has no match-set-options.
+    if (family === "openconfig" && set.title !== "eos-4.28") openconfigLaws(() => new ResourceLab(schema));
   });
 }
 
@@ -189,7 +196,7 @@ function iosxeLaws(newLab: () => ResourceLab): void {
     const lab = newLab();
     await lab.put([list(hosts(1, 2, 3))]);
     const swapped = hosts(2, 1, 3).map((each, index) => ({ ...each, sequence: (index + 1) * 10 }));
-    expect(await lab.refusals([list(swapped)])).toMatchObject([{ message: expect.stringContaining("would equal") }]);
+    expect((await lab.refusals([list(swapped)]))[0]?.message).toContain("would equal");
     expect(signs(await operations(lab, list(hosts(3, 1, 2))))).toBe("+-");
     expect(lab.warnings).toEqual([expect.stringContaining("renumbered (30 to 5)")]);
   });
@@ -199,7 +206,7 @@ function iosxeLaws(newLab: () => ResourceLab): void {
     await lab.put([list(hosts(1, 2)), policy([matchesList])]);
     const renumbered = list(hosts(1, 2).map((each, index) => ({ ...each, sequence: index + 1 })));
     if (lab.text().includes("prefix-lists"))
-      expect(await lab.refusals([renumbered])).toMatchObject([{ message: expect.stringContaining("keep one number") }]);
+      expect((await lab.refusals([renumbered]))[0]?.message).toContain("keep one number");
     else {
       await lab.put([renumbered]);
       expect(lab.warnings.join()).toContain("matches every route meanwhile");

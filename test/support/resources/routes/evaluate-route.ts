@@ -7,7 +7,7 @@ import { evaluateOpenconfig } from "./openconfig.ts";
 import type { Evaluator, Outcome, Route, Session } from "./route.ts";
 import { evaluateSrlinux } from "./srlinux.ts";
 
-const EVALUATORS: Readonly<Record<string, Evaluator>> = {
+const EVALUATORS: Readonly<Partial<Record<string, Evaluator>>> = {
   iosxe: evaluateIosxe,
   junos: evaluateJunos,
   srlinux: evaluateSrlinux,

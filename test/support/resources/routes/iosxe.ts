@@ -56,7 +56,7 @@ export const evaluateIosxe: Evaluator = (root, session, route) => {
 };
 
 function byNumber(entries: readonly NativeNode[]): NativeNode[] {
-  return entries.toSorted((a, b) => Number(a.values.at(-1)) - Number(b.values.at(-1)));
+  return [...entries].sort((a, b) => Number(a.values.at(-1)) - Number(b.values.at(-1)));
 }
 
 function applyMap(

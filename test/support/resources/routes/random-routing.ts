@@ -96,15 +96,18 @@ export const firstRouting: fc.Arbitrary<Routing> = fc.record({
   peers: fc.tuple(...PEERS.map(peer)),
 });
 
+const replaced = <Item>(items: readonly Item[], index: number, item: Item): Item[] =>
+  items.map((each, at) => (at === index ? item : each));
+
 /** Changes one document. */
 export const routingEdit: fc.Arbitrary<(routing: Routing) => Routing> = fc.oneof(
   redistribute.map((sources) => (routing: Routing) => ({ ...routing, redistribute: sources })),
   fc.oneof(
     ...Object.entries(LISTS).map(([name, version], index) =>
       fc.tuple(list(name, version), fc.boolean()).map(([{ entries }, adds]) => (routing: Routing) => {
-        const all = [...entries, ...(adds ? routing.lists[index]!.entries : [])];
+        const all = [...entries, ...(adds ? routing.lists[index].entries : [])];
         const distinct = [...new Map(all.map((each) => [isDistinct(each), each])).values()];
-        return { ...routing, lists: routing.lists.with(index, { name, entries: distinct }) };
+        return { ...routing, lists: replaced(routing.lists, index, { name, entries: distinct }) };
       }),
     ),
   ),
@@ -112,13 +115,13 @@ export const routingEdit: fc.Arbitrary<(routing: Routing) => Routing> = fc.oneof
     ...Object.entries(POLICIES).map(([name, version], index) =>
       policy(name, version).map((next) => (routing: Routing) => ({
         ...routing,
-        policies: routing.policies.with(index, next),
+        policies: replaced(routing.policies, index, next),
       })),
     ),
   ),
   fc.oneof(
     ...PEERS.map((each, index) =>
-      peer(each).map((next) => (routing: Routing) => ({ ...routing, peers: routing.peers.with(index, next) })),
+      peer(each).map((next) => (routing: Routing) => ({ ...routing, peers: replaced(routing.peers, index, next) })),
     ),
   ),
 );

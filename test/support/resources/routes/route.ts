@@ -42,7 +42,7 @@ export function asNumbers(text: string | undefined): number[] {
 }
 
 export function asNumber(text: string | undefined): number {
-  const [number] = asNumbers(text);
+  const number = asNumbers(text).at(0);
   if (number === undefined) throw new Error("an AS number is missing");
   return number;
 }
