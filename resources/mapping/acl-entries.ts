@@ -14,8 +14,8 @@ export interface EntryPart {
   readonly fields: readonly (keyof AclEntry)[];
   /** Matches their paths below the entry, without keys. */
   readonly nodes: RegExp;
-  /** Returns a reason if the device cannot store the fields. */
-  write(node: ConfigNode, entry: AclEntry): string | void;
+  /** `refuse` takes the reason why the device cannot store the fields. */
+  write(node: ConfigNode, entry: AclEntry, refuse: (reason: string) => void): void;
 }
 
 /** A field that is one leaf. The last step of `path` may list alternatives. */
@@ -27,18 +27,23 @@ export function leafPart<Field extends keyof AclEntry>(
   return {
     fields: [field],
     nodes: new RegExp(`^${path.replace(/[^/]*$/u, "(?:$&)")}$`, "u"),
-    write(node, entry) {
+    write(node, entry, refuse) {
       const value = spell(entry[field], node);
-      if (value !== undefined && !node.supports(path)) return `the device's modules have no ${path} for ${field}`;
-      node.set(path, value);
-      return undefined;
+      if (value === undefined || node.supports(path)) node.set(path, value);
+      else refuse(`the device's modules have no ${path} for ${field}`);
     },
   };
 }
 
 /** For a model whose entries have no description. */
 export function noDescription(reason: string): EntryPart {
-  return { fields: ["description"], nodes: /^$/u, write: (_, { description }) => description && reason };
+  return {
+    fields: ["description"],
+    nodes: /^$/u,
+    write(_, { description }, refuse) {
+      if (description !== undefined) refuse(reason);
+    },
+  };
 }
 
 export interface AclFormat {
@@ -217,7 +222,7 @@ function becomesEmpty(stored: readonly AclEntry[], { places }: Numbering<AclEntr
   return stored.length > 0 && !stored.some(({ sequence = 0 }) => keys.has(sequence));
 }
 
-/** Writes the parts that changed, and restates the others as `from` spells them. */
+/** Writes the parts that changed, and restates the others as `from` spells them. Returns the first refusal. */
 function writeEntry(
   node: ConfigNode,
   entry: AclEntry,
@@ -235,7 +240,9 @@ function writeEntry(
       const part = parts.find(({ nodes }) => nodes.test(path));
       return part === undefined ? "carry" : changed.includes(part) ? "skip" : "own";
     });
-  return changed.map((part) => part.write(node, entry)).find((reason) => typeof reason === "string");
+  const reasons: string[] = [];
+  for (const part of changed) part.write(node, entry, (reason) => reasons.push(reason));
+  return reasons[0];
 }
 
 function copy(from: ConfigNode, to: ConfigNode, how: (path: string) => "own" | "carry" | "skip", prefix = ""): void {

@@ -33,6 +33,8 @@ export interface NumberLimits {
 }
 
 const STEP = 10;
+/** How many removed entries are searched for the earlier form of a new one. */
+const LOOKAHEAD = 20;
 const LABELS = new Set(["sequence", "name", "description"]);
 
 /** What an entry matches and does, as a string. Labels do not count, nor do fields that are undefined, false or empty. */
@@ -122,7 +124,7 @@ export function entryName({ name, sequence }: FilterEntry): string | undefined {
   return name ?? (sequence === undefined ? undefined : String(sequence));
 }
 
-/** Pairs entries by a given key, else by meaning, else by position where as many entries leave a gap as enter it. */
+/** Pairs entries by a given key, else by meaning, else within a gap: by position if as many leave as enter, or by similarity. */
 function matchEntries<Entry extends FilterEntry>(
   present: readonly Entry[],
   wanted: readonly Entry[],
@@ -152,13 +154,35 @@ function matchEntries<Entry extends FilterEntry>(
   for (const [oldTo, to] of [...common, [present.length, wanted.length] as const]) {
     const gone = range(oldFrom, oldTo).filter((old) => !paired.has(old));
     const added = range(from, to).filter((index) => pairs[index] === undefined && keys[index] === undefined);
-    if (gone.length === added.length) for (const index of added) pairs[index] = gone.shift();
+    const isOneForOne = gone.length === added.length;
+    for (const index of added) {
+      const skipped = isOneForOne
+        ? 0
+        : mostSimilar(
+            gone.slice(0, LOOKAHEAD).map((old) => present[old]),
+            wanted[index],
+          );
+      pairs[index] = gone.splice(0, skipped + 1).at(-1);
+    }
     [oldFrom, from] = [oldTo + 1, to + 1];
   }
   return wanted.map((entry, index) => {
     const old = pairs[index] ?? -1;
     return { entry, was: present[old], isSame: before[old] === after[index] };
   });
+}
+
+/** The index of the first entry that shares the most fields with `entry`, and more than half. Else -1. */
+function mostSimilar(entries: readonly (object | undefined)[], entry: object = {}): number {
+  const fields = fieldsOf(entry);
+  const shares = entries.map((each = {}) => {
+    const other = fieldsOf(each);
+    return (
+      [...fields].filter(([name, value]) => other.get(name) === value).length / Math.max(fields.size, other.size, 1)
+    );
+  });
+  const best = Math.max(0, ...shares);
+  return best > 0.5 ? shares.indexOf(best) : -1;
 }
 
 function range(from: number, to: number): number[] {

@@ -2,7 +2,8 @@
 import { compareText } from "../../model/compare-text.ts";
 import type { ExclusiveList } from "../../model/exclusive-list.ts";
 import { type Item, itemsEqual } from "../../model/item.ts";
-import { parentPathText } from "../../model/path.ts";
+import { isWithin, parentPathText } from "../../model/path.ts";
+import { KINDS } from "../../resources/families.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DeviceId } from "../desired-state.ts";
 import { enforcedLists } from "../exclusive/enforce-lists.ts";
@@ -102,12 +103,24 @@ export function effectOf(draft: DeviceDraft, changes: readonly DeviceChange[], a
       changes.some(({ requested, drops }) => requested.length + drops.length > 0),
     request: {
       asserted: parts.flatMap(({ requested, repaired }) => [...requested, ...repaired]),
-      clear: absentPaths(sent),
+      clear: [...absentPaths(sent), ...active.flatMap((change) => newFilterEntries(draft, change))],
       ...(only.length > 0 && { only }),
       ...(stated.length > 0 && { stated }),
       ...(standing.length > 0 && { standing }),
     },
   };
+}
+
+/** The device may have another entry under the same number, whose matches must not become part of the new one. */
+function newFilterEntries(draft: DeviceDraft, { edits }: DeviceChange): readonly string[] {
+  return edits.flatMap(({ resource, yields }) => {
+    if (KINDS.get(resource.rule.kind)?.isFilter !== true) return [];
+    const filters = new Set(yields.flatMap(({ text, scope }) => (scope === "subtree" ? text : [])));
+    const isNew = (path: string): boolean => !draft.base.items.has(path) && draft.item(path) !== undefined;
+    return yields.flatMap(({ text, schema }) =>
+      schema.kind === "list" && isNew(text) && isWithin(parentPathText(text), filters) ? text : [],
+    );
+  });
 }
 
 function pathsOf(yields: readonly Yield[]): readonly string[] {

@@ -177,3 +177,51 @@ test("cases 311, 333: entries of a list in use change, move and go without break
   expect(prefixes()).toEqual([]);
   await lab.tenure(0, "check");
 });
+
+const termXml = (name: string, from: string): string =>
+  `<term><name>${name}</name><from><protocol>tcp</protocol>${from}</from><then><accept/></then></term>`;
+const toPort = (name: string, port: string): string => termXml(name, `<destination-port>${port}</destination-port>`);
+const filterXml = (...terms: string[]): string =>
+  part("firewall", `<family><inet><filter><name>edge</name>${terms.join("")}</filter></inet></family>`);
+const aclSpec = (...ports: number[]): object => ({
+  name: "edge",
+  entries: ports.map((destinationPort) => ({ action: "permit", protocol: "tcp", destinationPort })),
+});
+
+test("cases 311, 351: removing one ACL entry is one operation, and one line of the document", async () => {
+  const ports = Array.from({ length: 20 }, (_, index) => 1000 + index);
+  const { lab, write } = await labWith("long", filterXml(...ports.map((port) => toPort(`t${port}`, String(port)))));
+  await write("ACL", aclSpec(...ports));
+  expect((await lab.put("--adopt")).operations).toBe(0);
+  await write("ACL", aclSpec(...ports.slice(1)));
+  const { operations, text } = await lab.put();
+  expect(operations).toBe(1);
+  expect(text).toMatch(/- +\{.*"destinationPort":1000.*entry 1\b[^]*- +term t1000/u);
+  expect(text).not.toContain("1001");
+});
+
+test.each([true, undefined])("case 335: an ACL entry added out of band, with exclusive %s", async (exclusive) => {
+  const { device, lab, write, found } = await labWith(`hand${exclusive}`, filterXml(toPort("10", "ssh")));
+  const terms = (): number[] => found(/<term>\s*<name>(\d+)/gu);
+  await write("ACL", aclSpec(22), { exclusive });
+  await lab.put("--adopt");
+  device.edit(configuration(filterXml(termXml("20", "<source-port>7</source-port>"), toPort("70", "23"))));
+  await write("ACL", aclSpec(22, 443), { exclusive });
+  const { text } = await lab.put("--repair");
+  expect(terms(), text).toEqual(exclusive ? [10, 20] : [10, 20, 70]);
+  // The new entry takes the number of one that desired state does not have, and must not inherit its match.
+  expect(device.configXml("running"), text).not.toContain("source-port");
+});
+
+test("an accepted change of one ACL entry outlives an edit of another", async () => {
+  const { device, lab, write, found } = await labWith("kept", filterXml(toPort("10", "22"), toPort("20", "23")));
+  await write("ACL", aclSpec(22, 23), { exclusive: true });
+  await lab.put("--adopt");
+  device.edit(configuration(filterXml(termXml("10", "<source-port>7</source-port>"), toPort("70", "70"))));
+  await lab.accept("kept", "incident");
+  await write("ACL", aclSpec(22, 24), { exclusive: true });
+  const { text } = await lab.put();
+  expect(found(/-port>(\d+)/gu), text).toEqual([22, 24, 7, 70]);
+  await lab.put("--repair");
+  expect(found(/-port>(\d+)/gu)).toEqual([22, 24]);
+});

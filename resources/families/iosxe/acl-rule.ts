@@ -130,13 +130,12 @@ export function ruleParts(type: AclType): EntryPart[] {
 const REMARK: EntryPart = {
   fields: ["description"],
   nodes: /^remark$/u,
-  write(rule, { description }) {
-    if (description === undefined) return undefined;
+  write(rule, { description }, refuse) {
+    if (description === undefined) return;
     if (!rule.supports("remark") || rule.at("remark").isInChoice)
-      return "the device's modules take a remark only as an entry of its own; omit description";
-    if (!rule.supports("remark", description)) return "a remark has at most 100 characters; shorten description";
-    rule.set("remark", description);
-    return undefined;
+      refuse("the device's modules take a remark only as an entry of its own; omit description");
+    else if (rule.supports("remark", description)) rule.set("remark", description);
+    else refuse("a remark has at most 100 characters; shorten description");
   },
 };
 
@@ -159,10 +158,10 @@ const STANDARD: readonly EntryPart[] = [
   {
     fields: ["protocol", "destination"],
     nodes: /^$/u,
-    write: (_, { protocol, destination }) =>
-      (protocol ?? unlessAny(destination)) === undefined
-        ? undefined
-        : "this is a standard ACL, which matches only the source; use another name",
+    write(_, { protocol, destination }, refuse) {
+      if ((protocol ?? unlessAny(destination)) !== undefined)
+        refuse("this is a standard ACL, which matches only the source; use another name");
+    },
   },
 ];
 
@@ -171,7 +170,9 @@ function extendedParts(type: Exclude<AclType, "standard">): EntryPart[] {
   const part = (fields: EntryPart["fields"], leafs: string, write: EntryPart["write"]): EntryPart => ({
     fields,
     nodes: new RegExp(`^ace-rule/(?:${leafs})$`, "u"),
-    write: (rule, entry) => write(rule.at("ace-rule"), entry),
+    write(rule, entry, refuse) {
+      write(rule.at("ace-rule"), entry, refuse);
+    },
   });
   const address = (field: "source" | "destination", side: Side): EntryPart =>
     part([field], Object.values(side).join("|"), (ace, entry) => {

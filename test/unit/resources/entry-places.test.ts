@@ -11,7 +11,7 @@ interface Entry extends FilterEntry {
 function entries(text: string): Entry[] {
   return (text.match(/\S+/gu) ?? []).map((word) => {
     const [, key, host = "", port] = /^(?:(\w+):)?(\w+)(?:\/(\w+))?$/u.exec(word) ?? [];
-    return { host, port, ...(/^\d+$/u.test(key ?? "") ? { sequence: Number(key) } : { name: key }) };
+    return { host, port, ...(/^\d+$/u.test(key) ? { sequence: Number(key) } : { name: key }) };
   });
 }
 
@@ -44,6 +44,12 @@ describe("numbered entries", () => {
     expect(keys(places)).toBe(expected);
     expect(warning).toContain(moves);
     expect(duplicate).toBeUndefined();
+  });
+
+  it("finds an edited entry beside a removed one by its other fields", () => {
+    const rule = (host: string, port: string, sequence?: number) => ({ action: "deny", host, port, sequence });
+    const { places } = numberEntries([rule("a", "1", 10), rule("b", "2", 20), rule("c", "3", 30)], [rule("b", "9")]);
+    expect(places).toMatchObject([{ key: 20, was: { host: "b" }, isSame: false }]);
   });
 
   it("avoids reserved numbers and stays below the highest", () => {

@@ -202,15 +202,14 @@ function entryParts(version: IpVersion): EntryPart[] {
     {
       fields: ["icmpType", "icmpCode"],
       nodes: /\/icmpv[46]\//u,
-      write(node, { icmpType, icmpCode }) {
-        if (icmpType === undefined) return undefined;
+      write(node, { icmpType, icmpCode }, refuse) {
+        if (icmpType === undefined) return;
         const [type, ...codes] = ICMP_IDENTITIES[version][icmpType] ?? [];
         const code = codes[icmpCode ?? -1];
         if (type === undefined || (icmpCode !== undefined && code === undefined))
-          return "no OpenConfig identity is known for this ICMP type and code";
+          refuse("no OpenConfig identity is known for this ICMP type and code");
         node.set(`${icmpOf(version)}/type`, type);
         node.set(`${icmpOf(version)}/code`, code);
-        return undefined;
       },
     },
     leafPart("action", "actions/config/forwarding-action", (action) => (action === "permit" ? "ACCEPT" : "DROP")),

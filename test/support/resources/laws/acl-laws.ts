@@ -3,7 +3,10 @@ import fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
 import { itemsOf } from "../../../../codec/items.ts";
 import type { Schema } from "../../../../model/schema.ts";
-import type { AclSpec } from "../../../../resources/kinds/acl.ts";
+import { familyOf } from "../../../../resources/families.ts";
+import { type AclSpec, aclKind } from "../../../../resources/kinds/acl.ts";
+import { mapResource } from "../../../../resources/map-resource.ts";
+import { treeView } from "../../../../resources/mapping/tree-view.ts";
 import { duplicateEntries } from "../../../../simulator/datastore/duplicate-entries.ts";
 import { runCount } from "../../seed.ts";
 import type { FamilyCase } from "../family-suite.ts";
@@ -31,10 +34,8 @@ const specOf = (lab: ResourceLab): AclSpec => [...lab.read("ACL").found.values()
 function entryNodes(lab: ResourceLab): Map<string, string> {
   return new Map(
     itemsOf(lab.tree()).flatMap((item) => {
-      const [, key, rest = ""] = ENTRY.exec(item.path) ?? [];
-      return key === undefined || item.kind === "order"
-        ? []
-        : [[key + rest, JSON.stringify("value" in item && item.value)]];
+      const [, key = "", rest = ""] = ENTRY.exec(item.path) ?? [];
+      return key === "" || item.kind === "order" ? [] : [[key + rest, JSON.stringify("value" in item && item.value)]];
     }),
   );
 }
@@ -137,7 +138,9 @@ export function aclLaws(set: FamilyCase): void {
     test("case 351: entries keep their names where the model has names", async () => {
       const [web, ntp, dns] = [tcp(80, { name: "web" }), tcp(123, { name: "time of day" }), tcp(53, { name: "dns" })];
       const lab = await labWith("adopted", acl([web, ntp, dns]));
-      expect(specOf(lab).entries.map(({ name }) => name)).toEqual(hasNames ? ["web", "time of day", "dns"] : Array(3));
+      expect(specOf(lab).entries.map(({ name }) => name)).toEqual(
+        hasNames ? ["web", "time of day", "dns"] : [undefined, undefined, undefined],
+      );
       expect(await edit(lab, acl([ntp, dns]))).toEqual([hasNames ? "-web" : "-10"]);
       expect(await edit(lab, acl([tcp(123), tcp(53)]))).toEqual([]);
     });
@@ -158,7 +161,7 @@ export function aclLaws(set: FamilyCase): void {
         ]);
       else
         expect(await base.fork().refusals(documents)).toMatchObject([
-          { message: expect.stringContaining("entry 20"), places: [{}, { path: "spec.entries.1" }] },
+          { message: expect.stringContaining("entry 20") as string, places: [{}, { path: "spec.entries.1" }] },
         ]);
     });
 
@@ -181,6 +184,27 @@ export function aclLaws(set: FamilyCase): void {
       await lab.put(web({ neighborDiscovery: false }));
       expect([specOf(lab).neighborDiscovery, lab.warnings]).toEqual([undefined, []]);
     });
+
+    if (hasTypes)
+      test("case 312: an attached IPv6 ACL that an earlier release created is not changed", async () => {
+        const spec = aclKind.schema.parse({ name: "edge", version: "ipv6", entries: [tcp(443)], attach });
+        const lab = await labWith("adopted", acl(spec.entries, { version: "ipv6" }));
+        await lab.put(acl(spec.entries, spec));
+        const edit = {
+          previous: spec,
+          present: [...lab.read("ACL").found.values()][0],
+          existing: undefined,
+          dropped: new Map(),
+        };
+        const { items, warnings } = mapResource(
+          { kind: "ACL", spec, providerConfig: {} },
+          familyOf([...schema.roots.values()])!,
+          { schema, desired: treeView(lab.tree()) },
+          edit,
+        );
+        expect(items.filter(({ text }) => /icmp|msg-type/u.test(text))).toEqual([]);
+        expect(warnings.map(({ message }) => message).join()).toContain("set neighborDiscovery: true");
+      });
 
     const counted = {
       junos: {
@@ -236,7 +260,7 @@ export function aclLaws(set: FamilyCase): void {
         expect(await messages(tcp(2, { sequence: 10 }), tcp(3, { sequence: 20 }))).toContain(
           "would equal the present entry 20",
         );
-        await lab.put(acl([tcp(4)]));
+        await lab.put(acl([{ action: "deny", protocol: "udp" }]));
         expect(lab.warnings).toEqual([expect.stringContaining("an empty ACL permits everything")]);
       });
 
@@ -272,10 +296,10 @@ export function aclLaws(set: FamilyCase): void {
     if (evaluators === undefined) return;
     describe.each(["ipv4", "ipv6"] as const)("%s packets", (version) => {
       const packets = samplePackets(version);
-      const histories = fc.sample(aclHistory(version, hasTypes, 6), { numRuns: runCount(4, 100), unbiased: true });
+      const histories = fc.sample(aclHistory(version, hasTypes, 6), { numRuns: runCount(4, 100) });
       test.each([...histories.keys()])("generated ACL %i passes them as written, also after edits", async (index) => {
         const lab = base.fork();
-        for (const [step, wanted] of histories[index]!.entries()) {
+        for (const [step, wanted] of histories[index].entries()) {
           const [documents, before] = [acl(wanted.entries, { ...wanted, attach }), lab.tree()];
           await lab.put(documents);
           const [root, isWarned] = [NativeNode.of(lab.tree()), lab.warnings.join().includes("neighbor discovery")];

@@ -89,7 +89,7 @@ function hasAddress(rule: NativeNode, address: string, leafs: readonly string[])
   return (
     holds(prefix, (text) => inPrefix(address, text)) &&
     holds(host ?? base, (text) =>
-      bytes(text).every((byte, at) => ((byte ^ bytes(address)[at]!) & ~(ignored[at] ?? 0)) === 0),
+      bytes(text).every((byte, at) => ((byte ^ bytes(address)[at]) & ~(ignored[at] ?? 0)) === 0),
     )
   );
 }

@@ -51,7 +51,7 @@ export function samplePackets(version: Version): Packet[] {
     ),
   ];
   return hosts.flatMap((source, at) =>
-    [source, hosts[(at + 1) % hosts.length]!].flatMap((destination) =>
+    [source, hosts[(at + 1) % hosts.length]].flatMap((destination) =>
       payloads.map((payload) => ({ version, source, destination, ...payload })),
     ),
   );
@@ -99,7 +99,7 @@ export function aclHistory(version: Version, hasTypes: boolean, edits: number): 
       if (kind === 0) entries.splice(to, 0, added);
       if (kind === 1 && entries.length > 1) entries.splice(at, 1);
       if (kind === 2) entries[at] = added;
-      if (kind === 3) entries[at] = { ...entries[at]!, action: added.action, source: added.source };
+      if (kind === 3) entries[at] = { ...entries[at], action: added.action, source: added.source };
       if (kind === 4) entries.splice(to, 0, ...entries.splice(at, 1));
       const otherwise = (kind === 5) === (acl.otherwise === "deny") ? "permit" : "deny";
       history.push(distinct({ ...acl, entries, otherwise, ...(kind === 6 && { neighborDiscovery }) }));
