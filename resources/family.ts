@@ -26,8 +26,6 @@ export interface ResourceRequest<Spec> extends ReadRequest {
   readonly exclusive: boolean | undefined;
   /** The items that must leave one of the kind's `lists`: each one's value, or its `key` fields joined by a space. */
   readonly dropped: (field: string) => readonly string[];
-  readonly stored: () => Spec | undefined;
-  readonly isExclusive: boolean;
 }
 
 /** An object in a device's configuration. */

@@ -49,8 +49,6 @@ export function mapResource(
     ...{ root, providerConfig, previous, present, existing, exclusive },
     spec: withDefaults(spec, existing ? lastRule(resource, present?.spec, root) : kind.defaults?.(spec)),
     dropped: (field) => dropped.get(field) ?? [],
-    stored: () => present?.spec,
-    isExclusive: exclusive === true,
   };
   const objects = capability.delete(request).map((entry) => entry.create("subtree").path);
   capability.ensure(request);

@@ -102,11 +102,6 @@ export class ConfigNode {
     return this.path.at(-1)?.name ?? "";
   }
 
-  /** The service that is being put again created it. */
-  get isOwn(): boolean {
-    return "text" in this.#at && this.#mapping.desired.get(this.#at)?.isOwn === true;
-  }
-
   /** An earlier resource of the submission deletes it, though it still `exists`. */
   get isDeleted(): boolean {
     return "text" in this.#at && this.#mapping.desired.isDeleted?.(this.#at) === true;
@@ -115,24 +110,6 @@ export class ConfigNode {
   /** It exists, and no service owns it. */
   get isUnowned(): boolean {
     return "text" in this.#at && this.#mapping.desired.get(this.#at)?.isUnowned === true;
-  }
-
-  /** `isOwn` for a node that `exists` hides, so that a second put can keep it. `value` selects a leaf-list entry. */
-  wasOwn(path = "", value?: Scalar): boolean {
-    const item = this.at(path).#item(value);
-    return "text" in item && this.#mapping.desired.wasOwn?.(item) === true;
-  }
-
-  /** `exists` hides something below it, so an entry of a filter may match less than it seems to. */
-  hidesBelow(path = ""): boolean {
-    const at = this.at(path).#at;
-    return "text" in at && this.#mapping.desired.hidesBelow?.(at) === true;
-  }
-
-  /** The value of a leaf that `wasOwn`. */
-  ownValue(path: string): string | undefined {
-    const at = this.at(path).#at;
-    return "text" in at ? this.#mapping.desired.ownValue?.(at) : undefined;
   }
 
   exists(path = ""): boolean {
@@ -341,7 +318,7 @@ export class ConfigNode {
       if (this.exists(path)) this.#yield({ ...this.at(path).#item(undefined), relation: "depends" });
   }
 
-  /** Depends on a leaf as it is, even if the service that is being put again created it. */
+  /** Depends on a leaf as it is, and keeps it even if the service created it. */
   keepPresent(path: string): void {
     if (this.exists(path)) this.#yield({ ...this.at(path).#item(undefined), relation: "depends", keeps: true });
   }
@@ -434,8 +411,6 @@ function isDefaultInEffect(desired: ConfigView, item: ResourceItem): boolean {
   if (schema.kind !== "leaf" || value === undefined || value.text !== schema.defaultText) return false;
   const present = desired.get(item);
   if (present !== undefined) return present.isDefault;
-  // The service's earlier value is hidden, and depending on the leaf would keep it.
-  if (desired.wasOwn?.(item) === true) return false;
   for (let at: Location = item; at.schema !== undefined && !desired.has(at); at = parentOf(at)) {
     const { schema: node } = at;
     const isImplicit = node.kind === "leaf" || (node.kind === "container" && !node.presence);

@@ -12,19 +12,11 @@ export interface PresentNode {
   readonly isDefault: boolean;
   /** It was imported or set by a person, and no service owns it. */
   readonly isUnowned: boolean;
-  /** A service that is being put again created it. */
-  readonly isOwn: boolean;
 }
 
 /** A device's configuration. During a put, it includes what the submission has yielded so far. */
 export interface ConfigView {
   get(at: Location): PresentNode | undefined;
-  /** A service that is being put again created it. `get` hides such a node, unless another service needs it. */
-  wasOwn?(at: Location): boolean;
-  /** Something below it exists only for a service that is being put again. */
-  hidesBelow?(at: Location): boolean;
-  /** The value of such a leaf. */
-  ownValue?(at: Location): string | undefined;
   /** The submission deletes it. The other methods still show it. */
   isDeleted?(at: Location): boolean;
   /** Something exists at or below it. */

@@ -14,7 +14,7 @@ export function treeView(tree: DataTree): ConfigView {
       const node = findNode(tree, path);
       if (node === undefined) return undefined;
       const isDefault = node.kind === "leaf" && node.origin === "default";
-      return { value: "value" in node ? pathText(node.value) : undefined, isDefault, isUnowned: true, isOwn: false };
+      return { value: "value" in node ? pathText(node.value) : undefined, isDefault, isUnowned: true };
     },
     has: ({ path }) => findNode(tree, path) !== undefined,
     children: (parent, only) =>

@@ -17,10 +17,9 @@ import { GrowingPaths, SortedPaths } from "../ownership/sorted-paths.ts";
 export class SubmissionView implements ConfigView {
   readonly #schema: Schema;
   readonly #items: DesiredDevice["items"];
-  #owned = new Set<string>();
+  #owned: ReadonlySet<string>;
   readonly #hidden: ReadonlySet<string>;
   readonly #orders = new Map<string, readonly string[]>();
-  #created = new Set<string>();
   readonly #deleted = new Set<string>();
   readonly #yielded = new Map<string, Value | undefined>();
   /** The yielded nodes and their ancestors that are not stored. */
@@ -35,21 +34,17 @@ export class SubmissionView implements ConfigView {
     { items, links }: Pick<DesiredDevice, "items" | "links">,
     /** The stored nodes that the submission takes away. */
     hidden: ReadonlySet<string> = new Set(),
-    replaced: ReadonlySet<string> = new Set(),
   ) {
     this.#schema = schema;
     this.#items = items;
     this.#hidden = hidden;
-    for (const { path, service, existedBefore } of links.filter(({ relation }) => relation === "owns")) {
-      this.#owned.add(path);
-      if (existedBefore === undefined && replaced.has(service)) this.#created.add(path);
-    }
+    this.#owned = new Set(links.flatMap(({ path, relation }) => (relation === "owns" ? path : [])));
   }
 
   /** The stored configuration again, without these nodes. */
   without(hidden: Iterable<string>): SubmissionView {
     const view = new SubmissionView(this.#schema, { items: this.#items, links: [] }, new Set(hidden));
-    [view.#owned, view.#created, view.#storedChildren] = [this.#owned, this.#created, this.#storedChildren];
+    [view.#owned, view.#storedChildren] = [this.#owned, this.#storedChildren];
     return view;
   }
 
@@ -76,34 +71,16 @@ export class SubmissionView implements ConfigView {
   }
 
   get({ text }: Location): PresentNode | undefined {
-    const isOwn = this.#created.has(text);
-    if (this.#yielded.has(text))
-      return { value: textOf(this.#yielded.get(text)), isDefault: false, isUnowned: false, isOwn };
+    if (this.#yielded.has(text)) return { value: textOf(this.#yielded.get(text)), isDefault: false, isUnowned: false };
     const stored = this.#stored(text);
     if (stored === undefined) return undefined;
     const { item, retained } = stored;
     const isDefault = item.kind === "leaf" && item.origin === "default";
-    return { value: textOf(itemValue(item)), isDefault, isUnowned: !retained && !this.#owned.has(text), isOwn };
-  }
-
-  wasOwn({ text }: Location): boolean {
-    return this.#created.has(text);
+    return { value: textOf(itemValue(item)), isDefault, isUnowned: !retained && !this.#owned.has(text) };
   }
 
   isDeleted({ text }: Location): boolean {
     return this.#deleted.has(text);
-  }
-
-  hidesBelow({ text }: Location): boolean {
-    if (this.#hidden.size === 0) return false;
-    return SortedPaths.of(this.#items)
-      .startingWith(`${text}/`)
-      .some((path) => this.#hidden.has(path));
-  }
-
-  ownValue({ text }: Location): string | undefined {
-    const stored = this.#created.has(text) ? this.#items.get(text) : undefined;
-    return stored && textOf(itemValue(stored.item));
   }
 
   has(at: Location): boolean {

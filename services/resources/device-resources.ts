@@ -1,24 +1,22 @@
 /** Maps all resources of a submission on one device, so that each can refer to those of other instances. */
 import { compareText } from "../../model/compare-text.ts";
 import { type Diagnostic, type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
-import { grouped } from "../../model/grouped.ts";
 import { isWithin } from "../../model/path.ts";
 import { KINDS } from "../../resources/families.ts";
-import { cachedReader } from "../../resources/read-resources.ts";
+import { type ResourceReader, cachedReader } from "../../resources/read-resources.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice } from "../desired-state.ts";
 import type { PreviousResource } from "../instance-details.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
-import { carriedSettings } from "./carried-settings.ts";
+import { withDeletedItems, withoutSuperseded } from "./deleted-items.ts";
 import { SubmissionView } from "./desired-view.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
 import { initialNodes } from "./initial-nodes.ts";
-import { createdNodes, leavingNodes, pathsAndAncestors } from "./leaving-nodes.ts";
-import { Starts } from "./resource-edit.ts";
+import { createdNodes, isCreation, leavingNodes } from "./leaving-nodes.ts";
+import { type StartSources, Starts } from "./resource-edit.ts";
 import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
 import { inChain } from "../nested/chain.ts";
-import { ownedIn } from "../ownership/apply-changes.ts";
 
 export interface DeviceSubmission {
   readonly resources: readonly ExpandedResource[];
@@ -54,15 +52,20 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
   const { resources, replaced, desired } = submission;
   const { family, target } = context;
   const [schema, services] = [target.schema, new Set(replaced.keys())];
-  const stored = new SubmissionView(schema, desired, new Set(), services);
+  const stored = new SubmissionView(schema, desired);
   const links = desired.links.filter(({ service }) => services.has(service));
-  const starts = new Starts({ ...submission, family, links, config: { schema, desired: stored } });
   const summaries = resources.map(({ summary }) => summary);
+  const readerWithout = (hidden: Iterable<string>): ResourceReader =>
+    cachedReader(family, { schema, desired: stored.without(hidden) }, summaries);
+  const own: StartSources["own"] = () => ({
+    created: new Set(links.filter(isCreation).map(({ path }) => path)),
+    readWithout: readerWithout(createdNodes(desired, services)),
+  });
+  const starts = new Starts({ ...submission, family, own, config: { schema, desired: stored } });
   function* mapWithout(hidden: readonly string[]): Generator<MappedResource> {
     const view = stored.without(hidden);
     for (const yields of replaced.values()) view.add(yields);
-    const read =
-      hidden.length === 0 ? starts.read : cachedReader(family, { schema, desired: stored.without(hidden) }, summaries);
+    const read = hidden.length === 0 ? starts.read : readerWithout(hidden);
     for (const each of inOrder(resources, (resource) => resourceYields(resource, { view, read, starts }, context))) {
       // An error may be gone in the next pass, once the nodes that these yields replace are hidden.
       view.add(each.yields);
@@ -93,7 +96,7 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
     if (hidden.size === before) break;
   }
   const errors = mapped.flatMap(errorsOf);
-  return errors.length > 0 ? failure(errors) : ok(withoutSuperseded(withDeletedItems(mapped, submission, context)));
+  return errors.length > 0 ? failure(errors) : ok(withoutSuperseded(withDeletedItems(mapped, submission, schema)));
 }
 
 /** In the order of the kinds. A resource whose precondition fails is deferred for as long as others make progress. */
@@ -117,48 +120,9 @@ function* inOrder(
   }
 }
 
-/** A value that is only carried gives way to one that a later mapping writes, whatever the order of the services. */
-function withoutSuperseded(all: readonly MappedResource[]): readonly MappedResource[] {
-  if (!all.some(({ yields }) => yields.some(({ once }) => once))) return all;
-  const last = new Map(all.flatMap((each) => ownedIn(each.yields).map(({ text }) => [text, each])));
-  return all.map((each) => ({
-    ...each,
-    yields: each.yields.filter(({ once, text }) => !once || last.get(text) === each),
-  }));
-}
-
 function errorsOf({ errors, resource }: MappedResource): readonly Diagnostic[] {
   const result = errors.length === 0 ? undefined : inChain(failure(errors), resource.chain);
   return result?.kind === "error" ? result.diagnostics : [];
-}
-
-/** Deletes the earlier list items that the service no longer states. */
-function withDeletedItems(
-  all: readonly MappedResource[],
-  { replaced, desired }: DeviceSubmission,
-  { target }: MappingContext,
-): readonly MappedResource[] {
-  return [...grouped(all, ({ service }) => service)].flatMap(([service, own]) => {
-    if (own.every(({ edit }) => edit === undefined || edit.earlierItems.size + edit.successors.length === 0))
-      return own;
-    const output = [...(replaced.get(service) ?? []), ...own.flatMap(({ yields }) => yields)];
-    const stated = pathsAndAncestors(output.flatMap(({ text, absent }) => (absent ? [] : text)));
-    return own.map((each) => {
-      const { edit, resource } = each;
-      if (edit === undefined) return each;
-      const gone = [...edit.earlierItems.keys()].filter((path) => !stated.has(path) && desired.items.has(path));
-      const carries = (path: string): boolean =>
-        KINDS.get(resource.rule.kind)?.lists?.[edit.earlierItems.get(path) ?? ""]?.carries === true;
-      const replacement = {
-        gone: gone.filter(carries),
-        listed: [...edit.listItems.keys()],
-        successors: edit.successors,
-        yields: each.yields,
-      };
-      const yields = [...each.yields, ...carriedSettings(target.schema, desired, replacement)];
-      return { ...each, yields, edit: { ...edit, drops: [...edit.drops, ...gone] } };
-    });
-  });
 }
 
 function tooManyItems({ rule }: ExpandedResource): Result<never> {

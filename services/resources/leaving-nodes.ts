@@ -1,7 +1,7 @@
 /** The stored nodes that a submission takes away on a device, as far as mappings need to know. */
 import { parentPathText } from "../../model/path.ts";
 import type { Yield } from "../compile/yield.ts";
-import type { DesiredDevice } from "../desired-state.ts";
+import type { DesiredDevice, ServiceLink } from "../desired-state.ts";
 import { SortedPaths } from "../ownership/sorted-paths.ts";
 
 export interface Output {
@@ -45,16 +45,16 @@ export function leavingNodes(
   ].filter((path) => stored.has(path));
 }
 
+export function isCreation({ relation, absent, existedBefore }: ServiceLink): boolean {
+  return relation === "owns" && absent !== true && existedBefore === undefined;
+}
+
 /** The nodes that exist only for these services. */
 export function createdNodes(
   { links }: Pick<DesiredDevice, "links">,
   services: ReadonlySet<string>,
 ): readonly string[] {
-  const created = new Set(
-    links.flatMap(({ path, relation, absent, existedBefore }) =>
-      relation === "owns" && !absent && !existedBefore ? path : [],
-    ),
-  );
+  const created = new Set(links.filter(isCreation).map(({ path }) => path));
   for (const { path, service, kept } of links) if (kept === true || !services.has(service)) created.delete(path);
   return [...created];
 }

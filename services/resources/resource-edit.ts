@@ -14,7 +14,6 @@ import {
   subjectKey,
 } from "../../resources/read-resources.ts";
 import type { Yield } from "../compile/yield.ts";
-import type { ServiceLink } from "../desired-state.ts";
 import type { PreviousResource, ResourceSummary } from "../instance-details.ts";
 import type { ExpandedResource } from "./expand-resources.ts";
 
@@ -48,8 +47,8 @@ export interface StartSources {
   readonly resources: readonly ExpandedResource[];
   readonly previous: ReadonlyMap<string, readonly PreviousResource[]>;
   readonly isRepaired: (service: string) => boolean;
-  /** Of the services that the put replaces. */
-  readonly links: readonly ServiceLink[];
+  /** Paths of the nodes that the replaced services created, and a reader that does not see them. */
+  readonly own: () => { readonly created: ReadonlySet<string>; readonly readWithout: ResourceReader };
 }
 
 /** Finds what each resource of a submission starts from. */
@@ -60,7 +59,7 @@ export class Starts {
   readonly #next: ReadonlyMap<string, readonly ExpandedResource[]>;
   readonly #previous = new Map<string, ReadonlyMap<string, readonly PreviousResource[]>>();
   readonly #known = new Map<ExpandedResource, Start>();
-  #created: ReadonlySet<string> | undefined;
+  #own: ReturnType<StartSources["own"]> | undefined;
 
   constructor(sources: StartSources) {
     this.#sources = sources;
@@ -96,7 +95,7 @@ export class Starts {
       const isUnlisted = (key: string): boolean => !stated.has(key) && !gone.has(key);
       return valuesAt(spec, field).length > 0 && [...itemsAt(kind, present?.spec, field)].some(isUnlisted);
     });
-    const origin = present === undefined ? "created" : (recorded[0]?.origin ?? this.#originByLinks(present));
+    const origin = present === undefined ? "created" : (recorded[0]?.origin ?? this.#originByLinks(resource, present));
     const fields = replaced.filter((field) => dropped.has(field));
     const widened = fields.reduce((each, field) => withField(each, field, present?.spec), spec);
     const earlierItems = [...changed, ...(fields.length > 0 ? [widened] : [])].flatMap((earlier) => {
@@ -118,14 +117,12 @@ export class Starts {
   }
 
   /** For an object that moves between services, or that a release before 0.6 put. Servers are one object in many entries. */
-  #originByLinks({ nodes = [] }: Partial<Found>): Start["origin"] {
-    this.#created ??= new Set(
-      this.#sources.links.flatMap(({ relation, existedBefore, absent, path }) =>
-        relation === "owns" && existedBefore === undefined && absent !== true ? path : [],
-      ),
-    );
+  #originByLinks({ kind, spec, providerConfig }: Resource, { nodes = [] }: Partial<Found>): Start["origin"] {
+    const { created, readWithout } = (this.#own ??= this.#sources.own());
+    if (created.size === 0) return "adopted";
     const entries = nodes.filter(({ name }) => name === nodes[0]?.name);
-    return entries.length > 0 && entries.every(({ text }) => this.#created?.has(text)) ? "created" : "adopted";
+    const isCreated = entries.length > 0 && entries.every(({ text }) => created.has(text));
+    return isCreated || objectIn(readWithout(kind, providerConfig), kind, spec) === undefined ? "created" : "adopted";
   }
 }
 

@@ -105,6 +105,14 @@ export function familySuite(set: FamilyCase): void {
     expect(lab.text()).toBe(readFileSync(file, "utf8"));
   });
 
+  test("a service of an earlier release keeps what it created", async () => {
+    const lab = await labWith(documentsOf(samples));
+    const text = lab.text();
+    lab.forgetOrigins();
+    await lab.put(documentsOf(samples));
+    expect(lab.text()).toBe(text);
+  });
+
   test.each(["items", "tree"] as const)("reading what was ensured gives the spec back, from %s", async (from) => {
     const lab = await labWith(documentsOf(samples));
     for (const { kind, name, spec } of samples) {

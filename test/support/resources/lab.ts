@@ -19,7 +19,7 @@ import {
   pathText,
 } from "../../../model/tree.ts";
 import { compileInstances } from "../../../services/compile/compile-targets.ts";
-import type { DesiredDevice, DesiredState } from "../../../services/desired-state.ts";
+import type { DesiredDevice, DesiredState, ServiceState } from "../../../services/desired-state.ts";
 import { discoverDevice } from "../../../services/discovery/discover-device.ts";
 import type { Findings } from "../../../services/discovery/findings.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
@@ -103,6 +103,16 @@ export class ResourceLab {
   /** Makes the present configuration unowned, as after an import. */
   forgetServices(): void {
     this.#state = stateWith(this.#state.devices.get("r1")?.items ?? new Map());
+  }
+
+  /** Makes the services' records those of a release that did not know whether an object was created or adopted. */
+  forgetOrigins(): void {
+    const withoutOrigins = (service: ServiceState): ServiceState =>
+      JSON.parse(
+        JSON.stringify(service, (key, value: unknown) => (key === "origin" ? undefined : value)),
+      ) as ServiceState;
+    const services = new Map([...this.#state.services].map(([name, each]) => [name, withoutOrigins(each)]));
+    this.#state = { ...this.#state, services };
   }
 
   /** Replaces the configuration, as an import does. */
