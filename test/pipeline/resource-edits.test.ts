@@ -88,7 +88,7 @@ test("an edit that has to wait still deletes its items when it proceeds", async 
   expect((await lab.put()).operations).toBe(0);
   await write("VLAN", { id: 30 });
   await lab.put();
-  const rows = await lab.tenure(0, "query", "--kind", "Interface", "--devices", "waits", "--json");
+  const rows = await lab.tenure(0, "query", "waits", "--kind", "Interface", "--json");
   expect(rows.replaceAll(/\s/gu, "")).toContain('"vlans":[10,12,30]');
 });
 
