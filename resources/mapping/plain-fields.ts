@@ -25,8 +25,9 @@ export function plainFields<Rows extends Table>(rows: Rows): PlainFields<Rows> {
     read: (node) =>
       Object.fromEntries(all.map(([field, row]) => [field, row.read(node)])) as ReturnType<PlainFields<Rows>["read"]>,
     write(node, spec, list) {
+      const values: Readonly<Record<string, unknown>> = spec;
       for (const [field, row] of all)
-        if (spec[field] !== undefined) row.write(node, spec[field] as never, list ?? field);
+        if (values[field] !== undefined) row.write(node, values[field] as never, list ?? field);
     },
   };
 }
