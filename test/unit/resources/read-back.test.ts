@@ -115,6 +115,19 @@ describe("a put", () => {
     expect([lab.warnings, lab.text().includes("password")]).toEqual([[], false]);
   });
 
+  test("that turns LACP off names the other LACP settings that it deletes", async () => {
+    const lab = new ResourceLab(schema);
+    const lag = (lacp: string): object[] => [resource("LAG", "lag", { name: "ae1", members: ["et-0/0/1"], lacp })];
+    await lab.put(lag("active"));
+    await lab.configure({
+      "/configuration/interfaces/interface[name='ae1']/aggregated-ether-options/lacp/periodic": "fast",
+    });
+    await lab.put(lag("active"));
+    await lab.put(lag("off"));
+    expect(lab.warnings).toEqual([expect.stringContaining("lacp (periodic fast)")]);
+    expect(lab.text()).not.toContain("lacp");
+  });
+
   test("that moves an item to a new service changes nothing", async () => {
     const lab = await adopted();
     const text = lab.text();

@@ -51,8 +51,11 @@ export const lagCapability: Capability<LagSpec> = {
     const lag = root.at("configuration/interfaces").for("name").at("interface", spec.name);
     if (existing === undefined) lag.share();
     const lacp = lag.for("lacp").at(`${OPTIONS}/lacp`);
-    if (spec.lacp === "off") for (const each of lacp.children()) each.remove();
-    else if (spec.lacp !== undefined && (spec.lacp !== existing?.spec?.lacp || lacp.exists(spec.lacp)))
+    if (spec.lacp === "off") {
+      for (const each of lacp.children()) each.remove();
+      // The plan then warns of the other LACP settings.
+      if (lacp.exists()) lacp.drop();
+    } else if (spec.lacp !== undefined && (spec.lacp !== existing?.spec?.lacp || lacp.exists(spec.lacp)))
       choose(lacp, spec.lacp, ["active", "passive"], "lacp");
     PLAIN.write(lag, spec);
     for (const member of spec.members) addMember(root.for("members"), member, spec.name);
