@@ -61,12 +61,15 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
         readList(name, nodes),
       ),
     ),
-  ensure({ root, spec, present }) {
+  ensure({ root, spec, previous, present }) {
     const ip = containerOf(root.for("entries"), listVersion(spec));
     const nodes = listNodes(root.for("entries"), listVersion(spec), spec.name);
     for (const node of nodes) node.only();
     const list = ip.supports(FLAT) ? undefined : ip.at(NESTED, spec.name).create();
     list?.set("description", list.value("description"));
+    // The list changes its IP version.
+    if (nodes.length === 0 && previous !== undefined && present?.nodes?.some((node) => node.exists("description")))
+      root.warn("entries", "deletes the description of the list, which is of the other IP version");
     // `present` is the IPv4 list if both versions have the name.
     const earlier = present?.nodes?.[0]?.path[1]?.name === ip.name ? present.nodes : nodes;
     const before = new Map(entryNodes(earlier).map((node) => [sequenceOf(node), node]));
