@@ -14,7 +14,7 @@ import type { ResourceEdit } from "./resource-edit.ts";
 /** Needs a draft with the changes applied. */
 export function lossWarnings(draft: DeviceDraft): (edit: ResourceEdit) => readonly ResourceNote[] {
   let lost: readonly Item[] | undefined;
-  return ({ drops, yields }) => {
+  return ({ drops, yields, before }) => {
     lost ??= unstatedLosses(draft);
     if (lost.length === 0) return [];
     const roots = new Set([
@@ -28,8 +28,10 @@ export function lossWarnings(draft: DeviceDraft): (edit: ResourceEdit) => readon
       }),
     );
     const isMoved = (item: Item): boolean => moved.has(settingText(item)) || moved.has(settingText(item, "any list"));
-    const own = lost.filter((item) => isWithin(parentPathText(item.path), roots) && !isMoved(item));
-    const settings = [...grouped(own, ({ path }) => rootOf(path, roots))].map(([root, items]) => {
+    // A leaf that is deleted by itself is the edit, unless the object had more than the kind can read.
+    const holderOf = ({ path }: Item): string => (before.reason === undefined ? parentPathText(path) : path);
+    const own = lost.filter((item) => isWithin(holderOf(item), roots) && !isMoved(item));
+    const settings = [...grouped(own, ({ path }) => rootOf(parentPathText(path), roots))].map(([root, items]) => {
       const names = items.map((item) => `${item.path.slice(root.length + 1)} ${valueText(item)}`.trimEnd());
       return `${root.slice(parentPathText(root).length + 1)} (${listed(names)})`;
     });

@@ -93,6 +93,14 @@ describe("a put", () => {
     expect(formatDiagnostic(errors[0]!)).toMatch(new RegExp(`r.yaml:1:\\d+, spec.servers: on r1: .*${message}`, "u"));
   });
 
+  test("over a filter that cannot be read names the settings that it deletes", async () => {
+    const lab = new ResourceLab(schema);
+    const term = "/configuration/firewall/family/inet/filter[name=edge]/term[name=10]";
+    await lab.configure({ [`${term}/from/tcp-established`]: undefined, [`${term}/then/accept`]: undefined });
+    await lab.put([resource("ACL", "edge", { name: "edge", entries: [{ ...ssh, sequence: 10 }], otherwise: "deny" })]);
+    expect(lab.warnings).toContainEqual(expect.stringMatching(/no document states: .*tcp-established/u));
+  });
+
   test("leaves an item that another service lists, and says so", async () => {
     const lab = await adopted();
     await lab.put([resource("NTP", "other", ntp(2))]);
