@@ -12,8 +12,8 @@ import type { DeviceResources } from "../instance-details.ts";
 import type { Change, PutInstance } from "../ownership/propose.ts";
 import { waitingDevices } from "./conditions.ts";
 import { distinctYields, mapDevice } from "./device-resources.ts";
-import { type ExpandedResource, expandResources } from "./expand-resources.ts";
-import type { ResourceEdit } from "./resource-edit.ts";
+import { expandResources } from "./expand-resources.ts";
+import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 import { withTargetWarnings } from "./target-differences.ts";
 import { resourceError } from "./resource-yields.ts";
 import {

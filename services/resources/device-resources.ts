@@ -11,10 +11,10 @@ import type { PreviousResource } from "../instance-details.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { withDeletedItems, withoutSuperseded } from "./deleted-items.ts";
 import { SubmissionView } from "./desired-view.ts";
-import type { ExpandedResource } from "./expand-resources.ts";
+import type { ExpandedResource } from "./resource-edit.ts";
 import { initialNodes } from "./initial-nodes.ts";
 import { createdNodes, isCreation, leavingNodes } from "./leaving-nodes.ts";
-import { type StartSources, Starts } from "./resource-edit.ts";
+import { type StartSources, Starts } from "./edit-starts.ts";
 import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
 import { inChain } from "../nested/chain.ts";
 

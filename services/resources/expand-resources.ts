@@ -9,29 +9,16 @@ import { scopeOn } from "../compile/expression.ts";
 import { RoundRunner, type Rounds, compileRounds } from "../compile/rounds.ts";
 import type { CompileTarget } from "../compile/yield.ts";
 import { parameterNames } from "../documents/parameters.ts";
-import type { ResourceSummary } from "../instance-details.ts";
+import type { ExpandedResource } from "./resource-edit.ts";
 import { readSpec } from "./resource-spec.ts";
 import type { DefinitionDocument, ResourceRule } from "../documents/document-types.ts";
 import type { PreparedInstance } from "../compile/prepare-instances.ts";
-import type { Chain } from "../nested/chain.ts";
 import { type Part, overParts } from "../nested/parts.ts";
 
 interface ResourceTemplate {
   readonly rule: ResourceRule;
   readonly rounds: Rounds;
   readonly spec: DataTemplate;
-}
-
-export interface ExpandedResource {
-  readonly service: string;
-  readonly rule: ResourceRule;
-  /** The spec with its expressions filled in, for positions. */
-  readonly source: PositionedValue;
-  readonly spec: unknown;
-  /** Of an exclusive resource: the lists that it gives. */
-  readonly replaced: readonly string[] | undefined;
-  readonly summary: ResourceSummary;
-  readonly chain?: Chain;
 }
 
 const compiled = new WeakMap<DefinitionDocument, Result<readonly ResourceTemplate[]>>();

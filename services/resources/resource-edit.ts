@@ -1,21 +1,24 @@
 /** What a resource changes on one device, from its previous document to the next. */
-import { getOrCreate, grouped } from "../../model/grouped.ts";
-import { KINDS } from "../../resources/families.ts";
+import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
 import type { Found, ModelFamily, Unread } from "../../resources/family.ts";
-import { droppedItems, itemsAt, replaceableLists, valuesAt, withField } from "../../resources/lists.ts";
-import { type Edit, type Resource, mapResource } from "../../resources/map-resource.ts";
+import type { Edit } from "../../resources/map-resource.ts";
 import type { FieldMeaning, ResourceNote } from "../../resources/mapping/mapping.ts";
-import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
-import {
-  type DeviceConfig,
-  type ResourceReader,
-  cachedReader,
-  objectIn,
-  subjectKey,
-} from "../../resources/read-resources.ts";
 import type { Yield } from "../compile/yield.ts";
-import type { PreviousResource, ResourceSummary } from "../instance-details.ts";
-import type { ExpandedResource } from "./expand-resources.ts";
+import type { ResourceRule } from "../documents/document-types.ts";
+import type { ResourceSummary } from "../instance-details.ts";
+import type { Chain } from "../nested/chain.ts";
+
+export interface ExpandedResource {
+  readonly service: string;
+  readonly rule: ResourceRule;
+  /** The spec with its expressions filled in, for positions. */
+  readonly source: PositionedValue;
+  readonly spec: unknown;
+  /** Of an exclusive resource: the lists that it gives. */
+  readonly replaced: readonly string[] | undefined;
+  readonly summary: ResourceSummary;
+  readonly chain?: Chain;
+}
 
 /** A mapped resource, as the ownership rules and the read-back need it. */
 export interface ResourceEdit extends Pick<Edit, "dropped" | "previous"> {
@@ -32,100 +35,4 @@ export interface ResourceEdit extends Pick<Edit, "dropped" | "previous"> {
   readonly deviations: readonly string[];
   readonly meanings: readonly FieldMeaning[];
   readonly warnings: readonly ResourceNote[];
-}
-
-export interface Start extends Omit<Edit, "existing">, Pick<ResourceEdit, "before" | "unlisted"> {
-  readonly origin: NonNullable<ResourceSummary["origin"]>;
-  /** By path, the nodes of the earlier list items with their fields. Those that the put does not state are deleted. */
-  readonly earlierItems: ReadonlyMap<string, string>;
-}
-
-export interface StartSources {
-  readonly family: ModelFamily;
-  /** Before the put. */
-  readonly config: DeviceConfig;
-  readonly resources: readonly ExpandedResource[];
-  readonly previous: ReadonlyMap<string, readonly PreviousResource[]>;
-  readonly isRepaired: (service: string) => boolean;
-  /** Paths of the nodes that the replaced services created, and a reader that does not see them. */
-  readonly own: () => { readonly created: ReadonlySet<string>; readonly readWithout: ResourceReader };
-}
-
-/** Finds what each resource of a submission starts from. */
-export class Starts {
-  readonly read: ResourceReader;
-  readonly #sources: StartSources;
-  /** By object. Several resources may add to its lists. */
-  readonly #next: ReadonlyMap<string, readonly ExpandedResource[]>;
-  readonly #previous = new Map<string, ReadonlyMap<string, readonly PreviousResource[]>>();
-  readonly #known = new Map<ExpandedResource, Start>();
-  #own: ReturnType<StartSources["own"]> | undefined;
-
-  constructor(sources: StartSources) {
-    this.#sources = sources;
-    this.read = cachedReader(
-      sources.family,
-      sources.config,
-      sources.resources.map(({ summary }) => summary),
-    );
-    this.#next = grouped(sources.resources, ({ summary }) => objectKey(summary));
-  }
-
-  of(expanded: ExpandedResource, resource: Resource): Start {
-    return getOrCreate(this.#known, expanded, () => this.#find(expanded, resource));
-  }
-
-  #find({ service, summary }: ExpandedResource, resource: Resource): Start {
-    const { spec, providerConfig } = resource;
-    const kind = KINDS.get(resource.kind);
-    if (kind === undefined) throw new RangeError(`unknown kind ${resource.kind}`);
-    const byObject = getOrCreate(this.#previous, service, () =>
-      grouped(this.#sources.previous.get(service) ?? [], objectKey),
-    );
-    const recorded = byObject.get(objectKey(summary)) ?? [];
-    const next = (this.#next.get(objectKey(summary)) ?? []).map((each) => each.spec);
-    const changed = recorded.map((each) => each.spec).filter((each) => !next.some((one) => isSameSpec(one, each)));
-    // An item that came into a list after the document replaced it is a later decision.
-    const settled = this.#sources.isRepaired(service) ? [] : recorded.flatMap((each) => each.replaced ?? []);
-    const replaced = (resource.replaced ?? []).filter((field) => !settled.includes(field));
-    const present = objectIn(this.read(resource.kind, providerConfig), resource.kind, spec);
-    const dropped = droppedItems(kind, { next, previous: changed, present: present?.spec, replaced });
-    const unlisted = (present?.spec === undefined ? [] : replaceableLists(kind)).filter((field) => {
-      const [stated, gone] = [itemsAt(kind, next, field), new Set(dropped.get(field))];
-      const isUnlisted = (key: string): boolean => !stated.has(key) && !gone.has(key);
-      return valuesAt(spec, field).length > 0 && [...itemsAt(kind, present?.spec, field)].some(isUnlisted);
-    });
-    const origin = present === undefined ? "created" : (recorded[0]?.origin ?? this.#originByLinks(resource, present));
-    const fields = replaced.filter((field) => dropped.has(field));
-    const widened = fields.reduce((each, field) => withField(each, field, present?.spec), spec);
-    const earlierItems = [...changed, ...(fields.length > 0 ? [widened] : [])].flatMap((earlier) => {
-      const edit = {
-        present,
-        existing: origin === "created" ? undefined : present,
-        previous: undefined,
-        dropped: new Map(),
-      };
-      return [
-        ...mapResource({ ...resource, spec: earlier }, this.#sources.family, this.#sources.config, edit).listItems,
-      ];
-    });
-    return {
-      ...{ present, dropped, origin, unlisted, earlierItems: new Map(earlierItems) },
-      before: { spec: present?.spec, ...(present?.reason !== undefined && { reason: present.reason }) },
-      previous: recorded.some((each) => isSameSpec(each.spec, spec)) ? spec : changed[0],
-    };
-  }
-
-  /** For an object that moves between services, or that a release before 0.6 put. Servers are one object in many entries. */
-  #originByLinks({ kind, spec, providerConfig }: Resource, { nodes = [] }: Partial<Found>): Start["origin"] {
-    const { created, readWithout } = (this.#own ??= this.#sources.own());
-    if (created.size === 0) return "adopted";
-    const entries = nodes.filter(({ name }) => name === nodes[0]?.name);
-    const isCreated = entries.length > 0 && entries.every(({ text }) => created.has(text));
-    return isCreated || objectIn(readWithout(kind, providerConfig), kind, spec) === undefined ? "created" : "adopted";
-  }
-}
-
-function objectKey(summary: ResourceSummary): string {
-  return `${summary.kind} ${subjectKey(summary.kind, summary)}`;
 }

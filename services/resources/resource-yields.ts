@@ -12,11 +12,11 @@ import type { ResourceError } from "../../resources/mapping/errors.ts";
 import { checkedReference } from "../compile/secret-reference.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
 import type { FailedPrecondition, ResourceSummary } from "../instance-details.ts";
-import type { ExpandedResource } from "./expand-resources.ts";
+import type { Start, Starts } from "./edit-starts.ts";
 import { providerConfigFor } from "./provider-config.ts";
 import { fieldName, specError } from "./resource-spec.ts";
 import type { ProviderConfig } from "../documents/document-types.ts";
-import type { ResourceEdit, Start, Starts } from "./resource-edit.ts";
+import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 import { chainText } from "../nested/chain-text.ts";
 
 export interface MappedResource {
