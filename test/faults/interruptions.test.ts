@@ -3,7 +3,7 @@ import { Client, Connection } from "@temporalio/client";
 import { afterAll, beforeAll, describe, test } from "vitest";
 import { workflowId } from "../../contract/workflows.ts";
 import type { Site } from "../support/pipeline-site.ts";
-import { type Cell, cellName, cellsOf, sliceOf } from "./cell.ts";
+import { type Cell, WHOLE_MATRIX, cellName, cellsOf, sliceOf } from "./cell.ts";
 import { Lab } from "./lab.ts";
 import { INTERRUPTIONS } from "./scenarios.ts";
 import type { Trial } from "./trial.ts";
@@ -12,6 +12,8 @@ type Interrupt = (site: Site, trials: readonly Trial[]) => Promise<void>;
 
 /** Small enough for all cells to reach their request well within the confirm window. */
 const GROUP_SIZE = 24;
+/** A device rightly rolls back if the restart outlasts this. The slice shares the machine with other test files. */
+const WINDOW_SECONDS = WHOLE_MATRIX ? 45 : 90;
 
 function release(trials: readonly Trial[]): void {
   for (const trial of trials) trial.releaseAfterInterruption();
@@ -50,7 +52,7 @@ function groupsOf(cells: readonly Cell[]): Cell[][] {
 
 let lab: Lab;
 beforeAll(async () => {
-  lab = await Lab.start(45, { temporalStorage: "file" });
+  lab = await Lab.start(WINDOW_SECONDS, { temporalStorage: "file" });
 });
 afterAll(() => lab.site.stop());
 
