@@ -1,6 +1,6 @@
 /** What a rule says of single nodes. Waivers, `required` and `unique` need more than one node, and come later. */
 import { getOrCreate } from "../../model/grouped.ts";
-import { namesIn } from "../query/expression-names.ts";
+import { type Selection, namesIn, selectionOf } from "../query/expression-names.ts";
 import type { UnreadFields } from "../query/subject.ts";
 import { unlessUnread, unreadFieldGaps } from "../query/unread-fields.ts";
 import { type Expression, type Outcome, namedPart, readExpression, shownPart, valueLine } from "./rule-expression.ts";
@@ -19,14 +19,21 @@ export interface JudgedNodes {
   readonly claims: readonly Claim[];
 }
 
+interface Program {
+  readonly evaluate: Expression;
+  readonly selection: Selection;
+}
+
 interface Programs {
-  readonly where: Expression | undefined;
-  readonly condition: Expression | undefined;
-  readonly uniqueBy: Expression | undefined;
+  readonly where: Program | undefined;
+  readonly condition: Program | undefined;
+  readonly uniqueBy: Program | undefined;
   readonly names: ReadonlySet<string>;
+  readonly selection: Selection;
 }
 
 const MAX_TEXT = 200;
+const WHOLE_VALUE: Program = { evaluate: (value) => ({ value }), selection: "all" };
 const compiled = new WeakMap<ComplianceRule, Programs>();
 
 /** A node for which the answer depends on an unread field is no violation. The caller must not let its device pass. */
@@ -41,17 +48,17 @@ export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>, unre
       const text = shortened(valueLine(shownPart(value, names)));
       violations.push({ kind, path, text, message: message(text), identity: JSON.stringify([kind, path, line]) });
     };
-    const outcomeOf = (expression: Expression): Outcome | undefined => {
+    const outcomeOf = (expression: Program): Outcome | undefined => {
       const outcome = unlessUnread(
         value,
         own ? { ...unread, ...own } : unread,
         expression,
         (each) => "problem" in each,
       );
-      const problem = outcome === undefined ? unreadFieldGaps(own, names)[0]?.message : undefined;
+      const problem = outcome === undefined ? unreadFieldGaps(own, expression.selection)[0]?.message : undefined;
       return problem === undefined ? outcome : { problem };
     };
-    const holds = (field: string, expression: Expression | undefined): boolean | undefined => {
+    const holds = (field: string, expression: Program | undefined): boolean | undefined => {
       const outcome = expression === undefined ? { value: true } : outcomeOf(expression);
       if (outcome === undefined) return undefined;
       if ("value" in outcome && typeof outcome.value === "boolean") return outcome.value;
@@ -63,7 +70,7 @@ export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>, unre
     if (holds("condition", condition) === false)
       report("condition", (text) => `${text === "{}" ? "the node" : text} does not satisfy ${conditionText(rule)}`);
     if (!rule.unique) continue;
-    const outcome = uniqueBy === undefined ? { value } : outcomeOf(uniqueBy);
+    const outcome = outcomeOf(uniqueBy ?? WHOLE_VALUE);
     if (outcome === undefined) continue;
     if ("problem" in outcome) report("unknown", () => `cannot evaluate uniqueBy: ${outcome.problem}`);
     else {
@@ -74,23 +81,31 @@ export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>, unre
   return { matched, violations, claims };
 }
 
-/** One for each unread field that the rule names. */
+/** One for each unread field that the rule reads. */
 export function unreadFieldReasons(rule: ComplianceRule, unread: UnreadFields | undefined): readonly string[] {
-  return unreadFieldGaps(unread, programsOf(rule).names).map(({ message }) => message);
+  return unreadFieldGaps(unread, programsOf(rule).selection).map(({ message }) => message);
 }
 
 function programsOf(rule: ComplianceRule): Programs {
-  return getOrCreate(compiled, rule, () => ({
-    where: programOf(rule.where),
-    condition: programOf(rule.condition),
-    uniqueBy: programOf(rule.uniqueBy),
-    names: namesIn([rule.where, rule.condition, rule.uniqueBy].filter((text) => text !== undefined)),
-  }));
+  return getOrCreate(compiled, rule, () => {
+    const texts = [rule.where, rule.condition, rule.uniqueBy].filter((text) => text !== undefined);
+    return {
+      where: programOf(rule.where),
+      condition: programOf(rule.condition),
+      uniqueBy: programOf(rule.uniqueBy),
+      names: namesIn(texts),
+      selection: rule.unique && rule.uniqueBy === undefined ? "all" : selectionOf(texts),
+    };
+  });
 }
 
-function programOf(text: string | undefined): Expression | undefined {
-  const read = text === undefined ? undefined : readExpression(text);
-  return typeof read === "object" ? () => ({ problem: read.message }) : read;
+function programOf(text: string | undefined): Program | undefined {
+  if (text === undefined) return undefined;
+  const read = readExpression(text);
+  return {
+    evaluate: typeof read === "object" ? () => ({ problem: read.message }) : read,
+    selection: selectionOf([text]),
+  };
 }
 
 function problemOf(outcome: Outcome): string {

@@ -56,16 +56,19 @@ export class Matches {
     const kept: QueryNode[] = [];
     const failures: string[] = [];
     const doubts: string[] = [];
+    const test = where && { evaluate: where.test.bind(where), selection: where.selection };
     for (const node of nodes) {
       yield;
-      const verdict = unlessUnread(
-        node.value,
-        node.unreadFields ? { ...unreadFields, ...node.unreadFields } : unreadFields,
-        (value) => where?.test(value) ?? true,
-        (each) => typeof each === "string",
-      );
+      const verdict =
+        test === undefined ||
+        unlessUnread(
+          node.value,
+          node.unreadFields ? { ...unreadFields, ...node.unreadFields } : unreadFields,
+          test,
+          (each) => typeof each === "string",
+        );
       const isOpen = verdict === undefined || where === undefined;
-      for (const { message } of isOpen ? unreadFieldGaps(node.unreadFields, where?.names) : [])
+      for (const { message } of isOpen ? unreadFieldGaps(node.unreadFields, where?.selection) : [])
         doubts.push(`${node.path}: ${message}`);
       if (verdict === undefined) continue;
       if (typeof verdict === "string") failures.push(`${node.path}: ${verdict}`);
@@ -81,7 +84,7 @@ export class Matches {
     const [first] = failures;
     const more = doubts.length > 1 ? ` (and ${String(doubts.length - 1)} more)` : "";
     const unread = [
-      ...unreadFieldGaps(unreadFields, where?.names),
+      ...unreadFieldGaps(unreadFields, where?.selection),
       ...doubts.slice(0, 1).map((doubt): Gap => ({ reason: "not-evaluated", message: doubt + more })),
     ];
     if (first === undefined) return unread;

@@ -1,11 +1,11 @@
 /** Fields of a resource kind that a model family cannot read. An expression must not take them for absent. */
 import { type StateValue, isList } from "../health/condition.ts";
+import type { Selection } from "./expression-names.ts";
 import type { Gap, UnreadFields } from "./subject.ts";
 
-/** `names`: the members that the expressions select. Without it, every field counts. */
-export function unreadFieldGaps(fields: UnreadFields | undefined, names?: ReadonlySet<string>): readonly Gap[] {
+export function unreadFieldGaps(fields: UnreadFields | undefined, selection: Selection = "all"): readonly Gap[] {
   return Object.entries(fields ?? {})
-    .filter(([field]) => names?.has(field) !== false)
+    .filter(([field]) => selection === "all" || selection.has(field))
     .map(([field, reason]) => ({ reason: "not-evaluated", message: `cannot read the field ${field}: ${reason}` }));
 }
 
@@ -16,10 +16,11 @@ export function unreadFieldGaps(fields: UnreadFields | undefined, names?: Readon
 export function unlessUnread<Outcome>(
   value: StateValue,
   fields: UnreadFields | undefined,
-  evaluate: (value: StateValue) => Outcome,
+  { evaluate, selection }: { readonly evaluate: (value: StateValue) => Outcome; readonly selection: Selection },
   hasFailed: (outcome: Outcome) => boolean,
 ): Outcome | undefined {
   if (fields === undefined || typeof value !== "object" || isList(value)) return evaluate(value);
+  if (selection === "all" && Object.keys(fields).length > 0) return undefined;
   const guarded = { ...value };
   const selected = new Set<string>();
   for (const field of Object.keys(fields))

@@ -2,7 +2,7 @@
 import { type CelProblem, type CelProgram, readCel } from "../compile/cel.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
 import type { StateValue } from "../health/condition.ts";
-import { namesIn } from "./expression-names.ts";
+import { type Selection, selectionOf } from "./expression-names.ts";
 import { QueryLimitError } from "./limits.ts";
 
 /** A string says why there is no result. */
@@ -12,20 +12,19 @@ const REMEMBERED_VALUES = 10_000;
 
 export function readWhere(expression: string, costLimit: number): Where | CelProblem {
   const program = readCel(expression, { variables: new Set(["value"]), parameters: undefined });
-  return typeof program === "function" ? new Where(program, costLimit, namesIn([expression])) : program;
+  return typeof program === "function" ? new Where(program, costLimit, selectionOf([expression])) : program;
 }
 
 export class Where {
-  /** The members that it can select by name. */
-  readonly names: ReadonlySet<string>;
+  readonly selection: Selection;
   readonly #program: CelProgram;
   readonly #cost: number;
   /** A fleet has few distinct values of most leafs. */
   readonly #known = new Map<StateValue, Verdict>();
   #hasDecided = false;
 
-  constructor(program: CelProgram, cost: number, names: ReadonlySet<string>) {
-    this.names = names;
+  constructor(program: CelProgram, cost: number, selection: Selection) {
+    this.selection = selection;
     this.#program = program;
     this.#cost = cost;
   }

@@ -49,6 +49,11 @@ test.each<[object, readonly string[]]>([
   [{ condition: "has(value.keys)", required: true }, ["unknown", "unknown"]],
   [{ condition: "'keys' in value" }, ["unknown", "unknown"]],
   [{ condition: "size(value['keys']) > 0" }, ["unknown", "unknown"]],
+  [{ condition: "value == {'role': 'guest'}" }, ["unknown", "unknown"]],
+  [{ condition: "size(value) == 1" }, ["unknown", "unknown"]],
+  [{ condition: "value.all(name, name.startsWith('r'))" }, ["unknown", "unknown"]],
+  [{ unique: true }, ["unknown", "unknown"]],
+  [{ condition: "'role' in value && value['role'].startsWith('g')" }, ["pass", "not-applicable"]],
   [{ where: "!has(value.keys)", condition: "false" }, ["unknown", "unknown"]],
   [{ unique: true, uniqueBy: "has(value.keys)" }, ["unknown", "unknown"]],
   [{ condition: "!has(value.keys) && value.role == 'admin'" }, ["fail", "unknown"]],
@@ -61,6 +66,8 @@ test.each<[object, readonly string[]]>([
 
 test.each<[object, readonly string[]]>([
   [{ condition: "!has(value.keys)" }, ["unknown", "fail"]],
+  [{ condition: "value.size() == 1" }, ["unknown", "fail"]],
+  [{ condition: "!('ke' + 'ys' in value)" }, ["unknown", "fail"]],
   [{ where: "has(value.keys)", condition: "false" }, ["unknown", "fail"]],
   [{ condition: "value.role == 'guest' || has(value.keys)" }, ["pass", "pass"]],
 ])("case 348: a field that is unread in one node leaves only that node open: %j", (fields, expected) => {
