@@ -17,7 +17,7 @@ import type { Found, ModelFamily } from "../family.ts";
 import type { CORE_KINDS } from "../kinds.ts";
 import type { RouteFilter } from "../kinds/bgp.ts";
 import type { ConfigView } from "../mapping/mapping.ts";
-import { treeView } from "../mapping/tree-view.ts";
+import { type NodeFinder, nodeFinder, treeView } from "../mapping/tree-view.ts";
 import { readResources, subjectKey, subjectOf } from "../read-resources.ts";
 import type { StatusSubject } from "../status.ts";
 
@@ -60,12 +60,14 @@ export interface DeviceResources {
 export class ConfigChange {
   readonly #family: ModelFamily;
   readonly #kinds = new Map<KindName, KindChange>();
+  readonly #find: Readonly<Record<Side, NodeFinder>>;
   readonly trees: Readonly<Record<Side, DataTree>>;
 
   /** Fastest if the trees share their unchanged subtrees. */
   constructor(family: ModelFamily, before: DataTree, after: DataTree) {
     this.#family = family;
     this.trees = { before, after };
+    this.#find = { before: nodeFinder(before), after: nodeFinder(after) };
   }
 
   of<Kind extends KindName>(kind: Kind): KindChange<SpecOf<Kind>> {
@@ -120,7 +122,7 @@ export class ConfigChange {
 
   /** A view that records the nodes for which the other side would give another answer. */
   #watched(side: Side, differences: Map<string, InstancePath>): ConfigView {
-    const view = treeView(this.trees[side]);
+    const view = treeView(this.trees[side], this.#find[side]);
     const record = (path: InstancePath): void => void differences.set(path.map(segmentKey).join("/"), path);
     const watch = (path: InstancePath): void => {
       const pair = this.#unshared(path);
@@ -148,14 +150,9 @@ export class ConfigChange {
 
   /** The node on both sides, unless they share it. */
   #unshared(path: InstancePath): readonly (DataNode | undefined)[] | undefined {
-    let [before, after]: (DataNode | undefined)[] = [];
-    for (const [depth, segment] of path.entries()) {
-      const key = segmentKey(segment);
-      before = (depth === 0 ? this.trees.before.roots : childrenOf(before))?.get(key);
-      after = (depth === 0 ? this.trees.after.roots : childrenOf(after))?.get(key);
-      if (before === after) return undefined;
-    }
-    return [before, after];
+    const before = this.#find.before(path);
+    const after = this.#find.after(path);
+    return before === after ? undefined : [before, after];
   }
 }
 

@@ -45,7 +45,7 @@ export class ConfigNode {
       left -= 1;
       at = childLocation(this.#mapping.schema, at, step, left === 0 ? keys : NO_KEYS);
       // One bad step is one error, however many fields are written below it.
-      if ("reason" in at) at = { ...at, field: this.#field };
+      if ("reason" in at) at = { reason: at.reason, message: at.message, field: this.#field };
     }
     return new ConfigNode(this.#mapping, at, this.#field);
   }

@@ -31,9 +31,9 @@ export function childLocation(
   step: string,
   keys: readonly Scalar[],
 ): Location | Problem {
-  const { node, words } = resolveStep(schema, parent.schema, step);
+  const { node, words, plain } = resolveStep(schema, parent.schema, step);
   if (node === undefined) return unsupported(`${parent.text}/${words}`);
-  const segment = segmentOf(schema, node, keys);
+  const segment = keys.length === 0 && plain ? plain : entrySegment(schema, node, keys);
   if ("reason" in segment) return segment;
   return {
     path: [...parent.path, segment],
@@ -46,6 +46,8 @@ interface Step {
   readonly node: DataSchemaNode | undefined;
   /** Its names, for an error. */
   readonly words: string;
+  /** Its segment without keys. Paths share this object, which `nodeFinder` relies on for its speed. */
+  readonly plain: PathSegment | undefined;
 }
 
 /** Reading a device's resources takes the same steps below every list entry. */
@@ -56,14 +58,17 @@ function resolveStep(schema: Schema, parent: DataSchemaNode | undefined, step: s
   if (known !== undefined) return known;
   const names = step.split("|");
   const node = names.map((name) => childNamed(schema, parent, name)).find((each) => each?.config === true);
-  const resolved = { node, words: names.join(" or ") };
+  const resolved: Step = {
+    node,
+    words: names.join(" or "),
+    plain: node && { kind: "node", module: node.module, name: node.name },
+  };
   getOrCreate(STEPS, parent ?? schema, () => new Map()).set(step, resolved);
   return resolved;
 }
 
-function segmentOf(schema: Schema, node: DataSchemaNode, keys: readonly Scalar[]): PathSegment | Problem {
+function entrySegment(schema: Schema, node: DataSchemaNode, keys: readonly Scalar[]): PathSegment | Problem {
   const { module, name } = node;
-  if (keys.length === 0) return { kind: "node", module, name };
   if (node.kind !== "list" || node.keys.length !== keys.length)
     return unsupported(`list ${name} with ${String(keys.length)} keys`);
   const typed: KeyValue[] = [];

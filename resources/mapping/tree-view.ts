@@ -1,22 +1,41 @@
 /** A data tree as families see it, for reading resources from a running or expected configuration. */
-import { formatSegment } from "../../model/path.ts";
-import { type DataNode, type DataTree, findNode, hasChildren, pathText, segmentOf } from "../../model/tree.ts";
+import { type InstancePath, formatSegment, segmentKey } from "../../model/path.ts";
+import { type DataNode, type DataTree, hasChildren, pathText, segmentOf } from "../../model/tree.ts";
 import type { Location } from "./location.ts";
 import type { ConfigView } from "./mapping.ts";
 
-export function treeView(tree: DataTree): ConfigView {
+export type NodeFinder = (path: InstancePath) => DataNode | undefined;
+
+/** Like `findNode`, but skips the segments that a path shares with the previous one, as a reader's paths mostly do. */
+export function nodeFinder({ roots }: DataTree): NodeFinder {
+  let previous: InstancePath = [];
+  const nodes: (DataNode | undefined)[] = [];
+  return (path) => {
+    let depth = 0;
+    while (depth < path.length && path[depth] === previous[depth]) depth += 1;
+    for (let segment = path[depth]; segment !== undefined; segment = path[(depth += 1)]) {
+      const parent = depth === 0 ? undefined : nodes[depth - 1];
+      const children = depth === 0 ? roots : parent && hasChildren(parent) ? parent.children : undefined;
+      nodes[depth] = children?.get(segmentKey(segment));
+    }
+    previous = path;
+    return path.length === 0 ? undefined : nodes[path.length - 1];
+  };
+}
+
+export function treeView(tree: DataTree, find = nodeFinder(tree)): ConfigView {
   const childrenAt = (path: Location["path"]): DataNode[] => {
-    const node = findNode(tree, path);
+    const node = find(path);
     return [...(path.length === 0 ? tree.roots.values() : node && hasChildren(node) ? node.children.values() : [])];
   };
   return {
     get({ path }) {
-      const node = findNode(tree, path);
+      const node = find(path);
       if (node === undefined) return undefined;
       const isDefault = node.kind === "leaf" && node.origin === "default";
       return { value: "value" in node ? pathText(node.value) : undefined, isDefault, isUnowned: true };
     },
-    has: ({ path }) => findNode(tree, path) !== undefined,
+    has: ({ path }) => find(path) !== undefined,
     children: (parent, only) =>
       childrenAt(parent.path)
         .filter(({ schema }) => only === undefined || schema === only)
