@@ -8,6 +8,8 @@ import type { ConfigNode } from "./config-node.ts";
 
 type Request = ResourceRequest<InterfaceSpec>;
 
+export const MIXED_MTUS = "it has different MTUs for IPv4 and IPv6";
+
 const addressOf = (prefix: string): string => splitPrefix(prefix).address;
 
 /** A document that only adds addresses does not displace a primary address that it never listed. */

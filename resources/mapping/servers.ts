@@ -3,6 +3,9 @@ import type { ResourceRequest, Unread } from "../family.ts";
 import { named } from "../kinds/kind.ts";
 import type { ConfigNode } from "./config-node.ts";
 
+export const MIXED_SOURCES = "its servers have no common source address";
+export const MIXED_SEVERITIES = "its servers have no common severity for all facilities";
+
 /** A server that the kind cannot express. The others of its VRF are still read. */
 export function unreadServer(node: ConfigNode, address: string, vrf: string | undefined, reason: string): Unread {
   return { ...named(address, vrf), nodes: [node], reason };

@@ -1,7 +1,25 @@
-import type { Found } from "../family.ts";
+import type { Found, Unread } from "../family.ts";
+
+type Reasons = Readonly<Record<string, string | false | undefined>>;
 
 /** The part of a `Found` that names the fields with a reason. */
-export function unreadFields(reasons: Readonly<Record<string, string | undefined>>): Pick<Found, "unreadFields"> {
-  const given = Object.entries(reasons).filter((each): each is [string, string] => each[1] !== undefined);
+export function unreadFields(reasons: Reasons): Pick<Found, "unreadFields"> {
+  const given = Object.entries(reasons).filter((each): each is [string, string] => typeof each[1] === "string");
   return given.length === 0 ? {} : { unreadFields: Object.fromEntries(given) };
+}
+
+/** Adds the fields with a reason to the object's unread fields. */
+export function withUnread<Spec>(object: Found<Spec> | Unread, reasons: Reasons): Found<Spec> | Unread {
+  if ("reason" in object) return object;
+  return { ...object, ...unreadFields({ ...object.unreadFields, ...unreadFields(reasons).unreadFields }) };
+}
+
+/** The same, but only for fields that the spec lacks: they are configured in a way that gives no single value. */
+export function unreadIfAbsent<Spec extends object>(
+  object: Found<Spec> | Unread,
+  reasons: Reasons,
+): Found<Spec> | Unread {
+  if ("reason" in object) return object;
+  const absent = Object.entries(reasons).filter(([field]) => Reflect.get(object.spec, field) === undefined);
+  return withUnread(object, Object.fromEntries(absent));
 }

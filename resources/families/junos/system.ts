@@ -3,7 +3,7 @@ import { type Kind, named } from "../../kinds/kind.ts";
 import { plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import type { StatusSubject } from "../../status.ts";
-import { INSTANCE, routingInstance } from "./network.ts";
+import { type Instance, INSTANCE, instancesOf, routingInstance } from "./network.ts";
 import { type Read, described, inGroups, inheritedFrom, keysOf } from "./reading.ts";
 import type { EntryFilter } from "../../../model/exclusive-list.ts";
 
@@ -78,4 +78,14 @@ export function withGroupLeafs<Spec>(
       },
     ];
   return objects.map((each) => ("spec" in each ? { ...each, unreadFields: Object.fromEntries(inherited) } : each));
+}
+
+export function inheritedInstances(root: ConfigNode): Unread[] {
+  return onlyInGroups(root, [root.at("configuration/routing-instances"), "instance"]);
+}
+
+/** Also those that only a group defines. */
+export function instancesWithInherited(root: ConfigNode): Instance[] {
+  const names = new Set(inheritedInstances(root).map(({ name }) => name));
+  return [...instancesOf(root), ...[...names].map((vrf) => ({ node: root.at(INSTANCE, vrf), vrf }))];
 }

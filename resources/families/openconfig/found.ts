@@ -5,8 +5,9 @@ import { plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import type { Scalar } from "../../mapping/location.ts";
 import type { StatusSubject } from "../../status.ts";
+import { withUnread } from "../../mapping/unread-fields.ts";
 
-/** Leaves out optional fields whose values the kind does not allow, such as an empty description. */
+/** An optional field whose value the kind does not allow is unread. Devices report an unset one as empty or 0. */
 export function foundAs<Spec>(
   kind: Kind<Spec>,
   subject: StatusSubject,
@@ -19,7 +20,11 @@ export function foundAs<Spec>(
   const { issues } = whole.error;
   const isKept = (field: string): boolean => field === "vrf" || issues.every(({ path }) => path[0] !== field);
   const rest = kind.schema.safeParse(Object.fromEntries(given.filter(([field]) => isKept(field))));
-  if (rest.success) return { spec: rest.data, nodes };
+  const invalid = given.filter(
+    ([field, value]) => !isKept(field) && value !== "" && !(typeof value === "number" && value <= 0),
+  );
+  const reasons = Object.fromEntries(invalid.map(([field]) => [field, "the kind does not allow its value"]));
+  if (rest.success) return withUnread({ spec: rest.data, nodes }, reasons);
   return { ...subject, nodes, reason: issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ") };
 }
 

@@ -227,7 +227,10 @@ export function junosSuite(set: ModuleSet): void {
         ...[`${range}/member-range[xe-0/0/0]/end-range=xe-0/0/9`, `${range}/mtu=9000`],
         ...[PORT, "interfaces/interface[xe-0/0/10]"],
       );
-      expect(lab.read("Interface").unread).toMatchObject([{ name, reason: "it inherits from interface-range r" }]);
+      expect(lab.read("Interface").unread).toMatchObject([
+        { name, reason: "it inherits from interface-range r" },
+        { name: "in range r" },
+      ]);
     });
 
     test("a peer or filter that a group alters is not read, and the filter is refused", async () => {

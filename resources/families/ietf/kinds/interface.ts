@@ -7,6 +7,8 @@ import { checked } from "../../../mapping/whole-objects.ts";
 import { configSchema } from "../config.ts";
 import { interfaceStatus } from "../status.ts";
 import { INTERFACES } from "../interface.ts";
+import { MIXED_MTUS } from "../../../mapping/interface-addresses.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const INSTANCE = "ietf-network-instance:network-instances/network-instance";
 const NO_VLANS = "the IETF modules have no VLANs";
@@ -25,7 +27,10 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
         ...addresses,
         vrf: port.value("bind-ni-name"),
       };
-      return checked(interfaceKind, spec, [port]);
+      return unreadIfAbsent(checked(interfaceKind, spec, [port]), {
+        mtu: mtus.size > 1 && MIXED_MTUS,
+        vrf: IP_VERSIONS.some((version) => port.exists(`${version}/bind-ni-name`)) && "it is bound by IP version",
+      });
     }),
   ports: "/interfaces/interface",
   ensure({ root, spec, providerConfig }) {

@@ -1,10 +1,11 @@
 import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
 import { type NtpSpec, ntpKind } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
+import { MIXED_SOURCES, unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { commonSource } from "../interface.ts";
 import { unsupported, serverEntry, setSource } from "../system.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const ASSOCIATIONS = "ietf-ntp:ntp/unicast-configuration";
 const SYSTEM_NTP = "ietf-system:system/ntp";
@@ -32,7 +33,10 @@ export const ntpCapability: Capability<NtpSpec> = {
     const problem = !isNew && root.value(`${SYSTEM_NTP}/enabled`) === "false" ? "NTP is disabled" : undefined;
     const nodes = [root.at(isNew ? "ietf-ntp:ntp" : SYSTEM_NTP)];
     return [
-      checked(ntpKind, { servers, sourceAddress: commonSource(root, entries, "source") }, nodes, problem),
+      unreadIfAbsent(
+        checked(ntpKind, { servers, sourceAddress: commonSource(root, entries, "source") }, nodes, problem),
+        { sourceAddress: entries.some((each) => each.exists("source")) && MIXED_SOURCES },
+      ),
       ...unread,
     ];
   },

@@ -2,10 +2,17 @@ import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../
 import { type SyslogSpec, syslogKind } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { replacedServer, severityToWrite } from "../../../mapping/log-severity.ts";
-import { refuseTransport, unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
+import {
+  MIXED_SEVERITIES,
+  MIXED_SOURCES,
+  refuseTransport,
+  unreadServer,
+  warnOfOthers,
+} from "../../../mapping/servers.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { commonSource } from "../interface.ts";
 import { setSource, unsupported } from "../system.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const REMOTE = "ietf-syslog:syslog/actions/remote";
 const UDP = "udp/udp";
@@ -28,7 +35,11 @@ export const syslogCapability: Capability<SyslogSpec> = {
       severity: severities.size === 1 ? [...severities][0] : undefined,
       sourceAddress: commonSource(root, destinations, "source-interface"),
     };
-    return [checked(syslogKind, spec, destinations), ...unread];
+    const found = unreadIfAbsent(checked(syslogKind, spec, destinations), {
+      severity: MIXED_SEVERITIES,
+      sourceAddress: destinations.some((each) => each.exists("source-interface")) && MIXED_SOURCES,
+    });
+    return [found, ...unread];
   },
   ensure(request) {
     const { root, spec } = request;

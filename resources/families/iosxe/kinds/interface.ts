@@ -11,7 +11,7 @@ import {
 } from "../../../kinds/interface.ts";
 import { netmask, plainAddress } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { keepsPrimary, warnOfUnreadAddresses } from "../../../mapping/interface-addresses.ts";
+import { MIXED_MTUS, keepsPrimary, warnOfUnreadAddresses } from "../../../mapping/interface-addresses.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
@@ -47,7 +47,7 @@ const ETHERNET = /Ethernet$|GigE$|^Port-channel$/u;
 const PLAIN = plainFields({ description: textLeaf("description") });
 
 export const interfaceCapability: Capability<InterfaceSpec> = {
-  read: ({ root }) => allInterfaces(root).map((port) => readInterface(root, port)),
+  read: ({ root }) => [...allInterfaces(root).map((port) => readInterface(root, port)), ...otherSubinterfaces(root)],
   ports: "/native/interface",
   ensure(request) {
     const { root, spec, existing, previous } = request;
@@ -91,6 +91,16 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
   status: interfaceStatus,
 };
 
+/** Those of Serial, ATM and other types, which have containers of their own. */
+function otherSubinterfaces(root: ConfigNode): Unread[] {
+  return native(root)
+    .at("interface")
+    .children()
+    .filter(({ name }) => name.endsWith("subinterface") && name !== "Port-channel-subinterface")
+    .flatMap((container) => container.entries(""))
+    .map((port) => ({ name: nameOf(port), nodes: [port], reason: `the kind has no subinterfaces of ${port.name}` }));
+}
+
 function readInterface(root: ConfigNode, port: ConfigNode): Found<InterfaceSpec> | Unread {
   const template = templateOf(root, port);
   if (template !== undefined)
@@ -110,6 +120,7 @@ function readInterface(root: ConfigNode, port: ConfigNode): Found<InterfaceSpec>
   };
   const isSwitched = !isRouted(spec) && !isSubinterface(port);
   const unread = unreadFields({
+    mtu: spec.mtu === undefined && mtu !== ipv6Mtu && MIXED_MTUS,
     ipv4: otherAddress(port.at("ip"), /^(?:primary|secondary)\//u),
     ipv6: otherAddress(port.at("ipv6"), /^(?:prefix-list$|link-local-address)/u),
     vlan: port.exists("encapsulation/dot1Q/second-dot1q") ? "it has a second tag" : undefined,

@@ -7,6 +7,7 @@ import { IP_VERSIONS } from "../../../kinds/fields.ts";
 import { switchportText } from "../../../kinds/interface.ts";
 import { setUnlessDefault } from "../values.ts";
 import { SWITCHPORT, carrySwitchport, readSwitchport, settingsText } from "../switchport.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const GROUP = "Cisco-IOS-XE-ethernet:channel-group|channel-group";
 const MIN_LINKS = { switch: "port-channel/min-links", router: "Cisco-IOS-XE-ethernet:lacp|lacp/min-bundle" } as const;
@@ -88,5 +89,6 @@ function readLag(lag: ConfigNode, members: readonly ConfigNode[]): (Found<LagSpe
   );
   if (modes.includes(undefined)) return [{ name, nodes, reason: "it is neither static nor uses LACP" }];
   const minLinks = lag.number(MIN_LINKS.switch) ?? lag.number(MIN_LINKS.router) ?? 1;
-  return [{ spec: { name, members: members.map(nameOf), lacp: common(modes), minLinks }, nodes }];
+  const spec = { name, members: members.map(nameOf), lacp: common(modes), minLinks };
+  return [unreadIfAbsent({ spec, nodes }, { lacp: "its members have different modes" })];
 }

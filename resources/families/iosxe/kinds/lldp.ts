@@ -2,6 +2,7 @@ import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import type { LldpSpec } from "../../../kinds/management.ts";
 import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
 import { setUnlessDefault } from "../values.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const LLDP_INTERVAL = 30;
 const LLDP_HOLD_TIME = 120;
@@ -17,7 +18,8 @@ export const lldpCapability: Capability<LldpSpec> = {
       interval: lldp.supports("timer") ? (lldp.number("timer") ?? LLDP_INTERVAL) : undefined,
       disabledInterfaces: ports.length === 0 ? undefined : ports.map(nameOf),
     };
-    return [{ spec, nodes: [lldp, ...ports.map((port) => port.at("lldp"))] }];
+    const nodes = [lldp, ...ports.map((port) => port.at("lldp"))];
+    return [unreadIfAbsent({ spec, nodes }, { interval: "the device's modules have no timer" })];
   },
   ensure({ root, spec }) {
     const lldp = native(root).at("lldp");

@@ -3,9 +3,10 @@ import { plainAddress } from "../../../kinds/notation.ts";
 import type { NtpSpec } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { unreadServer } from "../../../mapping/servers.ts";
+import { MIXED_SOURCES, unreadServer } from "../../../mapping/servers.ts";
 import { chooseInterface, chosenInterface, interfaceWith, native } from "../native.ts";
 import { inVrf, perVrf, sourceFor, warnOfOtherSource, requireServerVrf } from "../servers.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const NTP_LISTS = ["server-list", "ip", "ipv6"];
 
@@ -22,9 +23,10 @@ export const ntpCapability: Capability<NtpSpec> = {
     const found = perVrf(ntp.at("server")).flatMap(({ vrf, node }) => {
       const nodes = ntpServers(node);
       const servers = nodes.map((each) => ({ address: plainAddress(each.key), prefer: each.exists("prefer") }));
-      const source = common(nodes.map((each) => each.value("source") ?? chosenInterface(ntp.at("source"))));
-      const sourceAddress = sourceFor(root, source, servers);
-      return nodes.length === 0 ? [] : [{ spec: { servers, vrf, sourceAddress }, nodes }];
+      const sources = nodes.map((each) => each.value("source") ?? chosenInterface(ntp.at("source")));
+      const sourceAddress = sourceFor(root, common(sources), servers);
+      const unread = { sourceAddress: sources.some(Boolean) && MIXED_SOURCES };
+      return nodes.length === 0 ? [] : unreadIfAbsent({ spec: { servers, vrf, sourceAddress }, nodes }, unread);
     });
     return [...found, ...peers];
   },

@@ -7,6 +7,7 @@ import { allInterfaces, interfaceNamed, nameOf, native, prefixesOf, typeAndNumbe
 import { type Statement, splitStatements, statementFor, statementsOf } from "../network-statements.ts";
 import { requireVrf } from "../network.ts";
 import { enableIpRouting } from "./bgp.ts";
+import { withUnread } from "../../../mapping/unread-fields.ts";
 
 /** 16.9 has one list, `router/ospf`, with the VRF as a leaf. */
 const PROCESSES = "router/router-ospf/ospf";
@@ -236,5 +237,5 @@ function readProcess(root: ConfigNode, process: ConfigNode): Found<OspfSpec> | U
     routerId: process.value("router-id"),
     areas: [...areas].map(([id, interfaces]) => ({ id, interfaces })),
   };
-  return { spec, nodes };
+  return withUnread({ spec, nodes }, { passive: isPassiveByDefault(process) && "it has passive-interface default" });
 }

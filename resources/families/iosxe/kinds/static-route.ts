@@ -17,6 +17,7 @@ import { interfaceNamed, native, plainPrefix } from "../native.ts";
 import { requireVrf } from "../network.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { leavesOf, setUnlessDefault } from "../values.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const MODELS = {
   ipv4: { routes: "ip/route", list: "ip-route-interface-forwarding-list", hops: "fwd-list", distance: "metric" },
@@ -32,9 +33,17 @@ export const routeCapability: Capability<RouteSpec> = {
     (["ipv4", "ipv6"] as const).flatMap((version) => {
       const { routes, list } = MODELS[version];
       const all = native(root).at(routes);
-      return [all, ...all.entries("vrf")].flatMap((table) =>
-        table.entries(list).map((route) => readRoute(route, version, table === all ? undefined : table.key)),
-      );
+      return [all, ...all.entries("vrf")].flatMap((table) => {
+        const vrf = table === all ? undefined : table.key;
+        const others = table
+          .entries("topology")
+          .map((each) => ({
+            ...named(`in topology ${each.key}`, vrf),
+            nodes: [each],
+            reason: "the kind has no field for the topology",
+          }));
+        return [...table.entries(list).map((route) => readRoute(route, version, vrf)), ...others];
+      });
     }),
   ensure(request) {
     const { root, spec, previous, present } = request;
@@ -136,5 +145,8 @@ function readRoute(route: ConfigNode, version: IpVersion, vrf: string | undefine
   if (discards && hops.length > 1) return unread("it both forwards and discards");
   const target = discards ? { discard: true as const } : { nextHops: hops.map(({ hop }) => hop) };
   const description = common(hops.map(({ node }) => node.value("name")));
-  return { spec: { prefix, vrf, ...target, preference, description }, nodes: [route] };
+  return unreadIfAbsent(
+    { spec: { prefix, vrf, ...target, preference, description }, nodes: [route] },
+    { description: hops.some(({ node }) => node.exists("name")) && "its next hops have different names" },
+  );
 }

@@ -8,6 +8,7 @@ import { unreadServer } from "../../../mapping/servers.ts";
 import { interfaceWith, native } from "../native.ts";
 import { sourceFor, warnOfOtherSource, requireServerVrf } from "../servers.ts";
 import { keep } from "../values.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 /** In the order of their numbers. */
 const SEVERITIES: readonly (readonly [Severity, keyword: string])[] = [
@@ -38,9 +39,13 @@ export const syslogCapability: Capability<SyslogSpec> = {
     const found = [...new Set(all.map(({ vrf }) => vrf))].map((vrf) => {
       const hosts = all.filter((host) => host.vrf === vrf);
       const servers = [...new Map(hosts.map(({ address, ports }) => [address, { address, port: ports[0] }])).values()];
-      const sourceAddress = sourceFor(root, sourceOf(logging, vrf)?.name, servers);
+      const source = sourceOf(logging, vrf)?.name;
+      const sourceAddress = sourceFor(root, source, servers);
       const spec = { servers, severity: severityOf(logging), vrf, sourceAddress };
-      return { spec, nodes: hosts.map(({ entry }) => entry) };
+      return unreadIfAbsent(
+        { spec, nodes: hosts.map(({ entry }) => entry) },
+        { sourceAddress: source && `its source ${source} has no fixed address` },
+      );
     });
     return [...found, ...unread];
   },
@@ -111,6 +116,9 @@ function otherHosts(logging: ConfigNode): Unread[] {
     ...IP_VERSIONS.flatMap((version) => logging.entries(`host/fqdn/${version}`)).map((host) =>
       unreadServer(host, host.key, undefined, "it is in the list fqdn"),
     ),
+    ...[logging.at("hostip")]
+      .filter((leaf) => leaf.exists() && allHosts(logging).every(({ key }) => key !== leaf.value("")))
+      .map((leaf) => unreadServer(leaf, leaf.value("") ?? "", undefined, "it is in the leaf hostip")),
   ];
 }
 

@@ -60,7 +60,9 @@ function readVrf(vrf: ConfigNode): Found<VrfSpec> {
 }
 
 function allTargets(vrf: ConfigNode, direction: Direction): string[] {
-  return familiesOf(vrf).flatMap((family) => targetsOf(vrf, family, direction).map(({ key }) => plainCommunity(key)));
+  return IP_VERSIONS.flatMap((version) => targetsOf(vrf, vrf.at(`address-family/${version}`), direction)).map(
+    ({ key }) => plainCommunity(key),
+  );
 }
 
 function familiesOf(vrf: ConfigNode): ConfigNode[] {

@@ -1,10 +1,10 @@
-import { type Capability, type Found, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { type InterfaceSpec, ianaTypeOf, interfaceKind, isRouted, splitName, tagOf } from "../../../kinds/interface.ts";
 import { named } from "../../../kinds/kind.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { markPrimary, primaryFirst, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
-import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { unreadFields, unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { INSTANCE, INTERFACE, VLAN, isVrf, requireVlans, routingInstance } from "../network.ts";
 import { type Read, described, inGroups, inheritedFrom, keysOf, plainPrefix, rangeOf, unitName } from "../reading.ts";
@@ -12,6 +12,7 @@ import { interfaceStatus } from "../status.ts";
 import { INET, SWITCHING, isTrunk, readSwitchport, removeFactoryUnit, setSwitchport } from "../switchport.ts";
 import { leaveSpanningTree } from "../unit-references.ts";
 import { bundleOf } from "./lag.ts";
+import { onlyInGroups } from "../system.ts";
 
 const ETHERNET = /^(?:[fgx]e-|et-|mge-|ae|reth)/u;
 const IP_MTUS = ["family/inet/mtu", "family/inet6/mtu"];
@@ -49,10 +50,17 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       vlans: vlansByUnit(root),
       listing,
     };
-    return root.entries(INTERFACE).flatMap((port) => {
+    const own = root.entries(INTERFACE).flatMap((port) => {
       const units = port.entries("unit").filter(({ key }) => /^[1-9]\d*$/u.test(key));
-      return [readPort(root, port, references), ...units.map((unit) => readUnit(root, port, unit, references))];
+      return [
+        readPort(root, port, references),
+        ...units.map((unit) => readUnit(root, port, unit, references)),
+        ...onlyInGroups(root, [port, "unit"], ({ key }) => named(`${port.key}.${key}`)).filter(
+          ({ name }) => !name.endsWith(".0"),
+        ),
+      ];
     });
+    return [...own, ...withoutEntry(root)];
   },
   ports: "/configuration/interfaces/interface",
   ensure(request) {
@@ -95,6 +103,24 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
   status: interfaceStatus,
   notes: { mtu: "port mtu + 14 (trunk: 18)", switchport: "ELS syntax, unless the port has port-mode" },
 };
+
+/** The ports that only a group or an interface range configures. */
+function withoutEntry(root: ConfigNode): Unread[] {
+  const interfaces = root.at("configuration/interfaces");
+  const ranges = [interfaces, ...inGroups(root, interfaces)]
+    .flatMap((each) => each.entries("interface-range"))
+    .filter(
+      (range) =>
+        keysOf(range, "member-range").length > 0 ||
+        keysOf(range, "member").some((name) => !root.at(INTERFACE, name).exists()),
+    )
+    .map((range) => ({
+      name: `in range ${range.key}`,
+      nodes: [range],
+      reason: "it is configured by an interface-range",
+    }));
+  return [...onlyInGroups(root, [interfaces, "interface"]), ...ranges];
+}
 
 function instancesByUnit(root: ConfigNode): References["instances"] {
   return new Map(
@@ -175,7 +201,8 @@ function readPort(
       switchport,
     },
   );
-  return { ...found, ...unreadIn(unit, listing.get(`${port.key}.0`)) };
+  const description = inheritedFrom(root, port, ["description"]) ?? rangeOf(root, port.key, ["description"]);
+  return unreadIfAbsent({ ...found, ...unreadIn(unit, listing.get(`${port.key}.0`)) }, { description });
 }
 
 function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, references: References): Read<InterfaceSpec> {
@@ -201,7 +228,7 @@ function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, referenc
       vlan: (vlan ?? unit).number("vlan-id"),
     },
   );
-  return { ...found, ...unreadIn(unit) };
+  return unreadIfAbsent({ ...found, ...unreadIn(unit) }, { description: inheritedFrom(root, unit, ["description"]) });
 }
 
 function setPort(port: ConfigNode, request: Request): void {

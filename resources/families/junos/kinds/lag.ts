@@ -5,7 +5,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { numberLeaf, plainFields } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
 import { INTERFACE } from "../network.ts";
-import { choose, described, inheritedFrom, interfaceTemplates } from "../reading.ts";
+import { choose, described, inGroups, inheritedFrom, interfaceTemplates } from "../reading.ts";
 import { removeFactoryUnit } from "../switchport.ts";
 
 const ON_SWITCHES = "ether-options/ieee-802.3ad/bundle";
@@ -19,7 +19,8 @@ export const lagCapability: Capability<LagSpec> = {
     const ports = root.entries(INTERFACE);
     const bundled = ports.flatMap((port) => bundleOf(port).map((leaf) => ({ port, leaf, lag: leaf.value("") })));
     const templates = interfaceTemplates(root, "interface", "interface-range").flatMap(bundleOf);
-    const configured = ports.filter((port) => port.exists(OPTIONS)).map(({ key }) => key);
+    const inherited = inGroups(root, root.at("configuration/interfaces")).flatMap((each) => each.entries("interface"));
+    const configured = [...ports, ...inherited].filter((port) => port.exists(OPTIONS)).map(({ key }) => key);
     const names = new Set([...configured, ...bundled.flatMap(({ lag }) => lag ?? [])]);
     return [...names]
       .filter((name) => NAME.test(name))

@@ -3,6 +3,7 @@ import { named } from "../../../kinds/kind.ts";
 import { type LldpSpec, lldpKind } from "../../../kinds/management.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { described, inGroups, inheritedFrom, resourceName } from "../reading.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const LLDP = "configuration/protocols/lldp";
 
@@ -23,7 +24,8 @@ export const lldpCapability: Capability<LldpSpec> = {
       interval: lldp.number("advertisement-interval"),
       disabledInterfaces: disabled.length > 0 ? disabled.map(({ key }) => resourceName(key)) : undefined,
     };
-    return [described(lldpKind, { subject: named(""), nodes: [lldp], obstacle }, fields)];
+    const interval = inheritedFrom(root, lldp, ["advertisement-interval"]);
+    return [unreadIfAbsent(described(lldpKind, { subject: named(""), nodes: [lldp], obstacle }, fields), { interval })];
   },
   ensure({ root, spec, existing }) {
     const lldp = root.at(LLDP);

@@ -6,8 +6,10 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { type AreaModel, setInterfaces } from "../../../mapping/ospf-areas.ts";
 import { flagLeaf, numberLeaf, plainFields } from "../../../mapping/plain-fields.ts";
 import { ROUTER_ID } from "./bgp.ts";
-import { type Instance, instancesOf, routingInstance } from "../network.ts";
+import { type Instance, routingInstance } from "../network.ts";
 import { type Read, described, inGroups, inheritedFrom, resourceName, unitName } from "../reading.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
+import { instancesWithInherited } from "../system.ts";
 
 const OSPF = "protocols/ospf";
 const MODEL: AreaModel = {
@@ -20,7 +22,7 @@ const INTERFACE = plainFields({ passive: flagLeaf("passive"), cost: numberLeaf("
 
 export const ospfCapability: Capability<OspfSpec> = {
   read: ({ root }) =>
-    instancesOf(root)
+    instancesWithInherited(root)
       .filter(({ node }) =>
         [node.at(OSPF), ...inGroups(root, node.at(OSPF))].some((each) => each.entries("area").length > 0),
       )
@@ -81,9 +83,10 @@ function readOspf(root: ConfigNode, { node, vrf }: Instance): Read<OspfSpec> {
       })),
   }));
   const obstacle = ospf.exists("disable") ? "it is disabled" : inheritedFrom(root, ospf, ["disable", "area"]);
-  return described(
+  const found = described(
     ospfKind,
     { subject: named("", vrf), nodes: [ospf], obstacle },
     { vrf, routerId: node.value(ROUTER_ID), areas: areas.filter(({ interfaces }) => interfaces.length > 0) },
   );
+  return unreadIfAbsent(found, { routerId: inheritedFrom(root, node.at(ROUTER_ID)) });
 }

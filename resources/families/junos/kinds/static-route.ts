@@ -6,9 +6,9 @@ import { type RouteSpec, routeKind } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { stateRank } from "../../../mapping/distances.ts";
 import { type PresentHop, addsHops, editHops, keepsOtherHops } from "../../../mapping/next-hops.ts";
-import { type Instance, instancesOf, routingInstance } from "../network.ts";
+import { type Instance, routingInstance } from "../network.ts";
 import { type Read, described, inheritedFrom, keysOf, plainPrefix, resourceName, unitName } from "../reading.ts";
-import { onlyInGroups } from "../system.ts";
+import { instancesWithInherited, onlyInGroups } from "../system.ts";
 import { INET } from "../switchport.ts";
 
 const PREFERENCE = "preference/metric-value";
@@ -18,7 +18,7 @@ const OTHER_TARGETS = ["reject", "receive", "next-table"];
 const OTHER_HOPS = ["lsp-next-hop", "static-lsp-next-hop", "p2mp-lsp-next-hop"];
 
 export const routeCapability: Capability<RouteSpec> = {
-  read: ({ root }) => instancesOf(root).flatMap((instance) => readRoutes(root, instance)),
+  read: ({ root }) => instancesWithInherited(root).flatMap((instance) => readRoutes(root, instance)),
   ensure(request) {
     const { spec, existing } = request;
     const route = routeEntry(request).share();

@@ -3,10 +3,17 @@ import { plainAddress } from "../../../kinds/notation.ts";
 import { SYSLOG_PORT, type Severity, type SyslogSpec, syslogKind } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { severityToWrite } from "../../../mapping/log-severity.ts";
-import { refuseTransport, unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
+import {
+  MIXED_SEVERITIES,
+  MIXED_SOURCES,
+  refuseTransport,
+  unreadServer,
+  warnOfOthers,
+} from "../../../mapping/servers.ts";
 import { choose, inheritedFrom } from "../reading.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { SYSTEM, inVrf, readByVrf, entryOf, createInVrf, onlyInGroups, vrfOf } from "../system.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const SOURCE = "source-address";
 const SEVERITIES = {
@@ -31,10 +38,15 @@ export const syslogCapability: Capability<SyslogSpec> = {
       sourceAddress: common(servers.map((host) => host.value(SOURCE) ?? syslog.value(SOURCE))),
     }));
     const instance = vrfOf(syslog);
-    const unreadFields = instance && { vrf: `syslog has routing-instance ${instance} for hosts without one` };
     return [
       ...found.map((each) =>
-        unreadFields && "spec" in each && each.spec.vrf === undefined ? { ...each, unreadFields } : each,
+        unreadIfAbsent(each, {
+          vrf: instance && `syslog has routing-instance ${instance} for hosts without one`,
+          severity: MIXED_SEVERITIES,
+          sourceAddress: each.nodes.some((host) => host.exists(SOURCE))
+            ? MIXED_SOURCES
+            : inheritedFrom(root, syslog, [SOURCE]),
+        }),
       ),
       ...hosts
         .filter((host) => !udp.includes(host))

@@ -3,16 +3,26 @@ import { named } from "../../../kinds/kind.ts";
 import { type VlanSpec, vlanKind } from "../../../kinds/network.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { described } from "../reading.ts";
-import { VLAN } from "../network.ts";
+import { INSTANCE, VLAN } from "../network.ts";
+import { onlyInGroups } from "../system.ts";
 
 export const vlanCapability: Capability<VlanSpec> = {
-  read: ({ root }) =>
-    root.entries(VLAN).map((vlan) => {
+  read: ({ root }) => [
+    ...root.entries(VLAN).map((vlan) => {
       const id = vlan.number("vlan-id");
       const obstacle = id === undefined ? "it has no single VLAN ID" : undefined;
       const subject = named(String(id ?? vlan.key));
       return described(vlanKind, { subject, nodes: [vlan], obstacle }, { id, name: vlan.key });
     }),
+    ...onlyInGroups(root, [root.at("configuration/vlans"), "vlan"]),
+    ...root
+      .entries(INSTANCE)
+      .flatMap((instance) =>
+        instance
+          .entries("vlans/vlan")
+          .map((vlan) => ({ ...named(vlan.key, instance.key), nodes: [vlan], reason: "it is in a routing instance" })),
+      ),
+  ],
   ensure(request) {
     const { root, spec, existing } = request;
     const vlan = vlanEntry(request).create();

@@ -4,10 +4,11 @@ import { type VrfSpec, vrfKind } from "../../../kinds/network.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { DIRECTIONS } from "../../../mapping/route-targets.ts";
-import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { described, inheritedFrom, keysOf } from "../reading.ts";
 import { INSTANCE, isVrf, policyStatement } from "../network.ts";
+import { inheritedInstances } from "../system.ts";
 
 const VPN_FIELDS = ["routeDistinguisher", "importTarget", "exportTarget"] as const;
 const VRF_STATEMENTS = ["instance-type", "route-distinguisher", "vrf-target", "vrf-import", "vrf-export"];
@@ -15,8 +16,8 @@ const REJECT = "tenure-reject";
 const PLAIN = plainFields({ description: textLeaf("description") });
 
 export const vrfCapability: Capability<VrfSpec> = {
-  read: ({ root }) =>
-    root.entries(INSTANCE).map((vrf) => {
+  read: ({ root }) => [
+    ...root.entries(INSTANCE).map((vrf) => {
       const obstacle = isVrf(vrf)
         ? inheritedFrom(root, vrf, VRF_STATEMENTS)
         : `its instance-type is ${vrf.value("instance-type") ?? ""}`;
@@ -35,8 +36,11 @@ export const vrfCapability: Capability<VrfSpec> = {
         const policies = keysOf(vrf, `vrf-${direction}`).filter((name) => name !== REJECT);
         return policies.length === 0 ? undefined : `its targets are in vrf-${direction} ${policies.join(", ")}`;
       });
-      return { ...found, ...unreadFields({ importTarget, exportTarget }) };
+      const description = inheritedFrom(root, vrf, ["description"]);
+      return unreadIfAbsent(found, { description, importTarget, exportTarget });
     }),
+    ...inheritedInstances(root),
+  ],
   ensure({ root, spec, existing, previous }) {
     const vrf = root.for("name").at(INSTANCE, spec.name).share();
     const isPlain = existing === undefined && !vrf.exists("route-distinguisher") && !vrf.exists("vrf-target");

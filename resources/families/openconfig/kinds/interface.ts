@@ -21,8 +21,13 @@ import { configSchema } from "../config.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { addressKey, flag, foundAs, helper, holds } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { keepsPrimary, warnOfUnreadAddresses, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
-import { unreadFields } from "../../../mapping/unread-fields.ts";
+import {
+  MIXED_MTUS,
+  keepsPrimary,
+  warnOfUnreadAddresses,
+  warnOfVirtualAddresses,
+} from "../../../mapping/interface-addresses.ts";
+import { withUnread } from "../../../mapping/unread-fields.ts";
 import { trunkOf } from "../../../mapping/trunk-vlans.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { isEos, requireVrf, routingInstances } from "../network.ts";
@@ -165,12 +170,13 @@ function readUnit(request: ReadRequest, unit: Unit, binding: Binding | undefined
   };
   const found = foundAs(interfaceKind, { name }, fields, binding === undefined ? [own] : [own, binding.entry]);
   const hasOtherTags = index > 0 && fields.vlan === undefined && own.exists("vlan/match");
-  const unread = unreadFields({
+  const ipMtus = new Set(IP_VERSIONS.flatMap((version) => layer3.number(`${version}/config/mtu`) ?? []));
+  return withUnread(found, {
+    mtu: switchport === undefined && ipMtus.size > 1 && MIXED_MTUS,
     ipv4: otherAddress(layer3.at("ipv4")),
     ipv6: otherAddress(layer3.at("ipv6")),
     vlan: hasOtherTags ? "it matches several tags, or two" : undefined,
   });
-  return { ...found, ...unread };
 }
 
 function withoutLength(ip: ConfigNode): ConfigNode[] {

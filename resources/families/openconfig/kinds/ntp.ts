@@ -1,10 +1,11 @@
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { named } from "../../../kinds/kind.ts";
 import { type NtpSpec, ntpKind } from "../../../kinds/system.ts";
-import { warnOfOthers } from "../../../mapping/servers.ts";
+import { MIXED_SOURCES, warnOfOthers } from "../../../mapping/servers.ts";
 import { flag, foundAs, helper } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { SYSTEM, SERVER, SOURCE, notes, serverEntry, onlyServers, byVrf, setSource, setVrf } from "../system.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const NTP_SOURCE = "config/ntp-source-address";
 
@@ -19,7 +20,9 @@ export const ntpCapability: Capability<NtpSpec> = {
         vrf,
         sourceAddress: ntp.value(NTP_SOURCE) ?? common(servers.map((each) => each.value(SOURCE))),
       };
-      return foundAs(ntpKind, named("", vrf), fields, servers);
+      return unreadIfAbsent(foundAs(ntpKind, named("", vrf), fields, servers), {
+        sourceAddress: servers.some((each) => each.exists(SOURCE)) && MIXED_SOURCES,
+      });
     });
   },
   ensure(request) {

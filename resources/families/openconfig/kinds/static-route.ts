@@ -17,6 +17,7 @@ import { networkInstance } from "../network.ts";
 import { platformOf } from "../platforms.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
 import { allProtocols, protocolsIn, staticName } from "../protocols.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const ROUTES = "static-routes/static";
 const HOPS = "next-hops/next-hop";
@@ -36,7 +37,9 @@ export const routeCapability: Capability<RouteSpec> = {
           preference: entries[0]?.number("config/preference"),
           description: description === "" ? undefined : description,
         };
-        return checked(routeKind, spec, [route], problemOf(entries));
+        return unreadIfAbsent(checked(routeKind, spec, [route], problemOf(entries)), {
+          preference: !route.supports(`${HOPS}/config/preference`) && "the device's modules have none",
+        });
       }),
     ),
     ...request.root.entries(`openconfig-local-routing:local-routes/${ROUTES}`).map((route) => ({

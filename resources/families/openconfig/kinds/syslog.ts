@@ -4,11 +4,18 @@ import { type Severity, type SyslogSpec, syslogKind } from "../../../kinds/syste
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { plainAddress } from "../../../kinds/notation.ts";
 import { severityToWrite } from "../../../mapping/log-severity.ts";
-import { refuseTransport, unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
+import {
+  MIXED_SEVERITIES,
+  MIXED_SOURCES,
+  refuseTransport,
+  unreadServer,
+  warnOfOthers,
+} from "../../../mapping/servers.ts";
 import { ownedEntry } from "../entries.ts";
 import { foundAs, valuesAt, withoutModule } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { SYSTEM, SOURCE, notes, serverEntry, onlyServers, byVrf, setSource, setVrf } from "../system.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const PORT = "config/remote-port|arista-ports";
 
@@ -30,7 +37,10 @@ export const syslogCapability: Capability<SyslogSpec> = {
         vrf,
         sourceAddress: common(servers.map((each) => each.value(SOURCE))),
       };
-      const object = foundAs(syslogKind, named("", vrf), fields, servers);
+      const object = unreadIfAbsent(foundAs(syslogKind, named("", vrf), fields, servers), {
+        severity: MIXED_SEVERITIES,
+        sourceAddress: servers.some((each) => each.exists(SOURCE)) && MIXED_SOURCES,
+      });
       const [several] = servers.filter((each) => valuesAt(each, PORT).length > 1);
       return several ? [object, unreadServer(several, several.key, vrf, "it has several UDP ports")] : object;
     });

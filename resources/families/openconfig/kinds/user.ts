@@ -5,6 +5,7 @@ import { checked } from "../../../mapping/whole-objects.ts";
 import { ownedEntry } from "../entries.ts";
 import { isEos } from "../network.ts";
 import { nonBlank } from "../../../mapping/text-leafs.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const USERS = "openconfig-system:system/aaa/authentication/users/user";
 const ADMIN = "SYSTEM_ROLE_ADMIN";
@@ -20,7 +21,9 @@ export const userCapability: Capability<UserSpec> = {
         passwordHash: user.secret("config/password-hashed"),
         sshKeys: key === undefined ? undefined : [key],
       };
-      return checked(userKind, spec, [user]);
+      return unreadIfAbsent(checked(userKind, spec, [user]), {
+        sshKeys: !user.supports("config/ssh-key") && "the device's modules have none",
+      });
     }),
   ensure(request) {
     const { root, spec, existing } = request;

@@ -10,6 +10,7 @@ import { DIRECTIONS, type Direction, unreadTargets, warnOfOtherTargets } from ".
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { foundAs, helper, holds, valuesAt } from "../found.ts";
 import { INSTANCES, isEos, networkInstance, routingInstances } from "../network.ts";
+import { withUnread } from "../../../mapping/unread-fields.ts";
 
 const RD = "config/route-distinguisher";
 const TARGETS = "inter-instance-policies/import-export-policy/config";
@@ -28,7 +29,7 @@ export const vrfCapability: Capability<VrfSpec> = {
         exportTarget: common(targetsOf(request, instance, "export")),
       };
       const unread = unreadTargets(fields, (direction) => targetsOf(request, instance, direction));
-      return [{ ...foundAs(vrfKind, { name }, fields, [instance]), ...unread }];
+      return withUnread(foundAs(vrfKind, { name }, fields, [instance]), unread.unreadFields ?? {});
     }),
   ensure(request) {
     const { root, spec, existing } = request;

@@ -92,7 +92,7 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
     spec: { ...plain, mtu: isMixed ? undefined : mtu.read(), switchport },
     nodes: [port, ...parts.flatMap(memberships)],
     ...unreadFields({
-      ...fromDhcp(port.at("subinterface", 0)),
+      ...otherAddresses(port.at("subinterface", 0)),
       switchport: unknown && `${nameIn(port, unknown)} is bridged, but not as one VLAN of a switchport`,
     }),
   };
@@ -102,8 +102,9 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
     if (each.key === "0") return [];
     const spec = { name, ...basics(each), ...routing(port, each, instances) };
     const vlan = ianaTypeOf(port.key) === "l3ipvlan" ? instances.vlanOf(name) : each.number(TAG);
-    if (!isBridged(each))
-      return [{ spec: { ...spec, mtu: mtu.readIp(each), vlan }, nodes, ...unreadFields(fromDhcp(each)) }];
+    const hasOtherTags = vlan === undefined && each.exists("vlan/encap") && !each.exists("vlan/encap/untagged");
+    const unread = unreadFields({ ...otherAddresses(each), vlan: hasOtherTags && "it matches several tags, or two" });
+    if (!isBridged(each)) return [{ spec: { ...spec, mtu: mtu.readIp(each), vlan }, nodes, ...unread }];
     if (switchport === undefined || (switchport.mode === "trunk" && trunkVlan(port, each, instances) === undefined))
       return [{ name, nodes, reason: "it is bridged, but not as one VLAN of a switchport" }];
     return spec.description === undefined && spec.enabled === true ? [] : [{ spec, nodes }];
@@ -111,10 +112,11 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
   return [own, ...others];
 }
 
-function fromDhcp(subinterface: ConfigNode): Record<IpVersion, string | undefined> {
+function otherAddresses(subinterface: ConfigNode): Record<IpVersion, string | undefined> {
   const reason = (version: IpVersion): string | undefined =>
     subinterface.exists(`${version}/dhcp-client`) ? "it gets an address from DHCP" : undefined;
-  return { ipv4: reason("ipv4"), ipv6: reason("ipv6") };
+  const isUnnumbered = subinterface.value("ipv4/unnumbered/admin-state") === "enable";
+  return { ipv4: isUnnumbered ? "it is unnumbered" : reason("ipv4"), ipv6: reason("ipv6") };
 }
 
 function basics(node: ConfigNode): Pick<InterfaceSpec, "description" | "enabled"> {

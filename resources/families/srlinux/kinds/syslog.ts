@@ -3,8 +3,15 @@ import type { Severity, SyslogSpec } from "../../../kinds/system.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { severityToWrite } from "../../../mapping/log-severity.ts";
-import { refuseTransport, unreadServer, warnOfOthers } from "../../../mapping/servers.ts";
+import {
+  MIXED_SEVERITIES,
+  MIXED_SOURCES,
+  refuseTransport,
+  unreadServer,
+  warnOfOthers,
+} from "../../../mapping/servers.ts";
 import { SYSTEM, notes, clientVrf, client } from "../system.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 export const syslogCapability: Capability<SyslogSpec> = {
   read({ root }) {
@@ -16,9 +23,13 @@ export const syslogCapability: Capability<SyslogSpec> = {
       vrf: clientVrf(root, logging),
       sourceAddress: common(nodes.map((server) => server.value("source-address"))),
     };
+    const unread = {
+      severity: MIXED_SEVERITIES,
+      sourceAddress: nodes.some((server) => server.exists("source-address")) && MIXED_SOURCES,
+    };
     const others = logging.entries("remote-server").filter((server) => !isUdp(server));
     return [
-      ...(nodes.length > 0 ? [{ spec, nodes }] : []),
+      ...(nodes.length > 0 ? [unreadIfAbsent({ spec, nodes }, unread)] : []),
       ...others.map((server) => unreadServer(server, server.key, spec.vrf, "it uses TCP")),
     ];
   },

@@ -3,6 +3,7 @@ import type { UserSpec } from "../../../kinds/management.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { SYSTEM } from "../system.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const AUTHENTICATION = `${SYSTEM}/aaa/authentication`;
 
@@ -17,7 +18,10 @@ export const userCapability: Capability<UserSpec> = {
         passwordHash: user.secret("password"),
         sshKeys: keys.length > 0 ? keys : undefined,
       };
-      return { spec, nodes: [user] };
+      return unreadIfAbsent(
+        { spec, nodes: [user] },
+        { role: user.entries("role").length > 1 && "it has several roles" },
+      );
     });
   },
   ensure({ root, spec, existing }) {

@@ -3,6 +3,7 @@ import type { VrfSpec } from "../../../kinds/network.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { INSTANCE, isBridge } from "../network.ts";
+import { withUnread } from "../../../mapping/unread-fields.ts";
 
 const PLAIN = plainFields({ description: textLeaf("description") });
 
@@ -26,7 +27,11 @@ export const vrfCapability: Capability<VrfSpec> = {
           importTarget: pair("route-target/import-rt"),
           exportTarget: pair("route-target/export-rt"),
         };
-        return { spec, nodes: [vrf] };
+        const several = vrf.entries("protocols/bgp-vpn/bgp-instance").length > 1 && "it has several BGP-VPN instances";
+        const [importTarget, exportTarget] = ["import-policy", "export-policy"].map((policy) =>
+          vpn.children().some(({ name }) => name === policy) ? `its targets are in an ${policy}` : several,
+        );
+        return withUnread({ spec, nodes: [vrf] }, { routeDistinguisher: several, importTarget, exportTarget });
       }),
   ensure({ root, spec }) {
     const vrf = root.for("name").at(INSTANCE, spec.name).share().share("type", "ip-vrf");

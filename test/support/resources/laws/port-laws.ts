@@ -323,6 +323,16 @@ export function portLaws(set: FamilyCase): void {
     }
 
     if (family === "srlinux") {
+      test("case 348: an unnumbered subinterface with any tag is not read as having neither", async () => {
+        const lab = await imported();
+        const entry = `/srl_nokia-interfaces:interface[name='${p1}']/subinterface[index='1']`;
+        await lab.configure({
+          [`${entry}/ipv4/unnumbered/admin-state`]: "enable",
+          [`${entry}/vlan/encap/single-tagged/vlan-id`]: "any",
+        });
+        expect(Object.keys([...lab.read("Interface").found.values()][1]?.unreadFields ?? {})).toEqual(["ipv4", "vlan"]);
+      });
+
       test("case 346: a changed address stays an anycast gateway", async () => {
         const lab = await imported(document({ ipv4: [a] }));
         const address = `subinterface[index='0']/ipv4/address[ip-prefix='${a}']`;

@@ -52,6 +52,8 @@ export function systemLaws(set: FamilyCase): void {
   const read = (lab: ResourceLab, kind: string): Spec => [...lab.read(kind).found.values()][0]?.spec as Spec;
   const unread = (lab: ResourceLab, kind: string): string[] =>
     lab.read(kind).unread.map(({ name, reason }) => `${name}: ${reason}`);
+  const unreadFields = (lab: ResourceLab, kind: string): string[] =>
+    [...lab.read(kind).found.values()].flatMap((each) => Object.keys(each.unreadFields ?? {}));
   const refusal = async (lab: ResourceLab, kind: string, spec: Spec, more: Spec = {}): Promise<string> =>
     (await lab.refusals([resource(kind, "it", spec, more)])).map(({ message }) => message).join();
 
@@ -178,6 +180,18 @@ export function systemLaws(set: FamilyCase): void {
         expect(read(lab, "Syslog")).toMatchObject({ servers: at("192.0.2.2"), severity: "error" });
       });
 
+    if (has("Syslog.severity") && has("Syslog.sourceAddress") && family !== "iosxe")
+      test("case 329: a field in which the servers differ is unread, not absent", async () => {
+        const lab = await imported("Syslog", {
+          servers: at("192.0.2.1"),
+          severity: "debug",
+          sourceAddress: "10.1.0.1",
+        });
+        expect(unreadFields(lab, "Syslog")).toEqual([]);
+        await put(lab, "Syslog", { servers: at("192.0.2.2"), severity: "error" });
+        expect(unreadFields(lab, "Syslog")).toEqual(["severity", "sourceAddress"]);
+      });
+
     const setting = SETTINGS.ospf[family];
     if (has("OSPF") && setting !== undefined)
       test("case 346: an OSPF interface takes its settings to another area, and leaves whole", async () => {
@@ -227,6 +241,29 @@ export function systemLaws(set: FamilyCase): void {
         await put(lab, "LLDP", { enabled: true, disabledInterfaces: [port(1)] });
         await put(lab, "LLDP", { enabled: true });
         expect(lab.text()).toBe(before);
+      });
+
+      test("case 348: ports, VLANs and instances that only a group or a range configures are unread", async () => {
+        const lab = base.fork();
+        const group = "/configuration/groups[name='g']";
+        await lab.configure({
+          "/configuration/apply-groups[.='g']": undefined,
+          "/configuration/interfaces/interface-range[name='desks']/member[name='ge-0/0/*']": undefined,
+          [`${group}/interfaces/interface[name='ae5']/aggregated-ether-options/minimum-links`]: 2,
+          [`${group}/interfaces/interface[name='${port(1)}']/unit[name='5']/vlan-id`]: "5",
+          [`${group}/interfaces/interface[name='${port(2)}']/description`]: "core",
+          [`${group}/vlans/vlan[name='voice']/vlan-id`]: "5",
+          [`${group}/routing-instances/instance[name='red']/routing-options/static/route[name='0.0.0.0/0']/discard`]:
+            undefined,
+        });
+        const names = ["Interface", "LAG", "VLAN", "VRF", "StaticRoute"].map((kind) =>
+          lab
+            .read(kind)
+            .unread.map(({ name }) => name)
+            .join(),
+        );
+        expect(names).toEqual([`${port(1)}.5,ae5,in range desks`, "ae5", "voice", "red", "0.0.0.0/0"]);
+        expect(unreadFields(lab, "Interface")).toEqual(["description"]);
       });
 
       test("servers, users and routes of an applied group are unread", async () => {
@@ -337,6 +374,26 @@ export function systemLaws(set: FamilyCase): void {
       const spec = { ...route(), nextHops: [{ address: "10.2.0.2", interface: port(2) }] };
       expect(await put(lab, "StaticRoute", spec)).toBe("");
       expect(lab.text()).toContain("interface-next-hop 10.2.0.2 tag 40");
+    });
+
+    test("case 329: settings without a single value are unread", async () => {
+      const lab = await imported("NTP", { servers: at("192.0.2.1", "192.0.2.2") }, [
+        /='192.0.2.1'\]$/u,
+        "source",
+        port(1),
+      ]);
+      await lab.configure({
+        [`${gigabit(1)}/ipv6/mtu`]: 1400,
+        "/native/interface/ATM-subinterface/ATM[name='0/0.1']": undefined,
+        "/native/logging/hostip": "192.0.2.9",
+        "/native/vrf/definition[name='red']/route-target/import[asn-ip='1:1']": undefined,
+      });
+      expect(["NTP", "Interface", "VRF"].flatMap((kind) => unreadFields(lab, kind))).toEqual([
+        "sourceAddress",
+        "mtu",
+        "importTarget",
+      ]);
+      expect([...unread(lab, "Interface"), ...unread(lab, "Syslog")].join()).toMatch(/^ATM0\/0.1: .*192.0.2.9: /u);
     });
 
     test("NTP peers and syslog over TCP are unread", async () => {
