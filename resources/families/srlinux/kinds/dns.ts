@@ -10,7 +10,7 @@ export const dnsCapability: Capability<DnsSpec> = {
     return servers.length > 0 ? [{ spec: { servers, searchDomains, vrf: clientVrf(root, dns) }, nodes: [dns] }] : [];
   },
   ensure({ root, spec }) {
-    const dns = client(root, "dns", spec.vrf);
+    const dns = client({ root, spec }, "dns");
     for (const { address } of spec.servers) dns.for("servers").item("server-list", address).set("server-list", address);
     for (const domain of spec.searchDomains)
       dns.for("searchDomains").item("search-list", domain).set("search-list", domain);

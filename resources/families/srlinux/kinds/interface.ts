@@ -54,6 +54,9 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       isTagging(port) && (unit > 0 || subinterface.exists()) ? [subinterface] : port.entries("subinterface");
     if (switched.some(isBridged))
       root.refuse("InvalidArgument", "name", `${spec.name} is a switchport; delete its bridged subinterface first`);
+    // With tagging, subinterface 0 would need a tag.
+    if (unit === 0 && previous?.switchport?.mode === "trunk" && port.entries("subinterface").length === 0)
+      port.drop("vlan-tagging");
     for (const version of IP_VERSIONS)
       setAddresses(request, subinterface.share().for(version).at(version), spec[version]);
     warnOfVirtualAddresses(request);

@@ -42,7 +42,7 @@ export const lagCapability: Capability<LagSpec> = {
         root.refuse("InvalidArgument", "members", `${name} is a member of ${present}; remove it from that LAG first`);
       else if (present === undefined && (port.exists("vlan-tagging") || port.entries("subinterface").length > 0))
         root.refuse("InvalidArgument", "members", `${name} has subinterfaces or vlan-tagging; delete them first`);
-      port.item(MEMBER_OF).set(MEMBER_OF, spec.name);
+      else port.item(MEMBER_OF).set(MEMBER_OF, spec.name);
     }
     // Only a member may have a priority.
     for (const name of dropped("members")) root.at(INTERFACE, name).drop("ethernet/lacp-port-priority");

@@ -15,7 +15,7 @@ export const ntpCapability: Capability<NtpSpec> = {
     return [{ spec: { servers, vrf, sourceAddress: ntp.value("source-address") }, nodes }];
   },
   ensure({ root, spec }) {
-    const ntp = client(root, "ntp", spec.vrf).share("admin-state", "enable");
+    const ntp = client({ root, spec }, "ntp").share("admin-state", "enable");
     ntp.set("source-address", spec.sourceAddress, "sourceAddress");
     for (const { address, prefer } of spec.servers) {
       const server = ntp.for("servers").at("server", address).create().item();

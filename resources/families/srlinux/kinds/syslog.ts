@@ -36,8 +36,10 @@ export const syslogCapability: Capability<SyslogSpec> = {
   ensure(request) {
     const { root, spec } = request;
     const logging = root.at(`${SYSTEM}/logging`);
-    const hasNew = spec.servers.some(({ address }) => !logging.at("remote-server", address).exists());
-    if (hasNew || spec.vrf !== undefined || logging.exists("network-instance")) client(root, "logging", spec.vrf);
+    const hasNew =
+      request.present === undefined ||
+      spec.servers.some(({ address }) => !logging.at("remote-server", address).exists());
+    if (hasNew || spec.vrf !== undefined || logging.exists("network-instance")) client({ root, spec }, "logging");
     for (const { address, port } of spec.servers) {
       const server = logging.for("servers").at("remote-server", address).create().item();
       if (!isUdp(server)) refuseTransport(root, address, "tcp");

@@ -22,7 +22,8 @@ export const vlanCapability: Capability<VlanSpec> = {
     });
   },
   ensure(request) {
-    const { root, spec, existing } = request;
+    const { root, spec, existing, previous, present } = request;
+    if (present === undefined && previous !== undefined) refuseReplacement(request);
     if (existing !== undefined && existing.spec === undefined)
       root.refuse("InvalidArgument", "id", ambiguity(spec.id, new Instances(root).candidates(spec.id)));
     const bridge = bridgeOf(request).create();
@@ -35,4 +36,15 @@ export const vlanCapability: Capability<VlanSpec> = {
 
 function bridgeOf({ root, spec, existing }: ResourceRequest<VlanSpec>): ConfigNode {
   return root.at(INSTANCE, existing?.nodes?.[0]?.key ?? bridgeName(spec.id));
+}
+
+/** A MAC-VRF without the ID in its name is a VLAN only while it has a tagged subinterface. A new one must not replace it. */
+function refuseReplacement({ root, spec }: ResourceRequest<VlanSpec>): void {
+  const instances = new Instances(root);
+  const untagged = instances.bridges.filter((each) => !each.isUnowned && instances.claimOf(each) === undefined);
+  if (untagged.length === 0) return;
+  // Otherwise the resource is mapped again without them.
+  for (const bridge of untagged) bridge.keepPresent("type");
+  const problem = `no MAC-VRF is identified by tag ${String(spec.id)} any more, so the put could delete ${untagged.map(({ key }) => key).join(" or ")}`;
+  root.refuse("InvalidArgument", "id", `${problem}; end this service with tenure service remove --keep`);
 }
