@@ -34,11 +34,13 @@ export const ntpCapability: Capability<NtpSpec> = {
     const { root, spec } = request;
     const all = native(root).for("servers").at("ntp/server");
     const parent = spec.vrf === undefined ? all : all.at("vrf", requireServerVrf(root, spec.vrf, spec.servers).key);
-    for (const { address, prefer } of spec.servers) {
+    const listed = spec.servers.map(({ address, prefer }) => {
       const present = ntpServers(parent).find(({ key }) => plainAddress(key) === address);
-      (present ?? parent.at("server-list", address)).create().item().toggle("prefer", prefer, "servers");
-    }
-    if (spec.sourceAddress !== undefined) setSource(request, spec.sourceAddress);
+      const entry = (present ?? parent.at("server-list", address)).create().item();
+      entry.toggle("prefer", prefer, "servers");
+      return entry;
+    });
+    if (spec.sourceAddress !== undefined) setSource(request, spec.sourceAddress, listed);
   },
   exclusive({ root, spec }) {
     inVrf(native(root).at("ntp/server"), spec.vrf).exclusive(NTP_LISTS);
@@ -48,24 +50,29 @@ export const ntpCapability: Capability<NtpSpec> = {
 };
 
 /** The device has one source for all VRFs, which a server may override. */
-function setSource(request: ResourceRequest<NtpSpec>, address: string): void {
-  const [{ root }, { vrf, servers }] = [request, request.spec];
+function setSource(request: ResourceRequest<NtpSpec>, address: string, listed: readonly ConfigNode[]): void {
+  const [{ root }, { vrf }] = [request, request.spec];
   const ntp = native(root).for("sourceAddress").at("ntp");
   const entries = ntpServers(inVrf(ntp.at("server"), vrf));
-  const [global, own] = [chosenInterface(ntp.at("source")), common(entries.map((each) => each.value("source")))];
+  const global = chosenInterface(ntp.at("source"));
+  const own = common((request.present?.nodes ?? []).map((each) => each.value("source")));
   const name = interfaceWith(root, address, { field: "sourceAddress", vrf, present: own ?? global });
   if (name === undefined) return;
   warnOfOtherSource(request, name);
-  const isKnown = (server: { readonly address: string }): boolean =>
-    entries.some(({ key }) => plainAddress(key) === server.address);
-  if (name === own && name !== global && servers.every(isKnown)) {
-    for (const entry of entries) entry.dependOn("source");
-    return;
-  }
-  chooseInterface(ntp.at("source"), name);
-  const other = entries.find((each) => (each.value("source") ?? name) !== name);
+  const sourced = own === undefined ? listed.filter((each) => each.exists("source")) : listed;
+  for (const entry of sourced) entry.for("sourceAddress").share("source", name);
+  const isGlobal = sourced.length < listed.length || global === name || (own !== undefined && global === own);
+  if (isGlobal) chooseInterface(ntp.at("source"), name);
+  const other = entries.find(
+    (each) =>
+      listed.every(({ text }) => text !== each.text) && (each.value("source") ?? (isGlobal ? name : global)) !== name,
+  );
   if (other !== undefined)
-    root.deviates("sourceAddress", `server ${other.key} keeps its own source ${other.value("source") ?? ""}`);
-  if (name !== global && perVrf(ntp.at("server")).some((each) => each.vrf !== vrf && ntpServers(each.node).length > 0))
+    root.deviates("sourceAddress", `server ${other.key} keeps its own source ${other.value("source") ?? "address"}`);
+  if (
+    isGlobal &&
+    name !== global &&
+    perVrf(ntp.at("server")).some((each) => each.vrf !== vrf && ntpServers(each.node).length > 0)
+  )
     root.warn("sourceAddress", "the device has one NTP source, so this also changes it for the servers of other VRFs");
 }

@@ -18,6 +18,11 @@ interface Process {
   readonly statements: readonly Statement[];
 }
 
+interface Edit extends Process {
+  /** The addresses of the interfaces that leave the process. */
+  readonly leaving: readonly string[];
+}
+
 export const ospfCapability: Capability<OspfSpec> = {
   read: ({ root }) => processesOf(root).map((process) => readProcess(root, process)),
   ensure(request) {
@@ -27,18 +32,18 @@ export const ospfCapability: Capability<OspfSpec> = {
     enableIpRouting(request);
     process.set("router-id", spec.routerId, "routerId");
     const statements = statementsOf(process);
+    const leaving = removeInterfaces(request, { process: process.for("areas"), statements });
     const passive = new Map<string, boolean | undefined>();
     for (const { id, interfaces } of spec.areas)
       for (const wanted of interfaces) {
         const port = interfaceNamed(root, wanted.name, "areas")?.require(`interface ${wanted.name}`, "vrf/forwarding");
         if (port?.exists() !== true) continue;
         if (vrfOf(port) !== spec.vrf) port.waitFor(`interface ${wanted.name} in VRF ${spec.vrf ?? "default"}`);
-        setArea(root, { process, statements }, port, id);
+        setArea(root, { process, statements, leaving }, port, id);
         setLink(settingsOf(port), wanted);
         passive.set(nameOf(port), wanted.passive);
         if (wanted.passive !== undefined) setPassive(process.for("areas"), nameOf(port), wanted.passive);
       }
-    removeInterfaces(request, { process: process.for("areas"), statements });
     if (!native(root).supports(PROCESSES)) refuseSecondPassive(request, process, passive);
   },
   delete: ownedNodesOnly,
@@ -95,11 +100,16 @@ function areaOf(root: ConfigNode, { process, statements }: Process, port: Config
   return address && statementFor(statements, address)?.node.value("area");
 }
 
-function setArea(root: ConfigNode, ospf: Process, port: ConfigNode, id: string): void {
+function setArea(root: ConfigNode, ospf: Edit, port: ConfigNode, id: string): void {
   const membership = settingsOf(port).at("process-id", ospf.process.key).item();
   const present = areaOf(root, ospf, port);
   const isThere = areaId(present ?? "") === id;
-  if (isThere && !membership.exists()) return;
+  if (isThere && !membership.exists()) {
+    const statement = statementFor(ospf.statements, addressOf(root, port) ?? "");
+    const isSplit = ospf.leaving.some((address) => statement && statementFor([statement], address));
+    if (!isSplit) statement?.node.dependOn("area");
+    return;
+  }
   const spellings = isThere ? [present] : allInterfaces(root).map((each) => areaOf(root, ospf, each));
   const area = spellings.find((each) => areaId(each ?? "") === id) ?? Number.parseInt(addressBits(id), 2);
   for (const setting of membership.create().children()) if (setting.name !== "area") setting.disown();
@@ -117,7 +127,10 @@ function setArea(root: ConfigNode, ospf: Process, port: ConfigNode, id: string):
 }
 
 /** Takes the interfaces that left the document out of the process, with their settings and their emptied areas. */
-function removeInterfaces({ root, spec, dropped, previous, present }: ResourceRequest<OspfSpec>, ospf: Process): void {
+function removeInterfaces(
+  { root, spec, dropped, previous, present }: ResourceRequest<OspfSpec>,
+  ospf: Process,
+): Edit["leaving"] {
   const { process, statements } = ospf;
   const listed = new Set(spec.areas.flatMap(({ interfaces }) => interfaces.map(({ name }) => withoutUnitZero(name))));
   const names = new Set(
@@ -138,7 +151,7 @@ function removeInterfaces({ root, spec, dropped, previous, present }: ResourceRe
     ].some(isArea);
     if (isEmptied && !inUse.some(isArea)) area.drop();
   }
-  if (names.size === 0) return;
+  if (names.size === 0) return [];
   const ports = allInterfaces(root).filter((port) => vrfOf(port) === spec.vrf);
   const leaving = ports.filter((port) => names.has(nameOf(port)));
   const staying = ports.filter((port) => !names.has(nameOf(port)) && !hasMembership(port));
@@ -159,10 +172,9 @@ function removeInterfaces({ root, spec, dropped, previous, present }: ResourceRe
   const isUnknown = staying.some((port) => port.exists("ip/address/dhcp") || port.exists("ip/address/negotiated"));
   const addresses = (port: ConfigNode): string[] =>
     [addressOf(root, port) ?? [], prefixesOf(port, "ipv4").map((each) => each.replace(/\/.*/u, ""))].flat();
-  splitStatements(process, {
-    leaving: leaving.flatMap((port) => addressOf(root, port) ?? []),
-    staying: isUnknown ? undefined : staying.flatMap(addresses),
-  });
+  const gone = leaving.flatMap((port) => addressOf(root, port) ?? []);
+  splitStatements(process, { leaving: gone, staying: isUnknown ? undefined : staying.flatMap(addresses) });
+  return gone;
 }
 
 /** `listed` has the value of `passive` for each interface of the document. */
