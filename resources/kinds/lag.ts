@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { integer, listOf, name } from "./fields.ts";
 import { type Kind, named } from "./kind.ts";
+import { splitName } from "./interface.ts";
 
 const lag = z.strictObject({
   name: name.describe("The device's name for it. An Interface of that name gives it addresses or VLANs."),
@@ -16,5 +17,9 @@ export const lagKind: Kind<LagSpec> = {
   lists: { members: {} },
   defersRefusals: true,
   defaults: () => ({ lacp: "active" }),
+  refusals: ({ members }, present) =>
+    members
+      .filter((member) => splitName(member).unit > 0 && present?.members.includes(member) !== true)
+      .map((member) => ({ field: "members", message: `${member} is a subinterface; give its port` })),
   identify: (spec) => named(spec.name),
 };

@@ -1,9 +1,9 @@
 /** Rules for the addresses of an interface that hold on several families. */
 import { compareText } from "../../model/compare-text.ts";
 import type { ResourceRequest } from "../family.ts";
-import { IP_VERSIONS, splitPrefix } from "../kinds/fields.ts";
+import { type IpVersion, IP_VERSIONS, splitPrefix } from "../kinds/fields.ts";
 import type { InterfaceSpec } from "../kinds/interface.ts";
-import { addressBits, plainAddress, prefixContains } from "../kinds/notation.ts";
+import { addressBits, prefixContains } from "../kinds/notation.ts";
 import type { ConfigNode } from "./config-node.ts";
 
 type Request = ResourceRequest<InterfaceSpec>;
@@ -30,10 +30,11 @@ export function markPrimary(request: Request, ip: ConfigNode, listed: readonly C
   const all = primaryFirst(ip);
   const [present] = all;
   if (first === undefined) return;
+  const bits = ({ key }: ConfigNode): string => addressBits(addressOf(key));
+  const isOutranked = (entry: ConfigNode): boolean =>
+    listed.some((each) => each.exists("primary") || bits(each) < bits(entry));
   if (present !== undefined && keepsPrimary(request, present.key)) {
-    const bits = addressBits(addressOf(present.key));
-    if (listed.some((each) => each.exists("primary") || addressBits(addressOf(each.key)) < bits))
-      present.share("primary", true);
+    if (isOutranked(present)) present.share("primary", true);
     return;
   }
   const others = all.filter(({ key }) => key !== first.key);
@@ -41,31 +42,44 @@ export function markPrimary(request: Request, ip: ConfigNode, listed: readonly C
     if (first.exists("primary") && !first.at("primary").isUnowned) first.set("primary", true);
     return;
   }
-  if (present?.key === first.key && !first.exists("primary") && listed.every((each) => each.exists())) return;
+  if (present?.key === first.key && !isOutranked(first)) return;
   first.set("primary", true);
   if (present?.key !== first.key) for (const other of others) if (other.exists("primary")) other.remove("primary");
 }
 
-/** A virtual address moves along with a changed address, but works only inside its subnet. */
-export function warnOfVirtualAddresses({ root, spec, present, dropped }: Request): void {
-  const addressesIn = (node: ConfigNode): ConfigNode[] =>
-    node.name === "address" ? [node] : node.children().flatMap(addressesIn);
-  const valuesIn = (node: ConfigNode): string[] =>
-    /^virtual-\S*address$/u.test(node.name) ? [node.value("") ?? node.key] : node.children().flatMap(valuesIn);
+/** A virtual address stays when an address changes, but works only inside a subnet of the interface. */
+export function warnOfVirtualAddresses(request: Request, valuesIn = virtualAddresses): void {
+  const { root, spec, present, dropped } = request;
+  const [entry] = present?.nodes ?? [];
   for (const version of IP_VERSIONS) {
-    const gone = dropped(version).map(addressOf);
-    const added = spec[version].filter((prefix) => present?.spec?.[version].includes(prefix) === false);
-    const [entry] = gone.length === 0 || added.length === 0 ? [] : (present?.nodes ?? []);
-    const outside = (entry === undefined ? [] : addressesIn(entry))
-      .filter(({ key }) => gone.includes(plainAddress(addressOf(key))))
-      .flatMap(valuesIn)
-      .filter((address) => !added.some((prefix) => prefixContains(prefix, address)));
+    const [gone, added] = [dropped(version), newAddresses(request, version)];
+    if (entry === undefined || gone.length === 0 || added.length === 0) continue;
+    const isIn = (prefixes: readonly string[], address: string): boolean =>
+      prefixes.some((prefix) => prefixContains(prefix, address));
+    const outside = valuesIn(entry).filter((address) => isIn(gone, address) && !isIn(spec[version], address));
     if (outside.length > 0)
       root.warn(version, `the virtual address ${outside.join(", ")} is outside ${added.join(", ")}; change it too`);
   }
 }
 
+function virtualAddresses(node: ConfigNode): string[] {
+  return /^virtual-\S*address$/u.test(node.name)
+    ? [node.value("") ?? node.key]
+    : node.children().flatMap(virtualAddresses);
+}
+
 /** `entries` are in an exclusive list, but `read` does not give them, so no effect names their loss. */
 export function warnOfUnreadAddresses(root: ConfigNode, version: string, entries: readonly ConfigNode[]): void {
   if (entries.length > 0) root.warn(version, `exclusive also deletes ${entries.map(({ key }) => key).join(", ")}`);
+}
+
+/** For families that store the addresses of a LAG member. */
+export function warnOfMemberAddresses(request: Request, lag: string | undefined): void {
+  const version = IP_VERSIONS.find((each) => newAddresses(request, each).length > 0);
+  if (lag !== undefined && version !== undefined)
+    request.root.warn(version, `${request.spec.name} is a member of ${lag}, so it cannot use addresses of its own`);
+}
+
+export function newAddresses({ spec, present }: Request, version: IpVersion): string[] {
+  return spec[version].filter((prefix) => present?.spec?.[version].includes(prefix) !== true);
 }

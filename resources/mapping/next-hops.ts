@@ -55,12 +55,12 @@ export function editHops(request: Request, { now, before, discard }: Hops): HopE
     hops.find((each) => keyOf(each.hop) === keyOf(hop))?.node;
   const unlisted = now.filter(({ hop }) => !includes(listed, hop));
   const leaving = before.filter(({ hop }) => !includes(listed, hop) && !stays(request, hop));
+  const staying = unlisted.filter(({ hop }) => stays(request, hop));
+  warnOfSharedPreference(request, staying);
   const replaced = leaving.map(({ node }) => node);
   return {
     wanted: [
-      ...unlisted
-        .filter(({ hop }) => stays(request, hop))
-        .map((each) => ({ ...each, was: each.node, isListed: false })),
+      ...staying.map((each) => ({ ...each, was: each.node, isListed: false })),
       ...listed.map((hop) => {
         const node = nodeIn(now, hop);
         return { hop, node, was: nodeIn(before, hop) ?? node ?? replaced.shift(), isListed: true };
@@ -84,6 +84,15 @@ export function takeIndex(taken: Set<string>): string {
   while (taken.has(String(index))) index++;
   taken.add(String(index));
   return String(index);
+}
+
+function warnOfSharedPreference({ root, spec, present }: Request, others: readonly PresentHop[]): void {
+  if (others.length === 0 || spec.preference === undefined || spec.preference === present?.spec?.preference) return;
+  const names = others.map(({ hop }) => keyOf(hop)).join(", ");
+  root.warn(
+    "preference",
+    `a route has one preference, so this also changes it for ${names}; a backup next hop needs a rule`,
+  );
 }
 
 function stays(request: Request, hop: NextHop): boolean {

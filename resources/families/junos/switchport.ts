@@ -67,6 +67,11 @@ export function setSwitchport(request: ResourceRequest<InterfaceSpec>, port: Con
     return;
   }
   for (const version of IP_VERSIONS) unit.remove(`family/${INET[version]}`);
+  // Switching also excludes the other families, such as iso and mpls.
+  if (!switching.exists())
+    for (const family of unit.at("family").children())
+      if (!/^(?:inet6?$|apply-)/u.test(family.name) && !family.isDeleted)
+        root.refuse("InvalidArgument", "switchport", `${port.key}.0 has family ${family.name}; delete that first`);
   const present = readSwitchport(root, port);
   if (typeof present === "object" && addsToTrunk(switchport, present)) switching.share(modeLeaf(switching), "trunk");
   else if (switchport.mode === "trunk" || !switching.exists() || switching.exists(modeLeaf(switching)) || isInherited)

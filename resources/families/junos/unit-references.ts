@@ -3,6 +3,7 @@ import type { ConfigNode } from "../../mapping/config-node.ts";
 import { unitName } from "./reading.ts";
 
 const SPANNING_TREE = /^(?:stp|rstp|mstp|vstp)$/u;
+const ROUTING = /^(?:ospf3?|isis|pim|ldp)$/u;
 const UNRELATED = /^(?:interfaces|groups|policy-options|firewall|system)$/u;
 
 /** Junos refuses a commit with spanning tree on a port that does not switch. */
@@ -30,6 +31,17 @@ export function releaseUnit(root: ConfigNode, port: string, field: string): void
     );
   if (statements.length > 0)
     root.warn(field, `${port}.0 is deleted, but these statements still refer to it: ${statements.join("; ")}`);
+}
+
+/** For a unit that leaves a routing instance. */
+export function warnOfProtocols(instance: ConfigNode, unit: string): void {
+  const isUnit = (each: ConfigNode): boolean => each.name === "interface" && unitName(each.key) === unit;
+  const names = instance
+    .at("protocols")
+    .children()
+    .flatMap((each) => (ROUTING.test(each.name) && nodesBelow(each, isUnit).length > 0 ? each.name : []));
+  if (names.length > 0)
+    instance.warn("vrf", `${unit} is still under ${names.join(", ")} in the instance that it leaves; delete it there`);
 }
 
 function nodesBelow(parent: ConfigNode, isWanted: (node: ConfigNode) => boolean): ConfigNode[] {

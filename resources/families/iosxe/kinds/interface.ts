@@ -11,7 +11,13 @@ import {
 } from "../../../kinds/interface.ts";
 import { netmask, plainAddress } from "../../../kinds/notation.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { MIXED_MTUS, keepsPrimary, warnOfUnreadAddresses } from "../../../mapping/interface-addresses.ts";
+import {
+  MIXED_MTUS,
+  keepsPrimary,
+  warnOfMemberAddresses,
+  warnOfUnreadAddresses,
+  warnOfVirtualAddresses,
+} from "../../../mapping/interface-addresses.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
@@ -69,6 +75,9 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     if (spec.vrf !== undefined) setVrf(request, port.for("vrf"), spec.vrf);
     setIpv4(request, port.for("ipv4").at("ip/address"));
     setIpv6(request, port.for("ipv6").at("ipv6/address"));
+    const lag = lagOf(root, port);
+    warnOfMemberAddresses(request, lag && nameOf(lag));
+    warnOfVirtualAddresses(request, virtualAddresses);
   },
   exclusive({ root, spec }, field) {
     const port = interfaceNamed(root, spec.name, "name")?.for(field);
@@ -136,6 +145,16 @@ function otherAddress(ip: ConfigNode, known: RegExp): string | undefined {
   if (ip.exists("unnumbered")) return `it has ${ip.name} unnumbered`;
   const other = [...leavesOf(ip.at("address")).keys()].find((path) => path !== "" && !known.test(path));
   return other && `it has ${ip.name} address ${other.replaceAll("/", " ")}`;
+}
+
+/** The IPv4 addresses of the HSRP, VRRP and GLBP groups. */
+function virtualAddresses(port: ConfigNode): string[] {
+  return port
+    .children()
+    .filter(({ name }) => /^(?:standby|vrrp|glbp)/u.test(name))
+    .flatMap((protocol) => [...leavesOf(protocol)])
+    .flatMap(([path, values]) => (/(?:^|\/)(?:ip|address)(?:$|\/)/u.test(path) ? values : []))
+    .filter((value) => /^\d+(?:\.\d+){3}$/u.test(value));
 }
 
 function isSubinterface(port: ConfigNode): boolean {
@@ -227,6 +246,10 @@ function setVrf({ root, spec }: ResourceRequest<InterfaceSpec>, port: ConfigNode
 function setIpv4(request: ResourceRequest<InterfaceSpec>, ipv4: ConfigNode): void {
   const { root, spec, dropped } = request;
   const primary = ipv4.at("primary");
+  const dynamic = spec.ipv4.length > 0 && !primary.exists() ? request.present?.unreadFields?.["ipv4"] : undefined;
+  if (dynamic !== undefined && request.exclusive === false)
+    root.refuse("InvalidArgument", "ipv4", `${dynamic}, which an address would replace; give exclusive: true`);
+  else if (dynamic !== undefined) root.warn("ipv4", `${dynamic}, which the address replaces`);
   const isKept = keepsPrimary(request, primary.value("address"));
   for (const [index, { address, length }] of spec.ipv4.map(splitPrefix).entries()) {
     const secondary = ipv4.at("secondary", address);

@@ -3,7 +3,6 @@ import type { LagSpec } from "../../../kinds/lag.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { allInterfaces, interfaceNamed, isSwitch, nameOf, native, prefixesOf, vrfOf } from "../native.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { IP_VERSIONS } from "../../../kinds/fields.ts";
 import { switchportText } from "../../../kinds/interface.ts";
 import { setUnlessDefault } from "../values.ts";
 import { SWITCHPORT, carrySwitchport, readSwitchport, settingsText } from "../switchport.ts";
@@ -11,6 +10,7 @@ import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const GROUP = "Cisco-IOS-XE-ethernet:channel-group|channel-group";
 const MIN_LINKS = { switch: "port-channel/min-links", router: "Cisco-IOS-XE-ethernet:lacp|lacp/min-bundle" } as const;
+const ADDRESSES = ["ip/address/primary/address", "ip/address/dhcp", "ip/unnumbered"];
 const MODES = { active: "active", passive: "passive", off: "on" } as const;
 
 export function membersOf(root: ConfigNode, lag: ConfigNode): ConfigNode[] {
@@ -66,7 +66,7 @@ function admit(request: ResourceRequest<LagSpec>, lag: ConfigNode, port: ConfigN
     root.refuse("InvalidArgument", "members", `${nameOf(port)} has ${message}`);
   };
   const [own, wanted, switchport] = [settingsText(root, port), settingsText(root, lag), readSwitchport(lag)];
-  if (IP_VERSIONS.some((version) => prefixesOf(port, version).length > 0) || vrfOf(port) !== undefined)
+  if (ADDRESSES.some((path) => port.exists(path)) || prefixesOf(port, "ipv6").length > 0 || vrfOf(port) !== undefined)
     refuse("addresses or a VRF, which a member cannot have; delete them first");
   else if (allInterfaces(root).some((each) => nameOf(each).startsWith(`${nameOf(port)}.`)))
     refuse("subinterfaces, which a member cannot have; delete them first");
@@ -78,6 +78,8 @@ function admit(request: ResourceRequest<LagSpec>, lag: ConfigNode, port: ConfigN
     );
   else if (lag.value(SWITCHPORT) === "false" && (port.exists(SWITCHPORT) || isSwitch(request)))
     port.carry(SWITCHPORT, false);
+  if (lag.exists() && port.number("mtu") !== lag.number("mtu"))
+    root.warn("members", `${nameOf(port)} is bundled only if it has the same MTU as ${nameOf(lag)}`);
 }
 
 function readLag(lag: ConfigNode, members: readonly ConfigNode[]): (Found<LagSpec> | Unread)[] {

@@ -35,13 +35,11 @@ export const routeCapability: Capability<RouteSpec> = {
       const all = native(root).at(routes);
       return [all, ...all.entries("vrf")].flatMap((table) => {
         const vrf = table === all ? undefined : table.key;
-        const others = table
-          .entries("topology")
-          .map((each) => ({
-            ...named(`in topology ${each.key}`, vrf),
-            nodes: [each],
-            reason: "the kind has no field for the topology",
-          }));
+        const others = table.entries("topology").map((each) => ({
+          ...named(`in topology ${each.key}`, vrf),
+          nodes: [each],
+          reason: "the kind has no field for the topology",
+        }));
         return [...table.entries(list).map((route) => readRoute(route, version, vrf)), ...others];
       });
     }),

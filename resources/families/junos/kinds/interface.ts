@@ -3,14 +3,19 @@ import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { type InterfaceSpec, ianaTypeOf, interfaceKind, isRouted, splitName, tagOf } from "../../../kinds/interface.ts";
 import { named } from "../../../kinds/kind.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { markPrimary, primaryFirst, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
+import {
+  markPrimary,
+  newAddresses,
+  primaryFirst,
+  warnOfVirtualAddresses,
+} from "../../../mapping/interface-addresses.ts";
 import { unreadFields, unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { INSTANCE, INTERFACE, VLAN, isVrf, requireVlans, routingInstance } from "../network.ts";
 import { type Read, described, inGroups, inheritedFrom, keysOf, plainPrefix, rangeOf, unitName } from "../reading.ts";
 import { interfaceStatus } from "../status.ts";
 import { INET, SWITCHING, isTrunk, readSwitchport, removeFactoryUnit, setSwitchport } from "../switchport.ts";
-import { leaveSpanningTree } from "../unit-references.ts";
+import { leaveSpanningTree, warnOfProtocols } from "../unit-references.ts";
 import { bundleOf } from "./lag.ts";
 import { onlyInGroups } from "../system.ts";
 
@@ -307,12 +312,15 @@ function setUnitMtu(port: ConfigNode, unit: ConfigNode, mtu: number, { root, spe
 }
 
 /** A unit is in one instance. */
-function setVrf({ root, spec }: Request): void {
+function setVrf({ root, spec, present: object }: Request): void {
   const name = unitName(spec.name);
   const present = instancesByUnit(root).get(name);
   if (present !== undefined && present.instance.key !== spec.vrf && (spec.vrf !== undefined || isVrf(present.instance)))
     present.entry.for("vrf").remove();
   if (spec.vrf === undefined) return;
+  const before = object?.spec?.vrf;
+  if (object?.spec !== undefined && before !== spec.vrf)
+    warnOfProtocols(before === undefined ? root.at("configuration") : root.at(INSTANCE, before), name);
   const instance = routingInstance(root, spec.vrf);
   instance
     .at("interface", instance.spelledKey("interface", name, unitName))
@@ -331,5 +339,8 @@ function setAddresses(unit: ConfigNode, request: Request): void {
     );
     if (version === "ipv4") markPrimary(request, ip, listed);
   }
+  const dynamic = request.present?.unreadFields?.["ipv4"];
+  if (dynamic !== undefined && newAddresses(request, "ipv4").length > 0)
+    unit.warn("ipv4", `${dynamic}, which stays; Junos may refuse a static address until you delete that`);
   warnOfVirtualAddresses(request);
 }

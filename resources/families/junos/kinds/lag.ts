@@ -5,8 +5,9 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { numberLeaf, plainFields } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
 import { INTERFACE } from "../network.ts";
-import { choose, described, inGroups, inheritedFrom, interfaceTemplates } from "../reading.ts";
+import { choose, described, inGroups, inheritedFrom, interfaceTemplates, rangeOf } from "../reading.ts";
 import { removeFactoryUnit } from "../switchport.ts";
+import { leaveSpanningTree } from "../unit-references.ts";
 
 const ON_SWITCHES = "ether-options/ieee-802.3ad/bundle";
 const ON_ROUTERS = "gigether-options/ieee-802.3ad/bundle";
@@ -70,18 +71,34 @@ export function bundleOf(port: ConfigNode): ConfigNode[] {
   return [port.at(ON_SWITCHES), port.at(ON_ROUTERS)].filter((leaf) => leaf.exists());
 }
 
+function optionsOf(port: ConfigNode): ConfigNode[] {
+  return [ON_SWITCHES, ON_ROUTERS].map((path) => port.at(path.replace("/bundle", "")));
+}
+
 /** Its other settings under `802.3ad` are invalid without a bundle. */
 function removeMember(port: ConfigNode, lag: string): void {
   if (bundleOf(port).some((leaf) => leaf.value("") !== lag)) return;
-  for (const path of [ON_SWITCHES, ON_ROUTERS]) port.drop(path.replace("/bundle", ""));
+  for (const options of optionsOf(port)) for (const each of options.children()) if (each.name !== "bundle") each.drop();
 }
 
 function addMember(root: ConfigNode, name: string, lag: string): void {
   const port = root.at(INTERFACE, name);
   const [present] = bundleOf(port);
   const isSwitch = /^junos-(?:qfx|ex)-/u.test(port.path[0]?.module ?? "") || port.exists("ether-options");
-  (present ?? port.firstOf(isSwitch ? ON_SWITCHES : ON_ROUTERS, ON_SWITCHES)).set("", lag);
+  (present ?? port.firstOf(isSwitch ? ON_SWITCHES : ON_ROUTERS, ON_SWITCHES)).item().set("", lag);
+  for (const options of optionsOf(port)) if (options.exists()) options.item();
   if (present !== undefined) return;
+  const tagging = port.children().find((each) => each.name.endsWith("vlan-tagging"));
+  const range = rangeOf(root, name, ["unit"]);
+  if (tagging !== undefined)
+    port.refuse(
+      "InvalidArgument",
+      "members",
+      `${name} has ${tagging.name}, which a member cannot have; delete it and its units first`,
+    );
+  if (range !== undefined)
+    port.warn("members", `${name} cannot have units as a member, but ${range}; take it out of that range`);
+  leaveSpanningTree(root, name);
   for (const unit of port.entries("unit"))
     if (!removeFactoryUnit(root, port, unit, "members"))
       port.refuse("InvalidArgument", "members", `a member cannot have units; delete ${port.key}.${unit.key} first`);

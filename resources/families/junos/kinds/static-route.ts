@@ -26,6 +26,7 @@ export const routeCapability: Capability<RouteSpec> = {
     if (spec.discard) route.set("discard", true, "discard");
     if (route.exists(PREFERENCE) || spec.preference !== existing?.spec?.preference)
       route.set(PREFERENCE, spec.preference, "preference");
+    if (spec.preference === undefined && request.previous?.preference !== undefined) route.drop("preference");
     route.set("description", spec.description, "description");
     stateRank(request, "Junos");
   },

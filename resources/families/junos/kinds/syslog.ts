@@ -70,7 +70,7 @@ export const syslogCapability: Capability<SyslogSpec> = {
       else choose(contents.create(), SEVERITIES[severity], [...Object.values(SEVERITIES), "none"], "severity");
       if (isNew || port !== SYSLOG_PORT || server.exists("port")) server.set("port", port);
       if (spec.sourceAddress === undefined) continue;
-      if (isNew || server.exists(SOURCE) || plainAddress(syslog.value(SOURCE) ?? "") !== spec.sourceAddress)
+      if (server.exists(SOURCE) || plainAddress(syslog.value(SOURCE) ?? "") !== spec.sourceAddress)
         server.set(SOURCE, server.spelled(SOURCE, spec.sourceAddress, plainAddress), "sourceAddress");
       else syslog.dependOn(SOURCE);
     }

@@ -30,6 +30,9 @@ export const vlanCapability: Capability<VlanSpec> = {
     const present = existing?.spec?.name ?? findVlan(root, spec.id)?.key ?? vlan.key;
     if (present !== vlan.key)
       root.refuse("InvalidArgument", "name", `Junos identifies a VLAN by its name, and this one exists as ${present}`);
+    const id = vlan.value("vlan-id");
+    if (vlan.at("vlan-id").isUnowned && id !== String(spec.id))
+      root.warn("id", `${vlan.key} exists as VLAN ${id ?? ""}; its ports move to VLAN ${String(spec.id)}`);
     vlan.set("vlan-id", spec.id, "id");
   },
   delete: (request) => [vlanEntry(request)],

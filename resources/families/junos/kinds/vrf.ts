@@ -63,7 +63,8 @@ export const vrfCapability: Capability<VrfSpec> = {
     for (const direction of DIRECTIONS) {
       const target = spec[`${direction}Target`];
       const policies = keysOf(vrf, `vrf-${direction}`);
-      if (target !== undefined) setTarget(vrf.for(`${direction}Target`), direction, target);
+      if (target !== undefined)
+        setTarget(vrf.for(`${direction}Target`), direction, target, spec.importTarget === spec.exportTarget);
       // An instance of type vrf needs a target or a policy in each direction.
       else if (
         (becomesVpn || (type === "vrf" && (policies.length > 0 || previous?.[`${direction}Target`] !== undefined))) &&
@@ -83,13 +84,16 @@ function targetOf(vrf: ConfigNode, direction: string): string | undefined {
   return plainCommunity(vrf.value(`vrf-target/${direction}`) ?? vrf.value("vrf-target/community"));
 }
 
-function setTarget(vrf: ConfigNode, direction: string, target: string): void {
+function setTarget(vrf: ConfigNode, direction: string, target: string, isSymmetric: boolean): void {
   for (const policy of vrf.entries(`vrf-${direction}`)) {
     const message = `vrf-${direction} ${policy.key} overrides a route target; delete it first`;
     if (policy.key === REJECT) policy.remove();
     else vrf.refuse("InvalidArgument", `${direction}Target`, message);
   }
-  const isForBoth = !vrf.exists(`vrf-target/${direction}`) && targetOf(vrf, direction) === plainCommunity(target);
+  const isForBoth =
+    !vrf.exists(`vrf-target/${direction}`) &&
+    vrf.exists("vrf-target/community") &&
+    (isSymmetric || targetOf(vrf, direction) === plainCommunity(target));
   shareCommunity(vrf, `vrf-target/${isForBoth ? "community" : direction}`, `target:${community(target)}`);
 }
 

@@ -17,12 +17,18 @@ export const dnsCapability: Capability<DnsSpec> = {
       return foundAs(dnsKind, named("", vrf), fields, [...servers, ...search]);
     });
   },
-  ensure({ root, spec }) {
+  ensure({ root, spec, exclusive }) {
     const dns = root.at(`${SYSTEM}/dns`);
-    for (const { address } of spec.servers) {
+    const listed = spec.servers.map(({ address }) => {
       const server = serverEntry(dns, SERVER, "address", address);
       setVrf(root, server.supports(INSTANCE) ? server : dns, spec.vrf);
-    }
+      return server.key;
+    });
+    const others = dns
+      .entries(SERVER)
+      .flatMap((each) => (each.supports(INSTANCE) || listed.includes(each.key) ? [] : each.key));
+    if (spec.vrf !== undefined && spec.vrf !== dns.value(INSTANCE) && others.length > 0 && exclusive !== true)
+      root.warn("vrf", `the device has one VRF for all DNS servers, so this also moves ${others.join(", ")}`);
     if (dns.supports(SERVER))
       for (const domain of spec.searchDomains)
         dns.for("searchDomains").item("config/search", domain).set("config/search", domain);

@@ -24,6 +24,7 @@ import { common } from "../../../mapping/common-value.ts";
 import {
   MIXED_MTUS,
   keepsPrimary,
+  warnOfMemberAddresses,
   warnOfUnreadAddresses,
   warnOfVirtualAddresses,
 } from "../../../mapping/interface-addresses.ts";
@@ -93,6 +94,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     if (index > 0 && isRouted(spec)) routeParent(request, unit);
     for (const version of IP_VERSIONS) if (spec[version].length > 0) setAddresses(request, unit, version);
     warnOfVirtualAddresses(request);
+    warnOfMemberAddresses(request, port.value("ethernet/config/aggregate-id"));
     if (spec.vrf !== undefined) bind(request, unit, spec.vrf);
   },
   exclusive({ root, spec }, field) {
@@ -240,9 +242,15 @@ function setAddresses(request: ResourceRequest<InterfaceSpec>, unit: Unit, versi
     return;
   }
   const wasSecondary = first.value(ADDRESS_TYPE) === "SECONDARY";
+  const [primary, gone] = [request.present?.spec?.ipv4[0], request.dropped("ipv4")];
+  const losesPrimary = gone.some((each) => each === primary);
   const isNewPrimary =
-    !first.exists() || (wasSecondary && others.some((each) => each.value(ADDRESS_TYPE) !== "SECONDARY"));
-  if ((wasSecondary && isNewPrimary) || holds(first, ADDRESS_TYPE, "PRIMARY")) first.set(ADDRESS_TYPE, "PRIMARY");
+    !first.exists() ||
+    (wasSecondary && (losesPrimary || others.some((each) => each.value(ADDRESS_TYPE) !== "SECONDARY")));
+  // A new address would get the type of the secondary one that it replaces.
+  const replacesSecondary = !first.exists() && gone.length > 0 && !losesPrimary;
+  if ((wasSecondary && isNewPrimary) || replacesSecondary || holds(first, ADDRESS_TYPE, "PRIMARY"))
+    first.set(ADDRESS_TYPE, "PRIMARY");
   for (const entry of others)
     if (isNewPrimary || !entry.exists() || holds(entry, ADDRESS_TYPE, "SECONDARY"))
       entry.set(ADDRESS_TYPE, "SECONDARY");

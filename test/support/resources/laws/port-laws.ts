@@ -130,6 +130,29 @@ export function portLaws(set: FamilyCase): void {
       expect(said).toContain(p1);
     });
 
+    test("case 320: a member gets no address unannounced, unless it leaves in the same put", async () => {
+      const lab = await adopted(bundle([p1, p2]));
+      const routed = document({ ipv4: [a] });
+      expect((await refusal(lab, routed)) || (await put(lab.fork(), routed))).toContain(`is a member of ${lag}`);
+      expect(await put(lab, bundle([p2]), routed)).toBe("");
+      expect(await refusal(lab, bundle([`${p3}.5`]))).toContain("is a subinterface");
+    });
+
+    test("the first address of an exclusive list is primary, also in place of a secondary one", async () => {
+      for (const ipv4 of [[b], [c, a]]) {
+        const lab = await imported(document({ ipv4: [a, b] }));
+        await put(lab, document({ ipv4 }, true));
+        expect(read(lab)?.ipv4).toEqual(ipv4);
+        expect(lab.text().split("SECONDARY").length).toBeLessThanOrEqual(ipv4.length);
+      }
+    });
+
+    test("a member moves to another LAG in one put", async () => {
+      const lab = await adopted(bundle([p1, p2]));
+      await put(lab, bundle([p1]), resource("LAG", "other", { name: lag.replace(/\d+$/u, "7"), members: [p2] }));
+      expect(specs(lab, "LAG")).toMatchObject([{ members: [p1] }, { members: [p2] }]);
+    });
+
     if (!hasVlans) return;
 
     test.each(MODES)("case 345: a VLAN leaves with its item (exclusive: %s)", async (exclusive) => {
@@ -244,6 +267,23 @@ export function portLaws(set: FamilyCase): void {
         expect(lab.read("Interface").unread).toHaveLength(1);
       });
 
+      test("a new address names the HSRP address that it strands, and DHCP that it replaces", async () => {
+        const lab = await imported(document({ ipv4: [a] }));
+        await lab.configure({ [`${native}/standby/standby-list[group-number='1']/ip/address`]: "10.5.0.9" });
+        expect(await put(lab, document({ ipv4: ["10.5.0.2/24"] }, true))).toBe("");
+        expect(await put(lab, document({ ipv4: [b] }, true))).toContain(`10.5.0.9 is outside ${b}`);
+        const dhcp = await imported();
+        await dhcp.configure({ [`${native}/ip/address/dhcp`]: undefined });
+        expect(await refusal(dhcp, bundle([p1]))).toContain("has addresses");
+        expect(await refusal(dhcp, document({ ipv4: [a] }, false))).toContain("ip address dhcp");
+        expect(await put(dhcp, document({ ipv4: [a] }))).toContain("ip address dhcp");
+      });
+
+      test("case 320: a new member with another MTU gets a warning", async () => {
+        const lab = await imported(document({ name: lag, mtu: 9000 }));
+        expect(await put(lab, bundle([p1]))).toContain("same MTU");
+      });
+
       test("a primary address does not leave a secondary one behind", async () => {
         const lab = await imported(document({ ipv4: [a, b] }));
         await put(lab, document({ ipv4: [a] }));
@@ -316,6 +356,41 @@ export function portLaws(set: FamilyCase): void {
         expect(found?.unreadFields).toEqual({ switchport: "VLAN vlan20 lists it as an interface" });
       });
 
+      test("case 320: settings that would fail the commit are named", async () => {
+        const lab = await imported();
+        const range = "/configuration/interfaces/interface-range[name='desks']";
+        await lab.configure({
+          [`${unit}/mpls`]: undefined,
+          [`${unit}/inet/dhcp`]: undefined,
+          [`/configuration/interfaces/interface[name='${p2}']/vlan-tagging`]: undefined,
+          [`${range}/member[name='${p3}']`]: undefined,
+          [`${range}/unit[name='0']/family/ethernet-switching`]: undefined,
+        });
+        expect(await refusal(lab, trunk([10]))).toContain("has family mpls");
+        expect(await refusal(lab, bundle([p2]))).toContain("has vlan-tagging");
+        expect(await put(lab, bundle([p3]), document({ ipv4: [a] }))).toMatch(/interface-range desks.*inet dhcp/su);
+      });
+
+      test("an edit keeps the notation of a route target and of the primary address", async () => {
+        const lab = await imported(document({ ipv4: [a] }));
+        await lab.configure({
+          "/configuration/routing-instances/instance[name='red']/vrf-target/community": "target:1:1",
+        });
+        const vrf = { name: "red", routeDistinguisher: "1:9", importTarget: "1:2", exportTarget: "1:2" };
+        await put(lab, resource("VRF", "red", vrf), document({ ipv4: [a, b] }));
+        expect(lab.text()).not.toMatch(/target:1:1|primary/u);
+      });
+
+      test("a unit that changes its instance names the protocols that still list it", async () => {
+        const ospf = resource("OSPF", "ospf", { areas: [{ id: 0, interfaces: [{ name: p1 }] }] });
+        const lab = await imported(resource("VRF", "red", { name: "red" }), document({ ipv4: [a] }), ospf);
+        expect(await put(lab, document({ vrf: "red" }))).toContain("still under ospf");
+      });
+
+      test("a VLAN with the name of another one gets a warning", async () => {
+        expect(await put(await imported(), resource("VLAN", "v", { id: 11, name: "vlan10" }))).toContain("as VLAN 10");
+      });
+
       test("an adopted VLAN is not replaced by one of another name", async () => {
         const lab = await adopted(resource("VLAN", "v", { id: 40, name: "old" }));
         expect(await refusal(lab, resource("VLAN", "v", { id: 40, name: "new" }))).toContain("exists as old");
@@ -331,6 +406,28 @@ export function portLaws(set: FamilyCase): void {
           [`${entry}/vlan/encap/single-tagged/vlan-id`]: "any",
         });
         expect(Object.keys([...lab.read("Interface").found.values()][1]?.unreadFields ?? {})).toEqual(["ipv4", "vlan"]);
+      });
+
+      test("an adopted trunk that becomes routed loses its tagging", async () => {
+        const lab = await adopted(trunk([10]));
+        await put(lab, document({ ipv4: [a] }));
+        expect(lab.text()).not.toContain("vlan-tagging");
+      });
+
+      test("a MAC-VRF that lost its last tag is not replaced", async () => {
+        const lab = await imported(trunk([10]));
+        const entry = `/srl_nokia-interfaces:interface[name='${p1}']/subinterface[index='2']`;
+        const blue = "/srl_nokia-network-instance:network-instance[name='blue']";
+        await lab.configure({
+          [`${entry}/type`]: "bridged",
+          [`${entry}/vlan/encap/single-tagged/vlan-id`]: 40,
+          [`${blue}/type`]: "mac-vrf",
+          [`${blue}/interface[name='${p1}.2']`]: undefined,
+        });
+        const vlan = resource("VLAN", "blue", { id: 40 });
+        await put(lab, vlan, trunk([10, 40]));
+        await put(lab, trunk([10]));
+        expect(await refusal(lab, vlan)).toContain("could delete blue");
       });
 
       test("case 346: a changed address stays an anycast gateway", async () => {

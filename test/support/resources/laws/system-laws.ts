@@ -167,9 +167,11 @@ export function systemLaws(set: FamilyCase): void {
         await put(lab, "StaticRoute", route("10.2.0.2"), { exclusive: false });
         expect(read(lab, "StaticRoute")).toMatchObject({ ...route("10.1.0.2", "10.2.0.2"), preference: 90 });
         await put(lab, "StaticRoute", { ...route("10.2.0.2"), preference: 91 }, { exclusive: false });
+        expect(lab.warnings.join()).toContain("also changes it for 10.1.0.2");
         expect(read(lab, "StaticRoute")).toMatchObject({ ...route("10.1.0.2", "10.2.0.2"), preference: 91 });
         await put(lab, "StaticRoute", route("10.3.0.2"));
         expect(read(lab, "StaticRoute")["preference"] ?? 1).toBeLessThan(10);
+        expect(lab.text()).not.toContain("preference");
       });
 
     if (has("Syslog.severity"))
@@ -222,6 +224,13 @@ export function systemLaws(set: FamilyCase): void {
         await put(lab, "User", user("Cg"), { exclusive: false });
         await put(lab, "User", user("Dg"), { exclusive: false });
         expect(read(lab, "User")).toMatchObject(user("Dg"));
+      });
+
+    if (family === "openconfig" && has("DNS.vrf"))
+      test("a VRF for all DNS servers names the others that it moves", async () => {
+        const lab = await imported("DNS", { servers: at("192.0.2.1") });
+        await lab.put([resource("VRF", "red", { name: "red" })]);
+        expect(await put(lab, "DNS", { servers: at("192.0.2.2"), vrf: "red" })).toContain("also moves 192.0.2.1");
       });
 
     if (family === "junos") {
@@ -298,6 +307,18 @@ export function systemLaws(set: FamilyCase): void {
         );
       });
 
+    if (family === "srlinux")
+      test("a client moves to another VRF and back if the document lists all its servers", async () => {
+        const spec = { servers: at("192.0.2.1", "192.0.2.2") };
+        const lab = await imported("Syslog", spec);
+        await lab.put([resource("VRF", "red", { name: "red" })]);
+        const before = lab.text();
+        expect(await refusal(lab, "Syslog", { servers: at("192.0.2.1"), vrf: "red" })).toContain("runs in");
+        await put(lab, "Syslog", { ...spec, vrf: "red" });
+        await put(lab, "Syslog", spec);
+        expect(lab.text()).toBe(before);
+      });
+
     if (family !== "iosxe") return;
     const isOld = set.title === "iosxe-16.9";
     const network = (ip: string, wildcard: string): string =>
@@ -311,6 +332,9 @@ export function systemLaws(set: FamilyCase): void {
       const lab = base.fork();
       await lab.configure({ [network("10.0.0.0", "0.255.255.255")]: 0, [network("10.4.0.0", "0.0.255.255")]: 4 });
       await put(lab, "OSPF", ospf(["0.0.0.0", 1, 2, 3]));
+      expect(lab.desired.links.filter(({ path }) => path.includes("/network["))).toMatchObject([
+        { relation: "depends" },
+      ]);
       expect(await put(lab, "OSPF", ospf(["0.0.0.0", 1]))).toContain("network 10.0.0.0 0.255.255.255 becomes");
       expect(statements(lab)).toEqual(["network 10.0.0.0 0.1.255.255 area 0", "network 10.4.0.0 0.0.255.255 area 4"]);
       expect(read(lab, "OSPF")).toMatchObject(ospf(["0.0.0.0", 1], ["0.0.0.4", 4]));
@@ -394,6 +418,13 @@ export function systemLaws(set: FamilyCase): void {
         "importTarget",
       ]);
       expect([...unread(lab, "Interface"), ...unread(lab, "Syslog")].join()).toMatch(/^ATM0\/0.1: .*192.0.2.9: /u);
+    });
+
+    test("an NTP source that is in each server is edited there", async () => {
+      const lab = await imported("NTP", { servers: at("192.0.2.1") }, [/='192.0.2.1'\]$/u, "source", port(1)]);
+      await put(lab, "NTP", { servers: at("192.0.2.1"), sourceAddress: "10.1.0.1" });
+      expect(await put(lab, "NTP", { servers: at("192.0.2.1", "192.0.2.2"), sourceAddress: "10.2.0.1" })).toBe("");
+      expect(lab.text().match(/source .*/gu)).toEqual([`source ${port(2)}`, `source ${port(2)}`]);
     });
 
     test("NTP peers and syslog over TCP are unread", async () => {
