@@ -160,7 +160,8 @@ function setFamily(neighbor: Neighbor, version: IpVersion, request: Request): vo
         `${policy} cannot filter ${version}: ${IGNORED_MATCH}; use a peer and a policy for each version`,
       );
     keptPolicies(request, wanted, [read(peer) ?? []].flat(), false);
-    if (!inherits(chain, read, policy)) peer.for(field).at("route-map", INOUT[direction]).set("route-map-name", policy);
+    if (!inherits(chain, read, policy))
+      peer.for(field).at("route-map", INOUT[direction]).item().set("route-map-name", policy);
   }
 }
 
@@ -175,7 +176,7 @@ function setSession(chain: Chain, { root, spec, providerConfig }: Request): void
   if ((spec.password ?? EXISTING_SECRET).secretRef !== EXISTING_SECRET.secretRef && peer.exists("password/enctype"))
     peer.set("password/enctype", 0, "password");
   if (!inherits(chain, (node) => node.number("timers/holdtime"), spec.holdTime)) setTimers(peer.for("holdTime"), spec);
-  if (!inherits(chain, multihopOf, spec.multihop)) peer.set("ebgp-multihop/max-hop", spec.multihop, "multihop");
+  if (!inherits(chain, multihopOf, spec.multihop)) setMultihop(peer.for("multihop"), spec);
   if (configSchema.parse(providerConfig).bfd) peer.at("fall-over/bfd").create();
   if (spec.localAddress === undefined) return;
   const context = { field: "localAddress", vrf: spec.vrf, present: firstIn(chain, updateSourceOf) };
@@ -183,6 +184,14 @@ function setSession(chain: Chain, { root, spec, providerConfig }: Request): void
   if (inherits(chain, updateSourceOf, source)) return;
   const choice = peer.for("localAddress").at("update-source");
   chooseInterface(updateSourceOf(peer) === source ? choice : choice.only().firstOf("interface", ""), source);
+}
+
+/** The statement without its number allows 255 hops, so it leaves with the field. */
+function setMultihop(peer: ConfigNode, { multihop }: PeerSpec): void {
+  if (multihop === undefined) return;
+  const statement = peer.at("ebgp-multihop").item();
+  if (!statement.exists("max-hop") && multihopOf(peer) === multihop) statement.create();
+  else statement.set("max-hop", multihop);
 }
 
 /** An unchanged hold time keeps its keepalive interval. */

@@ -105,7 +105,8 @@ function setSession(levels: Levels, { spec, providerConfig, existing }: Resource
   const multihop = nearest(levels, "multihop") ?? peer;
   if (multihop !== peer && multihop.number("multihop/ttl") === spec.multihop) multihop.dependOn("multihop/ttl");
   else if (spec.multihop !== undefined) {
-    peer.set("multihop/ttl", spec.multihop, "multihop");
+    // The statement without its TTL allows 64 hops, so it leaves with the field.
+    peer.for("multihop").at("multihop").item().set("ttl", spec.multihop);
     // The neighbor's statement replaces the whole inherited one.
     const keep = "multihop/no-nexthop-change";
     if (multihop.exists(keep) && nearest(levels.slice(1), "multihop")?.exists(keep) === true)
