@@ -95,6 +95,29 @@ export function processFamilies(
   };
 }
 
+/** A process that already has several paths keeps its rule on paths from different ASes. */
+export function startsMultipath({ present, existing }: ResourceRequest<BgpSpec>): boolean {
+  const hasPaths = (present?.spec?.maximumPaths ?? 1) > 1 || present?.unreadFields?.["maximumPaths"] !== undefined;
+  return existing === undefined || !hasPaths;
+}
+
+/** `policiesOf` is undefined for a source that the family does not redistribute yet. */
+export function warnOfUnfilteredSources(
+  { root, spec }: ResourceRequest<BgpSpec>,
+  listed: readonly IpVersion[],
+  policiesOf: (version: IpVersion, source: (typeof SOURCES)[number]) => readonly string[] | undefined,
+): void {
+  for (const source of spec.redistribute) {
+    const added = listed.find((version) => policiesOf(version, source) === undefined);
+    const [policy] = IP_VERSIONS.flatMap((version) => policiesOf(version, source) ?? []);
+    if (added !== undefined && policy !== undefined)
+      root.warn(
+        "redistribute",
+        `all ${added} ${source} routes are redistributed; ${policy} filters only the other family`,
+      );
+  }
+}
+
 /** The sources that every family has. Any other route source leaves the field unread. */
 export function readRedistribution(
   sourcesByFamily: readonly (readonly string[])[],

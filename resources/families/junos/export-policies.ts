@@ -42,6 +42,11 @@ export function ensureGuard(root: ConfigNode, vrf: string | undefined): string {
   return guard.key;
 }
 
+/** The groups and neighbors of `protocols bgp`. */
+export function levelsBelow(bgp: ConfigNode): ConfigNode[] {
+  return bgp.entries("group").flatMap((group) => [group, ...group.entries("neighbor")]);
+}
+
 export function rulesOf(root: ConfigNode, chain: readonly string[]): PolicyRule[] {
   return chain.flatMap((name) => {
     const policy = policyStatement(root, name);

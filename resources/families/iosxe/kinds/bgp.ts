@@ -2,12 +2,18 @@ import { type Capability, type Found, type ResourceRequest, type Unread, ownedNo
 import type { BgpSpec } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
-import { processFamilies, readRedistribution, unreadLimit } from "../../../mapping/bgp-families.ts";
+import {
+  processFamilies,
+  readRedistribution,
+  unreadLimit,
+  startsMultipath,
+  warnOfUnfilteredSources,
+} from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { isSwitch, native } from "../native.ts";
 import { requireVrf } from "../network.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { setUnlessDefault } from "../values.ts";
+import { setUnlessDefault, leavesOf } from "../values.ts";
 
 const ROUTER_ID = "bgp/router-id/ip-id";
 const PATHS = "maximum-paths/ebgp";
@@ -36,6 +42,12 @@ export const bgpCapability: Capability<BgpSpec> = {
     const { listed, deleted, withdrawn } = processFamilies(request, active, byDefault);
     for (const version of IP_VERSIONS)
       for (const source of withdrawn(version)) addressFamily(bgp, version, spec.vrf).drop(`${REDISTRIBUTE}/${source}`);
+    warnOfUnfilteredSources(request, listed, (version, source) => {
+      const node = addressFamily(bgp, version, spec.vrf).at(`${REDISTRIBUTE}/${source}`);
+      return node.exists()
+        ? [...leavesOf(node)].flatMap(([path, names]) => (path.endsWith("route-map") ? names : []))
+        : undefined;
+    });
     for (const version of deleted) familyEntry(bgp, version, spec.vrf).drop();
     if (spec.vrf !== undefined && active.some((version) => !listed.includes(version))) root.deviates("routerId");
     for (const version of listed) {
@@ -128,9 +140,9 @@ export function asShown(root: ConfigNode, asn: number): string {
   return isDotted && asn > 65_535 ? [Math.floor(asn / 65_536), asn % 65_536].join(".") : String(asn);
 }
 
-function relaxMultipath(bgp: ConfigNode, { spec, existing }: ResourceRequest<BgpSpec>): void {
-  if ((spec.maximumPaths ?? 1) === 1 || !bgp.supports(AS_PATH, "multipath-relax")) return;
-  const isNew = (existing?.spec?.maximumPaths ?? 1) === 1;
+function relaxMultipath(bgp: ConfigNode, request: ResourceRequest<BgpSpec>): void {
+  if ((request.spec.maximumPaths ?? 1) === 1 || !bgp.supports(AS_PATH, "multipath-relax")) return;
+  const isNew = startsMultipath(request);
   if (bgp.exists(AS_PATH) ? bgp.value(AS_PATH) === "multipath-relax" : isNew) bgp.share(AS_PATH, "multipath-relax");
 }
 

@@ -6,7 +6,14 @@ import { asPlain } from "../../../kinds/notation.ts";
 import { processFamilies, readRedistribution } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { addsSource, warnOfBypass } from "../../../mapping/export-guard.ts";
-import { PROTOCOL, guardPolicy, redistributed, redistributionPolicy } from "../export-policies.ts";
+import {
+  PROTOCOL,
+  guardPolicy,
+  redistributed,
+  redistributionPolicy,
+  levelsBelow,
+  rulesOf,
+} from "../export-policies.ts";
 import { INSTANCE, type Instance, instancesOf, policyStatement, routingInstance } from "../network.ts";
 import { type Read, described, inGroups, inheritedFrom, keysOf } from "../reading.ts";
 import { INET } from "../switchport.ts";
@@ -36,6 +43,9 @@ export const bgpCapability: Capability<BgpSpec> = {
     root.deviates("maximumPaths");
     if (spec.maximumPaths > 1) setMultipath(root.for("maximumPaths"), instance);
     else if (instance.exists(MULTIPATH)) instance.for("maximumPaths").remove(MULTIPATH);
+    const own = spec.maximumPaths === 1 ? levelsBelow(instance.at(BGP)).find(hasMultipath) : undefined;
+    if (own !== undefined)
+      root.warn("maximumPaths", `maximumPaths has no effect on ${own.name} ${own.key}, which has its own multipath`);
   },
   delete: ownedNodesOnly,
   notes: {
@@ -73,6 +83,13 @@ function setRedistribution(request: ResourceRequest<BgpSpec>, instance: ConfigNo
     passed.share("then/next", "policy");
   }
   if (isNew) warnOfBypass(root, bypassing(instance, [policy.key, guard.key]));
+  const chain = [...keysOf(instance, EXPORT), policy.key];
+  const earlier = chain.slice(0, chain.indexOf(policy.key));
+  if (isNew && rulesOf(root, earlier).some(({ action }) => action === "reject"))
+    root.warn(
+      "redistribute",
+      `export policy ${earlier.join(", ")} of protocols bgp is evaluated first, and may reject these routes`,
+    );
   for (const each of [policy, guard]) {
     const emptied = IP_VERSIONS.filter((version) => {
       const gone = withdrawn(version).map((source) => SOURCES[source]);
@@ -105,10 +122,12 @@ function withdraw(term: ConfigNode, protocols: readonly string[] | undefined, is
   return isEmptied;
 }
 
+function hasMultipath(level: ConfigNode): boolean {
+  return level.exists("multipath") && !level.exists("multipath/disable");
+}
+
 function bypassing(instance: ConfigNode, followers: readonly string[]): string[] {
-  return instance
-    .entries(`${BGP}/group`)
-    .flatMap((group) => [group, ...group.entries("neighbor")])
+  return levelsBelow(instance.at(BGP))
     .filter((level) => {
       const chain = keysOf(level, "export");
       return chain.length > 0 && !chain.some((name) => followers.includes(name));

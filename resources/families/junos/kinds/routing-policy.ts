@@ -6,6 +6,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { instancesOf, policyStatement } from "../network.ts";
 import { type Read, described, inheritedFrom, keysOf, refuseInherited, unknownStatement } from "../reading.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { levelsBelow } from "../export-policies.ts";
 import { LISTS, OPTIONS, listNamed } from "./prefix-list.ts";
 
 export const SOURCES = { connected: "direct", static: "static" } as const;
@@ -94,10 +95,7 @@ function setPrepend(
 }
 
 function bgpLevels(root: ConfigNode): ConfigNode[] {
-  return instancesOf(root).flatMap(({ node }) => [
-    node.at("protocols/bgp"),
-    ...node.entries("protocols/bgp/group").flatMap((group) => [group, ...group.entries("neighbor")]),
-  ]);
+  return instancesOf(root).flatMap(({ node }) => [node.at("protocols/bgp"), ...levelsBelow(node.at("protocols/bgp"))]);
 }
 
 function asPath(text: string): (number | undefined)[] {

@@ -4,12 +4,18 @@ import { type BgpSpec, bgpKind } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { named } from "../../../kinds/kind.ts";
 import { asPlain } from "../../../kinds/notation.ts";
-import { processFamilies, readRedistribution, unreadLimit } from "../../../mapping/bgp-families.ts";
+import {
+  processFamilies,
+  readRedistribution,
+  unreadLimit,
+  startsMultipath,
+  warnOfUnfilteredSources,
+} from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { configSchema } from "../config.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { flag, foundAs, helper, holds, withoutModule } from "../found.ts";
+import { flag, foundAs, helper, holds, withoutModule, valuesAt } from "../found.ts";
 import { INSTANCES, isEos, networkInstance, routingInstances } from "../network.ts";
 import { protocolsIn, staticName } from "../protocols.ts";
 
@@ -78,7 +84,14 @@ export const bgpCapability: Capability<BgpSpec> = {
     // Neither the default nor the settings of a process without address families are read.
     if (spec.maximumPaths === 1) root.deviates("maximumPaths");
     if (spec.addressFamilies === undefined && active.length === 0) root.deviates("redistribute");
-    if (spec.maximumPaths !== undefined) setMultipath(global.for("maximumPaths"), versions, spec.maximumPaths);
+    if (spec.maximumPaths !== undefined)
+      setMultipath(global.for("maximumPaths"), versions, spec.maximumPaths, startsMultipath(request));
+    warnOfUnfilteredSources(request, versions, (version, source) => {
+      const connection = instance.at(CONNECTION, SOURCES[source], "BGP", version.toUpperCase());
+      return connection.exists()
+        ? valuesAt(connection, "config/import-policy").filter((name) => name !== ACCEPT_ALL)
+        : undefined;
+    });
     for (const version of versions)
       for (const source of spec.redistribute)
         connect(root.for("redistribute"), instance.for("redistribute"), SOURCES[source], version);
@@ -171,17 +184,21 @@ function pathsAt(level: ConfigNode): number | undefined {
   return paths !== 1 && level.effective(MULTIPATH) === "false" ? undefined : paths;
 }
 
-function setMultipath(global: ConfigNode, versions: readonly IpVersion[], maximumPaths: number): void {
+function setMultipath(
+  global: ConfigNode,
+  versions: readonly IpVersion[],
+  maximumPaths: number,
+  isFirst: boolean,
+): void {
   const levels = multipathLevels(global, versions);
   const isNew = levels.some((level) => pathsAt(level) !== maximumPaths);
   for (const version of versions) if (!global.supports(MAXIMUM)) familyEntry(global, version);
-  const flags = [
-    ...levels.map((level) => level.at(MULTIPATH)),
-    global.at("use-multiple-paths/ebgp/config/allow-multiple-as"),
-  ];
+  const setFlag = (leaf: ConfigNode, isNeeded: boolean): void => {
+    if (leaf.supports("") && (isNeeded || holds(leaf, "", maximumPaths > 1))) leaf.set("", maximumPaths > 1);
+  };
   for (const level of levels) level.set(MAXIMUM, maximumPaths);
-  for (const leaf of flags)
-    if (leaf.supports("") && (isNew || holds(leaf, "", maximumPaths > 1))) leaf.set("", maximumPaths > 1);
+  for (const level of levels) setFlag(level.at(MULTIPATH), isNew);
+  setFlag(global.at("use-multiple-paths/ebgp/config/allow-multiple-as"), isNew && (isFirst || maximumPaths === 1));
 }
 
 /** By the model, a connection without a policy rejects every route. EOS passes them. */
