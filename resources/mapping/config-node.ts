@@ -196,6 +196,12 @@ export class ConfigNode {
     this.#yield("text" in item ? { ...item, insert: { where: "first" } } : item);
   }
 
+  /** Owns an entry of this leaf-list, and places it before the entry `next`. */
+  setBefore(value: Scalar, next: ConfigNode): void {
+    const [item, anchor] = [this.#item(value), next.text.slice(this.text.length)];
+    this.#yield("text" in item ? { ...item, insert: { where: "before", anchor } } : item);
+  }
+
   /** Owns a leaf that also holds items of others. It gets the value `rest` when the service gives it up. */
   setPart(value: Scalar, rest: Scalar): void {
     const [item, other] = [this.#item(value), this.#item(rest)];

@@ -71,6 +71,20 @@ export function warnOfExports(
     );
 }
 
+/** The same policy does less behind a new guard than for the sessions without one. `chains` gives all export chains. */
+export function warnOfNewGuard(
+  { root, spec: { exportPolicy = "", vrf }, present }: ResourceRequest<PeerSpec>,
+  foreign: readonly string[],
+  chains: () => readonly (readonly string[])[],
+): void {
+  if (present?.spec?.exportPolicy === exportPolicy || !foreign.includes(OTHER_PROTOCOLS)) return;
+  if (chains().some((chain) => chain.includes(exportPolicy) && chain[0] !== guardName(vrf)))
+    root.warn(
+      "exportPolicy",
+      `export policy ${exportPolicy} may advertise ${OTHER_PROTOCOLS} routes to other peers; this peer gets them only if BGP redistributes them`,
+    );
+}
+
 /** For a chain that ends in a default of the device that accepts. */
 export function warnOfOpenEnd(
   { root, present }: ResourceRequest<PeerSpec>,

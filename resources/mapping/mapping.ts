@@ -37,7 +37,7 @@ export interface ResourceItem {
   readonly absent?: true;
   readonly exclusive?: Exclusion;
   readonly scope?: "subtree";
-  readonly insert?: { readonly where: "first" };
+  readonly insert?: { readonly where: "first" | "before"; readonly anchor?: string };
   /** It is written, and the service does not own it afterwards. */
   readonly once?: true;
   /** A dependency that keeps a node which the service created. */

@@ -14,11 +14,12 @@ export function isAddedPolicy(name: string): boolean {
  * Without `exclusive`, it replaces the others only where the device takes one policy.
  */
 export function keptPolicies(
-  { root, previous, exclusive }: Request,
-  { direction, field, policy }: PeerPolicy,
+  request: Request,
+  wanted: PeerPolicy,
   chain: readonly string[],
   takesSeveral: boolean,
 ): string[] {
+  const [{ root, previous, exclusive }, { direction, field, policy }] = [request, wanted];
   const kept =
     (exclusive ?? !takesSeveral) ? [] : chain.filter((name) => name !== policy && name !== previous?.[field]);
   // Readers leave out the policies that the mappings add.
@@ -27,24 +28,39 @@ export function keptPolicies(
   if (kept.length > 0 && !takesSeveral)
     root.refuse("UnsupportedField", field, `the device takes one ${direction} policy; ${remedy} ${kept.join(", ")}`);
   else if (kept.length > 0) {
-    const result = [...new Set([...chain, policy])].filter((name) => name === policy || kept.includes(name));
+    const next = chain.includes(policy) ? undefined : followerOf(request, wanted, kept);
+    const placed = chain.flatMap((name) => (name === next ? [policy, name] : name));
+    const result = [...new Set([...placed, policy])].filter((name) => name === policy || kept.includes(name));
     const outcome = "and the first policy that accepts or rejects a route decides";
     root.deviates(field, `the ${direction} chain is ${result.join(", ")}, ${outcome}; ${remedy} it`);
   }
   return kept;
 }
 
+function presentChains({ present }: Request, { direction }: PeerPolicy): (readonly string[])[] {
+  const filters = [...(present?.filters ?? []), ...(present?.session?.otherFamilies ?? [])];
+  return filters.filter((each) => each.direction === direction).map(({ policies }) => policies);
+}
+
+/** A policy takes the place of the one that it replaces. This is the first of `staying` behind that place. */
+function followerOf(request: Request, wanted: PeerPolicy, staying: readonly string[]): string | undefined {
+  const replaced = request.previous?.[wanted.field] ?? "";
+  return presentChains(request, wanted)
+    .filter((chain) => chain.includes(replaced) && !chain.includes(wanted.policy))
+    .flatMap((chain) => chain.slice(chain.indexOf(replaced) + 1))
+    .find((name) => staying.includes(name));
+}
+
 /**
  * Puts the policy into the leaf or leaf-list `list`, in place of the entries that are not `staying`. The rules for
  * exclusive lists decide about those that reach an exclusive chain later.
  */
-export function setChain(
-  request: Request,
-  { field, policy }: PeerPolicy,
-  list: ConfigNode,
-  staying: readonly string[],
-): void {
-  list.set("", policy, field);
+export function setChain(request: Request, wanted: PeerPolicy, list: ConfigNode, staying: readonly string[]): void {
+  const { field, policy } = wanted;
+  const follower = request.exclusive === true ? undefined : followerOf(request, wanted, staying);
+  const next = list.entries("").find(({ key }) => key === follower);
+  if (next === undefined) list.set("", policy, field);
+  else list.for(field).setBefore(policy, next);
   if (request.exclusive === true) list.for(field).exclusive([""]);
   else for (const entry of list.entries("")) if (entry.key !== policy && !staying.includes(entry.key)) entry.drop();
 }
@@ -53,7 +69,21 @@ export function setChain(
 export function mayInherit(request: Request, wanted: PeerPolicy, chain: readonly string[]): boolean {
   const isReplaced = (name: string): boolean =>
     name !== wanted.policy && (request.exclusive === true || name === request.previous?.[wanted.field]);
-  if (!chain.includes(wanted.policy) || chain.some(isReplaced)) return false;
-  keptPolicies(request, wanted, chain, true);
-  return true;
+  const inherits = chain.includes(wanted.policy) && !chain.some(isReplaced);
+  if (inherits) keptPolicies(request, wanted, chain, true);
+  else if (request.exclusive === false)
+    refuseOverride(
+      request,
+      wanted,
+      chain.filter((name) => name !== wanted.policy && !isReplaced(name)),
+    );
+  return inherits;
+}
+
+/** A policy of the peer replaces the inherited ones, so it cannot add to them. */
+function refuseOverride(request: Request, wanted: PeerPolicy, inherited: readonly string[]): void {
+  const lost = inherited.filter((name) => presentChains(request, wanted).flat().includes(name));
+  if (lost.length === 0) return;
+  const message = `the peer would no longer inherit ${wanted.direction} policy ${lost.join(", ")}`;
+  request.root.refuse("UnsupportedField", wanted.field, `${message}; change its group, or give exclusive: true`);
 }

@@ -4,7 +4,7 @@ import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
-import { keptPolicies } from "../../../mapping/policy-chain.ts";
+import { keptPolicies, mayInherit } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { IGNORED_MATCH, IGNORED_PREPEND, matchesOtherVersion, prepends } from "../kinds/routing-policy.ts";
 import { chooseInterface, interfaceWith, native } from "../native.ts";
@@ -160,7 +160,7 @@ function setFamily(neighbor: Neighbor, version: IpVersion, request: Request): vo
         `${policy} cannot filter ${version}: ${IGNORED_MATCH}; use a peer and a policy for each version`,
       );
     keptPolicies(request, wanted, [read(peer) ?? []].flat(), false);
-    if (!inherits(chain, read, policy))
+    if (read(peer) !== undefined || !mayInherit(request, wanted, [firstIn(chain, read) ?? []].flat()))
       peer.for(field).at("route-map", INOUT[direction]).item().set("route-map-name", policy);
   }
 }

@@ -11,10 +11,10 @@ import { IP_VERSIONS } from "../../../kinds/fields.ts";
 import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import { peerRequest } from "../../../mapping/bgp-families.ts";
 import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
-import { guardName, needsGuard, warnOfExports, warnOfOpenEnd } from "../../../mapping/export-guard.ts";
+import { guardName, needsGuard, warnOfExports, warnOfOpenEnd, warnOfNewGuard } from "../../../mapping/export-guard.ts";
 import { isAddedPolicy, keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
-import { ACCEPT_BGP, ensureGuard, foreignIn, rulesOf, userPolicies } from "../export-policies.ts";
+import { ACCEPT_BGP, ensureGuard, foreignIn, rulesOf, userPolicies, levelsBelow } from "../export-policies.ts";
 import {
   type Levels,
   chainOf,
@@ -204,6 +204,10 @@ function setPolicy(levels: Levels, wanted: PeerPolicy, request: ResourceRequest<
   const isGuarded =
     direction === "export" && (own[0] === guardName(spec.vrf) || (kept.length === 0 && needsGuard(request)));
   const head = isGuarded ? [ensureGuard(root.for(field), spec.vrf)] : [];
+  if (isGuarded)
+    warnOfNewGuard(request, foreignIn(root, spec.vrf, [policy]), () =>
+      levelsBelow(levels[2]).map((level) => keysOf(level, direction)),
+    );
   for (const guard of head) peer.setFirst(direction, guard);
   // The other policies that the mappings add would accept routes before a new one sees them.
   const added = own.includes(policy) ? own.filter(isAddedPolicy) : [];

@@ -15,7 +15,7 @@ import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { guardName, needsGuard, warnOfExports, warnOfOpenEnd } from "../../../mapping/export-guard.ts";
+import { guardName, needsGuard, warnOfExports, warnOfOpenEnd, warnOfNewGuard } from "../../../mapping/export-guard.ts";
 import type { Scalar } from "../../../mapping/location.ts";
 import { keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
@@ -39,6 +39,7 @@ import {
   policyOwner,
   policyScopes,
   readPeers,
+  levelsOf,
 } from "../neighbor.ts";
 import { networkInstance } from "../network.ts";
 import { peerStatus } from "../status.ts";
@@ -102,6 +103,13 @@ function setPolicy(
         !inheritsOthers(levels, request)));
   const head = isGuarded ? [ensureGuard(root.for(field), vrf)] : [];
   const result = [...head, ...kept, policy];
+  if (isGuarded)
+    warnOfNewGuard(request, foreignIn(root, vrf, [policy]), () =>
+      levels[2]
+        .entries("neighbor")
+        .filter(({ key }) => key !== peer.key)
+        .map((each) => chainOf(levelsOf(levels[2], each), version, direction)),
+    );
   for (const guard of head) holder.for(field).setFirst(list, guard);
   setChain(request, wanted, holder.at(list), result);
   if (acceptsByDefault(levels, request.spec.peerAs, direction))
