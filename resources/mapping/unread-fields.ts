@@ -23,3 +23,14 @@ export function unreadIfAbsent<Spec extends object>(
   const absent = Object.entries(reasons).filter(([field]) => Reflect.get(object.spec, field) === undefined);
   return withUnread(object, Object.fromEntries(absent));
 }
+
+/** The reasons for the fields that `spec` lacks although the device has a setting for them. */
+export function inexpressible<Spec extends object>(
+  spec: Spec,
+  isConfigured: { readonly [Field in keyof Spec]?: boolean },
+): Record<string, string> {
+  const fields = Object.entries(isConfigured).filter(
+    ([field, isSet]) => isSet === true && Reflect.get(spec, field) === undefined,
+  );
+  return Object.fromEntries(fields.map(([field]) => [field, "the device has a setting that the field cannot express"]));
+}

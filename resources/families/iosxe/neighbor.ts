@@ -8,6 +8,7 @@ import type { ConfigNode } from "../../mapping/config-node.ts";
 import { peerSubject } from "../../status.ts";
 import { chosenInterface, native, sourceAddressOf } from "./native.ts";
 import { common } from "../../mapping/common-value.ts";
+import { inexpressible } from "../../mapping/unread-fields.ts";
 import { addressFamily, isActiveByDefault, unreadScopes, vrfsOf } from "./kinds/bgp.ts";
 
 /** A global neighbor has one entry for the session and one in each address family. A VRF neighbor has only the latter. */
@@ -176,20 +177,41 @@ function readPeer(root: ConfigNode, neighbor: Neighbor, others: readonly ConfigN
     importPolicy: policy("import"),
     exportPolicy: policy("export"),
   };
-  const otherFilters = others.flatMap((family) => {
-    const chain = chainIn(neighbor, family);
-    return chain[0].exists() && chain.some((each) => each.exists("activate")) ? filtersIn(bgp, chain, family.name) : [];
-  });
-  const isInherited = spec.password === undefined && sessions.flat().some((node) => node.exists("password"));
+  const active = others
+    .map((family) => ({ name: family.name, chain: chainIn(neighbor, family) }))
+    .filter(({ chain }) => chain[0].exists() && chain.some((each) => each.exists("activate")));
   return {
     spec,
     nodes,
     filters: versions.flatMap((version) => filtersOf(neighbor, version)),
     session: {
       localAs: session((node) => asPlain(node.value("local-as/as-no"))) ?? asPlain(bgp.key),
-      otherFamilies: otherFilters,
+      otherFamilies: active.flatMap(({ name, chain }) => filtersIn(bgp, chain, name)),
     },
-    unreadFields: isInherited ? { password: "it is inherited" } : undefined,
+    unreadFields: unreadOf(spec, bgp, sessions.flat(), [...chains, ...active.map(({ chain }) => chain)].flat()),
+  };
+}
+
+/** `sessions` and `families` have the neighbor's entries, and those that it inherits from. */
+function unreadOf(
+  spec: PeerSpec,
+  bgp: ConfigNode,
+  sessions: readonly ConfigNode[],
+  families: readonly ConfigNode[],
+): Found["unreadFields"] {
+  const has = (path: string): boolean => sessions.some((node) => node.exists(path));
+  const isClient = families.some((node) => node.exists("route-reflector-client"));
+  return {
+    ...inexpressible(spec, {
+      enabled: true,
+      localAddress: has("update-source"),
+      password: has("ao"),
+      holdTime: has("timers/holdtime") || bgp.exists("timers/bgp/holdtime"),
+      multihop: sessions.some((node) => (multihopOf(node) ?? node.number("ttl-security/hops") ?? 1) > 1),
+    }),
+    ...(spec.password === undefined && has("password") && { password: "it is inherited" }),
+    ...(isClient &&
+      spec.routeReflectorClient !== true && { routeReflectorClient: "it is set only in some address families" }),
   };
 }
 

@@ -7,6 +7,7 @@ import { named } from "../../kinds/kind.ts";
 import { asPlain, plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { guardName } from "../../mapping/export-guard.ts";
+import { inexpressible } from "../../mapping/unread-fields.ts";
 import { peerSubject } from "../../status.ts";
 import { foreignIn, userPolicies } from "./export-policies.ts";
 import { AS_NUMBER, instanceLeaf, unreadInstances } from "./kinds/bgp.ts";
@@ -158,6 +159,11 @@ function readPeer({ root, vrf, asn, foreign }: Process, levels: Levels): Read<Pe
   const otherFamilies = otherFamiliesOf(levels);
   return {
     ...read,
+    unreadFields: inexpressible(read.spec, {
+      password: nearest(levels, "authentication-key-chain") !== undefined,
+      holdTime: nearest(levels, "hold-time") !== undefined,
+      multihop: nearest(levels, "multihop")?.exists("multihop/ttl") === false,
+    }),
     filters: families.flatMap((family) => [imported, exported].map((each) => ({ family, ...each }))),
     session: {
       localAs: asPlain(localAs),

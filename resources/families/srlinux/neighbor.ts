@@ -8,6 +8,7 @@ import { common } from "../../mapping/common-value.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { guardName } from "../../mapping/export-guard.ts";
 import { plainFields, secretLeaf, textLeaf } from "../../mapping/plain-fields.ts";
+import { inexpressible } from "../../mapping/unread-fields.ts";
 import { foreignIn, isOpen } from "./export-policies.ts";
 import { INSTANCE, vrfOf } from "./network.ts";
 import { isEnabled } from "./values.ts";
@@ -84,6 +85,13 @@ function readPeer(neighbor: Neighbor, foreignOf: (chain: readonly string[]) => s
     foreignProtocols: [...new Set(unguarded.flatMap((family) => foreignOf(policiesOf(neighbor, family, "export"))))],
   };
   const unreadFields = {
+    ...inexpressible(spec, {
+      localAddress: inherited(levels, "transport/local-address") !== undefined,
+      password: levels.some((each) => each.exists("authentication/keychain")),
+      holdTime: number("timers/hold-time") !== undefined,
+      multihop: hops !== 1 && inherited(levels, "multihop/admin-state") === "enable",
+    }),
+    ...(spec.enabled && !isEnabled(bgp) && { enabled: "its BGP instance is disabled" }),
     ...(spec.password === undefined && levels.some((each) => each.exists(PASSWORD)) && { password: "it is inherited" }),
     ...(holdTime >= 3 && !hasUsualTimers && { holdTime: "the keepalive interval is not a third of it" }),
   };

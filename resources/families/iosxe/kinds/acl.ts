@@ -10,8 +10,10 @@ import {
   unreadAcl,
 } from "../../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { type AclType, ICMP_TYPE, readRule, ruleParts, versionOf } from "../acl-rule.ts";
 import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
+import { leavesOf } from "../values.ts";
 
 const LISTS = {
   standard: "ip/access-list/standard",
@@ -31,6 +33,7 @@ const RULES = "access-list-seq-rule";
 export const aclCapability: Capability<AclSpec> = {
   read({ root }) {
     const attached = { ipv4: attachments(root, "ipv4"), ipv6: attachments(root, "ipv6") };
+    const elsewhere = otherAttachments(root);
     const acls = (["standard", "extended", "named-acl"] as const).flatMap((type) => {
       const format = formatOf(type);
       return native(root)
@@ -38,7 +41,8 @@ export const aclCapability: Capability<AclSpec> = {
         .map((acl) => {
           const other = acl.children().find(({ name }) => name !== RULES && name !== "name");
           const uses = attached[format.version].filter((each) => each.acl === acl.key);
-          return readAcl(format, acl, uses, other && `it has ${other.name}`);
+          const read = readAcl(format, acl, uses, other && `it has ${other.name}`);
+          return "reason" in read ? read : { ...read, ...unreadFields({ attach: elsewhere.get(acl.key) }) };
         });
     });
     return [...acls, ...otherAcls(root)];
@@ -130,4 +134,22 @@ function attachments(root: ConfigNode, version: IpVersion): (Attached & { readon
       return acl === undefined ? [] : [{ at: { interface: nameOf(port), direction }, acl, node }];
     }),
   );
+}
+
+/** By ACL, a use on an interface that `attach` cannot express. */
+function otherAttachments(root: ConfigNode): Map<string, string> {
+  const usesIn = (node: ConfigNode, leafs: RegExp, place: string): [string, string][] =>
+    [...leavesOf(node)]
+      .flatMap(([path, names]) => (leafs.test(path) ? names : []))
+      .map((name) => [name, `it is attached ${place}`]);
+  const nested = /(?:access-group|traffic-filter).*\/(?:acl-name|access-list)$/u;
+  return new Map([
+    ...usesIn(native(root).at("template"), nested, "in a template"),
+    ...allInterfaces(root).flatMap((port) => [
+      ...usesIn(port.at("service"), nested, `in a service instance of ${nameOf(port)}`),
+      ...[port.at("ip/access-group"), ...port.entries("ipv6/traffic-filter")].flatMap((node) =>
+        usesIn(node, /common/u, `to ${nameOf(port)} with the keyword common`),
+      ),
+    ]),
+  ]);
 }

@@ -13,6 +13,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { isSwitch, native } from "../native.ts";
 import { requireVrf } from "../network.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { inexpressible } from "../../../mapping/unread-fields.ts";
 import { setUnlessDefault, leavesOf } from "../values.ts";
 
 const ROUTER_ID = "bgp/router-id/ip-id";
@@ -85,7 +86,11 @@ function readInstance(bgp: ConfigNode, vrf: string | undefined): Found<BgpSpec> 
     redistribute,
   };
   const nodes = vrf === undefined ? [bgp] : versions.map((version) => familyEntry(bgp, version, vrf));
-  return { spec, nodes, unreadFields: { ...unreadFields, ...unreadLimit(limits) } };
+  const others = inexpressible(spec, {
+    routerId: (vrf === undefined ? [bgp] : families).some((each) => each.exists("bgp/router-id")),
+    maximumPaths: limits.length > 0,
+  });
+  return { spec, nodes, unreadFields: { ...others, ...unreadFields, ...unreadLimit(limits) } };
 }
 
 /** The hierarchical syntax of multi-topology routing. */

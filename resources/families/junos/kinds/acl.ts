@@ -13,9 +13,10 @@ import {
 } from "../../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { entryName } from "../../../mapping/entry-places.ts";
+import { definedElsewhere } from "../other-filters.ts";
 import { readTerm, termParts } from "../acl-term.ts";
 import { INTERFACE } from "../network.ts";
-import { inGroups, inheritedFrom, interfaceTemplates, keysOf, refuseInherited, resourceName } from "../reading.ts";
+import { inheritedFrom, interfaceTemplates, keysOf, refuseInherited, resourceName } from "../reading.ts";
 import { INET, SWITCHING } from "../switchport.ts";
 
 const FIREWALL = "configuration/firewall";
@@ -33,7 +34,10 @@ export const aclCapability: Capability<AclSpec> = {
       const [format, uses] = [formatOf(version), filters.length === 0 ? [] : usesOf(root, version)];
       return [
         ...filters.map((filter) => readFilter(root, filter, format, uses)),
-        ...groupFilters(root, version, filters),
+        ...definedElsewhere(root, "firewall", LISTS[version]).map((each) => ({
+          ...each,
+          ...aclKind.identify({ name: each.name, version, entries: [] }),
+        })),
       ];
     }),
     ...otherFilters(root),
@@ -138,20 +142,6 @@ function readFilter(
     (uses.some(({ at }) => !at) ? "it is attached in a list of filters, an interface-range or a group" : undefined);
   const attached = uses.flatMap(({ at, node }) => (at === undefined ? [] : { at, node }));
   return { ...readAcl(format, filter, attached, obstacle), nodes: [filter, ...uses.map(({ node }) => node)] };
-}
-
-/** Those that only an applied group defines. */
-function groupFilters(root: ConfigNode, version: IpVersion, own: readonly ConfigNode[]): Unread[] {
-  return inGroups(root, root.at(FIREWALL))
-    .flatMap((firewall) => LISTS[version].flatMap((list) => firewall.entries(list)))
-    .filter(({ key }) => !key.startsWith("<") && !own.some((each) => each.key === key))
-    .map((filter) =>
-      unreadAcl(
-        filter,
-        aclKind.identify({ name: filter.key, version, entries: [] }).name,
-        "a group defines it (apply-groups)",
-      ),
-    );
 }
 
 function otherFilters(root: ConfigNode): Unread[] {

@@ -189,7 +189,11 @@ function readBgp(root: ConfigNode, { node, vrf }: Instance): Read<BgpSpec> {
       redistribute,
     },
   );
-  const paths = node.exists(MULTIPATH) && { maximumPaths: "multipath has no number of paths" };
+  const levels = [node.at(BGP), ...inGroups(root, node.at(BGP))].flatMap((bgp) => [bgp, ...levelsBelow(bgp)]);
+  const routerId = node.exists(ROUTER_ID) ? undefined : inheritedFrom(root, node, [ROUTER_ID]);
+  const paths = levels.some(hasMultipath) && { maximumPaths: "multipath has no number of paths" };
   const families = versions.length === 0 && { addressFamilies: "Junos has them only for each peer" };
-  return "reason" in read ? read : { ...read, unreadFields: { ...unreadFields, ...paths, ...families } };
+  return "reason" in read
+    ? read
+    : { ...read, unreadFields: { ...unreadFields, ...paths, ...families, ...(routerId && { routerId }) } };
 }

@@ -12,6 +12,7 @@ import {
   prefixListKind,
 } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { definedElsewhere } from "../other-filters.ts";
 import { type Read, described, inheritedFrom, plainPrefix, refuseInherited, unknownStatement } from "../reading.ts";
 
 export const OPTIONS = "configuration/policy-options";
@@ -19,7 +20,10 @@ export const OPTIONS = "configuration/policy-options";
 export const LISTS = ["route-filter-list", "prefix-list"] as const;
 
 export const prefixListCapability: Capability<PrefixListSpec> = {
-  read: ({ root }) => LISTS.flatMap((list) => root.at(OPTIONS).entries(list)).map((list) => readPrefixList(root, list)),
+  read: ({ root }) => [
+    ...LISTS.flatMap((list) => root.at(OPTIONS).entries(list)).map((list) => readPrefixList(root, list)),
+    ...definedElsewhere(root, "policy-options", LISTS),
+  ],
   ensure(request) {
     const { root, spec } = request;
     const list = prefixListEntry(request).only().for("entries");

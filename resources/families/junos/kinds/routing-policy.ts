@@ -6,6 +6,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { instancesOf, policyStatement } from "../network.ts";
 import { type Read, described, inheritedFrom, keysOf, refuseInherited, unknownStatement } from "../reading.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { definedElsewhere } from "../other-filters.ts";
 import { levelsBelow } from "../export-policies.ts";
 import { LISTS, OPTIONS, listNamed } from "./prefix-list.ts";
 
@@ -24,7 +25,10 @@ const KNOWN = new RegExp(
 );
 
 export const policyCapability: Capability<PolicySpec> = {
-  read: ({ root }) => root.entries(`${OPTIONS}/policy-statement`).map((policy) => readPolicy(root, policy)),
+  read: ({ root }) => [
+    ...root.entries(`${OPTIONS}/policy-statement`).map((policy) => readPolicy(root, policy)),
+    ...definedElsewhere(root, "policy-options", ["policy-statement"]),
+  ],
   ensure(request) {
     const { root, spec, present, exclusive } = request;
     const policy = policyStatement(root.for("name"), spec.name).only();

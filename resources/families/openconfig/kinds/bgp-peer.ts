@@ -36,6 +36,7 @@ import {
 import { ownedEntry } from "../entries.ts";
 import { addressKey, flag, foundAs, holds, valuesAt, withoutModule } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { inexpressible } from "../../../mapping/unread-fields.ts";
 import { defaultInstance, isEos, networkInstance, routingInstances } from "../network.ts";
 import { peerStatus } from "../status.ts";
 
@@ -150,7 +151,14 @@ function readPeer(session: Session, vrf: string | undefined): Found<PeerSpec> | 
   const found = foundAs(peerKind, peerSubject(plainAddress(peer.key), vrf), fields, levels);
   if ("reason" in found) return found;
   const isInherited = fields.password === undefined && (inherited(levels, PASSWORD) ?? "") !== "";
-  const unreadFields = isInherited ? { password: "it is inherited" } : undefined;
+  const unreadFields = {
+    ...inexpressible(found.spec, {
+      localAddress: (fields.localAddress ?? "") !== "",
+      holdTime: inherited(levels, HOLD_TIME) !== undefined,
+      multihop: fields.multihop !== 1 && inherited(levels, MULTIHOP) === "true",
+    }),
+    ...(isInherited && { password: "it is inherited" }),
+  };
   return { ...found, filters, session: factsOf(session), unreadFields };
 }
 

@@ -5,6 +5,7 @@ import { processFamilies, unreadLimit, withdrawnSources } from "../../../mapping
 import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { addsSource, warnOfBypass } from "../../../mapping/export-guard.ts";
+import { inexpressible } from "../../../mapping/unread-fields.ts";
 import {
   SOURCES,
   exportPolicy,
@@ -42,7 +43,16 @@ export const bgpCapability: Capability<BgpSpec> = {
         ),
       };
       const nodes = [bgp, ...(spec.redistribute.length > 0 ? [exportPolicy(root, vrf)] : [])];
-      return [{ spec, nodes, unreadFields: unreadLimit(limits) }];
+      const hasLimit = families.some((version) => pathLimit(addressFamily(bgp, version).at("multipath")).exists());
+      const isConnected = instance
+        .entries("table-connections/table-connection")
+        .some(({ keys }) => keys[1]?.endsWith("bgp"));
+      const unreadFields = {
+        ...inexpressible(spec, { maximumPaths: hasLimit }),
+        ...unreadLimit(limits),
+        ...(isConnected && { redistribute: "a table connection redistributes too" }),
+      };
+      return [{ spec, nodes, unreadFields }];
     }),
   ensure(request) {
     const { root, spec } = request;

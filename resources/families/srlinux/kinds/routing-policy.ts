@@ -60,6 +60,7 @@ function hostName(name: string): string {
 
 function readPolicy(policy: ConfigNode): Found<PolicySpec> | Unread {
   const unread = (reason: string): Unread => ({ name: policy.key, nodes: [policy], reason });
+  if (!policy.supports(OTHERWISE)) return unread("the modules have no policy-result");
   const extra = unknownLeaf(policy.at("default-action"), /^policy-result$|\/method$/u);
   if (extra !== undefined) return unread(`its default action has ${extra}`);
   const statements: PolicyStatement[] = [];
