@@ -114,7 +114,7 @@ const acl = z.strictObject({
   entries: z
     .array(entry)
     .min(1)
-    .refine((entries) => isAscending(entries.filter((each) => each.sequence !== undefined)), {
+    .refine(isAscending, {
       error: "expected ascending sequence numbers",
       abort: true,
     })

@@ -43,8 +43,7 @@ export const sequence = integer(1, 4_294_967_294).optional();
 /** All entries have ascending sequence numbers, or none has one. */
 export function isAscending(entries: readonly { readonly sequence?: number | undefined }[]): boolean {
   const numbers = entries.flatMap((each) => each.sequence ?? []);
-  const ascends = numbers.every((each, index) => each > (numbers[index - 1] ?? 0));
-  return numbers.length === 0 || (numbers.length === entries.length && ascends);
+  return numbers.every((each, index) => each > (numbers[index - 1] ?? 0));
 }
 
 export const vrf = name

@@ -57,7 +57,7 @@ const prefixList = z.strictObject({
   name,
   entries: listOf(checkedEntry, ({ prefix, ge, le }) => [prefix, ge, le].join())
     .min(1)
-    .refine(isAscending, "expected ascending sequence numbers on all entries, or none")
+    .refine(isAscending, "expected ascending sequence numbers")
     .refine((entries) => new Set(entries.map(({ prefix }) => ipVersionOf(prefix))).size < 2, "expected one IP version")
     .describe("List of { prefix, ge, le, action, sequence }. Without ge and le, an entry matches only its prefix."),
 });

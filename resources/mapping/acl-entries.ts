@@ -7,6 +7,7 @@ import { type Numbering, type Place, entryName, meaningOf, nameEntries, numberEn
 import type { Scalar } from "./location.ts";
 import { readNeighborDiscovery, withNeighborDiscovery } from "./neighbor-discovery.ts";
 import { checked } from "./whole-objects.ts";
+import { warnOfHiddenEntries } from "./hidden-rules.ts";
 
 /** The nodes of an entry that state some of its fields. */
 export interface EntryPart {
@@ -163,7 +164,8 @@ export function ensureEntries(request: ResourceRequest<AclSpec>, format: AclForm
   const canMatchTypes = acl.at(format.list, 1).supports(format.icmpType);
   const listed = withNeighborDiscovery(request, rule.last === undefined ? stored : stored.slice(0, -1), canMatchTypes);
   const wanted = last === undefined ? listed : [...listed, last];
-  const places = placesOf(root, format, { stored, wanted, remarks });
+  const places = placesOf(request, format, { stored, wanted, remarks });
+  warnOfHiddenEntries(request);
 
   const list = acl.for("entries");
   list.at(format.list).only();
@@ -194,7 +196,7 @@ export function ensureEntries(request: ResourceRequest<AclSpec>, format: AclForm
 }
 
 function placesOf(
-  root: ConfigNode,
+  { root, previous }: ResourceRequest<AclSpec>,
   { max, isLineByLine }: AclFormat,
   lists: { stored: readonly StoredEntry[]; wanted: readonly AclEntry[]; remarks: readonly ConfigNode[] },
 ): readonly Place<StoredEntry, string | number>[] {
@@ -203,7 +205,7 @@ function placesOf(
   if (wanted.some(({ name }) => name !== undefined)) root.deviates("entries.name");
   if (max === undefined) {
     root.deviates("entries.sequence");
-    return nameEntries(stored, wanted);
+    return nameEntries(stored, wanted, previous?.entries);
   }
   const numbering = numberEntries(stored, wanted, { max, reserved: lists.remarks.map(({ key }) => Number(key)) });
   const refusal = numbering.refusal ?? (isLineByLine && numbering.duplicate);

@@ -92,13 +92,18 @@ export function numberEntries<Entry extends FilterEntry>(
 /**
  * For a list in the user's order, where a moved entry keeps its name. Every present entry has a `name` or `sequence`.
  * A new entry without either is named with a free number, between those of its neighbours if there is one.
+ * An entry whose name leaves the document is not continued by a different one.
  */
 export function nameEntries<Entry extends FilterEntry>(
   present: readonly Entry[],
   wanted: readonly Entry[],
+  previous: readonly FilterEntry[] = [],
 ): Place<Entry, string>[] {
-  const matches = matchEntries(present, wanted, entryName);
   const given = new Set(wanted.map(entryName));
+  const deleted = new Set(previous.flatMap(({ name }) => (name === undefined || given.has(name) ? [] : name)));
+  const matches = matchEntries(present, wanted, entryName).map((match) =>
+    !match.isSame && deleted.has(match.was?.name ?? "") ? { ...match, was: undefined } : match,
+  );
   const names = matches.map(({ entry, was }) => {
     const before = was && entryName(was);
     return entryName(entry) ?? (given.has(before) ? undefined : before);

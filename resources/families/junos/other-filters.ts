@@ -9,16 +9,14 @@ export function definedElsewhere(root: ConfigNode, statement: string, lists: rea
     .flatMap((group) => lists.flatMap((list) => group.entries(list)))
     .filter(({ key }) => !key.startsWith("<") && !lists.some((list) => parent.at(list, key).exists()))
     .map((node) => ({ name: node.key, nodes: [node], reason: "a group defines it (apply-groups)" }));
-  const separate = root
-    .entries("configuration/logical-systems")
-    .flatMap((system) =>
-      lists
-        .flatMap((list) => system.at(statement).entries(list))
-        .map((node) => ({
-          name: `${node.key} (logical system ${system.key})`,
-          nodes: [node],
-          reason: "resources do not cover logical-systems",
-        })),
-    );
+  const separate = root.entries("configuration/logical-systems").flatMap((system) =>
+    lists
+      .flatMap((list) => system.at(statement).entries(list))
+      .map((node) => ({
+        name: `${node.key} (logical system ${system.key})`,
+        nodes: [node],
+        reason: "resources do not cover logical-systems",
+      })),
+  );
   return [...inherited, ...separate];
 }

@@ -2,6 +2,7 @@ import type { Capability } from "../../../family.ts";
 import { type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { checked, localValue, unknownSetting, unlessEmpty } from "../../../mapping/whole-objects.ts";
+import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { SETS } from "./prefix-list.ts";
 
 const POLICIES = "ietf-routing-policy:routing-policy/policy-definitions/policy-definition";
@@ -24,7 +25,9 @@ export const policyCapability: Capability<PolicySpec> = {
       const [problem] = entries.flatMap((each) => problemOf(each) ?? []);
       return checked(policyKind, { name: policy.key, statements, otherwise: last ?? "continue" }, [policy], problem);
     }),
-  ensure({ root, spec, exclusive }) {
+  ensure(request) {
+    const { root, spec, exclusive } = request;
+    warnOfHiddenStatements(request);
     const policy = root.at(POLICIES, spec.name).for("statements");
     policy.at("statements").only();
     const { otherwise = "reject" } = spec;

@@ -9,6 +9,7 @@ import { native } from "../native.ts";
 import { asShown } from "../kinds/bgp.ts";
 import { readPeers } from "../neighbor.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { leavesOf } from "../values.ts";
 import { ENTRY_PATH, dependOnList, listVersions } from "./prefix-list.ts";
 
@@ -36,7 +37,9 @@ export const policyCapability: Capability<PolicySpec> = {
     native(root)
       .entries("route-map")
       .map((map) => readMap(root, map)),
-  ensure({ root, spec, present }) {
+  ensure(request) {
+    const { root, spec, present } = request;
+    warnOfHiddenStatements(request);
     const map = native(root).for("name").at("route-map", spec.name).create().for("statements").only();
     const { otherwise } = spec;
     if (otherwise === "continue")

@@ -6,6 +6,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { instancesOf, policyStatement } from "../network.ts";
 import { type Read, described, inheritedFrom, keysOf, refuseInherited, unknownStatement } from "../reading.ts";
 import { common } from "../../../mapping/common-value.ts";
+import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { definedElsewhere } from "../other-filters.ts";
 import { levelsBelow } from "../export-policies.ts";
 import { LISTS, OPTIONS, listNamed } from "./prefix-list.ts";
@@ -31,6 +32,7 @@ export const policyCapability: Capability<PolicySpec> = {
   ],
   ensure(request) {
     const { root, spec, present, exclusive } = request;
+    warnOfHiddenStatements(request);
     const policy = policyStatement(root.for("name"), spec.name).only();
     refuseInherited(root, policy);
     const before = present?.nodes?.[0] ?? policy;

@@ -3,6 +3,7 @@ import { isAscending } from "../../../kinds/fields.ts";
 import { PROTOCOLS, type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { checked, isSameSpec, localValue, unknownSetting, unlessEmpty } from "../../../mapping/whole-objects.ts";
+import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { ownedEntry } from "../entries.ts";
 import { isEos } from "../network.ts";
 import { PREFIX_SETS } from "./prefix-list.ts";
@@ -56,6 +57,7 @@ export const policyCapability: Capability<PolicySpec> = {
     }),
   ensure(request) {
     const { root, spec, existing, present, exclusive } = request;
+    warnOfHiddenStatements(request);
     const policy = definition(request).for("statements").only();
     const before = present?.nodes?.[0] ?? policy;
     if (before.value(TYPE) === "ROUTE_MAP") policy.set(TYPE, "ROUTE_MAP");

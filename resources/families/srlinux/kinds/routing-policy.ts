@@ -2,6 +2,7 @@ import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../
 import { type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
+import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { leafsOf, unknownLeaf } from "../values.ts";
 import { PREFIX_SET } from "./prefix-list.ts";
 
@@ -14,7 +15,9 @@ const STATEMENT_LEAFS =
 
 export const policyCapability: Capability<PolicySpec> = {
   read: ({ root }) => root.entries(POLICY).map(readPolicy),
-  ensure({ root, spec, exclusive }) {
+  ensure(request) {
+    const { root, spec, exclusive } = request;
+    warnOfHiddenStatements(request);
     const policy = root.for("name").at(POLICY, spec.name).create().for("statements").only();
     const names: string[] = [];
     for (const statement of spec.statements) {
