@@ -40,7 +40,7 @@ export const vlanSet = z
 
 export const sequence = integer(1, 4_294_967_294).optional();
 
-/** All entries have ascending sequence numbers, or none has one. */
+/** Ignores entries without a sequence number. */
 export function isAscending(entries: readonly { readonly sequence?: number | undefined }[]): boolean {
   const numbers = entries.flatMap((each) => each.sequence ?? []);
   return numbers.every((each, index) => each > (numbers[index - 1] ?? 0));

@@ -193,6 +193,7 @@ export function ensureEntries(request: ResourceRequest<AclSpec>, format: AclForm
   const keys = new Set(places.map(({ key }) => String(key)));
   for (const remark of remarks)
     if (!keys.has(remark.key)) copy(remark, list.at(format.list, remark.key).create(), () => "own");
+    else root.warn("entries", `entry ${remark.key} replaces the remark with that number; omit sequence to keep it`);
 }
 
 function placesOf(

@@ -1,4 +1,4 @@
-import { formatInstancePath } from "../../model/path.ts";
+import { formatInstancePath, segmentKey } from "../../model/path.ts";
 import { simpleTypesOf } from "../../model/values/canonical-value.ts";
 import {
   type Location,
@@ -198,7 +198,7 @@ export class ConfigNode {
 
   /** Owns an entry of this leaf-list, and places it before the entry `next`. */
   setBefore(value: Scalar, next: ConfigNode): void {
-    const [item, anchor] = [this.#item(value), next.text.slice(this.text.length)];
+    const [item, anchor] = [this.#item(value), next.path.slice(-1).map(segmentKey).join()];
     this.#yield("text" in item ? { ...item, insert: { where: "before", anchor } } : item);
   }
 

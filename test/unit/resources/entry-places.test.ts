@@ -106,6 +106,11 @@ describe("named entries", () => {
     expect(keys(nameEntries(entries(present), entries(wanted)))).toBe(expected);
   });
 
+  it("does not give the name of a deleted entry to a new one", () => {
+    const present = entries("web:a ntp:b");
+    expect(keys(nameEntries(present, entries("x ntp:b"), present))).toBe("10 ntp");
+  });
+
   it("follows an entry to its new name", () => {
     expect(nameEntries(entries("web:a"), entries("www:a"))).toMatchObject([{ key: "www", was: { name: "web" } }]);
   });

@@ -47,7 +47,7 @@ test.each([
   ["PrefixList", prefixes("{prefix: 10.0.0.1/8}"), "entries.0.prefix"],
   ["PrefixList", prefixes("{prefix: 10.0.0.0/8, ge: 24, le: 16}"), "entries.0"],
   ["PrefixList", prefixes("{prefix: 10.0.0.0/8}, {prefix: '::/0'}"), "entries"],
-  ["PrefixList", prefixes("{prefix: 10.0.0.0/8, sequence: 5}, {prefix: 11.0.0.0/8}"), "entries"],
+  ["PrefixList", prefixes("{prefix: 10.0.0.0/8, sequence: 5}, {prefix: 11.0.0.0/8, sequence: 4}"), "entries"],
   ["RoutingPolicy", "{name: p, statements: [{name: 1, action: accept}, {name: '1', action: reject}]}", "statements"],
   ["ACL", rule("protocol: tcp, icmpType: 8"), "entries.0.protocol"],
   ["ACL", rule("protocol: icmp, icmpType: packet-too-big"), "entries.0.icmpType"],

@@ -68,14 +68,22 @@ export const policyCapability: Capability<PolicySpec> = {
     if (warning !== undefined) root.warn("statements", warning);
     const moved = new Set(places.map(({ was }) => was?.sequence));
     const added = new Set<IpVersion | undefined>();
+    const lost = new Set(
+      before
+        .entries(CLAUSES)
+        .filter(hasDescription)
+        .map(({ key }) => key),
+    );
     for (const { entry, key, was, isSame } of places) {
       const version = requirePrefixList(root.for("statements"), entry.match?.prefixList);
       const old = before.at(CLAUSES, was?.sequence ?? key);
       // An entry that cannot be read is continued by the statement with its number.
       const continues = old.exists() && (entry.sequence === undefined ? isSame : was !== undefined || !moved.has(key));
+      if (continues) lost.delete(old.key);
       writeClause(root, map.at(CLAUSES, key), entry, { version, old: continues ? old : undefined });
       if (was?.match?.prefixList !== entry.match?.prefixList) added.add(version);
     }
+    if (lost.size > 0) root.warn("statements", `deletes the description of entry ${[...lost].join(", ")}`);
     for (const version of added) if (version !== undefined) refuseOtherVersion(root, spec.name, version);
     if (spec.statements.some(({ set }) => set?.prepend !== undefined)) warnOfInternalPeers(root, spec.name);
   },
@@ -131,6 +139,10 @@ function requirePrefixList(root: ConfigNode, name: string | undefined): IpVersio
   else if (other === undefined) dependOnList(root, version, name);
   else root.refuse("InvalidArgument", "statements", `the device has an IPv4 and an IPv6 prefix list named ${name}`);
   return version;
+}
+
+function hasDescription(clause: ConfigNode): boolean {
+  return clause.children().some(({ name }) => name.startsWith("description"));
 }
 
 function means(clause: Clause | undefined, other: Clause): boolean {

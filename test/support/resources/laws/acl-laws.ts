@@ -145,6 +145,28 @@ export function aclLaws(set: FamilyCase): void {
       expect(await edit(lab, acl([tcp(123), tcp(53)]))).toEqual([]);
     });
 
+    test("an edit behind an entry that matches everything warns once", async () => {
+      const entries = [tcp(22), { sequence: 20, action: "deny" }];
+      const lab = await labWith("adopted", acl(entries, { otherwise: "deny" }));
+      const edited = acl([...entries, tcp(80)], { otherwise: "permit" });
+      await lab.put(edited);
+      expect(lab.warnings.join()).toMatch(/entry 20 matches everything, so the entries.*otherwise has no effect/u);
+      await lab.put(edited);
+      expect(lab.warnings).toEqual([]);
+    });
+
+    if (family === "iosxe")
+      test("a replaced remark is named, and a common ACL leaves attach unread", async () => {
+        const lab = await labWith("created", acl([tcp(22)]));
+        await lab.configure({
+          "/native/ip/access-list/extended[name='edge']/access-list-seq-rule[sequence='20']/remark": "servers",
+          "/native/interface/GigabitEthernet[name='9']/ip/access-group/in/common-acl/common": "edge",
+        });
+        expect([...lab.read("ACL").found.values()][0]?.unreadFields).toHaveProperty("attach");
+        await lab.put(acl([tcp(22), tcp(80, { sequence: 20 })]));
+        expect(lab.warnings).toEqual([expect.stringContaining("entry 20 replaces the remark")]);
+      });
+
     test("an ICMP type is written and read, or refused with its entry", async () => {
       const icmp = (icmpType: unknown, icmpCode?: number): object => ({
         action: "permit",

@@ -39,7 +39,12 @@ const openconfig = (instance: string, name = "BGP"): string =>
   `/network-instances/network-instance[name='${instance}']/protocols/protocol[identifier='openconfig-policy-types:BGP'][name='${name}']/bgp`;
 
 /** Configuration to add to `bgp()` and `session()`. Each of `dynamic` stands for sessions without a neighbor entry. */
-function nativeOf({ family, title }: FamilyCase): { dynamic: Values[]; otherFamily: Values; localAs: Values } {
+function nativeOf({ family, title }: FamilyCase): {
+  dynamic: Values[];
+  otherFamily: Values;
+  localAs: Values;
+  multihop: Values;
+} {
   const oc = openconfig(title.startsWith("eos") ? "default" : "DEFAULT");
   const neighbor = `${oc}/neighbors/neighbor[neighbor-address='192.0.2.1']`;
   if (family === "iosxe")
@@ -49,6 +54,7 @@ function nativeOf({ family, title }: FamilyCase): { dynamic: Values[]; otherFami
         [`${XE}/address-family/no-vrf/vpnv4[af-name='unicast']/vpnv4-unicast/neighbor[id='192.0.2.1']/activate`]:
           undefined,
       },
+      multihop: { [`${XE}/neighbor[id='192.0.2.1']/ttl-security/hops`]: 3 },
       localAs: { [`${XE}/neighbor[id='192.0.2.1']/local-as/as-no`]: 65002 },
     };
   if (family === "junos")
@@ -63,6 +69,7 @@ function nativeOf({ family, title }: FamilyCase): { dynamic: Values[]; otherFami
         })),
       ],
       otherFamily: { [`${JUNOS}/neighbor[name='192.0.2.1']/family/evpn/signaling`]: undefined },
+      multihop: { [`${JUNOS}/multihop`]: undefined },
       localAs: { [`${JUNOS}/local-as/as-number`]: "65002" },
     };
   if (family === "srlinux")
@@ -76,6 +83,7 @@ function nativeOf({ family, title }: FamilyCase): { dynamic: Values[]; otherFami
         [`${SRL}/neighbor[peer-address='192.0.2.1']/afi-safi[afi-safi-name='srl_nokia-common:evpn']/admin-state`]:
           "enable",
       },
+      multihop: { [`${SRL}/group[group-name='tenure']/multihop/admin-state`]: "enable" },
       localAs: { [`${SRL}/group[group-name='tenure']/local-as/as-number`]: 65002 },
     };
   const prefix = "dynamic-neighbor-prefixes/dynamic-neighbor-prefix[prefix='198.51.100.0/24']";
@@ -87,6 +95,7 @@ function nativeOf({ family, title }: FamilyCase): { dynamic: Values[]; otherFami
     otherFamily: {
       [`${neighbor}/afi-safis/afi-safi[afi-safi-name='openconfig-bgp-types:L2VPN_EVPN']/config/enabled`]: true,
     },
+    multihop: { [`${neighbor}/ebgp-multihop/config/enabled`]: true },
     localAs: { [`${neighbor}/config/local-as`]: 65002 },
   };
 }
@@ -229,6 +238,76 @@ export function bgpLaws(set: FamilyCase): void {
       expect(refusals.map(({ code }) => code)).toEqual(takesOne ? ["UnsupportedField"] : []);
     });
 
+    test.each([{ multihop: 2 }, ...(family === "openconfig" ? [] : [{ importPolicy: "one" }])])(
+      "deleting %j from an adopted peer leaves nothing of it",
+      async (fields) => {
+        const lab = await imported(bgp(), session(fields));
+        await adopt(lab, session(fields));
+        await put(lab, session());
+        expect(lab.text()).toBe((await imported(bgp(), session())).text());
+      },
+    );
+
+    if (!takesOne)
+      test("a policy takes the place of the one that it replaces in a chain", async () => {
+        const lab = await imported(
+          bgp(),
+          session({ importPolicy: "one" }),
+          resource("RoutingPolicy", "last", { name: "last", statements: [] }),
+        );
+        await put(lab, session({ importPolicy: "last" }));
+        lab.forgetServices();
+        await adopt(lab, session({ importPolicy: "one" }));
+        expect(await put(lab, session({ importPolicy: "two" }))).toContain("the import chain is two, last");
+        expect(chains(lab, "import")).toEqual(["two,last"]);
+      });
+
+    if (family === "junos")
+      test("settings of a group or the protocol are not overridden or ignored silently", async () => {
+        const lab = await imported(
+          bgp(),
+          session(),
+          resource("RoutingPolicy", "none", { name: "none", statements: [] }),
+        );
+        await lab.configure({
+          ...below(JUNOS, { import: "one", multipath: undefined }),
+          "/configuration/protocols/bgp/export": "none",
+        });
+        const [refusal] = await lab.refusals([session({ importPolicy: "two" }, { exclusive: false })]);
+        expect(refusal.message).toContain("would no longer inherit import policy one");
+        expect(complianceOf(lab, schema, { resource: "BGP", condition: "!has(value.maximumPaths)" })).toBe("unknown");
+        expect(await put(lab, bgp({ redistribute: ["static"], maximumPaths: 1 }))).toMatch(
+          /none of protocols bgp is evaluated first.*\n.*its own multipath/u,
+        );
+      });
+
+    if (family === "iosxe")
+      test("a new family names the filter that it lacks, and removing it changes nothing else", async () => {
+        const fields = { addressFamilies: ["ipv4"], redistribute: ["connected"], maximumPaths: 4 };
+        const lab = await imported(bgp({ addressFamilies: ["ipv4"] }));
+        await lab.configure(
+          below(`${XE}/address-family/no-vrf/ipv4[af-name='unicast']/ipv4-unicast`, {
+            "redistribute/connected/route-map": "one",
+            "maximum-paths/ebgp": 4,
+          }),
+        );
+        await adopt(lab, bgp(fields));
+        const before = lab.text();
+        expect(await put(lab, bgp({ ...fields, addressFamilies: both }))).toContain("all ipv6 connected routes");
+        await put(lab, bgp(fields));
+        expect(lab.text()).toBe(before);
+      });
+
+    if (title === "openconfig-2018")
+      test("another path limit does not allow paths from different ASes", async () => {
+        const lab = await imported(bgp({ maximumPaths: 4 }));
+        await lab.configure({
+          [`${openconfig("DEFAULT")}/global/use-multiple-paths/ebgp/config/allow-multiple-as`]: false,
+        });
+        await put(lab, bgp({ maximumPaths: 8 }));
+        expect(lab.text()).toContain("allow-multiple-as false");
+      });
+
     if (seesWholeTable) {
       const filtered = session({ exportPolicy: "one" });
       /** The peer as an engineer, or an earlier release, configures it. */
@@ -263,6 +342,12 @@ export function bgpLaws(set: FamilyCase): void {
         const statements = [{ name: "10", match: { protocol: "bgp" }, action: "accept" }];
         await put(lab, resource("RoutingPolicy", "narrow", { name: "narrow", statements }));
         expect(await put(lab, session({ exportPolicy: "narrow" }))).toBe("");
+      });
+
+      test("case 310: the plan says that a new peer gets less from a policy than an adopted one", async () => {
+        const second = session({ address: "192.0.2.2", exportPolicy: "one" });
+        expect(await put(await unguarded(), second)).toContain("this peer gets them only if BGP redistributes them");
+        expect(await put(await imported(bgp(), filtered), second)).toBe("");
       });
 
       test("case 310: the plan says when an edit of a policy lets other protocols through", async () => {
@@ -366,6 +451,12 @@ export function bgpLaws(set: FamilyCase): void {
       await lab.configure(values);
       expect(lab.read("BGPPeer").unread).toHaveLength(1);
       expect(complianceOf(lab, schema)).toBe("unknown");
+    });
+
+    test("case 348: multihop without a TTL of its own is not absent", async () => {
+      const lab = await imported(bgp(), session());
+      await lab.configure(native.multihop);
+      expect(complianceOf(lab, schema, { resource: "BGPPeer", condition: "!has(value.multihop)" })).toBe("unknown");
     });
 
     test("case 348: every address family needs a policy, and the local AS decides what is eBGP", async () => {

@@ -63,6 +63,49 @@ export function policyLaws(set: FamilyCase): void {
       schema = await compileSet(set);
     });
 
+    test("a statement behind one that matches everything warns", async () => {
+      const lab = await labWith("created", policy([{ name: 10, action: "accept" }, rejectsStatic]));
+      expect(lab.warnings).toEqual([expect.stringContaining("statement 10 matches everything")]);
+    });
+
+    if (family === "junos")
+      test("case 348: a list or policy that only a group defines is unread", async () => {
+        const lab = new ResourceLab(schema);
+        const options = "/configuration/groups[name='g']/policy-options";
+        await lab.configure({
+          "/configuration/apply-groups": "g",
+          [`${options}/prefix-list[name='l']`]: undefined,
+          [`${options}/policy-statement[name='p']`]: undefined,
+        });
+        expect(
+          ["PrefixList", "RoutingPolicy"].flatMap((kind) => lab.read(kind).unread.map(({ name }) => name)),
+        ).toEqual(["l", "p"]);
+      });
+
+    if (family === "iosxe") {
+      test("an entry without a number joins a numbered list", async () => {
+        const first = { sequence: 5, prefix: "192.0.2.0/24" };
+        const lab = await labWith("adopted", list([first]));
+        expect(signs(await operations(lab, list([first, ...hosts(1)])))).toBe("+");
+      });
+
+      test("an IPv6 list can have the name of an IPv4 list", async () => {
+        const twin = (prefix: string): object => resource("PrefixList", "twin", { name: "l", entries: [{ prefix }] });
+        const lab = await labWith("created", twin("::/0"), list(hosts(1)));
+        expect(await operations(lab, twin("2001:db8::/32"))).toEqual([expect.stringMatching(/^~ .*ipv6/u)]);
+      });
+
+      test("case 325: the plan names the description of a deleted route map entry", async () => {
+        const lab = await labWith("created", policy([rejectsStatic], "accept"));
+        await lab.configure({
+          "/native/route-map[name='p']/route-map-without-order-seq[seq_no='20']/description": "x",
+        });
+        await lab.put([policy([rejectsStatic], "accept")]);
+        await lab.put([policy([], "accept")]);
+        expect(lab.warnings).toEqual([expect.stringContaining("deletes the description of entry 20")]);
+      });
+    }
+
     test("case 311: removing one entry of 500 is one operation", async () => {
       const numbers = Array.from({ length: 500 }, (_, index) => index);
       const lab = await labWith("created", list(hosts(...numbers)));
