@@ -8,6 +8,13 @@ import { valueOf } from "../../support/results.ts";
 const FAMILIES = ["ipv4-unicast", "ipv6-unicast", "evpn"];
 const BGP = "/network-instance[name='default']/protocols/bgp";
 const NEIGHBOR = `${BGP}/neighbor[peer-address='192.0.2.1']`;
+const POLICIES = `module srl_nokia-routing-policy {
+  namespace "urn:example:policy"; prefix p;
+  container routing-policy { list policy {
+    key name; leaf name { type string; }
+    container default-action { container accept { presence "accept"; } }
+  } }
+}`;
 
 async function labWith(families: readonly string[], values: Record<string, unknown> = {}) {
   const containers = (defaultOf: (name: string) => string): string =>
@@ -36,7 +43,13 @@ async function labWith(families: readonly string[], values: Record<string, unkno
     }
   }`;
   const schema = valueOf(
-    compileYang([{ name: "srl_nokia-network-instance.yang", text }], { implement: "all", features: "all" }),
+    compileYang(
+      [
+        { name: "srl_nokia-network-instance.yang", text },
+        { name: "srl_nokia-routing-policy.yang", text: POLICIES },
+      ],
+      { implement: "all", features: "all" },
+    ),
   );
   const lab = new ResourceLab(schema);
   await lab.configure({
@@ -66,4 +79,9 @@ test("case 348: an EVPN peer needs policies too, unless its group's local AS mak
 
 test("case 348: families of an unknown form leave the peer unread", async () => {
   expect((await labWith(["inet"])).result).toBe("unknown");
+});
+
+test("a policy with a container for its result is unread", async () => {
+  const { lab } = await labWith(FAMILIES, { "/routing-policy/policy[name='all']/default-action/accept": undefined });
+  expect(lab.read("RoutingPolicy").unread).toMatchObject([{ name: "all" }]);
 });
