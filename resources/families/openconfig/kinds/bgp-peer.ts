@@ -152,6 +152,7 @@ function readPeer(session: Session, vrf: string | undefined): Found<PeerSpec> | 
   if ("reason" in found) return found;
   const isInherited = fields.password === undefined && (inherited(levels, PASSWORD) ?? "") !== "";
   const unreadFields = {
+    ...found.unreadFields,
     ...inexpressible(found.spec, {
       localAddress: (fields.localAddress ?? "") !== "",
       holdTime: inherited(levels, HOLD_TIME) !== undefined,

@@ -54,7 +54,11 @@ export const bgpCapability: Capability<BgpSpec> = {
       };
       // The AS number comes first, because EOS has the protocol's entry also without a process.
       const found = foundAs(bgpKind, named(String(asn), vrf), fields, [global.at("config/as"), global, ...connections]);
-      return ["reason" in found ? found : { ...found, unreadFields: { ...unreadFields, ...unreadLimit(limits) } }];
+      return [
+        "reason" in found
+          ? found
+          : { ...found, unreadFields: { ...found.unreadFields, ...unreadFields, ...unreadLimit(limits) } },
+      ];
     }),
     ...unreadProcesses(request),
   ],
