@@ -11,6 +11,8 @@ export interface ReadRequest {
   readonly root: ConfigNode;
   /** The vendor document, valid by the family's `configSchema`. Empty if there is none. */
   readonly providerConfig: unknown;
+  /** If given, `read` may leave out the objects with other names. */
+  readonly names?: ReadonlySet<string> | undefined;
 }
 
 export interface ResourceRequest<Spec> extends ReadRequest {

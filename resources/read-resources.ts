@@ -1,7 +1,7 @@
 /** The resources that a device's configuration has. */
 import { getOrCreate } from "../model/grouped.ts";
 import { KINDS, capabilitiesOf } from "./families.ts";
-import type { Found, ModelFamily, Unread } from "./family.ts";
+import type { Found, ModelFamily, ReadRequest, Unread } from "./family.ts";
 import { ConfigNode } from "./mapping/config-node.ts";
 import { type Mapping, newMapping } from "./mapping/mapping.ts";
 import { portView } from "./mapping/port-view.ts";
@@ -18,13 +18,13 @@ export interface Reading<Spec = unknown> {
 export function readResources(
   kind: string,
   family: ModelFamily,
-  device: DeviceConfig,
+  { names, ...device }: DeviceConfig & Pick<ReadRequest, "names">,
   providerConfig: unknown = {},
 ): Reading {
   const root = new ConfigNode(newMapping(device, true));
   const found = new Map<string, Found>();
   const unread: Unread[] = [];
-  for (const each of capabilitiesOf(family).get(kind)?.read({ root, providerConfig }) ?? []) {
+  for (const each of capabilitiesOf(family).get(kind)?.read({ root, providerConfig, names }) ?? []) {
     if ("reason" in each) unread.push(each);
     else if (!found.has(resourceKey(kind, each.spec))) found.set(resourceKey(kind, each.spec), each);
     else unread.push({ ...subjectOf(kind, each.spec), nodes: each.nodes, reason: "the device has two of that name" });
@@ -72,7 +72,7 @@ export function cachedReader(
       const ports = capabilitiesOf(family).get(kind)?.ports;
       const names = wanted?.flatMap((each) => (each.kind === kind ? each.name : []));
       const desired = ports !== undefined && names ? portView(device.desired, ports, names) : device.desired;
-      return readResources(kind, family, { ...device, desired }, providerConfig);
+      return readResources(kind, family, { ...device, desired, names: names && new Set(names) }, providerConfig);
     });
   };
 }

@@ -19,6 +19,8 @@ export class SubmissionView implements ConfigView {
   readonly #items: DesiredDevice["items"];
   #owned: ReadonlySet<string>;
   readonly #hidden: ReadonlySet<string>;
+  /** The search for stored content passes over every hidden node below the path. */
+  readonly #hasContent = new Map<string, boolean>();
   readonly #orders = new Map<string, readonly string[]>();
   readonly #deleted = new Set<string>();
   readonly #yielded = new Map<string, Value | undefined>();
@@ -121,7 +123,9 @@ export class SubmissionView implements ConfigView {
   /** The node or something below it. */
   #isStored(path: string): boolean {
     const exists = (each: string): boolean => this.#stored(each) !== undefined;
-    return exists(path) || SortedPaths.of(this.#items).some(`${path}/`, exists);
+    return (
+      exists(path) || getOrCreate(this.#hasContent, path, () => SortedPaths.of(this.#items).some(`${path}/`, exists))
+    );
   }
 
   #stored(path: string): DesiredItem | undefined {

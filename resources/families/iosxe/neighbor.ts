@@ -5,6 +5,7 @@ import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../kinds
 import { named } from "../../kinds/kind.ts";
 import { asPlain, plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { wantedNeighbors } from "../../mapping/neighbors.ts";
 import { peerSubject } from "../../status.ts";
 import { chosenInterface, native, sourceAddressOf } from "./native.ts";
 import { common } from "../../mapping/common-value.ts";
@@ -117,11 +118,11 @@ export function updateSourceOf(node: ConfigNode): string | undefined {
   return chosenInterface(node.at("update-source"));
 }
 
-export function readPeers(root: ConfigNode): (Found<PeerSpec> | Unread)[] {
+export function readPeers(root: ConfigNode, names?: ReadonlySet<string>): (Found<PeerSpec> | Unread)[] {
   return native(root)
     .entries("router/bgp")
     .flatMap((bgp) => [
-      ...vrfsOf(bgp).flatMap((vrf) => readPeersIn(root, bgp, vrf)),
+      ...vrfsOf(bgp).flatMap((vrf) => readPeersIn(root, bgp, vrf, names)),
       ...bgp.entries("bgp/listen/range").map((node) => ({
         name: node.key,
         nodes: [node],
@@ -131,11 +132,18 @@ export function readPeers(root: ConfigNode): (Found<PeerSpec> | Unread)[] {
     ]);
 }
 
-function readPeersIn(root: ConfigNode, bgp: ConfigNode, vrf: string | undefined): (Found<PeerSpec> | Unread)[] {
+function readPeersIn(
+  root: ConfigNode,
+  bgp: ConfigNode,
+  vrf: string | undefined,
+  names?: ReadonlySet<string>,
+): (Found<PeerSpec> | Unread)[] {
   const others = otherFamilies(bgp, vrf);
   const parents = vrf === undefined ? [bgp] : [...IP_VERSIONS.map((each) => addressFamily(bgp, each, vrf)), ...others];
   const entries = new Map(
-    parents.flatMap((parent) => parent.entries("neighbor")).map((each) => [plainAddress(each.key), each]),
+    parents
+      .flatMap((parent) => wantedNeighbors(parent.entries("neighbor"), names))
+      .map((each) => [plainAddress(each.key), each]),
   );
   return [...entries].flatMap(([address, entry]) => {
     if (ipAddress.safeParse(address).success) return readPeer(root, { bgp, address, vrf }, others);

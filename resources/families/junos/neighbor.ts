@@ -6,6 +6,7 @@ import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../kinds/fields.ts"
 import { named } from "../../kinds/kind.ts";
 import { asPlain, plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { wantedNeighbors } from "../../mapping/neighbors.ts";
 import { guardName } from "../../mapping/export-guard.ts";
 import { inexpressible } from "../../mapping/unread-fields.ts";
 import { peerSubject } from "../../status.ts";
@@ -31,14 +32,16 @@ const STATEMENTS = [
   ...["local-address", "authentication-key", "hold-time", "multihop"],
 ];
 
-export function readPeers(root: ConfigNode): Read<PeerSpec>[] {
+export function readPeers(root: ConfigNode, names?: ReadonlySet<string>): Read<PeerSpec>[] {
   const peers = instancesOf(root).flatMap(({ node, vrf }) => {
     const bgp = node.at("protocols/bgp");
     const process = { root, vrf, asn: instanceLeaf(root, node, AS_NUMBER).value(""), foreign: new Map() };
     const groups = bgp.entries("group");
     const inherited = inGroups(root, bgp).flatMap((each) => each.entries("group"));
     return [
-      ...groups.flatMap((group) => group.entries("neighbor").map((peer) => readPeer(process, [peer, group, bgp]))),
+      ...groups.flatMap((group) =>
+        wantedNeighbors(group.entries("neighbor"), names).map((peer) => readPeer(process, [peer, group, bgp])),
+      ),
       ...[...groups, ...inherited].flatMap((group) => dynamicPeers(group, vrf)),
       ...inherited.flatMap((group) => inheritedPeers(group, groups, vrf)),
     ];

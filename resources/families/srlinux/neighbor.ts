@@ -6,6 +6,7 @@ import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../kinds
 import { named } from "../../kinds/kind.ts";
 import { common } from "../../mapping/common-value.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { wantedNeighbors } from "../../mapping/neighbors.ts";
 import { guardName } from "../../mapping/export-guard.ts";
 import { plainFields, secretLeaf, textLeaf } from "../../mapping/plain-fields.ts";
 import { inexpressible } from "../../mapping/unread-fields.ts";
@@ -30,7 +31,7 @@ export function levelsOf(bgp: ConfigNode, peer: ConfigNode): Levels {
   return [peer, bgp.at("group", peer.value("peer-group") ?? GROUP), bgp];
 }
 
-export function readPeers(root: ConfigNode): (Found<PeerSpec> | Unread)[] {
+export function readPeers(root: ConfigNode, names?: ReadonlySet<string>): (Found<PeerSpec> | Unread)[] {
   return root.entries(INSTANCE).flatMap((instance) => {
     const [bgp, vrf, foreign] = [instance.at("protocols/bgp"), vrfOf(instance), new Map<string, string[]>()];
     const foreignOf = (chain: readonly string[]): string[] =>
@@ -42,9 +43,9 @@ export function readPeers(root: ConfigNode): (Found<PeerSpec> | Unread)[] {
         reason: `it stands for dynamic sessions (dynamic-neighbors/${list})`,
       })),
     );
-    const peers = bgp
-      .entries("neighbor")
-      .map((peer) => readPeer({ root, vrf, levels: levelsOf(bgp, peer) }, foreignOf));
+    const peers = wantedNeighbors(bgp.entries("neighbor"), names).map((peer) =>
+      readPeer({ root, vrf, levels: levelsOf(bgp, peer) }, foreignOf),
+    );
     return [...peers, ...dynamic];
   });
 }

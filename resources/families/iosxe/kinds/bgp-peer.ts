@@ -46,7 +46,7 @@ const SESSION_IN_FAMILY =
   "in a VRF, the session's settings would be deleted with its present address family; remove the peer first";
 
 export const peerCapability: Capability<PeerSpec> = {
-  read: ({ root }) => readPeers(root),
+  read: ({ root, names }) => readPeers(root, names),
   ensure(given) {
     const request = peerRequest(given);
     const { root, spec, existing } = request;

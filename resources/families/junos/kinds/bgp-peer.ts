@@ -33,7 +33,7 @@ import { INET } from "../switchport.ts";
 import { AS_NUMBER, ROUTER_ID, instanceLeaf } from "./bgp.ts";
 
 export const peerCapability: Capability<PeerSpec> = {
-  read: ({ root }) => readPeers(root),
+  read: ({ root, names }) => readPeers(root, names),
   ensure(given) {
     const request = peerRequest(given);
     const { root, spec } = request;

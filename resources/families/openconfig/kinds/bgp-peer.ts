@@ -16,6 +16,7 @@ import { named } from "../../../kinds/kind.ts";
 import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { wantedNeighbors } from "../../../mapping/neighbors.ts";
 import type { Scalar } from "../../../mapping/location.ts";
 import { keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { peerSubject } from "../../../status.ts";
@@ -67,7 +68,8 @@ export const peerCapability: Capability<PeerSpec> = {
         nodes: [node],
         reason: "it stands for dynamic sessions (dynamic-neighbor-prefix)",
       }));
-      return [...bgp.entries(NEIGHBOR).map((peer) => readPeer(sessionOf(request, bgp, peer), vrf)), ...dynamic];
+      const peers = wantedNeighbors(bgp.entries(NEIGHBOR), request.names);
+      return [...peers.map((peer) => readPeer(sessionOf(request, bgp, peer), vrf)), ...dynamic];
     }),
     ...unreadProcesses(request),
   ],

@@ -47,7 +47,7 @@ import { adminState, isEnabled } from "../values.ts";
 import { POLICY } from "./routing-policy.ts";
 
 export const peerCapability: Capability<PeerSpec> = {
-  read: ({ root }) => readPeers(root),
+  read: ({ root, names }) => readPeers(root, names),
   ensure(given) {
     const request = peerRequest(given);
     const { root, spec, existing } = request;
