@@ -48,7 +48,9 @@ export function omittedNodes(config: StatedConfig): ReadonlyMap<string, readonly
     const above = subtreeRoots(path);
     const root = above.find((each) => roots.has(each));
     if (root === undefined || isImplied(item, schemaOf(path))) continue;
-    const highest = above.filter((each) => each !== "/" && !covered.has(each)).at(-1) ?? path;
+    // OpenConfig's `config` does not say what is set.
+    const highest =
+      above.filter((each) => each !== "/" && !covered.has(each) && !each.endsWith("/config")).at(-1) ?? path;
     const secret = subtreeRoots(highest).filter(hasSecretKey).at(-1);
     const shown = secret === undefined ? highest : listPathText(secret);
     if (!listed.has(shown)) appendTo(omitted, root, shown);
