@@ -90,8 +90,10 @@ export interface DeviceResources {
 }
 
 export interface PreviousResource extends ResourceSummary {
-  /** Output of the kind's schema. */
+  /** Output of the kind's schema. Undefined if the stored document no longer gives the object. */
   readonly spec: unknown;
+  /** Its service has `onRemove`. */
+  readonly outlasts?: true;
   /** The lists that it gave with `exclusive: true`. */
   readonly replaced?: readonly string[] | undefined;
 }

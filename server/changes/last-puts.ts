@@ -1,6 +1,6 @@
 /** The stored documents of changed instances, with the labels, variables and pool values of their last put. */
 import { getOrCreate } from "../../model/grouped.ts";
-import { type CompileOptions, type PreparedInstance, targetFor } from "../../services/compile/prepare-instances.ts";
+import type { CompileOptions, PreparedInstance } from "../../services/compile/prepare-instances.ts";
 import type { DesiredState, ServiceState } from "../../services/desired-state.ts";
 import { recordedMetadata } from "../../services/inputs/input-log.ts";
 import { Allocator } from "../../services/pools/allocator.ts";
@@ -46,14 +46,7 @@ export class LastPuts {
       if (stored?.details?.resources === undefined) continue;
       const { service, prepared, options } = await this.of(stored, name);
       const targets = (prepared?.instance.targets ?? []).flatMap((each) => options.targetOf(each.name) ?? []);
-      all.set(
-        name,
-        previousResources(
-          service,
-          prepared,
-          targets.map((each) => targetFor(service.name, each, options)),
-        ),
-      );
+      all.set(name, previousResources(service, prepared, targets));
     }
     return all;
   }

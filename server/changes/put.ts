@@ -90,7 +90,7 @@ async function compileChanges(
   const allocator = new Allocator({ ...sources, services });
   const lastPuts = new LastPuts({ documents, choice, state, options: { ...targets, allocator } });
   const previous = await lastPuts.resources([
-    ...prepared.map(({ instance }) => instance.name),
+    ...names,
     ...waiting.map(({ name }) => name),
     ...(submission.retry ?? []),
   ]);

@@ -2,6 +2,7 @@
 import type { Diagnostic, SourcePosition } from "../../model/diagnostic.ts";
 import { grouped } from "../../model/grouped.ts";
 import { isWithin, subtreeRoots } from "../../model/path.ts";
+import { KINDS } from "../../resources/families.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredState, DeviceId, ServiceLink } from "../desired-state.ts";
 import { enforceLists } from "../exclusive/enforce-lists.ts";
@@ -146,14 +147,15 @@ export function applyChanges(
         ...once.map(({ text: path }) => linkText({ service, relation: "owns", path })),
       ]);
       const links = before.filter((link) => !kept.has(linkText(link)));
-      if (drops.length === 0) return [{ removal, links }];
-      // An item that is deleted from a document goes, whatever its `onRemove` says.
+      // An item or a part of a filter that is deleted from a document goes, whatever its `onRemove` says.
       const roots = new Set(drops);
+      const edited = new Set([...drops, ...change.edits.flatMap(filtersOf)]);
+      if (edited.size === 0) return [{ removal, links }];
       const inside = links.filter(
-        ({ path, relation }) => (relation !== "owns" || !roots.has(path)) && isWithin(path, roots),
+        ({ path, relation }) => (relation !== "owns" || !roots.has(path)) && isWithin(path, edited),
       );
       return [
-        { removal, links: links.filter(({ path }) => !isWithin(path, roots)) },
+        { removal, links: links.filter(({ path }) => !isWithin(path, edited)) },
         { removal: undefined, links: [...inside, ...drops.map((path) => dropLink(draft, service, path))] },
       ];
     },
@@ -189,21 +191,44 @@ export function applyChanges(
     explain,
     {
       held: new Set(changes.flatMap(({ held }) => [...held.positions])),
+      filters: new Map(changes.map(({ service, edits }) => [service, new Set(edits.flatMap(filtersOf))])),
       changed: new Set(changes.flatMap(({ service, requested }) => (requested.length > 0 ? service : []))),
     },
   );
   followEntries(draft, services);
   const overrides = structuralOverrides(draft, explain);
   for (const each of overrides) writers.set(each.path, each.service);
-  const explanations = withRepairs([...explain, ...overrides, ...unmetDependencies(draft, changes)], changes);
+  const explanations = withRepairs(
+    [...withPlainDrops(explain, changes), ...overrides, ...unmetDependencies(draft, changes)],
+    changes,
+  );
   return { errors, explanations, writers };
+}
+
+/** The subtrees that an ACL, prefix list or policy states whole. */
+export function filtersOf({ resource, yields }: ResourceEdit): readonly string[] {
+  if (KINDS.get(resource.rule.kind)?.isFilter !== true) return [];
+  return yields.flatMap(({ text, scope }) => (scope === "subtree" ? text : []));
 }
 
 /** Stands for a link that ends, so that the rules for releasing a node decide whether it can go. */
 function dropLink(draft: DeviceDraft, service: string, path: string): ServiceLink {
-  const { existedBefore } = draft.ownersBefore(path).find((link) => link.service === service) ?? {};
-  const link = { service, device: draft.base.device, path, value: undefined, existedBefore, implied: false };
+  const link = { service, device: draft.base.device, path, value: undefined, existedBefore: undefined, implied: false };
   return { ...link, relation: "owns", scope: "subtree", onRemove: "delete" };
+}
+
+/** Deleting an item is the request, and no side effect to warn of. `lossWarnings` names the settings that are lost with it. */
+function withPlainDrops(
+  explanations: readonly Explanation[],
+  changes: readonly DeviceChange[],
+): readonly Explanation[] {
+  const roots = new Set(changes.flatMap(({ drops }) => drops));
+  const edited = new Set([...roots, ...changes.flatMap(({ edits }) => edits.flatMap(filtersOf))]);
+  if (edited.size === 0) return explanations;
+  return explanations.flatMap((each): Explanation | [] => {
+    if (each.kind === "swept" && isWithin(each.with, roots)) return [];
+    return each.kind === "removed" && isWithin(each.path, edited) ? { ...each, existedBefore: undefined } : each;
+  });
 }
 
 function unmetDependencies(draft: DeviceDraft, changes: readonly DeviceChange[]): readonly Explanation[] {

@@ -3,11 +3,10 @@ import { compareText } from "../../model/compare-text.ts";
 import type { ExclusiveList } from "../../model/exclusive-list.ts";
 import { type Item, itemsEqual } from "../../model/item.ts";
 import { isWithin, parentPathText } from "../../model/path.ts";
-import { KINDS } from "../../resources/families.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DeviceId } from "../desired-state.ts";
 import { enforcedLists } from "../exclusive/enforce-lists.ts";
-import { type DeviceChange, absentPaths, changedLinks, effectiveYields, ownedIn } from "./apply-changes.ts";
+import { type DeviceChange, absentPaths, changedLinks, effectiveYields, filtersOf, ownedIn } from "./apply-changes.ts";
 import type { DeviceDraft } from "./draft/device-draft.ts";
 import { placedLists } from "./draft/placement.ts";
 
@@ -86,7 +85,12 @@ export function effectOf(draft: DeviceDraft, changes: readonly DeviceChange[], a
     const requested = new Set([...change.requested.map(({ text }) => text), ...change.lists]);
     const repeated = pathsOf(effectiveYields(change)).filter((path) => !requested.has(path));
     const [repaired, standing] = change.repair ? [repeated, []] : [[], repeated];
-    return { service: change.service, requested: [...requested], repaired, standing };
+    return {
+      service: change.service,
+      requested: [...requested],
+      repaired,
+      standing: [...standing, ...carriedNodes(draft, change)],
+    };
   });
   const unchanged = (paths: readonly string[]): readonly string[] => paths.filter((path) => !touched.has(path));
   const stated = parts
@@ -113,14 +117,23 @@ export function effectOf(draft: DeviceDraft, changes: readonly DeviceChange[], a
 
 /** The device may have another entry under the same number, whose matches must not become part of the new one. */
 function newFilterEntries(draft: DeviceDraft, { edits }: DeviceChange): readonly string[] {
-  return edits.flatMap(({ resource, yields }) => {
-    if (KINDS.get(resource.rule.kind)?.isFilter !== true) return [];
-    const filters = new Set(yields.flatMap(({ text, scope }) => (scope === "subtree" ? text : [])));
+  return edits.flatMap((edit) => {
+    const filters = new Set(filtersOf(edit));
     const isNew = (path: string): boolean => !draft.base.items.has(path) && draft.item(path) !== undefined;
-    return yields.flatMap(({ text, schema }) =>
+    return edit.yields.flatMap(({ text, schema }) =>
       schema.kind === "list" && isNew(text) && isWithin(parentPathText(text), filters) ? text : [],
     );
   });
+}
+
+/** The settings that its resources wrote and left unowned. A device that missed that put needs them with their entry. */
+function carriedNodes(draft: DeviceDraft, { edits }: DeviceChange): readonly string[] {
+  return edits
+    .flatMap(({ yields }) => yields.flatMap(({ text, scope }) => (scope === "subtree" ? draft.below(text) : [])))
+    .filter((path) => {
+      const { item, setBy } = draft.item(path) ?? {};
+      return item?.kind !== "order" && setBy?.kind === "service" && draft.linksAt(path).length === 0;
+    });
 }
 
 function pathsOf(yields: readonly Yield[]): readonly string[] {

@@ -55,6 +55,11 @@ export function decisionFinder(
     ),
     linkedNode,
   );
+  // A deleted item may return as another entry of its list.
+  const deletions = grouped(
+    changes.flatMap(({ name }) => reasonsIn(services.get(name)?.status).filter(({ reason }) => reason === "missing")),
+    ({ device, path }) => `${device} ${listPathText(path)}`,
+  );
   const reverts = new Map(changes.map((change) => [change.name, change.kind === "put" ? change.reverted : undefined]));
   const isHeld = heldTest(onDevices);
   return (link) => {
@@ -65,7 +70,9 @@ export function decisionFinder(
     const reason = [...subtreeRoots(path), ...nodes].flatMap((at) => reasons.get(`${device} ${at}`) ?? [])[0];
     const [written] = draft.item(path) || link.absent ? nodes.flatMap((at) => draft.item(at)?.since ?? []) : [];
     const revision = reason?.revision ?? written ?? reverts.get(service);
-    return revision === undefined ? undefined : { revision, by: reason?.by };
+    if (revision !== undefined) return { revision, by: reason?.by };
+    const [deletion] = subtreeRoots(path).flatMap((at) => deletions.get(`${device} ${at}`) ?? []);
+    return deletion && { revision: deletion.revision, by: deletion.by };
   };
 }
 

@@ -89,12 +89,10 @@ async function compileDevice(
   const { id: device, schema, readRules, desired = { items: new Map(), links: [] } } = target;
   const family = familyOf(readRules === undefined ? [...schema.roots.values()] : managedRoots(schema, readRules));
   if (family === undefined) return allOk(resources.slice(0, 1).map(noFamily));
-  const previous = new Map(resources.map(({ service }) => [service, lastPuts?.get(service)?.get(device) ?? []]));
+  const replaced = replacedOn(device, changes);
+  const previous = new Map([...replaced.keys()].map((service) => [service, lastPuts?.get(service)?.get(device) ?? []]));
   const isRepaired = (service: string): boolean => repairs === undefined || repairs(service, device) !== undefined;
-  const mapped = mapDevice(
-    { resources, replaced: replacedOn(device, changes), previous, isRepaired, desired },
-    { target, family, providerConfigs },
-  );
+  const mapped = mapDevice({ resources, replaced, previous, isRepaired, desired }, { target, family, providerConfigs });
   if (mapped.kind === "error") return mapped;
   const byService = grouped(mapped.value, ({ service }) => service);
   const summaries = new Map(mapped.value.map(({ resource, summary }) => [resource, summary]));

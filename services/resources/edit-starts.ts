@@ -5,17 +5,14 @@ import type { Found, ModelFamily } from "../../resources/family.ts";
 import { droppedItems, itemsAt, replaceableLists, valuesAt, withField } from "../../resources/lists.ts";
 import { type Edit, type Resource, mapResource } from "../../resources/map-resource.ts";
 import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
-import {
-  type DeviceConfig,
-  type ResourceReader,
-  cachedReader,
-  objectIn,
-  subjectKey,
-} from "../../resources/read-resources.ts";
+import { type DeviceConfig, type ResourceReader, cachedReader, objectIn } from "../../resources/read-resources.ts";
 import type { PreviousResource, ResourceSummary } from "../instance-details.ts";
+import { objectKey, predecessorFinder } from "./predecessors.ts";
 import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 
-export interface Start extends Omit<Edit, "existing">, Pick<ResourceEdit, "before" | "unlisted"> {
+export interface Start
+  extends Omit<Edit, "existing">,
+    Pick<ResourceEdit, "before" | "unlisted" | "predecessors" | "isRepair"> {
   readonly origin: NonNullable<ResourceSummary["origin"]>;
   /** By path, the nodes of the earlier list items with their fields. Those that the put does not state are deleted. */
   readonly earlierItems: ReadonlyMap<string, string>;
@@ -38,7 +35,7 @@ export class Starts {
   readonly #sources: StartSources;
   /** By object. Several resources may add to its lists. */
   readonly #next: ReadonlyMap<string, readonly ExpandedResource[]>;
-  readonly #previous = new Map<string, ReadonlyMap<string, readonly PreviousResource[]>>();
+  readonly #predecessorsOf: ReturnType<typeof predecessorFinder>;
   readonly #known = new Map<ExpandedResource, Start>();
   #own: ReturnType<StartSources["own"]> | undefined;
 
@@ -50,24 +47,26 @@ export class Starts {
       sources.resources.map(({ summary }) => summary),
     );
     this.#next = grouped(sources.resources, ({ summary }) => objectKey(summary));
+    this.#predecessorsOf = predecessorFinder(sources.previous, this.#next);
   }
 
   of(expanded: ExpandedResource, resource: Resource): Start {
     return getOrCreate(this.#known, expanded, () => this.#find(expanded, resource));
   }
 
-  #find({ service, summary }: ExpandedResource, resource: Resource): Start {
+  #find(expanded: ExpandedResource, resource: Resource): Start {
+    const { service, summary } = expanded;
     const { spec, providerConfig } = resource;
     const kind = KINDS.get(resource.kind);
     if (kind === undefined) throw new RangeError(`unknown kind ${resource.kind}`);
-    const byObject = getOrCreate(this.#previous, service, () =>
-      grouped(this.#sources.previous.get(service) ?? [], objectKey),
-    );
-    const recorded = byObject.get(objectKey(summary)) ?? [];
+    const recorded = this.#predecessorsOf(expanded);
     const next = (this.#next.get(objectKey(summary)) ?? []).map((each) => each.spec);
-    const changed = recorded.map((each) => each.spec).filter((each) => !next.some((one) => isSameSpec(one, each)));
+    const changed = recorded
+      .flatMap((each) => each.spec ?? [])
+      .filter((each) => !next.some((one) => isSameSpec(one, each)));
+    const isRepair = this.#sources.isRepaired(service);
     // An item that came into a list after the document replaced it is a later decision.
-    const settled = this.#sources.isRepaired(service) ? [] : recorded.flatMap((each) => each.replaced ?? []);
+    const settled = isRepair ? [] : recorded.flatMap((each) => each.replaced ?? []);
     const replaced = (resource.replaced ?? []).filter((field) => !settled.includes(field));
     const present = objectIn(this.read(resource.kind, providerConfig), resource.kind, spec);
     const dropped = droppedItems(kind, { next, previous: changed, present: present?.spec, replaced });
@@ -91,9 +90,12 @@ export class Starts {
       ];
     });
     return {
-      ...{ present, dropped, origin, unlisted, earlierItems: new Map(earlierItems) },
+      ...{ present, dropped, origin, unlisted, isRepair, earlierItems: new Map(earlierItems) },
       before: { spec: present?.spec, ...(present?.reason !== undefined && { reason: present.reason }) },
-      previous: recorded.some((each) => isSameSpec(each.spec, spec)) ? spec : changed[0],
+      previous: recorded.some((each) => isSameSpec(each.spec, spec))
+        ? spec
+        : withoutMovedFields(changed[0], spec, next),
+      predecessors: recorded,
     };
   }
 
@@ -107,6 +109,14 @@ export class Starts {
   }
 }
 
-function objectKey(summary: ResourceSummary): string {
-  return `${summary.kind} ${subjectKey(summary.kind, summary)}`;
+/** A field that moves to another document of the submission is not deleted. */
+function withoutMovedFields(previous: unknown, spec: unknown, next: readonly unknown[]): unknown {
+  const isMoved = (field: string): boolean => !gives(spec, field) && next.some((each) => gives(each, field));
+  return Object.keys(previous ?? {})
+    .filter(isMoved)
+    .reduce((each, field) => Object.assign({}, each, { [field]: valuesAt(spec, field)[0] }), previous);
+}
+
+function gives(spec: unknown, field: string): boolean {
+  return valuesAt(spec, field).flat().length > 0;
 }

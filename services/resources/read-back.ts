@@ -14,6 +14,7 @@ import type { Explanation } from "../ownership/explanation.ts";
 import { SubmissionView } from "./desired-view.ts";
 import { pathsAndAncestors } from "./leaving-nodes.ts";
 import { lossWarnings } from "./lost-settings.ts";
+import { overrideConflicts } from "./override-conflicts.ts";
 import type { ResourceEdit } from "./resource-edit.ts";
 import { resourceError, resourceWarning } from "./resource-yields.ts";
 
@@ -30,38 +31,50 @@ export function readBack(
     for (const edit of change.edits) {
       const { resource, family } = edit;
       const overridden = change.held.outputs.size + change.held.roots.size > 0 ? change : undefined;
-      const reader = (): ResourceReader =>
-        getOrCreate(readers, overridden, () =>
+      const reader = (asStated?: DeviceChange): ResourceReader =>
+        getOrCreate(readers, asStated, () =>
           cachedReader(
             family,
-            { schema: draft.schema, desired: resultView(draft, overridden) },
+            { schema: draft.schema, desired: resultView(draft, asStated) },
             changes.flatMap(({ edits }) => edits.map((each) => each.resource.summary)),
           ),
         );
       const isSame = draft.touched().length === 0 && overridden === undefined && edit.before.spec !== undefined;
-      const object = isSame ? edit.before : readObject(edit, reader());
+      const object = isSame ? edit.before : readObject(edit, reader(overridden));
       const keepers = (): readonly string[] => keepersOf(change, explanations);
       const { refusals, notes } = isUnknown(edit, change)
         ? { refusals: [], notes: [] }
         : verdictOn(edit, object, keepers);
+      const remedy = "change the document, or first change that configuration with tenure set or tenure delete";
       for (const { field, message } of refusals)
-        found.push({
-          ...resourceError(resource, {
-            ...{ reason: "ReadBackDiffers", field },
-            message: `the result would not be as written: ${message}`,
-          }),
-          remedy: "change the document, or first change that configuration with tenure set or tenure delete",
-        });
+        found.push(refusal(edit, { field, message: `the result would not be as written: ${message}` }, remedy));
+      const actual = overridden ? readObject(edit, reader()) : object;
+      for (const note of overrideConflicts(edit, { stated: object.spec, actual: actual.spec, reason: actual.reason }))
+        found.push(
+          refusal(edit, note, `add --repair ${change.service}, or first put a document that agrees with the override`),
+        );
       for (const note of [
         ...edit.warnings,
         ...notes,
         ...stayingFields(edit, object.spec),
         ...laterItems(edit),
+        ...unknownPrevious(edit),
         ...lost(edit),
       ])
         found.push(resourceWarning(resource, note));
     }
   return found;
+}
+
+function refusal({ resource }: ResourceEdit, { field, message }: ResourceNote, remedy: string): Diagnostic {
+  return { ...resourceError(resource, { reason: "ReadBackDiffers", field, message }), remedy };
+}
+
+function unknownPrevious({ predecessors, unlisted }: ResourceEdit): readonly ResourceNote[] {
+  return (predecessors.some(({ spec }) => spec === undefined) ? unlisted : []).map((field) => ({
+    field,
+    message: `the previous document no longer compiles, so an item that was deleted from ${field} may stay`,
+  }));
 }
 
 /** A service's overridden nodes are read as it states them. The plan lists those overrides itself. */

@@ -5,7 +5,7 @@ import type { Edit } from "../../resources/map-resource.ts";
 import type { FieldMeaning, ResourceNote } from "../../resources/mapping/mapping.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { ResourceRule } from "../documents/document-types.ts";
-import type { ResourceSummary } from "../instance-details.ts";
+import type { PreviousResource, ResourceSummary } from "../instance-details.ts";
 import type { Chain } from "../nested/chain.ts";
 
 export interface ExpandedResource {
@@ -20,9 +20,16 @@ export interface ExpandedResource {
   readonly chain?: Chain;
 }
 
+export interface Predecessor extends PreviousResource {
+  readonly service: string;
+}
+
 /** A mapped resource, as the ownership rules and the read-back need it. */
 export interface ResourceEdit extends Pick<Edit, "dropped" | "previous"> {
   readonly resource: ExpandedResource;
+  /** The previous documents of its object. After a split they are those of another service. */
+  readonly predecessors: readonly Predecessor[];
+  readonly isRepair: boolean;
   readonly family: ModelFamily;
   readonly providerConfig: unknown;
   /** The object before the put, or why it cannot be read. */

@@ -62,7 +62,7 @@ export function resourceYields(
   const providerConfig = config.value;
   const request = { kind, spec, providerConfig, exclusive, replaced: resource.replaced };
   const start = starts.of(resource, request);
-  const { origin, present, before, dropped, unlisted, earlierItems } = start;
+  const { origin, present, before, dropped, unlisted, earlierItems, predecessors, isRepair } = start;
   // A filter is replaced whole, and may not be readable without some of its nodes.
   const remaining =
     origin === "adopted" && KINDS.get(kind)?.isFilter !== true
@@ -92,7 +92,17 @@ export function resourceYields(
       position: positionOf(resource, field),
     })),
     edit: {
-      ...{ resource, family, providerConfig, before, previous: start.previous, dropped, unlisted },
+      ...{
+        resource,
+        family,
+        providerConfig,
+        before,
+        previous: start.previous,
+        predecessors,
+        isRepair,
+        dropped,
+        unlisted,
+      },
       ...{ earlierItems, listItems, successors, drops, warnings, deviations, meanings },
     },
   };

@@ -15,6 +15,7 @@ const part = (name: string, content: string): string =>
   `<${name} xmlns="http://yang.juniper.net/junos-qfx/conf/${name}">${content}</${name}>`;
 const configuration = (...parts: string[]): string =>
   `<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root">${parts.join("")}</configuration>`;
+const REPLACE = 'xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="replace"';
 const ntpXml = (...hosts: number[]): string =>
   part(
     "system",
@@ -50,6 +51,7 @@ test.each([
     const plan = await lab.put();
     expect(plan.operations).toBe(1);
     expect(plan.text).toMatch(/deletes settings that no document states: .*192\.0\.2\.2.*\(key 2\)/u);
+    expect(plan.text).not.toMatch(/which existed|no service owns/u);
     expect(servers()).toEqual([1, 3]);
     expect(await lab.tenure(0, "service", "put", lab.path)).toContain("No changes");
     await lab.tenure(0, "check");
@@ -57,7 +59,7 @@ test.each([
 );
 
 test("a value from a variable counts as it was at the last put", async () => {
-  const { lab, write, servers, found } = await labWith("moved", ntpXml(1, 3));
+  const { device, lab, write, servers, found } = await labWith("moved", ntpXml(1, 3));
   await lab.tenure(0, "device", "set", "moved", "--var", "host=1");
   await write("NTP", { servers: [{ address: "192.0.2.${vars.host}" }] });
   await lab.put("--adopt");
@@ -67,6 +69,10 @@ test("a value from a variable counts as it was at the last put", async () => {
     [3, 7],
     [1, 3],
   ]);
+  // The key that moved has no owner, but belongs to the server.
+  device.edit(configuration(ntpXml(3).replace("<ntp>", `<ntp ${REPLACE}>`)));
+  await lab.put("--all-targets");
+  expect(found(/<key>(\d+)/gu)).toEqual([1, 3]);
 });
 
 test("an edit that has to wait still deletes its items when it proceeds", async () => {
@@ -135,6 +141,10 @@ const IOSXE = "http://cisco.com/ns/yang/Cisco-IOS-XE-native";
 const NATIVE_MODULE = `module Cisco-IOS-XE-native { namespace "${IOSXE}"; prefix ios;
   container native {
     leaf hostname { type string; }
+    container vlan { list vlan-list { key id; leaf id { type string; } } }
+    container interface { list GigabitEthernet { key name; leaf name { type string; }
+      container switchport { container mode { container trunk { presence trunk; } }
+        container trunk { container allowed { container vlan { leaf vlans { type string; } } } } } } }
     container ip { container prefix-lists { list prefixes { key "name no";
       leaf name { type string; } leaf no { type uint32; } leaf action { type string; }
       leaf ip { type string; } leaf ge { type uint8; } leaf le { type uint8; } } } }
@@ -178,6 +188,27 @@ test("cases 311, 333: entries of a list in use change, move and go without break
   await lab.tenure(0, "check");
 });
 
+test("onRemove: restore leaves the VLANs that a trunk had before", async () => {
+  await site.imported(["access"], {
+    modules: [{ name: "Cisco-IOS-XE-native.yang", text: NATIVE_MODULE }],
+    initialConfigXml: `<native xmlns="${IOSXE}"><vlan><vlan-list><id>10</id></vlan-list><vlan-list><id>30</id></vlan-list></vlan>
+      <interface><GigabitEthernet><name>1</name><switchport><mode><trunk/></mode>
+      <trunk><allowed><vlan><vlans>10-13</vlans></vlan></allowed></trunk></switchport></GigabitEthernet></interface></native>`,
+  });
+  const lab = new DirectoryLab(site, "access");
+  const spec = { name: "GigabitEthernet1", switchport: { mode: "trunk", vlans: [10, 30] } };
+  await lab.write("a.yaml", {
+    kind: "Interface",
+    name: "access",
+    targets: ["access"],
+    exclusive: false,
+    onRemove: "restore",
+    spec,
+  });
+  await lab.tenure(0, "service", "put", lab.path, "--record");
+  expect(await lab.tenure(0, "service", "remove", "access", "--preview")).toContain('"10-13,30" -> "10-13"');
+});
+
 const termXml = (name: string, from: string): string =>
   `<term><name>${name}</name><from><protocol>tcp</protocol>${from}</from><then><accept/></then></term>`;
 const toPort = (name: string, port: string): string => termXml(name, `<destination-port>${port}</destination-port>`);
@@ -193,7 +224,7 @@ test("cases 311, 351: removing one ACL entry is one operation, and one line of t
   const { lab, write } = await labWith("long", filterXml(...ports.map((port) => toPort(`t${port}`, String(port)))));
   await write("ACL", aclSpec(...ports));
   expect((await lab.put("--adopt")).operations).toBe(0);
-  await write("ACL", aclSpec(...ports.slice(1)));
+  await write("ACL", aclSpec(...ports.slice(1)), { onRemove: "restore" });
   const { operations, text } = await lab.put();
   expect(operations).toBe(1);
   expect(text).toMatch(/- +\{.*"destinationPort":1000.*entry 1\b[^]*- +term t1000/u);
@@ -224,4 +255,53 @@ test("an accepted change of one ACL entry outlives an edit of another", async ()
   expect(found(/-port>(\d+)/gu), text).toEqual([22, 24, 7, 70]);
   await lab.put("--repair");
   expect(found(/-port>(\d+)/gu)).toEqual([22, 24]);
+});
+
+test("overrides of list items outlive a split and an edit, or the edit is refused", async () => {
+  const vlans = [10, 11, 12].map((id) => `<vlan><name>v${id}</name><vlan-id>${id}</vlan-id></vlan>`);
+  const trunk = (port: number, ...members: string[]): string =>
+    `<interface><name>xe-0/0/${port}</name><unit><name>0</name><family><ethernet-switching><interface-mode>trunk</interface-mode>
+     <vlan>${members.map((each) => `<members>${each}</members>`).join("")}</vlan></ethernet-switching></family></unit></interface>`;
+  const lag = (options: string): string => `${memberXml(1)}<interface><name>ae0</name>${options}</interface>`;
+  const { device, lab } = await labWith(
+    "split",
+    ntpXml(1),
+    part("vlans", vlans.join("")),
+    part("interfaces", lag("") + trunk(2, "10-12") + trunk(3, "10", "12")),
+    filterXml(toPort("5", "21"), toPort("20", "22"), toPort("25", "23"), toPort("40", "24")),
+  );
+  const write = (prefix: string, ids: number[], ports: number[]): Promise<void> => {
+    const documents = [
+      { kind: "NTP", spec: { servers: [{ address: "192.0.2.1" }] } },
+      { kind: "LAG", spec: { name: "ae0", lacp: "off", members: ["xe-0/0/1"] } },
+      { kind: "Interface", spec: { name: "xe-0/0/2", switchport: { mode: "trunk", vlans: "10-12" } } },
+      { kind: "Interface", spec: { name: "xe-0/0/3", switchport: { mode: "trunk", vlans: ids } } },
+      { kind: "ACL", spec: aclSpec(...ports) },
+    ];
+    return lab.write(
+      "all.yaml",
+      ...documents.map((each, index) => ({ ...each, name: prefix + index, targets: ["split"], exclusive: true })),
+    );
+  };
+  await write("old", [10, 12], [21, 22, 23, 24]);
+  await lab.put("--adopt");
+  const lacp = "<aggregated-ether-options><lacp><active/></lacp></aggregated-ether-options>";
+  device.edit(
+    configuration(
+      ntpXml(9),
+      part("interfaces", lag(lacp) + memberXml(9) + trunk(2, "10", "12") + trunk(3, "10-12")),
+      filterXml(toPort("20", "22"), toPort("40", "24")),
+    ).replaceAll(/<(vlan|filter)>/gu, `<$1 ${REPLACE}>`),
+  );
+  await lab.accept("split", "incident");
+
+  await write("old", [10], [21, 22, 99, 23, 24]);
+  const refusal = await lab.refusedPut();
+  expect(refusal).toMatch(/xe-0\/0\/3: .*overrid/u);
+  expect(refusal).toMatch(/entries would get back .*:23,/u);
+
+  await write("new", [10, 12], [21, 22, 23, 24, 25]);
+  const { operations, text } = await lab.plan("service", "put", lab.path, "--prune");
+  expect(operations, text).toBe(1);
+  expect(text).toMatch(/service new2 on split: .*members v11 .*"incident"/u);
 });

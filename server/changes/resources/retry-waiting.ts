@@ -74,7 +74,9 @@ async function retry(
 ): Promise<PutInstance | undefined> {
   const names = devices.flatMap((id) => options.state.devices.get(id)?.name ?? []);
   const prepared = await preparedAsStored(options.store, service, names);
-  const compiled = prepared.kind === "ok" ? await compileInstances(prepared.value, options) : prepared;
+  // It takes over no object from the services that are compiled alongside.
+  const previous = new Map([...(options.previous ?? [])].filter(([name]) => name === service.name));
+  const compiled = prepared.kind === "ok" ? await compileInstances(prepared.value, { ...options, previous }) : prepared;
   const [put] = compiled.kind === "ok" ? compiled.value : [];
   const ready = new Set(devices.filter((id) => put?.yields.has(id) === true && put.waitingOn?.has(id) !== true));
   if (put === undefined || ready.size === 0) return undefined;

@@ -1,6 +1,6 @@
 /** Places the entries of user-ordered lists, after all of them have been appended to the draft. */
 import type { Diagnostic } from "../../../model/diagnostic.ts";
-import { listPathText, segmentKey } from "../../../model/path.ts";
+import { isWithin, listPathText, segmentKey } from "../../../model/path.ts";
 import { ruleProblem } from "../../compile/rule-problem.ts";
 import type { Yield } from "../../compile/yield.ts";
 import type { Placement, ServiceLink, Setter } from "../../desired-state.ts";
@@ -20,6 +20,8 @@ const SHOWN_ENTRIES = 12;
 interface PlacementTerms {
   /** Ids of the blocks that are not moved. */
   readonly held?: ReadonlySet<string>;
+  /** By service, the paths of the filters that its resources state. */
+  readonly filters?: ReadonlyMap<string, ReadonlySet<string>>;
   /** The services whose output changes. */
   readonly changed?: ReadonlySet<string>;
 }
@@ -30,13 +32,15 @@ export function placeEntries(
   yields: readonly Yield[],
   setterOf: (service: string) => Setter,
   explain: Explanation[],
-  { held, changed }: PlacementTerms = {},
+  { held, changed, filters }: PlacementTerms = {},
 ): readonly Diagnostic[] {
   keepLastEntries(draft);
   const all = blocksOf(yields);
   const blocks = all.flatMap((block) => {
     const keys = block.keys.filter((key) => draft.item(entryPath(block.list, key)) !== undefined);
-    return held?.has(block.id) === true || keys.length === 0 ? [] : { ...block, keys };
+    const filter = filters?.get(block.service);
+    const insert = filter && isWithin(block.list, filter) ? pastDeleted(draft, block, all) : block.insert;
+    return held?.has(block.id) === true || keys.length === 0 ? [] : { ...block, keys, insert };
   });
   const errors = blocks.flatMap((block) => anchorError(draft, block) ?? []);
   if (errors.length > 0) return errors;
@@ -52,6 +56,16 @@ export function placeEntries(
   for (const block of blocks) explainMove(draft, block, explain);
   for (const block of all) record(draft, block, changed?.has(block.service) === true);
   return [...new Set(open.map(({ list }) => list))].map((list) => conflict(draft, list, blocks));
+}
+
+/** An entry of a filter follows the one before it. If an override deleted that, it takes that one's position. */
+function pastDeleted(draft: DeviceDraft, block: ListBlock, all: readonly ListBlock[]): Placement {
+  const { list, insert } = block;
+  const { where, anchor = "" } = insert;
+  if (where !== "after" || draft.item(entryPath(list, anchor)) !== undefined) return insert;
+  const others = all.filter((each) => each !== block);
+  const deleted = others.find((each) => each.list === list && each.keys.includes(anchor));
+  return deleted ? pastDeleted(draft, deleted, others) : { where: "first" };
 }
 
 /** The lists whose order the yields assert. */
