@@ -1,11 +1,14 @@
 /** Names the settings that a resource deletes although no document stated them. */
 import { grouped } from "../../model/grouped.ts";
 import { type Item, isConfigured } from "../../model/item.ts";
-import { isWithin, parentPathText, schemaPathOf } from "../../model/path.ts";
+import { formatInstancePath, isWithin, parentPathText, schemaPathOf } from "../../model/path.ts";
+import type { Schema } from "../../model/schema.ts";
 import { pathText } from "../../model/tree.ts";
 import { displayValue } from "../../model/value.ts";
+import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
 import type { ResourceNote } from "../../resources/mapping/mapping.ts";
 import { listed } from "../../resources/spec-differences.ts";
+import { targetsAlong } from "../compile/key-yields.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import { SortedPaths } from "../ownership/sorted-paths.ts";
@@ -14,7 +17,7 @@ import type { ResourceEdit } from "./resource-edit.ts";
 /** Needs a draft with the changes applied. */
 export function lossWarnings(draft: DeviceDraft): (edit: ResourceEdit) => readonly ResourceNote[] {
   let lost: readonly Item[] | undefined;
-  return ({ drops, yields, before }) => {
+  return ({ drops, dropped, yields, before, resource }) => {
     lost ??= unstatedLosses(draft);
     if (lost.length === 0) return [];
     const roots = new Set([
@@ -30,7 +33,16 @@ export function lossWarnings(draft: DeviceDraft): (edit: ResourceEdit) => readon
     const isMoved = (item: Item): boolean => moved.has(settingText(item)) || moved.has(settingText(item, "any list"));
     // A leaf that is deleted by itself is the edit, unless the object had more than the kind can read.
     const holderOf = ({ path }: Item): string => (before.reason === undefined ? parentPathText(path) : path);
-    const own = lost.filter((item) => isWithin(holderOf(item), roots) && !isMoved(item));
+    // The address of a named server, or the LAG of a member, is the deleted item itself.
+    const identities = new Set([
+      resource.summary.name,
+      ...[...dropped.values()].flat().flatMap((key) => key.split(" ")),
+    ]);
+    const isIdentity = (item: Item): boolean => {
+      const value = itemValue(item);
+      return value?.kind === "plain" && value.type === "string" && identities.has(value.text);
+    };
+    const own = lost.filter((item) => isWithin(holderOf(item), roots) && !isMoved(item) && !isIdentity(item));
     const settings = [...grouped(own, ({ path }) => rootOf(parentPathText(path), roots))].map(([root, items]) => {
       const names = items.map((item) => `${item.path.slice(root.length + 1)} ${valueText(item)}`.trimEnd());
       return `${root.slice(parentPathText(root).length + 1)} (${listed(names)})`;
@@ -41,7 +53,7 @@ export function lossWarnings(draft: DeviceDraft): (edit: ResourceEdit) => readon
   };
 }
 
-/** Without defaults, and without entries that have content, which stands for them. */
+/** Without defaults and copies of keys, and without entries that have content, which stands for them. */
 function unstatedLosses(draft: DeviceDraft): readonly Item[] {
   const { items, links } = draft.base;
   const removed = draft
@@ -50,8 +62,18 @@ function unstatedLosses(draft: DeviceDraft): readonly Item[] {
   if (removed.length === 0) return [];
   const linked = new Set(links.flatMap(({ path, absent }) => (absent ? [] : path)));
   const paths = SortedPaths.of(items);
+  const isSetting = (path: string): boolean => !isKeyCopy(draft.schema, path);
   return removed.filter(
-    (item) => isConfigured(item) && !linked.has(item.path) && !paths.some(`${item.path}/`, () => true),
+    (item) =>
+      isConfigured(item) && !linked.has(item.path) && isSetting(item.path) && !paths.some(`${item.path}/`, isSetting),
+  );
+}
+
+function isKeyCopy(schema: Schema, path: string): boolean {
+  const parsed = parseCanonicalPath(schema, path);
+  return (
+    parsed.kind === "ok" &&
+    targetsAlong(schema, parsed.value.path).some((each) => formatInstancePath(each.path) === path)
   );
 }
 

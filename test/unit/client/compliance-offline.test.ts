@@ -33,6 +33,27 @@ test("the starter rules pass their own tests", async () => {
   });
 });
 
+test("a test need not list the warnings of a resource, but can", async () => {
+  const modules = join(import.meta.dirname, "..", "..", "support", "resources", "modules", "junos");
+  const system = { ntp: { server: [{ name: "192.0.2.1" }, { name: "192.0.2.2", key: 2 }] } };
+  lab.write(
+    "ntp.json",
+    JSON.stringify({ "junos-qfx-conf-root:configuration": { "junos-qfx-conf-system:system": system } }),
+  );
+  const documents = [
+    { kind: "NTP", name: "n", targets: ["r1"], exclusive: true, spec: { servers: [{ address: "192.0.2.1" }] } },
+  ];
+  const cases = [
+    { name: "a", documents },
+    { name: "b", documents, warnings: [{ text: "(key 2)" }] },
+  ];
+  lab.write(
+    "ntp.test.yaml",
+    JSON.stringify({ kind: "test", yang: modules, devices: { r1: { base: "ntp.json" } }, cases }),
+  );
+  expect(await lab.run(["service", "test", "ntp.test.yaml", "--update"])).toMatchObject({ code: 0 });
+});
+
 test("an existing violation blocks nothing, and is in the expected file although its entry is untouched", async () => {
   expect(await unexpected(rule(), ...service("e0", 9000))).toEqual([]);
   expect(readFileSync("expected/t.a.txt", "utf8")).toMatch(

@@ -35,7 +35,16 @@ async function judge(test: TestCase, compiled: Result<OfflineCompilation>, updat
   if (test.errors.length > 0) return verdictOf(mismatches("error", test.errors, []));
   if (compiled.value.changes.length === 0 && compiled.value.compliance.every(({ results }) => results.length === 0))
     return verdictOf([{ kind: "no-instances", message: "the case has no service instance, so no rule was evaluated" }]);
-  const problems = mismatches("warning", test.warnings, compiled.warnings);
+  // A release may add warnings about resources. They count only in a case that expects one.
+  const isAdvice = ({ code }: Diagnostic): boolean => code === "resource";
+  const expectsAdvice = compiled.warnings.some(
+    (each) => isAdvice(each) && test.warnings.some((one) => matches(one, each)),
+  );
+  const problems = mismatches(
+    "warning",
+    test.warnings,
+    compiled.warnings.filter((each) => expectsAdvice || !isAdvice(each)),
+  );
   const output = caseOutput(compiled.value);
   const differences = await outputProblems(test.expectedFile, output);
   if (!update || problems.length > 0 || differences.length === 0) return verdictOf([...problems, ...differences]);
