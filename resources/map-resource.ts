@@ -75,7 +75,9 @@ function watchLists(fields: readonly string[], { kind, capability, request, mapp
   const { root } = request;
   if (fields.length === 0) {
     const lists = replaceableLists(kind).join(" or ");
-    root.refuse("InvalidArgument", "", `exclusive needs a list; give ${lists}, or remove exclusive`);
+    // An edit may take the last list away, as when a discovered trunk becomes an access port.
+    if (request.previous !== undefined) root.warn("", `exclusive has no effect without ${lists}; remove it`);
+    else root.refuse("InvalidArgument", "", `exclusive needs a list; give ${lists}, or remove exclusive`);
   }
   for (const field of mapping.errors.length === 0 ? fields : []) {
     if (kind.lists?.[field]?.isWatched !== true) continue;

@@ -7,12 +7,12 @@ import { type Edit, type Resource, mapResource } from "../../resources/map-resou
 import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
 import { type DeviceConfig, type ResourceReader, cachedReader, objectIn } from "../../resources/read-resources.ts";
 import type { PreviousResource, ResourceSummary } from "../instance-details.ts";
-import { objectKey, predecessorFinder } from "./predecessors.ts";
+import { objectKey, predecessorFinder, successions } from "./predecessors.ts";
 import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 
 export interface Start
   extends Omit<Edit, "existing">,
-    Pick<ResourceEdit, "before" | "unlisted" | "predecessors" | "isRepair"> {
+    Pick<ResourceEdit, "before" | "unlisted" | "predecessors" | "succeeds" | "isRepair"> {
   readonly origin: NonNullable<ResourceSummary["origin"]>;
   /** By path, the nodes of the earlier list items with their fields. Those that the put does not state are deleted. */
   readonly earlierItems: ReadonlyMap<string, string>;
@@ -36,6 +36,7 @@ export class Starts {
   /** By object. Several resources may add to its lists. */
   readonly #next: ReadonlyMap<string, readonly ExpandedResource[]>;
   readonly #predecessorsOf: ReturnType<typeof predecessorFinder>;
+  readonly #successions: ReadonlyMap<ExpandedResource, PreviousResource>;
   readonly #known = new Map<ExpandedResource, Start>();
   #own: ReturnType<StartSources["own"]> | undefined;
 
@@ -48,6 +49,7 @@ export class Starts {
     );
     this.#next = grouped(sources.resources, ({ summary }) => objectKey(summary));
     this.#predecessorsOf = predecessorFinder(sources.previous, this.#next);
+    this.#successions = successions(sources.previous, this.#next);
   }
 
   of(expanded: ExpandedResource, resource: Resource): Start {
@@ -96,6 +98,7 @@ export class Starts {
         ? spec
         : withoutMovedFields(changed[0], spec, next),
       predecessors: recorded,
+      succeeds: present === undefined ? this.#successions.get(expanded) : undefined,
     };
   }
 

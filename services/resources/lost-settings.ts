@@ -9,19 +9,27 @@ import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
 import type { ResourceNote } from "../../resources/mapping/mapping.ts";
 import { listed } from "../../resources/spec-differences.ts";
 import { targetsAlong } from "../compile/key-yields.ts";
+import type { DeviceChange } from "../ownership/apply-changes.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import { SortedPaths } from "../ownership/sorted-paths.ts";
 import type { ResourceEdit } from "./resource-edit.ts";
 
 /** Needs a draft with the changes applied. */
-export function lossWarnings(draft: DeviceDraft): (edit: ResourceEdit) => readonly ResourceNote[] {
+export function lossWarnings(
+  draft: DeviceDraft,
+): (edit: ResourceEdit, change: DeviceChange) => readonly ResourceNote[] {
   let lost: readonly Item[] | undefined;
-  return ({ drops, dropped, yields, before, resource }) => {
+  const reported = new Set<DeviceChange>();
+  return ({ drops, dropped, yields, before, resource, succeeds }, change) => {
     lost ??= unstatedLosses(draft);
     if (lost.length === 0) return [];
+    // The first new object of a service speaks for all that it gives up.
+    const replaced = succeeds !== undefined && !reported.has(change) ? change.before : [];
+    if (succeeds !== undefined) reported.add(change);
     const roots = new Set([
       ...drops,
+      ...replaced.flatMap(({ path, scope }) => (scope === "subtree" && draft.item(path) === undefined ? path : [])),
       ...yields.flatMap(({ text, absent, exclusive }) => (absent && !exclusive ? text : [])),
     ]);
     const moved = new Set(

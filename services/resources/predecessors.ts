@@ -1,5 +1,5 @@
 /** Pairs the resources of a submission with the documents that they replace. */
-import { grouped } from "../../model/grouped.ts";
+import { appendTo, grouped } from "../../model/grouped.ts";
 import { KINDS } from "../../resources/families.ts";
 import { valuesAt } from "../../resources/lists.ts";
 import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
@@ -35,6 +35,26 @@ export function predecessorFinder(
       return { ...other, spec, replaced };
     });
   };
+}
+
+/** Pairs the new objects of each service with those of the same kind that no resource has any more, in their order. */
+export function successions(
+  previous: ReadonlyMap<string, readonly PreviousResource[]>,
+  next: ReadonlyMap<string, readonly ExpandedResource[]>,
+): ReadonlyMap<ExpandedResource, PreviousResource> {
+  const [known, gone] = [new Set<string>(), new Map<string, PreviousResource[]>()];
+  for (const [service, all] of previous)
+    for (const each of all) {
+      known.add(objectKey(each));
+      if (!next.has(objectKey(each))) appendTo(gone, `${service} ${each.kind}`, each);
+    }
+  const pairs = new Map<ExpandedResource, PreviousResource>();
+  for (const [key, all] of next)
+    for (const resource of known.has(key) ? [] : all) {
+      const earlier = gone.get(`${resource.service} ${resource.summary.kind}`)?.shift();
+      if (earlier !== undefined) pairs.set(resource, earlier);
+    }
+  return pairs;
 }
 
 export function objectKey(summary: ResourceSummary): string {

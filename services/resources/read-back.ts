@@ -59,7 +59,8 @@ export function readBack(
         ...stayingFields(edit, object.spec),
         ...laterItems(edit),
         ...unknownPrevious(edit),
-        ...lost(edit),
+        ...lost(edit, change),
+        ...lostGroup(edit),
       ])
         found.push(resourceWarning(resource, note));
     }
@@ -68,6 +69,12 @@ export function readBack(
 
 function refusal({ resource }: ResourceEdit, { field, message }: ResourceNote, remedy: string): Diagnostic {
   return { ...resourceError(resource, { reason: "ReadBackDiffers", field, message }), remedy };
+}
+
+function lostGroup({ succeeds }: ResourceEdit): readonly ResourceNote[] {
+  if (succeeds?.kind !== "BGPPeer" || succeeds.origin === "created") return [];
+  const message = `it is a new peer, and takes over no group, template or inherited policy from ${succeeds.name}`;
+  return [{ field: "address", message }];
 }
 
 function unknownPrevious({ predecessors, unlisted }: ResourceEdit): readonly ResourceNote[] {
@@ -110,6 +117,9 @@ function readObject({ resource, providerConfig }: ResourceEdit, read: ResourceRe
   const own = objectIn(reading, rule.kind, spec);
   const differences = (other: unknown): number =>
     kind && other !== undefined ? specDifferences(kind, { spec, dropped: new Map() }, other).length : 1;
+  // Of two objects with one name, such as an IPv4 and an IPv6 prefix list, only the first is read.
+  const namesake = objectIn({ ...reading, found: new Map() }, rule.kind, spec);
+  if (namesake !== undefined && summary.name !== "" && differences(own?.spec) > 0) return namesake;
   if (summary.name !== "" || summary.vrf !== undefined || own?.reason !== undefined || differences(own?.spec) === 0)
     return own ?? {};
   const all = [...reading.found.values()].map((each) => each.spec);

@@ -29,6 +29,8 @@ export interface ResourceEdit extends Pick<Edit, "dropped" | "previous"> {
   readonly resource: ExpandedResource;
   /** The previous documents of its object. After a split they are those of another service. */
   readonly predecessors: readonly Predecessor[];
+  /** For a new object: the one of its kind that the service gives up for it, as when a route gets another prefix. */
+  readonly succeeds: ResourceSummary | undefined;
   readonly isRepair: boolean;
   readonly family: ModelFamily;
   readonly providerConfig: unknown;

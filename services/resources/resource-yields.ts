@@ -62,7 +62,7 @@ export function resourceYields(
   const providerConfig = config.value;
   const request = { kind, spec, providerConfig, exclusive, replaced: resource.replaced };
   const start = starts.of(resource, request);
-  const { origin, present, before, dropped, unlisted, earlierItems, predecessors, isRepair } = start;
+  const { origin, present, ...edit } = start;
   // A filter is replaced whole, and may not be readable without some of its nodes.
   const remaining =
     origin === "adopted" && KINDS.get(kind)?.isFilter !== true
@@ -91,20 +91,7 @@ export function resourceYields(
       field: fieldName(stepsOf(field)),
       position: positionOf(resource, field),
     })),
-    edit: {
-      ...{
-        resource,
-        family,
-        providerConfig,
-        before,
-        previous: start.previous,
-        predecessors,
-        isRepair,
-        dropped,
-        unlisted,
-      },
-      ...{ earlierItems, listItems, successors, drops, warnings, deviations, meanings },
-    },
+    edit: { ...edit, resource, family, providerConfig, listItems, successors, drops, warnings, deviations, meanings },
   };
 }
 

@@ -70,9 +70,6 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
     // The list changes its IP version.
     if (nodes.length === 0 && previous !== undefined && present?.nodes?.some((node) => node.exists("description")))
       root.warn("entries", "deletes the description of the list, which is of the other IP version");
-    // If both versions have the name, only the IPv4 list is read.
-    if (listVersion(spec) === "ipv6" && listVersions(root, spec.name).includes("ipv4"))
-      root.deviates("", "the result cannot be checked against the document: an IPv4 list has the same name");
     const earlier = present?.nodes?.[0]?.path[1]?.name === ip.name ? present.nodes : nodes;
     const before = new Map(entryNodes(earlier).map((node) => [sequenceOf(node), node]));
     const { places, warning, refusal, duplicate } = numberEntries<PrefixEntry>(

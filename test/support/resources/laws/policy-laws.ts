@@ -89,8 +89,8 @@ export function policyLaws(set: FamilyCase): void {
         expect(signs(await operations(lab, list([first, ...hosts(1)])))).toBe("+");
       });
 
-      test("an IPv6 list can have the name of an IPv4 list", async () => {
-        const twin = (prefix: string): object => resource("PrefixList", "twin", { name: "l", entries: [{ prefix }] });
+      test.each(["a", "z"])("an IPv6 list of service %s can have the name of an IPv4 list", async (service) => {
+        const twin = (prefix: string): object => resource("PrefixList", service, { name: "l", entries: [{ prefix }] });
         const lab = await labWith("created", twin("::/0"), list(hosts(1)));
         expect(await operations(lab, twin("2001:db8::/32"))).toEqual([expect.stringMatching(/^~ .*ipv6/u)]);
       });

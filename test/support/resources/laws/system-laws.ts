@@ -96,6 +96,33 @@ export function systemLaws(set: FamilyCase): void {
       base.forgetServices();
     });
 
+    if (SETTINGS.hop[family] !== undefined && family !== "srlinux")
+      test("a route with another prefix names the settings that it loses", async () => {
+        const moved = { ...route("10.1.0.2"), prefix: "198.51.100.0/24" };
+        const lab = await adopted("StaticRoute", route("10.1.0.2"), SETTINGS.hop[family]);
+        expect(await put(lab, "StaticRoute", moved)).toMatch(/deletes settings .* 40/u);
+        expect(await put(await adopted("StaticRoute", route("10.1.0.2")), "StaticRoute", moved)).toBe("");
+      });
+
+    test("an exclusive resource may lose its last list", async () => {
+      const lab = await imported("StaticRoute", route("10.1.0.2"));
+      await put(lab, "StaticRoute", route("10.1.0.2"), { exclusive: true });
+      const discard = { prefix: "203.0.113.0/24", discard: true };
+      expect(await put(lab, "StaticRoute", discard, { exclusive: true })).toContain("exclusive has no effect");
+      expect(read(lab, "StaticRoute")).toMatchObject(discard);
+    });
+
+    if (family !== "ietf")
+      test("an adopted peer with another address is said to be new", async () => {
+        const lab = await imported("BGP", { asn: 64500, routerId: "10.0.0.1" });
+        const peer = (host: number): Spec => ({ address: `10.1.0.${host}`, peerAs: 64501 });
+        await put(lab, "BGPPeer", peer(2));
+        lab.forgetServices();
+        await put(lab, "BGPPeer", peer(2));
+        expect(await put(lab, "BGPPeer", peer(3))).toContain("inherited policy from 10.1.0.2");
+        expect(await put(lab, "BGPPeer", peer(4))).toBe("");
+      });
+
     const user = (...ends: string[]): Spec => ({
       name: "noc",
       ...(has("User.role") && { role: "admin" }),
