@@ -24,6 +24,8 @@ export interface ResourceRequest<Spec> extends ReadRequest {
   readonly present: Partial<Found<Spec>> | undefined;
   /** The object without the nodes that the put takes away. Undefined if the service creates it, or did so earlier. */
   readonly existing: Partial<Found<Spec>> | undefined;
+  /** The put also corrects what the document did not change. */
+  readonly isRepair?: boolean | undefined;
   /** True: the lists that the spec gives replace the present ones. False: they add to them. */
   readonly exclusive: boolean | undefined;
   /** The items that must leave one of the kind's `lists`: each one's value, or its `key` fields joined by a space. */

@@ -20,7 +20,7 @@ export interface Resource {
 }
 
 /** What the resource starts from. */
-export interface Edit extends Pick<ResourceRequest<unknown>, "previous" | "present" | "existing"> {
+export interface Edit extends Pick<ResourceRequest<unknown>, "previous" | "present" | "existing" | "isRepair"> {
   /** By field, the identities of the items that must go. */
   readonly dropped: ReadonlyMap<string, readonly string[]>;
 }
@@ -29,7 +29,7 @@ export function mapResource(
   resource: Resource,
   family: ModelFamily,
   device: DeviceConfig,
-  { previous, present, existing, dropped }: Edit,
+  { previous, present, existing, dropped, isRepair }: Edit,
 ): MappingOutput & { readonly staysDisabled?: boolean } {
   const { spec, providerConfig, exclusive } = resource;
   const [kind, capability] = [KINDS.get(resource.kind), capabilitiesOf(family).get(resource.kind)];
@@ -46,7 +46,7 @@ export function mapResource(
   for (const { field, message } of kind.refusals?.(spec, present?.spec) ?? [])
     root.refuse("InvalidArgument", field, message);
   const request: ResourceRequest<unknown> = {
-    ...{ root, providerConfig, previous, present, existing, exclusive },
+    ...{ root, providerConfig, previous, present, existing, exclusive, isRepair },
     spec: withDefaults(spec, existing ? lastRule(resource, present?.spec, root) : kind.defaults?.(spec)),
     dropped: (field) => dropped.get(field) ?? [],
   };

@@ -37,9 +37,9 @@ export function foreignProtocols(rules: readonly PolicyRule[], isExpected: (prot
 
 /**
  * An adopted peer may announce its own prefixes through its export policy, and a guard would withdraw them. So only
- * the first policy of an adopted peer gets one.
+ * the first policy of an adopted peer gets one. A created peer that lacks one gets it with another policy, or in a repair.
  */
-export function needsGuard({ spec, present, existing }: ResourceRequest<PeerSpec>): boolean {
+export function needsGuard({ spec, present, existing, isRepair }: ResourceRequest<PeerSpec>): boolean {
   if (isAddedPolicy(spec.exportPolicy ?? "")) return false;
   if (present === undefined) return true;
   const { filters, session } = present;
@@ -47,7 +47,7 @@ export function needsGuard({ spec, present, existing }: ResourceRequest<PeerSpec
   if (filters === undefined || session === undefined || session.otherFamilies.length > 0) return false;
   if (filters.every(({ direction, policies }) => direction === "import" || policies.length === 0)) return true;
   const isChanged = present.spec?.exportPolicy !== spec.exportPolicy;
-  return existing === undefined && (isChanged || (session.foreignProtocols ?? []).length > 0);
+  return existing === undefined && (isChanged || (isRepair === true && (session.foreignProtocols ?? []).length > 0));
 }
 
 /** `foreign` is the result of `foreignProtocols` for the chain behind the guard, if there is one. */

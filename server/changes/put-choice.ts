@@ -5,7 +5,7 @@ import type { ScopedRole } from "../../model/scoped-roles.ts";
 import type { Difference } from "../../plan/documents/difference.ts";
 import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
 import { originFinder } from "../../services/documents/origins.ts";
-import { type PresentInputs, presentInputs } from "../../services/inputs/outdated.ts";
+import { type PresentInputs, outdatedReasons, presentInputs } from "../../services/inputs/outdated.ts";
 import {
   type SubmittedInstance,
   hasSameDocument,
@@ -59,13 +59,15 @@ export async function chooseChanges(documents: PutDocuments, terms: PutTerms): P
   const revertOf = revertFinder(documents);
   const choice: Choice = { compiled: [], restated: [], removed: [], reverted: new Map(), notCorrected: [], undone: [] };
   const placeOf = originFinder(submission, stored);
+  const takesNewFamily = (service: ServiceState): boolean =>
+    submission.refresh !== undefined && outdatedReasons(service, inputs).some(({ kind }) => kind === "family");
   const note = (list: Difference[], service: string, { decision }: RevertedPut): void => {
     list.push({ service, reason: "revert", decision });
   };
   for (const each of instances) {
     const { name } = each.written;
     const service = stored.get(name);
-    const isSame = service !== undefined && hasSameOutput(each, service, inputs);
+    const isSame = service !== undefined && hasSameOutput(each, service, inputs) && !takesNewFamily(service);
     const isPaused = service?.paused === true && hasSameDocument(each, service);
     if (isPaused && !isSame) choice.notCorrected.push({ service: name, reason: "paused" });
     const [former, place] = [renames.get(name), placeOf(each.written)];

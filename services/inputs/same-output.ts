@@ -38,7 +38,10 @@ export function hasSameDocument(submitted: SubmittedInstance, stored: ServiceSta
   return hasSameData(submitted.prepared, stored) && (recorded ? isSame : hasSameTargets(submitted, stored));
 }
 
-/** Its own definition is compared by digest, because the document may pin an older version. A pool changes no held value. */
+/**
+ * Its own definition is compared by digest, because the document may pin an older version. A pool changes no held value.
+ * A newer model family does not count: installing a release is no request to change devices.
+ */
 export function hasSameOutput(submitted: SubmittedInstance, stored: ServiceState, present: PresentInputs): boolean {
   const used = (stored.details?.documents ?? []).filter(({ name }) => !name.startsWith(POOL_PREFIX));
   return (
@@ -46,7 +49,7 @@ export function hasSameOutput(submitted: SubmittedInstance, stored: ServiceState
     hasSameTargets(submitted, stored) &&
     isSpelledAs(submitted.written, stored.details) &&
     used.every(({ name, document }) => present.definitions.get(name)?.document === document) &&
-    outdatedReasons(stored, present).every(({ kind }) => kind === "definition")
+    outdatedReasons(stored, present).every(({ kind }) => kind === "definition" || kind === "family")
   );
 }
 

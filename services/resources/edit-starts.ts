@@ -11,7 +11,7 @@ import { objectKey, predecessorFinder, successions } from "./predecessors.ts";
 import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 
 export interface Start
-  extends Omit<Edit, "existing">,
+  extends Omit<Edit, "existing" | "isRepair">,
     Pick<ResourceEdit, "before" | "unlisted" | "predecessors" | "succeeds" | "isRepair"> {
   readonly origin: NonNullable<ResourceSummary["origin"]>;
   /** By path, the nodes of the earlier list items with their fields. Those that the put does not state are deleted. */

@@ -1,5 +1,6 @@
 /** Edits of adopted resources through the server, where the previous document comes from the store. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { FAMILIES } from "../../resources/families.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { DirectoryLab } from "../support/directory-lab.ts";
 import { type Site, startSite } from "../support/pipeline-site.ts";
@@ -304,4 +305,33 @@ test("overrides of list items outlive a split and an edit, or the edit is refuse
   const { operations, text } = await lab.plan("service", "put", lab.path, "--prune");
   expect(operations, text).toBe(1);
   expect(text).toMatch(/service new2 on split: .*members v11 .*"incident"/u);
+});
+
+test("a newer model family waits for a refresh, and a missing guard for a repair", async () => {
+  const { device, lab, write } = await labWith("upgraded", ntpXml(1));
+  const junos = FAMILIES.find(({ name }) => name === "junos")!;
+  const { version } = junos;
+  const upgrade = (): void => void Object.assign(junos, { version });
+  onTestFinished(upgrade);
+  Object.assign(junos, { version: version - 1 });
+  const peer = { address: "192.0.2.9", peerAs: 64501, exportPolicy: "out" };
+  await write("BGP", { asn: 64500 });
+  await write("RoutingPolicy", { name: "out", statements: [{ name: 10, action: "accept" }] });
+  await write("BGPPeer", peer);
+  await lab.put();
+  upgrade();
+  expect(await lab.tenure(0, "service", "put", lab.path)).toContain("No changes");
+  expect(await lab.tenure(0, "service", "show", "upgraded-bgp")).toMatch(/outdated/iu);
+  await lab.apply("service", "refresh", "--all");
+  expect(await lab.tenure(0, "service", "show", "upgraded-bgp")).not.toMatch(/outdated/iu);
+
+  const neighbor = "/configuration/protocols/bgp/group[name=tenure-external]/neighbor[name=192.0.2.9]";
+  await lab.apply("delete", "upgraded", `${neighbor}/export[.=tenure-guard-default]`);
+  for (const description of ["one", "two"]) {
+    await write("BGPPeer", { ...peer, description });
+    expect((await lab.put()).text).toContain("applies to the whole routing table");
+    expect(device.configXml("running")).not.toContain("<export>tenure-guard");
+  }
+  await lab.put("--repair");
+  expect(device.configXml("running")).toContain("<export>tenure-guard");
 });
