@@ -67,7 +67,7 @@ function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf
   const { label, object, before, after, differences } = pair;
   if (before === undefined) return causedBy(kind === "BGPPeer" ? newPeerEffects(change, label, object) : [], () => []);
   if (after === undefined) return causedBy(removalEffects(kind, label, before.spec), differences);
-  if (before.spec === undefined || after.spec === undefined) {
+  if (before.spec === undefined || after.spec === undefined || unreadInItems(before) !== unreadInItems(after)) {
     const changed = [...before.paths, ...after.paths].filter((path) => change.changesAt(path));
     const isChanged = changed.length > 0 || before.spec !== after.spec;
     return causedBy(when(isChanged, `${label} changes`), () => (changed.length > 0 ? changed : differences()));
@@ -82,6 +82,13 @@ function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf
       ...(JSON.stringify(before.filters) === JSON.stringify(after.filters) ? [] : differences()),
     ]),
   ];
+}
+
+/** Comparing the specs would take these fields for unset. */
+function unreadInItems({ unreadFields = {} }: DeviceObject): string {
+  return Object.keys(unreadFields)
+    .filter((field) => field.includes("."))
+    .join();
 }
 
 function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {

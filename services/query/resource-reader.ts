@@ -10,6 +10,7 @@ import type { StatusSubject } from "../../resources/status.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
 import type { StateValue } from "../health/condition.ts";
 import { DERIVED_FIELDS } from "./derived-fields.ts";
+import { moduleGaps } from "./module-gaps.ts";
 import { type HiddenTest, hiddenTest, rootsOf } from "./query-model.ts";
 import { RedactedView } from "./redacted-view.ts";
 import { subtreePaths, unionOf } from "./schema-paths.ts";
@@ -67,6 +68,8 @@ function* resourceNodes(target: ResourceTarget, data: DeviceData): Steps<Answer>
   const label = (subject: StatusSubject): string =>
     [name, subject.name, subject.vrf === undefined ? "" : `vrf ${subject.vrf}`].filter((each) => each !== "").join(" ");
   const unreadFields = capabilitiesOf(family).get(name)?.unsupported;
+  const lacked = moduleGaps(name, family, schema);
+  const lackedFields = Object.entries(lacked.fields).filter(([field]) => unreadFields?.[field] === undefined);
   const nodes: QueryNode[] = [];
   for (const each of found.values()) {
     const { spec, nodes: parts } = each;
@@ -76,7 +79,9 @@ function* resourceNodes(target: ResourceTarget, data: DeviceData): Steps<Answer>
     const key = schemas.map(({ schemaPath }) => schemaPath).join(" ");
     const derived = derive?.(each);
     const fields = Object.entries(Object.assign({}, kind.schema.safeParse(spec).data ?? spec, derived?.fields));
-    const own = { ...each.unreadFields, ...derived?.unread };
+    // A reader may know the value without a node.
+    const absent = lackedFields.filter(([field]) => [Reflect.get(spec ?? {}, field) ?? []].flat().length === 0);
+    const own = { ...Object.fromEntries(absent), ...each.unreadFields, ...derived?.unread };
     const isRead = (field: string): boolean => (unreadFields?.[field] ?? own[field]) === undefined;
     nodes.push({
       path: label(kind.identify(spec)),
@@ -91,6 +96,7 @@ function* resourceNodes(target: ResourceTarget, data: DeviceData): Steps<Answer>
   const gaps = unread.map(
     (each): Gap => ({ reason: "not-evaluated", message: `cannot read ${label(each)}: ${each.reason}` }),
   );
+  if (lacked.kind !== undefined && found.size === 0) gaps.push({ reason: "not-in-model", message: lacked.kind });
   if (desired.hidEntries) gaps.push({ reason: "not-evaluated", message: "entries with a secret key are not searched" });
   return {
     nodes,

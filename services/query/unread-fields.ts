@@ -5,7 +5,7 @@ import type { Gap, UnreadFields } from "./subject.ts";
 
 export function unreadFieldGaps(fields: UnreadFields | undefined, selection: Selection = "all"): readonly Gap[] {
   return Object.entries(fields ?? {})
-    .filter(([field]) => selection === "all" || selection.has(field))
+    .filter(([field]) => selection === "all" || selection.has(field.replace(/^.*\./u, "")))
     .map(([field, reason]) => ({ reason: "not-evaluated", message: `cannot read the field ${field}: ${reason}` }));
 }
 
@@ -21,15 +21,26 @@ export function unlessUnread<Outcome>(
 ): Outcome | undefined {
   if (fields === undefined || typeof value !== "object" || isList(value)) return evaluate(value);
   if (selection === "all" && Object.keys(fields).length > 0) return undefined;
-  const guarded = { ...value };
   const selected = new Set<string>();
-  for (const field of Object.keys(fields))
-    Object.defineProperty(guarded, field, {
+  const paths = Object.keys(fields).map((field) => field.split("."));
+  const outcome = evaluate(guarded(value, paths, selected));
+  return selected.size > 0 && hasFailed(outcome) ? undefined : outcome;
+}
+
+/** A copy in which selecting one of the paths throws. A path continues in every item of a list. */
+function guarded(value: StateValue, paths: readonly (readonly string[])[], selected: Set<string>): StateValue {
+  if (paths.length === 0 || typeof value !== "object") return value;
+  if (isList(value)) return value.map((item) => guarded(item, paths, selected));
+  const below = (member: string): string[][] => paths.flatMap(([first, ...rest]) => (first === member ? [rest] : []));
+  const own = paths.filter(({ length }) => length === 1).flat();
+  const members = Object.entries(value).filter(([name]) => !own.includes(name));
+  const copy = Object.fromEntries(members.map(([name, each]) => [name, guarded(each, below(name), selected)]));
+  for (const field of own)
+    Object.defineProperty(copy, field, {
       get: (): never => {
         selected.add(field);
         throw new RangeError(`${field} was not read`);
       },
     });
-  const outcome = evaluate(guarded);
-  return selected.size > 0 && hasFailed(outcome) ? undefined : outcome;
+  return copy;
 }

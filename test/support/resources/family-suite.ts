@@ -24,6 +24,7 @@ import { diagnosticsOf, valueOf } from "../results.ts";
 import { missingYanglintProgram } from "../yanglint.ts";
 import { ResourceLab, resource } from "./lab.ts";
 import { type ModuleSet, compileSet, yanglintErrors } from "./module-set.ts";
+import { ruleResult } from "./rule-result.ts";
 import { type FamilyName, NAMING, type Sample, VENDOR_SETTINGS, policyService, samplesFor } from "./samples.ts";
 import { statusReaderOf } from "../../../resources/family.ts";
 
@@ -178,6 +179,16 @@ export function familySuite(set: FamilyCase): void {
           ]);
         }
     }
+  });
+
+  test("a rule on a kind or field that the modules lack is unknown", async () => {
+    const [lab, empty] = [await labWith(documentsOf(samples)), new ResourceLab(schema)];
+    for (const kind of new Set(all.map((each) => each.kind)))
+      expect.soft(ruleResult(empty, kind, "true") === "unknown", kind).toBe(lacks.includes(kind));
+    // Their values follow from other nodes.
+    const implied = ["ACL.neighborDiscovery", "BGPPeer.enabled", ...(family === "iosxe" ? ["DNS.vrf"] : [])];
+    for (const [kind = "", field] of lacks.filter((each) => !implied.includes(each)).map((each) => each.split(".")))
+      if (field) expect.soft(ruleResult(lab, kind, `!has(value.${field})`), `${kind}.${field}`).toBe("unknown");
   });
 
   test("ensuring what was read changes nothing, one resource at a time and all together", async () => {

@@ -249,5 +249,8 @@ function readProcess(root: ConfigNode, process: ConfigNode): Found<OspfSpec> | U
     routerId: process.value("router-id"),
     areas: [...areas].map(([id, interfaces]) => ({ id, interfaces })),
   };
-  return withUnread({ spec, nodes }, { passive: isPassiveByDefault(process) && "it has passive-interface default" });
+  return withUnread(
+    { spec, nodes },
+    { "areas.interfaces.passive": isPassiveByDefault(process) && "it has passive-interface default" },
+  );
 }

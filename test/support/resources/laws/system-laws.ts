@@ -4,6 +4,8 @@ import { waitingConditions } from "../../../../services/resources/conditions.ts"
 import type { FamilyCase } from "../family-suite.ts";
 import { ResourceLab, resource } from "../lab.ts";
 import { compileSet } from "../module-set.ts";
+import { changeOf } from "../effects.ts";
+import { ruleResult } from "../rule-result.ts";
 import { type FamilyName, NAMING, policyService } from "../samples.ts";
 
 type Spec = Readonly<Record<string, unknown>>;
@@ -365,6 +367,29 @@ export function systemLaws(set: FamilyCase): void {
       expect(await put(lab, "OSPF", ospf(["0.0.0.0", 1]))).toContain("network 10.0.0.0 0.255.255.255 becomes");
       expect(statements(lab)).toEqual(["network 10.0.0.0 0.1.255.255 area 0", "network 10.4.0.0 0.0.255.255 area 4"]);
       expect(read(lab, "OSPF")).toMatchObject(ospf(["0.0.0.0", 1], ["0.0.0.4", 4]));
+    });
+
+    test("the plan names an interface whose new address no network statement matches", async () => {
+      const lab = base.fork();
+      await lab.configure({ [network("10.0.0.0", "0.255.255.255")]: 0 });
+      const before = lab.tree();
+      await put(lab, "Interface", { name: port(1), ipv4: ["192.0.2.1/24"] });
+      expect(JSON.stringify(changeOf(before, lab.tree()).effects)).toContain(`no longer runs on ${port(1)}`);
+    });
+
+    test("passive is unknown under passive-interface default, and the other fields are known", async () => {
+      const lab = base.fork();
+      const statement = network("10.0.0.0", "0.255.255.255");
+      await lab.configure({ [statement]: 0 });
+      const before = lab.tree();
+      await lab.configure({
+        [statement.replace(/network\[.*/u, "passive-interface/default")]: isOld ? undefined : true,
+      });
+      const results = ["!has(i.passive)", "i.passive", "!i.pointToPoint", "i.passive && i.pointToPoint"].map((each) =>
+        ruleResult(lab, "OSPF", `value.areas.all(a, a.interfaces.all(i, ${each}))`),
+      );
+      expect(results).toEqual(["unknown", "unknown", "pass", "fail"]);
+      expect(JSON.stringify(changeOf(before, lab.tree()).effects)).toContain("OSPF changes");
     });
 
     test("a split keeps every other address if one is not known, and is refused for a shared address", async () => {
