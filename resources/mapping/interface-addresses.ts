@@ -73,6 +73,14 @@ export function warnOfUnreadAddresses(root: ConfigNode, version: string, entries
   if (entries.length > 0) root.warn(version, `exclusive also deletes ${entries.map(({ key }) => key).join(", ")}`);
 }
 
+/** An exclusive list has only static addresses. Deleting DHCP with them could cut off the device. */
+export function warnOfDynamicAddresses({ root, spec, present }: Request, field: string): void {
+  const version = IP_VERSIONS.find((each) => each === field && spec[each].length === 0);
+  const dynamic = version && present?.unreadFields?.[version];
+  if (dynamic !== undefined)
+    root.warn(field, `${dynamic}; that stays, because exclusive deletes only static addresses`);
+}
+
 /** For families that store the addresses of a LAG member. */
 export function warnOfMemberAddresses(request: Request, lag: string | undefined): void {
   const version = IP_VERSIONS.find((each) => newAddresses(request, each).length > 0);

@@ -85,6 +85,10 @@ export class Instances {
     return this.#ids.get(bridge.key);
   }
 
+  withoutId(): ConfigNode[] {
+    return this.bridges.filter((each) => this.claimOf(each) === undefined);
+  }
+
   idOf(bridge: ConfigNode | undefined): number | undefined {
     const id = bridge && this.claimOf(bridge);
     const names = id === undefined ? [] : this.candidates(id);
@@ -100,7 +104,14 @@ export class Instances {
     const root = this.#root.for(field);
     const [name = bridgeName(id), other] = this.candidates(id);
     if (other !== undefined) root.refuse("InvalidArgument", field, ambiguity(id, [name, other]));
-    const bridge = root.at(INSTANCE, name).require(`VLAN ${String(id)}`, "type");
+    const bridge = root.at(INSTANCE, name);
+    const untagged = (bridge.exists() ? [] : this.withoutId())
+      .slice(0, 3)
+      .map(({ key }) => key)
+      .join(" or ");
+    const hint =
+      untagged && ` (if that is MAC-VRF ${untagged}, add a subinterface with this tag to it with tenure set)`;
+    bridge.require(`VLAN ${String(id)}${hint}`, "type");
     if (!bridge.exists()) return;
     const present = this.bridged.get(subinterface);
     const leaves = moves && present !== undefined && present.instance.key !== name;

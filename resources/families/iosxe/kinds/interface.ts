@@ -16,6 +16,7 @@ import {
   keepsPrimary,
   warnOfMemberAddresses,
   warnOfUnreadAddresses,
+  warnOfDynamicAddresses,
   warnOfVirtualAddresses,
 } from "../../../mapping/interface-addresses.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
@@ -79,7 +80,8 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     warnOfMemberAddresses(request, lag && nameOf(lag));
     warnOfVirtualAddresses(request, virtualAddresses);
   },
-  exclusive({ root, spec }, field) {
+  exclusive(request, field) {
+    const { root, spec } = request;
     const port = interfaceNamed(root, spec.name, "name")?.for(field);
     // The VLANs of a trunk are one value, which the service owns.
     if (field === "ipv6" && port !== undefined) {
@@ -87,8 +89,10 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       const known = [...prefixesOf(port, field), ...spec.ipv6];
       const others = port.entries("ipv6/address/prefix-list").filter(({ key }) => !known.includes(plainPrefix(key)));
       warnOfUnreadAddresses(root, field, others);
+      if (others.length === 0) warnOfDynamicAddresses(request, field);
     }
     if (field !== "ipv4") return;
+    warnOfDynamicAddresses(request, field);
     port?.exclusive(["ip/address/secondary"]);
     if (spec.ipv4.length === 0) port?.remove("ip/address/primary");
   },

@@ -7,6 +7,7 @@ import {
   markPrimary,
   newAddresses,
   primaryFirst,
+  warnOfDynamicAddresses,
   warnOfVirtualAddresses,
 } from "../../../mapping/interface-addresses.ts";
 import { unreadFields, unreadIfAbsent } from "../../../mapping/unread-fields.ts";
@@ -99,7 +100,9 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     if (spec.vrf === undefined || unit.exists() || request.existing?.spec?.vrf !== spec.vrf) unit.share();
     setAddresses(unit, request);
   },
-  exclusive({ root, spec }, field) {
+  exclusive(request, field) {
+    const { root, spec } = request;
+    warnOfDynamicAddresses(request, field);
     const { port, unit } = splitName(spec.name);
     const list = field === "ipv4" || field === "ipv6" ? `family/${INET[field]}/address` : `${SWITCHING}/vlan/members`;
     root.at(INTERFACE, port).at("unit", unit).exclusive([list]);

@@ -26,6 +26,7 @@ import {
   keepsPrimary,
   warnOfMemberAddresses,
   warnOfUnreadAddresses,
+  warnOfDynamicAddresses,
   warnOfVirtualAddresses,
 } from "../../../mapping/interface-addresses.ts";
 import { withUnread } from "../../../mapping/unread-fields.ts";
@@ -97,7 +98,8 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     warnOfMemberAddresses(request, port.value("ethernet/config/aggregate-id"));
     if (spec.vrf !== undefined) bind(request, unit, spec.vrf);
   },
-  exclusive({ root, spec }, field) {
+  exclusive(request, field) {
+    const { root, spec } = request;
     const { port: name, unit: index } = splitName(spec.name);
     const port = root.at(INTERFACES).at("interface", name);
     const { type, layer3 } = unitOf(port, index, name);
@@ -105,6 +107,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     else {
       const listed = spec[field === "ipv4" ? field : "ipv6"].map((prefix) => splitPrefix(prefix).address);
       layer3.exclusive([`${field}/${ADDRESS}`]);
+      if (withoutLength(layer3.at(field)).length === 0) warnOfDynamicAddresses(request, field);
       warnOfUnreadAddresses(
         root,
         field,

@@ -1,8 +1,13 @@
 import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
-import { type InterfaceSpec, ianaTypeOf, isRouted, splitName, tagOf } from "../../../kinds/interface.ts";
+import { type InterfaceSpec, carriedVlans, ianaTypeOf, isRouted, splitName, tagOf } from "../../../kinds/interface.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { markPrimary, primaryFirst, warnOfVirtualAddresses } from "../../../mapping/interface-addresses.ts";
+import {
+  markPrimary,
+  primaryFirst,
+  warnOfDynamicAddresses,
+  warnOfVirtualAddresses,
+} from "../../../mapping/interface-addresses.ts";
 import { unreadFields } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { configSchema } from "../config.ts";
@@ -37,7 +42,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     const subinterface = port.at("subinterface", unit);
     const own = unit === 0 ? port : subinterface.share();
     PLAIN.write(own, spec);
-    if (spec.enabled !== undefined) own.for("enabled").share("admin-state", adminState(spec.enabled));
+    if (spec.enabled !== undefined) setEnabled(own.for("enabled"), request);
     if (unit === 0 && name.startsWith("ethernet-"))
       port.set("ethernet/port-speed", configSchema.parse(providerConfig).portSpeed);
     const lag = port.value(MEMBER_OF);
@@ -62,7 +67,9 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     warnOfVirtualAddresses(request);
     joinVrf(root, spec.vrf, nameIn(port, subinterface), previous?.vrf !== undefined);
   },
-  exclusive({ root, spec }, field) {
+  exclusive(request, field) {
+    const { root, spec } = request;
+    warnOfDynamicAddresses(request, field);
     const { port: name, unit } = splitName(spec.name);
     const port = root.at(INTERFACE, name);
     if (field !== "switchport.vlans") port.at("subinterface", unit).exclusive([`${field}/address`]);
@@ -78,7 +85,8 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
     [instances.routed, instances.bridged].flatMap((members) => members.get(nameIn(port, subinterface))?.entry ?? []);
   const plain: InterfaceSpec = {
     name: port.key,
-    ...basics(port),
+    ...PLAIN.read(port),
+    enabled: isEnabled(port) && !isShutBelow(port),
     ...routing(port, port.at("subinterface", 0), instances),
   };
   const switchport = isRouted(plain) ? undefined : readSwitchport(port, instances);
@@ -96,6 +104,8 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
     nodes: [port, ...parts.flatMap(memberships)],
     ...unreadFields({
       ...otherAddresses(port.at("subinterface", 0)),
+      enabled:
+        plain.enabled === true && !isEnabled(port.at("subinterface", 0)) && "only its subinterface 0 is disabled",
       switchport: unknown && `${nameIn(port, unknown)} is bridged, but not as one VLAN of a switchport`,
     }),
   };
@@ -103,7 +113,7 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
     const name = nameIn(port, each);
     const nodes = [each, ...memberships(each)];
     if (each.key === "0") return [];
-    const spec = { name, ...basics(each), ...routing(port, each, instances) };
+    const spec = { name, ...PLAIN.read(each), enabled: isEnabled(each), ...routing(port, each, instances) };
     const vlan = ianaTypeOf(port.key) === "l3ipvlan" ? instances.vlanOf(name) : each.number(TAG);
     const hasOtherTags = vlan === undefined && each.exists("vlan/encap") && !each.exists("vlan/encap/untagged");
     const unread = unreadFields({ ...otherAddresses(each), vlan: hasOtherTags && "it matches several tags, or two" });
@@ -122,17 +132,28 @@ function otherAddresses(subinterface: ConfigNode): Record<IpVersion, string | un
   return { ipv4: isUnnumbered ? "it is unnumbered" : reason("ipv4"), ipv6: reason("ipv6") };
 }
 
-function basics(node: ConfigNode): Pick<InterfaceSpec, "description" | "enabled"> {
-  return { ...PLAIN.read(node), enabled: isEnabled(node) };
+/** A port's name also stands for its subinterface 0. That is its only one, and is disabled. */
+function isShutBelow(port: ConfigNode): boolean {
+  const [first, second] = port.entries("subinterface");
+  return first?.key === "0" && second === undefined && !isEnabled(first);
 }
 
-/** Addresses have no effect outside a network instance, or while their IP version is disabled. */
+function setEnabled(own: ConfigNode, { spec, present }: ResourceRequest<InterfaceSpec>): void {
+  const [below, [before] = []] = [own.at("subinterface", 0), present?.nodes];
+  // A trunk may get further subinterfaces, which would be up.
+  const staysAlone = spec.switchport?.mode !== "trunk" || carriedVlans(spec.switchport).length < 2;
+  const isOnlyShutBelow = isShutBelow(own) && staysAlone && before !== undefined && isEnabled(before);
+  (spec.enabled === false && isOnlyShutBelow ? below : own).share("admin-state", adminState(spec.enabled));
+  if (spec.enabled === true && isShutBelow(own)) below.carry("admin-state", "enable");
+}
+
+/** Addresses have no effect on a bridged subinterface, outside a network instance, or while their IP version is disabled. */
 function routing(
   port: ConfigNode,
   subinterface: ConfigNode,
   instances: Instances,
 ): Pick<InterfaceSpec, IpVersion | "vrf"> {
-  const instance = instances.routed.get(nameIn(port, subinterface))?.instance;
+  const instance = isBridged(subinterface) ? undefined : instances.routed.get(nameIn(port, subinterface))?.instance;
   const active = (ip: ConfigNode): string[] =>
     instance !== undefined && isEnabled(ip) ? primaryFirst(ip).map(({ key }) => key) : [];
   return {

@@ -40,8 +40,7 @@ function bridgeOf({ root, spec, existing }: ResourceRequest<VlanSpec>): ConfigNo
 
 /** A MAC-VRF without the ID in its name is a VLAN only while it has a tagged subinterface. A new one must not replace it. */
 function refuseReplacement({ root, spec }: ResourceRequest<VlanSpec>): void {
-  const instances = new Instances(root);
-  const untagged = instances.bridges.filter((each) => !each.isUnowned && instances.claimOf(each) === undefined);
+  const untagged = new Instances(root).withoutId().filter((each) => !each.isUnowned);
   if (untagged.length === 0) return;
   // Otherwise the resource is mapped again without them.
   for (const bridge of untagged) bridge.keepPresent("type");

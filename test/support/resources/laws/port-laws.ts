@@ -276,6 +276,8 @@ export function portLaws(set: FamilyCase): void {
         await dhcp.configure({ [`${native}/ip/address/dhcp`]: undefined });
         expect(await refusal(dhcp, bundle([p1]))).toContain("has addresses");
         expect(await refusal(dhcp, document({ ipv4: [a] }, false))).toContain("ip address dhcp");
+        expect(await put(dhcp.fork(), document({ ipv4: [] }, true))).toContain("dhcp; that stays");
+        expect(await put(dhcp.fork(), document({ ipv6: [] }, true))).toBe("");
         expect(await put(dhcp, document({ ipv4: [a] }))).toContain("ip address dhcp");
       });
 
@@ -428,6 +430,23 @@ export function portLaws(set: FamilyCase): void {
         await put(lab, vlan, trunk([10, 40]));
         await put(lab, trunk([10]));
         expect(await refusal(lab, vlan)).toContain("could delete blue");
+        const [waiting] = (await lab.put([trunk([10, 40])])).flatMap(waitingConditions);
+        expect(waiting?.message).toContain("if that is MAC-VRF blue");
+      });
+
+      test("a port whose only subinterface is disabled is not enabled", async () => {
+        const lab = await imported(document({ ipv4: [a] }));
+        const entry = `/srl_nokia-interfaces:interface[name='${p1}']/subinterface`;
+        await lab.configure({ [`${entry}[index='0']/admin-state`]: "disable" });
+        const [text, several] = [lab.text(), lab.fork()];
+        await put(lab, document({ ipv4: [a], enabled: false }));
+        expect([read(lab)?.enabled, lab.text()]).toEqual([false, text]);
+        for (const enabled of [true, false, true]) {
+          await put(lab, document({ ipv4: [a], enabled }));
+          expect(read(lab)?.enabled).toBe(enabled);
+        }
+        await several.configure({ [`${entry}[index='1']`]: undefined });
+        expect([...several.read("Interface").found.values()][0]?.unreadFields).toHaveProperty("enabled");
       });
 
       test("case 346: a changed address stays an anycast gateway", async () => {
