@@ -260,8 +260,11 @@ function setAddresses(request: ResourceRequest<InterfaceSpec>, unit: Unit, versi
   if (request.exclusive === true) return;
   // A second primary address would replace the first.
   const listed = new Set(entries.map(({ key }) => key));
+  const wasDemoted = (entry: ConfigNode): boolean =>
+    holds(entry, ADDRESS_TYPE, "SECONDARY") && !entry.at(ADDRESS_TYPE).isUnowned;
   for (const entry of ip.entries(ADDRESS))
-    if (!first.exists() && entry.isUnowned && !listed.has(entry.key)) entry.share(ADDRESS_TYPE, "SECONDARY");
+    if ((!first.exists() || wasDemoted(entry)) && entry.isUnowned && !listed.has(entry.key))
+      entry.share(ADDRESS_TYPE, "SECONDARY");
 }
 
 /** The bytes that a port's `config/mtu` counts beyond the IP packet. */

@@ -120,7 +120,7 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
     if (!isBridged(each)) return [{ spec: { ...spec, mtu: mtu.readIp(each), vlan }, nodes, ...unread }];
     if (switchport === undefined || (switchport.mode === "trunk" && trunkVlan(port, each, instances) === undefined))
       return [{ name, nodes, reason: "it is bridged, but not as one VLAN of a switchport" }];
-    return spec.description === undefined && spec.enabled === true ? [] : [{ spec, nodes }];
+    return spec.description === undefined && spec.enabled ? [] : [{ spec, nodes }];
   });
   return [own, ...others];
 }

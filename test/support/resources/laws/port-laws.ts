@@ -98,6 +98,15 @@ export function portLaws(set: FamilyCase): void {
 
     if (family === "ietf") return;
 
+    if (family === "openconfig")
+      test("an address that made way for a new primary one stays secondary until the service ends", async () => {
+        const lab = await imported(document({ ipv4: [a] }));
+        const before = lab.text();
+        await put(lab, document({ ipv4: [b] }));
+        lab.remove("port");
+        expect(lab.text()).toBe(before);
+      });
+
     test.each(MODES)("case 345: a member leaves with its item (exclusive: %s)", async (exclusive) => {
       const lab = await adopted(bundle([p1, p2], exclusive));
       await put(lab, bundle([p2, p3], exclusive));
