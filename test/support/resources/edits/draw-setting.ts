@@ -24,8 +24,8 @@ export interface Setting {
   readonly path: string;
 }
 
-/** Secrets, which a put stores encrypted, and an option that is part of a field. */
-const NOT_DRAWN = /password|secret|key|community|text-name|match-set-options/u;
+/** Secrets, which a put stores encrypted, and options that are part of a field. */
+const NOT_DRAWN = /password|secret|key|community|text-name|match-set-options|^primary$/u;
 const MAX_DEPTH = 5;
 
 /** A new leaf, leaf-list entry or presence container in one of the subtrees, or undefined if the draw found none. */

@@ -25,8 +25,10 @@ const REFERRED = new Set(["VRF", "VLAN", "LAG", "Interface", "PrefixList", "BGP"
 /** A filter states all its entries, whatever `exclusive` says. */
 const WHOLE_LISTS = new Set(["entries", "statements"]);
 
-/** A Junos BGP process has address families only in its redistribution. */
-export const UNSTORED: Readonly<Record<string, readonly string[]>> = { junos: ["BGP.addressFamilies"] };
+/** A Junos BGP process has address families only in its redistribution, and a port without settings has no entry. */
+export const UNSTORED: Readonly<Record<string, readonly string[]>> = {
+  junos: ["BGP.addressFamilies", "Interface.name"],
+};
 
 export class SampleEdits {
   readonly #set: FamilyCase & Limits;
@@ -104,7 +106,10 @@ export class SampleEdits {
       const { spec, label } = random.of(edits);
       await put(edited, spec, label);
     }
-    if (await put(direct, edited.spec, "create")) {
+    // An edit can take the native VLAN off a trunk, but a first put adds it.
+    const [native, vlans] = ["nativeVlan", "vlans"].map((field) => valueAt(edited.read(), `switchport.${field}`));
+    const lacksNative = native !== undefined && Array.isArray(vlans) && !vlans.includes(native);
+    if (!lacksNative && (await put(direct, edited.spec, "create"))) {
       const hasOrder = (list: string): boolean =>
         isOrdered(kind, list) && !this.#set.lossy?.includes(`${kind}.${list}`);
       const [read, alone] = [edited, direct].map((trial) => comparable(hasOrder, withoutPlaces(trial.read())));
@@ -241,7 +246,11 @@ function keyOf(kind: string, spec: Spec): string {
   return resourceKey(kind, KINDS.get(kind)!.schema.parse(spec));
 }
 
-/** Entries that a document does not number keep the numbers that they got first. */
+/** Entries that a document does not number keep the numbers that they got first. `prefer: false` need not be stored. */
 function withoutPlaces(spec: unknown): unknown {
-  return JSON.parse(JSON.stringify(spec ?? null, (key, value: unknown) => (key === "sequence" ? undefined : value)));
+  return JSON.parse(
+    JSON.stringify(spec ?? null, (key, value: unknown) =>
+      key === "sequence" || (key === "prefer" && value === false) ? undefined : value,
+    ),
+  );
 }

@@ -163,7 +163,9 @@ export class Trial {
 
   /** The object, as its family reads it. */
   read(lab: ResourceLab = this.lab): unknown {
-    return readingOf(lab, this.kind).get(resourceKey(this.kind, this.#parsed(this.spec)));
+    const read = readingOf(lab, this.kind).get(resourceKey(this.kind, this.#parsed(this.spec)));
+    const needsNoEntry = this.kind === "Interface" && this.#limits.unstored?.includes("Interface.name") === true;
+    return read ?? (needsNoEntry ? this.#parsed({ name: this.spec["name"], enabled: true }) : undefined);
   }
 
   /** `before` is the lab with which the message compares the present one. */
@@ -181,6 +183,12 @@ export class Trial {
     for (const [field, value] of Object.entries(versions.wanted))
       if (spec[field] === undefined && Array.isArray(value))
         versions.wanted = withValue(versions.wanted, field, undefined);
+    // A new native VLAN is added to the trunk.
+    const [native, vlans] = ["nativeVlan", "vlans"].map((field) => valueAt(versions.wanted, `switchport.${field}`));
+    const carries = (each: unknown): boolean => [valueAt(each, "switchport.vlans")].flat().includes(native);
+    const isAdded = carries(read) && !carries(previous);
+    if (native !== undefined && isAdded && Array.isArray(vlans) && !vlans.includes(native))
+      versions.wanted = withValue(versions.wanted, "switchport.vlans", [...vlans, native]);
     const { lossy = [], unstored = [], ignoresOrder = false } = this.#limits;
     const isLossy = (field: string): boolean => lossy.includes(`${this.kind}.${field}`);
     // Of a lossy list only the order is lost.
