@@ -58,6 +58,7 @@ test("a kind is read across families, without secrets", async () => {
   expect(text).not.toContain("hunter2");
   expect(body.notes).toMatchObject([
     { device: "a", reason: "not-evaluated", message: expect.stringContaining("cannot read the field role") },
+    { device: "b", reason: "not-evaluated", message: expect.stringContaining("field sshKeys") },
     { device: "c", reason: "not-in-model" },
   ]);
   expect((await ask(api, { kind: "User", where: "!has(value.passwordHash)" })).body.rows).toMatchObject([
@@ -71,6 +72,7 @@ test("a kind is read across families, without secrets", async () => {
   expect((await ask(api, { kind: "User" })).body.notes.map(({ device, reason }) => `${device} ${reason}`)).toEqual([
     "a unmanaged",
     "a not-evaluated",
+    "b not-evaluated",
     "c not-in-model",
   ]);
 
