@@ -2,6 +2,7 @@
  * `when` and `must`: the rules of a module that are XPath expressions (RFC 7950 sections 7.5.3, 7.21.5). Expressions are
  * compiled once a schema and evaluated on one document, whose defaults in use again ask here for their `when`.
  */
+import { getOrCreate } from "../grouped.ts";
 import type { DataSchemaNode, Schema, SchemaExpression, WhenConstraint } from "../schema.ts";
 import { type Children, type DataTree, hasChildren } from "../tree.ts";
 import { type CompiledXPath, compileXPath } from "../xpath/compile-xpath.ts";
@@ -17,7 +18,8 @@ type Readiness =
   | { readonly kind: "ready"; readonly compiled: CompiledXPath }
   | { readonly kind: "unreadable"; readonly reason: string };
 
-const expressions = new WeakMap<SchemaExpression, Readiness>();
+/** By context node too: in a stored schema, all uses of a grouping share its expressions. */
+const expressions = new WeakMap<SchemaExpression, Map<DataSchemaNode | undefined, Readiness>>();
 
 /** The conditions on the nodes of one document. */
 export class Conditions {
@@ -152,14 +154,15 @@ export class Conditions {
     context: DataSchemaNode | undefined,
     owner: DataSchemaNode | undefined = context,
   ): CompiledXPath | undefined {
-    let readiness = expressions.get(expression);
+    const byContext = getOrCreate(expressions, expression, () => new Map<DataSchemaNode | undefined, Readiness>());
+    let readiness = byContext.get(context);
     if (readiness === undefined) {
       const result = compileXPath(expression, this.#schema, context);
       readiness =
         result.kind === "ok"
           ? { kind: "ready", compiled: result.value }
           : { kind: "unreadable", reason: result.diagnostics.map((each) => each.message).join("; ") };
-      expressions.set(expression, readiness);
+      byContext.set(context, readiness);
     }
     if (readiness.kind === "ready") return readiness.compiled;
     this.#cannot(expression, owner, readiness.reason);

@@ -1,4 +1,5 @@
 /** The tentatively altered tree on which a `when` is evaluated (RFC 7950 section 7.21.5). */
+import { getOrCreate } from "../grouped.ts";
 import { type DataSchemaNode, type WhenConstraint, childSchemas, isParentSchema } from "../schema.ts";
 import { type DataNode, type DataTree, hasChildren } from "../tree.ts";
 import { plainValue } from "../value.ts";
@@ -7,7 +8,7 @@ import { AlteredChildren } from "./altered-children.ts";
 import { namesIn } from "./expression-names.ts";
 
 /** The nodes that are taken out of the tree, or stand as dummies, while a `when` is evaluated. */
-const affectedNodes = new WeakMap<WhenConstraint, ReadonlySet<DataSchemaNode>>();
+const affectedNodes = new WeakMap<WhenConstraint, Map<DataSchemaNode | undefined, ReadonlySet<DataSchemaNode>>>();
 
 /**
  * The context node for a `when` on children of `parent`.
@@ -34,7 +35,13 @@ function dummyNode(parent: XPathNode, schema: DataSchemaNode): XPathNode {
 
 /** Those among the nodes under the `when` that its expression may look at. */
 function affectedBy({ parent, owner, when }: Parameters<typeof contextOfWhen>[0]): ReadonlySet<DataSchemaNode> {
-  const known = affectedNodes.get(when);
+  const byNode = getOrCreate(
+    affectedNodes,
+    when,
+    () => new Map<DataSchemaNode | undefined, ReadonlySet<DataSchemaNode>>(),
+  );
+  const context = when.context === "self" ? owner : parent.schema;
+  const known = byNode.get(context);
   if (known !== undefined) return known;
   const affected = new Set<DataSchemaNode>();
   const names = namesIn(when.expression);
@@ -48,7 +55,7 @@ function affectedBy({ parent, owner, when }: Parameters<typeof contextOfWhen>[0]
           );
     for (const each of under) if (names === "any" || names.has(each.name)) affected.add(each);
   }
-  affectedNodes.set(when, affected);
+  byNode.set(context, affected);
   return affected;
 }
 

@@ -79,3 +79,15 @@ describe("a schema read from its document", () => {
     expect(findings(each, readAgain(schema))).toEqual(expected);
   });
 });
+
+it.each(["must", "when"])("evaluates a %s of a grouping at each of its uses", (statement) => {
+  const yang = `grouping address {
+      container primary { leaf ip { type string; } }
+      list secondary { key ip; leaf ip { type string; } leaf mask { ${statement} "../ip != ../../primary/ip"; type string; } } }
+    container a { uses address; } container b { uses address; } container c { uses address; }`;
+  const port = (ip: string) => ({ primary: { ip: "1" }, secondary: [{ ip, mask: "24" }] });
+  const each = caseOf(yang, { "v:a": port("2"), "v:b": port("2"), "v:c": port("1") });
+  const expected = findings(each, caseSchema(each));
+  expect(expected).toMatchObject([{ code: expect.stringContaining(statement) }]);
+  expect(findings(each, readAgain(caseSchema(each)))).toEqual(expected);
+});
