@@ -23,6 +23,11 @@ export function* planFaults(
   documents: PlanDocuments,
 ): Iterable<string> {
   const { base, next, writes } = plan;
+  const instances = plan.ask.kind === "put" ? plan.ask.instances : [];
+  const withNewName = (old: string): string[] => [
+    old,
+    ...instances.flatMap(({ name, renamedFrom }) => (renamedFrom === old ? name : [])),
+  ];
   for (const place of without(writes, predicted.allowed)) yield `laws 1, 2 and 6: nobody asked to write ${place}`;
   for (const place of without(predicted.needed, writes)) yield `law 3: the plan does not write ${place}`;
   for (const { name, operations } of documents.sections)
@@ -34,7 +39,7 @@ export function* planFaults(
       const named = causes.flatMap((cause) =>
         "service" in cause ? [cause.service] : "services" in cause ? (cause.services ?? []) : [],
       );
-      for (const service of without(named, [...owners(base, place), ...owners(next, place)]))
+      for (const service of without(named, [...owners(base, place).flatMap(withNewName), ...owners(next, place)]))
         yield `law 1: ${service} is named as the cause for ${place}, which is not its node`;
     }
   const listed = (list: PlanHeader["undone"] = []): string[] => list.map(({ service }) => service);

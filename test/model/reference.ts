@@ -231,7 +231,8 @@ export function put(stored: Desired, request: Put, inputs: Inputs): Change {
     if (old in stored.services) renamed = withName(renamed, old, name);
     const present = renamed.services[name];
     const free = VLANS.filter((each) => !taken.has(each) && (inputs.reserved[each] ?? name) === name);
-    const vlan = instance.pooled === true ? (present?.vlan ?? free[0]) : undefined;
+    const reserved = free.find((each) => inputs.reserved[each] === name);
+    const vlan = instance.pooled === true ? (present?.vlan ?? reserved ?? free[0]) : undefined;
     if (instance.pooled === true && vlan === undefined) return { next: stored, refusal: "the pool is exhausted" };
     taken.add(vlan);
     const isFrozen = inputs.paused.has(name) && same(present?.instance, instance);
