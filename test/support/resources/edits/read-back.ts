@@ -84,6 +84,9 @@ function listDifferences(
 /** The previous document had it, this one does not, and it still reads as it did. */
 function isLeftOver(field: string, { previous, read }: Versions): boolean {
   if (previous === undefined || previous === false || PLACES.has(field)) return false;
+  // A source that only one address family has was in no document, and may be read once the others are gone.
+  if (field === "redistribute")
+    return (previous as unknown[]).some((each) => (read as unknown[] | undefined)?.includes(each));
   if (Array.isArray(previous)) return Array.isArray(read) && field !== "addressFamilies" && read.length > 0;
   if (isSecret(previous)) return isSecret(read);
   if (typeof previous === "object") return Object.values({ ...(read as Spec) }).some((each) => each !== undefined);
