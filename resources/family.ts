@@ -105,6 +105,8 @@ export interface ModelFamily {
   readonly name: string;
   /** Increase it when an unchanged resource would yield other data nodes. */
   readonly version: number;
+  /** A BGP export policy applies to the whole routing table, not only to the BGP table. */
+  readonly exportsRoutingTable?: true;
   readonly recognises: (root: DataSchemaNode) => boolean;
   readonly kinds: { readonly [K in keyof CoreKinds]?: Capability<z.output<CoreKinds[K]["schema"]>> };
   /** Documents name these as `FAMILY/KIND`. */

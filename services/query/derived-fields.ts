@@ -1,8 +1,8 @@
 /** Members of a resource's `value` that its spec does not have, because no document sets them. */
 import { z } from "zod";
-import type { Found } from "../../resources/family.ts";
+import type { Found, ModelFamily } from "../../resources/family.ts";
 import type { BgpSpec, PeerSpec, RouteFilter } from "../../resources/kinds/bgp.ts";
-import type { Reading } from "../../resources/read-resources.ts";
+import { type Reading, subjectOf } from "../../resources/read-resources.ts";
 import type { UnreadFields } from "./subject.ts";
 
 interface Derived {
@@ -14,7 +14,7 @@ interface Derived {
 interface DerivedFields {
   readonly schema: z.ZodType;
   /** `read` gives the device's resources of another kind. */
-  readonly of: (read: (kind: string) => Reading) => (found: Found) => Derived;
+  readonly of: (read: (kind: string) => Reading, family: ModelFamily) => (found: Found) => Derived;
 }
 
 function withoutPolicy(filters: readonly RouteFilter<string>[]): string[] {
@@ -43,11 +43,14 @@ const peer: DerivedFields = {
 /** Where export policies see the whole routing table, they can redistribute too. */
 const bgp: DerivedFields = {
   schema: z.object({}),
-  of(read) {
-    const peers = [...read("BGPPeer").found.values()].filter(({ session }) => session?.foreignProtocols?.[0]);
+  of(read, { exportsRoutingTable }) {
+    if (exportsRoutingTable !== true) return () => ({});
+    const { found: known, unread } = read("BGPPeer");
+    const leaking = [...known.values()].filter(({ session }) => session?.foreignProtocols?.[0]);
+    const peers = [...leaking.map(({ spec }) => subjectOf("BGPPeer", spec)), ...unread];
     return ({ spec }) => {
-      const found = peers.map((each) => each.spec as PeerSpec).find(({ vrf }) => vrf === (spec as BgpSpec).vrf);
-      return found ? { unread: { redistribute: `the export policy of ${found.address} may redistribute too` } } : {};
+      const found = peers.find(({ vrf }) => vrf === (spec as BgpSpec).vrf);
+      return found ? { unread: { redistribute: `the export policy of ${found.name} may redistribute too` } } : {};
     };
   },
 };

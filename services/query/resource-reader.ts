@@ -64,7 +64,7 @@ function* resourceNodes(target: ResourceTarget, data: DeviceData): Steps<Answer>
   const desired = new RedactedView(schema, data, target.isHidden);
   const read = (of: string): Reading => readResources(of, family, { schema, desired }, data.providerConfig);
   const { found, unread } = read(name);
-  const derive = found.size === 0 ? undefined : DERIVED_FIELDS.get(name)?.of(read);
+  const derive = found.size === 0 ? undefined : DERIVED_FIELDS.get(name)?.of(read, family);
   const label = (subject: StatusSubject): string =>
     [name, subject.name, subject.vrf === undefined ? "" : `vrf ${subject.vrf}`].filter((each) => each !== "").join(" ");
   const unreadFields = capabilitiesOf(family).get(name)?.unsupported;

@@ -22,6 +22,7 @@ import { userCapability } from "./kinds/user.ts";
 export const junos: ModelFamily = {
   name: "junos",
   version: 3,
+  exportsRoutingTable: true,
   recognises: ({ module }) => /^junos-.*conf-root$/u.test(module),
   kinds: {
     VRF: vrfCapability,

@@ -22,6 +22,7 @@ import { userCapability } from "./kinds/user.ts";
 export const srlinux: ModelFamily = {
   name: "srlinux",
   version: 3,
+  exportsRoutingTable: true,
   recognises: ({ module }) => module.startsWith("srl_nokia-"),
   kinds: {
     VRF: vrfCapability,

@@ -453,6 +453,14 @@ export function bgpLaws(set: FamilyCase): void {
       expect(complianceOf(lab, schema)).toBe("unknown");
     });
 
+    test("the export policy of an unread session may redistribute", async () => {
+      const lab = await imported(bgp(), session());
+      const rule = { resource: "BGP", condition: "size(value.redistribute) == 0" };
+      expect(complianceOf(lab, schema, rule)).toBe("pass");
+      await lab.configure(native.dynamic[0]);
+      expect(complianceOf(lab, schema, rule)).toBe(/junos|srlinux/u.test(set.family) ? "unknown" : "pass");
+    });
+
     test("case 348: multihop without a TTL of its own is not absent", async () => {
       const lab = await imported(bgp(), session());
       await lab.configure(native.multihop);
