@@ -277,6 +277,14 @@ export class ConfigNode {
     return this;
   }
 
+  /** Runs `write`. If the previous document asked for the same, the nodes that it carries would undo an override. */
+  carryFor(isRepeated: boolean, write: () => void): void {
+    const { items } = this.#mapping;
+    const start = items.length;
+    write();
+    if (isRepeated) items.push(...items.splice(start).map((item) => ({ ...item, repeated: true as const })));
+  }
+
   /** Leaves a subtree as it is, also the nodes that an earlier put owned. It must not contain secrets. */
   disown(): void {
     if ("reason" in this.#at) return;

@@ -40,6 +40,8 @@ export interface ResourceItem {
   readonly insert?: { readonly where: "first" | "before"; readonly anchor?: string };
   /** It is written, and the service does not own it afterwards. */
   readonly once?: true;
+  /** With `once`: the previous document asked for it too, so only a repair writes it. */
+  readonly repeated?: true;
   /** A dependency that keeps a node which the service created. */
   readonly keeps?: true;
   /** Dotted path in the spec; empty for the resource as a whole. */

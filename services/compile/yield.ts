@@ -30,6 +30,8 @@ export interface Yield {
   readonly implied?: true | undefined;
   /** It is written, and the service gets no link to it. */
   readonly once?: true;
+  /** With `once`: the previous document asked for it too, so only a repair writes it. */
+  readonly repeated?: true;
   /** The leaf gets this value when the service gives it up. */
   readonly rest?: Value;
   /** A dependency that keeps a node which the service created. */

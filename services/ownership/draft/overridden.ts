@@ -48,8 +48,8 @@ export function compareOutput(
   const changed: Yield[] = [];
   for (const each of owned) {
     const link = links.get(each.text)?.find((one) => isRepeated(each, one));
-    if (link === undefined) changed.push(each);
-    const differing = link === undefined ? [] : differences(draft, link);
+    if (link === undefined && !each.repeated) changed.push(each);
+    const differing = link ? differences(draft, link) : each.repeated ? [each.text] : [];
     // An exclusive list still loses the entries that leave the document.
     if (differing.length > 0 && each.exclusive === undefined) outputs.add(each.text);
     for (const path of differing) roots.add(path);

@@ -23,7 +23,13 @@ import type { DesiredDevice, DesiredState, ServiceState } from "../../../service
 import { discoverDevice } from "../../../services/discovery/discover-device.ts";
 import type { Findings } from "../../../services/discovery/findings.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
-import { type Change, type Proposal, type PutInstance, propose } from "../../../services/ownership/propose.ts";
+import {
+  type Change,
+  type Proposal,
+  type ProposeOptions,
+  type PutInstance,
+  propose,
+} from "../../../services/ownership/propose.ts";
 import { providerConfigsOf } from "../../../services/resources/resource-documents.ts";
 import type { Explanation } from "../../../services/ownership/explanation.ts";
 import { previousResources } from "../../../services/resources/previous-resources.ts";
@@ -48,6 +54,7 @@ export class ResourceLab {
   /** The fields that those warnings are about, such as `spec.servers`. */
   warnedFields: readonly string[] = [];
   explanations: readonly Explanation[] = [];
+  repairs: ProposeOptions["repairs"];
 
   constructor(schema: Schema, metadata: DeviceMetadata = {}) {
     this.#schema = schema;
@@ -133,6 +140,12 @@ export class ResourceLab {
     this.forgetServices();
   }
 
+  /** Takes the other lab's configuration as accepted drift, which later puts do not repair. */
+  acceptDrift(running: ResourceLab): void {
+    this.#state = { ...this.#state, devices: new Map([["r1", { ...this.desired, items: running.desired.items }]]) };
+    this.repairs = () => undefined;
+  }
+
   /** From desired state as a put sees it, or from a data tree as a plan does. */
   read(kind: string, from: "items" | "tree" = "items"): Reading {
     const schema = this.#schema;
@@ -197,7 +210,7 @@ export class ResourceLab {
   }
 
   #propose(changes: readonly Change[]): Result<Proposal> {
-    return propose(this.#state, new Map([["r1", this.#schema]]), changes, []);
+    return propose(this.#state, new Map([["r1", this.#schema]]), changes, [], { repairs: this.repairs });
   }
 
   #accept(changes: readonly Change[]): void {

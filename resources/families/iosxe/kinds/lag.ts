@@ -40,7 +40,10 @@ export const lagCapability: Capability<LagSpec> = {
     for (const name of spec.members) {
       const port = interfaceNamed(root, name, "members")?.share();
       if (port === undefined) continue;
-      if (lagOf(root, port)?.key !== lag.key) admit(request, lag, port);
+      if (lagOf(root, port)?.key !== lag.key)
+        port.carryFor(request.previous?.members.includes(name) === true, () => {
+          admit(request, lag, port);
+        });
       const group = port.at(GROUP).item("number").item("mode");
       const peer = present.find((each) => nameOf(each) === name) ?? present[0];
       const before = request.present?.spec?.lacp;

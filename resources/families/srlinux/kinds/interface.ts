@@ -138,13 +138,14 @@ function isShutBelow(port: ConfigNode): boolean {
   return first?.key === "0" && second === undefined && !isEnabled(first);
 }
 
-function setEnabled(own: ConfigNode, { spec, present }: ResourceRequest<InterfaceSpec>): void {
+function setEnabled(own: ConfigNode, { spec, present, previous }: ResourceRequest<InterfaceSpec>): void {
   const [below, [before] = []] = [own.at("subinterface", 0), present?.nodes];
   // A trunk may get further subinterfaces, which would be up.
   const staysAlone = spec.switchport?.mode !== "trunk" || carriedVlans(spec.switchport).length < 2;
   const isOnlyShutBelow = isShutBelow(own) && staysAlone && before !== undefined && isEnabled(before);
   (spec.enabled === false && isOnlyShutBelow ? below : own).share("admin-state", adminState(spec.enabled));
-  if (spec.enabled === true && isShutBelow(own)) below.carry("admin-state", "enable");
+  if (spec.enabled === true && isShutBelow(own))
+    below.carryFor(previous?.enabled === true, () => below.carry("admin-state", "enable"));
 }
 
 /** Addresses have no effect on a bridged subinterface, outside a network instance, or while their IP version is disabled. */

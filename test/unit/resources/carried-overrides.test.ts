@@ -1,0 +1,43 @@
+/** A mapping also writes nodes that its service does not own. An unrelated edit must not write them again. */
+import { expect, test } from "vitest";
+import { ciSet, missingSet } from "../../support/resources/ci-sets.ts";
+import { ResourceLab, resource } from "../../support/resources/lab.ts";
+import { compileSet } from "../../support/resources/module-set.ts";
+
+test("SR Linux: an accepted shutdown of subinterface 0 stays until it is repaired", async () => {
+  const lab = new ResourceLab(await compileSet(ciSet("srlinux")));
+  const port = (description) => [
+    resource("Interface", "port", { name: "ethernet-1/1", enabled: true, ipv4: ["192.0.2.1/24"], description }),
+  ];
+  await lab.put(port("old"));
+  const running = lab.fork();
+  await running.configure({ "/interface[name='ethernet-1/1']/subinterface[index='0']/admin-state": "disable" });
+  lab.acceptDrift(running);
+
+  await lab.put(port("new"));
+  expect(lab.text()).toBe(running.text().replace("old", "new"));
+  lab.repairs = () => "always";
+  await lab.put(port("new"));
+  expect(lab.text()).not.toContain("disable");
+});
+
+test.skipIf(missingSet(ciSet("iosxe")))(
+  "IOS-XE: a port that was taken out of a LAG gets no trunk settings",
+  async () => {
+    const lab = new ResourceLab(await compileSet(ciSet("iosxe")));
+    const members = ["GigabitEthernet1", "GigabitEthernet2"];
+    const lag = (more) => [resource("LAG", "lag", { name: "Port-channel1", members, lacp: "active", ...more })];
+    await lab.put([
+      resource("Interface", "trunk", { name: "Port-channel1", switchport: { mode: "trunk", vlans: "all" } }),
+      ...members.map((name, index) => resource("Interface", `port${index}`, { name, description: "uplink" })),
+    ]);
+    const running = lab.fork();
+    await running.put(lag({ members: members.slice(0, 1) }));
+    await lab.put(lag());
+    lab.acceptDrift(running);
+
+    await lab.put(lag({ minLinks: 2 }));
+    await running.put(lag({ members: members.slice(0, 1), minLinks: 2 }));
+    expect(lab.text()).toBe(running.text());
+  },
+);
