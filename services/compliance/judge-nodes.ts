@@ -1,6 +1,7 @@
 /** What a rule says of single nodes. Waivers, `required` and `unique` need more than one node, and come later. */
 import { getOrCreate } from "../../model/grouped.ts";
-import { type Selection, namesIn, selectionOf } from "../query/expression-names.ts";
+import { namesIn } from "../query/expression-names.ts";
+import { type Selection, WHOLE_VALUE, selectionOf } from "../query/selection.ts";
 import type { UnreadFields } from "../query/subject.ts";
 import { unlessUnread, unreadFieldGaps } from "../query/unread-fields.ts";
 import { type Expression, type Outcome, namedPart, readExpression, shownPart, valueLine } from "./rule-expression.ts";
@@ -33,7 +34,7 @@ interface Programs {
 }
 
 const MAX_TEXT = 200;
-const WHOLE_VALUE: Program = { evaluate: (value) => ({ value }), selection: "all" };
+const IDENTITY: Program = { evaluate: (value) => ({ value }), selection: WHOLE_VALUE };
 const compiled = new WeakMap<ComplianceRule, Programs>();
 
 /** A node for which the answer depends on an unread field is no violation. The caller must not let its device pass. */
@@ -70,7 +71,7 @@ export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>, unre
     if (holds("condition", condition) === false)
       report("condition", (text) => `${text === "{}" ? "the node" : text} does not satisfy ${conditionText(rule)}`);
     if (!rule.unique) continue;
-    const outcome = outcomeOf(uniqueBy ?? WHOLE_VALUE);
+    const outcome = outcomeOf(uniqueBy ?? IDENTITY);
     if (outcome === undefined) continue;
     if ("problem" in outcome) report("unknown", () => `cannot evaluate uniqueBy: ${outcome.problem}`);
     else {
@@ -94,7 +95,7 @@ function programsOf(rule: ComplianceRule): Programs {
       condition: programOf(rule.condition),
       uniqueBy: programOf(rule.uniqueBy),
       names: namesIn(texts),
-      selection: rule.unique && rule.uniqueBy === undefined ? "all" : selectionOf(texts),
+      selection: rule.unique && rule.uniqueBy === undefined ? WHOLE_VALUE : selectionOf(texts),
     };
   });
 }

@@ -17,15 +17,3 @@ export function namesIn(expressions: readonly string[]): ReadonlySet<string> {
     ]),
   );
 }
-
-/** The members of `value` that expressions read. */
-export type Selection = ReadonlySet<string> | "all";
-
-const SELECTS_MEMBER = /\bvalue\s*(?:\.\s*\w+\b(?!\s*\()|\[\s*''\s*\])|(?<!\+\s*)''\s*in\s+value\b/gu;
-
-/** An expression that compares, counts or iterates over `value` itself reads all members. */
-export function selectionOf(expressions: readonly string[]): Selection {
-  const usesWhole = (text: string): boolean =>
-    /(?<!\.\s*)\bvalue\b/u.test(withoutStrings(text).replaceAll(SELECTS_MEMBER, "member"));
-  return expressions.some(usesWhole) ? "all" : namesIn(expressions);
-}

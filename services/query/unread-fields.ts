@@ -1,11 +1,11 @@
 /** Fields of a resource kind that a model family cannot read. An expression must not take them for absent. */
 import { type StateValue, isList } from "../health/condition.ts";
-import type { Selection } from "./expression-names.ts";
+import { type Selection, WHOLE_VALUE, isReadWhole } from "./selection.ts";
 import type { Gap, UnreadFields } from "./subject.ts";
 
-export function unreadFieldGaps(fields: UnreadFields | undefined, selection: Selection = "all"): readonly Gap[] {
+export function unreadFieldGaps(fields: UnreadFields | undefined, selection: Selection = WHOLE_VALUE): readonly Gap[] {
   return Object.entries(fields ?? {})
-    .filter(([field]) => selection === "all" || selection.has(field.replace(/^.*\./u, "")))
+    .filter(([field]) => isReadWhole(selection, field) || selection.names.has(field.replace(/^.*\./u, "")))
     .map(([field, reason]) => ({ reason: "not-evaluated", message: `cannot read the field ${field}: ${reason}` }));
 }
 
@@ -20,7 +20,7 @@ export function unlessUnread<Outcome>(
   hasFailed: (outcome: Outcome) => boolean,
 ): Outcome | undefined {
   if (fields === undefined || typeof value !== "object" || isList(value)) return evaluate(value);
-  if (selection === "all" && Object.keys(fields).length > 0) return undefined;
+  if (Object.keys(fields).some((field) => isReadWhole(selection, field))) return undefined;
   const selected = new Set<string>();
   const paths = Object.keys(fields).map((field) => field.split("."));
   const outcome = evaluate(guarded(value, paths, selected));

@@ -2,7 +2,7 @@
 import { type CelProblem, type CelProgram, readCel } from "../compile/cel.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
 import type { StateValue } from "../health/condition.ts";
-import { type Selection, selectionOf } from "./expression-names.ts";
+import { type Selection, selectionOf } from "./selection.ts";
 import { QueryLimitError } from "./limits.ts";
 
 /** A string says why there is no result. */

@@ -44,6 +44,23 @@ function results(fields: object, answers: readonly RuleAnswer[], time = "2030-01
   return evaluateRule(rule, devices, Date.parse(time)).map(({ result }) => result);
 }
 
+test.each([
+  ["value.servers == [{'address': 'a'}]", "unknown"],
+  ["{'address': 'a'} in value['servers']", "unknown"],
+  ["value.servers.all(s, size(s) == 1)", "unknown"],
+  ["value.servers.filter(s, true)[0].all(name, name == 'address')", "unknown"],
+  ["value.servers.map(s, [s]).all(s, s[0].size() == 1)", "unknown"],
+  ["value.servers.map(s, s.address) == ['a']", "pass"],
+  ["has(value.servers) && value.servers.filter(value, 'address' in value).size() == 1", "pass"],
+])("with an unread field of a list item, %s is %s", (condition, expected) => {
+  const [value, unreadFields] = [{ servers: [{ address: "a" }] }, { "servers.prefer": "it has no node" }];
+  const answers = [
+    { ...nodes(value), unreadFields },
+    { ...nodes(), nodes: [{ path: "/ntp", value, unreadFields }] },
+  ];
+  expect(results({ condition }, answers)).toEqual([expected, expected]);
+});
+
 test.each<[object, readonly string[]]>([
   [{ condition: "!has(value.keys)" }, ["unknown", "unknown"]],
   [{ condition: "has(value.keys)", required: true }, ["unknown", "unknown"]],
@@ -62,6 +79,23 @@ test.each<[object, readonly string[]]>([
   const unreadFields = { keys: "only their hashes are stored" };
   const answers = [nodes({ role: "guest" }, { role: "guest" }), nodes()].map((each) => ({ ...each, unreadFields }));
   expect(results(fields, answers)).toEqual(expected);
+});
+
+test.each([
+  ["value.servers == [{'address': 'a'}]", "unknown"],
+  ["{'address': 'a'} in value['servers']", "unknown"],
+  ["value.servers.all(s, size(s) == 1)", "unknown"],
+  ["value.servers.filter(s, true)[0].all(name, name == 'address')", "unknown"],
+  ["value.servers.map(s, [s]).all(s, s[0].size() == 1)", "unknown"],
+  ["value.servers.map(s, s.address) == ['a']", "pass"],
+  ["has(value.servers) && value.servers.filter(value, 'address' in value).size() == 1", "pass"],
+])("with an unread field of a list item, %s is %s", (condition, expected) => {
+  const [value, unreadFields] = [{ servers: [{ address: "a" }] }, { "servers.prefer": "it has no node" }];
+  const answers = [
+    { ...nodes(value), unreadFields },
+    { ...nodes(), nodes: [{ path: "/ntp", value, unreadFields }] },
+  ];
+  expect(results({ condition }, answers)).toEqual([expected, expected]);
 });
 
 test.each<[object, readonly string[]]>([
