@@ -8,7 +8,8 @@ import { failureText } from "../failure-text.ts";
 import { recordUnreachable } from "../devices/record-reach.ts";
 import { PACE_OPTIONS, type Pace, needsSlowPace } from "./comparison-pace.ts";
 
-const PER_DEVICE = "The requested change concerns this device; --policy per-device plans the others without it";
+const PER_DEVICE =
+  "The requested change concerns this device; unless it is an adoption, --policy per-device plans the others without it";
 
 /** Throws if the request is refused, or if the plan is all-or-nothing and the device cannot be read. */
 export async function planDevice(job: PlanJob, device: string, pace: Pace = "normal"): Promise<PlannedDevice> {
