@@ -6,6 +6,9 @@ import type { PlainJson } from "../documents/plain-json.ts";
 import type { Change } from "./nested-diff.ts";
 import { stepWords } from "./path-words.ts";
 
+/** Anydata has no schema that would mark its secrets, and can be a whole configuration. */
+const SHOWN_ANYDATA = 60;
+
 export interface Sides<Side> {
   readonly before?: Side | undefined;
   readonly after?: Side | undefined;
@@ -29,6 +32,7 @@ export function itemChange(change: Sides<Item> & { readonly path: string }): Cha
 /** Undefined for a node whose path says everything. */
 function itemJson(item: Item): PlainJson | undefined {
   if (item.kind === "order") return item.order.map((key) => stepWords(stepOf(key))).join(", ");
-  if (item.kind === "anydata") return item.content;
+  if (item.kind === "anydata")
+    return item.content.length > SHOWN_ANYDATA ? `${item.content.slice(0, SHOWN_ANYDATA)}...` : item.content;
   return "value" in item ? valueToJson(item.value) : undefined;
 }

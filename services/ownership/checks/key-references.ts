@@ -1,6 +1,6 @@
 /** A key that is a leafref into its own entry must find its value there. What desired state had before is not judged. */
 import type { Diagnostic } from "../../../model/diagnostic.ts";
-import { type InstancePath, formatInstancePath, formatSegment } from "../../../model/path.ts";
+import { type InstancePath, formatInstancePath, formatSegment, schemaPathOf } from "../../../model/path.ts";
 import type { DataSchemaNode, LeafSchema, ListSchema } from "../../../model/schema.ts";
 import { keyTargets } from "../../../model/key-targets.ts";
 import { schemaAlong } from "../../../plan/schema-along.ts";
@@ -73,7 +73,7 @@ function hasValue(draft: DeviceDraft, entry: string, target: InstancePath, list:
   return draft.below(entry).some((path) => {
     const item = draft.item(path)?.item;
     const found = item && itemValue(item);
-    const bare = path.slice(entry.length).replaceAll(/\[(?:[^'"\]]|'[^']*'|"[^"]*")*\]/gu, "");
+    const bare = schemaPathOf(path.slice(entry.length));
     return bare === steps && found?.kind === "plain" && found.text === value;
   });
 }

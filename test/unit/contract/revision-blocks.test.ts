@@ -76,3 +76,10 @@ test("a revision diff shows nodes, owners, statuses and module sets as a plan wo
       Module set: none -> 333333333333"
   `);
 });
+
+test("a revision diff shows only the start of anydata", () => {
+  const after = { kind: "anydata", content: `${"<a/>".repeat(15)}<password>hunter2</password>` };
+  const items = [{ device: "r1", path: "/m:blob", after }];
+  const [{ lines }] = revisionBlocks({ items, links: [], moduleSets: [], definitions: [], statuses: [], services: [] });
+  expect(lines.map(({ text }) => text).join()).toMatch(/(<a\/>){15}\.\.\./u);
+});

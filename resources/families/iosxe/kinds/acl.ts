@@ -10,7 +10,7 @@ import {
   unreadAcl,
 } from "../../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { unreadFields } from "../../../mapping/unread-fields.ts";
+import { withUnread } from "../../../mapping/unread-fields.ts";
 import { type AclType, ICMP_TYPE, readRule, ruleParts, versionOf } from "../acl-rule.ts";
 import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
 import { leavesOf } from "../values.ts";
@@ -42,7 +42,7 @@ export const aclCapability: Capability<AclSpec> = {
           const other = acl.children().find(({ name }) => name !== RULES && name !== "name");
           const uses = attached[format.version].filter((each) => each.acl === acl.key);
           const read = readAcl(format, acl, uses, other && `it has ${other.name}`);
-          return "reason" in read ? read : { ...read, ...unreadFields({ attach: elsewhere.get(acl.key) }) };
+          return withUnread(read, { attach: elsewhere.get(acl.key) });
         });
     });
     return [...acls, ...otherAcls(root)];
