@@ -1,9 +1,9 @@
 import type { FastifyInstance } from "fastify";
 import type { Logger } from "pino";
-import { Histogram, Registry } from "prom-client";
+import { Histogram, type Registry } from "prom-client";
 import type { UpkeepView } from "../../contract/api/system/views.ts";
 import type { RequestContext } from "../../server/request-context.ts";
-import type { Monitor } from "../../server/system/monitor.ts";
+import { type Monitor, currentAlerts, emptyMonitor } from "../../server/system/monitor.ts";
 import { serverHealth, serverStatus } from "../../server/system/status.ts";
 import { addStoreMetrics } from "../../server/system/store-metrics.ts";
 import { addUpkeepMetrics } from "../../server/upkeep/upkeep-metrics.ts";
@@ -21,13 +21,14 @@ export interface SystemOptions {
 
 export function addSystemRoutes(app: FastifyInstance, context: RequestContext, options: SystemOptions): void {
   const { logger, webhooks = [], upkeep = () => [] } = options;
-  const monitor: Monitor = options.monitor ?? { metrics: new Registry(), checks: new Map() };
+  const monitor = options.monitor ?? emptyMonitor();
   addStoreMetrics(monitor.metrics, context.store);
   addUpkeepMetrics(monitor.metrics, upkeep);
   addRequestMetrics(monitor.metrics, app);
   addMonitoringRoutes(app, monitor, logger);
   route(app, "GET /v1/health", () => serverHealth(context));
   route(app, "GET /v1/status", async ({ query }) => ({
+    alerts: await currentAlerts(monitor),
     ...(await serverStatus(context, query.selector)),
     upkeep: upkeep(),
   }));

@@ -1,12 +1,23 @@
 import type { Logger } from "pino";
-import type { Registry } from "prom-client";
-import type { Readiness } from "../../contract/api/system/views.ts";
+import { Registry } from "prom-client";
+import type { Alert, Readiness } from "../../contract/api/system/views.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 
 export interface Monitor {
   readonly metrics: Registry;
   /** Readiness checks by name. A check passes unless it throws, rejects, or returns "standby", which is not logged. */
   readonly checks: Map<string, () => unknown>;
+  /** The sources of the alerts that `tenure status` shows first. */
+  readonly alerts: Set<() => readonly Alert[] | Promise<readonly Alert[]>>;
+}
+
+export function emptyMonitor(): Monitor {
+  return { metrics: new Registry(), checks: new Map(), alerts: new Set() };
+}
+
+export async function currentAlerts({ alerts }: Monitor): Promise<readonly Alert[]> {
+  const all = await Promise.all([...alerts].map(async (source) => source()));
+  return all.flat().sort((a, b) => Number(b.severity === "error") - Number(a.severity === "error"));
 }
 
 /** The reason for a failure goes to the log only, because anyone may ask for readiness. */

@@ -1,14 +1,15 @@
 import Fastify from "fastify";
 import type { Logger } from "pino";
-import { Gauge, Registry, collectDefaultMetrics } from "prom-client";
+import { Gauge, collectDefaultMetrics } from "prom-client";
 import { addMonitoringRoutes } from "../../api/system/monitoring-routes.ts";
 import { portVariable, variable } from "../../runtime/environment.ts";
 import { THIS_BUILD } from "../../runtime/build-id.ts";
-import type { Monitor } from "../../server/system/monitor.ts";
+import { type Monitor, emptyMonitor } from "../../server/system/monitor.ts";
 import type { Closer } from "../roles/role-context.ts";
 
 export function createMonitor(role: string): Monitor {
-  const metrics = new Registry();
+  const monitor = emptyMonitor();
+  const { metrics } = monitor;
   collectDefaultMetrics({ register: metrics, eventLoopMonitoringPrecision: 100 });
   new Gauge({
     name: "tenure_build_info",
@@ -16,7 +17,7 @@ export function createMonitor(role: string): Monitor {
     labelNames: ["version", "role"],
     registers: [metrics],
   }).set({ version: THIS_BUILD.version, role }, 1);
-  return { metrics, checks: new Map() };
+  return monitor;
 }
 
 /** Serves the monitoring routes, and nothing else, without a token if TENURE_MONITOR_PORT is set. */

@@ -1,6 +1,6 @@
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { Command } from "commander";
-import type { LockLine, StatusView, UpkeepView } from "../../../contract/api/system/views.ts";
+import type { Alert, LockLine, StatusView, UpkeepView } from "../../../contract/api/system/views.ts";
 import { ExitCode } from "../exit-code.ts";
 import { planTable } from "../plans/plan-text.ts";
 import { table } from "../output/table.ts";
@@ -29,6 +29,7 @@ function statusText(status: StatusView): string {
   const ui = health.temporal.ui === undefined ? "" : `, web UI ${health.temporal.ui}`;
   const leader = health.leader === undefined ? "" : `leader ${health.leader.holder}, epoch ${health.leader.epoch}\n`;
   const parts = [
+    ...(status.alerts ?? []).map(alertText),
     `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\n${leader}data directory ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n`,
     table(
       ["device", "state", "sync"],
@@ -71,6 +72,11 @@ function statusText(status: StatusView): string {
   ];
   if (locks.length > 0) parts.push(table(["who", "", "keys", "since"], locks, ""));
   return parts.join("\n");
+}
+
+export function alertText({ severity, message, details = [], remedy }: Alert): string {
+  const lines = [...details, ...(remedy === undefined ? [] : [remedy])].map((line) => `  ${line}`);
+  return linesText([`${severity === "error" ? "Error" : "Warning"}: ${message}`, ...lines]);
 }
 
 function upkeepLine({ task, everySeconds, ageSeconds, lastSuccess, error }: UpkeepView): string {

@@ -88,6 +88,14 @@ export function OverviewPage(): ReactNode {
       />
       <Notice tone="bad" title="Cannot load the status" lines={status.error ? errorLines(status.error) : []} />
       <Notice tone="bad" title="Cannot check compliance" lines={compliance.error ? errorLines(compliance.error) : []} />
+      {known?.alerts?.map(({ severity, message, details = [], remedy }) => (
+        <Notice
+          key={message}
+          tone={severity === "error" ? "bad" : "warn"}
+          title="The server needs attention"
+          lines={[message, ...details, ...(remedy === undefined ? [] : [remedy])]}
+        />
+      ))}
       <Notice tone="warn" title="Scheduled tasks that failed" lines={failedTasks ?? []} />
       <Notice
         tone="busy"

@@ -56,8 +56,20 @@ const upkeepView = z
   .meta({ id: "Upkeep" });
 export type UpkeepView = Output<typeof upkeepView>;
 
+const alertView = z
+  .object({
+    code: z.string().describe("Such as `temporal-unavailable`."),
+    severity: z.enum(["error", "warning"]).describe("With an error, plans cannot proceed."),
+    message: z.string(),
+    details: strings.optional(),
+    remedy: z.string().optional(),
+  })
+  .meta({ id: "Alert" });
+export type Alert = Output<typeof alertView>;
+
 export const statusView = z
   .object({
+    alerts: z.array(alertView).optional().describe("Problems of the server itself, errors first."),
     health: healthView,
     devices: z.array(deviceView),
     openPlans: z.array(planSummary),

@@ -79,7 +79,7 @@ export async function startInProcess(dataFolder: string, { engine, address }: Ru
     for (const close of closers.splice(0).reverse()) await close();
     return "exit 0";
   };
-  const monitor = { metrics: new Registry(), checks: new Map() };
+  const monitor = { metrics: new Registry(), checks: new Map(), alerts: new Set() };
   const base = { connection: engine as never };
   const context: RoleContext = {
     dataFolder,
