@@ -2,8 +2,7 @@
 import Fastify, { type FastifyInstance } from "fastify";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import { errorAnswer } from "../server/request-error.ts";
-import { type RequestOptions, requestContext } from "../server/request-context.ts";
-import type { ServerContext } from "../server/server-context.ts";
+import type { RequestContext } from "../server/request-context.ts";
 import { type SystemOptions, addSystemRoutes } from "./system/routes.ts";
 import { type ComplianceOptions, addComplianceRoutes } from "./compliance/routes.ts";
 import { addCiRoutes } from "./ci/routes.ts";
@@ -30,23 +29,21 @@ import { variable } from "../runtime/environment.ts";
 import { addIdentity } from "./identity/routes.ts";
 import { addChangeRoutes } from "./changes/routes.ts";
 
-export interface ApiOptions extends RequestOptions, SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions {
+export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions {
+  readonly context: RequestContext;
   /** The local token, which clients read from the data directory. */
   readonly token: string;
   /** Accepted on the routes for workers only. */
   readonly workerToken?: string | undefined;
   readonly auth?: AuthSettings;
-  /** For the routes that need the profiles of devices. */
-  readonly control?: ServerContext;
 }
 
 const MAX_BODY_BYTES = 16 * 1024 * 1024;
 
 /** The server, not yet listening. Closing it ends what waits; it closes neither the store nor the Temporal client. */
 export function createApi(options: ApiOptions): FastifyInstance {
-  const { store, logger, version } = options;
-  const closing = new AbortController();
-  const context = requestContext(options, closing.signal);
+  const { context, logger } = options;
+  const { store, version } = context;
   // Transaction ids and fingerprints are path parameters, longer than the router's default of 100 characters.
   const app = Fastify({
     bodyLimit: MAX_BODY_BYTES,
@@ -56,12 +53,12 @@ export function createApi(options: ApiOptions): FastifyInstance {
     forceCloseConnections: "idle",
   });
   app.addHook("preClose", (done) => {
-    closing.abort();
+    context.close();
     done();
   });
   // A connection that is answered while the server closes would otherwise be kept alive, and the server with it.
   app.addHook("onSend", (_request, reply, _payload, done) => {
-    if (closing.signal.aborted) reply.header("connection", "close");
+    if (context.closing.aborted) reply.header("connection", "close");
     reply.header("x-content-type-options", "nosniff");
     if (!reply.hasHeader("cache-control")) reply.header("cache-control", "no-store");
     if (reply.statusCode === 401) reply.header("www-authenticate", "Bearer");
@@ -110,15 +107,15 @@ export function createApi(options: ApiOptions): FastifyInstance {
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
   addSystemRoutes(app, context, options);
   addDeviceRoutes(app, context, options.watches);
-  addServiceRoutes(app, context, options.control);
-  addComplianceRoutes(app, options);
+  addServiceRoutes(app, context);
+  addComplianceRoutes(app, context, options);
   addChangeRoutes(app, context);
   addSourceRoutes(app, context, options);
   addPlanRoutes(app, context);
-  addCiRoutes(app, context, logger);
-  addHistoryRoutes(app, context, logger, options.control);
-  addImpactRoutes(app, context, options.control);
-  addQueryRoutes(app, options.control);
+  addCiRoutes(app, context);
+  addHistoryRoutes(app, context, logger);
+  addImpactRoutes(app, context);
+  addQueryRoutes(app, context);
   addConsoleRoutes(app);
   addHostRoutes(app, context);
   addWorkerRoutes(app, context, options);

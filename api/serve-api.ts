@@ -1,11 +1,10 @@
 import { hostname } from "node:os";
 import type { FastifyInstance } from "fastify";
 import { newApiToken, writeApiAccess } from "../runtime/api/api-access.ts";
-import { packageVersion } from "../runtime/package-version.ts";
 import { type ApiOptions, createApi } from "./create-api.ts";
 import { type ListenSettings, listenOnNetwork } from "./http/network-listener.ts";
 
-export interface ServeOptions extends Omit<ApiOptions, "token" | "version"> {
+export interface ServeOptions extends Omit<ApiOptions, "token"> {
   /** Default: a free port on loopback. */
   readonly listen?: ListenSettings;
 }
@@ -21,12 +20,12 @@ const LOCAL: ListenSettings = { host: "127.0.0.1", port: 0, tls: undefined };
 /** Also writes a loopback address and a new token to the data directory, for the commands on this machine. */
 export async function serveApi({ listen = LOCAL, ...options }: ServeOptions): Promise<ServedApi> {
   const token = newApiToken();
-  const app = createApi({ ...options, token, version: packageVersion() });
+  const app = createApi({ ...options, token });
   const { local, address, close } = await listenOn(app, listen);
-  const { paths, claim } = options.store;
+  const { paths, claim } = options.context.store;
   await writeApiAccess(paths.folder, { address: local, token });
   // A data directory has no epoch. The address in a database is read on other machines.
-  await options.store.announce(
+  await options.context.store.announce(
     claim.epoch === 0 ? local : address.replace(/(?<=\/\/)(0\.0\.0\.0|\[::\])/u, hostname()),
   );
   options.logger.info({ address }, "the API is listening");

@@ -1,11 +1,10 @@
-/** What the server's steps share: the store, schemas by module set, devices and goals. */
+/** What the server's steps share: the store, the policies and the caches. */
 import type { DeviceReference } from "../contract/device-reference.ts";
 import { FailureType } from "../contract/failure.ts";
 import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import { readMemory } from "./devices/behaviour/stored-behaviour.ts";
 import type { GraphStore } from "../graph/store.ts";
 import type { Item } from "../model/item.ts";
-import type { DataSchemaNode, Schema } from "../model/schema.ts";
 import type { DeviceQuirks } from "../plan/device/device-quirks.ts";
 import { type DeviceProfile, isSecretLeaf } from "../plan/device/device-profile.ts";
 import type { ProviderRegistry } from "../providers/registry.ts";
@@ -36,104 +35,85 @@ export interface ServerOptions {
   readonly validationPolicy?: ValidationPolicy | undefined;
   /** For comparing secrets that an earlier version stored in clear text. */
   readonly openSecrets?: () => Promise<SecretBox>;
+  readonly logDefect?: (error: Error) => void;
 }
 
-export class ServerContext implements CompileContext {
-  readonly store: GraphStore;
-  readonly access: AccessControl | undefined;
-  readonly validationPolicy: ValidationPolicy | undefined;
-  readonly openSecrets: ServerOptions["openSecrets"];
-  readonly logDefect: (error: Error) => void;
+export interface ServerContext extends CompileContext, Pick<ServerOptions, "validationPolicy"> {
+  /** The default changes when the first user is added. */
+  readonly approvalPolicy: ApprovalPolicy;
+  readonly schemas: SchemaCache;
   readonly currentGoals: CurrentGoals;
-  readonly #approvalPolicy: ApprovalPolicy;
-  readonly #registry: ProviderRegistry;
-  readonly #profiles: GivenProfiles;
-  readonly #schemas: SchemaCache;
-  readonly #goals: GoalCache;
-
-  constructor(
-    { store, registry, profiles = {}, approval, access, validationPolicy, openSecrets }: ServerOptions,
-    logDefect: ServerContext["logDefect"] = () => undefined,
-  ) {
-    this.logDefect = logDefect;
-    this.store = store;
-    this.access = access;
-    this.#approvalPolicy = { ...onePersonPolicy(approval.author), ...approval };
-    this.validationPolicy = validationPolicy;
-    this.openSecrets = openSecrets;
-    this.#registry = registry;
-    this.#profiles = profiles;
-    this.currentGoals = new CurrentGoals(store);
-    this.#goals = new GoalCache(store.documents);
-    this.#schemas = new SchemaCache((digest) => store.documents.getText(digest));
-  }
-
-  get approvalPolicy(): ApprovalPolicy {
-    const needsAnother = this.access?.usesDefaultApproval && this.access.hasUsers();
-    return needsAnother ? { ...this.#approvalPolicy, ...onePersonPolicy("may-not-approve") } : this.#approvalPolicy;
-  }
-
-  readonly read = (digest: string): Promise<string> => this.store.documents.getText(digest);
-
-  readonly schemaOf = (moduleSet: string): Promise<Schema> => this.#schemas.get(moduleSet);
-
-  readonly isSecret = (device: DeviceRecord, node: DataSchemaNode): boolean =>
-    isSecretLeaf(this.profileOf(device), node);
-
-  profileOf({ provider, profile, chosenProfile }: DeviceRecord): DeviceProfile {
-    return profileOf(this.#registry.get(provider), this.#profiles[provider] ?? [], chosenProfile ?? profile);
-  }
-
-  readonly quirksOf = (device: DeviceRecord): DeviceQuirks => this.profileOf(device).quirks;
-
+  readonly logDefect: (error: Error) => void;
+  readonly read: (digest: string) => Promise<string>;
+  readonly profileOf: (device: DeviceRecord) => DeviceProfile;
+  readonly quirksOf: (device: DeviceRecord) => DeviceQuirks;
   /** What a device worker needs to connect to the device and interpret its data. */
-  async referenceOf(record: DeviceRecord): Promise<DeviceReference> {
-    const profile = this.profileOf(record);
-    const knowledge = knowledgeDocument(profile, await readMemory(this.store, record.id));
-    return {
-      id: record.id,
-      name: record.name,
-      provider: record.provider,
-      host: record.host,
-      port: record.port,
-      credentials: record.credentials,
-      hostKey: record.hostKey,
-      ssh: record.ssh,
-      tls: record.tls,
-      providerOptions: record.providerOptions,
-      timeouts: record.timeouts === undefined ? profile.timeouts : { ...profile.timeouts, ...record.timeouts },
-      save: record.save,
-      site: record.site,
-      commitClass: record.commitClass,
-      profile: record.chosenProfile ?? record.profile,
-      moduleSet: record.moduleSet,
-      announcement: record.announcement,
-      knowledge: await this.store.documents.put(knowledge),
-    };
-  }
-
-  async device(id: string): Promise<DeviceRecord> {
-    const device = await this.store.device(id);
-    if (device === undefined) throw new RefusedError(`no device ${id}`, []);
-    return device;
-  }
-
-  async imported(device: DeviceRecord): Promise<DesiredDevice> {
-    const desired = await this.store.desiredDevice(device.id);
-    if (desired !== undefined) return desired;
-    throw new RefusedError(
-      `${device.name} was never imported. Run: tenure import ${device.name}`,
-      [],
-      FailureType.notImported,
-    );
-  }
-
+  readonly referenceOf: (device: DeviceRecord) => Promise<DeviceReference>;
+  readonly device: (id: string) => Promise<DeviceRecord>;
+  readonly imported: (device: DeviceRecord) => Promise<DesiredDevice>;
   /** Stores the items as a goal and returns its digest. */
-  async goalOf(moduleSet: string, items: Iterable<Item>): Promise<string> {
-    return this.#goals.store(moduleSet, await this.schemaOf(moduleSet), [...items]);
-  }
+  readonly goalOf: (moduleSet: string, items: Iterable<Item>) => Promise<string>;
+  readonly desiredGoal: (desired: DesiredDevice) => Promise<string>;
+}
 
-  async desiredGoal(desired: DesiredDevice): Promise<string> {
-    return this.#goals.storeDesired(desired, await this.schemaOf(desired.moduleSet));
-  }
+export function serverContext({ registry, profiles = {}, approval, ...shared }: ServerOptions): ServerContext {
+  const { store, access } = shared;
+  const policy = { ...onePersonPolicy(approval.author), ...approval };
+  const read = (digest: string): Promise<string> => store.documents.getText(digest);
+  const schemas = new SchemaCache(read);
+  const goals = new GoalCache(store.documents);
+  const deviceProfile = ({ provider, profile, chosenProfile }: DeviceRecord): DeviceProfile =>
+    profileOf(registry.get(provider), profiles[provider] ?? [], chosenProfile ?? profile);
+  return {
+    logDefect: () => undefined,
+    ...shared,
+    get approvalPolicy() {
+      const needsAnother = access?.usesDefaultApproval && access.hasUsers();
+      return needsAnother ? { ...policy, ...onePersonPolicy("may-not-approve") } : policy;
+    },
+    schemas,
+    currentGoals: new CurrentGoals(store),
+    read,
+    schemaOf: (moduleSet) => schemas.get(moduleSet),
+    profileOf: deviceProfile,
+    quirksOf: (device) => deviceProfile(device).quirks,
+    isSecret: (device, node) => isSecretLeaf(deviceProfile(device), node),
+    referenceOf: async (device) => referenceOf(store, device, deviceProfile(device)),
+    async device(id) {
+      const device = await store.device(id);
+      if (device === undefined) throw new RefusedError(`no device ${id}`, []);
+      return device;
+    },
+    async imported({ id, name }) {
+      const desired = await store.desiredDevice(id);
+      if (desired !== undefined) return desired;
+      throw new RefusedError(`${name} was never imported. Run: tenure import ${name}`, [], FailureType.notImported);
+    },
+    goalOf: async (moduleSet, items) => goals.store(moduleSet, await schemas.get(moduleSet), [...items]),
+    desiredGoal: async (desired) => goals.storeDesired(desired, await schemas.get(desired.moduleSet)),
+  };
+}
+
+async function referenceOf(store: GraphStore, record: DeviceRecord, profile: DeviceProfile): Promise<DeviceReference> {
+  const knowledge = knowledgeDocument(profile, await readMemory(store, record.id));
+  return {
+    id: record.id,
+    name: record.name,
+    provider: record.provider,
+    host: record.host,
+    port: record.port,
+    credentials: record.credentials,
+    hostKey: record.hostKey,
+    ssh: record.ssh,
+    tls: record.tls,
+    providerOptions: record.providerOptions,
+    timeouts: record.timeouts === undefined ? profile.timeouts : { ...profile.timeouts, ...record.timeouts },
+    save: record.save,
+    site: record.site,
+    commitClass: record.commitClass,
+    profile: record.chosenProfile ?? record.profile,
+    moduleSet: record.moduleSet,
+    announcement: record.announcement,
+    knowledge: await store.documents.put(knowledge),
+  };
 }

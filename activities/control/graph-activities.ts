@@ -12,14 +12,14 @@ import { listSteps } from "../../server/list-steps.ts";
 import { approvalSteps } from "../../server/plans/decisions/approvals.ts";
 import { retrySteps } from "../../server/plans/follow-ups/retries.ts";
 import { planSteps } from "../../server/plans/planning/plan-records.ts";
-import { ServerContext, type ServerOptions } from "../../server/server-context.ts";
+import type { ServerContext } from "../../server/server-context.ts";
 import type { StepRuntime } from "../../server/step-runtime.ts";
 import { type LockOptions, lockSteps } from "../../server/transactions/locks.ts";
 import { pausedReasons } from "../../server/transactions/paused-writes.ts";
 import { rolloutSteps } from "../../server/transactions/rollout/rollouts.ts";
 import { transactionSteps } from "../../server/transactions/transaction-steps.ts";
 import { beating } from "../heartbeat.ts";
-import { logDefect, translated } from "../to-application-failure.ts";
+import { translated } from "../to-application-failure.ts";
 import { decommissionSteps } from "../../server/devices/lifecycle/decommission.ts";
 
 const runtime: StepRuntime = {
@@ -30,8 +30,7 @@ const runtime: StepRuntime = {
   sleep: (ms) => Context.current().sleep(ms),
 };
 
-export function createGraphActivities(options: ServerOptions): GraphActivities {
-  const context = new ServerContext(options, logDefect);
+export function createGraphActivities(context: ServerContext): GraphActivities {
   return translated(
     beating<GraphActivities>({
       ...inventorySteps(context),

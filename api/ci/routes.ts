@@ -1,12 +1,11 @@
 import type { FastifyInstance, FastifyRequest } from "fastify";
-import type { Logger } from "pino";
 import type { CiJobView } from "../../contract/api/ci/views.ts";
 import { CiService } from "../../server/ci/ci-service.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { route } from "../http/route.ts";
 
-export function addCiRoutes(app: FastifyInstance, context: RequestContext, logger: Logger): void {
-  const service = new CiService(context, logger);
+export function addCiRoutes(app: FastifyInstance, context: RequestContext): void {
+  const service = new CiService(context);
   app.addHook("onReady", () => service.start());
   app.addHook("onClose", () => service.close());
 

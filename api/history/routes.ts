@@ -7,15 +7,9 @@ import { listRevisions, nodeHistory } from "../../server/history/list-history.ts
 import { MaintenanceRuns } from "../../server/history/maintenance.ts";
 import { pageOf } from "../../server/page.ts";
 import type { RequestContext } from "../../server/request-context.ts";
-import type { ServerContext } from "../../server/server-context.ts";
 import { route } from "../http/route.ts";
 
-export function addHistoryRoutes(
-  app: FastifyInstance,
-  context: RequestContext,
-  logger: Logger,
-  control?: ServerContext,
-): void {
+export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, logger: Logger): void {
   const { store } = context;
   const maintenance = new MaintenanceRuns(context, logger);
 
@@ -29,7 +23,7 @@ export function addHistoryRoutes(
     pageOf(await childNodes(context, params.device, query.path), query),
   );
   route(app, "GET /v1/revisions", ({ query }) => listRevisions(store, query));
-  route(app, "GET /v1/diff", ({ query }) => diffRevisions(store, query, control));
+  route(app, "GET /v1/diff", ({ query }) => diffRevisions(store, query, context));
   route(app, "GET /v1/documents/:digest", ({ params }) => store.documents.getText(params.digest));
   route(app, "GET /v1/check", async () => ({ findings: await store.check() }));
   route(app, "POST /v1/history/prune", ({ body, actor }) => maintenance.prune(body, actor));

@@ -3,7 +3,6 @@ import { startChange } from "../../server/changes/start-change.ts";
 import { pageOf } from "../../server/page.ts";
 import { getPool, listPools } from "../../server/pools/pool-views.ts";
 import type { RequestContext } from "../../server/request-context.ts";
-import type { ServerContext } from "../../server/server-context.ts";
 import { coverage } from "../../server/services/coverage.ts";
 import { getDefinition, listDefinitions } from "../../server/services/definitions.ts";
 import { discoverer } from "../../server/services/discovery.ts";
@@ -17,11 +16,11 @@ import { listServiceNodes } from "../../server/services/service-nodes.ts";
 import { getService, listServices } from "../../server/services/service-views.ts";
 import { route } from "../http/route.ts";
 
-export function addServiceRoutes(app: FastifyInstance, context: RequestContext, control?: ServerContext): void {
+export function addServiceRoutes(app: FastifyInstance, context: RequestContext): void {
   const { store } = context;
   route(app, "GET /v1/services", ({ query }) => listServices(store, query));
   route(app, "GET /v1/services/:service", ({ params, query }) =>
-    getService(store, params.service, query, control && ((service) => fileEdits(control, service))),
+    getService(store, params.service, query, (service) => fileEdits(context, service)),
   );
   route(app, "GET /v1/services/:service/graph", async ({ params, query }) =>
     pageOf(selectNodes(await listServiceNodes(store, params.service), query), query),
@@ -29,7 +28,7 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext, 
   route(app, "GET /v1/services/:service/node-groups", async ({ params, query }) =>
     pageOf(nodeGroups(await listServiceNodes(store, params.service)), query),
   );
-  route(app, "GET /v1/service-form", ({ query }) => serviceForm(store, control, query));
+  route(app, "GET /v1/service-form", ({ query }) => serviceForm(store, context, query));
   route(app, "POST /v1/services", ({ body, actor }) => putServices(context, body, actor));
   route(app, "POST /v1/services/:service/removal", ({ params, body, actor }) =>
     removeService(context, params.service, body, actor),
@@ -45,7 +44,7 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext, 
   route(app, "POST /v1/service-exports", ({ body }) => exportServices(store, body.services));
   route(app, "GET /v1/coverage", ({ query }) => coverage(store, query));
 
-  const discover = discoverer(store, control);
+  const discover = discoverer(context);
   route(app, "GET /v1/devices/:device/discovery", ({ params, query }) => discover(params.device, query));
 
   route(app, "GET /v1/pools", ({ query }) => listPools(store, query));

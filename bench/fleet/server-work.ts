@@ -14,7 +14,7 @@ import { proposalSteps } from "../../server/changes/proposals.ts";
 import { compileRollback } from "../../server/changes/rollback.ts";
 import { observationSteps } from "../../server/devices/import/observations.ts";
 import { commitBody } from "../../server/history/revisions.ts";
-import { ServerContext } from "../../server/server-context.ts";
+import { serverContext } from "../../server/server-context.ts";
 import { inProcessClient } from "../../server/workers/worker-service.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { startClock } from "../clock.ts";
@@ -26,7 +26,7 @@ import { serviceDocument } from "./lab.ts";
 const [folder = "", count, leafs, part] = process.argv.slice(2);
 const records = Array.from({ length: Number(count) }, (_, index) => deviceRecord(index + 1));
 const store = await openBenchStore(join(folder, "data"));
-const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
 const facts: Record<string, number> = {};
 const actor = "bench";
 

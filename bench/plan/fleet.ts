@@ -26,6 +26,7 @@ import { MODULE_SET_DOCUMENTS, SERVICE_MTU, deviceItems, deviceRecord, serviceSu
 import { addDevice, importDevices, openBenchStore, putServices } from "../graph/writes.ts";
 import type { WorkReport } from "../measure.ts";
 import { valueOf } from "../model/loading.ts";
+import { serverContext } from "../../server/server-context.ts";
 
 /** Devices of one revision when the graph is filled: a revision costs more than the devices in it. */
 const BATCH = 50;
@@ -82,7 +83,7 @@ async function createPlanner(
   registry.register(providerOf(items));
   const owner = ownerOf(store);
   const secrets = await openSecretBox(join(folder, "secret-keys"));
-  const graph = createGraphActivities({ store, registry, approval: { author: "may-approve" } });
+  const graph = createGraphActivities(serverContext({ store, registry, approval: { author: "may-approve" } }));
   const devices = createDeviceActivities({ registry, owner, secrets });
   // A worker finds credentials where they are referred to; nobody here asks for them.
   Object.assign(process.env, { BENCH_USERNAME: "bench", BENCH_PASSWORD: "bench" });

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import { proposalSteps } from "../../server/changes/proposals.ts";
 import { commitBody } from "../../server/history/revisions.ts";
-import { ServerContext } from "../../server/server-context.ts";
+import { type ServerContext, serverContext } from "../../server/server-context.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { startClock } from "../clock.ts";
 import { type BenchOptions, type Figure, type Sample, comparedFigure } from "../figure.ts";
@@ -34,7 +34,7 @@ export function ruleFigures({ devices = 1000, leafs, runs }: BenchOptions): Prom
     const store = await openBenchStore(join(folder, "data"));
     try {
       await importFleet(store, devices, leafs);
-      const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+      const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
       const sizes = [...new Set([1, Math.min(SEVERAL, devices)])];
       const without: Sample[] = [];
       for (const size of sizes) without.push(await medianPlan(context, size, runs));

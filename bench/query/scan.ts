@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { fleetQuery } from "../../contract/api/queries/requests.ts";
 import { openStore } from "../../graph/store.ts";
 import { queryPages } from "../../server/queries/query-pages.ts";
-import { ServerContext } from "../../server/server-context.ts";
+import { serverContext } from "../../server/server-context.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { startClock } from "../clock.ts";
 import { type BenchOptions, type Figure, type Sample, boundedFigure, comparedFigure, medianSample } from "../figure.ts";
@@ -31,7 +31,7 @@ async function measure(folders: FleetFolders, size: string, runs: number): Promi
   const store = await openStore({ dataFolder: folders.store });
   try {
     const pageOf = queryPages(
-      new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } }),
+      serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } }),
     );
     const answers = new Set<unknown>();
     const ours = async (): Promise<Sample> => {

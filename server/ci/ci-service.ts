@@ -1,11 +1,8 @@
 /** Runs the CI jobs. They are stored, so their reports outlive the CI job and a restart. */
-import { setTimeout as pause } from "node:timers/promises";
-import type { Logger } from "pino";
 import type { CiApplyRequest, CiPlanRequest } from "../../contract/api/ci/requests.ts";
 import type { CiJobView } from "../../contract/api/ci/views.ts";
 import { type Mutex, createMutex } from "../../graph/mutex.ts";
 import { getOrCreate } from "../../model/grouped.ts";
-import { errorMessage } from "../../runtime/error-message.ts";
 import { type Repository, repositoryAt } from "../commits/repositories.ts";
 import { askUntil } from "../long-poll.ts";
 import type { RequestContext } from "../request-context.ts";
@@ -16,34 +13,30 @@ import { withResult } from "./job-result.ts";
 import { reportJob } from "./report-job.ts";
 import { startApply } from "./start-apply.ts";
 import { startPreview } from "./start-preview.ts";
+import type { BackgroundTask, TaskWork } from "../background/background-task.ts";
 
-const TICK_MS = 250;
 /** How often the plan of a reported job is looked at: after an entry in the audit log, and without one. */
 const WATCH_MS = { active: 1000, idle: 60_000 };
-const BACKOFF_MS = { first: 2000, longest: 300_000 };
 
 export class CiService {
   readonly #context: RequestContext;
-  readonly #logger: Logger;
   readonly #turns = new Map<Repository, Mutex>();
-  readonly #retries = new Map<string, { readonly at: number; readonly delay: number }>();
   #log: Promise<CiLog> | undefined;
-  #loops: readonly Promise<void>[] = [];
+  #tasks: readonly BackgroundTask[] = [];
 
-  constructor(context: RequestContext, logger: Logger) {
+  constructor(context: RequestContext) {
     this.#context = context;
-    this.#logger = logger;
   }
 
-  /** Runs until the context's `closing` fires. */
   async start(): Promise<void> {
-    const { repositories } = this.#context;
-    if (repositories.length > 0) await this.#openLog();
-    this.#loops = repositories.map((repository) => this.#follow(repository));
+    const { repositories, tasks } = this.#context;
+    if (repositories.length === 0) return;
+    const log = await this.#openLog();
+    this.#tasks = repositories.map((each) => tasks.start("ci-reports", this.#follow(each, log), each.settings.name));
   }
 
   async close(): Promise<void> {
-    await Promise.allSettled(this.#loops);
+    await Promise.all(this.#tasks.map((task) => task.stop()));
     await (await this.#log?.catch(() => undefined))?.close();
   }
 
@@ -97,23 +90,21 @@ export class CiService {
     return getOrCreate(this.#turns, repository, createMutex).run(() => work(context));
   }
 
-  async #follow(repository: Repository): Promise<void> {
-    const { closing: signal, store } = this.#context;
-    const log = await this.#openLog();
+  #follow(repository: Repository, log: CiLog): TaskWork {
+    const { store } = this.#context;
     let [watched, seen, seenBefore] = [-Infinity, -1, -1];
-    while (await pause(TICK_MS, true, { signal }).catch(() => false)) {
+    return async ({ attempt }) => {
       const jobs = log.table.jobs.filter((job) => job.repository === repository.settings.name && job.isDone !== true);
-      if (jobs.length === 0 || !store.graph.isAvailable()) continue;
+      if (jobs.length === 0 || !store.graph.isAvailable()) return;
       const entry = await store.audit.catchUp().catch(() => seen);
       // Twice for each entry, because the graph gets a record after the audit log can.
       const watches = performance.now() - watched >= (entry === seenBefore ? WATCH_MS.idle : WATCH_MS.active);
       if (watches) [watched, seen, seenBefore] = [performance.now(), entry, seen];
       for (const { id, reported, reportError } of jobs) {
         const isDue = watches || reported === undefined || reportError !== undefined;
-        if (isDue && (this.#retries.get(id)?.at ?? 0) <= performance.now())
-          await this.#inTurn(repository, (context) => this.#advance(context, id));
+        if (isDue) await attempt(id, () => this.#inTurn(repository, (context) => this.#advance(context, id)));
       }
-    }
+    };
   }
 
   async #advance(context: CiContext, id: string): Promise<void> {
@@ -121,16 +112,13 @@ export class CiService {
     try {
       const job = current();
       if (job !== undefined) await reportJob(context, await withResult(context, job));
-      this.#retries.delete(id);
     } catch (error) {
       if (context.closing.aborted) return;
-      const delay = Math.min(2 * (this.#retries.get(id)?.delay ?? BACKOFF_MS.first / 2), BACKOFF_MS.longest);
-      this.#retries.set(id, { at: performance.now() + delay, delay });
-      this.#logger.warn({ job: id, reason: errorMessage(error) }, "cannot report a CI job; retrying");
       const reportError = errorAnswer(error)?.body ?? { code: "internal", message: "see the Tenure server's log" };
       const job = current();
       if (job !== undefined && job.reportError?.message !== reportError.message)
         await saveJob(context.log, { ...job, reportError }).catch(() => undefined);
+      throw error;
     }
   }
 }

@@ -106,7 +106,7 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
     userOf: (login) => userOf(settings, login),
     unknownAuthors: approval?.author === "may-approve" ? [] : job.unknownAuthors,
     now: Date.now(),
-    expiresAfterMs: context.approvalPolicy?.expiresAfterMs,
+    expiresAfterMs: context.approvalPolicy.expiresAfterMs,
   });
   const notes = [...counted.notes];
   for (const { user, review } of counted.approvals) {
@@ -122,8 +122,8 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
 }
 
 /** The approval itself checks the roles of a user. */
-function unknownUser({ store, control }: CiContext, name: string): string | undefined {
-  const isKnown = control?.access?.hasUsers() === false || rolesOfUser(store, name) !== undefined;
+function unknownUser({ store, access }: CiContext, name: string): string | undefined {
+  const isKnown = access?.hasUsers() === false || rolesOfUser(store, name) !== undefined;
   return isKnown ? undefined : `there is no user ${name}`;
 }
 

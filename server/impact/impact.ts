@@ -7,7 +7,6 @@ import { compareNatural } from "../../model/natural-order.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import type { Steps } from "../../model/steps.ts";
 import { UnmanagedIndex } from "../../model/unmanaged.ts";
-import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
 import { sharedTurns } from "../../runtime/in-turns.ts";
 import { removalOf } from "../../services/desired-state.ts";
@@ -22,10 +21,6 @@ import { revisionOf } from "../history/revision-query.ts";
 import type { RequestContext } from "../request-context.ts";
 import { notFound } from "../request-error.ts";
 
-export interface ImpactContext extends RequestContext {
-  readonly profileOf?: ((device: DeviceRecord) => DeviceProfile) | undefined;
-}
-
 /** No further device is read once this many data nodes are in memory. */
 const MAX_NODES = 1_000_000;
 /** The work on one device is not interrupted, so the pause must be long enough for a whole request such as the fence. */
@@ -33,7 +28,7 @@ const TURN_MS = 50;
 const PAUSE_MS = 10;
 
 export async function nodeImpact(
-  context: ImpactContext,
+  context: RequestContext,
   device: string,
   query: RevisionQuery & { readonly path: string },
 ): Promise<ImpactView> {
@@ -58,7 +53,7 @@ export async function nodeImpact(
 }
 
 export async function serviceImpact(
-  context: ImpactContext,
+  context: RequestContext,
   service: string,
   query: RevisionQuery,
 ): Promise<ImpactView> {
@@ -77,7 +72,7 @@ function* oneStep(): Steps<void> {
 }
 
 async function analyse(
-  { store, schemas, profileOf }: ImpactContext,
+  { store, schemas, profileOf }: RequestContext,
   subject: ImpactSubject,
   revision: number,
 ): Promise<Omit<ImpactView, "revision" | "subject">> {
@@ -96,13 +91,13 @@ async function analyse(
     nodes += desired.items.size;
     const { unmanaged = [], excludedModules = [] } = (await deviceScope(store, id)) ?? {};
     if (unmanaged.length + excludedModules.length > 0) gaps.unmanaged.push(record.name);
-    const [profile, schema] = [profileOf?.(record), await schemas.get(desired.moduleSet)];
+    const [profile, schema] = [profileOf(record), await schemas.get(desired.moduleSet)];
     const links = desired.links.map((link) => ({
       ...link,
       onRemove: removalOf(link, stored.get(link.service)?.details),
     }));
     const family = familyFor(schema, profile);
-    return { desired: { ...desired, links }, schema, family, softReferences: profile?.quirks.softReferences };
+    return { desired: { ...desired, links }, schema, family, softReferences: profile.quirks.softReferences };
   }
 
   const turns = sharedTurns(TURN_MS, PAUSE_MS);
@@ -116,7 +111,6 @@ async function analyse(
     ...about(gaps.unimported, "not imported, so not examined."),
     ...about(gaps.skipped, `not examined, because the analysis reached its limit of ${String(MAX_NODES)} data nodes.`),
     ...notEvaluated.map((each) => `${each.device}: ${each.message}`),
-    ...(profileOf === undefined ? ["this server has no device profiles, so soft references are not followed."] : []),
   ];
   const services = (effect: string): readonly string[] =>
     steps.flatMap((step) => (step.effect === effect ? (step.service ?? []) : [])).sort(compareNatural);

@@ -29,15 +29,14 @@ interface Snapshot {
 }
 
 export function discoverer(
-  store: GraphStore,
-  context: ServerContext | undefined,
+  context: ServerContext,
 ): (device: string, query: DiscoveryQuery) => Promise<DeviceDiscovery> {
+  const { store } = context;
   let last: Snapshot | undefined;
   return async (name, query) => {
     const kinds = query.kinds?.split(",").map(knownKind);
     if (kinds !== undefined && query.definition !== undefined) throw badRequest("give either kinds or a definition");
     const record = await findDevice(store, name);
-    if (context === undefined) throw conflict("no-discovery", "this server has no device profiles to discover with");
     const revision = await store.currentRevision();
     const snapshot = last?.revision === revision ? last : await readSnapshot(store, revision);
     last = snapshot;

@@ -4,21 +4,19 @@ import type { ScopedRole } from "../../model/scoped-roles.ts";
 import type { Logger } from "pino";
 import type { SyncReport } from "../../contract/api/sources/views.ts";
 import { type ResolvedSecret, resolveSecret } from "../../runtime/secrets/secret-reference.ts";
-import { type RequestContext, type RequestOptions, requestContext } from "../request-context.ts";
+import type { RequestContext } from "../request-context.ts";
 import { RequestError, errorAnswer, notFound } from "../request-error.ts";
-import { Debouncer } from "./debouncer.ts";
 import type { SourceSettings } from "./settings.ts";
 import { Source } from "./source.ts";
+import type { BackgroundTask } from "../background/background-task.ts";
 
-export interface SourceServiceOptions extends RequestOptions {
+export interface SourceServiceOptions {
   readonly sources: readonly SourceSettings[];
   readonly secretRefs: readonly string[];
   readonly oidcRoles?: readonly ScopedRole[] | undefined;
   readonly logger: Logger;
 }
 
-/** NetBox does not repeat a webhook, so its sync is repeated after these pauses. */
-const RETRY_MINUTES = [1, 2, 5, 15, 60];
 const SECRET_REUSE_MS = 10_000;
 const TRANSIENT = /^(?:source-(?:unavailable|inconsistent|bad-reply)|\w+-unavailable|unanswered|wrong-state)$/u;
 
@@ -26,23 +24,21 @@ export class SourceService {
   readonly all: readonly Source[];
   readonly #context: RequestContext;
   readonly #logger: Logger;
-  readonly #closing = new AbortController();
-  readonly #debouncers = new Map<Source, Debouncer>();
+  readonly #tasks = new Map<Source, BackgroundTask>();
   readonly #scheduledAt = new Map<string, number>();
   readonly #secrets = new Map<string, { readonly until: number; readonly secret: Promise<ResolvedSecret> }>();
 
-  constructor({ sources, secretRefs, oidcRoles = [], logger, ...options }: SourceServiceOptions) {
-    const context = requestContext(options, this.#closing.signal);
+  constructor(context: RequestContext, { sources, secretRefs, oidcRoles = [], logger }: SourceServiceOptions) {
     const names = sources.map(({ name }) => name);
     this.#context = context;
     this.#logger = logger;
     this.all = sources.map((settings) => new Source({ context, settings, secretRefs, oidcRoles, names }));
     for (const source of this.all) {
       if (source.settings.webhook === undefined) continue;
-      const debouncer = this.#webhookDebouncer(source);
-      this.#debouncers.set(source, debouncer);
+      const task = context.tasks.start("source-sync", () => this.#afterWebhook(source), source.settings.name);
+      this.#tasks.set(source, task);
       // Webhooks may have been missed while the server was down.
-      debouncer.request(source.settings.webhook.debounce);
+      task.wake(source.settings.webhook.debounce);
     }
   }
 
@@ -66,12 +62,12 @@ export class SourceService {
     const secret = await this.#webhookSecret(name, webhook.secret);
     if ("problem" in secret || !isSigned(body, secret.text, signature))
       throw new RequestError(403, { code: "bad-signature", message: "X-Hook-Signature is missing or does not match" });
-    this.#debouncers.get(source)?.request(webhook.debounce);
+    this.#tasks.get(source)?.wake(webhook.debounce);
   }
 
   async close(): Promise<void> {
-    this.#closing.abort();
-    for (const debouncer of this.#debouncers.values()) debouncer.stop();
+    this.#context.close();
+    await Promise.all([...this.#tasks.values()].map((task) => task.stop()));
     await Promise.all(this.all.map((source) => source.idle()));
   }
 
@@ -87,15 +83,11 @@ export class SourceService {
     return secret;
   }
 
-  #webhookDebouncer(source: Source): Debouncer {
-    let retries = 0;
-    const debouncer: Debouncer = new Debouncer(async () => {
-      const result = await this.#unattended(source, "webhook");
-      const isDue = typeof result === "string" ? TRANSIENT.test(result) : result.plan?.action === "deferred";
-      retries = isDue ? retries + 1 : 0;
-      if (isDue) debouncer.requestUnlessPending((RETRY_MINUTES[retries - 1] ?? 60) * 60_000);
-    });
-    return debouncer;
+  /** NetBox does not repeat a webhook, so this throws if the sync has to be repeated. */
+  async #afterWebhook(source: Source): Promise<void> {
+    const result = await this.#unattended(source, "webhook");
+    if (typeof result === "string" && TRANSIENT.test(result)) throw new Error(result);
+    if (typeof result !== "string" && result.plan?.action === "deferred") throw new Error("its plan is deferred");
   }
 
   /** Returns the code of a failure. */
@@ -114,7 +106,7 @@ export class SourceService {
     } catch (error) {
       const body = errorAnswer(error)?.body;
       if (body !== undefined) this.#logger.warn({ source: name, trigger, code: body.code }, body.message);
-      else if (!this.#closing.signal.aborted) this.#logger.error({ err: error, source: name }, "source sync failed");
+      else if (!this.#context.closing.aborted) this.#logger.error({ err: error, source: name }, "source sync failed");
       return body?.code ?? "internal";
     }
   }

@@ -1,6 +1,4 @@
 /** Watches the transaction journal: starts recovery for a transaction that has no workflow, and closes finished ones. */
-import { setTimeout } from "node:timers/promises";
-import type { Logger } from "pino";
 import { endPlanAfter } from "./end-plan.ts";
 import type { ServerContext } from "../server-context.ts";
 import { adoptLegacyTransaction } from "./open-transaction.ts";
@@ -11,20 +9,20 @@ import { isRecoverable } from "./device-progress.ts";
 import { releaseDevice } from "./quarantine.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { isUnresolved } from "../../graph/transactions/transaction-journal.ts";
+import type { TaskRun } from "../background/background-task.ts";
+import type { Tasks } from "../tasks.ts";
 
 export interface SupervisorOptions {
   readonly context: ServerContext;
   readonly temporal: TemporalPort;
   /** Assumed for transactions of version 0.1, which did not journal theirs. */
   readonly timing: TransactionTiming;
-  readonly logger: Logger;
+  readonly tasks: Tasks;
 }
-
-const SWEEP_MS = 2_000;
 
 /** Call before the control worker starts. Returns the function that stops it. */
 export async function superviseRecovery(options: SupervisorOptions): Promise<() => Promise<void>> {
-  const { context, temporal, timing } = options;
+  const { context, temporal, timing, tasks } = options;
   await context.store.locks.migrate(async (legacy) => {
     await adoptLegacyTransaction(context, legacy, timing);
     await temporal.terminate(
@@ -32,39 +30,26 @@ export async function superviseRecovery(options: SupervisorOptions): Promise<() 
       "Tenure was upgraded; recovery finishes this transaction",
     );
   });
-  const stop = new AbortController();
-  // Two loops, because closing waits for the graph and starting a recovery must not.
-  const loops = [startRecovery, closeFinished].map((step) => sweepUntil(options, step, stop.signal));
+  const starting = tasks.start("start-recovery", (run) => sweep(options, startRecovery, run));
+  const closing = tasks.start("close-transactions", (run) => sweep(options, closeFinished, run));
   return async () => {
-    stop.abort();
-    await Promise.all(loops);
+    await Promise.all([starting.stop(), closing.stop()]);
   };
-}
-
-async function sweepUntil(options: SupervisorOptions, step: Step, signal: AbortSignal): Promise<void> {
-  while (!signal.aborted) {
-    await sweep(options, step, signal);
-    await setTimeout(SWEEP_MS, undefined, { signal }).catch(() => undefined);
-  }
 }
 
 type IsRunning = (workflow: string) => Promise<boolean>;
 type Step = (options: SupervisorOptions, listed: TransactionRecord, isRunning: IsRunning) => Promise<void>;
 
-async function sweep(options: SupervisorOptions, step: Step, signal: AbortSignal): Promise<void> {
-  const { context, temporal, logger } = options;
+async function sweep(options: SupervisorOptions, step: Step, { attempt }: TaskRun): Promise<void> {
+  const { context, temporal } = options;
   // The transactions of a per-device plan share one parent.
   const running = new Map<string, boolean>();
   const isRunning: IsRunning = async (id) => {
     if (!running.has(id)) running.set(id, (await temporal.state(id))?.kind === "running");
     return running.get(id) === true;
   };
-  for (const record of context.store.transactions.list()) {
-    if (signal.aborted) return;
-    await step(options, record, isRunning).catch((error: unknown) => {
-      logger.warn({ err: error, transaction: record.transaction }, "cannot check an open transaction");
-    });
-  }
+  for (const record of context.store.transactions.list())
+    await attempt(record.transaction, () => step(options, record, isRunning));
 }
 
 async function startRecovery(

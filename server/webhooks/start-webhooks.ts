@@ -1,12 +1,10 @@
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
-import type { Logger } from "pino";
 import { openFoldedLog } from "../../graph/disk/folded-log.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { errorMessage } from "../../runtime/error-message.ts";
 import { signerOf } from "./send-webhook.ts";
 import type { WebhookSettings } from "./settings.ts";
 import { type QueueContext, WebhookQueue } from "./webhook-queue.ts";
+import type { Tasks } from "../tasks.ts";
 
 export interface RunningWebhooks {
   readonly queues: readonly WebhookQueue[];
@@ -17,17 +15,14 @@ export interface RunningWebhooks {
 
 interface WebhookOptions {
   readonly store: GraphStore;
-  readonly logger: Logger;
+  readonly tasks: Tasks;
   readonly publicUrl?: string | undefined;
 }
-
-const POLL_MS = 500;
-const MAX_BACKOFF_MS = 300_000;
 
 /** Runs one delivery loop for each webhook. Rejects if a secret is unusable. */
 export async function startWebhooks(
   webhooks: readonly WebhookSettings[],
-  { store, logger, publicUrl }: WebhookOptions,
+  { store, tasks, publicUrl }: WebhookOptions,
 ): Promise<RunningWebhooks> {
   for (const { secret } of webhooks) await signerOf(secret);
   const positions = await openPositions(store);
@@ -39,13 +34,13 @@ export async function startWebhooks(
   const stopping = new AbortController();
   const context = { audit: store.audit, positions, disabled, positioned, publicUrl, stop: stopping.signal };
   const queues = webhooks.map((settings) => new WebhookQueue(settings, context));
-  const loops = queues.map((queue) => deliverUntil(stopping.signal, queue, logger));
+  const loops = queues.map((queue) => tasks.start("webhook", () => queue.deliverPending(), queue.settings.name));
   return {
     queues,
     positioned,
     close: async () => {
       stopping.abort();
-      await Promise.allSettled([positioned, ...loops]);
+      await Promise.allSettled([positioned, ...loops.map((loop) => loop.stop())]);
       await positions.close();
       await disabled.close();
     },
@@ -93,18 +88,4 @@ async function setPositions(
   await log.record(() => ({
     positions: Object.fromEntries(webhooks.map(({ name }) => [name, Math.min(known.get(name) ?? end, end)])),
   }));
-}
-
-async function deliverUntil(signal: AbortSignal, queue: WebhookQueue, logger: Logger): Promise<void> {
-  let delay = POLL_MS;
-  while (await pause(delay, true, { signal }).catch(() => false)) {
-    try {
-      await queue.deliverPending();
-      delay = POLL_MS;
-    } catch (error) {
-      delay = Math.min(delay * 2, MAX_BACKOFF_MS);
-      if (!signal.aborted)
-        logger.warn({ webhook: queue.settings.name, reason: errorMessage(error) }, "webhook delivery failed; retrying");
-    }
-  }
 }

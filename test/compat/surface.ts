@@ -41,8 +41,12 @@ export async function routeLines(tenure: Installation): Promise<string[]> {
     });
   };
   subscribe("fastify.initialization", onServer);
-  // Registering routes needs neither a store nor Temporal.
-  await createApi({ store: {}, temporal: {} }).close();
+  // Registering routes needs neither a store nor Temporal. Releases before 0.7.0 take no context.
+  await createApi({
+    store: {},
+    temporal: {},
+    context: { store: {}, repositories: [], close: () => undefined },
+  }).close();
   unsubscribe("fastify.initialization", onServer);
   return routes.sort();
 }

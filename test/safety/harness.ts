@@ -5,7 +5,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { asyncLocalStorage } from "@temporalio/activity";
 import { createGraphActivities, createLockActivities } from "../../activities/control/graph-activities.ts";
-import { ServerContext } from "../../server/server-context.ts";
 import { createDeviceActivities } from "../../activities/device/device-activities.ts";
 import { createApi } from "../../api/create-api.ts";
 import { treeFromItems } from "../../codec/items.ts";
@@ -38,6 +37,8 @@ import { valueOf } from "../support/results.ts";
 import { type Branch, CachedStore, branchOf } from "./branch-store.ts";
 import { Engine } from "./engine.ts";
 import { inVirtualTime } from "./virtual-time.ts";
+import { Tasks } from "../../server/tasks.ts";
+import { type RequestContext, requestContext } from "../../server/request-context.ts";
 
 const TIMING = { confirmWindowMs: 60_000, reserveMs: 12_000 };
 const TOKEN = "harness";
@@ -92,8 +93,7 @@ export class Harness {
   private constructor(store: GraphStore, secrets: SecretBox) {
     this.#store = store;
     this.#secrets = secrets;
-    this.#api = createApi({ store, temporal: this.#planner, logger, token: TOKEN, version: "0", timing: TIMING });
-    this.#equip(this.#planner, store);
+    this.#api = createApi({ context: this.#equip(this.#planner, store), logger, token: TOKEN });
     this.#planner.workflows = {
       ...workflows,
       applyTransaction: (input: ApplyTransactionInput) => new Promise(() => this.#transactions.push(input)),
@@ -133,7 +133,7 @@ export class Harness {
         const branch = await branchOf(approved.base.store, Object.fromEntries(settings));
         const context = this.#equip(engine, branch.store);
         engine.states.set(workflowId.planAndApply(approved.plan), { kind: "running" });
-        const stopRecovery = await superviseRecovery({ context, temporal: engine, timing: TIMING, logger });
+        const stopRecovery = await superviseRecovery({ ...context, context });
         const tenure = tenureOf(approved, branch, engine);
         const own = approved.transactions.find((each) => each.devices.some(({ device }) => device === approved.ids[0]));
         try {
@@ -152,15 +152,16 @@ export class Harness {
     }
   }
 
-  #equip(engine: Engine, store: GraphStore): ServerContext {
+  #equip(engine: Engine, store: GraphStore): RequestContext {
     const options = { store, registry, approval: { author: "may-approve" } } as const;
+    const context = requestContext(options, { temporal: engine, tasks: new Tasks(logger), timing: TIMING });
     engine.workflows = workflows;
     engine.activities = {
-      ...createGraphActivities(options),
+      ...createGraphActivities(context),
       ...createLockActivities({ store, isClosed: () => Promise.resolve(false) }),
       ...createDeviceActivities({ registry, secrets: this.#secrets, owner: mortal(inProcessClient(store)) }),
     };
-    return new ServerContext(options);
+    return context;
   }
 
   #approved(cell: Cell): Promise<Approved> {

@@ -14,10 +14,12 @@ import type {
   UpdateAnswer,
   UpdateRequest,
 } from "../../runtime/temporal/temporal-port.ts";
-import { ServerContext } from "../../server/server-context.ts";
+import type { ServerOptions } from "../../server/server-context.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { type CliOutcome, runInProcess } from "./run-cli.ts";
+import { type RequestContext, requestContext } from "../../server/request-context.ts";
+import { Tasks } from "../../server/tasks.ts";
 
 /** Remembers what it was asked; the test says how workflows stand and what updates are answered. */
 export class PlayedTemporal implements TemporalPort {
@@ -73,6 +75,7 @@ export interface Answer<T> {
 export interface TestApi {
   readonly folder: string;
   readonly store: GraphStore;
+  readonly context: RequestContext;
   readonly temporal: PlayedTemporal;
   readonly address: string;
   readonly token: string;
@@ -87,14 +90,22 @@ export interface TestApi {
   cli(...argv: readonly string[]): Promise<CliOutcome>;
 }
 
-export async function openTestApi(options: Partial<ServeOptions> = {}): Promise<TestApi> {
+export type TestApiOptions = Partial<
+  ServeOptions & Pick<ServerOptions, "approval"> & Pick<RequestContext, "transactionLimit">
+>;
+
+export async function openTestApi(options: TestApiOptions = {}): Promise<TestApi> {
   const folder = testFolder();
   const store = await openStore({ dataFolder: folder, reserveBytes: 0 });
   const temporal = new PlayedTemporal();
   const log: string[] = [];
   const logger = createLogger({ name: "api", level: "debug", write: (line) => log.push(line) });
-  const control = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
-  const served = await serveApi({ store, temporal, logger, control, ...options });
+  const { approval = { author: "may-approve" }, transactionLimit } = options;
+  const context = requestContext(
+    { store, registry: createRegistry(), approval },
+    { temporal, tasks: new Tasks(logger), ...(transactionLimit && { transactionLimit }) },
+  );
+  const served = await serveApi({ context, logger, ...options });
   onTestFinished(async () => {
     await served.close();
     await store.close();
@@ -126,6 +137,7 @@ export async function openTestApi(options: Partial<ServeOptions> = {}): Promise<
   return {
     folder,
     store,
+    context,
     temporal,
     address,
     token,

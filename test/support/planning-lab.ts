@@ -32,6 +32,7 @@ import type { ServerClient } from "../../runtime/api/server-client.ts";
 import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { valueOf } from "./results.ts";
+import { serverContext } from "../../server/server-context.ts";
 
 export type ReadDevice = (schema: Schema, profile: DeviceProfile) => ReadTree;
 
@@ -103,13 +104,15 @@ export class PlanningLab {
     const lab = new PlanningLab(
       store,
       {
-        graph: createGraphActivities({
-          store,
-          registry,
-          validationPolicy,
-          openSecrets: () => openSecretBox(keys),
-          approval: { author: "may-not-approve" },
-        }),
+        graph: createGraphActivities(
+          serverContext({
+            store,
+            registry,
+            validationPolicy,
+            openSecrets: () => openSecretBox(keys),
+            approval: { author: "may-not-approve" },
+          }),
+        ),
         devices: createDeviceActivities({ registry, owner: ownerOf(store), secrets: await openSecretBox(keys) }),
       },
       shown,

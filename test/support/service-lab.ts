@@ -15,6 +15,7 @@ import { checkBasis } from "../../services/ownership/basis.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { importDevice } from "./api-lab.ts";
 import { deviceRecord, testFolder } from "./graph-bodies.ts";
+import { serverContext } from "../../server/server-context.ts";
 
 export type LabSubmission = string | Partial<SubmissionDocument>;
 
@@ -28,12 +29,14 @@ export class ServiceLab {
 
   constructor(store: GraphStore) {
     this.store = store;
-    this.#activities = createGraphActivities({
-      store,
-      registry: createRegistry(),
-      approval: { author: "may-approve" },
-      openSecrets: () => openSecretBox(store.paths.secretKeys),
-    });
+    this.#activities = createGraphActivities(
+      serverContext({
+        store,
+        registry: createRegistry(),
+        approval: { author: "may-approve" },
+        openSecrets: () => openSecretBox(store.paths.secretKeys),
+      }),
+    );
   }
 
   static async open(): Promise<ServiceLab> {

@@ -2,8 +2,7 @@
 import { Worker } from "@temporalio/worker";
 import { admissionSteps } from "../../server/identity/admission.ts";
 import { createGraphActivities, createLockActivities } from "../../activities/control/graph-activities.ts";
-import { type ServerOptions, ServerContext } from "../../server/server-context.ts";
-import { profilesDocument } from "../../server/devices/behaviour/device-knowledge.ts";
+import type { ServerOptions } from "../../server/server-context.ts";
 import { serveApi } from "../../api/serve-api.ts";
 import { startWebhooks } from "../../server/webhooks/start-webhooks.ts";
 import { ComplianceChecks } from "../../server/compliance/compliance-checks.ts";
@@ -18,7 +17,6 @@ import { dataPaths } from "../../runtime/paths.ts";
 import { readKeyRing } from "../../runtime/secrets/secret-keys.ts";
 import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { connectTemporal } from "../../runtime/temporal/temporal-client.ts";
-import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { requireCurrentKey } from "../../server/secrets/required-keys.ts";
 import { openServerStore } from "../../server/system/open-server-store.ts";
@@ -42,6 +40,9 @@ import { inProcessClient } from "../../server/workers/worker-service.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import { WatchService } from "../../server/devices/watch/watch-service.ts";
 import { WatchSchedules } from "../../runtime/temporal/watch-schedules.ts";
+import { type RequestContext, requestContext } from "../../server/request-context.ts";
+import { Tasks } from "../../server/tasks.ts";
+import { logDefect } from "../../activities/to-application-failure.ts";
 
 export interface StartedServer {
   readonly api: string;
@@ -69,54 +70,38 @@ export async function startServer(
   const temporal = withSignatures(connected, graph.access.signer, graph.access.hasUsers);
   closers.push(() => temporal.close());
   const timing = timingOf(config);
-  const control = new ServerContext(graph);
-  closers.push(await superviseRecovery({ context: control, temporal, logger, timing }));
-  const changes = { store: graph.store, temporal, timing, transactionLimit: config.transaction.maxDevices };
-  closers.push(watchWaitingResources({ ...changes, context: control, logger }));
-  const webhooks = await startWebhooks(config.webhooks, {
-    store: graph.store,
-    logger,
-    publicUrl: config.auth.publicUrl,
-  });
-  closers.push(webhooks.close);
-  const compliance = new ComplianceChecks(control);
-  addComplianceMetrics(monitor.metrics, graph.store, compliance);
-  closers.push(watchCompliance({ store: graph.store, checks: compliance, logger }));
-  const watches = new WatchService({
-    store: graph.store,
+  const tasks = new Tasks(logger, monitor.metrics);
+  const server = requestContext(graph, {
     temporal,
-    logger,
-    schedules: new WatchSchedules(context.temporal, scope),
-    referenceOf: (record) => control.referenceOf(record),
-  });
-  closers.push(await watches.start());
-  const upkeep = await startUpkeep(context, graph.store, scope);
-  const sources = startSources(context, {
-    ...changes,
-    profiles: profilesDocument(graph.profiles),
-    approvalPolicy: control.approvalPolicy,
+    tasks,
+    timing,
     scope,
+    transactionLimit: config.transaction.maxDevices,
+    repositories: config.repositories,
   });
+  closers.push(await superviseRecovery({ context: server, temporal, tasks, timing }));
+  closers.push(watchWaitingResources(server));
+  const webhooks = await startWebhooks(config.webhooks, { ...server, publicUrl: config.auth.publicUrl });
+  closers.push(webhooks.close);
+  const compliance = new ComplianceChecks(server);
+  addComplianceMetrics(monitor.metrics, graph.store, compliance);
+  closers.push(watchCompliance({ store: graph.store, checks: compliance, tasks }));
+  const watches = new WatchService({ ...server, schedules: new WatchSchedules(context.temporal, scope) });
+  closers.push(await watches.start());
+  const upkeep = await startUpkeep(context, server);
+  const sources = startSources(context, server);
   await term?.releasePort();
   const served = await serveApi({
-    store: graph.store,
-    temporal,
+    context: server,
     logger,
     listen,
-    timing,
-    transactionLimit: config.transaction.maxDevices,
-    profiles: profilesDocument(graph.profiles),
-    approvalPolicy: control.approvalPolicy,
     monitor,
-    scope,
     providers: config.providers,
     auth: config.auth,
-    repositories: config.repositories,
     webhooks: webhooks.queues,
     watches,
     upkeep: () => upkeep.views(),
     sources: sources.service,
-    control,
     compliance,
     workerToken: workerToken(),
   });
@@ -128,7 +113,7 @@ export async function startServer(
     api: served.address,
     scope,
     inProcess: inProcessClient(graph.store),
-    createWorker: () => controlWorker(context, { graph, temporal, scope, watches, upkeep, sources }),
+    createWorker: () => controlWorker(context, { graph, server, watches, upkeep, sources }),
   };
 }
 
@@ -162,7 +147,7 @@ async function openGraph(
     secretRefs: config.auth.secretRefs,
     usesDefaultApproval: (config.approval.author ?? config.approval.policy) === undefined,
   };
-  return { store, access, registry, profiles, approval, validationPolicy, openSecrets };
+  return { store, access, registry, profiles, approval, validationPolicy, openSecrets, logDefect };
 }
 
 interface Control {
@@ -170,27 +155,23 @@ interface Control {
   readonly upkeep: UpkeepService;
   readonly sources: StartedSources;
   readonly graph: Required<ServerOptions>;
-  readonly temporal: TemporalPort;
-  readonly scope: string;
+  readonly server: RequestContext;
 }
 
-function controlWorker(
-  context: RoleContext,
-  { graph, temporal, scope, watches, upkeep, sources }: Control,
-): Promise<Worker> {
+function controlWorker(context: RoleContext, { graph, server, watches, upkeep, sources }: Control): Promise<Worker> {
   const { base, config } = context;
   return Worker.create({
     ...base,
-    taskQueue: scoped(scope, TaskQueue.control),
+    taskQueue: scoped(server.scope, TaskQueue.control),
     activities: withBatches(
       confirmedActivities(graph.store.claim, {
-        ...createGraphActivities(graph),
+        ...createGraphActivities(server),
         ...admissionSteps(graph.store, graph.access),
         ...watches.activities,
         ...upkeepActivities(context, upkeep, sources.runScheduled),
         ...createLockActivities({
           store: graph.store,
-          isClosed: async (id) => (await temporal.state(id))?.kind !== "running",
+          isClosed: async (id) => (await server.temporal.state(id))?.kind !== "running",
           reapEveryMs: config.locks.reapEvery * 1000,
         }),
       }),

@@ -2,12 +2,9 @@
  * Plans a waiting resource once an import or an edit has met its precondition. A put that meets it includes the
  * resource in its own plan.
  */
-import { setTimeout } from "node:timers/promises";
-import type { Logger } from "pino";
-import { type CompileContext } from "../compile-context.ts";
 import { compilePut } from "../put.ts";
 import { type RetryScope, narrowOptions, originalOptions } from "./retry-options.ts";
-import { type ChangeContext, startChange } from "../start-change.ts";
+import { startChange } from "../start-change.ts";
 import type { SubmissionDocument } from "../../../contract/documents.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -15,49 +12,32 @@ import type { ServiceState } from "../../../services/desired-state.ts";
 import type { Proposal } from "../../../services/ownership/propose.ts";
 import { waitingDevices } from "../../../services/resources/conditions.ts";
 import { grouped } from "../../../model/grouped.ts";
+import type { RequestContext } from "../../request-context.ts";
 
-interface RetryOptions extends ChangeContext {
-  readonly context: CompileContext;
-  readonly logger: Logger;
-}
-
-const POLL_MS = 2_000;
 const RETRIED = "Retried";
 
 /** Returns the function that stops it. */
-export function watchWaitingResources(options: RetryOptions): () => Promise<void> {
-  const stop = new AbortController();
-  const ended = watch(options, stop.signal);
-  return () => {
-    stop.abort();
-    return ended;
-  };
-}
-
-async function watch(options: RetryOptions, signal: AbortSignal): Promise<void> {
-  const { store } = options;
+export function watchWaitingResources(context: RequestContext): () => Promise<void> {
+  const { store, tasks } = context;
   let seen: number | undefined;
-  while (await setTimeout(POLL_MS, true, { signal }).catch(() => false)) {
-    try {
-      const revision = await store.currentRevision();
-      if (revision === seen) continue;
-      seen = revision;
-      for (const [put, waiting] of grouped(await notYetRetried(store), (each) => String(each.revision)))
-        await planDue(options, waiting, Number(put));
-    } catch (error) {
-      options.logger.warn({ err: error }, "cannot retry waiting resources; trying again at the next revision");
-    }
-  }
+  return tasks.start("waiting-resources", async () => {
+    const revision = await store.currentRevision();
+    if (revision === seen) return;
+    // A failure waits for the next revision, because its plan may have been started.
+    seen = revision;
+    for (const [put, waiting] of grouped(await notYetRetried(store), (each) => String(each.revision)))
+      await planDue(context, waiting, Number(put));
+  }).stop;
 }
 
-async function planDue(options: RetryOptions, waiting: readonly ServiceState[], revision: number): Promise<void> {
-  const { store } = options;
+async function planDue(context: RequestContext, waiting: readonly ServiceState[], revision: number): Promise<void> {
+  const { store } = context;
   const submission: SubmissionDocument = {
     format: "tenure-submission/1",
     files: [],
     retry: waiting.map(({ name }) => name),
   };
-  const { proposal } = await compilePut(options.context, submission);
+  const { proposal } = await compilePut(context, submission);
   const due = waiting.filter(({ name }) => proposal.body.services.some((each) => each.name === name));
   if (due.length === 0) return;
   const document = await store.documents.put(canonicalJson(submission));
@@ -65,7 +45,7 @@ async function planDue(options: RetryOptions, waiting: readonly ServiceState[], 
   const actor = (await store.revision(revision))?.actor ?? "tenure";
   const kept = narrowOptions(await originalOptions(store, revision), await scopeOf(store, proposal));
   const { plan } = await startChange(
-    options,
+    context,
     { kind: "put", document },
     { change: { ...kept, mode: "plan" }, actor, isAutomatic: true },
   );

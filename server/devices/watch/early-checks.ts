@@ -4,14 +4,14 @@ import { workflowId } from "../../../contract/workflows.ts";
 import { storeList } from "../../../graph/documents/stored-list.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { newRunId } from "../../new-id.ts";
-import { Debouncer } from "./debouncer.ts";
+import { type Burst, withRequest } from "../../background/burst.ts";
 import { devicesBeingChanged, watchedDevices } from "./watched-devices.ts";
 
 const MAX_RUNS = 4;
 
 export class EarlyChecks {
   readonly #context: Pick<RequestContext, "store" | "temporal">;
-  readonly #waiting = new Debouncer();
+  readonly #waiting = new Map<string, Burst>();
   /** Devices by workflow id. */
   readonly #running = new Map<string, readonly string[]>();
 
@@ -20,13 +20,13 @@ export class EarlyChecks {
   }
 
   request(device: string, debounceMs = 0): void {
-    this.#waiting.add(device, debounceMs, performance.now());
+    this.#waiting.set(device, withRequest(this.#waiting.get(device), debounceMs, performance.now()));
   }
 
   /** A device keeps waiting while it is being checked or changed. Calls must not overlap. */
   async startDue(watches: readonly DriftWatch[]): Promise<void> {
     const { store, temporal } = this.#context;
-    const due = this.#waiting.due(performance.now());
+    const due = [...this.#waiting].flatMap(([device, burst]) => (burst.due <= performance.now() ? [device] : []));
     if (due.length === 0) return;
     for (const id of this.#running.keys()) if ((await temporal.state(id))?.kind !== "running") this.#running.delete(id);
     if (this.#running.size >= MAX_RUNS) return;
@@ -34,7 +34,7 @@ export class EarlyChecks {
     const busy = new Set([...(await devicesBeingChanged(store)).keys(), ...[...this.#running.values()].flat()]);
     const ready = due.filter((device) => !busy.has(device));
     // Before the read starts, so that a later notification asks for another check.
-    for (const device of ready) this.#waiting.remove(device);
+    for (const device of ready) this.#waiting.delete(device);
     await this.#start(ready.filter((device) => watched.has(device)));
   }
 

@@ -1,13 +1,9 @@
 /** The server's part of drift watches: connects schedules, workers' subscriptions and early checks. */
-import { setTimeout as pause } from "node:timers/promises";
-import type { Logger } from "pino";
 import type { Assignment } from "../../../contract/api/workers/views.ts";
 import type { WorkerReport } from "../../../contract/api/workers/requests.ts";
-import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { WatchActivities } from "../../../contract/workflows/drift-watch.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { storeList } from "../../../graph/documents/stored-list.ts";
-import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { WatchSchedules } from "../../../runtime/temporal/watch-schedules.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { EarlyChecks } from "./early-checks.ts";
@@ -15,14 +11,9 @@ import { SubscriptionLeases } from "./subscription-leases.ts";
 import { WatchRegistry } from "./watch-registry.ts";
 import { type WatchedDevice, devicesBeingChanged, watchedDevices } from "./watched-devices.ts";
 
-interface WatchOptions extends Pick<RequestContext, "store" | "temporal"> {
+interface WatchOptions extends Pick<RequestContext, "store" | "temporal" | "tasks" | "referenceOf"> {
   readonly schedules: WatchSchedules;
-  readonly referenceOf: (record: DeviceRecord) => Promise<DeviceReference>;
-  readonly logger: Logger;
 }
-
-const TICK_MS = 1000;
-const RETRY_MS = 10_000;
 
 export class WatchService {
   readonly registry: WatchRegistry;
@@ -51,12 +42,13 @@ export class WatchService {
   /** Returns the function that stops it. */
   async start(): Promise<() => Promise<void>> {
     await this.registry.load();
-    const stop = new AbortController();
-    const ended = this.#run(stop.signal);
-    return () => {
-      stop.abort();
-      return ended;
-    };
+    let hasSchedules = false;
+    return this.#options.tasks.start("drift-checks", async () => {
+      if (!hasSchedules) await this.registry.restoreSchedules();
+      hasSchedules = true;
+      await this.dropRemovedDevices();
+      await this.#early.startDue(this.registry.watches);
+    }).stop;
   }
 
   dropRemovedDevices(): Promise<void> {
@@ -89,22 +81,6 @@ export class WatchService {
     const changing = await devicesBeingChanged(this.#options.store);
     for (const device of devices) if (changing.has(device)) this.#early.request(device);
     return devices.filter((device) => !changing.has(device));
-  }
-
-  async #run(signal: AbortSignal): Promise<void> {
-    let hasSchedules = false;
-    for (let delay = 0; await pause(delay, true, { signal }).catch(() => false); ) {
-      try {
-        if (!hasSchedules) await this.registry.restoreSchedules();
-        hasSchedules = true;
-        await this.dropRemovedDevices();
-        await this.#early.startDue(this.registry.watches);
-        delay = TICK_MS;
-      } catch (error) {
-        this.#options.logger.warn({ err: error }, "the drift watch cannot start its checks; retrying");
-        delay = RETRY_MS;
-      }
-    }
   }
 }
 

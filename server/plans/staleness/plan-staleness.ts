@@ -29,17 +29,11 @@ async function cached(key: readonly unknown[], compute: () => Causes): Causes {
 }
 
 /** The first few reasons, at most one for a device. */
-export async function knownStaleness(
-  { store, schemas, control, approvalPolicy }: RequestContext,
-  view: PlanView,
-): Promise<readonly string[]> {
+export async function knownStaleness(server: RequestContext, view: PlanView): Promise<readonly string[]> {
   const { plan, digest, body } = view.plan;
+  const { store, schemas } = server;
   const context: GoalContext = {
-    store,
-    read: (document) => store.documents.getText(document),
-    schemaOf: (moduleSet) => schemas.get(moduleSet),
-    ...(approvalPolicy && { approvalPolicy }),
-    ...(control && { profileOf: (device) => control.profileOf(device) }),
+    ...server,
     // Unlike planning, reading a plan stores no goal.
     desiredGoal: async (desired) => digestOf(renderGoal(desiredTree(await schemas.get(desired.moduleSet), desired))),
   };

@@ -15,6 +15,7 @@ import { checkBasis } from "../../../services/ownership/basis.ts";
 import type { ServiceLink } from "../../../services/desired-state.ts";
 import { importDevice, labSchema, labTree } from "../../support/api-lab.ts";
 import { PLAN_DOCUMENTS, body, commit, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
+import { serverContext } from "../../../server/server-context.ts";
 
 const HOSTNAME = "/lab:system/hostname";
 const shows = (hostname: string) => ({ "lab:system": { hostname } });
@@ -47,11 +48,13 @@ async function putSpan(): Promise<void> {
 }
 
 function run<T>(on: GraphStore, work: (activities: GraphActivities) => Promise<T>): Promise<T> {
-  const activities = createGraphActivities({
-    store: on,
-    registry: createRegistry(),
-    approval: { author: "may-approve" },
-  });
+  const activities = createGraphActivities(
+    serverContext({
+      store: on,
+      registry: createRegistry(),
+      approval: { author: "may-approve" },
+    }),
+  );
   return new MockActivityEnvironment().run(() => work(activities));
 }
 

@@ -19,6 +19,7 @@ import {
   testFolder,
   writesOf,
 } from "../../support/graph-bodies.ts";
+import { serverContext } from "../../../server/server-context.ts";
 
 interface PlannedOperation {
   readonly device: string;
@@ -76,11 +77,13 @@ async function verdictOn(operations: readonly PlannedOperation[], only?: string)
     contents: await store.documents.put(canonicalJson({ format: "tenure-plan-contents/1", sections })),
   });
   await store.putPlan({ plan, state: "waiting" });
-  const activities = createGraphActivities({
-    store,
-    registry: new ProviderRegistry(),
-    approval: { author: "may-approve" },
-  });
+  const activities = createGraphActivities(
+    serverContext({
+      store,
+      registry: new ProviderRegistry(),
+      approval: { author: "may-approve" },
+    }),
+  );
   const request = {
     plan: plan.plan,
     digest: plan.digest,

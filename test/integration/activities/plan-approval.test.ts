@@ -13,6 +13,7 @@ import { parseHeaderDocument } from "../../../plan/documents/read-document.ts";
 import { ProviderRegistry } from "../../../providers/registry.ts";
 import { deviceRecord, testFolder } from "../../support/graph-bodies.ts";
 import { valueOf } from "../../support/results.ts";
+import { serverContext } from "../../../server/server-context.ts";
 
 const policy = valueOf(
   readApprovalPolicy(
@@ -44,7 +45,9 @@ class Owner {
     approval: Parameters<typeof createGraphActivities>[0]["approval"],
     work: (activities: ReturnType<typeof createGraphActivities>) => Promise<T>,
   ): Promise<T> {
-    const activities = createGraphActivities({ store: this.store, registry: new ProviderRegistry(), approval });
+    const activities = createGraphActivities(
+      serverContext({ store: this.store, registry: new ProviderRegistry(), approval }),
+    );
     return new MockActivityEnvironment().run(() => work(activities));
   }
 

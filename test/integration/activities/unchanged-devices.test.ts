@@ -15,6 +15,7 @@ import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { startSimulator } from "../../../simulator/simulator.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
+import { serverContext } from "../../../server/server-context.ts";
 
 const DEVICE = "d-00000001";
 const MODULE = `module m { namespace "urn:m"; prefix m;
@@ -48,7 +49,7 @@ async function openLab(provider: "netconf" | "gnmi" | "restconf") {
   } as ServerClient;
   const [registry, secrets] = [createRegistry(), await openSecretBox(join(folder, "keys"))];
   const start = (): { graph: GraphActivities; worker: DeviceActivities } => ({
-    graph: createGraphActivities({ store, registry, approval: { author: "may-approve" } }),
+    graph: createGraphActivities(serverContext({ store, registry, approval: { author: "may-approve" } })),
     worker: createDeviceActivities({ registry, owner, secrets }),
   });
   const { graph, worker } = start();

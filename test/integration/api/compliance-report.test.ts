@@ -12,7 +12,7 @@ import { addComplianceMetrics } from "../../../server/compliance/compliance-metr
 import { complianceReport } from "../../../server/compliance/compliance-report.ts";
 import { ViolationLog } from "../../../server/compliance/violation-log.ts";
 import { watchCompliance } from "../../../server/compliance/watch-compliance.ts";
-import { ServerContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/server-context.ts";
 import { startWebhooks } from "../../../server/webhooks/start-webhooks.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { MTU_PATH, importDevice, labTree, putMtuService } from "../../support/api-lab.ts";
@@ -20,6 +20,7 @@ import { openTestApi } from "../../support/api-server.ts";
 import { baselinesFrom } from "../../support/baselines.ts";
 import { body, deviceRecord, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
 import { startReceiver } from "../../support/identity/webhook-receiver.ts";
+import { Tasks } from "../../../server/tasks.ts";
 
 const MTU = { name: "mtu", path: "/lab:ports/port", condition: "value.mtu == 1500" };
 const port = (mtu: number, speed = "1") => ({ "lab:ports": { port: [{ name: "a/1", mtu, speed }] } });
@@ -39,7 +40,7 @@ async function openLab() {
     return (await store.commitRevision(request)).revision;
   };
   const clock = { now: Date.now() };
-  const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   return {
     api,
     store,
@@ -258,9 +259,9 @@ test("an import's violation reaches a webhook without configuration", async () =
   const { store, checks, add, rule } = await openLab();
   const receiver = await startReceiver();
   onTestFinished(receiver.stop);
-  const logger = createLogger({ name: "test", write: () => undefined });
-  onTestFinished((await startWebhooks([receiver.settings], { store, logger })).close);
-  onTestFinished(watchCompliance({ store, checks, logger }));
+  const tasks = new Tasks(createLogger({ name: "test", write: () => undefined }));
+  onTestFinished((await startWebhooks([receiver.settings], { store, tasks })).close);
+  onTestFinished(watchCompliance({ store, checks, tasks }));
   await rule(MTU);
   await add("r1", port(1400));
   expect(await receiver.accepted(1)).toEqual([

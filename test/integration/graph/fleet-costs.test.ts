@@ -2,7 +2,7 @@
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { compilePut } from "../../../server/changes/put.ts";
-import { ServerContext } from "../../../server/server-context.ts";
+import { type ServerContext, serverContext } from "../../../server/server-context.ts";
 import { observationSteps } from "../../../server/devices/import/observations.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { contentText } from "../../../graph/documents/typed-documents.ts";
@@ -25,7 +25,7 @@ let moduleSet = "";
 beforeEach(async () => {
   files = faultyFiles();
   store = await openStore({ dataFolder: testFolder(), reserveBytes: 0, files, checkBasis });
-  context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   for (const id of DEVICES) moduleSet = await importDevice(store, { id, name: id });
   files.steps.length = 0;
 });

@@ -15,6 +15,7 @@ import { createRegistry } from "../../../worker/providers.ts";
 import { PLAN_DOCUMENTS, deviceRecord, importBody, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import { journalRecords } from "../../support/journal-records.ts";
 import { transactionRecord } from "../../support/transaction-record.ts";
+import { serverContext } from "../../../server/server-context.ts";
 
 const MODULE = `module test-net {
   yang-version 1.1;
@@ -297,11 +298,13 @@ async function hostPlan(activities: GraphActivities, store: GraphStore): Promise
 
 /** One attempt, as a worker of its own would make it. */
 function attempt(store: GraphStore, run: Redelivered["run"], number: number): Promise<unknown> {
-  const activities = createGraphActivities({
-    store,
-    registry: createRegistry(),
-    approval: { author: "may-approve" },
-  });
+  const activities = createGraphActivities(
+    serverContext({
+      store,
+      registry: createRegistry(),
+      approval: { author: "may-approve" },
+    }),
+  );
   return new MockActivityEnvironment({ attempt: number, activityId: "7" }).run(() => run(activities, store));
 }
 
@@ -338,12 +341,14 @@ test("no activity that writes is left out", () => {
   const documentsOnly = ["compileProposal", "compileAccept", "appendPage", "groupPlanned", "scheduleRollout"];
   // In the transaction journal, whose events have tests of their own.
   const locksOnly = ["beginTransaction", "refreshDevices", "awaitRecovery", "forgetFinished"];
-  const activities = createGraphActivities({
-    // Never asked.
-    store: Object.create(null) as GraphStore,
-    registry: createRegistry(),
-    approval: { author: "may-approve" },
-  });
+  const activities = createGraphActivities(
+    serverContext({
+      // Never asked.
+      store: Object.create(null) as GraphStore,
+      registry: createRegistry(),
+      approval: { author: "may-approve" },
+    }),
+  );
   expect(Object.keys(activities).sort()).toEqual(
     [...Object.keys(ACTIVITIES), ...readsOnly, ...documentsOnly, ...locksOnly].sort(),
   );

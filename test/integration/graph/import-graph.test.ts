@@ -20,6 +20,7 @@ import {
   putMtuService,
 } from "../../support/api-lab.ts";
 import { testFolder, wholeState } from "../../support/graph-bodies.ts";
+import { serverContext } from "../../../server/server-context.ts";
 
 const DEVICE = "d-1";
 type Imported = Extract<ImportOutcome, { readonly kind: "imported" }>;
@@ -56,11 +57,13 @@ interface ImportOptions {
 }
 
 async function importOf(content: object, options: ImportOptions = {}): Promise<ImportOutcome> {
-  const activities = createGraphActivities({
-    store,
-    registry: createRegistry(),
-    approval: { author: "may-approve" },
-  });
+  const activities = createGraphActivities(
+    serverContext({
+      store,
+      registry: createRegistry(),
+      approval: { author: "may-approve" },
+    }),
+  );
   const request = {
     submission: options.submission ?? `s-${String(++submissions)}`,
     device: DEVICE,
@@ -99,11 +102,13 @@ describe("an import that finds what is known", () => {
 
 test("the goal file has the same bytes whatever was imported before, in whatever order", async () => {
   const registry = createRegistry();
-  const activities = createGraphActivities({
-    store,
-    registry,
-    approval: { author: "may-approve" },
-  });
+  const activities = createGraphActivities(
+    serverContext({
+      store,
+      registry,
+      approval: { author: "may-approve" },
+    }),
+  );
   const goal = async (): Promise<string> => {
     const request = { device: DEVICE, proposal: undefined };
     const target: PlanTarget = await new MockActivityEnvironment().run(() => activities.planTarget(request));
@@ -183,11 +188,13 @@ describe("what is absent", () => {
   test("disappeared where a drift check saw it, also after a later one found drift", async () => {
     await importOf(BEFORE);
     await putMtuService(store, DEVICE);
-    const activities = createGraphActivities({
-      store,
-      registry: createRegistry(),
-      approval: { author: "may-approve" },
-    });
+    const activities = createGraphActivities(
+      serverContext({
+        store,
+        registry: createRegistry(),
+        approval: { author: "may-approve" },
+      }),
+    );
     const sync = (inSync: "yes" | "no") =>
       new MockActivityEnvironment().run(() => activities.recordSyncState({ device: DEVICE, inSync, revision: 2 }));
     await sync("yes");

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { ServerContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/server-context.ts";
 import { adoptLegacyTransaction, beginTransaction } from "../../../server/transactions/open-transaction.ts";
 import { type DeviceProgress, WRITE_KINDS, type WriteKind } from "../../../contract/transaction-record.ts";
 import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
@@ -21,7 +21,7 @@ async function approvedTransaction(progress: Partial<DeviceProgress> = {}) {
   const contents = await store.documents.put(
     JSON.stringify({ format: "tenure-plan-contents/1", sections: [target], options: { unrelated: "refuse" } }),
   );
-  const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   await store.putPlan({ plan: planRecord("p1", { contents }), state: "waiting" });
   await store.recordApproval({
     plan: "p1",

@@ -30,7 +30,7 @@ const ALLOWED: readonly [RegExp, readonly string[]][] = [
 async function openRoutes() {
   const api = await openApiWithUsers();
   const logger = createLogger({ name: "api", write: () => undefined });
-  const app = createApi({ ...api, logger, version: "0", workerToken: api.tokens.worker });
+  const app = createApi({ ...api, logger, workerToken: api.tokens.worker });
   onTestFinished(() => app.close());
   const routes = app.declaredRoutes.map((route) => ({
     ...route,

@@ -128,7 +128,7 @@ test("labels of scopes and of the policy need an admin, and leaving a compliance
   const approvalPolicy = { ...onePersonPolicy("may-not-approve"), rules: [{ devices: ["tier=core"], approvals: 2 }] };
   const scopedRoles = [{ role: "approver", selector: "team!=edge", groups: ["core"] }];
   const oidc = { issuer: "http://127.0.0.1/unused", clientId: "tenure", roles: {}, scopedRoles };
-  const { services, attempt } = await openScopedLab({ oidc }, { approvalPolicy: approvalPolicy as never });
+  const { services, attempt } = await openScopedLab({ oidc }, { approval: approvalPolicy as never });
   await services.set("ams1", { labels: { site: "ams", tier: "core", role: "leaf" } });
   await services.set("fra1", { labels: { site: "fra", lab: "yes" } });
   await services.record(`kind: compliance

@@ -6,7 +6,7 @@ import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { storeEdit } from "../../../server/changes/edit.ts";
 import { checkApproval } from "../../../server/plans/decisions/approval-rules.ts";
 import { touchedServices } from "../../../server/plans/consent/touched-teams.ts";
-import { ServerContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/server-context.ts";
 import { waitingDevices } from "../../../services/resources/conditions.ts";
 import { teamOf } from "../../../services/teams/touched-services.ts";
 import { createRegistry } from "../../../worker/providers.ts";
@@ -28,7 +28,7 @@ async function openLab() {
     await store.commitRevision(commit(body({ devices: [writesOf(`d-${site}1`, { moduleSet })] }), site));
   }
   await lab.add("r1");
-  const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   const touched = async (proposal: CompiledProposal) => {
     const written = JSON.parse(await store.documents.getText(proposal.body));
     const all = await touchedServices(context, { sections: [], body: written, isOwnershipOnly: false });

@@ -5,7 +5,7 @@ import type { ApprovalRule } from "../../../plan/approval/approval-policy.ts";
 import { POLICY_CLASSES } from "../../../plan/operation.ts";
 import { storeEdit } from "../../../server/changes/edit.ts";
 import { planRequirement } from "../../../server/plans/consent/plan-requirement.ts";
-import { ServerContext } from "../../../server/server-context.ts";
+import { type ServerContext, serverContext } from "../../../server/server-context.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { customer, documents, portDefinition } from "../../support/pool-documents.ts";
 import { ServiceLab } from "../../support/service-lab.ts";
@@ -27,7 +27,7 @@ const RULES: readonly ApprovalRule[] = [
 
 async function appliedRules(submission: Submission): Promise<string[]> {
   const { store } = lab;
-  const server = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const server = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   const profileOf: ServerContext["profileOf"] = (device) => {
     const profile = server.profileOf(device);
     return { ...profile, quirks: { ...profile.quirks, wholeDevice: ["/lab:system/lab:hostname"] } };

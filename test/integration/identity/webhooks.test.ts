@@ -5,6 +5,7 @@ import { openTestApi } from "../../support/api-server.ts";
 import { eventually } from "../../support/eventually.ts";
 import { planRecord } from "../../support/graph-bodies.ts";
 import { startReceiver } from "../../support/identity/webhook-receiver.ts";
+import { Tasks } from "../../../server/tasks.ts";
 
 async function openLab() {
   const webhooks: unknown[] = [];
@@ -16,7 +17,7 @@ async function openLab() {
   const start = async (settings = {}) => {
     const running = await startWebhooks([{ ...receiver.settings, ...settings }], {
       store,
-      logger,
+      tasks: new Tasks(logger),
       publicUrl: "https://tenure.example",
     });
     onTestFinished(running.close);

@@ -2,7 +2,7 @@ import { expect, test, vi } from "vitest";
 import { fleetQuery } from "../../../contract/api/queries/requests.ts";
 import { recordScope } from "../../../server/devices/import/device-scope.ts";
 import { queryPages } from "../../../server/queries/query-pages.ts";
-import { ServerContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/server-context.ts";
 import { KINDS } from "../../../resources/families.ts";
 import { conditionMistake } from "../../../services/query/check-condition.ts";
 import { specShape } from "../../../services/query/value-shape.ts";
@@ -37,7 +37,7 @@ async function twoVendors(): Promise<TestApi> {
 }
 
 function withProfile({ store }: TestApi, change: (profile) => object) {
-  const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   const pageOf = queryPages({
     store,
     schemaOf: context.schemaOf,

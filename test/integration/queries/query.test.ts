@@ -5,7 +5,7 @@ import type { Item } from "../../../model/item.ts";
 import { recordScope } from "../../../server/devices/import/device-scope.ts";
 import { removeDevice } from "../../../server/devices/update-device.ts";
 import { queryPages } from "../../../server/queries/query-pages.ts";
-import { ServerContext } from "../../../server/server-context.ts";
+import { type ServerContext, serverContext } from "../../../server/server-context.ts";
 import { QUERY_LIMITS } from "../../../services/query/limits.ts";
 import { Where } from "../../../services/query/where.ts";
 import { createRegistry } from "../../../worker/providers.ts";
@@ -17,7 +17,7 @@ import { ask, importConfig, ports } from "../../support/query-lab.ts";
 const MTU = "/ports/port/mtu";
 const manyPorts = (count: number): object => ports(...Array.from({ length: count }, (_, at) => ({ name: `e${at}` })));
 const contextOf = ({ store }: TestApi): ServerContext =>
-  new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
 
 test("rows are in natural order, with defaults, owners and the last change", async () => {
   const api = await openTestApi();

@@ -8,7 +8,7 @@ import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts"
 import { definitionWarnings } from "../../../plan/review/services/definition-lines.ts";
 import { ComplianceChecks } from "../../../server/compliance/compliance-checks.ts";
 import { complianceReport } from "../../../server/compliance/compliance-report.ts";
-import { ServerContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/server-context.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { exportServices } from "../../../server/services/lifecycle/export-services.ts";
 import { importDevice } from "../../support/api-lab.ts";
@@ -218,7 +218,7 @@ test("a providerConfig is checked on its devices, and is the origin of a violati
   );
   await lab.record(jumbo("warning"));
   await lab.record(config(true));
-  const context = new ServerContext({
+  const context = serverContext({
     store: lab.store,
     registry: createRegistry(),
     approval: { author: "may-approve" },

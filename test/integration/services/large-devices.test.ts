@@ -6,7 +6,7 @@ import { compilePut } from "../../../server/changes/put.ts";
 import { compileRemove } from "../../../server/changes/removal.ts";
 import { compileRollback } from "../../../server/changes/rollback.ts";
 import { isDesired } from "../../../server/devices/import/imported-changes.ts";
-import { ServerContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/server-context.ts";
 import { MIN_PACKED_NODES, PackedItems } from "../../../codec/packed-items.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { importDevice, labTree } from "../../support/api-lab.ts";
@@ -58,7 +58,7 @@ test("a put, a removal and a rollback", async () => {
   expect((await lab.store.desiredDevice("d-r1"))?.items).toBeInstanceOf(PackedItems);
   expect(await lab.value("r2", "/lab:ports/port[name='new']/mtu")).toBe("9000");
   const proposals = async (store: GraphStore) => {
-    const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+    const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
     const files = [{ name: "s.yaml", text: service(2000, "p7") }];
     return [
       await compilePut(context, { format: "tenure-submission/1", files }),

@@ -4,7 +4,7 @@ import type { CompiledProposal } from "../../../contract/activities/plan.ts";
 import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts";
 import { valuesNowInUse } from "../../../server/pools/pool-guard.ts";
 import { staleCauses } from "../../../server/plans/staleness/stale-rules.ts";
-import { ServerContext } from "../../../server/server-context.ts";
+import { serverContext } from "../../../server/server-context.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { recordMatch } from "../../../server/devices/record-condition.ts";
 import { getPool } from "../../../server/pools/pool-views.ts";
@@ -326,7 +326,7 @@ test("case 301: a reserved value makes an open plan stale, and refuses a rollbac
   await open("p-2", early, "waiting");
   await put(customer("late", ["r2"]));
   await removeBy("p-3", "late", "partial");
-  const context = new ServerContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   const staleness = async (): Promise<unknown[]> => {
     const causes = [];
     const question = { view: (await store.plan("p-2"))!, sections: [], body: early.body };

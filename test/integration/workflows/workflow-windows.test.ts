@@ -21,6 +21,7 @@ import { valueOf } from "../../support/results.ts";
 import { changed } from "../../support/site-lab.ts";
 import { WorkflowEnvironment } from "../../support/workflow-environment.ts";
 import { admitAll } from "../../support/identity/admit-all.ts";
+import { serverContext } from "../../../server/server-context.ts";
 
 const HOUR = 3_600_000;
 /** Counted on the real clock, so it must exceed all the time that the tests before the last one skip. */
@@ -43,7 +44,7 @@ beforeAll(async () => {
   } as const;
   const base = { connection: environment.temporal.nativeConnection, dataConverter: dataConverterPaths };
   const activities = {
-    ...createGraphActivities({ store, registry: new ProviderRegistry(), approval }),
+    ...createGraphActivities(serverContext({ store, registry: new ProviderRegistry(), approval })),
     ...createLockActivities({ store, isClosed: () => Promise.resolve(false) }),
   };
   workers = [

@@ -1,6 +1,6 @@
 /** Two sites, `ams` and `fra`, each with a device, a service, a watch and a waiting plan; and users scoped to `ams`. */
 import type { ChangeServiceInput } from "../../../contract/workflows.ts";
-import type { ServeOptions } from "../../../api/serve-api.ts";
+import type { TestApiOptions } from "../api-server.ts";
 import { WatchRegistry } from "../../../server/devices/watch/watch-registry.ts";
 import type { WatchService } from "../../../server/devices/watch/watch-service.ts";
 import { putModuleSet, putPlan } from "../api-lab.ts";
@@ -25,7 +25,7 @@ targets: [${targets}]
 
 export type ScopedLab = Awaited<ReturnType<typeof openScopedLab>>;
 
-export async function openScopedLab(auth: object = {}, options: Partial<ServeOptions> = {}) {
+export async function openScopedLab(auth: object = {}, options: TestApiOptions = {}) {
   // The registry needs the store, which the API opens.
   const watches = {} as { registry: WatchRegistry };
   const api = await openApiWithUsers(auth, { watches: watches as WatchService, ...options });

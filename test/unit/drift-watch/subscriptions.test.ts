@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { retryAfter } from "../../../activities/device/watch/device-subscription.ts";
-import { Debouncer } from "../../../server/devices/watch/debouncer.ts";
 import { LEASE_MS, MAX_NEW_PER_REPORT, SubscriptionLeases } from "../../../server/devices/watch/subscription-leases.ts";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
 import { ProviderError } from "../../../providers/error.ts";
@@ -28,13 +27,6 @@ test("workers share a site's devices evenly, never hold one twice, and take over
   expect(settle(["b"], LEASE_MS - 1)).toEqual([900]);
   expect(settle(["b"], LEASE_MS)).toEqual([1800]);
   expect(leases.reports(LEASE_MS).has("d0")).toBe(false);
-});
-
-test("a burst of notifications is due once it ends, and an endless one is due all the same", () => {
-  const waiting = new Debouncer();
-  for (const now of [0, 4, 8]) waiting.add("burst", 5, now);
-  for (let now = 0; now < 30; now++) waiting.add("endless", 5, now);
-  expect([12, 13, 29, 30].map((now) => waiting.due(now))).toEqual([[], ["burst"], ["burst"], ["burst", "endless"]]);
 });
 
 test.each([

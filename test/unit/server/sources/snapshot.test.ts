@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { parse } from "yaml";
-import { Debouncer } from "../../../../server/sources/debouncer.ts";
 import { deviceRow } from "../../../../server/sources/netbox/replies.ts";
 import { toSnapshot } from "../../../../server/sources/netbox/to-snapshot.ts";
 import { sourcesSchema } from "../../../../server/sources/settings.ts";
@@ -148,20 +147,4 @@ test("the example's settings are valid, and usual mistakes are named", () => {
   expect(read({ filters: { sites: "ams" } }).error?.message).toContain("unknown filter");
   expect(read({ url: "http://netbox.example.com" }).error?.message).toContain("must use https");
   expect(read({ token: "nbt_a.b" }).error?.message).toContain("not the secret itself");
-});
-
-test("a burst of webhooks gives one run, a steady stream cannot postpone it, and one during a run repeats it", async () => {
-  vi.useFakeTimers();
-  onTestFinished(() => void vi.useRealTimers());
-  const run = vi.fn(() => new Promise<void>((resolve) => setTimeout(resolve, 500)));
-  const debouncer = new Debouncer(run);
-  for (let time = 0; time < 60; time += 5) {
-    expect(run).not.toHaveBeenCalled();
-    debouncer.request(10);
-    await vi.advanceTimersByTimeAsync(5);
-  }
-  expect(run).toHaveBeenCalledTimes(1);
-  debouncer.request(10);
-  await vi.advanceTimersByTimeAsync(5000);
-  expect(run).toHaveBeenCalledTimes(2);
 });

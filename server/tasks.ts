@@ -1,0 +1,53 @@
+/** Every background task of the server. Backups, pruning and periodic checks are Temporal Schedules instead. */
+import type { Logger } from "pino";
+import { Counter, Registry } from "prom-client";
+import { errorMessage } from "../runtime/error-message.ts";
+import { BackgroundTask, type TaskTiming, type TaskWork } from "./background/background-task.ts";
+import { isDefect } from "./defect.ts";
+
+const TASKS = {
+  // Two tasks, because closing waits for the graph and starting a recovery must not. Rollback timers forbid a back-off.
+  "start-recovery": { job: "recover an open transaction", everyMs: 2000, retryMs: [1000, 1000] },
+  "close-transactions": { job: "close a finished transaction", everyMs: 2000, retryMs: [1000, 1000] },
+  "waiting-resources": { job: "plan waiting resources", everyMs: 2000, retryMs: [2000, 60_000] },
+  compliance: { job: "check compliance", everyMs: 2000, restFactor: 4, retryMs: [60_000, 60_000] },
+  "drift-checks": { job: "start drift checks", everyMs: 1000, retryMs: [2000, 10_000] },
+  // One for each webhook, repository, and source with a webhook.
+  webhook: { job: "deliver a webhook event", everyMs: 500, retryMs: [1000, 300_000] },
+  "ci-reports": { job: "report a CI job", everyMs: 250, retryMs: [2000, 300_000] },
+  "source-sync": { job: "finish the sync of a source", retryMs: [60_000, 3_600_000] },
+  // Once after the start.
+  "upkeep-schedules": { job: "update the schedules of backups and pruning", retryMs: [2000, 10_000] },
+  "source-schedules": { job: "update the schedules of sources", retryMs: [2000, 10_000] },
+} as const satisfies Record<string, TaskTiming & { readonly job: string }>;
+
+export class Tasks {
+  readonly #logger: Logger;
+  readonly #runs: Counter;
+
+  constructor(logger: Logger, metrics: Registry = new Registry()) {
+    this.#logger = logger;
+    this.#runs = new Counter({
+      name: "tenure_task_runs_total",
+      help: "Runs of the server's background tasks.",
+      labelNames: ["task", "outcome"],
+      registers: [metrics],
+    });
+  }
+
+  /** The caller stops it. `subject` tells tasks of one name apart in the log. */
+  start(task: keyof typeof TASKS, work: TaskWork, subject?: string): BackgroundTask {
+    this.#runs.inc({ task, outcome: "failed" }, 0);
+    return new BackgroundTask(TASKS[task], work, {
+      succeeded: () => {
+        this.#runs.inc({ task, outcome: "ok" });
+      },
+      failed: (error, item) => {
+        this.#runs.inc({ task, outcome: "failed" });
+        // Not the whole error: its cause may hold a URL with a secret.
+        const stack = isDefect(error) ? error.stack : undefined;
+        this.#logger.warn({ task, subject, item, reason: errorMessage(error), stack }, `cannot ${TASKS[task].job}`);
+      },
+    });
+  }
+}
