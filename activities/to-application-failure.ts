@@ -55,6 +55,7 @@ const PASSING: ReadonlySet<string> = new Set([
   "not-leader",
   "database-unavailable",
   "graph-unavailable",
+  "data-lost",
 ]);
 
 function ofStoreError(error: StoreError): ApplicationFailure {

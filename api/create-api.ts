@@ -22,6 +22,7 @@ import { auditRequests } from "./identity/audit-requests.ts";
 import { answerBadHttp, answerBadUrl } from "./http/malformed-requests.ts";
 import { gateOnGraph } from "./http/graph-gate.ts";
 import { gateOnClaim } from "./http/leader-gate.ts";
+import { gateOnLoss } from "./http/loss-gate.ts";
 import { openApiDocument } from "./http/openapi.ts";
 import { checkReplies } from "./http/check-replies.ts";
 import { requireDeclarations, route } from "./http/route.ts";
@@ -102,6 +103,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addIdentity(app, store, options);
   auditRequests(app, store.audit, logger);
   gateOnGraph(app, store);
+  gateOnLoss(app, store);
   guardScopes(app, context, options);
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));

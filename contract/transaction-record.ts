@@ -73,6 +73,8 @@ export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly sentAt?: number;
   /** By this time the device's rollback timer has certainly fired. */
   readonly rollbackBy?: number;
+  /** The record of its writes is lost. `writer`: the transaction that may have a commit pending, if that is known. */
+  readonly lost?: { readonly writer?: string | undefined };
   /** Its final outcome is in the main journal. */
   readonly recorded?: boolean;
 }

@@ -14,6 +14,8 @@ export type StoreErrorCode =
   | "journal-newer"
   /** The graph holds a record that the journal does not; details: record, last. */
   | "graph-ahead"
+  /** Acknowledged data was lost, and no administrator has accepted that yet. */
+  | "data-lost"
   /** The graph is being opened or rebuilt, and the caller cannot wait for it. */
   | "graph-unavailable"
   /** The journal or the database failed and could not be brought back: nothing more is written until a restart. */

@@ -20,6 +20,7 @@ import { type PruneContext, type PruneReport, type PruneRequest, previewPrune, p
 import { type VerifyReport, verifyStore } from "./history/verify.ts";
 import { type JournalOpening, openJournal } from "./journal/journal.ts";
 import { type Locks, openLocks } from "./locks/locks.ts";
+import { LossLog } from "./losses/loss-log.ts";
 import { createMutex } from "./mutex.ts";
 import { type StoreReads, createReads } from "./reads.ts";
 import type { HangWatch } from "./database/hang-watch.ts";
@@ -52,6 +53,8 @@ export interface StoreOptions {
   readonly claim?: Claim | undefined;
   /** Return as soon as documents, locks and journals are open. Reads and writes then wait for `graph.opened`. */
   readonly openGraphInBackground?: boolean;
+  /** A graph that is ahead of the journal becomes an entry in `losses`, in place of the error `graph-ahead`. */
+  readonly recordsLosses?: boolean;
   /** The graph's file is opened only after this. */
   readonly graphReleased?: Promise<void> | undefined;
 }
@@ -67,6 +70,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly sealedDocuments: SealedDocuments;
   readonly locks: Locks;
   readonly transactions: TransactionJournal;
+  readonly losses: LossLog;
   readonly users: UserDirectory;
   readonly origins: OriginLog;
   readonly audit: AuditLog;
@@ -131,6 +135,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     closers.push(() => locks.close());
     const transactions = await openTransactionJournal({ folder: paths.locks, files, clock, confirm });
     closers.push(() => transactions.close());
+    const losses = await LossLog.open(paths, files);
+    closers.push(() => losses.close());
     const opening: Promise<GraphDatabase> = Promise.resolve(options.graphReleased).then(() =>
       openGraphDatabase({
         folder: paths.graph,
@@ -144,6 +150,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
           if (availability.isAvailable()) await loadFenceFacts(reads, transactions);
         },
         hangWatch,
+        onLostRecords: options.recordsLosses === true || losses.unaccepted ? losses.addLostRecords : undefined,
       }),
     );
     const { graph, availability } = whileOpening(opening);
@@ -204,6 +211,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       },
       locks,
       transactions,
+      losses,
       users,
       origins,
       audit,

@@ -63,6 +63,10 @@ export function errorAnswer(error: unknown): { readonly status: number; readonly
     const remedy = "try again later. Confirms, rollbacks and recovery continue meanwhile";
     return { status: 503, body: { code: error.code, message: error.message, remedy } };
   }
+  if (isStoreError(error, "data-lost")) {
+    const remedy = "see what is lost with tenure status, then run: tenure store accept-loss";
+    return { status: 409, body: { code: error.code, message: error.message, remedy } };
+  }
   if (isStoreError(error)) {
     return { status: STORE_STATUS[error.code] ?? 500, body: { code: error.code, message: error.message } };
   }

@@ -1,8 +1,10 @@
 /** `tenure restore DIR`: verifies a backup, copies it into the data directory and builds the graph. */
 import { restoreBackup } from "../graph/backup/restore-backup.ts";
 import { realFiles } from "../graph/disk/files.ts";
+import { localActor } from "../runtime/api/local-actor.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
-import { plansToEnd } from "../server/system/restored-plans.ts";
+import { REDO_ADVICE } from "../server/losses/loss-alert.ts";
+import { isOpen } from "../server/plans/plan-views.ts";
 import { programArguments, runReported, withStore } from "./maintenance.ts";
 import { readPostgresSettings } from "./settings/postgres-settings.ts";
 import { writeIdentity } from "./temporal/directory-identity.ts";
@@ -13,7 +15,14 @@ await runReported(async () => {
   const dataFolder = defaultDataFolder();
   // Read first: a restored config.yaml may name the database of the original.
   const postgres = await readPostgresSettings(dataFolder);
-  const manifest = await restoreBackup({ from, dataFolder, postgres, files: realFiles, clock: () => new Date() });
+  const manifest = await restoreBackup({
+    from,
+    dataFolder,
+    postgres,
+    files: realFiles,
+    clock: () => new Date(),
+    actor: localActor(process.env),
+  });
   const { records, secretKeys } = manifest;
   return withStore(
     async (store) => {
@@ -34,10 +43,10 @@ await runReported(async () => {
       }
       lines.push(...findings.map((finding) => `${finding.code} ${finding.place}`));
       if (findings.length === 0) lines.push(`next: TENURE_HOME=${dataFolder} tenure up`);
-      const openPlans = (await plansToEnd(store)).map(({ plan, state, command }) => {
-        lines.push(`then, since plan ${plan} was ${state}: tenure plan ${command} ${plan}`);
-        return { plan, state };
-      });
+      const openPlans = (await store.plans()).filter(isOpen).map(({ plan: { plan }, state }) => ({ plan, state }));
+      lines.push("then find the changes since the backup: tenure drift --all");
+      lines.push(...openPlans.map(({ plan, state }) => `plan ${plan} was ${state}; the server will end it`));
+      lines.push(REDO_ADVICE);
       return {
         value: { dataFolder, records, revision, secretKeys, findings, openPlans },
         text: lines.join("\n"),

@@ -22,6 +22,7 @@ const JOURNALLED: Readonly<Record<string, readonly number[]>> = {
   "plan.withdraw": [200, 409],
   "plan.apply": [409],
   "plan.cancel": [409],
+  "store.accept-loss": [200],
 };
 
 const MAX_TEXT = 500;

@@ -2,6 +2,8 @@ import type { FastifyInstance } from "fastify";
 import type { Logger } from "pino";
 import { Histogram, type Registry } from "prom-client";
 import type { UpkeepView } from "../../contract/api/system/views.ts";
+import { lossAlerts } from "../../server/losses/loss-alert.ts";
+import { LossService } from "../../server/losses/loss-service.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { type Monitor, currentAlerts, emptyMonitor } from "../../server/system/monitor.ts";
 import { serverHealth, serverStatus } from "../../server/system/status.ts";
@@ -15,14 +17,16 @@ import { addMonitoringRoutes } from "./monitoring-routes.ts";
 export interface SystemOptions {
   readonly logger: Logger;
   readonly monitor?: Monitor;
+  readonly losses?: LossService;
   readonly webhooks?: readonly WebhookQueue[];
   readonly upkeep?: () => readonly UpkeepView[];
 }
 
 export function addSystemRoutes(app: FastifyInstance, context: RequestContext, options: SystemOptions): void {
-  const { logger, webhooks = [], upkeep = () => [] } = options;
+  const { logger, webhooks = [], upkeep = () => [], losses = new LossService(context, logger) } = options;
   const monitor = options.monitor ?? emptyMonitor();
   addStoreMetrics(monitor.metrics, context.store);
+  monitor.alerts.add(() => lossAlerts(context.store));
   addUpkeepMetrics(monitor.metrics, upkeep);
   addRequestMetrics(monitor.metrics, app);
   addMonitoringRoutes(app, monitor, logger);
@@ -32,6 +36,7 @@ export function addSystemRoutes(app: FastifyInstance, context: RequestContext, o
     ...(await serverStatus(context, query.selector)),
     upkeep: upkeep(),
   }));
+  route(app, "POST /v1/store/accept-loss", ({ actor, body }) => losses.accept(actor, body.comment));
   route(app, "GET /v1/webhooks", () => Promise.all(webhooks.map((queue) => queue.view())));
   route(app, "POST /v1/webhooks/:name/test", ({ params }) => testWebhook(webhooks, params.name, context.closing));
   route(app, "POST /v1/webhooks/:name/resume", async ({ params }) => {

@@ -156,7 +156,7 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
         worker: "Run one worker",
         journal: "Verify the journal",
         graph: "Rebuild the graph",
-        store: "Move the data into PostgreSQL",
+        store: "Move the data into PostgreSQL, or accept a loss",
       },
       load: async () => (await import("./system/programs.ts")).addPrograms,
     },

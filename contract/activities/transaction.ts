@@ -39,6 +39,8 @@ export interface DecideRequest {
   readonly value: DecisionValue;
   /** Milliseconds since the epoch; a confirm asked for later is answered abort. */
   readonly deadline: number | undefined;
+  /** The devices that the workflow knows to be written, by id. */
+  readonly written?: readonly string[];
 }
 
 export interface LockActivities {

@@ -82,6 +82,8 @@ export class AuditLog {
     return this.#mutex.run(async () => {
       if (!this.#isLoaded) await this.#segments.load(this.#track);
       this.#isLoaded = true;
+      // The journal may have lost records, whose numbers it uses again.
+      this.#position = Math.min(this.#position, this.#sources.journal.last.n);
       const end = journalEntries === "copy" ? this.#sources.journal.last.n : this.#position;
       const time = this.#sources.clock().toISOString();
       const copied = end > this.#position ? await this.#newJournalEntries() : [];

@@ -16,6 +16,7 @@ import {
 import { journalInode } from "./directory-backend.ts";
 import { type Database, connectDatabase } from "./postgres/database.ts";
 import { type Leadership, readLeader, tryLead } from "./postgres/leadership.ts";
+import { SeenWrites } from "./postgres/seen-writes.ts";
 import { hasTables, prepareTables, readIdentity } from "./postgres/tables.ts";
 import { storedFiles } from "./postgres/stored-files.ts";
 import { MOVE_MARK, routedFiles } from "./routed-files.ts";
@@ -31,24 +32,33 @@ interface Options {
 export async function openPostgresBackend(options: Options): Promise<Backend> {
   const database = await connectDatabase(options.postgres.url);
   try {
-    return backendOf(database, await bind(database, options), options);
+    return await backendOf(database, await bind(database, options), options);
   } catch (error) {
     await database.close();
     throw error;
   }
 }
 
-function backendOf(database: Database, found: Binding, options: Options): Backend {
+async function backendOf(database: Database, found: Binding, options: Options): Promise<Backend> {
   const { paths, files: local, lock, postgres } = options;
   let binding = found;
   let current: Leadership | undefined;
+  const readOnly = routedFiles(paths.folder, local, storedFiles(database));
+  const seen = await SeenWrites.open({ database, paths, files: readOnly }, found.identity);
   return {
     kind: "postgres",
     description: database.description,
-    files: routedFiles(paths.folder, local, storedFiles(database)),
+    files: readOnly,
     async tryLead() {
       if (current?.isHeld() === true) return undefined;
-      const leadership = await tryLead(database, { ...binding, leaseMs: postgres.leaseMs });
+      // A leader that does not know of a loss must not go on.
+      const ended = (await seen.compare()) ? (await readLeader(database))?.epoch : binding.epoch;
+      const leadership = await tryLead(database, {
+        ...binding,
+        epoch: ended,
+        leaseMs: postgres.leaseMs,
+        onWrite: seen.wrote,
+      });
       if (leadership === undefined) return undefined;
       current = leadership;
       try {
@@ -59,6 +69,8 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
         // A standby keeps running while the database is restored from a dump.
         const { storageId } = await readIdentity(database);
         const files = routedFiles(paths.folder, local, storedFiles(database, leadership));
+        const missing = await seen.compare();
+        if (missing !== undefined) await seen.record(missing, files);
         const isNew = (await files.list(paths.journal)).length === 0;
         const announce = async (address: string): Promise<void> => {
           await lock.announce(address);
@@ -68,7 +80,7 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
           epoch,
           files,
           isNew,
-          lost,
+          lost: lost.finally(seen.save),
           renew,
           confirm,
           announce,
@@ -83,6 +95,7 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
     leader: () => readLeader(database),
     async close() {
       await current?.release();
+      await seen.save();
       await database.close();
       await lock.release();
     },

@@ -9,6 +9,7 @@ import { plainForm } from "../documents/compression.ts";
 import { openDocumentStore } from "../documents/document-store.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { listSegments } from "../journal/segment.ts";
+import { noticeLoss } from "../losses/loss-log.ts";
 import { StoreError } from "../store-error.ts";
 import { type BackupManifest, backupBroken, backupPaths, fileWriter } from "./backup-files.ts";
 import { type ProvenBackup, verifyBackup } from "./verify-backup.ts";
@@ -23,6 +24,8 @@ export interface RestoreOptions {
   readonly postgres?: PostgresSettings | undefined;
   readonly files: FileOperations;
   readonly clock: () => Date;
+  /** Who thereby accepts the loss of all later data. */
+  readonly actor?: string;
 }
 
 /**
@@ -39,6 +42,10 @@ export async function restoreBackup(options: RestoreOptions): Promise<BackupMani
   const claim = await claimBackend(options);
   try {
     await refuseUsed(paths, claim.files);
+    if (options.actor !== undefined) {
+      const evidence = `a backup was restored; everything after its record ${String(backup.manifest.records.last)} is lost`;
+      await noticeLoss(paths, claim.files, [evidence], options.actor);
+    }
     await copyInto(paths, backup, claim.files);
     return backup.manifest;
   } finally {

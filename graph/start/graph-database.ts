@@ -8,11 +8,9 @@ import { errorMessage } from "../../runtime/error-message.ts";
 import { readPriorFromGraph } from "../apply/read-prior.ts";
 import { runChanges } from "../apply/run-changes.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
-import type { FileOperations } from "../disk/files.ts";
-import type { Journal } from "../journal/journal.ts";
+import { type AheadOptions, setAsideIfAhead } from "../losses/graph-ahead.ts";
 import {
   type Ladybug,
-  type LadybugOptions,
   type Run,
   isInterrupted,
   openLadybug,
@@ -21,7 +19,7 @@ import {
 } from "../database/ladybug.ts";
 import { MODEL } from "../schema/migrations.ts";
 import { StoreError } from "../store-error.ts";
-import { type GraphMeta, type Probe, probeDatabase } from "./probe.ts";
+import { type Probe, probeDatabase } from "./probe.ts";
 import { rebuildGraph } from "./rebuild.ts";
 import { type RecordWithContent, writeSetOf } from "./replay.ts";
 import { mergeChanges } from "../apply/merge-changes.ts";
@@ -68,11 +66,8 @@ export interface GraphDatabase {
   close(): Promise<void>;
 }
 
-export interface GraphDatabaseOptions extends LadybugOptions {
-  readonly folder: string;
-  readonly journal: Journal;
+export interface GraphDatabaseOptions extends AheadOptions {
   readonly documents: DocumentStore;
-  readonly files: FileOperations;
   readonly report: (event: GraphEvent) => void;
   /** The write-ahead log is folded into the file beyond this size; undefined: beyond what is right for the file. */
   readonly checkpointBytes: number | undefined;
@@ -107,9 +102,10 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   /** A write that fails during a rebuild starts another one, which cannot wait for the first. */
   const foldersInUse = new Set<string>();
 
-  const found = await inspectFile(file, options);
+  const inspected = await inspectFile(file, options);
+  const wasAhead = inspected.kind === "usable" && (await setAsideIfAhead(file, inspected.meta, options));
+  const found: Probe = wasAhead ? { kind: "damaged", how: "it held records that the journal has lost" } : inspected;
   const meta = found.kind === "usable" ? found.meta : undefined;
-  if (meta !== undefined) await refuseForeign(meta, journal);
   let database: Promise<Ladybug>;
   /** The newest record when the file was built last: a catching up that had to rebuild is at its end. */
   let rebuiltTo = 0;
@@ -272,26 +268,6 @@ async function inspectFile(file: string, { files, report, bufferPoolBytes }: Gra
   }
   await removeDatabase(file, files);
   return probe;
-}
-
-async function refuseForeign(meta: GraphMeta, journal: Journal): Promise<void> {
-  const { record } = meta;
-  // A file older than what was pruned since cannot be compared; it is rebuilt.
-  if (record === 0 || record < (journal.base?.prune.body.last ?? 0)) return;
-  const last = journal.last.n;
-  if (record > last) {
-    throw new StoreError(
-      "graph-ahead",
-      `the graph holds record ${record}, the journal ends at ${last}: records were lost`,
-      { record, last },
-    );
-  }
-  if ((await journal.digestOf(record)) !== meta.digest) {
-    throw new StoreError("graph-ahead", `record ${record} of the graph differs from the journal`, {
-      record,
-      last,
-    });
-  }
 }
 
 function stopped(error: unknown): StoreError {

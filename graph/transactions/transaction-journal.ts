@@ -29,6 +29,7 @@ export interface TransactionUpdate {
 
 export type TransactionEvent =
   | { readonly kind: "open"; readonly record: TransactionRecord }
+  | { readonly kind: "replace"; readonly transaction: string; readonly record: TransactionRecord }
   | ({ readonly kind: "update"; readonly transaction: string } & TransactionUpdate)
   | { readonly kind: "close"; readonly transaction: string };
 
@@ -37,6 +38,7 @@ export function applyTransactionEvent(table: TransactionTable, event: Transactio
   const record = find(table, event.transaction);
   if (record === undefined) return table;
   if (event.kind === "close") return table.filter((other) => other !== record);
+  if (event.kind === "replace") return table.map((other) => (other === record ? event.record : other));
   const devices = { ...record.devices };
   for (const [device, changes] of Object.entries(event.devices ?? {})) {
     const progress = devices[device];
@@ -164,6 +166,12 @@ export class TransactionJournal {
         : { kind: "update", transaction, devices: { [device]: changes } };
     });
     return answer;
+  }
+
+  /** Also ends the claims on its devices. */
+  async replace(record: TransactionRecord): Promise<void> {
+    this.#claims.delete(record.transaction);
+    await this.#log.record(() => ({ kind: "replace", transaction: record.transaction, record }));
   }
 
   async forget(transaction: string): Promise<void> {

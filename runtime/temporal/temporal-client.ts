@@ -4,7 +4,7 @@ import type { RetriedStep } from "../../contract/api/common.ts";
 import { type FailureDetails, FailureType } from "../../contract/failure.ts";
 import type { MessageAnswer } from "../../contract/messages.ts";
 import { TaskQueue } from "../../contract/temporal/task-queue.ts";
-import { scoped } from "../../contract/temporal/temporal-scope.ts";
+import { scoped, unscoped } from "../../contract/temporal/temporal-scope.ts";
 import {
   type RunFailure,
   type RunState,
@@ -59,6 +59,7 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
     ui: options.ui,
     start: (request) => callTemporal(address, () => start(client, scope, request)),
     state: (id) => callTemporal(address, () => state(handle(id))),
+    running: () => callTemporal(address, () => running(client, scope)),
     signal: (id, name) => callTemporal(address, () => handle(id).signal(name).catch(ignoreClosed)),
     terminate: (id, reason) =>
       callTemporal(address, async () => {
@@ -77,6 +78,13 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
     hasWorkers: (queue) => callTemporal(address, () => hasPollers(client, scoped(scope, queue))),
     close: () => connection.close(),
   };
+}
+
+async function running(client: Client, scope: string): Promise<readonly string[]> {
+  const query = `TaskQueue = "${scoped(scope, TaskQueue.workflows)}" AND ExecutionStatus = "Running"`;
+  const ids: string[] = [];
+  for await (const { workflowId } of client.workflow.list({ query })) ids.push(unscoped(workflowId));
+  return ids;
 }
 
 function ignoreClosed(error: unknown): void {

@@ -74,6 +74,8 @@ export interface TemporalPort {
   signal(id: string, name: string): Promise<void>;
   /** Does nothing if the workflow is closed or unknown. */
   terminate(id: string, reason: string): Promise<void>;
+  /** The ids of all running workflows. The list may be a few seconds old. */
+  running(): Promise<readonly string[]>;
   update(request: UpdateRequest): Promise<UpdateAnswer>;
   /** Undefined if no worker replies at once: progress is not worth waiting for. */
   query(request: { readonly id: string; readonly name: string }): Promise<unknown>;

@@ -21,6 +21,7 @@ export async function deviceViews(store: GraphStore, devices: readonly DeviceRec
   for (const { type, status, subject } of all)
     if (type === "Quarantined" && status === "true" && subject.kind === "device") conditions.delete(subject.id);
   for (const { id } of devices) if (store.transactions.unresolved(id) !== undefined) conditions.delete(id);
+  if (store.losses.unaccepted !== undefined) conditions.clear();
   const attention = grouped(
     all.filter(({ type, status }) => status === "true" && NEEDS_ATTENTION.includes(type)),
     ({ subject }) => (subject.kind === "device" ? subject.id : ""),

@@ -8,6 +8,7 @@ export async function openServerStore(options: Parameters<typeof openStore>[0], 
   const store = await openStore({
     ...options,
     checkBasis,
+    recordsLosses: true,
     report: (event) => {
       if (isRepair(event)) logger.warn({ event }, "the graph was repaired");
       else logger.debug({ event }, "graph maintenance");

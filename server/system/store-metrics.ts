@@ -100,6 +100,14 @@ export function addStoreMetrics(metrics: Registry, store: GraphStore): void {
     },
   });
   new Gauge({
+    name: "tenure_data_lost",
+    help: "1 while a loss of stored data is not accepted, else 0.",
+    registers: [metrics],
+    collect() {
+      this.set(Number(store.losses.unaccepted !== undefined));
+    },
+  });
+  new Gauge({
     name: "tenure_graph_available",
     help: "0 while the graph database is being opened or rebuilt, else 1.",
     registers: [metrics],

@@ -10,12 +10,14 @@ import { defectText, isDefect } from "../defect.ts";
 import type { ServerContext } from "../server-context.ts";
 import { recordOutcomes } from "./record-outcomes.ts";
 import { commitBody } from "../history/revisions.ts";
+import { requireJournalled } from "../losses/workflow-ahead.ts";
 import { inGroups } from "../in-groups.ts";
 import { isUnresolved } from "../../graph/transactions/transaction-journal.ts";
 
 /** Afterwards the transaction holds device locks only. */
 export async function commitDecision(context: ServerContext, transaction: string): Promise<void> {
   const { store } = context;
+  await requireJournalled(store, transaction, "decided");
   const record = store.transactions.get(transaction);
   const { decision = "abort", missedDeadline } = record;
   await store.decide({
@@ -72,10 +74,12 @@ export async function releaseDevices(
   { transaction, devices, abort }: DeviceRelease,
 ): Promise<void> {
   const { store } = context;
+  await requireJournalled(store, transaction, "decided");
   const record = store.transactions.get(transaction);
   const open = devices.flatMap((device) => record.devices[device] ?? []).filter(({ recorded }) => recorded !== true);
   const view = await store.plan(record.plan);
   const outcomes = open.map((progress) => outcomeOf(record, progress, abort?.reason));
+  const isAfterLoss = open.some(({ lost }) => lost);
   const finished: Record<string, Partial<DeviceProgress>> = {};
   await inGroups(open, async (progress) => {
     await recordQuarantine(store, { record, progress });
@@ -86,7 +90,7 @@ export async function releaseDevices(
     if (!isUnresolved(progress))
       finished[progress.device] = { recorded: true, outcome: outcomeOf(record, progress, abort?.reason) };
   });
-  if (view !== undefined) await recordOutcomes(context, view, { outcomes, revision: record.revision });
+  if (view !== undefined) await recordOutcomes(context, view, { outcomes, revision: record.revision, isAfterLoss });
   if (Object.keys(finished).length > 0) await store.transactions.update(transaction, { devices: finished });
   await store.locks.releaseKeys(
     transaction,
@@ -100,6 +104,7 @@ export async function concludeTransaction(
   abort: Abort | undefined,
 ): Promise<void> {
   const { transactions, locks } = context.store;
+  await requireJournalled(context.store, transaction, "decided");
   const devices = Object.keys(transactions.get(transaction).devices);
   await releaseDevices(context, { transaction, devices, abort }).catch((error: unknown) => {
     if (!isDefect(error)) throw error;

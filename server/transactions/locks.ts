@@ -5,12 +5,13 @@ import type { DecisionValue } from "../../contract/transaction-record.ts";
 import type { LockEntry } from "../../graph/locks/lock-table.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { isConfirmable, isRecoverable, isTouched, quarantineMessage } from "./device-progress.ts";
+import { type LossStore, requireJournalled } from "../losses/workflow-ahead.ts";
 import { RefusedError } from "../refused-error.ts";
 import { participantOf } from "./open-transaction.ts";
 import { type ListStore, loadList } from "../../graph/documents/stored-list.ts";
 import { POLL_MS, type StepRuntime } from "../step-runtime.ts";
 
-type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide"> & ListStore;
+type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide"> & ListStore & LossStore;
 
 export interface LockOptions {
   readonly store: LockStore;
@@ -55,7 +56,8 @@ export function lockSteps(options: LockOptions, runtime: StepRuntime): LockActiv
 
     decide: (request) => decide(store, request),
 
-    async decideTransaction(request) {
+    async decideTransaction({ written, ...request }) {
+      if (written !== undefined) await requireJournalled(store, request.transaction, { written });
       const decision = await decide(store, request);
       const touched = Object.values(store.transactions.get(request.transaction).devices)
         .filter((each) => isTouched(each) && isRecoverable(each))

@@ -9,6 +9,7 @@ import type {
 } from "../../contract/workflows/transaction.ts";
 import { rollbackDeadline } from "./device-progress.ts";
 import { approvalRefusal } from "./fence.ts";
+import type { PlanView } from "../../graph/reads.ts";
 import type { LegacyTransaction } from "../../graph/transactions/legacy-locks.ts";
 import { longestTiming } from "../../plan/documents/health-check.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
@@ -131,21 +132,30 @@ export async function adoptLegacyTransaction(
   const [plan = "", only] = transaction.split("/");
   const view = await context.store.plan(plan);
   if (view === undefined) return;
-  const { digest, author: actor, direction, body, contents } = view.plan;
-  const { sections, options } = await contentsOf(context, contents);
-  const input: ApplyTransactionInput = {
-    transaction,
-    plan,
-    digest,
-    actor,
-    direction,
-    timing,
-    devices: sections.filter(({ device }) => only === undefined || device === only),
-    keys: [],
-    body: only === undefined ? body : undefined,
-    unrelated: options.unrelated,
-  };
-  await adoptTransaction(context, input, { parent: workflowId.planAndApply(plan), commits });
+  const { sections } = await contentsOf(context, view.plan.contents);
+  const devices = sections.filter(({ device }) => only === undefined || device === only);
+  const input = await inputOf(context, view, { transaction, timing, devices });
+  const body = only === undefined ? view.plan.body : undefined;
+  await adoptTransaction(context, { ...input, body }, { parent: workflowId.planAndApply(plan), commits });
+}
+
+type PlanPart = Pick<ApplyTransactionInput, "transaction" | "timing" | "devices">;
+
+/** Opens a transaction that no workflow began. It does not change desired state. */
+export async function adoptPlanDevices(
+  context: ServerContext,
+  view: PlanView,
+  part: PlanPart,
+  known: NonNullable<Opening["known"]>,
+): Promise<void> {
+  const parent = workflowId.planAndApply(view.plan.plan);
+  await openTransaction(context, await inputOf(context, view, part), { parent, known });
+}
+
+async function inputOf(context: ServerContext, view: PlanView, part: PlanPart): Promise<ApplyTransactionInput> {
+  const { plan, digest, author: actor, direction, contents } = view.plan;
+  const { unrelated } = (await contentsOf(context, contents)).options;
+  return { ...part, plan, digest, actor, direction, unrelated, keys: [], body: undefined };
 }
 
 /** Picks up addresses, credentials and profiles that changed since the transaction was opened. */

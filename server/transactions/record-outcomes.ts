@@ -11,13 +11,15 @@ export interface PlanEnd {
   readonly outcomes: readonly DeviceOutcome[];
   readonly revision: number | undefined;
   readonly retry?: string | undefined;
+  /** The devices were read again, and may hold the changes of lost plans. */
+  readonly isAfterLoss?: boolean;
 }
 
 /** Journals the outcome of each device, and whether it is in sync. */
 export async function recordOutcomes(
   context: ServerContext,
   { plan: { plan, contents }, state }: Pick<PlanView, "plan" | "state">,
-  { outcomes, revision, retry }: PlanEnd,
+  { outcomes, revision, retry, isAfterLoss = false }: PlanEnd,
 ): Promise<void> {
   if (outcomes.length === 0) return;
   const { store } = context;
@@ -35,7 +37,7 @@ export async function recordOutcomes(
       outcome: { device, ...outcome },
       section: entriesFor(stored.sections, [device])[0]?.section,
       revision: verified,
-      unrelated: stored.options.unrelated,
+      unrelated: isAfterLoss ? "allow" : stored.options.unrelated,
     });
     if (sync === undefined) return;
     await recordCondition(store, {

@@ -10,6 +10,7 @@ import { releaseDevice } from "./quarantine.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { isUnresolved } from "../../graph/transactions/transaction-journal.ts";
 import type { TaskRun } from "../background/background-task.ts";
+import { noticePlanAhead, requireInterrupted } from "../losses/workflow-ahead.ts";
 import type { Tasks } from "../tasks.ts";
 
 export interface SupervisorOptions {
@@ -49,7 +50,8 @@ async function sweep(options: SupervisorOptions, step: Step, { attempt }: TaskRu
     return running.get(id) === true;
   };
   for (const record of context.store.transactions.list())
-    await attempt(record.transaction, () => step(options, record, isRunning));
+    if (context.store.losses.unaccepted === undefined)
+      await attempt(record.transaction, () => step(options, record, isRunning));
 }
 
 async function startRecovery(
@@ -60,6 +62,7 @@ async function startRecovery(
   const { store } = context;
   const { transaction, plan, timing } = listed;
   if (!needsRecovery(listed) || (await hasWorkflow(listed, isRunning))) return;
+  await requireInterrupted(store, temporal, transaction);
   // `closeFinished` releases a removed device first, so that it is not contacted.
   const mayHaveRemoved = store.graph.isAvailable() && (await isOrphan(listed, isRunning));
   if (mayHaveRemoved && (await removedDevices(context, listed)).length > 0) return;
@@ -76,12 +79,15 @@ async function startRecovery(
 }
 
 async function closeFinished(
-  { context }: SupervisorOptions,
+  { context, temporal }: SupervisorOptions,
   listed: TransactionRecord,
   isRunning: IsRunning,
 ): Promise<void> {
   const { store } = context;
   if (!(await isOrphan(listed, isRunning))) return;
+  const view = await store.plan(listed.plan);
+  if (view !== undefined) await noticePlanAhead(store, temporal, view);
+  store.losses.requireNone();
   for (const device of await removedDevices(context, listed))
     await releaseDevice(store, device, "the device was removed before it was resolved");
   await endPlanAfter(store, listed);

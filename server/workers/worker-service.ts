@@ -12,11 +12,16 @@ const SEALED = { kind: "sealed", type: "string" } as const;
 /** `fail` translates every error. */
 export function workerService(store: GraphStore, fail?: (error: unknown) => never): ServerClient {
   const { documents, sealedDocuments, transactions } = store;
+  /** The transaction journal may be older than the devices. */
+  const unlessLost = async <T>(call: () => Promise<T>): Promise<T> => {
+    store.losses.requireNone();
+    return call();
+  };
   return {
     getDocument: (digest) => documents.getText(digest).catch(fail),
     putDocuments: (contents) => documents.putAll(contents).catch(fail),
-    claim: ({ transaction, device }) => transactions.claim(transaction, device).catch(fail),
-    fence: (question) => askFence(store, question).catch(fail),
+    claim: ({ transaction, device }) => unlessLost(() => transactions.claim(transaction, device)).catch(fail),
+    fence: (question) => unlessLost(() => askFence(store, question)).catch(fail),
     report: (claim, facts) => reportFacts(store, claim, facts).catch(fail),
     recordBehaviour: (device, learned) => recordBehaviour(store, device, learned).catch(fail),
     putCiphertext: (name, ciphertext) => sealedDocuments.put({ ...name, ...SEALED }, ciphertext).catch(fail),

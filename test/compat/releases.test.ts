@@ -60,7 +60,9 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
 
     test.each(recorded("stored"))("$step reads the same from data directory and backup", ({ index, code, value }) => {
       expect(results.stored[index]).toMatchObject({ code, value });
-      expect(results.restored[index]).toMatchObject({ code, value });
+      // After a restore, no device has been read.
+      const unread = JSON.stringify({ code, value }, (key, each) => (key === "sync" ? { kind: "unchecked" } : each));
+      expect(results.restored[index]).toMatchObject(JSON.parse(unread));
     });
 
     describe.each(["online", "offline", "restore"] as const)("%s", (part) => {

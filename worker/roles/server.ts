@@ -5,6 +5,7 @@ import { createGraphActivities, createLockActivities } from "../../activities/co
 import type { ServerOptions } from "../../server/server-context.ts";
 import { serveApi } from "../../api/serve-api.ts";
 import { startWebhooks } from "../../server/webhooks/start-webhooks.ts";
+import { LossService } from "../../server/losses/loss-service.ts";
 import { ComplianceChecks } from "../../server/compliance/compliance-checks.ts";
 import { addComplianceMetrics } from "../../server/compliance/compliance-metrics.ts";
 import { watchCompliance } from "../../server/compliance/watch-compliance.ts";
@@ -79,6 +80,8 @@ export async function startServer(
     transactionLimit: config.transaction.maxDevices,
     repositories: config.repositories,
   });
+  const losses = new LossService(server, logger);
+  closers.push(await losses.start());
   closers.push(await superviseRecovery({ context: server, temporal, tasks, timing }));
   closers.push(watchWaitingResources(server));
   const webhooks = await startWebhooks(config.webhooks, { ...server, publicUrl: config.auth.publicUrl });
@@ -103,6 +106,7 @@ export async function startServer(
     upkeep: () => upkeep.views(),
     sources: sources.service,
     compliance,
+    losses,
     workerToken: workerToken(),
   });
   closers.push(() => served.close());
@@ -160,21 +164,29 @@ interface Control {
 
 function controlWorker(context: RoleContext, { graph, server, watches, upkeep, sources }: Control): Promise<Worker> {
   const { base, config } = context;
+  // After a loss of data, the store's state is as stale as that of a deposed leader.
+  const confirm = async (): Promise<void> => {
+    await graph.store.claim.confirm();
+    graph.store.losses.requireNone();
+  };
   return Worker.create({
     ...base,
     taskQueue: scoped(server.scope, TaskQueue.control),
     activities: withBatches(
-      confirmedActivities(graph.store.claim, {
-        ...createGraphActivities(server),
-        ...admissionSteps(graph.store, graph.access),
-        ...watches.activities,
-        ...upkeepActivities(context, upkeep, sources.runScheduled),
-        ...createLockActivities({
-          store: graph.store,
-          isClosed: async (id) => (await server.temporal.state(id))?.kind !== "running",
-          reapEveryMs: config.locks.reapEvery * 1000,
-        }),
-      }),
+      confirmedActivities(
+        { confirm },
+        {
+          ...createGraphActivities(server),
+          ...admissionSteps(graph.store, graph.access),
+          ...watches.activities,
+          ...upkeepActivities(context, upkeep, sources.runScheduled),
+          ...createLockActivities({
+            store: graph.store,
+            isClosed: async (id) => (await server.temporal.state(id))?.kind !== "running",
+            reapEveryMs: config.locks.reapEvery * 1000,
+          }),
+        },
+      ),
     ),
     // Each wait for locks takes a slot; a decision must never queue behind them.
     maxConcurrentActivityTaskExecutions: 2000,

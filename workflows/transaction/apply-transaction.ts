@@ -77,6 +77,7 @@ export async function runTransaction(
     transaction,
     value: isAborting(state) ? "abort" : "confirm",
     deadline,
+    written: state.runs.flatMap(({ device, isWritten }) => (isWritten ? device : [])),
   });
   if (decided.decision === "abort")
     state.abort ??= {

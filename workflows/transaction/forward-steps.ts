@@ -179,6 +179,7 @@ function runAttempt(
     for (const [index, run] of asked.entries()) {
       const result = results[index];
       if (result?.kind === "done") run.holdSeconds = result.holdSeconds;
+      if (result?.kind === "done" && step.activity === "writeDevices") run.isWritten = true;
     }
     enterPhase(
       state,

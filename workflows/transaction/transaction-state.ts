@@ -20,6 +20,7 @@ export interface DeviceRun extends Participant {
   outcome: DeviceOutcome | undefined;
   /** Epoch milliseconds. When it is no longer retried for being busy in the current phase. */
   busyUntil?: number | undefined;
+  isWritten?: true;
   /** From the latest round of health checks that it passed. */
   holdSeconds?: number | undefined;
 }

@@ -11,7 +11,7 @@ import { StepError, failureKind } from "./step-error.ts";
 import { firstReadFacts, verifyBeside, verifyRead } from "./verify.ts";
 import { type WriteSession, withWriteSession } from "./write-session.ts";
 
-const MAX_COMMITS = 2;
+export const MAX_COMMITS = 2;
 const MAX_MISSING = 3;
 
 /** The steps after the commit, in the session that sent it and under its locks. */

@@ -21,7 +21,7 @@ export function confirmDevice(attempt: DeviceAttempt): Promise<void> {
 }
 
 /** Returns only if the commit is confirmed or the change is gone. */
-async function confirmPending(session: WriteSession, lockRefusal: ProviderError | undefined): Promise<void> {
+export async function confirmPending(session: WriteSession, lockRefusal: ProviderError | undefined): Promise<void> {
   const { attempt } = session;
   const running = await session.readRunning();
   if ((await attempt.held(running)) === "previous") return;

@@ -6,6 +6,7 @@ import { MESSAGE_CHARACTERS, refusedDeletes } from "../../../server/devices/beha
 import { confirmDevice } from "./confirm-device.ts";
 import { type AttemptRequest, DeviceAttempt, FencedError, type WriteServices, errorText } from "./device-attempt.ts";
 import { finish } from "./outcome.ts";
+import { readAfterLoss } from "./read-after-loss.ts";
 import { failureKind, isLoginRejected } from "./step-error.ts";
 import { undoDevice } from "./undo-device.ts";
 
@@ -57,8 +58,9 @@ export async function resolveDevice(services: WriteServices, request: AttemptReq
     const attempt = await DeviceAttempt.claim(services, request);
     const { decision, progress } = attempt.job;
     if (decision === undefined) throw new Error(`transaction ${request.transaction} is undecided`);
+    const resolve = progress.lost ? readAfterLoss : { confirm: confirmDevice, abort: undoDevice }[decision];
     try {
-      if (progress.outcome === undefined) await (decision === "confirm" ? confirmDevice(attempt) : undoDevice(attempt));
+      if (progress.outcome === undefined) await resolve(attempt);
       return resolutionOf(attempt, "unresolved");
     } catch (error) {
       await recordTrouble(attempt, error);

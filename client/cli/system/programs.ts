@@ -9,6 +9,7 @@ import { packageRoot } from "../../../runtime/package-root.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { refuseRemote } from "../../remote/server-access.ts";
+import { addAcceptLoss } from "./accept-loss.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand, choice, repeated } from "../command.ts";
@@ -60,7 +61,8 @@ export function addPrograms(program: Command, cli: CliRun): void {
     run: ({ session, options }) => runOnJournal(session, "rebuild-graph", jsonFlag(options)),
   });
 
-  const store = program.command("store").description("Move the data into PostgreSQL");
+  const store = program.command("store").description("Move the data into PostgreSQL, or accept a loss of data");
+  addAcceptLoss(store, cli);
   addCommand<{ readonly json?: true }>(store, cli, {
     usage: "move",
     summary: "Move the data directory into an empty PostgreSQL database, and verify it. The server must be stopped.",

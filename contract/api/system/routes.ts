@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { selectorQuery } from "../devices/requests.ts";
 import type { RouteTable } from "../route.ts";
-import { healthView, readiness, statusView } from "./views.ts";
+import { acceptedLoss, healthView, readiness, statusView } from "./views.ts";
 import { webhookView } from "./webhooks.ts";
 
 export const systemRoutes = {
@@ -17,6 +17,12 @@ export const systemRoutes = {
     summary: "Get open plans, locks and device sync status",
     query: selectorQuery,
     reply: statusView,
+  },
+  "POST /v1/store/accept-loss": {
+    role: "admin",
+    summary: "Accept a loss of stored data, end the open plans and read all devices",
+    body: z.strictObject({ comment: z.string().max(500).optional() }),
+    reply: acceptedLoss,
   },
   "GET /v1/openapi.json": {
     role: "viewer",

@@ -90,6 +90,16 @@ export const statusView = z
   .meta({ id: "Status" });
 export type StatusView = Output<typeof statusView>;
 
+export const acceptedLoss = z
+  .object({
+    lost: strings.describe("What is known to be lost."),
+    advice: z.string(),
+    plans: strings.describe("The plans that were open. Each ends by itself."),
+    run: z.string().optional().describe("The drift check of the other devices."),
+  })
+  .meta({ id: "AcceptedLoss" });
+export type AcceptedLoss = Output<typeof acceptedLoss>;
+
 export const readiness = z.object({
   status: z.enum(["ok", "unavailable"]),
   checks: z.record(z.string(), z.enum(["ok", "failed"])),

@@ -1,15 +1,17 @@
 /** The leader row. The epoch alone makes writes safe; the lease, by the database's clock, only says when to take over. */
+import { randomUUID } from "node:crypto";
 import type { QueryResultRow } from "pg";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { StoreError } from "../../store-error.ts";
 import type { Leader } from "../backend.ts";
 import { holderName } from "../directory-backend.ts";
 import { type Database, type Lane, isUnanswered, sqlStateOf } from "./database.ts";
+import { UNDEFINED_TABLE } from "./tables.ts";
+import type { Log, WriteCount } from "./write-counts.ts";
 
 export const DEFAULT_LEASE_MS = 10_000;
 const RENEWALS_A_LEASE = 5;
 const QUERY_CANCELED = "57014";
-const UNDEFINED_TABLE = "42P01";
 
 /** See `Claim`. */
 export interface Leadership {
@@ -36,6 +38,8 @@ export interface Leadership {
 export interface Write {
   readonly steps: string;
   readonly result?: string;
+  /** The log for which it counts as a write. */
+  readonly log?: Log | undefined;
 }
 
 interface Candidate {
@@ -43,6 +47,7 @@ interface Candidate {
   /** An epoch whose holder is known to have ended. */
   readonly epoch?: number | undefined;
   readonly leaseMs?: number | undefined;
+  readonly onWrite?: ((count: WriteCount) => Promise<void>) | undefined;
 }
 
 /** Undefined if no lease is running, also in a database that Tenure has not used yet. */
@@ -76,7 +81,7 @@ export async function tryLead(database: Database, candidate: Candidate): Promise
        WHERE identity = $1 AND (expires <= clock_timestamp() OR epoch = $2) RETURNING epoch`,
       [identity, epoch, holderName(), leaseMs],
     );
-    return row && leadershipOf(database, { identity, epoch: Number(row.epoch), leaseMs });
+    return row && leadershipOf(database, { ...candidate, epoch: Number(row.epoch), leaseMs });
   } catch (error) {
     if (sqlStateOf(error) !== QUERY_CANCELED) throw error;
     await endStuckWriters(database);
@@ -95,9 +100,14 @@ async function endStuckWriters(database: Database): Promise<void> {
   );
 }
 
-function leadershipOf(database: Database, term: { identity: string; epoch: number; leaseMs: number }): Leadership {
-  const { identity, epoch, leaseMs } = term;
-  const OURS = "identity = $1 AND epoch = $2";
+function leadershipOf(database: Database, winner: Candidate & { epoch: number; leaseMs: number }): Leadership {
+  const { identity, epoch, leaseMs, onWrite } = winner;
+  const term = randomUUID();
+  const counts = new Map<Log, number>();
+  // In a database that went back in time, no statement of this leader has an effect.
+  const OURS = `identity = ($1::text[])[1] AND epoch = $2
+    AND ($1::text[])[2]::bigint <= (SELECT coalesce(sum(writes), 0) FROM tenure_writes WHERE term = '${term}')`;
+  const ours = (): readonly unknown[] => [[identity, [...counts.values()].reduce((sum, each) => sum + each, 0)], epoch];
   let ended: StoreError | undefined;
   let reportLoss: (reason: StoreError) => void = () => undefined;
   const lost = new Promise<StoreError>((resolve) => (reportLoss = resolve));
@@ -121,10 +131,13 @@ function leadershipOf(database: Database, term: { identity: string; epoch: numbe
     values: readonly unknown[] = [],
   ): Promise<Row> {
     if (ended !== undefined) throw ended;
-    const [row] = await database.query<Row>(lane, text, [identity, epoch, ...values]);
+    const [row] = await database.query<Row>(lane, text, [...ours(), ...values]);
     if (row !== undefined) return row;
     throw end(
-      new StoreError("not-leader", `this server no longer leads: another has taken over ${database.description}`),
+      new StoreError(
+        "not-leader",
+        `this server no longer leads: another has taken over ${database.description}, or it has lost data`,
+      ),
     );
   }
 
@@ -165,10 +178,27 @@ function leadershipOf(database: Database, term: { identity: string; epoch: numbe
     epoch,
     lost,
     isHeld: () => ended === undefined,
-    async write<Row extends QueryResultRow>(lane: Lane, { steps, result = "1" }: Write, values: readonly unknown[]) {
+    async write<Row extends QueryResultRow>(
+      lane: Lane,
+      { steps, result = "1", log }: Write,
+      values: readonly unknown[],
+    ) {
       const leader = `leader AS MATERIALIZED (SELECT FROM tenure_leader WHERE ${OURS} FOR KEY SHARE)`;
       try {
-        return await asLeader<Row>(lane, `WITH ${leader}, ${steps} SELECT ${result} FROM leader`, values);
+        if (log === undefined)
+          return await asLeader<Row>(lane, `WITH ${leader}, ${steps} SELECT ${result} FROM leader`, values);
+        const row = await asLeader<Row & { writes: number }>(
+          lane,
+          `WITH ${leader}, ${steps}, counted AS (
+             INSERT INTO tenure_writes AS old SELECT '${term}', '${log}', $2, 1 FROM leader
+             ON CONFLICT (term, log) DO UPDATE SET writes = old.writes + 1 RETURNING writes::float8)
+           SELECT ${result}, writes FROM counted`,
+          values,
+        );
+        const writes = Math.max(row.writes, counts.get(log) ?? 0);
+        counts.set(log, writes);
+        await onWrite?.({ term, log, writes });
+        return row;
       } catch (error) {
         if (!isUnanswered(error)) throw error;
         // This process cannot know what is stored. The next leader reads it, once a new epoch has fenced the write.
@@ -188,7 +218,7 @@ function leadershipOf(database: Database, term: { identity: string; epoch: numbe
       clearTimeout(timer);
       // A new epoch, so that a write or renewal that is still on its way fails.
       const giveUp = `UPDATE tenure_leader SET epoch = epoch + 1, expires = '-infinity' WHERE ${OURS}`;
-      await (released ??= database.query("lease", giveUp, [identity, epoch]).catch(() => undefined));
+      await (released ??= database.query("lease", giveUp, ours()).catch(() => undefined));
     },
   };
 }

@@ -4,6 +4,7 @@ import type { DatabasePath, FileOperations, ListedEntry, OpenFile } from "../../
 import { StoreError, isStoreError } from "../../store-error.ts";
 import type { Database, Lane } from "./database.ts";
 import type { Leadership, Write } from "./leadership.ts";
+import { logOf } from "./write-counts.ts";
 
 /** Takes names relative to the data directory, with "/" between their parts. */
 export interface StoredFiles extends FileOperations {
@@ -77,8 +78,9 @@ const RENAME: Write = {
 export function storedFiles(database: Database, leadership?: Leadership): StoredFiles {
   async function write(statement: Write, name: string, ...values: readonly unknown[]): Promise<boolean> {
     if (leadership === undefined) throw new StoreError("not-leader", `a standby server cannot write ${name}`);
-    const lane = laneOf(name, /^(documents|secrets)\b/u.test(name) ? "bulk" : "logs");
-    return (await leadership.write<{ done?: boolean }>(lane, statement, [name, ...values])).done !== false;
+    const log = logOf(name);
+    const lane = laneOf(name, log === undefined ? "bulk" : "logs");
+    return (await leadership.write<{ done?: boolean }>(lane, { ...statement, log }, [name, ...values])).done !== false;
   }
 
   function select<Row extends QueryResultRow>(

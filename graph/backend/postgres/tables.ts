@@ -3,6 +3,7 @@ import { StoreError } from "../../store-error.ts";
 import type { Database } from "./database.ts";
 
 const SCHEMA_VERSION = 1;
+export const UNDEFINED_TABLE = "42P01";
 
 export interface DatabaseIdentity {
   /** Made with the tables. */
@@ -35,6 +36,13 @@ function createTables(identity: string): string {
       modified timestamptz NOT NULL DEFAULT now(),
       PRIMARY KEY (path, position)
     );
+    CREATE TABLE IF NOT EXISTS tenure_writes (
+      term text NOT NULL,
+      log text NOT NULL,
+      epoch bigint NOT NULL,
+      writes bigint NOT NULL,
+      PRIMARY KEY (term, log)
+    );
     INSERT INTO tenure_leader (schema_version, identity)
       SELECT ${String(SCHEMA_VERSION)}, '${identity}' WHERE NOT EXISTS (SELECT FROM tenure_leader);
   END $$`;
@@ -42,12 +50,16 @@ function createTables(identity: string): string {
 
 /** Creates the tables on first use. Errors: `journal-newer`, `database-unavailable`. */
 export async function prepareTables(database: Database): Promise<DatabaseIdentity> {
-  if (!(await hasTables(database))) await database.query("logs", createTables(randomUUID()));
+  if (!(await hasTables(database, ["tenure_leader", "tenure_writes"])))
+    await database.query("logs", createTables(randomUUID()));
   return readIdentity(database);
 }
 
-export async function hasTables(database: Database): Promise<boolean> {
-  return (await database.query("logs", "SELECT WHERE to_regclass('tenure_leader') IS NOT NULL")).length > 0;
+export async function hasTables(database: Database, names = ["tenure_leader"]): Promise<boolean> {
+  return (
+    (await database.query("logs", "SELECT FROM unnest($1::text[]) AS name WHERE to_regclass(name) IS NULL", [names]))
+      .length === 0
+  );
 }
 
 /** Errors as for `prepareTables`. */

@@ -15,6 +15,7 @@ import { RequestError, badRequest, conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
 import { moveWarnings } from "../moved-services.ts";
 import { waitsFor } from "../plan-views.ts";
+import { isEndedByLoss } from "../../losses/lost-plans.ts";
 import { endOrphan, orphanText } from "./orphans.ts";
 import { type DecisionSource, sourceOf } from "../../../contract/decision-source.ts";
 
@@ -64,6 +65,9 @@ export async function decide(
   const { name, args } = decision;
   const actor = decision.name === Message.approve ? decision.args.approver : decision.args.actor;
   const { state } = await findPlan(store, plan);
+  // Scripts end the open plans after a restore, which the server now does itself.
+  const isEnding = name === Message.withdraw || name === Message.cancel;
+  if (isEnding && (await isEndedByLoss(store, plan))) return { plan, state };
   const updateId = await updateIdOf(store, plan, decision);
   const refuse = async (code: string, message: string): Promise<never> => {
     await store.recordRefusal({

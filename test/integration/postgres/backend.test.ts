@@ -252,7 +252,7 @@ describe.skipIf(lacksPostgres)("back ends", () => {
     const url = await postgres.createDatabase();
     const { folder, backend } = await server(url);
     await backend.close();
-    await sql(url, "DROP TABLE tenure_leader, tenure_chunks");
+    await sql(url, "DROP TABLE tenure_leader, tenure_chunks, tenure_writes");
     await expect(openBackend({ dataFolder: folder, postgres: { url } })).rejects.toThrow("does not hold the data of");
     expect(await sql(url, "SELECT tablename FROM pg_tables WHERE schemaname = 'public'")).toEqual([]);
   });

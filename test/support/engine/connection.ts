@@ -1,4 +1,4 @@
-/** Temporal's gRPC service as the SDK's client sees it, answered by an engine. It has no histories or lists, and cannot describe or change a Schedule. */
+/** Temporal's gRPC service as the SDK's client sees it, answered by an engine. It has no histories, lists only running workflows, and cannot describe or change a Schedule. */
 import { status } from "@grpc/grpc-js";
 import type { Connection } from "@temporalio/client";
 import { msToTs, tsToMs } from "@temporalio/common";
@@ -34,6 +34,11 @@ function serviceOf(engine: Engine) {
   const running = (target: Target): Execution => engine.running(target!.workflowId!) ?? missing();
   return {
     describeNamespace: () => ({}),
+    listWorkflowExecutions: () => ({
+      executions: [...engine.executions.values()]
+        .filter(({ end }) => end === undefined)
+        .map((each) => describe(each).workflowExecutionInfo),
+    }),
     createSchedule({ scheduleId, schedule }: temporal.api.workflowservice.v1.ICreateScheduleRequest) {
       if (engine.schedules.has(scheduleId!)) refuse(status.ALREADY_EXISTS, "exists");
       const everyMs = tsToMs(schedule!.spec!.interval![0]!.interval);
@@ -97,7 +102,7 @@ function startOf({
   };
 }
 
-function describe({ run, end }: Execution): object {
+function describe({ run, end }: Execution) {
   return api.DescribeWorkflowExecutionResponse.fromObject({
     workflowExecutionInfo: {
       execution: run.info,

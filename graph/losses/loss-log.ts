@@ -1,0 +1,88 @@
+/** The losses of acknowledged data. A log of its own, so that a loss is known before the journal and the graph are open. */
+import { join } from "node:path";
+import type { DataPaths } from "../../runtime/paths.ts";
+import type { FileOperations } from "../disk/files.ts";
+import { type FoldedLog, openFoldedLog } from "../disk/folded-log.ts";
+import { StoreError } from "../store-error.ts";
+
+export interface Loss {
+  /** Epoch milliseconds. No device write was authorised after it. */
+  readonly noticed: number;
+  /** What is known to be lost, for people. */
+  readonly evidence: readonly string[];
+  /** Restoring a backup accepts the loss. The next server completes that. */
+  readonly restoredBy?: string | undefined;
+  readonly audited?: true;
+  /** Epoch milliseconds. */
+  readonly accepted?: number;
+  /** The plans that were open. */
+  readonly plans?: readonly string[];
+  /** Epoch milliseconds at which all devices are still to be checked for drift. */
+  readonly checksDue?: readonly number[];
+}
+
+interface Latest {
+  readonly loss?: Loss;
+}
+
+export const ACCEPT_COMMAND = "tenure store accept-loss";
+const MAX_EVIDENCE = 100;
+
+export class LossLog {
+  readonly #log: FoldedLog<Latest, Latest>;
+
+  private constructor(log: FoldedLog<Latest, Latest>) {
+    this.#log = log;
+  }
+
+  static async open({ locks }: DataPaths, files: FileOperations): Promise<LossLog> {
+    const options = { path: join(locks, "losses.jsonl"), name: "log of data losses", files, lazy: true };
+    return new LossLog(await openFoldedLog<Latest, Latest>({ ...options, empty: {}, apply: (_, next) => next }));
+  }
+
+  get latest(): Loss | undefined {
+    return this.#log.table.loss;
+  }
+
+  get unaccepted(): Loss | undefined {
+    return this.latest?.accepted === undefined ? this.latest : undefined;
+  }
+
+  /** Error: `data-lost`. */
+  requireNone(): void {
+    if (this.unaccepted !== undefined)
+      throw new StoreError("data-lost", "Tenure has lost stored data, and refuses changes until the loss is accepted");
+  }
+
+  /** Begins a loss, or adds to the unaccepted one. */
+  async notice(found: readonly string[], restoredBy?: string): Promise<void> {
+    await this.#log.record(({ loss }) => {
+      const open = loss?.accepted === undefined ? loss : undefined;
+      const evidence = [...new Set([...(open?.evidence ?? []), ...found])].slice(0, MAX_EVIDENCE);
+      return { loss: { noticed: Date.now(), restoredBy, ...open, evidence } };
+    });
+  }
+
+  /** A loss that is known and accepted does not begin again when another server's graph shows it. */
+  readonly addLostRecords = async (evidence: readonly string[], isKnown: boolean): Promise<void> => {
+    if (!isKnown || this.unaccepted !== undefined) await this.notice(evidence);
+  };
+
+  async update(changes: Partial<Loss>): Promise<void> {
+    await this.#log.record(({ loss }) => loss && { loss: { ...loss, ...changes } });
+  }
+
+  close(): Promise<void> {
+    return this.#log.close();
+  }
+}
+
+/** For a process that has the claim, but no open store. */
+export async function noticeLoss(
+  paths: DataPaths,
+  files: FileOperations,
+  ...loss: Parameters<LossLog["notice"]>
+): Promise<void> {
+  const log = await LossLog.open(paths, files);
+  await log.notice(...loss).finally(() => log.close());
+}

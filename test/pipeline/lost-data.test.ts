@@ -1,0 +1,114 @@
+/** A data directory goes back in time, while the devices and the workflows do not. */
+import { cp, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { restoreBackup } from "../../graph/backup/restore-backup.ts";
+import { realFiles } from "../../graph/disk/files.ts";
+import { fault } from "../faults/cell.ts";
+import { eventually } from "../support/eventually.ts";
+import { interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
+
+async function lab() {
+  const site = await startSite();
+  onTestFinished(() => site.stop());
+  const devices = await site.imported(["r1", "r2", "r3"]);
+  const at = (...parts) => join(site.folder, ...parts);
+  const replace = async (names, fill) => {
+    await site.worker().shutDown();
+    for (const name of names) await rm(at(name), { recursive: true, force: true });
+    await fill();
+    await site.restart();
+  };
+  return {
+    site,
+    devices,
+    replace,
+    put: (mtu, targets, options?) =>
+      site.put(mtuService({ name: `m${mtu}`, definition: "mtu", mtu, targets }), options),
+    tenure: (line) => runInProcess(line.split(" "), { TENURE_HOME: site.folder }),
+    syncs: async () => (await site.status()).devices.map(({ sync }) => sync.kind),
+    /** Returns the function that brings these folders back, and deletes others. */
+    async snapshot(names) {
+      const copy = (from, to) =>
+        Promise.all(names.map((name) => cp(at(from, name), at(to, name), { recursive: true })));
+      await copy("", "old");
+      return (deleted = []) => replace([...names, ...deleted], () => copy("old", ""));
+    },
+  };
+}
+
+const outcomesOf = ({ outcomes }) => Object.fromEntries(outcomes.map(({ name, kind }) => [name, kind]));
+
+test("case 321: a truncated journal is reported until its loss is accepted", async () => {
+  const { site, put, tenure, syncs, snapshot, replace } = await lab();
+  const waiting = await put(1400, ["r3"]);
+  const rewind = await snapshot(["journal"]);
+  const { plan } = await site.apply(await put(9000, ["r1"]));
+  await rewind(["locks"]);
+  await replace([], () => undefined);
+
+  const { out } = await tenure("status");
+  expect(out).toMatch(/^Error: stored data was lost/u);
+  expect(out).toContain(`lost: revision 4, on r1\n  lost: plan ${plan} became applied\n`);
+  expect(await syncs()).toEqual(["unchecked", "unchecked", "unchecked"]);
+  expect(await site.refusal(site.approve(waiting))).toMatchObject({ code: "data-lost" });
+
+  expect(await tenure("store accept-loss --comment disk")).toMatchObject({ code: 0 });
+  await eventually("the drift check", async () => !(await syncs()).includes("unchecked") || undefined);
+  expect(await syncs()).toEqual(["drift", "in-sync", "in-sync"]);
+  expect(await site.plan(waiting.plan)).toMatchObject({ state: "withdrawn", outcomes: [] });
+  const audit = (await tenure("audit")).out;
+  for (const entry of [/store\.loss/u, /store\.accept-loss.*disk/u, /plan\.withdrawn/u]) expect(audit).toMatch(entry);
+  expect((await tenure("store accept-loss")).err).toContain("no loss of data");
+  expect(await site.apply(await put(1400, ["r3"]))).toMatchObject({ state: "applied" });
+});
+
+test("case 375: a workflow shows the loss, and only a read gives a device its outcome", async () => {
+  const { site, devices, put, tenure, syncs, snapshot } = await lab();
+  const [, reverted, dead] = devices;
+  const planned = await put(9000, ["r1", "r2", "r3"], { policy: "per-device" });
+  const rewind = await snapshot(["journal", "locks", "access"]);
+  await site.apply(planned);
+  await site.idle();
+  reverted.edit(
+    interfaceXml("eth0", '<mtu xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="delete"/>'),
+  );
+  dead.setFaults([fault("get-config", { kind: "drop-session", when: "before" }, { occurrence: "every" })]);
+  await rewind(["graph"]);
+
+  const alert = await eventually("the alert", async () => (await site.status()).alerts[0]);
+  expect(alert.details[0]).toBe(`plan ${planned.plan} is waiting in the store, but applied in Temporal`);
+  await tenure("store accept-loss");
+  const early = await site.planWhen(planned.plan, ({ outcomes }) => outcomes.length === 3);
+  expect(outcomesOf(early)).toEqual({ r1: "applied", r2: "not-applied", r3: "unknown" });
+  expect(await syncs()).toEqual(["drift", "in-sync", "unchecked"]);
+  dead.setFaults([]);
+  expect(await site.waitForPlan(planned.plan)).toMatchObject({ state: "partial" });
+  expect(await syncs()).toEqual(["drift", "in-sync", "drift"]);
+  expect(devices.map((each) => mtuOn(each))).toEqual(["9000", undefined, "9000"]);
+});
+
+test("a restore accepts its loss, and the open plans end by themselves", async () => {
+  const { site, devices, put, tenure, syncs, replace } = await lab();
+  const [waiting, applying] = [await put(1400, ["r3"]), await put(9000, ["r1"])];
+  devices[0].setFaults([fault("lock", { kind: "hold", when: "before" })]);
+  await site.approve(applying);
+  await eventually("the lock", () => devices[0].heldBy("hold") > 0 || undefined);
+  const from = `${site.folder}-backup`;
+  onTestFinished(() => rm(from, { recursive: true }));
+  await tenure(`backup ${from}`);
+  devices[0].releaseFault("hold");
+  await site.waitForPlan(applying.plan);
+  devices[0].clearRpcs();
+  await replace(["journal", "graph", "locks"], () =>
+    restoreBackup({ from, dataFolder: site.folder, files: realFiles, clock: () => new Date(), actor: "admin1" }),
+  );
+
+  expect(await tenure(`plan withdraw ${waiting.plan}`)).toMatchObject({ code: 0 });
+  const ended = await site.waitForPlan(applying.plan);
+  expect([ended.state, outcomesOf(ended)]).toEqual(["partial", { r1: "applied" }]);
+  expect(await syncs()).toEqual(["drift", "unchecked", "unchecked"]);
+  expect(await site.status()).toMatchObject({ alerts: [], openPlans: [], holders: [] });
+  expect(writesTo(devices[0])).not.toContain("edit-config");
+});
