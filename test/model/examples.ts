@@ -57,6 +57,12 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "remove", service: "s1", keep: true, ...APPROVED },
     { kind: "refresh-plan", pick: 0, ...APPROVED },
   ],
+  "case 321: a lost import is drift, and an open plan does not outlive the loss": [
+    put("file", "s3", NONE, OPEN),
+    { kind: "down", device: "core" },
+    { kind: "lose", place: "e1 a", value: "2" },
+    put("file", "s4", NONE),
+  ],
   "case 360: moving a file leaves accepted drift": [
     { kind: "accept", place: "e1 a", value: "2", ...APPROVED },
     put("directory", "s1", { kind: "move" }),

@@ -1,6 +1,6 @@
 /** The real server, store and workflows with three simulated devices. Each sequence starts from a copy of one data directory. */
 import assert from "node:assert/strict";
-import { cpSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CliError } from "../../client/cli-error.ts";
@@ -189,6 +189,21 @@ export class Product {
 
   configure(device: string, nodes: Table<string>): void {
     this.devices[device]!.edit(linkXml(contentFor(device, nodes), REPLACE));
+  }
+
+  /** The journal loses what the work appends. Returns after the acceptance and its drift check. */
+  async lose(work: () => Promise<unknown>): Promise<void> {
+    const [journal, copy] = [join(this.#folder, "journal"), join(this.#folder, "earlier")];
+    cpSync(journal, copy, { recursive: true });
+    await this.api.post("/devices/e1/metadata", { variables: { lost: "1" } });
+    await work();
+    const { running, worker } = this.#server!;
+    await worker.shutDown();
+    rmSync(journal, { recursive: true });
+    renameSync(copy, journal);
+    this.#server = { running, worker: await startInProcess(this.#folder, running) };
+    this.#api = this.as(AUTHOR);
+    await this.run("/store/accept-loss", {});
   }
 
   async stop(): Promise<void> {

@@ -81,6 +81,8 @@ export class Sequence {
       case "out-of-band":
         this.#outOfBand(step.place, step.value);
         return step.isChecked ? this.#read("drift", deviceOf(step.place)) : undefined;
+      case "lose":
+        return this.#lose(step.place, step.value);
       case "import":
       case "drift":
         return this.#read(step.kind, step.device);
@@ -141,6 +143,20 @@ export class Sequence {
     network.unchecked.add(deviceOf(place));
     network.checked.delete(deviceOf(place));
     this.#product.configure(deviceOf(place), network.running);
+  }
+
+  async #lose(place: Place, value: string | undefined): Promise<void> {
+    const { network } = this;
+    this.#outOfBand(place, value);
+    this.#note("its import is lost");
+    const request = { devices: [deviceOf(place)], mode: "record", empty: "refuse" };
+    await this.#product.lose(() => this.#product.run("/imports", request));
+    for (const plan of network.plans.filter(({ state }) => state === "waiting")) {
+      plan.state = "withdrawn";
+      const { state } = await this.#product.ended(plan.id);
+      this.#expect(state !== "withdrawn" && state !== "stale" && [`${this.#name(plan)} is ${state}`]);
+    }
+    for (const device of DEVICES) if (device !== network.decommissioned) await this.#read("drift", device);
   }
 
   #clearLogs(): void {

@@ -48,6 +48,8 @@ export type Step =
       readonly value: string | undefined;
       readonly isChecked: boolean;
     }
+  /** A change is made on a device and imported. The store then loses the import, and that is accepted. */
+  | { readonly kind: "lose"; readonly place: string; readonly value: string | undefined }
   | { readonly kind: "import" | "drift"; readonly device: string }
   | { readonly kind: "variable"; readonly device: string; readonly value: string }
   /** These two switch back if they are repeated. */
@@ -232,6 +234,7 @@ export const THEMES = {
       accept: 1,
       enforce: 1,
       approve: 8,
+      lose: 1,
       "refresh-plan": 1,
       import: 1,
       "out-of-band": 1,
@@ -314,6 +317,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
     approve: { pick },
     retry: { pick },
     "out-of-band": { place, value: valueOrNone, isChecked: sometimes(6) },
+    lose: { place, value: valueOrNone },
     import: { device },
     drift: { device },
     decommission: planning,

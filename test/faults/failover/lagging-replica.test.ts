@@ -31,7 +31,7 @@ const RUNS = [
   { lag: "preflight", promote: "confirming", state: "partial" },
   { lag: "committing", promote: "written", state: "partial" },
   { lag: "confirming", promote: "ended", state: "applied" },
-  { lag: "preflight", promote: "written", state: "partial", options: ROLLOUT },
+  { lag: "preflight", promote: "written", state: "applied", options: ROLLOUT },
   { lag: "preflight", promote: "confirming", state: "partial", isNew: true },
   { lag: "waiting", promote: "ended", state: "partial", isNew: true },
   { lag: "written", promote: "ended", state: "partial", isNew: true },
