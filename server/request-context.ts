@@ -4,7 +4,7 @@ import type { TemporalPort } from "../runtime/temporal/temporal-port.ts";
 import { type ServerContext, type ServerOptions, serverContext } from "./server-context.ts";
 import { type Repository, openRepositories } from "./commits/repositories.ts";
 import type { RepositorySettings } from "./forges/settings.ts";
-import { profilesDocument } from "./devices/behaviour/device-knowledge.ts";
+import { profilesDocument } from "../graph/documents/device-knowledge.ts";
 import { packageVersion } from "../runtime/package-version.ts";
 import type { Tasks } from "./tasks.ts";
 

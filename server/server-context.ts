@@ -13,13 +13,14 @@ import { type ApprovalPolicy, onePersonPolicy } from "../plan/approval/approval-
 import type { SecretBox } from "../runtime/secrets/secrets.ts";
 import type { DesiredDevice } from "../services/desired-state.ts";
 import type { CompileContext } from "./changes/compile-context.ts";
-import { type GivenProfiles, knowledgeDocument } from "./devices/behaviour/device-knowledge.ts";
+import { type GivenProfiles, knowledgeDocument } from "../graph/documents/device-knowledge.ts";
 import { profileOf } from "./devices/behaviour/profile-of.ts";
 import { SchemaCache } from "../graph/documents/typed-documents.ts";
 import { RefusedError } from "./refused-error.ts";
 import type { AccessControl } from "./identity/access-control.ts";
 import { CurrentGoals } from "./devices/current-goals.ts";
 import { GoalCache } from "./devices/goal-cache.ts";
+import { Caches } from "./caches.ts";
 
 export interface ServerOptions {
   readonly store: GraphStore;
@@ -72,6 +73,7 @@ export function serverContext({ registry, profiles = {}, approval, ...shared }: 
       return needsAnother ? { ...policy, ...onePersonPolicy("may-not-approve") } : policy;
     },
     schemas,
+    caches: new Caches(),
     currentGoals: new CurrentGoals(store),
     read,
     schemaOf: (moduleSet) => schemas.get(moduleSet),

@@ -18,7 +18,7 @@ import { type ConfigRead, canReadConfig } from "../../providers/read.ts";
 import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profile.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import type { SecretBox } from "../../runtime/secrets/secrets.ts";
-import { type DeviceKnowledge, readKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
+import { type DeviceKnowledge, readKnowledge } from "../../graph/documents/device-knowledge.ts";
 import { SchemaCache, cacheContent, canonicalText, must } from "../../graph/documents/typed-documents.ts";
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
 import { RefusedError } from "../../server/refused-error.ts";

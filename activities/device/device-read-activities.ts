@@ -7,7 +7,7 @@ import type { DeviceConnection } from "../../providers/capability.ts";
 import { writeTraits } from "../../providers/write.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
-import type { DeviceKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
+import type { DeviceKnowledge } from "../../graph/documents/device-knowledge.ts";
 import type { DeviceDocuments } from "./device-documents.ts";
 import { withDevice } from "./device-session.ts";
 import { readDeviceState } from "./health/read-device-state.ts";

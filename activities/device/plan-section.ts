@@ -14,7 +14,7 @@ import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
 import type { PlanningInput } from "../../plan/section/planning-input.ts";
 import { type DeviceChange, changeTarget } from "../../plan/target.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
-import type { DeviceKnowledge } from "../../server/devices/behaviour/device-knowledge.ts";
+import type { DeviceKnowledge } from "../../graph/documents/device-knowledge.ts";
 import {
   cacheContent,
   cachedTree,

@@ -22,7 +22,7 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
   route(app, "GET /v1/devices/:device/tree", async ({ params, query }) =>
     pageOf(await childNodes(context, params.device, query.path), query),
   );
-  route(app, "GET /v1/revisions", ({ query }) => listRevisions(store, query));
+  route(app, "GET /v1/revisions", ({ query }) => listRevisions(context, query));
   route(app, "GET /v1/diff", ({ query }) => diffRevisions(store, query, context));
   route(app, "GET /v1/documents/:digest", ({ params }) => store.documents.getText(params.digest));
   route(app, "GET /v1/check", async () => ({ findings: await store.check() }));

@@ -17,10 +17,10 @@ interface ScopeOptions {
 
 export function guardScopes(
   app: FastifyInstance,
-  { store, approvalPolicy }: RequestContext,
+  { store, caches, approvalPolicy }: RequestContext,
   { auth, watches }: ScopeOptions,
 ): void {
-  const labelRules = { store, approvalPolicy, oidcRoles: auth?.oidc?.scopedRoles ?? [] };
+  const labelRules = { store, caches, approvalPolicy, oidcRoles: auth?.oidc?.scopedRoles ?? [] };
   app.addHook("preHandler", async (request) => {
     const { declaration } = request.routeOptions.config;
     if (declaration?.scope === undefined) return;

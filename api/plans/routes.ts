@@ -36,8 +36,8 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext): vo
   route(app, "GET /v1/plans/:plan/progress", async ({ params, query }) =>
     progressOf(context, await watchPlan(context, params.plan, query)),
   );
-  route(app, "GET /v1/plans/:plan/list-orders", ({ params }) => planListOrders(store, params.plan));
-  route(app, "GET /v1/plans/:plan/review", ({ params, query }) => reviewPage(store, params.plan, query));
+  route(app, "GET /v1/plans/:plan/list-orders", ({ params }) => planListOrders(context, params.plan));
+  route(app, "GET /v1/plans/:plan/review", ({ params, query }) => reviewPage(context, params.plan, query));
   route(app, "GET /v1/plans/:plan/as/:form", ({ params }) => renderPlan(context, params.plan, params.form));
   route(app, "GET /v1/plans/:plan/observations/:device", ({ params }) =>
     plannedObservation(store, params.plan, params.device),

@@ -18,9 +18,9 @@ import { route } from "../http/route.ts";
 
 export function addServiceRoutes(app: FastifyInstance, context: RequestContext): void {
   const { store } = context;
-  route(app, "GET /v1/services", ({ query }) => listServices(store, query));
+  route(app, "GET /v1/services", ({ query }) => listServices(context, query));
   route(app, "GET /v1/services/:service", ({ params, query }) =>
-    getService(store, params.service, query, (service) => fileEdits(context, service)),
+    getService(context, params.service, query, (service) => fileEdits(context, service)),
   );
   route(app, "GET /v1/services/:service/graph", async ({ params, query }) =>
     pageOf(selectNodes(await listServiceNodes(store, params.service), query), query),
@@ -41,14 +41,14 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext):
   route(app, "POST /v1/definitions/:definition/upgrade", ({ params, body, actor }) =>
     upgradeServices(context, params.definition, body, actor),
   );
-  route(app, "POST /v1/service-exports", ({ body }) => exportServices(store, body.services));
+  route(app, "POST /v1/service-exports", ({ body }) => exportServices(context, body.services));
   route(app, "GET /v1/coverage", ({ query }) => coverage(store, query));
 
   const discover = discoverer(context);
   route(app, "GET /v1/devices/:device/discovery", ({ params, query }) => discover(params.device, query));
 
-  route(app, "GET /v1/pools", ({ query }) => listPools(store, query));
-  route(app, "GET /v1/pools/:pool", ({ params, query }) => getPool(store, params.pool, query));
+  route(app, "GET /v1/pools", ({ query }) => listPools(context, query));
+  route(app, "GET /v1/pools/:pool", ({ params, query }) => getPool(context, params.pool, query));
 
   route(app, "GET /v1/definitions", ({ query }) => listDefinitions(store, query));
   route(app, "GET /v1/definitions/:definition", ({ params, query }) => getDefinition(store, params.definition, query));

@@ -25,8 +25,8 @@ export interface SystemOptions {
 export function addSystemRoutes(app: FastifyInstance, context: RequestContext, options: SystemOptions): void {
   const { logger, webhooks = [], upkeep = () => [], losses = new LossService(context, logger) } = options;
   const monitor = options.monitor ?? emptyMonitor();
-  addStoreMetrics(monitor.metrics, context.store);
   monitor.alerts.add(() => lossAlerts(context.store));
+  addStoreMetrics(monitor.metrics, context);
   addUpkeepMetrics(monitor.metrics, upkeep);
   addRequestMetrics(monitor.metrics, app);
   addMonitoringRoutes(app, monitor, logger);

@@ -8,6 +8,7 @@ import { checkBasis } from "../../services/ownership/basis.ts";
 import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
 import { observeChange } from "../../services/ownership/observe-change.ts";
 import { MODULE_SET, OBSERVATION, benchSchema, deviceRecord, serviceSubmission } from "./network.ts";
+import { Caches } from "../../server/caches.ts";
 
 const schema: Schema = benchSchema();
 
@@ -46,7 +47,7 @@ export async function importDevices(
 
 /** The service of each device, all as one submission, which gives its ten items the value `mtu`. */
 export async function putServices(store: GraphStore, numbers: readonly number[], mtu: number): Promise<void> {
-  const context = { store, schemaOf: () => Promise.resolve(schema), isSecret: () => false };
+  const context = { store, caches: new Caches(), schemaOf: () => Promise.resolve(schema), isSecret: () => false };
   const { state, proposal } = await compilePut(context, serviceSubmission(numbers, mtu));
   await commit(store, proposal.body, `put on ${String(numbers)} after ${String(state.revision)}`);
 }

@@ -1,7 +1,6 @@
 /** The input and output of every kind of submission. */
 import type { ProposalDocument, ProposalFinding } from "../../contract/documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import type { GraphStore } from "../../graph/store.ts";
 import type { Diagnostic, Result } from "../../model/diagnostic.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
@@ -12,9 +11,9 @@ import type { DesiredState, DeviceId } from "../../services/desired-state.ts";
 import type { Proposal } from "../../services/ownership/propose.ts";
 import type { AccessControl } from "../identity/access-control.ts";
 import { RefusedError } from "../refused-error.ts";
+import type { CacheContext } from "../caches.ts";
 
-export interface CompileContext {
-  readonly store: GraphStore;
+export interface CompileContext extends CacheContext {
   readonly schemaOf: (moduleSet: string) => Promise<Schema>;
   readonly isSecret: (device: DeviceRecord, node: DataSchemaNode) => boolean;
   readonly quirksOf?: (device: DeviceRecord) => DeviceQuirks;

@@ -28,7 +28,7 @@ import { type CompileContext, orRefuse, refusal } from "./compile-context.ts";
 import { definitionLibrary, definitionWrites, withOwnDocument } from "./put-definitions.ts";
 import { refuseNotImported, unknownTargets, withoutDecommissioned } from "./put-targets.ts";
 
-export interface DocumentSources {
+export interface DocumentSources extends Pick<CompileContext, "caches"> {
   readonly history: GraphStore;
   readonly store: DesiredNow;
   readonly present: PresentInputs;
@@ -55,7 +55,7 @@ export async function readDocuments(context: CompileContext, submission: Submiss
   const history = context.store;
   const store = await desiredNow(history);
   const present = await readPresentInputs(history, store);
-  const sources = { history, store, present };
+  const sources = { history, caches: context.caches, store, present };
   await refuseUnexpected(submission, sources);
   const { definitions, instances: all } = await parseDocuments(submission, sources);
   const isDirectory = submission.directories !== undefined || submission.repair !== undefined;
@@ -106,9 +106,9 @@ function withNewNames(
 /** Stored instances are read at each compile, so that `plan refresh` gets their present parameters. */
 async function parseDocuments(
   { files, refresh, upgrade }: SubmissionDocument,
-  { history, store, present }: DocumentSources,
+  { history, store, present, caches }: DocumentSources,
 ): Promise<Submission> {
-  if (refresh === undefined) return orRefuse(readFiles(files));
+  if (refresh === undefined) return orRefuse(readFiles(caches, files));
   const wanted = upgrade && (await findVersion(history, upgrade));
   const names = new Set(refresh);
   const stored: SubmissionDocument["files"][number][] = [];

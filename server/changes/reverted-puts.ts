@@ -14,7 +14,7 @@ import { isSubmitted } from "../../services/documents/origins.ts";
 import { revisionFacts } from "../history/revision-facts.ts";
 import { readHeader } from "../plans/plan-document.ts";
 import { committedRevision, planContents, revisionBody } from "../plans/stored-plan.ts";
-import { readFiles } from "../services/read-files.ts";
+import { readSubmission } from "../../services/documents/documents.ts";
 import type { DocumentSources } from "./put-documents.ts";
 
 export interface RevertedPut {
@@ -112,7 +112,7 @@ async function appliedPlan(history: GraphStore, view: PlanView): Promise<Applied
   const listed = notCorrected.filter(({ reason }) => reason === "revert" || reason === "paused");
   let defined: Promise<ReadonlySet<string>> | undefined;
   const names = async (): Promise<ReadonlySet<string>> => {
-    const parsed = readFiles((await read()).files);
+    const parsed = readSubmission((await read()).files);
     return new Set(parsed.kind === "ok" ? parsed.value.instances.map(({ name }) => name) : []);
   };
   return {

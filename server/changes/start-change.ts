@@ -17,7 +17,7 @@ export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "poli
   return { title, comment, unrelated, managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout };
 }
 
-export type ChangeContext = Pick<RequestContext, "store" | "temporal" | "timing" | "transactionLimit">;
+export type ChangeContext = Pick<RequestContext, "store" | "caches" | "temporal" | "timing" | "transactionLimit">;
 
 export interface ChangeRequest {
   /** Tenure continues an approved change in its author's name, so their present roles do not count. */

@@ -66,7 +66,7 @@ async function resultOf(context: CiContext, job: CiJob): Promise<JobResult | und
   if (unread !== undefined)
     return { kind: "refused", error: { code: "Unreachable", message: `${deviceRanges(unread)} could not be read` } };
   const sections = await inGroups(Object.values(digests), async (section) => ({
-    ...(await sectionFacts(store, section)),
+    ...(await sectionFacts(context, section)),
     section,
   }));
   const isEmpty = revisionBody === undefined && sections.every(({ operations }) => operations === 0);

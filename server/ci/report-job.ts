@@ -46,7 +46,7 @@ async function reportPreview(context: CiContext, job: CiJob, result: JobResult):
       ? refusalReport(job, result.error)
       : previewReport(
           job,
-          { review: await reviewOf(store, result.header), digest: result.digest, limit: forge.commentLimit },
+          { review: await reviewOf(context, result.header), digest: result.digest, limit: forge.commentLimit },
           { isAmbiguous: isAmbiguous(record.shown, showing), blockers: result.blockers ?? [], moves },
         );
   const last = record.shown.at(-1);
@@ -80,7 +80,7 @@ async function reportOutcome(context: CiContext, job: CiJob, result: JobResult):
   const facts = await planFacts(store, view, chain.slice(0, -1));
   const reported = { state: facts.state, details: jsonDigest(facts) };
   if (reported.details === job.reported?.details) return job.reportError === undefined ? undefined : {};
-  const planned = { review: await reviewOf(store, facts.digest), limit: forge.commentLimit };
+  const planned = { review: await reviewOf(context, facts.digest), limit: forge.commentLimit };
   const comment = job.isRepeat ? undefined : await publish(context, job, outcomeReport(job, facts, planned));
   return { comment, reported, isDone: facts.state === PlanState.applied || undefined };
 }

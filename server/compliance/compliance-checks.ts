@@ -34,7 +34,7 @@ export class ComplianceChecks {
   async current(): Promise<FleetCheck> {
     const { store } = this.context;
     const revision = await store.currentRevision();
-    const inputs = { revision, rules: await storedRules(store, revision), time: this.clock() };
+    const inputs = { revision, rules: await storedRules(this.context, revision), time: this.clock() };
     const key = await this.#keyOf(inputs);
     if (this.#shared?.key !== key) this.#shared = { key, check: this.#after(this.#shared?.check, inputs) };
     const { check } = this.#shared;

@@ -29,7 +29,7 @@ export async function complianceReport(checks: ComplianceChecks, query: Complian
   const shared = isPast || (selector ?? query.rule) !== undefined ? undefined : await checks.current();
   const chosen = shared ?? (await fleetAt(context, selector, query));
   const { revision } = chosen;
-  const rules = namedRules(await storedRules(store, revision), query.rule, revision);
+  const rules = namedRules(await storedRules(checks.context, revision), query.rule, revision);
   const revisionTime = await timeOf(store, revision);
   const asked = query.at ?? (isPast ? revisionTime : undefined);
   const time = asked === undefined ? checks.clock() : readInstant(asked).getTime();

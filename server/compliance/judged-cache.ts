@@ -1,17 +1,16 @@
 /** What a rule says of each state of a device. After a change, only the devices that it wrote are read again. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
-import { LRUCache } from "lru-cache";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import { getOrCreate } from "../../model/grouped.ts";
 import { type JudgedDevice, appliesTo, judgeDevice } from "../../services/compliance/evaluate-rule.ts";
 import { readerOf, ruleAnswer, withoutAnswer } from "../../services/compliance/rule-answer.ts";
 import type { SchemaPaths } from "../../services/query/subject.ts";
 import { CONFIG_PREFIX } from "../../services/resources/resource-documents.ts";
 import { scopeDigest } from "../devices/import/device-scope.ts";
-import type { Fleet, FleetContext, FleetDevice } from "../queries/fleet-at.ts";
+import type { Fleet, FleetDevice } from "../queries/fleet-at.ts";
 import { type DeviceAnswer, queryTurns, scanFleet } from "../queries/scan-fleet.ts";
 import type { StoredRule } from "./stored-rules.ts";
+import type { CacheContext, CacheKind } from "../caches.ts";
 
 export interface Judged extends JudgedDevice {
   readonly device: DeviceRecord;
@@ -24,34 +23,25 @@ export interface Judged extends JudgedDevice {
 /** By device id, a revision since which the nodes in question are unchanged. */
 type Written = ReadonlyMap<string, number>;
 
-/** Devices, violations and claims, of about 300 bytes each. */
-const MAX_SIZE = 500_000;
 const NONE: Judged["subtrees"] = new Map();
 
-type Known = LRUCache<string, Omit<Judged, "device">>;
-
 /** Reports and the plan gate share the results. */
-const knownOfStore = new WeakMap<FleetContext["store"], Known>();
+const JUDGED: CacheKind<Omit<Judged, "device">> = {
+  name: "judged",
+  bytes: (each) => judgedBytes(each) + (typeof each.dependsOn === "object" ? 75 * each.dependsOn.size : 0),
+};
 
-export function judgedSize({ answer }: Pick<JudgedDevice, "answer">): number {
-  return 1 + (answer.kind === "nodes" ? answer.violations.length + answer.claims.length : 0);
+export function judgedBytes({ answer }: Pick<JudgedDevice, "answer">): number {
+  return 300 * (1 + (answer.kind === "nodes" ? answer.violations.length + answer.claims.length : 0));
 }
 
 export class JudgedCache {
-  readonly #context: Pick<FleetContext, "store">;
+  readonly #context: CacheContext;
   readonly #closing: AbortSignal | undefined;
-  readonly #known: Known;
 
-  constructor(context: Pick<FleetContext, "store">, closing?: AbortSignal) {
+  constructor(context: CacheContext, closing?: AbortSignal) {
     this.#context = context;
     this.#closing = closing;
-    const create = (): Known =>
-      new LRUCache<string, Omit<Judged, "device">>({
-        maxSize: MAX_SIZE,
-        sizeCalculation: (each) =>
-          judgedSize(each) + (typeof each.dependsOn === "object" ? each.dependsOn.size >> 2 : 0),
-      });
-    this.#known = getOrCreate(knownOfStore, context.store, create);
   }
 
   /** By device id: everything besides the rule that its result depends on. */
@@ -75,7 +65,7 @@ export class JudgedCache {
 
   /** Reads nothing, so it is undefined unless that state of the device was judged before. */
   dependsOn(rule: StoredRule, profile: string | undefined, stamp: string | undefined): SchemaPaths | undefined {
-    return this.#known.get(cacheKey(rule, profile, stamp))?.dependsOn;
+    return this.#context.caches.get(JUDGED, cacheKey(rule, profile, stamp))?.dependsOn;
   }
 
   /**
@@ -96,7 +86,9 @@ export class JudgedCache {
       cacheKey(of, model?.profile?.name, stamps.get(record.id));
     const sharing = next.filter(({ subject }) => isDeepStrictEqual(subject, rule.subject));
     const turns = queryTurns(stopIfClosed);
-    const found = new Map(fleet.devices.map((each) => [each, each.model && this.#known.get(keyOf(each))]));
+    const found = new Map(
+      fleet.devices.map((each) => [each, each.model && this.#context.caches.get(JUDGED, keyOf(each))]),
+    );
     const unread = { ...fleet, devices: fleet.devices.filter((each) => found.get(each) === undefined) };
     const readers = new Map(
       unread.devices.flatMap(({ model }) => (model ? [[model, readerOf(rule.subject, model)] as const] : [])),
@@ -106,10 +98,10 @@ export class JudgedCache {
       found.set(answer.device, judged);
       // The reason of a device without a model names the revision.
       if (answer.device.model === undefined) continue;
-      this.#known.set(keyOf(answer.device), judged);
+      this.#context.caches.set(JUDGED, keyOf(answer.device), judged);
       for (const other of sharing.filter((each) => appliesTo(each, answer.device.record))) {
         await nextTurn();
-        this.#known.set(keyOf(answer.device, other), judge(other, answer));
+        this.#context.caches.set(JUDGED, keyOf(answer.device, other), judge(other, answer));
       }
     }
     return [...found].flatMap(([{ record }, judged]) => (judged === undefined ? [] : [{ ...judged, device: record }]));

@@ -1,9 +1,8 @@
 /** Judges the devices that a revision body writes, before and after it. */
-import { LRUCache } from "lru-cache";
 import { digestOf } from "../../graph/canonical-json.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import { appendTo, getOrCreate } from "../../model/grouped.ts";
+import { appendTo } from "../../model/grouped.ts";
 import { sharedTurns } from "../../runtime/in-turns.ts";
 import { type JudgedChange, judgeChange } from "../../services/compliance/added-violations.ts";
 import { DeviceChange, type Sides } from "../../services/compliance/device-change.ts";
@@ -12,9 +11,10 @@ import type { DefinitionWrite, DesiredState, DeviceWrites } from "../../services
 import type { ProviderConfig } from "../../services/documents/document-types.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
-import { JudgedCache, judgedSize } from "./judged-cache.ts";
+import { JudgedCache, judgedBytes } from "./judged-cache.ts";
 import { type RuleContext, modelOf } from "./rule-readers.ts";
 import type { StoredRule } from "./stored-rules.ts";
+import type { CacheKind } from "../caches.ts";
 
 export interface GatedChange {
   readonly state: DesiredState;
@@ -27,31 +27,23 @@ export interface GatedChange {
 }
 
 type Configs = ReadonlyMap<string, ProviderConfig>;
-type Known = LRUCache<string, JudgedChange>;
 
 const TURN_MS = 100;
 const PAUSE_MS = 5;
-const MAX_SIZE = 200_000;
 
 /** Reading resources is slow, and preflight mostly finds a device as it was when the change was compiled. */
-const knownOfStore = new WeakMap<RuleContext["store"], Known>();
+const CHANGES: CacheKind<JudgedChange> = {
+  name: "judged-changes",
+  bytes: ({ before, after }) => judgedBytes(before) + judgedBytes(after),
+};
 
 /** Leaves out the devices on which the change cannot affect a rule. */
 export async function judgedChanges(
   context: RuleContext,
   gated: GatedChange,
 ): Promise<ReadonlyMap<StoredRule, readonly JudgedChange[]>> {
-  const { store } = context;
+  const { caches } = context;
   const { state, rules, written, records } = gated;
-  const known = getOrCreate(
-    knownOfStore,
-    store,
-    (): Known =>
-      new LRUCache({
-        maxSize: MAX_SIZE,
-        sizeCalculation: ({ before, after }) => judgedSize(before) + judgedSize(after),
-      }),
-  );
   const resources = rules.some(({ subject }) => "kind" in subject) ? await resourceInputs(context, gated) : undefined;
   const stored = new JudgedCache(context);
   const turns = sharedTurns(TURN_MS, PAUSE_MS);
@@ -70,9 +62,9 @@ export async function judgedChanges(
       if (change?.affects(rule.subject, stored.dependsOn(rule, profile, stamp)) !== true) continue;
       const key = inputs !== undefined && "kind" in rule.subject ? `${rule.document} ${inputs}` : undefined;
       const judged =
-        (key === undefined ? undefined : known.get(key)) ?? (await turns(judgeChange(rule, record, change)));
+        (key === undefined ? undefined : caches.get(CHANGES, key)) ?? (await turns(judgeChange(rule, record, change)));
       if (judged === undefined) continue;
-      if (key !== undefined) known.set(key, judged);
+      if (key !== undefined) caches.set(CHANGES, key, judged);
       appendTo(changes, rule, judged);
     }
   }

@@ -36,7 +36,7 @@ export async function ruleVerdicts(
     body.devices.flatMap((each) => (each.put.length + each.remove.length > 0 ? [[each.device, each]] : [])),
   );
   const definitions = writes.size + configs.length === 0 ? [] : [...definitionsAfter(state, body).values()];
-  const rules = await rulesAmong(store, definitions);
+  const rules = await rulesAmong(context, definitions);
   if (rules.length === 0) return [];
   const records = new Map((await store.devices()).map((each) => [each.id, each]));
   // A providerConfig decides how the resources of its devices are read.

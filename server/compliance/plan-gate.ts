@@ -3,7 +3,6 @@ import type { ProposalFinding } from "../../contract/documents.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
-import type { GraphStore } from "../../graph/store.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import type { ComplianceFinding } from "../../plan/documents/compliance-findings.ts";
 import { verdictText } from "../../plan/review/services/compliance-warnings.ts";
@@ -17,6 +16,7 @@ import { RefusedError } from "../refused-error.ts";
 import { type RuleVerdict, ruleVerdicts } from "./plan-gate-verdicts.ts";
 import type { RuleContext } from "./rule-readers.ts";
 import { storedRules } from "./stored-rules.ts";
+import type { CacheContext } from "../caches.ts";
 
 type GateDiagnosticCode = "compliance-violation" | "compliance-unknown";
 
@@ -139,8 +139,9 @@ function findingId({ rule, device, path, unknown }: ComplianceFinding): string {
 }
 
 /** Changes with the inputs of `complianceStaleness` that have no revision: the expiry of waivers, and the inventory. */
-export async function unversionedInputs(store: GraphStore): Promise<string> {
-  const rules = await storedRules(store);
+export async function unversionedInputs(context: CacheContext): Promise<string> {
+  const { store } = context;
+  const rules = await storedRules(context);
   if (rules.length === 0) return "";
   const now = Date.now();
   const expired = rules.flatMap(({ waivers }) => waivers).filter(({ until }) => until <= now).length;

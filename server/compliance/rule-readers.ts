@@ -9,7 +9,7 @@ import type { Fleet, FleetDevice } from "../queries/fleet-at.ts";
 import { JudgedCache } from "./judged-cache.ts";
 import type { StoredRule } from "./stored-rules.ts";
 
-export type RuleContext = Pick<CompileContext, "store" | "schemaOf" | "profileOf">;
+export type RuleContext = Pick<CompileContext, "store" | "caches" | "schemaOf" | "profileOf">;
 
 const models = new WeakMap<Schema, WeakMap<object, QueryModel>>();
 

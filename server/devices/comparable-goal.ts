@@ -10,7 +10,7 @@ import type { ServerContext } from "../server-context.ts";
 import { treeFromItems } from "../../codec/items.ts";
 import { must, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
 import { type DesiredComparison, compareDesired } from "../../plan/device/compare-desired.ts";
-import { readKnowledge } from "./behaviour/device-knowledge.ts";
+import { readKnowledge } from "../../graph/documents/device-knowledge.ts";
 import { readMemory } from "./behaviour/stored-behaviour.ts";
 
 /** The comparison of a drift check, on a stored read. Undefined if the modules differ. */

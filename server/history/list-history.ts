@@ -12,17 +12,19 @@ import { findDeviceAt } from "../devices/find-device.ts";
 import { revisionReason } from "../plans/plan-subject.ts";
 import type { RequestContext } from "../request-context.ts";
 import { validPath } from "./desired-configuration.ts";
+import type { CacheContext } from "../caches.ts";
 
 export async function listRevisions(
-  store: GraphStore,
+  context: CacheContext,
   { limit, to }: { readonly limit: number; readonly to?: number | undefined },
 ): Promise<readonly RevisionLine[]> {
+  const { store } = context;
   const names = await deviceNames(store);
   const revisions = await store.revisions({ limit, ...(to === undefined ? {} : { to }) });
   return Promise.all(
     revisions.map(async ({ revision, time, actor, cause, devices }) => ({
       ...{ revision, time, actor, cause, devices: devices.map((id) => names.get(id) ?? id).sort(compareText) },
-      why: await revisionReason(store, cause),
+      why: await revisionReason(context, cause),
     })),
   );
 }
@@ -36,7 +38,7 @@ export async function nodeHistory(
   const { id } = await findDeviceAt(store, device, Number.MAX_SAFE_INTEGER);
   const { text, versions } = await versionsOf(context, id, path);
   const evidence = await store.evidence(id, text);
-  return Promise.all(versions.map((version) => historyLine(store, version, evidence)));
+  return Promise.all(versions.map((version) => historyLine(context, version, evidence)));
 }
 
 /**
@@ -68,10 +70,11 @@ async function versionsOf(
 }
 
 async function historyLine(
-  store: GraphStore,
+  context: CacheContext,
   version: ItemVersion,
   evidence: Awaited<ReturnType<GraphStore["evidence"]>>,
 ): Promise<HistoryLine> {
+  const { store } = context;
   if (version.kind === "pruned") return version;
   const { kind, from, until } = version;
   const revision = await store.revision(from);
@@ -80,7 +83,7 @@ async function historyLine(
   const seen = evidence.find((each) => each.revision === from);
   return {
     ...{ kind, from, until, item: present?.item, setBy: present?.setBy, time, actor, cause },
-    why: await revisionReason(store, cause),
+    why: await revisionReason(context, cause),
     evidence: seen === undefined ? undefined : evidenceOf(seen),
   };
 }

@@ -63,14 +63,14 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   },
   pools: {
     assume: withPoolBasis,
-    staleBecause: ({ store }, { body }) => poolStaleness(store, body?.basis.pools),
+    staleBecause: (context, { body }) => poolStaleness(context, body?.basis.pools),
   },
   // Teams, and the other rules of the approval policy. `planRequirement` fixes what they need when a plan is stored.
   approvals: { refuse: refuseUnknownTeams, staleBecause: raisedRequirement, inputs: requirementInputs },
   compliance: {
     assume: (context, change, request) => withCompliance(context, request?.submission, change),
     staleBecause: async (context, { body }) => (body === undefined ? [] : complianceStaleness(context, body)),
-    inputs: ({ store }) => unversionedInputs(store),
+    inputs: unversionedInputs,
   },
   // Each decision on a plan checks the roles of the person who makes it, with `planScopeRefusal`.
   roles: { refuse: ({ store }, { proposal }, request) => request && refuseOutOfScope(store, request, proposal) },

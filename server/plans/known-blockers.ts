@@ -9,7 +9,7 @@ import { type DeviceInScope, type PlanParts, desiredChanges, planScope } from ".
 import { fewReasons } from "./staleness/device-changes.ts";
 import { revisionBody } from "./stored-plan.ts";
 
-type Context = Pick<RequestContext, "store" | "schemas">;
+type Context = Pick<RequestContext, "store" | "caches" | "schemaOf">;
 
 /** Preflight does not ask about a device that the plan never contacts, such as one of a renamed service. */
 function contacted(parts: PlanParts): readonly DeviceInScope[] {
@@ -18,11 +18,8 @@ function contacted(parts: PlanParts): readonly DeviceInScope[] {
 }
 
 /** `kind` is that of the submission. On a device that was not read, the change of desired state stands for the operations. */
-export async function knownBlockers(
-  { store, schemas }: Context,
-  parts: PlanParts,
-  kind?: string,
-): Promise<readonly string[]> {
+export async function knownBlockers(context: Context, parts: PlanParts, kind?: string): Promise<readonly string[]> {
+  const { store } = context;
   const scope = contacted(parts);
   const services =
     kind === "put" || kind === "remove" ? new Set(parts.body?.services.map(({ name }) => name)) : undefined;
@@ -34,9 +31,9 @@ export async function knownBlockers(
   for (const each of hasPauses ? scope : []) {
     const { device, section } = each;
     if (section === undefined) {
-      const changes = await desiredChanges({ store, schemaOf: (id) => schemas.get(id) }, each);
+      const changes = await desiredChanges(context, each);
       if (changes.length > 0) writes.push({ device, changes, newLinks: each.writes?.putLinks ?? [], services });
-    } else if ((await sectionFacts(store, section)).operations > 0) writes.push({ device, section });
+    } else if ((await sectionFacts(context, section)).operations > 0) writes.push({ device, section });
   }
   return blockedBy(store, { devices: scope.map(({ device }) => device), writes });
 }

@@ -17,7 +17,7 @@ export async function listPlans(context: RequestContext, filter: PlanFilter): Pr
   for (const view of await store.plans()) {
     if (state === "open" ? !isOpen(view) : state !== undefined && view.state !== state) continue;
     if (author !== undefined && view.plan.author !== author) continue;
-    const { devices, services } = await planSubject(store, view.plan);
+    const { devices, services } = await planSubject(context, view.plan);
     if (names !== undefined && !devices.some((name) => names.has(name))) continue;
     if (service === undefined || services.includes(service)) found.push(view);
   }

@@ -20,7 +20,7 @@ import { shortCommit } from "../../contract/commit.ts";
 
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
-  const summary = await planSummary(context.store, view);
+  const summary = await planSummary(context, view);
   const staleBecause = isUndecided(view) ? await knownStaleness(context, view).catch(damageReason) : [];
   return staleBecause.length === 0 ? summary : { ...summary, staleBecause };
 }
@@ -46,7 +46,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const { risks, cautions } = isUndecided(view)
     ? await remarksOn(context, view, Object.values(sections))
     : { risks: [], cautions: [] };
-  if (isUndecided(view) && isLarge(view.plan)) await reviewOf(store, digest);
+  if (isUndecided(view) && isLarge(view.plan)) await reviewOf(context, digest);
   return {
     ...line,
     remarks: [
@@ -94,7 +94,7 @@ async function remarksOn(
   const { store } = context;
   const sections: SectionCounts[] = [];
   // One at a time: all sections together may not fit in memory.
-  for (const digest of digests) sections.push(await sectionFacts(store, digest));
+  for (const digest of digests) sections.push(await sectionFacts(context, digest));
   const written = sections.filter(({ operations }) => operations > 0);
   const parts = await planParts(store, plan);
   const overrides = (await planCommit(store, plan))?.overrides ?? [];

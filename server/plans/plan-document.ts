@@ -2,8 +2,8 @@ import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document
 import { parseHeaderDocument, parseSectionDocument } from "../../plan/documents/read-document.ts";
 import { must } from "../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { LRUCache } from "lru-cache";
 import { type SectionCounts, countSection } from "../../plan/text/plan-remarks.ts";
+import type { CacheContext, CacheKind } from "../caches.ts";
 
 /** The document store has verified the digest. */
 export async function readHeader(store: GraphStore, digest: string): Promise<PlanHeader> {
@@ -18,14 +18,12 @@ export async function readSection(store: GraphStore, digest: string): Promise<Pl
 
 export type SectionFacts = SectionCounts & Pick<PlanSection, "moduleSet">;
 
-const facts = new LRUCache<string, SectionFacts>({ max: 10_000 });
+const FACTS: CacheKind<SectionFacts> = { name: "section-facts", bytes: () => 1000 };
 
 /** The small part of a section, cached by digest. */
-export async function sectionFacts(store: GraphStore, digest: string): Promise<SectionFacts> {
-  const known = facts.get(digest);
-  if (known !== undefined) return known;
-  const section = await readSection(store, digest);
-  const found = { ...countSection(section), moduleSet: section.moduleSet };
-  facts.set(digest, found);
-  return found;
+export function sectionFacts({ store, caches }: CacheContext, digest: string): Promise<SectionFacts> {
+  return caches.load(FACTS, digest, async () => {
+    const section = await readSection(store, digest);
+    return { ...countSection(section), moduleSet: section.moduleSet };
+  });
 }

@@ -1,10 +1,7 @@
 /** Reviews by plan digest, so that a page of a large plan costs no more than a small plan. */
-import { LRUCache } from "lru-cache";
 import type { ReviewQuery } from "../../contract/api/plans/requests.ts";
 import type { PlanReviewPage } from "../../contract/api/plans/views.ts";
-import { SchemaCache } from "../../graph/documents/typed-documents.ts";
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
-import type { GraphStore } from "../../graph/store.ts";
 import { grouped } from "../../model/grouped.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { type ListOrders, type PlanListOrders, listOrders, listsToOrder } from "../../plan/review/list-orders.ts";
@@ -14,6 +11,8 @@ import type { PlanReview } from "../../plan/review/review.ts";
 import { pageOf } from "../page.ts";
 import { findPlan } from "./find-plan.ts";
 import { readHeader, readSection } from "./plan-document.ts";
+import type { ServerContext } from "../server-context.ts";
+import type { CacheKind } from "../caches.ts";
 
 interface PreparedReview extends PlanReview {
   readonly rows: readonly ReviewRow[];
@@ -23,18 +22,11 @@ interface PreparedReview extends PlanReview {
 
 const MAX_WARNINGS = 20;
 const MAX_DETAILS = 200;
-const MAX_ROWS = 1_000_000;
 
-const reviews = new LRUCache<string, PreparedReview, GraphStore>({
-  max: 200,
-  maxSize: MAX_ROWS,
-  sizeCalculation: ({ rows }) => Math.min(rows.length + 1, MAX_ROWS),
-  ignoreFetchAbort: true,
-  fetchMethod: (digest, _stale, { context }) => prepare(context, digest),
-});
+const REVIEWS: CacheKind<PreparedReview> = { name: "reviews", bytes: ({ rows }) => 5000 + 300 * rows.length };
 
-export async function reviewPage(store: GraphStore, plan: string, query: ReviewQuery): Promise<PlanReviewPage> {
-  const { digest } = (await findPlan(store, plan)).plan;
+export async function reviewPage(context: ServerContext, plan: string, query: ReviewQuery): Promise<PlanReviewPage> {
+  const { digest } = (await findPlan(context.store, plan)).plan;
   const {
     blocks,
     rows: all,
@@ -45,7 +37,7 @@ export async function reviewPage(store: GraphStore, plan: string, query: ReviewQ
     totals,
     summary,
     ...review
-  } = await reviewOf(store, digest);
+  } = await reviewOf(context, digest);
   const rows = query.find === "" ? all : findRows(blocks, query.find);
   const foldedWarnings = review.foldedWarnings.map(({ text, details }) => ({
     text,
@@ -66,12 +58,12 @@ export async function reviewPage(store: GraphStore, plan: string, query: ReviewQ
   };
 }
 
-export async function planListOrders(store: GraphStore, plan: string): Promise<PlanListOrders> {
-  return (await reviewOf(store, (await findPlan(store, plan)).plan.digest)).orders;
+export async function planListOrders(context: ServerContext, plan: string): Promise<PlanListOrders> {
+  return (await reviewOf(context, (await findPlan(context.store, plan)).plan.digest)).orders;
 }
 
-export function reviewOf(store: GraphStore, digest: string): Promise<PreparedReview> {
-  return reviews.forceFetch(digest, { context: store });
+export function reviewOf(context: ServerContext, digest: string): Promise<PreparedReview> {
+  return context.caches.load(REVIEWS, digest, () => prepare(context, digest));
 }
 
 /** The review of such a plan is prepared before anybody opens it. */
@@ -79,21 +71,20 @@ export function isLarge({ operations }: PlanRecord): boolean {
   return operations >= 5000;
 }
 
-async function ordersOf(store: GraphStore, sections: readonly PlanSection[]): Promise<PlanListOrders> {
-  const schemas = new SchemaCache((digest) => store.documents.getText(digest));
+async function ordersOf(context: ServerContext, sections: readonly PlanSection[]): Promise<PlanListOrders> {
   const orders: Record<string, ListOrders> = {};
   for (const [moduleSet, group] of grouped(sections, (section) => section.moduleSet)) {
     const lists = new Set(group.flatMap((section) => [...listsToOrder(section)]));
-    if (lists.size > 0) orders[moduleSet] = listOrders(await schemas.get(moduleSet), lists);
+    if (lists.size > 0) orders[moduleSet] = listOrders(await context.schemaOf(moduleSet), lists);
   }
   return orders;
 }
 
-async function prepare(store: GraphStore, digest: string): Promise<PreparedReview> {
-  const header = await readHeader(store, digest);
+async function prepare(context: ServerContext, digest: string): Promise<PreparedReview> {
+  const header = await readHeader(context.store, digest);
   const sections: PlanSection[] = [];
-  for (const section of Object.values(header.sections)) sections.push(await readSection(store, section));
-  const orders = await ordersOf(store, sections);
+  for (const section of Object.values(header.sections)) sections.push(await readSection(context.store, section));
+  const orders = await ordersOf(context, sections);
   const review = reviewPlan(header, sections, undefined, orders);
   const [warnings, notes] = [review.warnings.slice(-MAX_WARNINGS), review.warnings.slice(0, -MAX_WARNINGS)];
   const blocks = review.blocks.concat(

@@ -9,7 +9,7 @@ import { instancesEqual } from "../../services/ownership/instance-differences.ts
 import { statusesEqual } from "../../services/status.ts";
 import type { CompileContext } from "../changes/compile-context.ts";
 
-export type ScopeContext = Pick<CompileContext, "store" | "schemaOf" | "profileOf">;
+export type ScopeContext = Pick<CompileContext, "store" | "caches" | "schemaOf" | "profileOf">;
 
 export interface PlanParts {
   readonly sections: readonly { readonly device: DeviceId; readonly section: string }[];

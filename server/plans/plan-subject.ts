@@ -1,5 +1,4 @@
 /** A plan's title, devices and services. They derive from its documents, so plans of every release have them. */
-import { LRUCache } from "lru-cache";
 import type { RevisionCause } from "../../contract/activities/transaction.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import { isStoreError } from "../../graph/store-error.ts";
@@ -11,6 +10,7 @@ import { compareNames } from "../../plan/review/device-ranges.ts";
 import { pathWords } from "../../plan/review/path-words.ts";
 import { defaultTitle } from "../../plan/review/plan-title.ts";
 import { readHeader, readSection } from "./plan-document.ts";
+import type { CacheContext, CacheKind } from "../caches.ts";
 
 export interface PlanSubject {
   readonly title: string;
@@ -19,18 +19,15 @@ export interface PlanSubject {
   readonly services: readonly string[];
 }
 
-const subjects = new LRUCache<string, PlanSubject>({
-  maxSize: 1_000_000,
-  sizeCalculation: ({ devices, services }) => 20 + devices.length + services.length,
-});
+const SUBJECTS: CacheKind<PlanSubject> = {
+  name: "plan-subjects",
+  bytes: ({ devices, services }) => 1000 + 50 * (devices.length + services.length),
+};
 
 /** A plan whose documents are pruned or damaged is still listed. */
-export async function planSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSubject> {
-  const key = plan.digest + plan.contents;
+export async function planSubject({ store, caches }: CacheContext, plan: PlanRecord): Promise<PlanSubject> {
   try {
-    const subject = subjects.get(key) ?? (await readSubject(store, plan));
-    subjects.set(key, subject);
-    return subject;
+    return await caches.load(SUBJECTS, plan.digest + plan.contents, () => readSubject(store, plan));
   } catch (error) {
     if (isStoreError(error) && error.code.startsWith("document-"))
       return { title: plan.direction, devices: [], services: [] };
@@ -66,8 +63,12 @@ async function submissionTitle(
 }
 
 /** The title and comment behind a revision. */
-export async function revisionReason(store: GraphStore, cause: RevisionCause | undefined): Promise<string | undefined> {
+export async function revisionReason(
+  context: CacheContext,
+  cause: RevisionCause | undefined,
+): Promise<string | undefined> {
+  const { store } = context;
   const view = cause !== undefined && "plan" in cause ? await store.plan(cause.plan) : undefined;
-  const given = cause?.kind === "record" ? cause : view && (await planSubject(store, view.plan));
+  const given = cause?.kind === "record" ? cause : view && (await planSubject(context, view.plan));
   return [given?.title, given?.comment].filter((text) => text !== undefined).join(": ") || undefined;
 }

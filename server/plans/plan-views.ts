@@ -8,10 +8,12 @@ import { planWindow } from "./stored-plan.ts";
 import { heldText } from "../../plan/approval/approval-window.ts";
 import { planSubject } from "./plan-subject.ts";
 import { sourceOf } from "../../contract/decision-source.ts";
+import type { CacheContext } from "../caches.ts";
 
-export async function planSummary(store: GraphStore, view: PlanView): Promise<PlanSummary> {
+export async function planSummary(context: CacheContext, view: PlanView): Promise<PlanSummary> {
+  const { store } = context;
   const { plan, state, opened, latest } = view;
-  const { devices, ...subject } = await planSubject(store, plan);
+  const { devices, ...subject } = await planSubject(context, plan);
   return {
     plan: plan.plan,
     ...subject,

@@ -10,16 +10,15 @@ import type { PoolBasis, UnusedValues } from "../../services/pools/pool-types.ts
 import { checkPoolBasis, poolBasisOf, poolDefinitions } from "../../services/pools/pool-basis.ts";
 import { heldTwiceErrors, missingPoolErrors, overlapErrors, shrinkErrors } from "../../services/pools/pool-rules.ts";
 import { usesOfTaken } from "../../services/pools/taken-in-use.ts";
-import { type CompileContext, type CompiledSubmission, refusal } from "../changes/compile-context.ts";
+import { type CompiledSubmission, refusal } from "../changes/compile-context.ts";
 import { reservedValues } from "./reserved-values.ts";
 import { readUses, storedPools } from "./stored-pools.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import type { CacheContext } from "../caches.ts";
 
 /** Throws Refused if a value would be held twice, outside its pool or despite a reservation, or if pools would overlap. */
-export async function withPoolBasis(
-  { store }: Pick<CompileContext, "store">,
-  compiled: CompiledSubmission,
-): Promise<CompiledSubmission> {
+export async function withPoolBasis(context: CacheContext, compiled: CompiledSubmission): Promise<CompiledSubmission> {
+  const { store } = context;
   const { proposal, state } = compiled;
   const { body } = proposal;
   const definitions = definitionsAfter(state, body);
@@ -35,7 +34,7 @@ export async function withPoolBasis(
   const errors = poolErrors(basis, pools, [...all.services.values(), ...body.services]);
   const refused = errors.length > 0 ? errors : await reservationErrors(store, basis);
   if (refused.length > 0) throw refusal(refused);
-  const unused = await unusedValues(store, state.revision, pools, takenIn(basis));
+  const unused = await unusedValues(context, state.revision, pools, takenIn(basis));
   const assumptions = {
     definitions: poolDefinitions(basis),
     pools: { ...basis, ...(unused.length > 0 && { unused }) },
@@ -67,7 +66,7 @@ function poolErrors(
 }
 
 async function unusedValues(
-  store: GraphStore,
+  context: CacheContext,
   revision: number,
   pools: ReadonlyMap<string, KnownPool>,
   taken: readonly Holding[],
@@ -79,7 +78,7 @@ async function unusedValues(
       ? []
       : [{ pool, version, paths: inUse.map(({ path }) => path), values }];
   });
-  const { uses } = await readUses(store, revision, watched);
+  const { uses } = await readUses(context, revision, watched);
   return watched.flatMap((each) => {
     const used = usesOfTaken(each, uses.get(each.pool) ?? []);
     const values = each.values.filter((value) => !used.has(value));
@@ -110,18 +109,20 @@ async function reservationErrors(store: GraphStore, basis: PoolBasis): Promise<r
 }
 
 /** Reasons why a change is stale: a value that it takes is now held, in use or reserved. */
-export async function poolStaleness(store: GraphStore, basis: PoolBasis | undefined): Promise<readonly string[]> {
+export async function poolStaleness(context: CacheContext, basis: PoolBasis | undefined): Promise<readonly string[]> {
+  const { store } = context;
   if (basis === undefined) return [];
   const held = checkPoolBasis(await store.desiredState({ devices: [], services: "all" }), basis);
   if (held.length > 0) return held;
   const reserved = await reservationErrors(store, basis);
-  return [...(await valuesNowInUse(store, basis)), ...reserved.map(({ message }) => message)];
+  return [...(await valuesNowInUse(context, basis)), ...reserved.map(({ message }) => message)];
 }
 
-export async function valuesNowInUse(store: GraphStore, basis: PoolBasis | undefined): Promise<readonly string[]> {
+export async function valuesNowInUse(context: CacheContext, basis: PoolBasis | undefined): Promise<readonly string[]> {
+  const { store } = context;
   const unused = basis?.unused ?? [];
   if (unused.length === 0) return [];
-  const { uses } = await readUses(store, await store.currentRevision(), unused);
+  const { uses } = await readUses(context, await store.currentRevision(), unused);
   return unused.flatMap((each) =>
     [...usesOfTaken(each, uses.get(each.pool) ?? [])].map(
       ([{ value }, { device, path }]) => `${value} of pool ${each.pool} is now in use on ${device} at ${path}`,

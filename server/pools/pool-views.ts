@@ -1,7 +1,6 @@
 /** `tenure pool list` and `pool show`. */
 import type { RevisionQuery } from "../../contract/api/history/requests.ts";
 import type { PoolDetail, PoolView } from "../../contract/api/pools/views.ts";
-import type { GraphStore } from "../../graph/store.ts";
 import { grouped } from "../../model/grouped.ts";
 import type { KnownPool } from "../../services/pools/allocator.ts";
 import { type Holding, holdingsOf, valueId } from "../../services/pools/holdings.ts";
@@ -11,13 +10,15 @@ import { revisionOf } from "../history/revision-query.ts";
 import { notFound } from "../request-error.ts";
 import { type ReservedValue, reservedValues } from "./reserved-values.ts";
 import { readUses, storedPools, watchedOf } from "./stored-pools.ts";
+import type { CacheContext } from "../caches.ts";
 
-export async function listPools(store: GraphStore, query: RevisionQuery): Promise<readonly PoolView[]> {
-  return (await readPools(store, query, () => true)).map(({ view }) => view);
+export async function listPools(context: CacheContext, query: RevisionQuery): Promise<readonly PoolView[]> {
+  return (await readPools(context, query, () => true)).map(({ view }) => view);
 }
 
-export async function getPool(store: GraphStore, name: string, query: RevisionQuery): Promise<PoolDetail> {
-  const [found] = await readPools(store, query, (pool) => pool.name === name);
+export async function getPool(context: CacheContext, name: string, query: RevisionQuery): Promise<PoolDetail> {
+  const { store } = context;
+  const [found] = await readPools(context, query, (pool) => pool.name === name);
   if (found === undefined)
     throw notFound("unknown-pool", `there is no pool ${name}`, "tenure pool list shows the names");
   const { view, values } = found;
@@ -39,10 +40,11 @@ interface ReadPool {
 }
 
 async function readPools(
-  store: GraphStore,
+  context: CacheContext,
   query: RevisionQuery,
   isWanted: (pool: KnownPool) => boolean,
 ): Promise<readonly ReadPool[]> {
+  const { store } = context;
   const revision = await revisionOf(store, query);
   const pools = [...(await storedPools(store, await store.definitions({ revision }))).values()].filter(isWanted);
   if (pools.length === 0) return [];
@@ -52,7 +54,7 @@ async function readPools(
   const left = revision === (await store.currentRevision()) ? await reservedValues(store) : [];
   const reserved = new Map(left.filter((each) => !held.has(valueId(each))).map((each) => [valueId(each), each]));
   const [heldIn, reservedIn] = [grouped(holdings, ({ pool }) => pool), grouped(reserved.values(), ({ pool }) => pool)];
-  const { uses } = await readUses(store, revision, watchedOf(pools));
+  const { uses } = await readUses(context, revision, watchedOf(pools));
   return pools.map(({ name, version, extent, space, inUse }) => {
     const found = occupancy(extent, heldIn.get(name) ?? [], reservedIn.get(name) ?? [], uses.get(name) ?? []);
     const view = {

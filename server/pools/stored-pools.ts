@@ -1,8 +1,7 @@
 /** Reads pools, and the values that devices have at their `inUse` paths. */
-import type { GraphStore } from "../../graph/store.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
-import { appendTo, getOrCreate } from "../../model/grouped.ts";
-import type { DefinitionWrite, DeviceId } from "../../services/desired-state.ts";
+import { appendTo } from "../../model/grouped.ts";
+import type { DefinitionWrite } from "../../services/desired-state.ts";
 import type { KnownPool } from "../../services/pools/allocator.ts";
 import { POOL_PREFIX, extentOfVersion } from "../../services/pools/extent.ts";
 import { type Use, usesIn, usesOn } from "../../services/pools/in-use.ts";
@@ -11,6 +10,7 @@ import type { UnusedValues } from "../../services/pools/pool-types.ts";
 import type { CompileContext } from "../changes/compile-context.ts";
 import type { DesiredNow } from "../devices/current-desired.ts";
 import { storedDefinition } from "../services/definitions.ts";
+import type { CacheContext, CacheKind } from "../caches.ts";
 
 /** By the name that `allocate` uses. */
 export async function storedPools(
@@ -49,29 +49,32 @@ interface DeviceUses {
 }
 
 /** A fleet does not fit into the store's cache of devices, but the few values that pools watch on it do. */
-const knownUses = new WeakMap<GraphStore, Map<DeviceId, DeviceUses>>();
+const USES: CacheKind<DeviceUses> = { name: "pool-uses", bytes: ({ uses }) => 300 * [...uses].flat(2).length };
 
 /** Covers every imported device, unless no pool is given. Reads those that changed since the last call, one at a time. */
-export async function readUses(store: GraphStore, revision: number, watched: readonly Watched[]): Promise<FleetUses> {
+export async function readUses(
+  { store, caches }: CacheContext,
+  revision: number,
+  watched: readonly Watched[],
+): Promise<FleetUses> {
   const uses = new Map<string, Use[]>();
   const moduleSets = new Set<string>();
   if (watched.length === 0) return { uses, moduleSets };
-  const known = getOrCreate(knownUses, store, () => new Map());
   const newest = await store.newestRevisions();
   const reading = watched.map((each) => ({ ...each, key: JSON.stringify([each.version, each.paths]) }));
   for (const { id, name } of await store.devices()) {
     const written = Math.min(newest.get(id) ?? 0, revision);
-    let found = known.get(id);
+    let found = caches.get(USES, id);
     if (found?.written !== written) found = undefined;
     if (found === undefined || reading.some(({ key }) => found?.uses.has(key) !== true)) {
       const device = await store.desiredDevice(id, { revision });
       if (device === undefined) continue;
-      found ??= { written, moduleSet: device.moduleSet, uses: new Map() };
+      found = { written, moduleSet: device.moduleSet, uses: new Map(found?.uses) };
       for (const { key, version, paths } of reading) {
         const extent = extentOfVersion(version);
         found.uses.set(key, extent === undefined ? [] : usesIn(extent, usesOn(device, paths)));
       }
-      known.set(id, found);
+      caches.set(USES, id, found);
     }
     moduleSets.add(found.moduleSet);
     for (const { pool, key } of reading)
@@ -88,11 +91,12 @@ export interface PoolUsage {
 
 /** By pool. */
 export async function readUsage(
-  { schemaOf, store }: Pick<CompileContext, "schemaOf" | "store">,
+  context: Pick<CompileContext, "schemaOf" | "store" | "caches">,
   revision: number,
   pools: readonly KnownPool[],
 ): Promise<ReadonlyMap<string, PoolUsage>> {
-  const { uses, moduleSets } = await readUses(store, revision, watchedOf(pools));
+  const { schemaOf } = context;
+  const { uses, moduleSets } = await readUses(context, revision, watchedOf(pools));
   const schemas = await Promise.all([...moduleSets].map(schemaOf));
   return new Map(
     pools.map((pool) => [pool.name, { uses: uses.get(pool.name) ?? [], errors: inUseErrors(pool, schemas) }]),

@@ -12,7 +12,7 @@ import { revisionOf } from "../history/revision-query.ts";
 import { badRequest } from "../request-error.ts";
 import type { ServerContext } from "../server-context.ts";
 
-export type FleetContext = Pick<ServerContext, "store" | "schemaOf" | "profileOf">;
+export type FleetContext = Pick<ServerContext, "store" | "caches" | "schemaOf" | "profileOf">;
 
 export interface FleetDevice {
   /** Its name, labels and profile are today's: they have no history. Its state may be `removed`. */

@@ -14,6 +14,7 @@ import { linkMarks } from "../../services/exclusive/link-marks.ts";
 import { fileOf } from "../../services/instance-details.ts";
 import { isRepairable } from "../../services/overrides/overrides.ts";
 import { overrideViews } from "./overrides/override-views.ts";
+import type { CacheContext } from "../caches.ts";
 
 export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
   const service = await store.service(name, at);
@@ -38,12 +39,13 @@ function unknownService(name: string): Error {
   return notFound("unknown-service", `there is no service ${name}`, "tenure service list shows the names");
 }
 
-export async function listServices(store: GraphStore, query: RevisionQuery): Promise<readonly ServiceView[]> {
+export async function listServices(context: CacheContext, query: RevisionQuery): Promise<readonly ServiceView[]> {
+  const { store } = context;
   const revision = await revisionOf(store, query);
   const names = await deviceNames(store);
   const isCurrent = revision === (await store.currentRevision());
   const services = await store.services({ revision });
-  const outdated = await outdatedServices(store, isCurrent ? services : []);
+  const outdated = await outdatedServices(context, isCurrent ? services : []);
   return services.map((service) => ({
     ...serviceView(service, names, isCurrent),
     outdated: outdated.get(service.name),
@@ -51,11 +53,12 @@ export async function listServices(store: GraphStore, query: RevisionQuery): Pro
 }
 
 export async function getService(
-  store: GraphStore,
+  context: CacheContext,
   name: string,
   query: RevisionQuery,
   editsOf?: (service: ServiceState) => Promise<ServiceDetail["fileEdits"]>,
 ): Promise<ServiceDetail> {
+  const { store } = context;
   const revision = await revisionOf(store, query);
   const service = await findService(store, name, { revision });
   const names = await deviceNames(store);
@@ -67,8 +70,8 @@ export async function getService(
   return {
     ...view,
     conditions: isCurrent ? await serviceConditions(store, view) : [],
-    outdated: (await outdatedServices(store, isCurrent ? [service] : [])).get(name),
-    selectors: (await writtenTargets(store, service))?.filter(isSelector),
+    outdated: (await outdatedServices(context, isCurrent ? [service] : [])).get(name),
+    selectors: (await writtenTargets(context, service))?.filter(isSelector),
     pinned: inputs && inputs.pinned === true,
     inputsRecorded: inputs !== undefined,
     origin: service.details?.origin,

@@ -61,7 +61,7 @@ export async function syncSource(context: SyncContext, request: SyncRequest): Pr
   }
   const updated = await updateInventory(context, matches, { actor, preview });
   const bound = [...kept, ...updated.bindings];
-  const due = await dueServices(store, bound, preview ? predicted(records, matches, updated) : await store.devices());
+  const due = await dueServices(context, bound, preview ? predicted(records, matches, updated) : await store.devices());
   const report = {
     source,
     preview,

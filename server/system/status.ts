@@ -38,7 +38,7 @@ export async function serverStatus(context: RequestContext, selector: string | u
     openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => openPlan(context, plan))),
     inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
     ...(await overrideViews(store, services, new Map(devices.map(({ id, name }) => [id, name])), SHOWN_OVERRIDES)),
-    outdatedServices: [...(await outdatedServices(store, services))].map(([name, outdated]) => ({ name, outdated })),
+    outdatedServices: [...(await outdatedServices(context, services))].map(([name, outdated]) => ({ name, outdated })),
     pausedServices: services.filter(({ paused }) => paused).map(({ name }) => name),
     waitingServices: services.filter((each) => waitingDevices(each).length > 0).map(({ name }) => name),
     attention: (await trueDeviceConditions(store)).filter(({ type }) => NEEDS_ATTENTION.includes(type)),

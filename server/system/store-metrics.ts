@@ -7,6 +7,7 @@ import { deviceViews } from "../devices/device-views.ts";
 import { NEEDS_ATTENTION } from "../devices/device-views.ts";
 import { trueDeviceConditions } from "./status.ts";
 import { outdatedServices } from "../services/lifecycle/outdated-services.ts";
+import type { CacheContext } from "../caches.ts";
 
 interface Count {
   readonly name: string;
@@ -65,7 +66,8 @@ const COUNTS: readonly Count[] = [
   },
 ];
 
-export function addStoreMetrics(metrics: Registry, store: GraphStore): void {
+export function addStoreMetrics(metrics: Registry, context: CacheContext): void {
+  const { store } = context;
   for (const { name, help, label, always, list, needsGraph = true } of COUNTS) {
     new Gauge({
       name,
@@ -87,7 +89,7 @@ export function addStoreMetrics(metrics: Registry, store: GraphStore): void {
     registers: [metrics],
     async collect() {
       if (!store.graph.isAvailable()) this.remove();
-      else this.set((await outdatedServices(store, await store.services())).size);
+      else this.set((await outdatedServices(context, await store.services())).size);
     },
   });
   new Gauge({

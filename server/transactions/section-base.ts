@@ -4,7 +4,7 @@ import type { DataTree } from "../../model/tree.ts";
 import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { Operation } from "../../plan/operation.ts";
-import { type DeviceKnowledge, readKnowledge } from "../devices/behaviour/device-knowledge.ts";
+import { type DeviceKnowledge, readKnowledge } from "../../graph/documents/device-knowledge.ts";
 
 /** A plan section with its documents loaded, and what was known of the device when the plan was made. */
 export interface SectionBase extends DeviceKnowledge {

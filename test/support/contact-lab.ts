@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { MockActivityEnvironment } from "@temporalio/testing";
 import { DefaultLogger } from "@temporalio/worker";
 import { onTestFinished } from "vitest";
-import { profilesDocument } from "../../server/devices/behaviour/device-knowledge.ts";
+import { profilesDocument } from "../../graph/documents/device-knowledge.ts";
 import { createDeviceActivities } from "../../activities/device/device-activities.ts";
 import type { ContactRequest, ContactResult, ProbeResult } from "../../contract/activities/inventory.ts";
 import type { ProbeReport } from "../../contract/api/devices/views.ts";

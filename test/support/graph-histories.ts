@@ -23,6 +23,7 @@ import { deviceRecord } from "./graph-bodies.ts";
 import { network } from "./ownership-network.ts";
 import { type HistoryStep, refuseOthers } from "./random-histories.ts";
 import { valueOf } from "./results.ts";
+import { Caches } from "../../server/caches.ts";
 
 const MODULES = digestOf("modules of the network of the stories");
 const HOUR = 3_600_000;
@@ -214,7 +215,12 @@ export class GraphHistory {
   }
 
   #context(): CompileContext {
-    return { store: this.#store, schemaOf: () => Promise.resolve(network), isSecret: () => false };
+    return {
+      store: this.#store,
+      caches: new Caches(),
+      schemaOf: () => Promise.resolve(network),
+      isSecret: () => false,
+    };
   }
 }
 

@@ -15,7 +15,7 @@ import { checkBasis } from "../../services/ownership/basis.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { importDevice } from "./api-lab.ts";
 import { deviceRecord, testFolder } from "./graph-bodies.ts";
-import { serverContext } from "../../server/server-context.ts";
+import { type ServerContext, serverContext } from "../../server/server-context.ts";
 
 export type LabSubmission = string | Partial<SubmissionDocument>;
 
@@ -24,19 +24,19 @@ const SILENT = new DefaultLogger("ERROR");
 
 export class ServiceLab {
   readonly store: GraphStore;
+  readonly context: ServerContext;
   readonly #activities: GraphActivities;
   #keys = 0;
 
   constructor(store: GraphStore) {
     this.store = store;
-    this.#activities = createGraphActivities(
-      serverContext({
-        store,
-        registry: createRegistry(),
-        approval: { author: "may-approve" },
-        openSecrets: () => openSecretBox(store.paths.secretKeys),
-      }),
-    );
+    this.context = serverContext({
+      store,
+      registry: createRegistry(),
+      approval: { author: "may-approve" },
+      openSecrets: () => openSecretBox(store.paths.secretKeys),
+    });
+    this.#activities = createGraphActivities(this.context);
   }
 
   static async open(): Promise<ServiceLab> {

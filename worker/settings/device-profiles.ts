@@ -5,7 +5,7 @@
 import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { z } from "zod";
-import type { GivenProfiles } from "../../server/devices/behaviour/device-knowledge.ts";
+import type { GivenProfiles } from "../../graph/documents/device-knowledge.ts";
 import { type Diagnostic, formatDiagnostic } from "../../model/diagnostic.ts";
 import { profileCatalog } from "../../plan/device/profile/profile-catalog.ts";
 import { resolveProfiles } from "../../plan/device/profile/profile-resolution.ts";

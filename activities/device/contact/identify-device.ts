@@ -12,7 +12,7 @@ import {
   chooseProfile,
 } from "../../../providers/capability.ts";
 import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
-import { type GivenProfiles, readProfiles } from "../../../server/devices/behaviour/device-knowledge.ts";
+import { type GivenProfiles, readProfiles } from "../../../graph/documents/device-knowledge.ts";
 import type { ReadDocument } from "../../../graph/documents/typed-documents.ts";
 import { type SessionRequest, withDevice, withOverrides } from "../device-session.ts";
 import { profileOf } from "../../../server/devices/behaviour/profile-of.ts";

@@ -6,7 +6,7 @@ import type { Endpoint, Provider } from "../../../providers/capability.ts";
 import { ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
 import type { ProviderRegistry } from "../../../providers/registry.ts";
 import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
-import type { GivenProfiles } from "../../../server/devices/behaviour/device-knowledge.ts";
+import type { GivenProfiles } from "../../../graph/documents/device-knowledge.ts";
 import { RefusedError } from "../../../server/refused-error.ts";
 
 type Transport = Endpoint["kind"];

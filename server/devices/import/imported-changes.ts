@@ -17,7 +17,7 @@ import { importedTree } from "../../../plan/device/imported-tree.ts";
 import { withoutVolatile } from "../../../plan/device/without-nodes.ts";
 import type { DesiredDevice, RevisionBody } from "../../../services/desired-state.ts";
 import { retypeItem } from "../../../services/ownership/retype.ts";
-import { readKnowledge } from "../behaviour/device-knowledge.ts";
+import { readKnowledge } from "../../../graph/documents/device-knowledge.ts";
 import { comparableGoal } from "../comparable-goal.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { learnedFromImport, takenSecrets } from "../behaviour/learned-behaviour.ts";

@@ -1,5 +1,4 @@
 /** Labels that decide who may act on a device, who must approve, and which compliance rules apply. */
-import type { GraphStore } from "../../../graph/store.ts";
 import { type Labels, type MetadataChange, changedMetadata } from "../../../model/device-metadata.ts";
 import { type SelectableDevice, selectorLabels } from "../../../model/device-selector.ts";
 import type { ScopedRole } from "../../../model/scoped-roles.ts";
@@ -9,9 +8,9 @@ import { appliesTo } from "../../../services/compliance/evaluate-rule.ts";
 import { storedRules } from "../../compliance/stored-rules.ts";
 import { findDevices } from "../../devices/find-device.ts";
 import { type Caller, forbidden } from "../caller.ts";
+import type { CacheContext } from "../../caches.ts";
 
-export interface LabelRules {
-  readonly store: GraphStore;
+export interface LabelRules extends CacheContext {
   readonly approvalPolicy: ApprovalPolicy | undefined;
   /** They count before anyone has signed in with them. */
   readonly oidcRoles: readonly ScopedRole[];
@@ -27,7 +26,7 @@ export async function requireLabelRights(
   if (roles.includes("admin")) return;
   const users = protectedLabels(rules);
   // Whoever may edit the rules may also move a device out of them.
-  const compliance = roles.includes("operator") ? [] : await storedRules(rules.store);
+  const compliance = roles.includes("operator") ? [] : await storedRules(rules);
   for (const device of await findDevices(rules.store, [selection])) {
     const after: SelectableDevice = { name: device.name, labels: changedMetadata(device, change).labels };
     for (const key of changedKeys(device.labels, after.labels)) {

@@ -62,7 +62,7 @@ async function deviceImpact(
   const { store } = context;
   if (isDecommissioned) return ["whole-device", "delete"];
   if (section !== undefined) {
-    const { impact } = await sectionFacts(store, section);
+    const { impact } = await sectionFacts(context, section);
     return POLICY_CLASSES.filter((each) => each in impact);
   }
   if (writes === undefined) return [];

@@ -91,11 +91,12 @@ export async function definitionChanges(
 }
 
 async function weakened(
-  { store }: ServerContext,
+  context: ServerContext,
   old: DefinitionWrite | undefined,
   next: DefinitionWrite,
 ): Promise<readonly string[]> {
-  const [before, after] = await rulesAmong(store, old === undefined ? [] : [old, next]);
+  const { store } = context;
+  const [before, after] = await rulesAmong(context, old === undefined ? [] : [old, next]);
   return before === undefined || after === undefined ? [] : weakenings(before, after, await store.devices());
 }
 

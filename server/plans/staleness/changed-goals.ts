@@ -11,7 +11,7 @@ import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { DesiredDevice } from "../../../services/desired-state.ts";
 import type { ServerContext } from "../../server-context.ts";
 
-export type GoalContext = Pick<ServerContext, "store" | "read" | "schemaOf" | "desiredGoal"> &
+export type GoalContext = Pick<ServerContext, "store" | "caches" | "read" | "schemaOf" | "desiredGoal"> &
   Partial<Pick<ServerContext, "currentGoals" | "profileOf" | "approvalPolicy">>;
 
 /** Does the desired configuration, at `revision` or now, differ from this goal? */

@@ -1,5 +1,4 @@
 /** `staleBecause`: the staleness rules applied to stored data. No device is contacted, so preflight may find more. */
-import { LRUCache } from "lru-cache";
 import { renderGoal } from "../../../goal/device-goal.ts";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import { readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
@@ -7,7 +6,7 @@ import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
-import { readKnowledge } from "../../devices/behaviour/device-knowledge.ts";
+import { readKnowledge } from "../../../graph/documents/device-knowledge.ts";
 import { IN_SYNC } from "../../devices/device-views.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { loadSectionBase } from "../../transactions/section-base.ts";
@@ -15,17 +14,15 @@ import { readHeader, readSection, sectionFacts } from "../plan-document.ts";
 import { type GoalContext, desiredTree } from "./changed-goals.ts";
 import { staleReasons } from "./device-changes.ts";
 import { type Causes, type StaleCause, staleCauses } from "./stale-rules.ts";
+import type { CacheContext, CacheKind } from "../../caches.ts";
 
 const MAX_REASONS = 3;
 
 /** Clients poll, and these results take whole configurations to compute. A key names every input. */
-const results = new LRUCache<string, readonly StaleCause[]>({ max: 10_000 });
+const CAUSES: CacheKind<readonly StaleCause[]> = { name: "stale-causes", bytes: ({ length }) => 500 * length };
 
-async function cached(key: readonly unknown[], compute: () => Causes): Causes {
-  const id = JSON.stringify(key);
-  const causes = results.get(id) ?? (await compute()).slice(0, MAX_REASONS);
-  results.set(id, causes);
-  return causes;
+function cached({ caches }: CacheContext, key: readonly unknown[], compute: () => Causes): Causes {
+  return caches.load(CAUSES, JSON.stringify(key), async () => (await compute()).slice(0, MAX_REASONS));
 }
 
 /** The first few reasons, at most one for a device. */
@@ -40,7 +37,7 @@ export async function knownStaleness(server: RequestContext, view: PlanView): Pr
   const header = await readHeader(store, digest);
   const sections: { device: string; section: string; name: string }[] = [];
   for (const [name, section] of Object.entries(header.sections))
-    sections.push({ device: (await sectionFacts(store, section)).device, section, name });
+    sections.push({ device: (await sectionFacts(context, section)).device, section, name });
   const causes = staleCauses(context, {
     view,
     sections,
@@ -50,7 +47,7 @@ export async function knownStaleness(server: RequestContext, view: PlanView): Pr
       const revision = await (id === undefined
         ? store.currentRevision()
         : store.newestRevision({ kind: "device", id }));
-      return cached([store.paths.folder, plan, digest, id, revision, otherInputs], compute);
+      return cached(context, [plan, digest, id, revision, otherInputs], compute);
     },
   });
   const reasons: string[] = [];
@@ -80,13 +77,13 @@ interface PlannedDevice {
 async function lastReadChanges(context: GoalContext, planned: PlannedDevice): Causes {
   const { store } = context;
   const { view, section } = planned;
-  const { device, name, moduleSet } = await sectionFacts(store, section);
+  const { device, name, moduleSet } = await sectionFacts(context, section);
   const changed = (text: string): readonly StaleCause[] => [{ kind: "device-changed", device, text }];
   if ((await store.device(device))?.moduleSet !== moduleSet) return changed(`the YANG modules of ${name} changed`);
   const subject = { kind: "device", id: device } as const;
   const { observation, time = "" } = (await store.condition(subject, IN_SYNC)) ?? {};
   if (observation === undefined || time <= view.opened) return [];
-  return cached([view.plan.plan, section, observation, await store.newestRevision(subject)], async () =>
+  return cached(context, [view.plan.plan, section, observation, await store.newestRevision(subject)], async () =>
     (await hasChanged(context, planned, observation))
       ? changed(`${name} was changed ${await changedBy(store, view, device)}`)
       : [],

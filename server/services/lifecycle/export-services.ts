@@ -11,13 +11,18 @@ import { storedDefinition } from "../definitions.ts";
 import { findServices } from "../service-views.ts";
 import { outdatedServices, readPresentInputs } from "./outdated-services.ts";
 import { storedInstanceText, storedJson } from "./stored-instance.ts";
+import type { CacheContext } from "../../caches.ts";
 
 /** A put reads one document of a name and skips hidden directories. */
 const EARLIER = ".earlier";
 const FOLDERS: Readonly<Record<string, string>> = { config: "provider-configs", pool: "pools" };
 
 /** Without names: every instance and every stored document. */
-export async function exportServices(store: GraphStore, names: readonly string[] | undefined): Promise<ServiceExport> {
+export async function exportServices(
+  context: CacheContext,
+  names: readonly string[] | undefined,
+): Promise<ServiceExport> {
+  const { store } = context;
   const now = await desiredNow(store);
   const present = await readPresentInputs(store, now);
   const services = await findServices(now, names);
@@ -28,7 +33,7 @@ export async function exportServices(store: GraphStore, names: readonly string[]
   for (const each of await withNested(store, [...used, ...(names ? [] : present.definitions.values())], present))
     files.push({ path: pathOf(each, present), text: documentYaml(await storedJson(store.documents, each.document)) });
   // The file of an instance that is only behind a newer version names its own.
-  const outdated = [...(await outdatedServices(store, services))].filter(([, reasons]) =>
+  const outdated = [...(await outdatedServices(context, services))].filter(([, reasons]) =>
     reasons.some(({ kind, version }) => kind !== "definition" || version === undefined),
   );
   return { files: files.sort((a, b) => compareText(a.path, b.path)), outdated: outdated.map(([name]) => name) };

@@ -21,7 +21,7 @@ export async function refreshServices(
 ): Promise<StartedSubmission> {
   const { store } = context;
   const services = await findServices(store, names);
-  const outdated = await outdatedServices(store, services);
+  const outdated = await outdatedServices(context, services);
   const refresh: string[] = [];
   const unknown: string[] = [];
   const warnings: Diagnostic[] = [];
@@ -35,7 +35,7 @@ export async function refreshServices(
     }
     if (names === undefined && paused) warnings.push(leftPaused(name));
     else refresh.push(name);
-    if ((await writtenTargets(store, service)) === undefined) warnings.push(selectorUnknown(name));
+    if ((await writtenTargets(context, service)) === undefined) warnings.push(selectorUnknown(name));
   }
   if (unknown.length > 0) warnings.push(inputsUnknown(unknown));
   return start(

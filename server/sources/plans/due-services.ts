@@ -10,6 +10,7 @@ import { outdatedReasons } from "../../../services/inputs/outdated.ts";
 import { readPresentInputs, writtenTargets } from "../../services/lifecycle/outdated-services.ts";
 import type { Binding } from "../source-files.ts";
 import { decidesTargets, isFromSource } from "./ownership.ts";
+import type { CacheContext } from "../../caches.ts";
 
 export interface DueServices {
   readonly services: readonly string[];
@@ -22,10 +23,11 @@ type Devices = Awaited<ReturnType<GraphStore["devices"]>>;
 
 /** `devices` are the present ones or, in a preview, those that the sync would store. */
 export async function dueServices(
-  store: GraphStore,
+  context: CacheContext,
   bindings: readonly Binding[],
   devices: Devices,
 ): Promise<DueServices> {
+  const { store } = context;
   const present = await readPresentInputs(store, {
     devices: () => Promise.resolve(devices),
     definitions: () => store.definitions(),
@@ -36,7 +38,7 @@ export async function dueServices(
   const notes: SourceNote[] = [];
   for (const service of await store.services()) {
     const { name, revision, definition } = service;
-    const targets = await writtenTargets(store, service);
+    const targets = await writtenTargets(context, service);
     const reasons = outdatedReasons(service, present, targets).flatMap((reason) =>
       (reason.devices ?? [""]).map((device) => ({ reason, ...byName.get(device) })),
     );

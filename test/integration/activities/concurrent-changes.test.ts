@@ -16,6 +16,7 @@ import type { ServiceLink } from "../../../services/desired-state.ts";
 import { importDevice, labSchema, labTree } from "../../support/api-lab.ts";
 import { PLAN_DOCUMENTS, body, commit, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
 import { serverContext } from "../../../server/server-context.ts";
+import { Caches } from "../../../server/caches.ts";
 
 const HOSTNAME = "/lab:system/hostname";
 const shows = (hostname: string) => ({ "lab:system": { hostname } });
@@ -146,7 +147,7 @@ test("a put that reads a definition while a newer one is committed is stale, and
   };
   const instance = { kind: "service", name: "n", definition: "name", targets: ["r1"] };
   const { proposal } = await compilePut(
-    { store: busy, schemaOf: () => Promise.resolve(labSchema), isSecret: () => false },
+    { store: busy, caches: new Caches(), schemaOf: () => Promise.resolve(labSchema), isSecret: () => false },
     { format: "tenure-submission/1", files: [{ name: "n.yaml", text: JSON.stringify(instance) }] },
   );
   await expect(store.commitRevision(commit(proposal.body, "put n"))).rejects.toMatchObject({
@@ -159,7 +160,7 @@ test("a put of what desired state has already is stale too when that is another 
   const service = { kind: "service", name: "n", definition: "name", targets: ["r1"] };
   const text = [definitionOf("core"), service].map((each) => JSON.stringify(each)).join("\n---\n");
   const { proposal } = await compilePut(
-    { store, schemaOf: () => Promise.resolve(labSchema), isSecret: () => false },
+    { store, caches: new Caches(), schemaOf: () => Promise.resolve(labSchema), isSecret: () => false },
     { format: "tenure-submission/1", files: [{ name: "n.yaml", text }] },
   );
   const asserted = await store.documents.put(canonicalJson(proposal.body));
@@ -217,7 +218,7 @@ test("a change reads the instances of the whole fleet once, however many rules l
   const service = { kind: "service", name: "n", definition: "name", targets: ["r1"] };
   const text = [definitionOf("core"), service].map((each) => JSON.stringify(each)).join("\n---\n");
   await compilePut(
-    { store: counting, schemaOf: () => Promise.resolve(labSchema), isSecret: () => false },
+    { store: counting, caches: new Caches(), schemaOf: () => Promise.resolve(labSchema), isSecret: () => false },
     { format: "tenure-submission/1", files: [{ name: "n.yaml", text }] },
   );
   expect(read).toBe(1);

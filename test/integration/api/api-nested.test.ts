@@ -16,12 +16,18 @@ import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
 import type { Schema } from "../../../model/schema.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { valueOf } from "../../support/results.ts";
+import { Caches } from "../../../server/caches.ts";
 
 async function openLab(schema: Schema = labSchema) {
   const api = await openTestApi();
   const { store } = api;
   for (const n of ["1", "2"]) await importDevice(store, { id: `d${n}`, name: `r${n}` }, {});
-  const context: CompileContext = { store, schemaOf: () => Promise.resolve(schema), isSecret: () => false };
+  const context: CompileContext = {
+    store,
+    caches: new Caches(),
+    schemaOf: () => Promise.resolve(schema),
+    isSecret: () => false,
+  };
   let count = 0;
   const accept = async (body: RevisionBody): Promise<void> => {
     await store.commitRevision(commit(body, `change ${String((count += 1))}`));

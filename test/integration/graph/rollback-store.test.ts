@@ -12,6 +12,7 @@ import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { checkBasis } from "../../../services/ownership/basis.ts";
 import { BEFORE, LAB_MODULE, MTU_PATH, importDevice, putMtuService } from "../../support/api-lab.ts";
 import { body, commit, testFolder, writesOf } from "../../support/graph-bodies.ts";
+import { Caches } from "../../../server/caches.ts";
 
 const R1 = { id: "d-aaaaaaaa", name: "r1" };
 const R2 = { id: "d-bbbbbbbb", name: "r2" };
@@ -24,7 +25,7 @@ async function openLab(): Promise<CompileContext> {
     rmSync(dataFolder, { recursive: true, force: true });
   });
   const schemas = new SchemaCache((digest) => store.documents.getText(digest));
-  return { store, schemaOf: (moduleSet) => schemas.get(moduleSet), isSecret: () => false };
+  return { store, caches: new Caches(), schemaOf: (moduleSet) => schemas.get(moduleSet), isSecret: () => false };
 }
 
 function record(store: GraphStore, { proposal }: CompiledSubmission, key: string) {

@@ -34,7 +34,7 @@ async function appliedRules(submission: Submission): Promise<string[]> {
   };
   const body = JSON.parse(await server.read((await lab.submit(submission)).body));
   const { approval } = await planRequirement(
-    { store, read: server.read, schemaOf: server.schemaOf, profileOf },
+    { ...server, profileOf },
     { name: "p", author: "may-approve", groups: {}, rules: RULES },
     { direction: "change", sections: [], body, isOwnershipOnly: false },
   );

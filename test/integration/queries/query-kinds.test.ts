@@ -40,6 +40,7 @@ function withProfile({ store }: TestApi, change: (profile) => object) {
   const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   const pageOf = queryPages({
     store,
+    caches: context.caches,
     schemaOf: context.schemaOf,
     profileOf: (each) => change(context.profileOf(each)),
   });

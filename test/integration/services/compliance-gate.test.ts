@@ -292,7 +292,7 @@ test("a put refuses a rule that cannot work, with its line", async () => {
 test("rules are diffed, exported and removed like other documents", async () => {
   const lab = await openLab();
   await lab.record(yaml(rule({ ...JUMBO, waivers: [waiver({})] })));
-  const { files } = await exportServices(lab.store, undefined);
+  const { files } = await exportServices(lab.context, undefined);
   expect(files.map(({ path }) => path)).toEqual(["compliance/r.yaml"]);
   expect((await lab.compile(files[0]?.text ?? "")).empty).toBe(true);
   const stricter = await lab.compile(yaml(rule({ ...JUMBO, required: true })));

@@ -82,7 +82,7 @@ describe("allocation", () => {
     await put(pool(10, 19), links, portDefinition(), outer, { ...customer("a"), definition: "outer" });
     expect(await held()).toEqual({ a: "10 2001:db8::/127" });
     expect(await lab.value("r1", "/lab:system/hostname")).toBe("c10");
-    expect(await getPool(lab.store, "links", {})).toMatchObject({
+    expect(await getPool(lab.context, "links", {})).toMatchObject({
       free: String(2n ** 95n - 1n),
       next: "2001:db8::2/127",
     });
@@ -96,7 +96,7 @@ describe("allocation", () => {
     await put(adopting, customer("old", ["other"], { id: 10 }));
     await put(customer("old", ["other"]));
     expect(await held()).toEqual({ a: "11", b: "14", old: "10" });
-    expect(await getPool(lab.store, "ids", {})).toMatchObject({
+    expect(await getPool(lab.context, "ids", {})).toMatchObject({
       ...{ size: "10", held: 3, skipped: "2", free: "5", next: "15" },
       skippedValues: [{ from: "12", to: "13", device: "other", path: "/lab:ports/port[name='12-13']" }],
     });
@@ -116,9 +116,9 @@ describe("allocation", () => {
     await put(customer("b"));
     expect(new Set(reads.mock.calls.map(([id]) => id))).toEqual(new Set(["d-r1", "d-z"]));
     expect(await held()).toEqual({ a: "10", b: "13" });
-    expect(await getPool(lab.store, "ids", { revision: before })).toMatchObject({ next: "12" });
+    expect(await getPool(lab.context, "ids", { revision: before })).toMatchObject({ next: "12" });
     await remove("a");
-    expect(await getPool(lab.store, "ids", {})).toMatchObject({
+    expect(await getPool(lab.context, "ids", {})).toMatchObject({
       next: "10",
       skippedValues: [{ device: "renamed" }, { device: "z" }],
     });
@@ -222,7 +222,7 @@ describe("open plans", () => {
     expect((await lab.commit(taking)).kind).toBe("stale");
     await put(customer("b"), pool(11, 13, { name: "others" }));
     expect(await held()).toEqual({ a: "10", b: "14" });
-    expect(await getPool(lab.store, "ids", {})).toMatchObject({
+    expect(await getPool(lab.context, "ids", {})).toMatchObject({
       values: "10-19 except 11-13",
       size: "7",
       free: "5",
@@ -243,9 +243,9 @@ describe("open plans", () => {
   test("an import that brings the value makes the plan stale", async () => {
     const { basis } = JSON.parse(await lab.store.documents.getText((await plan(customer("a"))).body)) as RevisionBody;
     await importPorts("x", "11");
-    expect(await valuesNowInUse(lab.store, basis.pools)).toEqual([]);
+    expect(await valuesNowInUse(lab.context, basis.pools)).toEqual([]);
     await importPorts("y", "10");
-    expect(await valuesNowInUse(lab.store, basis.pools)).toEqual([
+    expect(await valuesNowInUse(lab.context, basis.pools)).toEqual([
       "10 of pool ids is now in use on y at /lab:ports/port[name='10']",
     ]);
   });
@@ -276,7 +276,7 @@ describe("open plans", () => {
       revision,
     });
     await put(customer("b"));
-    expect((await getPool(lab.store, "ids", {})).reservations).toEqual([
+    expect((await getPool(lab.context, "ids", {})).reservations).toEqual([
       { pool: "ids", key: "", value: "10", service: "a", plan: "p-1", devices: ["r2"] },
     ]);
     await lab.store.recordCondition({
@@ -293,11 +293,11 @@ describe("open plans", () => {
     const record = planRecord("p-1", { body: narrowed.body, policy: "per-device" });
     await lab.store.putPlan({ plan: record, state: "applying" });
     await lab.commit(narrowed, "plan/p-1/revision");
-    expect((await getPool(lab.store, "ids", {})).reservations).toEqual([]);
+    expect((await getPool(lab.context, "ids", {})).reservations).toEqual([]);
     await remove("a");
     await put(customer("b"));
     expect(await held()).toEqual({ b: "11" });
-    expect((await getPool(lab.store, "ids", {})).reservations).toMatchObject([{ value: "10", devices: ["r2"] }]);
+    expect((await getPool(lab.context, "ids", {})).reservations).toMatchObject([{ value: "10", devices: ["r2"] }]);
   });
 });
 
@@ -386,7 +386,7 @@ test("a prune is refused if it would remove a service of a directory that was le
 });
 
 test("a service without data nodes is listed as empty until it has some", async () => {
-  const states = async (): Promise<string[]> => (await listServices(lab.store, {})).flatMap(serviceStates);
+  const states = async (): Promise<string[]> => (await listServices(lab.context, {})).flatMap(serviceStates);
   const all = [portDefinition("1", { when: "params.on" }), customer("a", ["r1"], { on: false })];
   await put(...all);
   expect(await states()).toEqual(["empty"]);

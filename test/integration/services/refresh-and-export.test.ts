@@ -129,7 +129,7 @@ describe("refresh", () => {
 
   test("the metric counts outdated services", async () => {
     const metrics = new Registry();
-    addStoreMetrics(metrics, api.store);
+    addStoreMetrics(metrics, api.context);
     await lab.record(definition("1", "h") + instance("s", "role=leaf"));
     expect(await metrics.metrics()).toContain("\ntenure_services_outdated 0\n");
     await lab.set("r2", { labels: { role: "leaf" } });

@@ -3,10 +3,10 @@
  * which have neither profile files nor journal. A plan names it, so that it is applied as it was planned.
  */
 import { LRUCache } from "lru-cache";
-import type { KnownDevice } from "../../../plan/device/device-words.ts";
-import type { DeviceMemory } from "../../../plan/device/device-memory.ts";
-import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
-import { type ReadDocument, canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
+import type { KnownDevice } from "../../plan/device/device-words.ts";
+import type { DeviceMemory } from "../../plan/device/device-memory.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { type ReadDocument, canonicalText, readFormat } from "./typed-documents.ts";
 
 interface KnowledgeDocument {
   readonly format: "tenure-device-knowledge/1";
