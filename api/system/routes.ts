@@ -13,6 +13,7 @@ import { testWebhook, webhookNamed } from "../../server/webhooks/test-webhook.ts
 import type { WebhookQueue } from "../../server/webhooks/webhook-queue.ts";
 import { route } from "../http/route.ts";
 import { addMonitoringRoutes } from "./monitoring-routes.ts";
+import { temporalAlerts } from "../../server/system/temporal-outage.ts";
 
 export interface SystemOptions {
   readonly logger: Logger;
@@ -26,6 +27,7 @@ export function addSystemRoutes(app: FastifyInstance, context: RequestContext, o
   const { logger, webhooks = [], upkeep = () => [], losses = new LossService(context, logger) } = options;
   const monitor = options.monitor ?? emptyMonitor();
   monitor.alerts.add(() => lossAlerts(context.store));
+  monitor.alerts.add(() => temporalAlerts(context));
   addStoreMetrics(monitor.metrics, context);
   addUpkeepMetrics(monitor.metrics, upkeep);
   addRequestMetrics(monitor.metrics, app);

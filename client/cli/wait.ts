@@ -94,7 +94,8 @@ export async function patiently<T>(session: Session, ask: () => Promise<T>): Pro
       return await ask();
     } catch (error) {
       if (!(error instanceof CliError) || !isTransient(error.body, session) || performance.now() > end) throw error;
-      session.progress.show("waiting for the server");
+      const isTemporal = error.body.code === "temporal-unavailable";
+      session.progress.show(`waiting for ${isTemporal ? "Temporal, which does not answer" : "the server"}`);
       await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
     }
   }

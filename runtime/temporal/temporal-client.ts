@@ -15,6 +15,7 @@ import {
 } from "./temporal-port.ts";
 import { hasPollers, unservedSteps } from "./pollers.ts";
 import type { TemporalSettings } from "./settings.ts";
+import { Liveness, PING_MS } from "./liveness.ts";
 
 export interface TemporalClientOptions extends TemporalSettings {
   /** See contract/temporal/temporal-scope.ts. Default: none. */
@@ -27,7 +28,7 @@ export interface TemporalClientOptions extends TemporalSettings {
 }
 
 const CONNECT_TIMEOUT_MS = 10_000;
-const UPDATE_TIMEOUT_MS = 60_000;
+const CALL_TIMEOUT_MS = 60_000;
 const QUERY_TIMEOUT_MS = 2_000;
 /** PENDING_ACTIVITY_STATE_STARTED of Temporal's API: an attempt is under way. */
 const STARTED = 2;
@@ -39,6 +40,8 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
   const connection = await Connection.connect({
     address,
     ...options.security,
+    // The default grows to two minutes, which would prolong an outage.
+    channelArgs: { "grpc.max_reconnect_backoff_ms": 1000 },
     connectTimeout: options.connectTimeoutMs ?? CONNECT_TIMEOUT_MS,
   }).catch((error: unknown) => {
     throw new TemporalUnavailableError(address, error);
@@ -53,29 +56,32 @@ export async function connectTemporal(options: TemporalClientOptions): Promise<T
     },
   });
   const handle = (id: string): WorkflowHandle => client.workflow.getHandle(scoped(scope, id));
+  const within = <T>(ms: number, call: () => Promise<T>): Promise<T> =>
+    callTemporal(address, () => client.withDeadline(Date.now() + ms, call));
+  // No workflow has this id. Any refusal is a reply too.
+  const liveness = new Liveness(address, async () => {
+    await within(PING_MS, () => handle("ping").describe()).catch((error: unknown) => {
+      if (error instanceof TemporalUnavailableError) throw error;
+    });
+  });
+  const read = <T>(call: () => Promise<T>): Promise<T> => liveness.read(() => within(CALL_TIMEOUT_MS, call));
+  const write = <T>(call: () => Promise<T>, ms = CALL_TIMEOUT_MS): Promise<T> => liveness.write(() => within(ms, call));
   return {
     address,
     namespace,
     ui: options.ui,
-    start: (request) => callTemporal(address, () => start(client, scope, request)),
-    state: (id) => callTemporal(address, () => state(handle(id))),
-    running: () => callTemporal(address, () => running(client, scope)),
-    signal: (id, name) => callTemporal(address, () => handle(id).signal(name).catch(ignoreClosed)),
-    terminate: (id, reason) =>
-      callTemporal(address, async () => {
-        await handle(id).terminate(reason).catch(ignoreClosed);
-      }),
-    update: ({ id, name, updateId, args }) =>
-      callTemporal(address, () =>
-        client.withDeadline(Date.now() + (options.updateTimeoutMs ?? UPDATE_TIMEOUT_MS), () =>
-          update(handle(id), { name, updateId, args }),
-        ),
-      ),
-    query: ({ id, name }) =>
-      client.withDeadline(Date.now() + QUERY_TIMEOUT_MS, () => handle(id).query(name)).catch(() => undefined),
-    retrying: (id) =>
-      client.withDeadline(Date.now() + QUERY_TIMEOUT_MS, () => retriedSteps(client, scoped(scope, id))).catch(() => []),
-    hasWorkers: (queue) => callTemporal(address, () => hasPollers(client, scoped(scope, queue))),
+    isDown: () => liveness.isDown(),
+    start: (request) => write(() => start(client, scope, request)),
+    state: (id) => read(() => state(handle(id))),
+    running: () => read(() => running(client, scope)),
+    signal: (id, name) => write(() => handle(id).signal(name).catch(ignoreClosed)),
+    terminate: async (id, reason) => {
+      await write(() => handle(id).terminate(reason).catch(ignoreClosed));
+    },
+    update: (request) => write(() => update(handle(request.id), request), options.updateTimeoutMs),
+    query: ({ id, name }) => within(QUERY_TIMEOUT_MS, () => handle(id).query(name)).catch(() => undefined),
+    retrying: (id) => within(QUERY_TIMEOUT_MS, () => retriedSteps(client, scoped(scope, id))).catch(() => []),
+    hasWorkers: (queue) => read(() => hasPollers(client, scoped(scope, queue))),
     close: () => connection.close(),
   };
 }

@@ -67,6 +67,8 @@ export interface TemporalPort {
   readonly namespace: string;
   /** Address of its web UI, where there is one. */
   readonly ui: string | undefined;
+  /** Asks Temporal now. Takes a few seconds at most. */
+  isDown(): Promise<boolean>;
   start(request: StartRequest): Promise<StartAnswer>;
   /** Undefined: no workflow of that id. */
   state(id: string): Promise<RunState | undefined>;

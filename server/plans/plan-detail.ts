@@ -9,7 +9,7 @@ import { knownBlockers } from "./known-blockers.ts";
 import { moveWarnings } from "./moved-services.ts";
 import { isLarge, reviewOf } from "./plan-review.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
-import { isUndecided, planApproval, planOutcomes, planRejection, planSummary } from "./plan-views.ts";
+import { isOpen, isUndecided, planApproval, planOutcomes, planRejection, planSummary } from "./plan-views.ts";
 import { planCommit, planParts, planWindow } from "./stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { nextCommands } from "./follow-ups/next-commands.ts";
@@ -17,10 +17,15 @@ import { knownStaleness } from "./staleness/plan-staleness.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import { shortCommit } from "../../contract/commit.ts";
+import { temporalWait } from "../system/temporal-outage.ts";
 
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
-  const summary = await planSummary(context, view);
+  const stored = await planSummary(context, view);
+  const outage =
+    isOpen(view) && view.state !== PlanState.waiting ? await temporalWait(context, stored.plan) : undefined;
+  const summary =
+    outage === undefined ? stored : { ...stored, waitsFor: [stored.waitsFor, outage].filter(Boolean).join(", and ") };
   const staleBecause = isUndecided(view) ? await knownStaleness(context, view).catch(damageReason) : [];
   return staleBecause.length === 0 ? summary : { ...summary, staleBecause };
 }

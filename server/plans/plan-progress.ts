@@ -11,12 +11,15 @@ import { approvalWaitText } from "../../plan/approval/approvals.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import type { RolloutProgress } from "../../contract/workflows/fleet.ts";
 import { countsText } from "../../plan/rollout/rollout-text.ts";
+import { temporalWait } from "../system/temporal-outage.ts";
 
-/** Phases come from the running transactions; a workflow that does not reply is left out. */
+/** Phases come from the running transactions. */
 export async function progressOf({ store, temporal }: RequestContext, view: PlanView): Promise<PlanProgressView> {
   const { plan } = view.plan;
   if (FINAL_PLAN_STATES.has(view.state))
     return { plan, state: view.state, waitingFor: undefined, devices: [], retrying: [] };
+  const outage = await temporalWait({ store, temporal }, plan);
+  if (outage !== undefined) return { plan, state: view.state, waitingFor: outage, devices: [], retrying: [] };
   const progress = (await temporal.query({ id: workflowId.planAndApply(plan), name: Message.progress })) as
     | PlanProgress
     | undefined;
@@ -40,11 +43,12 @@ export async function progressOf({ store, temporal }: RequestContext, view: Plan
   const failing = named.flatMap(({ name, phase, trouble }): readonly RetriedStep[] =>
     trouble === undefined ? [] : [{ step: `${phase} ${name}`, message: trouble }],
   );
+  const innermost = progress?.rollout === undefined ? progress : rollout;
   const steps = await temporal.retrying(workflowId.planAndApply(plan));
   return {
     plan,
     state: view.state,
-    waitingFor: (await planLockWait(store, plan)) ?? (rollout ?? progress ?? storedWait(view))?.waitingFor,
+    waitingFor: (await planLockWait(store, plan)) ?? (innermost ?? storedWait(view)).waitingFor,
     counts: rollout?.counts,
     devices: named.map(({ device, name, phase, outcome }) => ({
       ...{ device, name, phase },
@@ -55,8 +59,10 @@ export async function progressOf({ store, temporal }: RequestContext, view: Plan
 }
 
 /** For a workflow that does not reply in time, as after a restart. */
-function storedWait({ state, plan }: PlanView): Pick<PlanProgress, "waitingFor"> | undefined {
-  return state === PlanState.waiting ? { waitingFor: approvalWaitText(plan.digest) } : undefined;
+function storedWait({ state, plan }: PlanView): Pick<PlanProgress, "waitingFor"> {
+  return {
+    waitingFor: state === PlanState.waiting ? approvalWaitText(plan.digest) : "a workflow worker to report progress",
+  };
 }
 
 /** The progress of a running plan in one line. */

@@ -49,7 +49,7 @@ export async function serverStatus(context: RequestContext, selector: string | u
 
 async function openPlan(context: RequestContext, view: PlanView): Promise<StatusView["openPlans"][number]> {
   const line = await planLine(context, view);
-  return view.state === PlanState.applying
+  return view.state === PlanState.applying && line.waitsFor === undefined
     ? { ...line, waitsFor: progressText(await progressOf(context, view)) }
     : line;
 }

@@ -58,6 +58,9 @@ export class PlayedTemporal implements TemporalPort {
   retrying(id: string): Promise<readonly RetriedStep[]> {
     return Promise.resolve(this.retried.get(id) ?? []);
   }
+  isDown(): Promise<boolean> {
+    return Promise.resolve(false);
+  }
   hasWorkers(): Promise<boolean> {
     return Promise.resolve(true);
   }

@@ -59,7 +59,7 @@ export interface WorldOptions {
 /** Calls that wait do so until their limit, also over a restart of the worker; each rejects when the answer is a failure. */
 export interface World {
   readonly folder: string;
-  readonly temporal: Pick<DevServer, "address" | "uiUrl">;
+  readonly temporal: Pick<DevServer, "address" | "uiUrl"> & { readonly pid?: number };
   readonly api: RawApi;
   /** The device of that name. */
   device(name: string): Simulator;
@@ -69,7 +69,7 @@ export interface World {
   /** Starts the worker again after it was killed. */
   restart(): Promise<void>;
   /** Stops the Temporal server, runs `meanwhile`, and starts it again at the same address. */
-  restartTemporal(meanwhile: () => void): Promise<void>;
+  restartTemporal(meanwhile: () => unknown): Promise<void>;
   /** In process, returns when no workflow has work to do, or after a second. It saves the pauses of a long poll. */
   idle(): Promise<void>;
   /** Adds devices (all when none is named) and returns when their first contact is recorded. */
@@ -256,7 +256,7 @@ async function onTemporal(folder: string, { temporalStorage, role }: WorldOption
       }),
     restartTemporal: async (meanwhile) => {
       await temporal.stop();
-      meanwhile();
+      await meanwhile();
       temporal = await startDevServer({ ...server, port: Number(temporal.address.split(":")[1]) });
     },
     idle: () => Promise.resolve(),

@@ -37,7 +37,7 @@ export const planSummary = z
     staleBecause: strings.optional().describe("Why a plan that has not started is already known to be stale."),
     reason: text.describe("Why it is in its state."),
     revision: z.int().optional(),
-    waitsFor: text.describe("The missing approvals, or the start of a held plan."),
+    waitsFor: text.describe("The missing approvals, the start of a held plan, or Temporal during an outage."),
   })
   .meta({ id: "PlanSummary" });
 export type PlanSummary = Output<typeof planSummary>;
