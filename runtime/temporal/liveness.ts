@@ -4,8 +4,6 @@ import { TemporalUnavailableError } from "./temporal-port.ts";
 export const PING_MS = 1500;
 /** One silence may be this process's own pause. */
 const PINGS = { report: 2, refuse: 6 };
-/** During a known outage, callers wait only this long for its end. */
-const RECHECK_MS = 300;
 const SLOW_READ_MS = 1000;
 
 export class Liveness {
@@ -23,8 +21,7 @@ export class Liveness {
   }
 
   async isDown(): Promise<boolean> {
-    if (this.#missed >= PINGS.report) await settlesWithin(this.#sharedPing(), RECHECK_MS);
-    else await this.#pingUpTo(PINGS.report);
+    await this.#pingUpTo(PINGS.report);
     return this.#missed >= PINGS.report;
   }
 

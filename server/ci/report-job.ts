@@ -30,7 +30,7 @@ export async function reportJob(context: CiContext, job: CiJob): Promise<void> {
 type Changes = Promise<Partial<CiJob> | undefined>;
 
 async function reportPreview(context: CiContext, job: CiJob, result: JobResult): Changes {
-  const { forge, log, store } = context;
+  const { forge, log } = context;
   const pull = await forge.pullRequest(job.commit.pullRequest?.number ?? 0);
   if (pull.state !== "open" || pull.headCommit !== job.commit.id || laterJobs(context, job).length > 0) {
     const message = "the pull request has a newer commit or job, or is no longer open; this result was not shown";

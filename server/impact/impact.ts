@@ -1,7 +1,6 @@
 /** Impact analysis on the desired state of one revision. */
 import type { RevisionQuery } from "../../contract/api/history/requests.ts";
 import type { ImpactView } from "../../contract/api/impact/views.ts";
-import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isConfigured } from "../../model/item.ts";
 import { compareNatural } from "../../model/natural-order.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";

@@ -5,6 +5,7 @@ import { grouped } from "../../model/grouped.ts";
 import { utcText } from "../../plan/approval/approval-window.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import type { RequestContext } from "../request-context.ts";
+import { compareNames } from "../../plan/review/device-ranges.ts";
 
 type Context = Pick<RequestContext, "store" | "temporal">;
 
@@ -45,7 +46,7 @@ export function rollbackTexts(records: readonly TransactionRecord[], now: number
   );
   timers.sort((a, b) => a.at - b.at);
   return [...grouped(timers, ({ at }) => (at > now ? "running" : "expired"))].map(([kind, group]) => {
-    const [names, time] = [namesText(group.map(({ name }) => name)), utcText(group[0]?.at ?? now)];
+    const [names, time] = [namesText(group.map(({ name }) => name).sort(compareNames)), utcText(group[0]?.at ?? now)];
     return kind === "running"
       ? `${names} will roll back from ${time} unless confirmed`
       : `${names} may have rolled back since ${time}`;

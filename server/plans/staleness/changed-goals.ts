@@ -11,15 +11,17 @@ import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { DesiredDevice } from "../../../services/desired-state.ts";
 import type { ServerContext } from "../../server-context.ts";
 
-export type GoalContext = Pick<ServerContext, "store" | "caches" | "read" | "schemaOf" | "desiredGoal"> &
-  Partial<Pick<ServerContext, "currentGoals" | "profileOf" | "approvalPolicy">>;
+export type GoalContext = Pick<
+  ServerContext,
+  "store" | "caches" | "read" | "schemaOf" | "desiredGoal" | "currentGoals" | "profileOf" | "approvalPolicy"
+>;
 
 /** Does the desired configuration, at `revision` or now, differ from this goal? */
 export async function hasChangedGoal(
   context: GoalContext,
   { device, goalAfter, revision }: Pick<PlanSection, "device" | "goalAfter"> & { readonly revision?: number },
 ): Promise<boolean> {
-  const known = await context.currentGoals?.get(device);
+  const known = await context.currentGoals.get(device);
   if (known !== undefined && known.written <= (revision ?? Infinity)) return known.goal !== goalAfter;
   const desired = await context.store.desiredDevice(device, revision === undefined ? undefined : { revision });
   return desired === undefined || (await context.desiredGoal(desired)) !== goalAfter;
@@ -28,7 +30,7 @@ export async function hasChangedGoal(
 /** A path that the section writes and whose desired configuration has changed since. */
 export async function changedWrite(context: GoalContext, section: PlanSection): Promise<string | undefined> {
   if (section.operations.length === 0) return undefined;
-  const known = await context.currentGoals?.get(section.device);
+  const known = await context.currentGoals.get(section.device);
   if (known?.moduleSet === section.moduleSet && known.goal === section.goalAfter) return undefined;
   const desired = await context.store.desiredDevice(section.device);
   if (desired?.moduleSet !== section.moduleSet) return "/";

@@ -42,7 +42,7 @@ class Owner {
   }
 
   #run<T>(
-    approval: Parameters<typeof createGraphActivities>[0]["approval"],
+    approval: Parameters<typeof serverContext>[0]["approval"],
     work: (activities: ReturnType<typeof createGraphActivities>) => Promise<T>,
   ): Promise<T> {
     const activities = createGraphActivities(
@@ -68,7 +68,7 @@ class Owner {
   }
 
   async approve(
-    by: Parameters<typeof createGraphActivities>[0]["approval"],
+    by: Parameters<typeof serverContext>[0]["approval"],
     approver: string,
     { digest, hold = "start" }: { digest?: string; hold?: "hold" | "start" } = {},
   ): Promise<ApprovalVerdict> {

@@ -403,13 +403,19 @@ describe("reading", () => {
     checkLimit();
   });
 
-  test("progress names the devices of the running transactions, and is empty when nobody answers", async () => {
+  test("progress names the devices of the running transactions, and says so when nobody answers", async () => {
     const api = await openTestApi();
     await waitingPlan(api);
     const progress = async () => (await api.get(`/v1/plans/${PLAN}/progress`)).body;
     expect(await progress()).toMatchObject({ waitingFor: expect.stringMatching(/^approval of digest \w{64}$/u) });
     await moveTo(api, States.applying);
-    expect(await progress()).toEqual({ plan: PLAN, state: "applying", devices: [], retrying: [] });
+    expect(await progress()).toEqual({
+      plan: PLAN,
+      state: "applying",
+      waitingFor: "a workflow worker to report progress",
+      devices: [],
+      retrying: [],
+    });
     api.temporal.queries.set(`plan/${PLAN}`, {
       plan: PLAN,
       state: "applying",

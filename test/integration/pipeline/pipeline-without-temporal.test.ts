@@ -20,7 +20,9 @@ test("case 382: a frozen Temporal is named with the rollback deadline, and the p
     expect(status).toMatch(/^Error: Temporal at \S+ does not answer.*\n {2}Plan \S+ r1 will roll back from/u);
     for (const text of [status, await cli("plan", "list"), await cli("plan", "show", planned.plan)])
       expect(text).toContain(wait);
-    expect(await site.api.get(`/plans/${planned.plan}/progress`)).toMatchObject({ waitingFor: expect.stringContaining(wait) });
+    expect(await site.api.get(`/plans/${planned.plan}/progress`)).toMatchObject({
+      waitingFor: expect.stringContaining(wait),
+    });
     expect((await site.status()).alerts).toMatchObject([{ code: "temporal-unavailable" }]);
   } finally {
     process.kill(site.temporal.pid!, "SIGCONT");

@@ -13,6 +13,6 @@ test("only pending commits have a deadline, which counts from the time they were
   }).map(([name, facts]) => ({ reference: { name }, state: "verified", sentAt: 0, rollbackBy: 200_000, ...facts }));
   expect(rollbackTexts([{ devices, timing: { confirmWindowMs: 60_000 } } as never], 70_000)).toEqual([
     "expired may have rolled back since 1970-01-01 00:01:00Z",
-    "unanswered, late will roll back from 1970-01-01 00:01:40Z unless confirmed",
+    "late, unanswered will roll back from 1970-01-01 00:01:40Z unless confirmed",
   ]);
 });
