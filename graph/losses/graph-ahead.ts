@@ -2,7 +2,6 @@
 import { existsSync } from "node:fs";
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { namesText } from "../../plan/text/value-text.ts";
 import { type LadybugOptions, type Run, openLadybug, removeDatabase } from "../database/ladybug.ts";
 import type { FileOperations } from "../disk/files.ts";
 import type { Journal } from "../journal/journal.ts";
@@ -18,7 +17,7 @@ export interface AheadOptions extends LadybugOptions {
 }
 
 const KNOWN_LOSS = "known-loss";
-const SHOWN_PLANS = 20;
+const SHOWN = 20;
 
 /** Tells the next opener of this graph that a loss was recorded after it was last compared with the journal. */
 export async function markKnownLoss(folder: string): Promise<void> {
@@ -67,13 +66,16 @@ async function lostContents(read: Run, { n, time }: Journal["last"]): Promise<re
       first: Number(first),
     });
     const range = revisions.length === 1 ? `revision ${first}` : `revisions ${first} to ${revisions.at(-1) ?? ""}`;
-    lines.push(`lost: ${range}${devices.length === 0 ? "" : `, on ${namesText(devices)}`}`);
+    lines.push(`lost: ${range}${devices.length === 0 ? "" : `, on ${firstFew(devices).join(", ")}`}`);
   }
   const plans = await column(
     `MATCH (p:Plan) WHERE regexp_extract(p.latest, '"time":"([^"]*)"', 1) > $time
      RETURN p.id + ' became ' + p.state AS value ORDER BY p.opened`,
     { time },
   );
-  const more = plans.length > SHOWN_PLANS ? [`lost: the state of ${plans.length - SHOWN_PLANS} more plans`] : [];
-  return [...lines, ...plans.slice(0, SHOWN_PLANS).map((each) => `lost: plan ${each}`), ...more];
+  return [...lines, ...firstFew(plans.map((each) => `lost: plan ${each}`))];
+}
+
+function firstFew(all: readonly string[]): readonly string[] {
+  return all.length > SHOWN ? [...all.slice(0, SHOWN), `and ${all.length - SHOWN} more`] : all;
 }

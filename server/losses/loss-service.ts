@@ -79,7 +79,7 @@ export class LossService {
 
   /** Each step is safe to repeat, and the last one ends the refusal of changes. Returns the plans that were open. */
   async #accept(loss: Loss, actor: string, detail: string | undefined): Promise<readonly string[]> {
-    const { store, temporal, timing } = this.#context;
+    const { store, timing } = this.#context;
     const { noticed } = loss;
     const open = (await store.plans()).filter(isOpen);
     const plans = [...new Set([...(loss.plans ?? []), ...open.map(({ plan }) => plan.plan)])];

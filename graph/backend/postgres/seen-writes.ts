@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { z } from "zod";
-import { namesText } from "../../../plan/text/value-text.ts";
 import type { DataPaths } from "../../../runtime/paths.ts";
 import { type TokenRecord, openUserDirectory } from "../../access/user-directory.ts";
 import { type FileOperations, realFiles, replaceFile } from "../../disk/files.ts";
@@ -89,7 +88,7 @@ export class SeenWrites {
   /** Records the loss and revokes the tokens again. Needs the files of a claim. */
   async record({ logs, revocations }: Missing, files: FileOperations): Promise<void> {
     const { paths } = this.#sources;
-    const holders = namesText([...new Set(revocations.map(({ user }) => user))]);
+    const holders = [...new Set(revocations.map(({ user }) => user))].join(", ");
     const evidence = [
       `the database went back in time: it lacks writes to ${logs.map((log) => LOG_NAMES[log]).join(", ")}`,
       ...(revocations.length > 0 ? [`lost: the revocation of tokens of ${holders}; they are revoked again`] : []),
