@@ -92,7 +92,7 @@ function errorText(error: unknown): string {
       : "internal";
   const details: StoreErrorDetails | undefined = isStoreError(error) ? error.details : undefined;
   const message = error instanceof Error ? error.message : String(error);
-  const remedy = REMEDIES[code];
+  const remedy = details?.["remedy"]?.toString() ?? REMEDIES[code];
   if (isJson) return `${JSON.stringify({ code, message, remedy, details })}\n`;
   return `error: ${message}\n${remedy === undefined ? "" : `try: ${remedy}\n`}`;
 }

@@ -2,6 +2,7 @@
 import type { Client, QueryResultRow } from "pg";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { StoreError } from "../../store-error.ts";
+import { parseConnectionUrl } from "./connection-url.ts";
 
 /** Each lane has its own connections, so that nothing urgent queues behind a large document. */
 const LANES = {
@@ -12,17 +13,14 @@ const LANES = {
 } as const;
 export type Lane = keyof typeof LANES;
 
-const CONNECT_TIMEOUT_MS = 5000;
 /** The database gets this long to report its own time-out, which unlike ours proves that nothing was written. */
 const ANSWER_MARGIN_MS = 2000;
-/** The system's default is two hours, by when a firewall has forgotten an idle connection. */
-const KEEPALIVE_MS = 30_000;
 const INSUFFICIENT_PRIVILEGE = "42501";
 
 export interface Database {
   /** Never holds a password. */
   readonly description: string;
-  /** Error: `database-unavailable`; see `isUnanswered` and `sqlStateOf`. */
+  /** Runs one statement. Error: `database-unavailable`; see `isUnanswered` and `sqlStateOf`. */
   query<Row extends QueryResultRow>(lane: Lane, text: string, values?: readonly unknown[]): Promise<readonly Row[]>;
   /** Fails the statements that are running or waiting. */
   disconnect(): void;
@@ -40,7 +38,7 @@ export function sqlStateOf(error: unknown): unknown {
 
 interface Waiter {
   readonly resolve: () => void;
-  readonly reject: (error: StoreError) => void;
+  readonly reject: (error: unknown) => void;
 }
 
 interface Pool {
@@ -51,50 +49,29 @@ interface Pool {
 
 /** Connects at the first statement, and again after a failure. Error: `wrong-storage` for a malformed URL. */
 export async function connectDatabase(url: string): Promise<Database> {
-  const description = describe(url);
+  const parsed = parseConnectionUrl(url, process.env);
+  const { description } = parsed;
+  // A server without a database does not load the driver.
   const { default: pg } = await import("pg");
+  const { Connections } = await import("./connections.ts");
+  const { ReadOnlyServer, runStatement, within } = await import("./statement.ts");
   const pools = new Map<Lane, Pool>();
-  const clients = new Set<Client>();
+  const connections = new Connections(parsed, (client) => {
+    for (const { idle } of pools.values()) idle.delete(client);
+  });
   let isClosed = false;
 
   function unavailable(reason: string, details: StoreError["details"] = {}): StoreError {
     return new StoreError("database-unavailable", `${description} is unavailable: ${reason}`, details);
   }
 
-  function drop(client: Client): void {
-    clients.delete(client);
-    for (const { idle } of pools.values()) idle.delete(client);
-    client.connection.stream.destroy();
-  }
-
-  async function connect(lane: Lane): Promise<Client> {
-    if (isClosed) throw new Error("the connection was closed");
-    const client = new pg.Client({
-      connectionString: url,
-      application_name: "tenure",
-      keepAlive: true,
-      keepAliveInitialDelayMillis: KEEPALIVE_MS,
-    });
-    clients.add(client);
-    client.on("error", () => {
-      drop(client);
-    });
-    try {
-      await within(CONNECT_TIMEOUT_MS, startSession(client, lane));
-      return client;
-    } catch (error) {
-      drop(client);
-      throw error;
-    }
-  }
-
-  async function take(lane: Lane, pool: Pool): Promise<Client> {
+  async function take(pool: Pool): Promise<Client> {
     const [idle] = pool.idle;
     if (idle !== undefined && pool.idle.delete(idle)) return idle;
     try {
-      return await connect(lane);
-    } catch (error) {
-      const failure = unavailable(reasonOf(error));
+      if (isClosed) throw unavailable("the connection was closed");
+      return await connections.open();
+    } catch (failure) {
       for (const { reject } of pool.waiting.splice(0)) reject(failure);
       throw failure;
     }
@@ -106,9 +83,10 @@ export async function connectDatabase(url: string): Promise<Database> {
     text: string,
     values: readonly unknown[],
   ): Promise<readonly Row[]> {
-    const client = await take(lane, pool);
+    const client = await take(pool);
     try {
-      return (await within(LANES[lane].timeoutMs + ANSWER_MARGIN_MS, client.query<Row>(text, [...values]))).rows;
+      const { timeoutMs } = LANES[lane];
+      return await within(timeoutMs + ANSWER_MARGIN_MS, runStatement<Row>(client, timeoutMs, text, values));
     } catch (error) {
       const sqlState = error instanceof pg.DatabaseError ? error.code : undefined;
       // Classes 08, 57P, 58 and XX end the session, possibly after the commit. A translated severity counts as fatal.
@@ -122,17 +100,17 @@ export async function connectDatabase(url: string): Promise<Database> {
         const message = `${description} refused a statement: ${error.message}${advice}`;
         throw new StoreError("database-unavailable", message, { sqlState });
       }
-      drop(client);
-      throw unavailable(reasonOf(error), { result: "unknown", sqlState });
+      connections.drop(client);
+      throw unavailable(errorMessage(error), error instanceof ReadOnlyServer ? {} : { result: "unknown", sqlState });
     } finally {
-      if (clients.has(client)) pool.idle.add(client);
+      if (connections.has(client)) pool.idle.add(client);
     }
   }
 
   function disconnect(): void {
     for (const { waiting } of pools.values())
       for (const { reject } of waiting.splice(0)) reject(unavailable("the connection was closed"));
-    for (const client of clients) drop(client);
+    connections.dropAll();
   }
 
   return {
@@ -158,51 +136,4 @@ export async function connectDatabase(url: string): Promise<Database> {
       disconnect();
     },
   };
-}
-
-/** A connection to a replica would read an old journal, and would stay there after the name points to the new primary. */
-async function startSession(client: Client, lane: Lane): Promise<void> {
-  await client.connect();
-  await client.query(sessionSettings(LANES[lane].timeoutMs));
-  const { rows } = await client.query("SELECT WHERE current_setting('transaction_read_only')::boolean");
-  if (rows.length > 0) throw new Error("it is read-only; the URL must lead to the primary");
-}
-
-/** The epoch check needs `read committed`. Only `remote_apply` is stronger than `on`. */
-function sessionSettings(timeoutMs: number): string {
-  return `SET statement_timeout = ${String(timeoutMs)}; SET default_transaction_isolation = 'read committed';
-    SELECT set_config('synchronous_commit', 'on', false) WHERE current_setting('synchronous_commit') <> 'remote_apply'`;
-}
-
-function describe(url: string): string {
-  const parsed = URL.parse(url);
-  // An unescaped "/", "?" or "#" in a password would put a part of it into the host or the path.
-  if (
-    parsed === null ||
-    !/^postgres(ql)?:$/u.test(parsed.protocol) ||
-    /@/u.test(parsed.pathname + parsed.search + parsed.hash)
-  ) {
-    throw new StoreError(
-      "wrong-storage",
-      "the PostgreSQL URL must have the form postgres://USER:PASSWORD@HOST:PORT/DATABASE, with special characters percent-encoded",
-    );
-  }
-  return `PostgreSQL at ${parsed.host || (parsed.searchParams.get("host") ?? "localhost")}${parsed.pathname}`;
-}
-
-/** A host with several addresses fails with an AggregateError that has no message. */
-function reasonOf(error: unknown): string {
-  return errorMessage(error instanceof AggregateError ? (error.errors[0] as unknown) : error);
-}
-
-/** After a stall of this process, an answer that has arrived meanwhile is read before the time-out counts. */
-function within<T>(milliseconds: number, work: Promise<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    const timer = setTimeout(() => {
-      setImmediate(reject, new Error(`no answer within ${String(milliseconds / 1000)} s`));
-    }, milliseconds);
-    void work.then(resolve, reject).finally(() => {
-      clearTimeout(timer);
-    });
-  });
 }

@@ -237,7 +237,9 @@ describe.skipIf(lacksPostgres)("back ends", () => {
       severity: "FEHLER",
       code: "57014",
     });
-    const query = vi.spyOn(pg.Client.prototype, "query").mockRejectedValueOnce(canceled);
+    const query = vi.spyOn(pg.Client.prototype, "query").mockImplementationOnce(() => {
+      throw canceled;
+    });
     onTestFinished(() => query.mockRestore());
     expect(await database.query("lease", "SELECT").catch(sqlStateOf)).toBe("57014");
   });

@@ -1,0 +1,34 @@
+import { expect, it } from "vitest";
+import { parseConnectionUrl } from "../../../graph/backend/postgres/connection-url.ts";
+
+it.each([
+  ["u@a:1,[::1],b:3/d", ["a 1", "::1 5432", "b 3"]],
+  ["/d?host=a,b&port=7", ["a 7", "b 7"]],
+  ["u:p@ss@a/d", ["a 5432"]],
+  ["%2Frun%2Fpostgresql/d", ["/run/postgresql 5432"]],
+  ["u@/d", ["from-variable 5432"]],
+])("reads the hosts of %s", (rest, expected) => {
+  const { hosts } = parseConnectionUrl(`postgres://${rest}`, { PGHOST: "from-variable" });
+  expect(hosts.map(({ address, port }) => `${address} ${String(port)}`)).toEqual(expected);
+});
+
+it.each([
+  ["", undefined, "prefer"],
+  ["", "require", "require"],
+  ["sslmode=disable", "require", "disable"],
+  ["sslmode=no-verify", undefined, "require"],
+  ["ssl=true", undefined, "verify-full"],
+  ["sslrootcert=ca.pem", undefined, "verify-full"],
+])("reads ?%s with PGSSLMODE=%s as %s", (query, PGSSLMODE, mode) => {
+  expect(parseConnectionUrl(`postgresql://a/d?${query}`, { PGSSLMODE }).sslMode).toBe(mode);
+});
+
+it.each([
+  ["sslmode=verify", "Use one of"],
+  ["sslmode=require&sslrootcert=system", "needs sslmode=verify-full"],
+  ["target_session_attrs=standby", "needs the primary"],
+  ["port=1,2", "one for each host"],
+  ["port=70000", "invalid port"],
+])("refuses ?%s", (query, message) => {
+  expect(() => parseConnectionUrl(`postgres://a/d?${query}`, {})).toThrow(message);
+});
