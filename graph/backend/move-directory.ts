@@ -8,6 +8,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { type DataPaths, dataPaths } from "../../runtime/paths.ts";
 import { readIfThere } from "../backup/backup-files.ts";
 import { type FileOperations, realFiles } from "../disk/files.ts";
+import { checkFormat } from "../journal/format-marker.ts";
 import { StoreError } from "../store-error.ts";
 import type { Claim, PostgresSettings } from "./backend.ts";
 import { type Binding, blockJournal, hasLocalJournal, readBinding, writeBinding } from "./binding.ts";
@@ -63,9 +64,10 @@ export async function moveDirectory(options: MoveOptions): Promise<MoveReport> {
 
 async function moveLocked(move: Move): Promise<MoveReport["copied"]> {
   const { paths, files, database } = move;
-  const { identity, storageId } = await prepareTables(database);
   const known = await readBinding(paths, files);
   const hasJournal = await hasLocalJournal(paths, files);
+  if (hasJournal) await checkFormat(paths.journal, files);
+  const { identity, storageId } = await prepareTables(database);
   if (!hasJournal && known?.identity !== identity) {
     const where = known === undefined ? "" : `: its data is in ${known.description}`;
     throw new StoreError("wrong-storage", `${paths.folder} has no journal to move${where}`);

@@ -22,11 +22,12 @@ export function segmentOf(folder: string, first: number): Segment {
   return { first, name, path: join(folder, name) };
 }
 
-/** Segments of a folder, oldest first. */
+/** Segments of a folder, oldest first, without the format marker. */
 export async function listSegments(folder: string, files: FileOperations): Promise<readonly Segment[]> {
   return (await files.list(folder))
     .filter((name) => NAME.test(name))
-    .map((name) => segmentOf(folder, Number.parseInt(name, 10)));
+    .map((name) => segmentOf(folder, Number.parseInt(name, 10)))
+    .filter(({ first }) => first > 0);
 }
 
 const NEWLINE = 0x0a;

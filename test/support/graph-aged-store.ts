@@ -261,10 +261,8 @@ export async function tellsOfPlan(store: GraphStore, plan: string): Promise<stri
 
 /** Segments of the journal in a data folder, oldest first. */
 export function segmentsOf(folder: string): readonly string[] {
-  if (onPostgres) return namesBelow(folder, "journal");
-  return readdirSync(join(folder, "journal"))
-    .filter((name) => name.endsWith(".jsonl"))
-    .sort();
+  const names = onPostgres ? namesBelow(folder, "journal") : readdirSync(join(folder, "journal"));
+  return names.filter((name) => name.endsWith(".jsonl") && !name.endsWith("000000000000.jsonl")).sort();
 }
 
 /** Digests of the stored documents. */

@@ -5,7 +5,9 @@ import { onPostgres, sqlOn } from "./postgres/either-store.ts";
 
 /** What the journal of a data folder holds, as it lies on the disk, without opening it. */
 export function journalRecords(dataFolder: string): readonly JournalRecord[] {
-  return linesOf(dataFolder).map((line) => JSON.parse(line) as JournalRecord);
+  return linesOf(dataFolder)
+    .map((line) => JSON.parse(line) as JournalRecord)
+    .filter(({ n }) => n > 0);
 }
 
 function linesOf(dataFolder: string): readonly string[] {
