@@ -18,6 +18,7 @@ import type { FileOperations } from "./disk/files.ts";
 import { refuseWithoutSpace } from "./disk/free-space.ts";
 import { type PruneContext, type PruneReport, type PruneRequest, previewPrune, pruneHistory } from "./history/prune.ts";
 import { type VerifyReport, verifyStore } from "./history/verify.ts";
+import { markFormat } from "./journal/format-marker.ts";
 import { type JournalOpening, openJournal } from "./journal/journal.ts";
 import { type Locks, openLocks } from "./locks/locks.ts";
 import { createMutex } from "./mutex.ts";
@@ -118,6 +119,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
   };
 
   try {
+    await markFormat(paths.journal, files);
     const documents = await openDocumentStore(paths.documents, files);
     const journal = await openJournal({
       folder: paths.journal,

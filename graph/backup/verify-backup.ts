@@ -2,6 +2,7 @@ import { join, resolve } from "node:path";
 import { type Digest, digestOf } from "../canonical-json.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { plainForm } from "../documents/compression.ts";
+import { checkFormat } from "../journal/format-marker.ts";
 import { proveSegments } from "../journal/prove-segments.ts";
 import { segmentOf } from "../journal/segment.ts";
 import { isStoreError } from "../store-error.ts";
@@ -30,11 +31,15 @@ export interface ProvenBackup {
 
 /**
  * Reads every file of a backup. Errors: `backup-broken` for a folder that holds no whole backup, or one that is not as
- * it was written, with the record, document or file.
+ * it was written, with the record, document or file; `journal-newer`.
  */
 export async function verifyBackup(folder: string, files: FileOperations): Promise<ProvenBackup> {
   const root = resolve(folder);
   const paths = backupPaths(root);
+  // First, because a newer release may write another manifest. A damaged marker fails its digest below.
+  await checkFormat(paths.journal, files).catch((error: unknown) => {
+    if (!isStoreError(error, "journal-broken")) throw error;
+  });
   const manifest = await readManifest(paths.manifest, files);
   await proveJournal(manifest, paths.journal, files);
   for (const file of manifest.settings ?? []) await readSettingsFile(paths.settings, file, files);
@@ -93,7 +98,8 @@ async function proveJournal(manifest: BackupManifest, folder: string, files: Fil
   }
   let last: Digest;
   try {
-    last = (await proveSegments(segments, files)).last.digest;
+    const chain = segments.filter(({ first }) => first > 0);
+    last = (await proveSegments(chain, files)).last.digest;
   } catch (error) {
     if (!isStoreError(error)) throw error;
     const { record } = error.details;

@@ -7,6 +7,7 @@ import type { DocumentStore } from "../documents/document-store.ts";
 import type { StoredFile } from "../documents/retained-files.ts";
 import { type SealedDocuments, fingerprintOfName } from "../documents/sealed-documents.ts";
 import type { FileOperations } from "../disk/files.ts";
+import { markerSegment } from "../journal/format-marker.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { Mutex } from "../mutex.ts";
 import { StoreError } from "../store-error.ts";
@@ -70,10 +71,10 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
   }));
 
   const segments: ListedFile[] = [];
-  for (const { name, path, bytes } of at.spans) {
+  for (const { name, path, bytes } of [{ ...markerSegment(context.source.journal), bytes: undefined }, ...at.spans]) {
     const content = (await files.read(path)).subarray(0, bytes);
     await writer.write(join(paths.journal, name), content);
-    segments.push({ name, bytes, sha256: digestOf(content) });
+    segments.push({ name, bytes: content.byteLength, sha256: digestOf(content) });
   }
   const documentList = await copyAll(documents.list(), {
     writer,

@@ -1,8 +1,7 @@
 import { randomUUID } from "node:crypto";
+import { FORMAT_VERSION, newerFormat } from "../../journal/format-marker.ts";
 import { StoreError } from "../../store-error.ts";
 import type { Database } from "./database.ts";
-
-const SCHEMA_VERSION = 1;
 
 export interface DatabaseIdentity {
   /** Made with the tables. */
@@ -36,7 +35,7 @@ function createTables(identity: string): string {
       PRIMARY KEY (path, position)
     );
     INSERT INTO tenure_leader (schema_version, identity)
-      SELECT ${String(SCHEMA_VERSION)}, '${identity}' WHERE NOT EXISTS (SELECT FROM tenure_leader);
+      SELECT ${String(FORMAT_VERSION)}, '${identity}' WHERE NOT EXISTS (SELECT FROM tenure_leader);
   END $$`;
 }
 
@@ -44,6 +43,12 @@ function createTables(identity: string): string {
 export async function prepareTables(database: Database): Promise<DatabaseIdentity> {
   if (!(await hasTables(database))) await database.query("logs", createTables(randomUUID()));
   return readIdentity(database);
+}
+
+/** Only a leader raises the version. An earlier release then refuses to start, even as a standby. */
+export async function markTables(database: Database, epoch: number): Promise<void> {
+  const raise = "UPDATE tenure_leader SET schema_version = $1 WHERE schema_version < $1 AND epoch = $2";
+  await database.query("lease", raise, [FORMAT_VERSION, epoch]);
 }
 
 export async function hasTables(database: Database): Promise<boolean> {
@@ -59,9 +64,6 @@ export async function readIdentity(database: Database): Promise<DatabaseIdentity
      FROM tenure_leader`,
   );
   if (row === undefined) throw new StoreError("wrong-storage", `tenure_leader in ${database.description} is empty`);
-  if (row.schema_version !== SCHEMA_VERSION) {
-    const version = String(row.schema_version);
-    throw new StoreError("journal-newer", `${database.description} has schema version ${version}; upgrade Tenure`);
-  }
+  if (row.schema_version > FORMAT_VERSION) throw newerFormat(database.description, row.schema_version);
   return { identity: row.identity, storageId: `${row.identity}:${row.place}` };
 }

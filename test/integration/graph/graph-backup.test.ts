@@ -181,7 +181,7 @@ describe("a restore", () => {
 
   test("names the damaged record, the missing segment's first record, the missing document", async () => {
     const backup = await madeBackup();
-    const [, second] = manifestOf(backup).segments;
+    const [, , second] = manifestOf(backup).segments;
     const path = join(backup, "journal", second?.name ?? "");
     const first = Number.parseInt(second?.name ?? "", 10);
     const whole = readFileSync(path, "utf8");
