@@ -29,6 +29,8 @@ export interface Backend {
   tryLead(): Promise<Claim | undefined>;
   /** Undefined if no lease is running. Error: `database-unavailable`. */
   leader(): Promise<Leader | undefined>;
+  /** The names of the database's replicas, unless one is synchronous. Error: `database-unavailable`. */
+  asynchronousReplicas(): Promise<readonly string[]>;
   close(): Promise<void>;
 }
 

@@ -27,6 +27,7 @@ export function directoryBackend(paths: DataPaths, files: FileOperations, lock: 
       const info = await readHolderInfo(paths.ownerInfo);
       return info && { epoch: 0, holder: holderName(), since: info.since, address: info.api };
     },
+    asynchronousReplicas: () => Promise.resolve([]),
     close: () => lock.release(),
   };
 }

@@ -16,7 +16,8 @@ import {
 import { journalInode } from "./directory-backend.ts";
 import { type Database, connectDatabase } from "./postgres/database.ts";
 import { type Leadership, readLeader, tryLead } from "./postgres/leadership.ts";
-import { hasTables, prepareTables, readIdentity } from "./postgres/tables.ts";
+import { asynchronousReplicas } from "./postgres/replicas.ts";
+import { hasTables, markTables, prepareTables, readIdentity } from "./postgres/tables.ts";
 import { storedFiles } from "./postgres/stored-files.ts";
 import { MOVE_MARK, routedFiles } from "./routed-files.ts";
 
@@ -48,6 +49,8 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
     files: routedFiles(paths.folder, local, storedFiles(database)),
     async tryLead() {
       if (current?.isHeld() === true) return undefined;
+      // A standby ends as soon as a newer release has led, and not at the takeover that it cannot complete.
+      await readIdentity(database);
       const leadership = await tryLead(database, { ...binding, leaseMs: postgres.leaseMs });
       if (leadership === undefined) return undefined;
       current = leadership;
@@ -58,6 +61,7 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
         await refuseUnfinishedMove(database);
         // A standby keeps running while the database is restored from a dump.
         const { storageId } = await readIdentity(database);
+        await markTables(database, epoch);
         const files = routedFiles(paths.folder, local, storedFiles(database, leadership));
         const isNew = (await files.list(paths.journal)).length === 0;
         const announce = async (address: string): Promise<void> => {
@@ -81,6 +85,7 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
       }
     },
     leader: () => readLeader(database),
+    asynchronousReplicas: () => asynchronousReplicas(database),
     async close() {
       await current?.release();
       await database.close();

@@ -15,6 +15,7 @@ import { DEPOSED_EXIT_CODE } from "../../runtime/deposed.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { type DataPaths, dataPaths } from "../../runtime/paths.ts";
 import { refuseMissingKeys } from "../../server/secrets/required-keys.ts";
+import { replicaAlerts } from "../../server/system/replica-alerts.ts";
 import { listenSettings } from "../roles/listen-settings.ts";
 import type { RoleContext } from "../roles/role-context.ts";
 import { graphOptions } from "../roles/graph-options.ts";
@@ -121,12 +122,14 @@ class Standby {
         this.#metrics.leads.set(1);
         this.#metrics.epoch.set(claim.epoch);
         for (const check of ["leader", "database"]) monitor.checks.delete(check);
+        monitor.alerts.add(() => replicaAlerts(backend));
       }
       return claim;
     } catch (error) {
       if (!isStoreError(error, "database-unavailable")) throw error;
       this.#refusal = DATABASE_UNAVAILABLE;
-      if (this.#isNews(error.message)) logger.warn({ reason: error.message }, "waiting for the database");
+      if (this.#isNews(error.message))
+        logger.warn({ reason: error.message, remedy: error.details["remedy"] }, "waiting for the database");
       return undefined;
     } finally {
       const lagMs = performance.now() - (this.#follower?.caughtUpAt() ?? this.#started);

@@ -11,7 +11,7 @@ import { promisify } from "node:util";
 import pg from "pg";
 
 const DEBIAN = "/usr/lib/postgresql";
-const programs = [
+export const programs = [
   ...(existsSync(DEBIAN) ? readdirSync(DEBIAN).map((version) => join(DEBIAN, version, "bin")) : []),
   ...(process.env["PATH"] ?? "").split(delimiter),
 ].find((folder) => existsSync(join(folder, "initdb")));

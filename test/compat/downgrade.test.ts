@@ -1,0 +1,113 @@
+/** A release refuses the data of a newer one (case 380). The previous release is compiled from the Git history. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdtempSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { openBackend } from "../../graph/backend/open-backend.ts";
+import { restoreBackup } from "../../graph/backup/restore-backup.ts";
+import { realFiles } from "../../graph/disk/files.ts";
+import { FORMAT_VERSION, markerLine, markerSegment } from "../../graph/journal/format-marker.ts";
+import { openStore } from "../../graph/store.ts";
+import { packageRoot } from "../../runtime/package-root.ts";
+import { packageVersion } from "../../runtime/package-version.ts";
+import { dayStart, fillAged, openAged, segmentsOf, testClock } from "../support/graph-aged-store.ts";
+import { testFolder } from "../support/graph-bodies.ts";
+import { lacksPostgres, sql, startPostgres } from "../support/postgres/server.ts";
+
+/** 0.6.0, the last release of format version 4. */
+const PREVIOUS = "2574bc4d";
+const lacksHistory = spawnSync("git", ["cat-file", "-e", PREVIOUS], { cwd: packageRoot }).status !== 0;
+const MARK = `format version ${String(FORMAT_VERSION)}, written by Tenure ${packageVersion()}`;
+
+const restoring = (from: string) => ({ from, dataFolder: testFolder(), files: realFiles, clock: () => new Date() });
+
+function storedFiles(folder: string): readonly string[] {
+  return readdirSync(folder, { recursive: true, encoding: "utf8" }).flatMap((name) => {
+    const stats = statSync(join(folder, name));
+    return stats.isFile() && !name.startsWith("owner") ? [`${name} ${String(stats.mtimeMs)}`] : [];
+  });
+}
+
+it("refuses a directory and a backup of a higher format version, and names both versions", async () => {
+  const [dataFolder, backup] = [testFolder(), testFolder()];
+  const store = await openStore({ dataFolder });
+  await store.backup(backup);
+  await store.close();
+  for (const folder of [dataFolder, backup])
+    writeFileSync(markerSegment(join(folder, "journal")).path, markerLine(99, "9.0.0"));
+  const before = storedFiles(dataFolder);
+  const message = expect.stringMatching(`9.0.0.*version 99.*${packageVersion()}.*version ${String(FORMAT_VERSION)}`);
+  await expect(openStore({ dataFolder })).rejects.toMatchObject({ code: "journal-newer", message });
+  await expect(restoreBackup(restoring(backup))).rejects.toMatchObject({ code: "journal-newer", message });
+  expect(storedFiles(dataFolder)).toEqual(before);
+});
+
+describe.skipIf(lacksHistory)("the previous release", () => {
+  let checkout: string;
+  let old: { openStore: typeof openStore; openBackend: typeof openBackend; restoreBackup: typeof restoreBackup };
+  beforeAll(async () => {
+    checkout = mkdtempSync(join(tmpdir(), "tenure-previous-"));
+    execFileSync("git", ["archive", "-o", join(checkout, "source.tar"), PREVIOUS, ":!test"], { cwd: packageRoot });
+    execFileSync("tar", ["xf", "source.tar"], { cwd: checkout });
+    symlinkSync(join(packageRoot, "node_modules"), join(checkout, "node_modules"));
+    execFileSync(process.execPath, ["scripts/compile.mjs"], { cwd: checkout });
+    for (const name of ["store", "backend/open-backend", "backup/restore-backup"])
+      old = { ...old, ...(await import(join(checkout, "dist", "graph", `${name}.js`))) };
+  });
+  afterAll(() => rmSync(checkout, { recursive: true, force: true }));
+
+  async function expectRefusal(dataFolder: string): Promise<void> {
+    const before = storedFiles(dataFolder);
+    await expect(old.openStore({ dataFolder })).rejects.toMatchObject({
+      code: "journal-newer",
+      message: expect.stringContaining(MARK),
+    });
+    expect(storedFiles(dataFolder)).toEqual(before);
+  }
+
+  it("refuses its own directory once this release has opened it", async () => {
+    const dataFolder = testFolder();
+    for (const open of [old.openStore, openStore]) await (await open({ dataFolder })).close();
+    await expectRefusal(dataFolder);
+  });
+
+  it("refuses a pruned directory, its backup, and a restored directory that was never opened", async () => {
+    const [dataFolder, backup, clock] = [testFolder(), testFolder(), testClock()];
+    const store = await openAged(dataFolder, clock);
+    await fillAged(store, clock);
+    await store.prune({ before: dayStart(3), actor: "ann", key: "prune" });
+    await store.backup(backup);
+    await store.close();
+    expect(segmentsOf(dataFolder)).not.toContain("000000000001.jsonl");
+    await expectRefusal(dataFolder);
+    const options = restoring(backup);
+    await expect(old.restoreBackup(options)).rejects.toThrow(MARK);
+    await restoreBackup(options);
+    await expectRefusal(options.dataFolder);
+  });
+
+  it.skipIf(lacksPostgres)("keeps its database beside a new standby, and refuses it after the takeover", async () => {
+    const server = await startPostgres();
+    onTestFinished(() => server.close());
+    const postgres = { url: await server.createDatabase(), leaseMs: 600_000 };
+    const options = () => ({ dataFolder: testFolder(), postgres });
+    const leader = await old.openStore(options());
+    const stored = "SELECT schema_version, path FROM tenure_leader, tenure_chunks ORDER BY path";
+    const before = await sql(postgres.url, stored);
+    const standby = await openBackend(options());
+    onTestFinished(() => standby.close());
+    expect(await standby.tryLead()).toBeUndefined();
+    expect(await sql(postgres.url, stored)).toEqual(before);
+    const oldStandby = await old.openBackend(options());
+    onTestFinished(() => oldStandby.close());
+    await leader.close();
+
+    const claim = await standby.tryLead();
+    await expect(old.openBackend(options())).rejects.toMatchObject({ code: "journal-newer" });
+    await claim?.release();
+    await expect(oldStandby.tryLead()).rejects.toMatchObject({ code: "journal-newer" });
+    await sql(postgres.url, "UPDATE tenure_leader SET schema_version = 99, expires = 'infinity'");
+    await expect(standby.tryLead()).rejects.toThrow("format version 99");
+  });
+});
