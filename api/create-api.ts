@@ -23,6 +23,7 @@ import { auditRequests } from "./identity/audit-requests.ts";
 import { answerBadHttp, answerBadUrl } from "./http/malformed-requests.ts";
 import { gateOnGraph } from "./http/graph-gate.ts";
 import { gateOnClaim } from "./http/leader-gate.ts";
+import { addVersionHeader } from "./http/version-header.ts";
 import { openApiDocument } from "./http/openapi.ts";
 import { checkReplies } from "./http/check-replies.ts";
 import { requireDeclarations, route } from "./http/route.ts";
@@ -99,6 +100,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
     };
     return reply.code(answer?.status ?? 500).send(body);
   });
+  addVersionHeader(app, version);
   requireDeclarations(app);
   if (variable("TENURE_CHECK_REPLIES") === "1") checkReplies(app);
   gateOnClaim(app, store.claim);

@@ -4,9 +4,11 @@ import type { Logger } from "pino";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import { EPOCH_HEADER, NO_EPOCH } from "../contract/api/protocol.ts";
 import { newApiToken, writeApiAccess } from "../runtime/api/api-access.ts";
+import { packageVersion } from "../runtime/package-version.ts";
 import type { Monitor } from "../server/system/monitor.ts";
 import { decline } from "./http/leader-gate.ts";
 import type { ListenSettings } from "./http/network-listener.ts";
+import { addVersionHeader } from "./http/version-header.ts";
 import { type ServedApi, listenOn } from "./serve-api.ts";
 import { addMonitoringRoutes } from "./system/monitoring-routes.ts";
 
@@ -20,6 +22,7 @@ export interface StandbyApiOptions {
 
 export async function serveStandby(options: StandbyApiOptions): Promise<ServedApi> {
   const app = Fastify({ forceCloseConnections: "idle", return503OnClosing: false });
+  addVersionHeader(app, packageVersion());
   app.addHook("onRequest", async ({ routeOptions: { url } }, reply) => {
     // No connection is kept: it would break when this listener makes way for the leader's.
     reply.header("connection", "close").header(EPOCH_HEADER, NO_EPOCH);

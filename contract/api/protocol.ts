@@ -18,6 +18,9 @@ export const GROUP_LABEL = "group/";
 /** A worker's build id. The server refuses the requests of any other build than its own. */
 export const BUILD_HEADER = "x-tenure-build";
 
+/** The server's release, in every reply. */
+export const VERSION_HEADER = "x-tenure-version";
+
 /** The leader's epoch, in the reply to `GET /healthz`. `NO_EPOCH` there, and on a 503: the server did nothing. */
 export const EPOCH_HEADER = "x-tenure-epoch";
 export const NO_EPOCH = "none";

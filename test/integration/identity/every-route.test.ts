@@ -183,6 +183,7 @@ test("malformed and oversized requests get a 4xx with a code", async () => {
       [BUILD_HEADER]: THIS_BUILD.build,
     };
     const oversized = await app.inject({ method: method as "POST", url, headers, payload: "{}" });
+    expect(oversized.headers).toHaveProperty("x-tenure-version");
     expect.soft([oversized.statusCode, oversized.json().code], route.name).toEqual([413, "bad-request"]);
   }
   expectRefused("long header", await api.send("GET /v1/status", { token: "x".repeat(20_000) }));
