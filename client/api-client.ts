@@ -1,5 +1,5 @@
 /** The client of the HTTP API. */
-import { ACTOR_HEADER, EPOCH_HEADER, NO_EPOCH } from "../contract/api/protocol.ts";
+import { ACTOR_HEADER, EPOCH_HEADER, NO_EPOCH, VERSION_HEADER } from "../contract/api/protocol.ts";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import { type ApiClient, type Transport, apiClient } from "../contract/api/client.ts";
 import { ServerGroup } from "../runtime/api/server-group.ts";
@@ -7,8 +7,14 @@ import { CliError } from "./cli-error.ts";
 import { type ServerChoice, serverAccess, unreachable, withLogoutAdvice } from "./remote/server-access.ts";
 import { type HttpResponse, httpRequest } from "./remote/http-request.ts";
 
+export interface SeenReply {
+  reply?: { readonly version: string | undefined };
+}
+
 export interface ApiClientOptions extends ServerChoice {
   readonly actor: string;
+  /** Each reply is noted here. */
+  readonly seen?: SeenReply;
 }
 
 /** Longer than the API waits for anything itself. */
@@ -21,7 +27,7 @@ export function createApiClient(options: ApiClientOptions): ApiClient {
   return apiClient(httpTransport(options));
 }
 
-export function httpTransport({ actor, ...server }: ApiClientOptions): Transport {
+export function httpTransport({ actor, seen = {}, ...server }: ApiClientOptions): Transport {
   let group: ServerGroup | undefined;
   return async ({ method, path, body }) => {
     // Read for each request: after a restart, the server has another port and token.
@@ -49,6 +55,7 @@ export function httpTransport({ actor, ...server }: ApiClientOptions): Transport
     } catch (error) {
       throw unreachable(server, access.addresses.join(" or "), error);
     }
+    seen.reply = { version: response.headers[VERSION_HEADER]?.toString() };
     if (response.status === 401) throw new CliError(await withLogoutAdvice(server, await errorBody(response)));
     if (response.status >= 300) {
       const error = await errorBody(response);

@@ -1,7 +1,8 @@
 import { Command, InvalidArgumentError, Option } from "commander";
 import { usageError } from "../cli-error.ts";
+import { reportFailure } from "./command-failure.ts";
 import type { ExitCode } from "./exit-code.ts";
-import { type Session, createSession, reportError } from "./session.ts";
+import { type Session, createSession } from "./session.ts";
 import type { OutputForm, Terminal } from "./output/terminal.ts";
 import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
 
@@ -44,7 +45,7 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
       cli.finish(await spec.run({ session, args: command.args, options }));
     } catch (error) {
       session.progress.clear();
-      cli.finish(reportError(error, cli.terminal, form));
+      cli.finish(await reportFailure(session, error));
     }
   });
 }

@@ -3,7 +3,7 @@ import type { TextLine } from "../../plan/review/review-text.ts";
 import { localActor } from "../../runtime/api/local-actor.ts";
 import { defaultDataFolder } from "../../runtime/paths.ts";
 import type { ApiClient } from "../../contract/api/client.ts";
-import { createApiClient } from "../api-client.ts";
+import { type SeenReply, createApiClient } from "../api-client.ts";
 import { CliError } from "../cli-error.ts";
 import { ExitCode } from "./exit-code.ts";
 import { type Progress, createProgress } from "./output/progress.ts";
@@ -14,6 +14,8 @@ import { blockText, hasColour, linesText, withNewline } from "./output/terminal-
 /** One run of one verb: the API it asks, and where its results and its remarks go. */
 export interface Session {
   readonly api: ApiClient;
+  /** For the report of a failure. */
+  readonly seen: SeenReply & { createdPlan?: string | undefined };
   readonly actor: string;
   readonly dataFolder: string;
   readonly form: OutputForm;
@@ -29,8 +31,10 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
   const dataFolder = defaultDataFolder(terminal.environment);
   const actor = localActor(terminal.environment);
   const progress = createProgress(terminal, form);
+  const seen = {};
   return {
-    api: createApiClient({ dataFolder, actor, environment: terminal.environment }),
+    seen,
+    api: createApiClient({ dataFolder, actor, seen, environment: terminal.environment }),
     actor,
     dataFolder,
     form,
@@ -48,13 +52,13 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
 }
 
 /** Says on standard error why the verb ended, one JSON object under `--json`, and gives the exit code for it. */
-export function reportError(error: unknown, terminal: Terminal, form: OutputForm): ExitCode {
+export function reportError(error: unknown, terminal: Terminal, form: OutputForm, jsonFields: object = {}): ExitCode {
   const body =
     error instanceof CliError
       ? error.body
       : { code: "internal", message: error instanceof Error ? (error.stack ?? error.message) : String(error) };
   if (form === "json") {
-    terminal.err(`${JSON.stringify(body)}\n`);
+    terminal.err(`${JSON.stringify({ ...body, ...jsonFields })}\n`);
   } else {
     // The message of an invalid request already states its first field.
     const diagnostics = (body.diagnostics ?? [])

@@ -53,6 +53,7 @@ export async function waitForSubmission(
       session.api.call("GET /v1/submissions/:submission", { params: { submission }, query: { wait: WAIT_SECONDS } }),
     );
     if (view.kind === "failed") throw new CliError(view.error);
+    if (view.kind === "planned") session.seen.createdPlan = view.plan.plan;
     if (view.kind !== "running") return view;
     tellRetries(session, view.retrying);
     session.progress.show(runningText("planning", view));

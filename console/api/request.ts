@@ -1,6 +1,8 @@
 /** Requests to the public API. The browser sends the session cookie. */
 import { type ApiClient, apiClient } from "../../contract/api/client.ts";
 import type { ApiErrorBody } from "../../contract/api/common.ts";
+import { VERSION_HEADER } from "../../contract/api/protocol.ts";
+import { noteServerVersion } from "./server-version.ts";
 
 export class ApiError extends Error {
   readonly body: ApiErrorBody;
@@ -26,6 +28,7 @@ export const api: ApiClient = apiClient(async ({ method, path, body }) => {
     throw new ApiError(UNREACHABLE);
   };
   const response = await fetch(path, { method, ...content }).catch(fail);
+  noteServerVersion(response.headers.get(VERSION_HEADER));
   const json = async (): Promise<unknown> => (response.status === 204 ? undefined : response.json().catch(fail));
   if (!response.ok) throw new ApiError((await json()) as ApiErrorBody, response.status);
   return { json, text: () => response.text().catch(fail) };

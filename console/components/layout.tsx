@@ -1,9 +1,12 @@
 import { type ReactNode, useEffect, useRef } from "react";
 import { Outlet, useLocation } from "react-router";
+import { useVersionMismatch } from "../api/server-version.ts";
+import { Notice } from "./feedback.tsx";
 import { Navigation } from "./navigation.tsx";
 
 export function Layout(): ReactNode {
   const { pathname, key } = useLocation();
+  const mismatch = useVersionMismatch();
   const main = useRef<HTMLElement>(null);
   // After a link, keyboard and screen reader continue at the top of the new page.
   useEffect(() => {
@@ -15,6 +18,7 @@ export function Layout(): ReactNode {
       <Navigation />
       {/* The key drops a page's state, so that no comment or review carries over to another plan. */}
       <main id="main" ref={main} tabIndex={-1} key={pathname}>
+        {mismatch !== undefined && <Notice tone="bad" title="The server's version changed" lines={[mismatch]} />}
         <Outlet />
       </main>
     </>

@@ -5,16 +5,17 @@ import { type Diagnostic, type Result, failure } from "../../model/diagnostic.ts
 import type { Stored } from "./fields.ts";
 import { headerSchema } from "./header-schema.ts";
 import { type Digest, type PlanHeader, type PlanSection, headerFormat, sectionFormat } from "./plan-document.ts";
-import { readForm } from "./read-form.ts";
+import { type OnUnknown, readForm } from "./read-form.ts";
 import { sectionSchema } from "./section-schema.ts";
 
 /** A compiled schema checks several times faster. From this many characters on, that repays the time to compile it. */
 const LARGE_DOCUMENT = 2_000_000;
 
-/** The digest that was promised and the one that the bytes have, computed by the caller. */
-export interface DigestCheck {
+export interface ReadOptions {
+  /** The digest that was promised and the one that the bytes have, computed by the caller. */
   readonly expected: Digest;
   readonly actual: Digest;
+  readonly onUnknown?: OnUnknown;
 }
 
 export type PlanDocumentCode = "document-digest" | "document-syntax" | "document-format" | "document-form";
@@ -23,18 +24,18 @@ export type PlanDocumentCode = "document-digest" | "document-syntax" | "document
  * Reads a header's bytes. Refused, with a code: other bytes than promised (`document-digest`), no canonical JSON (`document-syntax`), a format
  * this version does not know (`document-format`), members missing, unknown or of another form (`document-form`, each with its place).
  */
-export function parseHeaderDocument(bytes: string, check: DigestCheck): Result<PlanHeader> {
+export function parseHeaderDocument(bytes: string, check: ReadOptions): Result<PlanHeader> {
   return parseDocument(bytes, check, headerFormat, headerSchema);
 }
 
 /** The same for a section. Operations are read against a schema by `operationsFromDocuments`. */
-export function parseSectionDocument(bytes: string, check: DigestCheck): Result<PlanSection> {
+export function parseSectionDocument(bytes: string, check: ReadOptions): Result<PlanSection> {
   return parseDocument(bytes, check, sectionFormat, sectionSchema);
 }
 
 function parseDocument<Schema extends z.ZodMiniType>(
   bytes: string,
-  check: DigestCheck,
+  check: ReadOptions,
   format: string,
   schema: Schema,
 ): Result<Stored<Schema>> {
@@ -55,7 +56,7 @@ function parseDocument<Schema extends z.ZodMiniType>(
   if (serialize(value) !== bytes) {
     return refused("document-syntax", "the document is not in canonical form", "canonical JSON (RFC 8785)");
   }
-  return readForm(bytes.length < LARGE_DOCUMENT ? schema : z.compile(schema), value);
+  return readForm(bytes.length < LARGE_DOCUMENT ? schema : z.compile(schema), value, check.onUnknown);
 }
 
 function refused(code: PlanDocumentCode, message: string, expected: string): Result<never> {

@@ -3,12 +3,11 @@ import type { CiJobView } from "../../../contract/api/ci/views.ts";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import { withWarnings } from "../../../plan/review/fold-warnings.ts";
-import { reviewPlan } from "../../../plan/review/review-plan.ts";
 import { type TextLine, paragraphs, reviewText } from "../../../plan/review/review-text.ts";
 import { CliError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { commitText } from "../output/value-text.ts";
-import { displayLines, planDisplay } from "../plans/plan-display.ts";
+import { displayLines, planDisplay, reviewDocuments } from "../plans/plan-display.ts";
 import { exitCodeOfState } from "../plans/plan-text.ts";
 import type { Session } from "../session.ts";
 import { patiently } from "../wait.ts";
@@ -45,11 +44,11 @@ function warnIfUnreported(session: Session, { reportError }: CiJobView): void {
 export async function showPreview(session: Session, job: string): Promise<CiJobView> {
   const view = await plannedJob(session, job);
   const { fetchPlan } = await import("../plans/plan-file.ts");
-  const { header, sections } = await fetchPlan(session, job, view.header ?? "");
+  const documents = await fetchPlan(session, job, view.header ?? "");
   session.result(view, () =>
     paragraphs<TextLine>([
       [{ text: `Plan for ${view.directory} at ${commitText(view.commit)}`, style: "heading" }],
-      reviewText(withWarnings(reviewPlan(header, sections), [...(view.blockers ?? []), ...(view.warnings ?? [])])),
+      reviewText(withWarnings(reviewDocuments(documents), [...(view.blockers ?? []), ...(view.warnings ?? [])])),
       [`Change digest: ${view.digest ?? ""}`, ...(view.comment === undefined ? [] : [`Comment: ${view.comment}`])],
     ]),
   );
@@ -65,6 +64,7 @@ export async function followPreview(session: Session, job: string): Promise<Exit
 /** Does not wait for people. */
 export async function followApply(session: Session, job: string): Promise<ExitCode> {
   let view = await plannedJob(session, job);
+  session.seen.createdPlan = view.plan;
   const plan = await settledPlan(session, view.plan ?? "");
   for (let poll = 0; poll < REPORT_POLLS && view.reported !== plan.state && view.reportError === undefined; poll += 1) {
     await pause(REPORT_PAUSE_MS);

@@ -57,7 +57,9 @@ function serverOf({ dataFolder, terminal }: Session): ServerChoice {
 }
 
 function sessionWith(session: Session, token: string): Promise<SessionView> {
-  return createApiClient({ ...serverOf(session), actor: session.actor, token }).call("GET /v1/session");
+  return createApiClient({ ...serverOf(session), actor: session.actor, seen: session.seen, token }).call(
+    "GET /v1/session",
+  );
 }
 
 function showUser(session: Session, { user, mode }: SessionView): ExitCode {

@@ -8,6 +8,8 @@ import { reviewPlan } from "../../../plan/review/review-plan.ts";
 import { type TextLine, paragraphs, reviewText } from "../../../plan/review/review-text.ts";
 import type { Abridged } from "../../../plan/review/services/definition-lines.ts";
 import { needsApproval } from "../../../plan/documents/plan-document.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
 import { approveLines, canApprove, createdText, nextLines, outcomeLines, stateLines } from "./plan-text.ts";
 
@@ -25,15 +27,28 @@ function abridged(plan: string, { full }: Extent): Abridged | undefined {
   return full ? undefined : { showAll: `see: tenure plan show ${plan} --full` };
 }
 
-export function planDisplay(
-  plan: PlanDetail,
-  { header, sections, orders }: PlanDocuments,
-  extent: Extent = {},
-): Display {
-  const cut = abridged(plan.plan, extent);
+const MAX_UNKNOWN_FIELDS = 5;
+
+export function reviewDocuments(documents: PlanDocuments, cut?: Abridged): PlanDisplay["review"] {
+  const { header, sections, orders, unknownFields } = documents;
   const review = reviewPlan(header, sections, cut, orders);
+  if (unknownFields === undefined) return review;
+  const text =
+    `this plan has fields that Tenure ${packageVersion()} cannot show: ${namesText(unknownFields, MAX_UNKNOWN_FIELDS)}. ` +
+    "An approval covers them. Upgrade the CLI, or review the plan in the console.";
+  // First, because a long list of warnings is cut.
+  return {
+    ...review,
+    warnings: [text, ...review.warnings],
+    foldedWarnings: [{ text, details: [] }, ...review.foldedWarnings],
+  };
+}
+
+export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: Extent = {}): Display {
+  const cut = abridged(plan.plan, extent);
+  const review = reviewDocuments(documents, cut);
   const head = { plan: plan.plan, digest: plan.digest, title: `Plan ${plan.plan}: ${plan.title}`, cut };
-  if (plan.state === PlanState.applied && !needsApproval(header, sections))
+  if (plan.state === PlanState.applied && !needsApproval(documents.header, documents.sections))
     return { ...head, review: { ...review, terms: [] }, outcomes: [], next: [] };
   const terms = [...stateLines(plan), ...review.terms, ...(canApprove(plan) ? [] : [`Digest: ${plan.digest}`])];
   return {
@@ -53,7 +68,7 @@ function staleWarnings(plan: PlanDetail): readonly string[] {
 /** A plan file holds no state or outcomes. */
 export function savedPlanDisplay(saved: SavedPlan, extent: Extent = {}): Display {
   const cut = abridged("FILE", extent);
-  const review = reviewPlan(saved.header, saved.sections, cut);
+  const review = reviewDocuments(saved, cut);
   return {
     plan: saved.plan,
     digest: saved.digest,

@@ -4,7 +4,7 @@ import type { ApiErrorBody } from "../../../contract/api/common.ts";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
 import type { Result } from "../../../model/diagnostic.ts";
 import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-document.ts";
-import { parseHeaderDocument, parseSectionDocument } from "../../../plan/documents/read-document.ts";
+import { type ReadOptions, parseHeaderDocument, parseSectionDocument } from "../../../plan/documents/read-document.ts";
 import { type PlanFile, parsePlanFile, planFileFormat, provenPart } from "../../../plan/documents/plan-file.ts";
 import { type PlanListOrders, listsToOrder } from "../../../plan/review/list-orders.ts";
 import { CliError } from "../../cli-error.ts";
@@ -17,6 +17,8 @@ export interface PlanDocuments {
   readonly digest: string;
   readonly header: PlanHeader;
   readonly sections: readonly PlanSection[];
+  /** Paths of the fields of a newer release. The digest covers them, but no text shows them. */
+  readonly unknownFields?: readonly string[];
   /** For display only. A plan file has none. */
   readonly orders?: PlanListOrders;
 }
@@ -26,24 +28,33 @@ const PARALLEL_READS = 16;
 type ReadText = (digest: string) => Promise<string>;
 
 /** Verifies each digest locally, so the plan shown is the plan approved, whatever the server or the file holds. */
-async function readDocuments(plan: string, digest: string, read: ReadText): Promise<PlanDocuments> {
-  const header = verified(parseHeaderDocument, digest, await read(digest));
+async function readDocuments(
+  plan: string,
+  digest: string,
+  read: ReadText,
+  unknown = new Set<string>(),
+): Promise<PlanDocuments> {
+  const header = verified(parseHeaderDocument, digest, await read(digest), unknown);
   const sections: PlanSection[] = [];
   for (const unread = Object.values(header.sections); unread.length > 0; ) {
     const batch = unread.splice(0, PARALLEL_READS);
     sections.push(
-      ...(await Promise.all(batch.map(async (each) => verified(parseSectionDocument, each, await read(each))))),
+      ...(await Promise.all(
+        batch.map(async (each) => verified(parseSectionDocument, each, await read(each), unknown)),
+      )),
     );
   }
-  return { plan, digest, header, sections };
+  return { plan, digest, header, sections, ...(unknown.size > 0 && { unknownFields: [...unknown].sort() }) };
 }
 
 function verified<T>(
-  parse: (text: string, check: { readonly expected: string; readonly actual: string }) => Result<T>,
+  parse: (text: string, check: ReadOptions) => Result<T>,
   digest: string,
   text: string,
+  unknown?: Set<string>,
 ): T {
-  const parsed = parse(text, { expected: digest, actual: sha256(text) });
+  const onUnknown = (path: string): void => void unknown?.add(path.replace(/\/\d+(?=\/)/gu, "/*"));
+  const parsed = parse(text, { expected: digest, actual: sha256(text), onUnknown });
   if (parsed.kind === "ok") return parsed.value;
   const [first] = parsed.diagnostics;
   throw new CliError({
@@ -109,7 +120,8 @@ export async function readPlanFile(content: string, name: string): Promise<Saved
       message: `${name}: ${error.message}`,
       remedy: "save the plan again: tenure plan show PLAN --out FILE",
     });
-  const parsed = parsePlanFile(content);
+  const unknown = new Set<string>();
+  const parsed = parsePlanFile(content, (path) => unknown.add(path));
   if (parsed.kind === "error") {
     const code = parsed.diagnostics[0]?.code ?? "document-form";
     // For another kind of file, the diagnostics would list every missing field.
@@ -125,7 +137,7 @@ export async function readPlanFile(content: string, name: string): Promise<Saved
     if (text !== undefined) return Promise.resolve(text);
     return Promise.reject(new CliError({ code: "document-missing", message: `it lacks document ${each}` }));
   };
-  const loaded = await readDocuments(plan, digest, read).catch((error: unknown) => {
+  const loaded = await readDocuments(plan, digest, read, unknown).catch((error: unknown) => {
     throw error instanceof CliError ? refused(error.body) : error;
   });
   return { ...loaded, author, opened };
