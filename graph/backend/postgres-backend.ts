@@ -18,6 +18,7 @@ import { type Database, connectDatabase } from "./postgres/database.ts";
 import { type Leadership, readLeader, tryLead } from "./postgres/leadership.ts";
 import { asynchronousReplicas } from "./postgres/replicas.ts";
 import { hasTables, markTables, prepareTables, readIdentity } from "./postgres/tables.ts";
+import { SeenWrites } from "./postgres/seen-writes.ts";
 import { storedFiles } from "./postgres/stored-files.ts";
 import { MOVE_MARK, routedFiles } from "./routed-files.ts";
 
@@ -32,26 +33,35 @@ interface Options {
 export async function openPostgresBackend(options: Options): Promise<Backend> {
   const database = await connectDatabase(options.postgres.url);
   try {
-    return backendOf(database, await bind(database, options), options);
+    return await backendOf(database, await bind(database, options), options);
   } catch (error) {
     await database.close();
     throw error;
   }
 }
 
-function backendOf(database: Database, found: Binding, options: Options): Backend {
+async function backendOf(database: Database, found: Binding, options: Options): Promise<Backend> {
   const { paths, files: local, lock, postgres } = options;
   let binding = found;
   let current: Leadership | undefined;
+  const readOnly = routedFiles(paths.folder, local, storedFiles(database));
+  const seen = await SeenWrites.open({ database, paths, files: readOnly }, found.identity);
   return {
     kind: "postgres",
     description: database.description,
-    files: routedFiles(paths.folder, local, storedFiles(database)),
+    files: readOnly,
     async tryLead() {
       if (current?.isHeld() === true) return undefined;
       // A standby ends as soon as a newer release has led, and not at the takeover that it cannot complete.
       await readIdentity(database);
-      const leadership = await tryLead(database, { ...binding, leaseMs: postgres.leaseMs });
+      // A leader that does not know of a loss must not go on.
+      const ended = (await seen.compare()) ? (await readLeader(database))?.epoch : binding.epoch;
+      const leadership = await tryLead(database, {
+        ...binding,
+        epoch: ended,
+        leaseMs: postgres.leaseMs,
+        onWrite: seen.wrote,
+      });
       if (leadership === undefined) return undefined;
       current = leadership;
       try {
@@ -63,6 +73,8 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
         const { storageId } = await readIdentity(database);
         await markTables(database, epoch);
         const files = routedFiles(paths.folder, local, storedFiles(database, leadership));
+        const missing = await seen.compare();
+        if (missing !== undefined) await seen.record(missing, files);
         const isNew = (await files.list(paths.journal)).length === 0;
         const announce = async (address: string): Promise<void> => {
           await lock.announce(address);
@@ -72,7 +84,7 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
           epoch,
           files,
           isNew,
-          lost,
+          lost: lost.finally(seen.save),
           renew,
           confirm,
           announce,
@@ -88,6 +100,7 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
     asynchronousReplicas: () => asynchronousReplicas(database),
     async close() {
       await current?.release();
+      await seen.save();
       await database.close();
       await lock.release();
     },
