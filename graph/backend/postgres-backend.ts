@@ -16,8 +16,9 @@ import {
 import { journalInode } from "./directory-backend.ts";
 import { type Database, connectDatabase } from "./postgres/database.ts";
 import { type Leadership, readLeader, tryLead } from "./postgres/leadership.ts";
+import { asynchronousReplicas } from "./postgres/replicas.ts";
+import { hasTables, markTables, prepareTables, readIdentity } from "./postgres/tables.ts";
 import { SeenWrites } from "./postgres/seen-writes.ts";
-import { hasTables, prepareTables, readIdentity } from "./postgres/tables.ts";
 import { storedFiles } from "./postgres/stored-files.ts";
 import { MOVE_MARK, routedFiles } from "./routed-files.ts";
 
@@ -51,6 +52,8 @@ async function backendOf(database: Database, found: Binding, options: Options): 
     files: readOnly,
     async tryLead() {
       if (current?.isHeld() === true) return undefined;
+      // A standby ends as soon as a newer release has led, and not at the takeover that it cannot complete.
+      await readIdentity(database);
       // A leader that does not know of a loss must not go on.
       const ended = (await seen.compare()) ? (await readLeader(database))?.epoch : binding.epoch;
       const leadership = await tryLead(database, {
@@ -68,6 +71,7 @@ async function backendOf(database: Database, found: Binding, options: Options): 
         await refuseUnfinishedMove(database);
         // A standby keeps running while the database is restored from a dump.
         const { storageId } = await readIdentity(database);
+        await markTables(database, epoch);
         const files = routedFiles(paths.folder, local, storedFiles(database, leadership));
         const missing = await seen.compare();
         if (missing !== undefined) await seen.record(missing, files);
@@ -93,6 +97,7 @@ async function backendOf(database: Database, found: Binding, options: Options): 
       }
     },
     leader: () => readLeader(database),
+    asynchronousReplicas: () => asynchronousReplicas(database),
     async close() {
       await current?.release();
       await seen.save();
