@@ -1,5 +1,6 @@
 /** Structured logs of the long-running processes: one JSON object a line, always on standard error. */
 import { type Logger, destination, pino } from "pino";
+import { visibleBlock } from "../model/visible-text.ts";
 
 export interface LoggerOptions {
   /** Name of the part that logs: `api`, `worker`. */
@@ -13,6 +14,12 @@ export interface LoggerOptions {
 /** Needs: callers log ids, digests and counts; never credentials, secrets or configuration. */
 export function createLogger(options: LoggerOptions): Logger {
   const { name, level = process.env["TENURE_LOG"] ?? "info", write } = options;
-  const settings = { name, level, base: { pid: process.pid }, timestamp: pino.stdTimeFunctions.isoTime };
+  const settings = {
+    name,
+    level,
+    base: { pid: process.pid },
+    timestamp: pino.stdTimeFunctions.isoTime,
+    hooks: { streamWrite: visibleBlock },
+  };
   return write === undefined ? pino(settings, destination(2)) : pino(settings, { write });
 }

@@ -13,6 +13,7 @@ import { ROLES, type Role, runWorker } from "./run-worker.ts";
 import { requireTemporalSettings } from "./temporal/configured-server.ts";
 import { releaseCachesWhenFull } from "./process/release-caches.ts";
 import { tuneHeap } from "./process/tune-heap.ts";
+import { print } from "../runtime/output.ts";
 
 tuneHeap();
 releaseCachesWhenFull();
@@ -24,7 +25,7 @@ const { values } = parseArgs({
 function roleOf(text: string): Role {
   const role = ROLES.find((each) => each === text);
   if (role !== undefined) return role;
-  process.stderr.write(`unknown role ${text}; expected ${ROLES.join(", ")}\n`);
+  print.err(`unknown role ${text}; expected ${ROLES.join(", ")}\n`);
   process.exit(2);
 }
 
@@ -62,7 +63,7 @@ try {
 } catch (error) {
   if (stopping.signal.aborted) process.exit(0);
   const message = error instanceof Error ? error.message : String(error);
-  process.stderr.write(`tenure worker: ${message}\n`);
+  print.err(`tenure worker: ${message}\n`);
   if (error instanceof TemporalServerError && error.code === "address-missing") process.exit(2);
   if (isBackendError(error)) process.exit(DEPOSED_EXIT_CODE);
   // A second opener cannot help itself by trying again.

@@ -8,6 +8,7 @@ import { exitOnHang } from "./process/exit-on-hang.ts";
 import { readConfig } from "./settings/config.ts";
 import { readPostgresSettings } from "./settings/postgres-settings.ts";
 import type { GraphEvent } from "../graph/start/graph-database.ts";
+import { print } from "../runtime/output.ts";
 
 /** `value` is printed with `--json`, `text` without. */
 export interface MaintenanceReport {
@@ -40,7 +41,7 @@ export async function withStore<T>(
     dataFolder: defaultDataFolder(),
     ...(storage ?? { postgres: await readPostgresSettings(defaultDataFolder()) }),
     report: (event) => {
-      if (!isJson) process.stderr.write(`${eventText(event)}\n`);
+      if (!isJson) print.err(`${eventText(event)}\n`);
     },
     hangWatch: exitOnHang((message) => {
       writeSync(2, errorText(new StoreError("stopped", message)));
@@ -70,11 +71,11 @@ function eventText(event: GraphEvent): string {
 export async function runReported(work: () => Promise<MaintenanceReport>): Promise<void> {
   try {
     const report = await work();
-    process.stdout.write(isJson ? `${JSON.stringify(report.value)}\n` : `${report.text}\n`);
+    print.out(isJson ? `${JSON.stringify(report.value)}\n` : `${report.text}\n`);
     process.exitCode = report.verdict === "sound" ? 0 : 1;
   } catch (error) {
     process.exitCode = 1;
-    process.stderr.write(errorText(error));
+    print.err(errorText(error));
   }
 }
 

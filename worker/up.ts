@@ -16,6 +16,7 @@ import { TEMPORAL_CLI } from "../runtime/temporal/install/programs.ts";
 import { devServerFile, temporalSettings } from "../runtime/temporal/settings.ts";
 import { withClient } from "../runtime/temporal/with-client.ts";
 import { welcomeLines } from "./process/welcome.ts";
+import { print } from "../runtime/output.ts";
 
 const dataFolder = defaultDataFolder();
 const MAX_RESTARTS_A_MINUTE = 5;
@@ -25,7 +26,7 @@ const STOP_TIMEOUT_MS = 30_000;
 const FATAL_EXIT_CODES: ReadonlySet<number | null> = new Set([2, 3]);
 
 function say(line: string): void {
-  process.stderr.write(`${line}\n`);
+  print.err(`${line}\n`);
 }
 
 interface Temporal {

@@ -2,7 +2,7 @@
 import { Command, CommanderError } from "commander";
 import { packageVersion } from "../../runtime/package-version.ts";
 import { ExitCode } from "./exit-code.ts";
-import { type Terminal, processTerminal } from "./output/terminal.ts";
+import { type RawTerminal, escapedTerminal, processTerminal } from "./output/terminal.ts";
 import type { CliRun } from "./command.ts";
 import { addGroups } from "./command-groups.ts";
 
@@ -13,7 +13,8 @@ const COMPLETE = "__complete";
  * Runs one command line, `argv` without the program's own name, and returns its exit code. Never rejects for a wrong
  * command line: it says what is wrong on standard error and returns 2. Help and version go to standard output.
  */
-export async function runCli(argv: readonly string[], terminal: Terminal = processTerminal()): Promise<number> {
+export async function runCli(argv: readonly string[], raw: RawTerminal = processTerminal()): Promise<number> {
+  const terminal = escapedTerminal(raw);
   let code: number = ExitCode.ok;
   const json = argv.includes("--json");
   const cli: CliRun = {

@@ -9,7 +9,7 @@ import { ExitCode } from "./exit-code.ts";
 import { type Progress, createProgress } from "./output/progress.ts";
 import type { OutputForm, Terminal } from "./output/terminal.ts";
 import { visibleText } from "../../model/visible-text.ts";
-import { blockText, hasColour, linesText, withNewline } from "./output/terminal-text.ts";
+import { linesText, printLines, withNewline } from "./output/terminal-text.ts";
 
 /** One run of one verb: the API it asks, and where its results and its remarks go. */
 export interface Session {
@@ -38,7 +38,9 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
     progress,
     result: (value, text) => {
       progress.clear();
-      terminal.out(form === "json" ? `${JSON.stringify(value)}\n` : resultText(text(), terminal));
+      const result = form === "json" ? JSON.stringify(value) : text();
+      if (typeof result === "string") terminal.out(withNewline(result));
+      else printLines(terminal, result);
     },
     remark: (text) => {
       progress.clear();
@@ -61,8 +63,7 @@ export function reportError(error: unknown, terminal: Terminal, form: OutputForm
       .filter(({ code, message }, index) => index > 0 || code !== "field" || !body.message.endsWith(`: ${message}`))
       .map(formatDiagnostic);
     // A stack trace and a usage message have line breaks of their own.
-    const message =
-      body.code === "internal" || body.code === "usage" ? blockText(body.message) : visibleText(body.message);
+    const message = body.code === "internal" || body.code === "usage" ? body.message : visibleText(body.message);
     const isSaidBelow = body.diagnostics?.[0]?.message === body.message;
     const lines = isSaidBelow ? [`error: ${diagnostics.join("\n")}`] : [`error: ${message}`, ...diagnostics];
     if (body.omitted !== undefined && body.omitted > 0) lines.push(`and ${body.omitted} more`);
@@ -76,9 +77,4 @@ export function reportError(error: unknown, terminal: Terminal, form: OutputForm
 function exitCodeOf(code: string): ExitCode {
   if (["usage", "bad-request", "query-path", "query-condition"].includes(code)) return ExitCode.usage;
   return code === "stale" || code === "Stale" || code === "stale-basis" ? ExitCode.stale : ExitCode.failed;
-}
-
-function resultText(text: string | readonly TextLine[], terminal: Terminal): string {
-  if (typeof text !== "string") return linesText(text, { colour: hasColour(terminal) });
-  return withNewline(terminal.outIsTerminal ? blockText(text) : text);
 }

@@ -10,7 +10,7 @@ export interface Progress {
   clear(): void;
 }
 
-const ERASE_LINE = "\r\u001b[2K";
+const ERASE_LINE = { before: "\r\u001b[2K" };
 const LIVE_WIDTH = 78;
 
 export function createProgress(terminal: Terminal, form: OutputForm): Progress {
@@ -24,7 +24,7 @@ export function createProgress(terminal: Terminal, form: OutputForm): Progress {
       shown = text;
       if (terminal.errIsTerminal) {
         // A line that wraps could not be erased as one.
-        terminal.err(`${ERASE_LINE}${text.length > LIVE_WIDTH ? `${text.slice(0, LIVE_WIDTH - 1)}…` : text}`);
+        terminal.err(text.length > LIVE_WIDTH ? `${text.slice(0, LIVE_WIDTH - 1)}…` : text, ERASE_LINE);
         live = true;
       } else {
         terminal.err(`${text}\n`);
@@ -34,13 +34,13 @@ export function createProgress(terminal: Terminal, form: OutputForm): Progress {
       const kind = text.replaceAll(/\d+/gu, "#");
       if (form === "json" || printed.has(kind)) return;
       printed.add(kind);
-      if (live) terminal.err(ERASE_LINE);
+      if (live) terminal.err("", ERASE_LINE);
       live = false;
       shown = undefined;
       terminal.err(`${visibleText(text)}\n`);
     },
     clear: () => {
-      if (live) terminal.err(ERASE_LINE);
+      if (live) terminal.err("", ERASE_LINE);
       live = false;
     },
   };

@@ -1,4 +1,4 @@
-/** The one place where lines become terminal output. Colour is added after escaping. */
+/** Lines and documents as output. */
 import { visibleText } from "../../../model/visible-text.ts";
 import type { LineStyle, TextLine } from "../../../plan/review/review-text.ts";
 import type { Terminal } from "./terminal.ts";
@@ -12,28 +12,29 @@ const SGR: Readonly<Record<LineStyle, string>> = {
   warning: "1;33",
 };
 
-export function hasColour({ outIsTerminal, environment }: Terminal): boolean {
+function hasColour({ outIsTerminal, environment }: Terminal): boolean {
   return outIsTerminal && (environment["NO_COLOR"] ?? "") === "" && environment["TERM"] !== "dumb";
 }
 
 /** One line of output for each, whatever it contains. */
-export function linesText(lines: readonly TextLine[], { colour } = { colour: false }): string {
-  return lines
-    .map((line) => {
-      if (typeof line === "string") return `${visibleText(line)}\n`;
-      return colour ? `\u001b[${SGR[line.style]}m${visibleText(line.text)}\u001b[0m\n` : `${visibleText(line.text)}\n`;
-    })
-    .join("");
+export function linesText(lines: readonly TextLine[]): string {
+  return lines.map((line) => `${visibleText(typeof line === "string" ? line : line.text)}\n`).join("");
 }
 
-/** For text whose line breaks and tabs are meant. */
-export function blockText(text: string): string {
-  return text.replace(/[^\n\t]+/gu, visibleText);
+export function printLines(terminal: Terminal, lines: readonly TextLine[]): void {
+  if (!hasColour(terminal)) {
+    terminal.out(linesText(lines));
+    return;
+  }
+  for (const line of lines) {
+    if (typeof line === "string") terminal.out(linesText([line]));
+    else terminal.out(visibleText(line.text), { before: `\u001b[${SGR[line.style]}m`, after: "\u001b[0m\n" });
+  }
 }
 
-/** XML, JSON and the like: exact in a pipe, escaped and with a final newline on a terminal. */
+/** XML, JSON and the like: exact in a pipe, with a final newline on a terminal. */
 export function printDocument(terminal: Terminal, text: string): void {
-  terminal.out(terminal.outIsTerminal ? withNewline(blockText(text)) : text);
+  terminal.out(terminal.outIsTerminal ? withNewline(text) : text);
 }
 
 export function withNewline(text: string): string {

@@ -1,34 +1,36 @@
 import { createInterface } from "node:readline";
 import { isatty } from "node:tty";
+import { type Output, type Streams, escapedOutput, print, processStreams } from "../../../runtime/output.ts";
 
 /** For programs or for people. */
 export type OutputForm = "json" | "text";
 
 /** What a command reads and writes, so that tests can run one inside their own process. */
-export interface Terminal {
-  out(text: string): void;
-  err(text: string): void;
+export interface RawTerminal extends Streams {
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Whether standard output and standard error are terminals. */
-  readonly outIsTerminal: boolean;
   readonly errIsTerminal: boolean;
   /** Prompts and reads one line. Absent unless a person can see the output and type. */
   readonly ask?: ((prompt: string) => Promise<string>) | undefined;
 }
 
-export function processTerminal(): Terminal {
+/** Commands get only this one. */
+export type Terminal = Omit<RawTerminal, keyof Output> & Output;
+
+export function escapedTerminal(raw: RawTerminal): Terminal {
+  return { ...raw, ...escapedOutput(raw) };
+}
+
+export function processTerminal(): RawTerminal {
   return {
-    out: (text) => process.stdout.write(text),
-    err: (text) => process.stderr.write(text),
+    ...processStreams,
     environment: process.env,
-    outIsTerminal: process.stdout.isTTY,
     errIsTerminal: process.stderr.isTTY,
     ask: isatty(0) && process.stdout.isTTY ? ask : undefined,
   };
 }
 
 async function ask(prompt: string): Promise<string> {
-  process.stderr.write(prompt);
+  print.err(prompt);
   const input = createInterface({ input: process.stdin, terminal: false });
   const line = await input[Symbol.asyncIterator]().next();
   input.close();

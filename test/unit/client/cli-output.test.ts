@@ -3,7 +3,7 @@ import { CliError } from "../../../client/cli-error.ts";
 import { createProgress } from "../../../client/cli/output/progress.ts";
 import { reportError } from "../../../client/cli/session.ts";
 import { table } from "../../../client/cli/output/table.ts";
-import type { Terminal } from "../../../client/cli/output/terminal.ts";
+import { type Terminal, escapedTerminal } from "../../../client/cli/output/terminal.ts";
 import type { ApiErrorBody } from "../../../contract/api/common.ts";
 import type { Diagnostic } from "../../../model/diagnostic.ts";
 
@@ -19,7 +19,7 @@ function recorded(errIsTerminal: Terminal["errIsTerminal"]): {
     outIsTerminal: false,
     errIsTerminal,
   };
-  return { terminal, written };
+  return { terminal: escapedTerminal(terminal), written };
 }
 
 test("progress elsewhere than on a terminal: a line for each change, no control characters", () => {
