@@ -13,6 +13,8 @@ export interface UserRecord {
   readonly scopedRoles?: readonly ScopedRole[] | undefined;
   /** Issuer and subject, for a user who signs in through OIDC. */
   readonly account?: string | undefined;
+  /** When the provider last stated the roles, in epoch milliseconds. Releases before 0.7 did not record it. */
+  readonly lastSignIn?: number | undefined;
 }
 
 export interface TokenRecord {

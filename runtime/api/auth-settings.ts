@@ -35,6 +35,8 @@ const oidcSchema = z
     /** The provider's groups that have each role. */
     roles: z.partialRecord(z.enum(ROLES), z.array(z.string().min(1))),
     scopedRoles: z.array(scopedRole).optional(),
+    /** How long after a sign-in the reviews of a user count. Absent: `sessionLifetime`. */
+    rolesLifetime: durationSetting.optional(),
   })
   .refine(({ clientAuthMethod, clientSecret }) => clientAuthMethod === undefined || clientSecret !== undefined, {
     path: ["clientAuthMethod"],

@@ -5,7 +5,6 @@ import { type ChangeServiceResult, workflowId } from "../../contract/workflows.t
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
 import type { Review } from "../forges/forge.ts";
 import { userOf } from "../forges/settings.ts";
-import { rolesOfUser } from "../identity/scopes/scope-refusal.ts";
 import { inGroups } from "../in-groups.ts";
 import { planOfSubmission } from "../new-id.ts";
 import { approvePlan } from "../plans/decisions/decide.ts";
@@ -19,6 +18,7 @@ import { changeDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
 import { type CiJob, type JobResult, pullRecord, saveJob, savePull } from "./ci-log.ts";
 import { countReviews, notCounted } from "./count-reviews.ts";
+import { expiredRoles } from "../identity/oidc-user.ts";
 
 /** Returns the job as it is while it is still planning. Safe to repeat after a crash. */
 export async function withResult(context: CiContext, job: CiJob): Promise<CiJob> {
@@ -113,7 +113,7 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
     if (!(await isWaiting())) break;
     // Before the approval, so that a crash cannot make it usable twice.
     await savePull(log, { ...record, usedBy: opened.plan });
-    const refusal = unknownUser(context, user) ?? (await approve(context, job, { ...opened, user, review }));
+    const refusal = reviewerRefusal(context, user) ?? (await approve(context, job, { ...opened, user, review }));
     if (refusal !== undefined) notes.push(notCounted(review, refusal));
   }
   const isUnused = !(await store.approvals(opened.plan)).some(({ kind }) => kind === "approval");
@@ -122,9 +122,12 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
 }
 
 /** The approval itself checks the roles of a user. */
-function unknownUser({ store, control }: CiContext, name: string): string | undefined {
-  const isKnown = control?.access?.hasUsers() === false || rolesOfUser(store, name) !== undefined;
-  return isKnown ? undefined : `there is no user ${name}`;
+function reviewerRefusal({ store, control }: CiContext, name: string): string | undefined {
+  if (control?.access?.hasUsers() === false) return undefined;
+  const user = store.users.table.users.find((each) => each.name === name);
+  if (user === undefined) return `there is no user ${name}`;
+  const expired = expiredRoles(user, control?.access?.rolesLifetimeMs ?? 0, Date.now());
+  return expired && `${expired}. Sign in to the console or with tenure login, then approve the plan`;
 }
 
 async function approve(

@@ -6,6 +6,8 @@ export interface AccessControl {
   readonly signer: RequestSigner;
   /** Patterns of the secret references that submissions may use. */
   readonly secretRefs: readonly string[];
+  /** How long roles from single sign-on last without a new sign-in. */
+  readonly rolesLifetimeMs: number;
   /** The settings do not say whether authors may approve. */
   readonly usesDefaultApproval: boolean;
 }

@@ -46,13 +46,24 @@ export async function recordOidcUser(
     name = known?.name ?? claimedName(claims, settings);
     if (known === undefined && roles.length === 0) return undefined;
     if (known === undefined) refuseTakenName(table, name);
-    return { kind: "put-user", user: { name, roles, scopedRoles, account } };
+    return { kind: "put-user", user: { name, roles, scopedRoles, account, lastSignIn: Date.now() } };
   });
   if (roles.length > 0) return { name, account };
   throw forbidden(
     `${name} has no role: the claim ${settings.groupsClaim} lists no group of auth.oidc.roles; ${receivedText(groups)}`,
     "auth.oidc.roles must have the values as the provider sends them, such as object ids or full group paths",
   );
+}
+
+/** Why nothing may be done in this user's name without a sign-in. Undefined if their roles are current. */
+export function expiredRoles(
+  { name, account, lastSignIn }: UserRecord,
+  lifetimeMs: number,
+  now: number,
+): string | undefined {
+  if (account === undefined || (lastSignIn !== undefined && now - lastSignIn < lifetimeMs)) return undefined;
+  const last = lastSignIn === undefined ? "not recorded" : new Date(lastSignIn).toISOString();
+  return `the roles of ${name} from single sign-on have expired (last sign-in: ${last})`;
 }
 
 function receivedText(groups: readonly unknown[]): string {

@@ -6,7 +6,7 @@ import { compareText } from "../../model/compare-text.ts";
 import { badRequest, conflict, notFound } from "../request-error.ts";
 import { type Caller, withImpliedRoles } from "./caller.ts";
 
-type LocalUser = Omit<UserRecord, "account">;
+type LocalUser = Omit<UserRecord, "account" | "lastSignIn">;
 
 export function listUsers({ table }: UserDirectory): readonly UserView[] {
   return table.users.map(userView).sort((a, b) => compareText(a.name, b.name));
@@ -55,8 +55,14 @@ function checkedRoles({ name, roles, scopedRoles = [] }: LocalUser): LocalUser {
   return { name, roles, ...(scopedRoles.length > 0 && { scopedRoles }) };
 }
 
-function userView({ name, roles, scopedRoles, account }: UserRecord): UserView {
-  return { name, roles, ...(scopedRoles && { scopedRoles }), source: account === undefined ? "local" : "oidc" };
+function userView({ name, roles, scopedRoles, account, lastSignIn }: UserRecord): UserView {
+  return {
+    name,
+    roles,
+    ...(scopedRoles && { scopedRoles }),
+    source: account === undefined ? "local" : "oidc",
+    ...(lastSignIn !== undefined && { lastSignIn: new Date(lastSignIn).toISOString() }),
+  };
 }
 
 /** Checks and writes in one step. If `decide` throws, nothing is written. */

@@ -54,8 +54,13 @@ export function addUser(program: Command, cli: CliRun): void {
     examples: ["tenure user list"],
     run: async ({ session }) => {
       const users = await session.api.call("GET /v1/users");
-      const rows = users.map((each) => [each.name, rolesText(each), each.source]);
-      session.result(users, () => table(["name", "roles", "source"], rows, "No users."));
+      const rows = users.map((each) => [
+        each.name,
+        rolesText(each),
+        each.source,
+        each.lastSignIn ?? (each.source === "oidc" ? "unknown" : ""),
+      ]);
+      session.result(users, () => table(["name", "roles", "source", "last sign-in"], rows, "No users."));
       return ExitCode.ok;
     },
   });

@@ -55,7 +55,13 @@ export const signInLink = z
 export type SignInLink = Output<typeof signInLink>;
 
 export const userView = z
-  .object({ name: z.string(), roles, scopedRoles, source: z.enum(["local", "oidc"]) })
+  .object({
+    name: z.string(),
+    roles,
+    scopedRoles,
+    source: z.enum(["local", "oidc"]),
+    lastSignIn: z.string().optional().describe("The last sign-in at the identity provider."),
+  })
   .meta({ id: "User" });
 export type UserView = Output<typeof userView>;
 
