@@ -160,6 +160,7 @@ async function openGraph(
     hasUsers: (): boolean => hasUsers(store.users, config.auth),
     signer: await openRequestSigner(store.paths.access, store.claim.files),
     secretRefs: config.auth.secretRefs,
+    rolesLifetimeMs: config.auth.oidc?.rolesLifetime ?? config.auth.sessionLifetime,
     usesDefaultApproval: (config.approval.author ?? config.approval.policy) === undefined,
   };
   return { store, access, registry, profiles, approval, validationPolicy, openSecrets };
