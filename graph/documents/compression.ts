@@ -2,6 +2,7 @@
 import { promisify } from "node:util";
 import { gunzip, gunzipSync, gzip, gzipSync } from "node:zlib";
 import { type Digest, digestOf } from "../canonical-json.ts";
+import { readEnvelope } from "./envelope.ts";
 
 /** A smaller document takes one disk block either way. */
 const MIN_BYTES = 4096;
@@ -17,11 +18,12 @@ export async function storedForm(plain: Uint8Array): Promise<Uint8Array> {
   return compressed.byteLength < plain.byteLength ? compressed : plain;
 }
 
-/** Undefined if `stored` is not the document of this digest. */
+/** Undefined if `stored` is neither the document of this digest nor its envelope. */
 export async function plainForm(stored: Uint8Array, digest: Digest): Promise<Uint8Array | undefined> {
   const plain = stored[0] === 0x1f && stored[1] === 0x8b ? await decompressed(stored) : undefined;
-  if (plain !== undefined && digestOf(plain) === digest) return plain;
-  return digestOf(stored) === digest ? stored : undefined;
+  return [plain, stored].find(
+    (each) => each && (digestOf(each) === digest || readEnvelope(digest, each) !== undefined),
+  );
 }
 
 async function decompressed(stored: Uint8Array): Promise<Uint8Array | undefined> {

@@ -8,9 +8,10 @@ import { dirname, join } from "node:path";
 import { LRUCache } from "lru-cache";
 import { type Digest, digestOf } from "../canonical-json.ts";
 import { type FileOperations, isMissing, replaceFile } from "../disk/files.ts";
-import { StoreError } from "../store-error.ts";
+import { StoreError, isLostDocument } from "../store-error.ts";
 import { plainForm, storedForm } from "./compression.ts";
 import { type StoredFile, retainedFiles } from "./retained-files.ts";
+import { readEnvelope } from "./envelope.ts";
 
 export interface DocumentStore {
   /** Durable when it returns: content fsynced, then renamed into place, then the folder fsynced. Repeats do no harm. */
@@ -28,12 +29,19 @@ export interface DocumentStore {
   removeIfOlder(digest: Digest, than: number): Promise<"removed" | "kept">;
 }
 
+/** The documents as they are stored: `get` returns the envelope of an encrypted one, and `put` replaces that. */
+export interface StoredDocuments extends DocumentStore {
+  /** Stores what `get` returns. An envelope never replaces the document itself. */
+  putAs(digest: Digest, bytes: Uint8Array): Promise<void>;
+  isInClear(digest: Digest): Promise<boolean>;
+}
+
 const DIGEST = /^[0-9a-f]{64}$/;
 const REMEMBERED_DIGESTS = 50_000;
 const START = /^[0-9a-f]{2}$/;
 
 /** Documents below `folder`, spread over 256 folders by the first two digits. */
-export async function openDocumentStore(folder: string, files: FileOperations): Promise<DocumentStore> {
+export async function openDocumentStore(folder: string, files: FileOperations): Promise<StoredDocuments> {
   const temporaryFolder = join(folder, "tmp");
   await files.makeFolder(temporaryFolder);
   for (const left of await files.list(temporaryFolder)) await files.remove(join(temporaryFolder, left));
@@ -63,12 +71,11 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
   }
 
   /** A document that stands there damaged is written anew: its content is at hand again. */
-  async function isSound(digest: Digest): Promise<boolean> {
+  async function isInClear(digest: Digest): Promise<boolean> {
     try {
-      await get(digest);
-      return true;
+      return readEnvelope(digest, await get(digest)) === undefined;
     } catch (error) {
-      if (error instanceof StoreError) return false;
+      if (isLostDocument(error)) return false;
       throw error;
     }
   }
@@ -78,11 +85,12 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
     const path = pathOf(digest);
     const stored = files.inDatabase?.(path);
     if (stored !== undefined) {
-      await stored.replace(await storedForm(bytes));
+      const isKept = readEnvelope(digest, bytes) !== undefined && (await isInClear(digest));
+      await stored.replace(await storedForm(isKept ? await get(digest) : bytes));
       return [];
     }
     const parent = dirname(path);
-    if ((await files.size(path)) !== undefined && (await isSound(digest))) {
+    if ((await files.size(path)) !== undefined && (await isInClear(digest))) {
       await retained.freshen(path);
       // Whoever put it may have died before the folder was synced.
       return durable.get(digest) === undefined ? [parent] : [];
@@ -116,6 +124,11 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
       return digest;
     },
     putAll,
+    async putAs(digest, bytes) {
+      for (const touched of await retained.put(pathOf(digest), () => write(digest, bytes)))
+        await files.syncFolder(touched);
+    },
+    isInClear,
     get,
     async getText(digest) {
       const { buffer, byteOffset, byteLength } = await get(digest);

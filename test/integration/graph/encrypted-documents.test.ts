@@ -1,0 +1,64 @@
+import { cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
+import { openDocumentStore } from "../../../graph/documents/document-store.ts";
+import { openRetention } from "../../../graph/history/retention.ts";
+import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { rotateKey } from "../../../server/secrets/rotate-key.ts";
+
+const TEXT = "a password";
+let folder: string;
+let store: GraphStore;
+
+beforeEach(async () => {
+  folder = await mkdtemp(join(tmpdir(), "tenure-encrypted-"));
+  store = await openStore({ dataFolder: join(folder, "data") });
+});
+afterEach(async () => {
+  await store.close();
+  await rm(folder, { recursive: true });
+});
+
+test("survives a rotation, a backup and a restore without the key", async () => {
+  const digest = await store.documents.putEncrypted(TEXT);
+  const { keyId } = await rotateKey(store, "admin");
+  const { folder: from, manifest } = await store.backup(join(folder, "backup"));
+  expect(manifest.secretKeys).toEqual([keyId]);
+  const keys = store.paths.secretKeys;
+  await store.close();
+  const dataFolder = join(folder, "restored");
+  await restoreBackup({ from, dataFolder, files: realFiles, clock: () => new Date() });
+  store = await openStore({ dataFolder });
+  expect(await store.check()).toEqual([]);
+  await expect(store.documents.getText(digest)).rejects.toThrow(keyId);
+  await cp(keys, store.paths.secretKeys, { recursive: true });
+  expect(await store.documents.getText(digest)).toBe(TEXT);
+});
+
+test("a prune keeps the ciphertext and what the document needs, until it is stored in clear", async () => {
+  const needed = await store.documents.put("needed");
+  const digest = await store.documents.putEncrypted(TEXT, [needed]);
+  const unneeded = async () => {
+    const retention = await openRetention(
+      await openDocumentStore(store.paths.documents, realFiles),
+      store.sealedDocuments,
+    );
+    retention.need(digest);
+    return retention.unneeded(Infinity);
+  };
+  expect(await unneeded()).toEqual({ documents: [], sealed: [] });
+  await store.documents.storeInClear(digest);
+  await store.documents.putEncrypted(TEXT);
+  expect(await store.documents.isInClear(digest)).toBe(true);
+  expect((await unneeded()).sealed).toHaveLength(1);
+});
+
+test("a changed envelope is damage", async () => {
+  const digest = await store.documents.putEncrypted(TEXT, ["needed"]);
+  const path = join(store.paths.documents, digest.slice(0, 2), digest.slice(2));
+  await writeFile(path, (await readFile(path, "utf8")).replace("needed", "other"));
+  await expect(store.documents.get(digest)).rejects.toMatchObject({ code: "document-damaged" });
+});
