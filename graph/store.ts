@@ -12,7 +12,8 @@ import type { Claim, PostgresSettings } from "./backend/backend.ts";
 import { claimBackend } from "./backend/open-backend.ts";
 import { type BackupReport, writeBackup } from "./backup/write-backup.ts";
 import { type CheckFinding, type CheckOptions, checkStore } from "./check/check.ts";
-import { type DocumentStore, openDocumentStore } from "./documents/document-store.ts";
+import { type StoredDocuments, openDocumentStore } from "./documents/document-store.ts";
+import { type EncryptedDocuments, encryptedDocuments } from "./documents/encrypted-documents.ts";
 import { type SealedDocuments, openSealedDocuments } from "./documents/sealed-documents.ts";
 import type { FileOperations } from "./disk/files.ts";
 import { refuseWithoutSpace } from "./disk/free-space.ts";
@@ -63,7 +64,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   /** What opening the journal found: how many records, and whether a torn tail was cut. */
   readonly opening: JournalOpening;
   readonly graph: GraphAvailability;
-  readonly documents: DocumentStore;
+  readonly documents: EncryptedDocuments;
   readonly sealedDocuments: SealedDocuments;
   readonly locks: Locks;
   readonly transactions: TransactionJournal;
@@ -173,6 +174,13 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     closers.push(() => exclusive(() => Promise.resolve()));
     const sealedDocuments = openSealedDocuments(paths.sealedDocuments, files);
     const room = () => refuseWithoutSpace(paths.folder, reserveBytes);
+    const ciphertexts: SealedDocuments = {
+      ...sealedDocuments,
+      async put(sealed, ciphertext) {
+        await room();
+        await sealedDocuments.put(sealed, ciphertext);
+      },
+    };
     /** Whoever reads the whole journal or changes its files takes its turn. */
     const upkeep = createMutex();
     closers.push(() => upkeep.run(() => Promise.resolve()));
@@ -194,14 +202,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       claim,
       opening: journal.opening,
       graph: availability,
-      documents: documentsWithRoom(documents, room),
-      sealedDocuments: {
-        ...sealedDocuments,
-        async put(sealed, ciphertext) {
-          await room();
-          await sealedDocuments.put(sealed, ciphertext);
-        },
-      },
+      documents: encryptedDocuments(documentsWithRoom(documents, room), ciphertexts, paths.secretKeys),
+      sealedDocuments: ciphertexts,
       locks,
       transactions,
       users,
@@ -253,7 +255,7 @@ async function loadFenceFacts(reads: StoreReads, transactions: TransactionJourna
 }
 
 /** What a caller puts leaves the reserve to the journal and the graph; what a record needs is put all the same. */
-function documentsWithRoom(documents: DocumentStore, room: () => Promise<void>): DocumentStore {
+function documentsWithRoom(documents: StoredDocuments, room: () => Promise<void>): StoredDocuments {
   return {
     ...documents,
     async put(content) {

@@ -68,7 +68,7 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
     const stored = await files.read(join(source.documents, document.slice(0, 2), document.slice(2)));
     const bytes = await plainForm(stored, document);
     if (bytes === undefined) throw backupBroken(`document ${document} of the backup is corrupt`, { document });
-    await documents.put(bytes);
+    await documents.putAs(document, bytes);
   }
   const writer = fileWriter(paths.folder, files);
   for (const { name, sha256 } of backup.secrets) {
