@@ -50,6 +50,15 @@ export interface SubmissionDocument extends SubmittedFiles {
   readonly upgrade?: { readonly definition: string; readonly version: string } | undefined;
 }
 
+/** A submission with files, as it is stored. Releases before 0.7 stored the `SubmissionDocument`. */
+export interface EncryptedSubmission extends Omit<SubmissionDocument, "format" | "files"> {
+  readonly format: "tenure-submission/2";
+  /** Their JSON text. */
+  readonly files: SealedValue;
+  /** The names of the instances in the files. Later puts need them, also if the key is lost. */
+  readonly services: readonly string[];
+}
+
 /** The request is encrypted, because a value or file may contain secrets. */
 export interface EditDocument {
   readonly format: "tenure-edit/1";
@@ -57,9 +66,6 @@ export interface EditDocument {
   /** The JSON text of an `Edit`. */
   readonly edit: SealedValue;
 }
-
-/** The location to which the ciphertext of an edit is bound. */
-export const EDIT_PLACE = { device: "", path: "/" } as const;
 
 /** What a person reads of a proposal before any plan: what changes, goes and stays, and why. */
 export interface ProposalDocument extends PutNotes {

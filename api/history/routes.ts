@@ -9,6 +9,7 @@ import { pageOf } from "../../server/page.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import type { ServerContext } from "../../server/server-context.ts";
 import { route } from "../http/route.ts";
+import { shownDocument } from "../../server/history/shown-document.ts";
 
 export function addHistoryRoutes(
   app: FastifyInstance,
@@ -30,7 +31,7 @@ export function addHistoryRoutes(
   );
   route(app, "GET /v1/revisions", ({ query }) => listRevisions(store, query));
   route(app, "GET /v1/diff", ({ query }) => diffRevisions(store, query, control));
-  route(app, "GET /v1/documents/:digest", ({ params }) => store.documents.getText(params.digest));
+  route(app, "GET /v1/documents/:digest", ({ params }) => shownDocument(store, control, params.digest));
   route(app, "GET /v1/check", async () => ({ findings: await store.check() }));
   route(app, "POST /v1/history/prune", ({ body, actor }) => maintenance.prune(body, actor));
   route(app, "POST /v1/backups", ({ body }) => maintenance.backup(body.folder));

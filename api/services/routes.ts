@@ -16,12 +16,15 @@ import { putServices, removeService, setPaused } from "../../server/services/ser
 import { listServiceNodes } from "../../server/services/service-nodes.ts";
 import { getService, listServices } from "../../server/services/service-views.ts";
 import { route } from "../http/route.ts";
+import { callerOf } from "../identity/caller.ts";
+import { withoutLiterals } from "../../server/services/hidden-literals.ts";
+import { readsLiterals } from "../../server/identity/scopes/literal-access.ts";
 
 export function addServiceRoutes(app: FastifyInstance, context: RequestContext, control?: ServerContext): void {
   const { store } = context;
   route(app, "GET /v1/services", ({ query }) => listServices(store, query));
   route(app, "GET /v1/services/:service", ({ params, query }) =>
-    getService(store, params.service, query, control && ((service) => fileEdits(control, service))),
+    getService(store, params.service, query, control, control && ((service) => fileEdits(control, service))),
   );
   route(app, "GET /v1/services/:service/graph", async ({ params, query }) =>
     pageOf(selectNodes(await listServiceNodes(store, params.service), query), query),
@@ -29,7 +32,7 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext, 
   route(app, "GET /v1/services/:service/node-groups", async ({ params, query }) =>
     pageOf(nodeGroups(await listServiceNodes(store, params.service)), query),
   );
-  route(app, "GET /v1/service-form", ({ query }) => serviceForm(store, control, query));
+  route(app, "GET /v1/service-form", ({ query, request }) => serviceForm(store, control, query, callerOf(request)));
   route(app, "POST /v1/services", ({ body, actor }) => putServices(context, body, actor));
   route(app, "POST /v1/services/:service/removal", ({ params, body, actor }) =>
     removeService(context, params.service, body, actor),
@@ -52,7 +55,11 @@ export function addServiceRoutes(app: FastifyInstance, context: RequestContext, 
   route(app, "GET /v1/pools/:pool", ({ params, query }) => getPool(store, params.pool, query));
 
   route(app, "GET /v1/definitions", ({ query }) => listDefinitions(store, query));
-  route(app, "GET /v1/definitions/:definition", ({ params, query }) => getDefinition(store, params.definition, query));
+  route(app, "GET /v1/definitions/:definition", async ({ params, query, request }) => {
+    const detail = await getDefinition(store, params.definition, query);
+    if (await readsLiterals(store, callerOf(request))) return detail;
+    return { ...detail, content: await withoutLiterals(store, control, detail.content) };
+  });
   route(app, "POST /v1/definitions/:definition/removal", ({ params: { definition }, body, actor }) =>
     startChange(context, { kind: "remove-definition", definition }, { change: body, actor }),
   );

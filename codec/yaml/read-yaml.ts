@@ -2,7 +2,7 @@
  * YAML (and JSON, its subset) with positions: every value and key knows its line and column, duplicate keys are
  * refused, integers keep all their digits. What a person wrote can then be blamed on the very line.
  */
-import { isScalar, LineCounter, parseAllDocuments, type Document, type Node } from "yaml";
+import { isScalar, LineCounter, parseAllDocuments, type Document, type Node, type YAMLError } from "yaml";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import { tooMuchAt } from "./nesting.ts";
 import { NodeReader } from "./node-reader.ts";
@@ -99,9 +99,7 @@ export function readYaml(
     }
     for (const error of [...document.errors, ...(foreign ? [] : document.warnings)]) {
       const code = error.code === "DUPLICATE_KEY" ? "yaml-duplicate-key" : "yaml-syntax";
-      const message = foreign
-        ? `invalid YAML: ${error.code.toLowerCase().replaceAll("_", " ")}`
-        : firstLine(error.message);
+      const message = foreign ? `invalid YAML: ${error.code.toLowerCase().replaceAll("_", " ")}` : withoutValue(error);
       errors.push(problem(code, message, position(error.pos[0])));
     }
     // Nothing between two separators, or behind the last, is no document.
@@ -141,8 +139,12 @@ function isNothing(node: Node): boolean {
   return isScalar(node) && node.value === null && node.source === "";
 }
 
-function firstLine(text: string): string {
-  return text.split("\n")[0] ?? text;
+/** An unquoted password that starts with `!`, `|` or `>` reads as a tag or a header, which the parser's message repeats. */
+function withoutValue({ code, message }: YAMLError): string {
+  if (code === "TAG_RESOLVE_FAILED") return "unsupported tag; put a value that starts with ! in quotes";
+  return (
+    message.split(code === "UNEXPECTED_TOKEN" ? /\n|(?<=characters|header|stream|document): /u : "\n")[0] ?? message
+  );
 }
 
 /** Plain data for expressions: integers stay bigint. */

@@ -1,6 +1,6 @@
 /** `set`, `delete` and `load`. The request is stored encrypted, because it may hold secrets, and compiled later. */
 import { setImmediate } from "node:timers/promises";
-import { EDIT_PLACE, type EditDocument, type ProposalFinding } from "../../contract/documents.ts";
+import type { EditDocument, ProposalFinding } from "../../contract/documents.ts";
 import { type Result, mapOk } from "../../model/diagnostic.ts";
 import { byDevice } from "../../services/compile/device-results.ts";
 import { type SecretKeeper, sealYields } from "../../services/compile/secret-values.ts";
@@ -19,7 +19,6 @@ import type { EditRequest } from "../../contract/api/changes/requests.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { findDevices } from "../devices/find-device.ts";
 import { type ChangeContext, startChange } from "./start-change.ts";
 
@@ -33,9 +32,7 @@ export async function submitEdit(
 }
 
 export async function storeEdit(store: GraphStore, devices: readonly string[], edit: Edit): Promise<string> {
-  const box = await openSecretBox(store.paths.secretKeys);
-  const { sealed, ciphertext } = box.seal({ ...EDIT_PLACE, type: "string", text: JSON.stringify(edit) });
-  await store.sealedDocuments.put(sealed, ciphertext);
+  const sealed = await store.documents.encrypt(JSON.stringify(edit));
   return store.documents.put(canonicalJson({ format: "tenure-edit/1", devices, edit: sealed } satisfies EditDocument));
 }
 
@@ -45,7 +42,7 @@ export async function compileStoredEdit(
   actor: string,
 ): Promise<CompiledSubmission> {
   const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
-  const edit = await decrypted(context, document);
+  const edit = JSON.parse(await context.store.documents.decrypt(document.edit)) as Edit;
   const state = await stateFor(await desiredNow(context.store), document.devices, []);
   const keeperOf = secretKeepers(context);
   const results = [];
@@ -80,11 +77,6 @@ function skippedWarnings(device: string, name: string, paths: readonly string[])
     severity: "warning",
     message: "not loaded, because the device's profile treats such an entry as state (volatile)",
   }));
-}
-
-async function decrypted({ store, openSecrets }: ServerContext, { edit }: EditDocument): Promise<Edit> {
-  if (openSecrets === undefined) throw new RangeError("the server has no secret key");
-  return JSON.parse((await openSecrets()).unseal(edit, EDIT_PLACE, await store.sealedDocuments.get(edit))) as Edit;
 }
 
 async function compileSealed(edit: Edit, target: EditTarget, secrets: SecretKeeper): Promise<Result<CompiledEdit>> {

@@ -1,7 +1,7 @@
 /** Compiles and validates a submission, and stores the result as a proposal. */
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { CompiledProposal, ProposalRequest } from "../../contract/activities/plan.ts";
-import type { ProposalDocument, SubmissionDocument, WishDocument } from "../../contract/documents.ts";
+import type { ProposalDocument, WishDocument } from "../../contract/documents.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import { FailureType } from "../../contract/failure.ts";
 import { RefusedError } from "../refused-error.ts";
@@ -10,7 +10,7 @@ import { type CompiledSubmission, schemasFor } from "./compile-context.ts";
 import { compilePut } from "./put.ts";
 import { compileRemove, compileRemoveDefinition } from "./removal.ts";
 import { compileRollback } from "./rollback.ts";
-import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
+import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { ServerContext } from "../server-context.ts";
 import { type JudgedDevice, findingsOf, judgeProposal, refuseByPolicy } from "../validation-policy.ts";
 import { compileRevert } from "./revert.ts";
@@ -29,6 +29,10 @@ import { compileDecommission } from "../devices/lifecycle/decommission-proposal.
 import { admit } from "../plans/guards.ts";
 import { effectiveWrites } from "../plans/plan-scope.ts";
 import { fileOf } from "../../services/instance-details.ts";
+import { decryptedSubmission } from "./stored-submission.ts";
+import { redactedRefusal } from "./redacted-refusal.ts";
+import { REDACTED } from "../../services/compile/secret-parameters.ts";
+import type { PlannedInstance } from "../../plan/documents/plan-document.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
@@ -56,9 +60,15 @@ async function compile(context: ServerContext, request: ProposalRequest): Promis
   const { submission, actor, scope: roles } = request;
   switch (submission.kind) {
     case "put": {
-      const document = await readFormat<SubmissionDocument>(context.read, submission.document, "tenure-submission/1");
+      const document = await decryptedSubmission(context.store, submission.document);
       const unread = await loadList(context.store, request.unread ?? []);
-      const compiled = await compilePut(context, document, { driftOf: (id) => knownDrift(context, id), roles, unread });
+      const compiled = await compilePut(context, document, {
+        driftOf: (id) => knownDrift(context, id),
+        roles,
+        unread,
+      }).catch(async (error: unknown) => {
+        throw error instanceof RefusedError ? await redactedRefusal(context, document, error) : error;
+      });
       const [silent] = unread;
       // Such a request asked for nothing but this repair.
       if (silent && document.repair === undefined && compiled.proposal.body.services.length === 0)
@@ -98,7 +108,8 @@ async function storeProposal(
 ): Promise<CompiledProposal> {
   const { proposal, state, judged } = compiled;
   const { services, definitions, removedDefinitions = [] } = proposal.body;
-  const body = await context.store.documents.put(canonicalText(proposal.body));
+  const instances = await redactedInstanceChanges(context, proposal.body, state.services);
+  const body = await storeBody(context, proposal.body, instances);
   const names = new Map([...state.devices.values()].map((device) => [device.device, device.name]));
   const wishes = await inGroups(proposal.wishes, async (intent) => ({
     device: intent.device,
@@ -109,7 +120,6 @@ async function storeProposal(
   }));
   const validated = findingsOf(judged);
   const findings = [...(compiled.warnings ?? []), ...(validated?.findings ?? [])];
-  const instances = await redactedInstanceChanges(context, proposal.body, state.services);
   const document: ProposalDocument = {
     format: "tenure-proposal/1",
     kind: PROPOSAL_KINDS[submission.kind],
@@ -145,6 +155,17 @@ async function storeProposal(
     empty: changesNothing(proposal.body, state),
     ...(proposal.repairOnly && { hasOptionalDevices: true }),
   };
+}
+
+/** Parameters are JSON text within the JSON, so none of their values matches. */
+const DIGESTS = /(?<=")[0-9a-f]{64}(?=")/gu;
+
+/** The body holds the parameters. It is encrypted unless the plan shows all of them anyway. */
+function storeBody({ store }: ServerContext, body: RevisionBody, shown: readonly PlannedInstance[]): Promise<string> {
+  const text = canonicalText(body);
+  return shown.some(({ after }) => after && JSON.stringify(after.parameters).includes(REDACTED))
+    ? store.documents.putEncrypted(text, [...new Set(text.match(DIGESTS))])
+    : store.documents.put(text);
 }
 
 /** Putting an unchanged instance is no change, unless a node, link, definition or status changes. */

@@ -40,7 +40,7 @@ export async function definitionWrites(
   const stored = new Map((await store.definitions()).map((definition) => [definition.name, definition]));
   const writes: DefinitionWrite[] = [];
   for (const definition of given) {
-    const document = await store.documents.put(canonicalText(definition.json as object));
+    const document = await store.documents.putEncrypted(canonicalText(definition.json as object));
     if (stored.get(definition.name)?.document !== document)
       writes.push({ name: definition.name, version: definition.version, document });
   }

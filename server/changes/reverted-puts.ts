@@ -2,9 +2,7 @@
  * A revert or rollback also takes a service's stored document back, but not its file. So the file is compared with the
  * document that was put last, which the history has.
  */
-import type { SubmissionDocument } from "../../contract/documents.ts";
 import { PlanState } from "../../contract/plan-state.ts";
-import { readFormat } from "../../graph/documents/typed-documents.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { getOrCreate } from "../../model/grouped.ts";
@@ -14,8 +12,8 @@ import { isSubmitted } from "../../services/documents/origins.ts";
 import { revisionFacts } from "../history/revision-facts.ts";
 import { readHeader } from "../plans/plan-document.ts";
 import { committedRevision, planContents, revisionBody } from "../plans/stored-plan.ts";
-import { readFiles } from "../services/read-files.ts";
 import type { DocumentSources } from "./put-documents.ts";
+import { storedSubmission, submittedServices } from "./stored-submission.ts";
 
 export interface RevertedPut {
   readonly decision: RevisionFacts;
@@ -104,17 +102,13 @@ async function appliedPlan(history: GraphStore, view: PlanView): Promise<Applied
     const reverts = new Map(body?.services.map(({ name }) => [name, decision]));
     return { reverts, covers: () => false, hasSeen: () => Promise.resolve(false) };
   }
-  // Read again when needed, because the files of many plans may not fit in memory.
-  const read = (): Promise<SubmissionDocument> =>
-    readFormat((digest) => history.documents.getText(digest), submission.document, "tenure-submission/1");
-  const { directories, prune } = await read();
+  const { directories, prune } = await storedSubmission(history, submission.document);
   const { notCorrected = [] } = await readHeader(history, view.plan.digest);
   const listed = notCorrected.filter(({ reason }) => reason === "revert" || reason === "paused");
   let defined: Promise<ReadonlySet<string>> | undefined;
-  const names = async (): Promise<ReadonlySet<string>> => {
-    const parsed = readFiles((await read()).files);
-    return new Set(parsed.kind === "ok" ? parsed.value.instances.map(({ name }) => name) : []);
-  };
+  // Read again when needed, because the submissions of many plans may not fit in memory.
+  const names = async (): Promise<ReadonlySet<string>> =>
+    new Set(submittedServices(await storedSubmission(history, submission.document)));
   return {
     reverts: new Map(listed.map(({ service, decision }) => [service, decision])),
     covers: (origin) => isSubmitted({ directories }, origin),

@@ -4,7 +4,7 @@ import { readFormat } from "../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { conditionLine } from "../conditions.ts";
 import { planScope } from "../plans/plan-scope.ts";
-import { planParts } from "../plans/stored-plan.ts";
+import { planParts, unlessPruned } from "../plans/stored-plan.ts";
 import { FINAL_PLAN_STATES } from "../../contract/plan-state.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { deviceView } from "./device-views.ts";
@@ -44,7 +44,9 @@ export async function servicesOf(store: GraphStore, device: string): Promise<rea
 export async function plansOf(store: GraphStore, { id }: DeviceRecord): Promise<readonly string[]> {
   const found: string[] = [];
   for (const { plan } of (await store.plans()).filter(({ state }) => !FINAL_PLAN_STATES.has(state))) {
-    const parts = await planParts(store, plan);
+    // Without the secrets key, a body may be unreadable.
+    const parts =
+      (await unlessPruned(planParts(store, plan))) ?? (await planParts(store, { ...plan, body: undefined }));
     if (parts !== undefined && planScope(parts).some(({ device }) => device === id)) found.push(plan.plan);
   }
   return found;

@@ -14,6 +14,8 @@ import { exclusionsEqual } from "../../model/exclusive-list.ts";
 import { documentsOf } from "../../services/instance-details.ts";
 import type { ServerContext } from "../server-context.ts";
 import { hiddenParameters } from "../services/hidden-parameters.ts";
+import { hideSecrets } from "../../services/review/parameter-secrets.ts";
+import { items } from "../../services/review/stored-json.ts";
 
 interface Span {
   readonly from: number;
@@ -43,7 +45,16 @@ export async function diffRevisions(store: GraphStore, { from, to }: Span, contr
       .filter(({ parameters }) => parameters !== "{}");
     const targets = sides.flatMap((side) => side.targets);
     const secretParameters = await hidden(sides.flatMap(documentsOf), targets);
-    services.push(secretParameters.length === 0 ? each : { ...each, secretParameters });
+    // Together, so that equal secrets get the same number.
+    const [was, is] = items(
+      hideSecrets([each.before?.parameters, each.after?.parameters], secretParameters).parameters,
+    );
+    services.push({
+      ...each,
+      before: each.before && { ...each.before, parameters: was },
+      after: each.after && { ...each.after, parameters: is },
+      ...(secretParameters.length > 0 && { secretParameters }),
+    });
   }
   return {
     from,

@@ -1,7 +1,7 @@
 /** Commits a revision body, together with the nodes that devices created themselves. */
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { CommitRequest, CommitResult } from "../../contract/activities/transaction.ts";
-import type { AdoptedDocument, SubmissionDocument } from "../../contract/documents.ts";
+import type { AdoptedDocument } from "../../contract/documents.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { Item } from "../../model/item.ts";
 import { isAtOrBelow, isWithin } from "../../model/path.ts";
@@ -16,6 +16,7 @@ import { staleBecause } from "../plans/guards.ts";
 import { learnFromRevision } from "../devices/import/imported-changes.ts";
 import { commitOf, recordApplied } from "../commits/origins.ts";
 import { planContents, unlessPruned } from "../plans/stored-plan.ts";
+import { storedSubmission } from "../changes/stored-submission.ts";
 
 export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
   return {
@@ -42,6 +43,9 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
   const plan = "plan" in cause ? cause.plan : "";
   const fitting = await inGroups(adopted, (each) => fittingPart(context, body, each));
   const whole = withAdopted(body, fitting, { kind: "adopted", plan });
+  // Desired state and its history must be readable without the secrets key.
+  const documents = [request.body ?? [], body.definitions.map(({ document }) => document)].flat();
+  for (const digest of documents) await context.store.documents.storeInClear(digest);
   try {
     const { revision } = await context.store.commitRevision({
       body: whole,
@@ -59,11 +63,11 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
 }
 
 /** It is part of the cause, because a recorded change has no plan, and a plan is pruned before its revision. */
-async function requestOf({ read }: ServerContext, submission: CommitRequest["submission"]): Promise<object> {
+async function requestOf({ store }: ServerContext, submission: CommitRequest["submission"]): Promise<object> {
   if (submission?.kind === "rollback" || submission?.kind === "revert") return { request: submission.kind };
   if (submission?.kind !== "put") return {};
-  const document = await unlessPruned(readFormat<SubmissionDocument>(read, submission.document, "tenure-submission/1"));
-  return document?.files.length === 0 ? { request: "refresh" } : {};
+  const document = await unlessPruned(storedSubmission(store, submission.document));
+  return document?.format === "tenure-submission/1" && document.files.length === 0 ? { request: "refresh" } : {};
 }
 
 /** Adopted nodes must not make the desired configuration invalid. */

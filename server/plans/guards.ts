@@ -22,6 +22,7 @@ import { quarantineReasons } from "../transactions/quarantine.ts";
 import { raisedRequirement, requirementInputs } from "./consent/raised-requirement.ts";
 import { refuseUnknownTeams } from "./consent/unknown-team.ts";
 import type { GoalContext } from "./staleness/changed-goals.ts";
+import { unreadableDefinitions } from "../secrets/unreadable-definitions.ts";
 
 type Reasons = Promise<readonly string[]>;
 
@@ -74,6 +75,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   },
   // Each decision on a plan checks the roles of the person who makes it, with `planScopeRefusal`.
   roles: { refuse: ({ store }, { proposal }, request) => request && refuseOutOfScope(store, request, proposal) },
+  definitions: { staleBecause: ({ store }, { body }) => unreadableDefinitions(store, body) },
   quarantine: { blockedBy: (store, { devices }) => quarantineReasons(store, devices) },
   pauses: {
     refuse: async ({ store }, { proposal }) => {

@@ -10,7 +10,7 @@ import { moveWarnings } from "./moved-services.ts";
 import { isLarge, reviewOf } from "./plan-review.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
 import { isUndecided, planApproval, planOutcomes, planRejection, planSummary } from "./plan-views.ts";
-import { planCommit, planParts, planWindow } from "./stored-plan.ts";
+import { planCommit, planParts, planWindow, unlessPruned } from "./stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { nextCommands } from "./follow-ups/next-commands.ts";
 import { knownStaleness } from "./staleness/plan-staleness.ts";
@@ -96,7 +96,7 @@ async function remarksOn(
   // One at a time: all sections together may not fit in memory.
   for (const digest of digests) sections.push(await sectionFacts(store, digest));
   const written = sections.filter(({ operations }) => operations > 0);
-  const parts = await planParts(store, plan);
+  const parts = await unlessPruned(planParts(store, plan));
   const overrides = (await planCommit(store, plan))?.overrides ?? [];
   const skipsChecks = written.length > 0 && parts?.options.serviceChecks === "skip";
   return {

@@ -1,13 +1,16 @@
-/** The parameters that the console and `tenure diff` keep off the screen. */
+/** The parameters that replies redact: those that a plan does, and those that are named or marked as secrets. */
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { localName } from "../../model/path.ts";
 import { isSecretName } from "../../plan/device/secrets/possible-secrets.ts";
 import { secretParameters } from "../../services/review/document-secrets.ts";
 import { UnknownProfileError } from "../devices/behaviour/profile-of.ts";
-import { secretTest, secretsKey } from "../plans/planning/secret-test.ts";
+import { formerSecretTest, secretTest, secretsKey } from "../plans/planning/secret-test.ts";
 import type { ServerContext } from "../server-context.ts";
 import { storedJson } from "./lifecycle/stored-instance.ts";
+import { type HiddenSecrets, hideSecrets } from "../../services/review/parameter-secrets.ts";
+import { documentsOf } from "../../services/instance-details.ts";
+import type { InstanceContent } from "../../services/ownership/instance-differences.ts";
 
 /** From the definitions that an instance uses, and the ids of its devices. */
 export type HiddenParameters = (
@@ -21,12 +24,16 @@ export async function hiddenParameters(
   control: ServerContext | undefined,
 ): Promise<HiddenParameters> {
   const devices = new Map((await store.devices()).map((device) => [device.id, device]));
+  const wasKnown = control === undefined ? () => false : await formerSecretTest(control);
   const find = async (digests: readonly string[], targets: readonly DeviceRecord[]): Promise<readonly string[]> => {
     // A diff still works without a definition's document, but any parameter may then be a secret.
     if ((await Promise.all(digests.map((digest) => store.documents.has(digest)))).includes(false)) return ["params"];
     const contents = await Promise.all(digests.map((digest) => storedJson(store.documents, digest)));
     const isKnown = control === undefined ? () => false : await secretTest(control, targets);
-    const derived = secretParameters(contents, (steps) => isSecretName(steps.map(localName)) || isKnown(steps));
+    const derived = secretParameters(
+      contents,
+      (steps) => isSecretName(steps.map(localName)) || isKnown(steps) || wasKnown(steps),
+    );
     return [...new Set([...derived, ...contents.flatMap(({ parameters }) => markedSecrets(parameters))])].sort();
   };
   const known = new Map<string, readonly string[]>();
@@ -40,8 +47,12 @@ export async function hiddenParameters(
   };
 }
 
+export async function shownParameters(hidden: HiddenParameters, service: InstanceContent): Promise<HiddenSecrets> {
+  return hideSecrets(JSON.parse(service.parameters), await hidden(documentsOf(service), service.targets));
+}
+
 /** History stays readable without a device's profile, which says what its secrets are. */
-function allWithoutProfile(error: unknown): readonly string[] {
+export function allWithoutProfile(error: unknown): readonly string[] {
   if (error instanceof UnknownProfileError) return ["params"];
   throw error;
 }

@@ -2,7 +2,6 @@ import type { StartedSubmission } from "../../contract/api/common.ts";
 import type { PutServicesRequest, RemoveServiceRequest } from "../../contract/api/services/requests.ts";
 import type { ServiceView } from "../../contract/api/services/views.ts";
 import type { SubmissionDocument } from "../../contract/documents.ts";
-import { canonicalJson } from "../../graph/canonical-json.ts";
 import { PAUSED } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { type ChangeContext, type ChangeRequest, requestedRepair, startChange } from "../changes/start-change.ts";
@@ -13,6 +12,8 @@ import { findService, serviceView } from "./service-views.ts";
 import { type NamedCommit, putCommit, uncheckedWarnings } from "../commits/put-commit.ts";
 import { localCommit } from "../commits/repositories.ts";
 import type { RequestContext } from "../request-context.ts";
+import { storeSubmission } from "../changes/stored-submission.ts";
+import { refusePlaceholders } from "../../services/review/placeholders.ts";
 
 export function putServices(
   context: ChangeContext & Partial<Pick<RequestContext, "repositories">>,
@@ -39,7 +40,7 @@ export async function startPut(
   }: Omit<PutServicesRequest, "commit" | "allowDiverged">,
   { commit: named, ...start }: Omit<ChangeRequest, "change"> & { readonly commit: NamedCommit | undefined },
 ): Promise<StartedSubmission> {
-  const read = readFiles(files);
+  const read = refusePlaceholders(readFiles(files));
   if (read.kind === "error") {
     const message = "the submission is invalid; nothing was written";
     throw new RequestError(400, { code: "Refused", message, diagnostics: read.diagnostics });
@@ -57,7 +58,7 @@ export async function startPut(
   const content = { directories: directories ?? [], services: read.value.instances.map(({ name }) => name) };
   const commit = named && (await putCommit(context.store, named, content));
   const warnings = [...read.warnings, ...(named ? [] : await uncheckedWarnings(context.store, content))];
-  const document = await context.store.documents.put(canonicalJson(submission));
+  const document = await storeSubmission(context.store, submission);
   const started = await startChange(
     context,
     { kind: "put", document, ...(adopt === true && { adopt }), ...(commit && { commit }) },

@@ -4,7 +4,7 @@ import type { ServiceForm } from "../../contract/api/services/views.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { documentKind, documentLabel } from "../../plan/review/services/document-label.ts";
-import type { DefinitionWrite } from "../../services/desired-state.ts";
+import type { DefinitionWrite, ServiceState } from "../../services/desired-state.ts";
 import { isResource } from "../../services/inputs/stored-text.ts";
 import { documentsOf } from "../../services/instance-details.ts";
 import { desiredNow } from "../devices/current-desired.ts";
@@ -15,14 +15,23 @@ import { exportedInstanceText, withNested } from "./lifecycle/export-services.ts
 import { readPresentInputs } from "./lifecycle/outdated-services.ts";
 import { storedJson } from "./lifecycle/stored-instance.ts";
 import { findService } from "./service-views.ts";
+import { hideSecrets } from "../../services/review/parameter-secrets.ts";
+import { withoutLiterals } from "./hidden-literals.ts";
+import { readsLiterals } from "../identity/scopes/literal-access.ts";
+import type { RoleHolder } from "../../model/scoped-roles.ts";
 
 export async function serviceForm(
   store: GraphStore,
   control: ServerContext | undefined,
   { definition: name = "", service: serviceName }: ServiceFormQuery,
+  reader: RoleHolder,
 ): Promise<ServiceForm> {
   const present = await readPresentInputs(store, await desiredNow(store));
   const hidden = await hiddenParameters(store, control);
+  const formOf = async (used: DefinitionWrite, secrets: readonly string[], isExact: boolean): Promise<ServiceForm> => {
+    const json = await storedJson(store.documents, used.document);
+    return definitionForm(used, isExact ? json : await withoutLiterals(store, control, json), secrets);
+  };
   if (serviceName === undefined) {
     const newest = present.definitions.get(name);
     if (newest === undefined)
@@ -32,7 +41,8 @@ export async function serviceForm(
         "tenure definition list shows the names",
       );
     if (documentKind(name) !== "definition") throw badRequest(`${documentLabel(name)} has no instances`);
-    return definitionForm(store, newest, await hidden(await withNested(store, [newest], present), []));
+    const secrets = await hidden(await withNested(store, [newest], present), []);
+    return formOf(newest, secrets, await readsLiterals(store, reader));
   }
   const service = await findService(store, serviceName);
   if (isResource(service))
@@ -41,19 +51,25 @@ export async function serviceForm(
   const newest = present.definitions.get(service.definition.name);
   const used = newest?.version === service.definition.version ? newest : service.definition;
   const related = [...documentsOf(service), ...(await withNested(store, [used], present))];
-  const text = await exportedInstanceText(store, service, present);
+  const secrets = await hidden(related, service.targets);
+  const isExact = await readsLiterals(store, reader, service);
+  const text = await exportedInstanceText(store, isExact ? service : redacted(service, secrets), present);
   return {
-    ...(await definitionForm(store, used, await hidden(related, service.targets))),
+    ...(await formOf(used, secrets, isExact)),
     instance: { text, digest: digestOf(text), origin: service.details?.origin },
   };
 }
 
-async function definitionForm(
-  { documents }: GraphStore,
-  { name, version, document }: DefinitionWrite,
+function redacted(service: ServiceState, names: readonly string[]): ServiceState {
+  return { ...service, parameters: JSON.stringify(hideSecrets(JSON.parse(service.parameters), names).parameters) };
+}
+
+function definitionForm(
+  { name, version }: DefinitionWrite,
+  json: unknown,
   secretParameters: readonly string[],
-): Promise<ServiceForm> {
-  const { description, parameters = { type: "object" } } = await storedJson(documents, document);
+): ServiceForm {
+  const { description, parameters = { type: "object" } } = json as Readonly<Record<string, unknown>>;
   return {
     definition: { name, version, description: typeof description === "string" ? description : undefined },
     schema: parameters,

@@ -14,6 +14,8 @@ import { linkMarks } from "../../services/exclusive/link-marks.ts";
 import { fileOf } from "../../services/instance-details.ts";
 import { isRepairable } from "../../services/overrides/overrides.ts";
 import { overrideViews } from "./overrides/override-views.ts";
+import { hiddenParameters, shownParameters } from "./hidden-parameters.ts";
+import type { ServerContext } from "../server-context.ts";
 
 export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
   const service = await store.service(name, at);
@@ -54,6 +56,7 @@ export async function getService(
   store: GraphStore,
   name: string,
   query: RevisionQuery,
+  control?: ServerContext,
   editsOf?: (service: ServiceState) => Promise<ServiceDetail["fileEdits"]>,
 ): Promise<ServiceDetail> {
   const revision = await revisionOf(store, query);
@@ -76,7 +79,7 @@ export async function getService(
     ...(overrides.length > 0 && { overrides }),
     ...(isCurrent && isRepairable(service, links) && { repairable: true }),
     fileEdits: isCurrent ? await editsOf?.(service) : undefined,
-    parameters: JSON.parse(service.parameters) as unknown,
+    parameters: (await shownParameters(await hiddenParameters(store, control), service)).parameters,
     links: links
       .map((link) => {
         const { device, path, relation, value, scope, insert, chain } = link;

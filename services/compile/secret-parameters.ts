@@ -3,6 +3,8 @@ import type { PlainJson } from "../../plan/documents/plain-json.ts";
 import { isSecretReference } from "./secret-reference.ts";
 import type { RuleLoop } from "../documents/document-types.ts";
 
+export const REDACTED = "(redacted)";
+
 /** The last name of each selection: `password` in `user.password`, `user['password']` and `user.password.trim()`. */
 const LAST_NAME = /\[\s*['"]([^'"]+)['"]\s*\]|\b([A-Za-z_]\w*)\b(?!\s*\(|\.\w+\b(?!\s*\()|\[\s*['"])/g;
 
@@ -31,6 +33,6 @@ export function secretNames(sources: readonly SecretSource[]): ReadonlySet<strin
 export function redactParameters(parameters: PlainJson, names: ReadonlySet<string>): PlainJson {
   if (names.size === 0) return parameters;
   const redact = (name: string, value: unknown): unknown =>
-    name !== "" && (names.has(name) || names.has("params")) && !isSecretReference(value) ? "(redacted)" : value;
+    name !== "" && (names.has(name) || names.has("params")) && !isSecretReference(value) ? REDACTED : value;
   return JSON.parse(JSON.stringify(parameters, redact)) as PlainJson;
 }

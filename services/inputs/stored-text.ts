@@ -5,6 +5,7 @@ import type { ServiceState } from "../desired-state.ts";
 import { Verbatim, entriesOf, fieldText, isCollection } from "../discovery/document-text.ts";
 import type { Spellings } from "../documents/parameter-spellings.ts";
 import type { Inventory } from "./inventory.ts";
+import { isPlaceholder } from "../review/parameter-secrets.ts";
 
 type Service = Pick<ServiceState, "name" | "definition" | "parameters" | "targets" | "details">;
 type Fields = Readonly<Record<string, unknown>>;
@@ -111,6 +112,7 @@ function restored(json: unknown, { details }: Service, hasLargeIntegers: boolean
     if (Array.isArray(value)) return value.map((item, index) => visit(item, [...path, index]));
     if (isCollection(value))
       return Object.fromEntries(entriesOf(value).map(([key, each]) => [key, visit(each, [...path, key])]));
+    if (isPlaceholder(value)) return value;
     const key = JSON.stringify(path);
     const spelling = spellings[key];
     if (spelling !== undefined) return new Verbatim(spelling);

@@ -1,6 +1,7 @@
 /** Keeps the literal secrets among an instance's parameters off the screen. */
 import { hasSecretValue, isSecretName } from "../../plan/device/secrets/possible-secrets.ts";
 import { entriesOf, isCollection } from "../discovery/document-text.ts";
+import { REDACTED } from "../compile/secret-parameters.ts";
 
 export type FieldPath = readonly (string | number)[];
 
@@ -47,6 +48,21 @@ export function hideSecrets(parameters: unknown, names: readonly string[]): Hidd
     return Object.fromEntries(entriesOf(value).map(([key, each]) => [key, visit(each, [...path, key])]));
   };
   return { parameters: visit(parameters, []), secrets };
+}
+
+/** A shorter secret could be an ordinary word or number of a message, so it is replaced only in quotes. */
+const DISTINCT_LENGTH = 6;
+
+/** Replaces the scalars of `secrets` in a message. */
+export function textRedactor(secrets: unknown): (text: string) => string {
+  const spellings = new Set<string>();
+  mapScalars(secrets, (value) => {
+    for (const text of [String(value), JSON.stringify(String(value)).slice(1, -1)])
+      if (text.length >= DISTINCT_LENGTH) spellings.add(text);
+      else if (text !== "") spellings.add(`"${text}"`).add(`'${text}'`);
+  });
+  const longestFirst = [...spellings].sort((a, b) => b.length - a.length);
+  return (message) => longestFirst.reduce((text, secret) => text.replaceAll(secret, REDACTED), message);
 }
 
 export function restoreSecrets(parameters: unknown, secrets: readonly unknown[]): unknown {

@@ -3,6 +3,8 @@ import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
 import type { SecretTest } from "../../../services/review/document-secrets.ts";
 import type { ServerContext } from "../../server-context.ts";
+import { UnknownProfileError } from "../../devices/behaviour/profile-of.ts";
+import { unlessPruned } from "../stored-plan.ts";
 
 /** Devices with the same key have the same secrets. */
 export function secretsKey({ moduleSet, provider, chosenProfile, profile }: DeviceRecord): string {
@@ -18,6 +20,24 @@ export async function secretTest(context: ServerContext, devices: readonly Devic
     tests.push((steps) => nodesAt(schema, steps).some((node) => node !== undefined && context.isSecret(device, node)));
   }
   return (steps) => tests.some((test) => test(steps));
+}
+
+/** The secrets of decommissioned devices, which services and history may still hold, if their profile and modules are known. */
+export async function formerSecretTest(context: ServerContext): Promise<SecretTest> {
+  const former = (await context.store.everyDevice()).filter(
+    ({ state, moduleSet }) => state === "removed" && moduleSet !== undefined,
+  );
+  const tests: (SecretTest | undefined)[] = [];
+  for (const device of new Map(former.map((each) => [secretsKey(each), each])).values()) {
+    try {
+      // Throws here, and not in each later test.
+      context.quirksOf(device);
+      tests.push(await unlessPruned(secretTest(context, [device])));
+    } catch (error) {
+      if (!(error instanceof UnknownProfileError)) throw error;
+    }
+  }
+  return (steps) => tests.some((test) => test?.(steps));
 }
 
 function nodesAt(schema: Schema, steps: readonly string[]): readonly (DataSchemaNode | undefined)[] {

@@ -1,0 +1,49 @@
+/** The error of an expression may quote a parameter. Temporal keeps a refusal, and every user can read it. */
+import type { SubmissionDocument } from "../../contract/documents.ts";
+import { grouped } from "../../model/grouped.ts";
+import { secretParameters } from "../../services/review/document-secrets.ts";
+import { hideSecrets, textRedactor } from "../../services/review/parameter-secrets.ts";
+import { secretTest } from "../plans/planning/secret-test.ts";
+import { RefusedError } from "../refused-error.ts";
+import type { ServerContext } from "../server-context.ts";
+import { definitionTexts } from "../services/hidden-literals.ts";
+import { allWithoutProfile } from "../services/hidden-parameters.ts";
+import { readFiles } from "../services/read-files.ts";
+import { MAX_FAILURE_DIAGNOSTICS } from "../../contract/failure.ts";
+
+export async function redactedRefusal(
+  context: ServerContext,
+  submission: SubmissionDocument,
+  error: RefusedError,
+): Promise<RefusedError> {
+  const redact = textRedactor(await submittedSecrets(context, submission));
+  // Later ones are only counted.
+  const diagnostics = error.diagnostics.map((each, index) => ({
+    ...each,
+    message: index < MAX_FAILURE_DIAGNOSTICS ? redact(each.message) : "",
+  }));
+  return new RefusedError(redact(error.message), diagnostics, error.type);
+}
+
+/** Targets and versions may be what is wrong, so all devices and all versions count. */
+async function submittedSecrets(context: ServerContext, { files, refresh }: SubmissionDocument): Promise<unknown> {
+  const { store } = context;
+  const read = readFiles(files);
+  const { definitions = [], instances = [] } = read.kind === "ok" ? read.value : {};
+  const refreshed = new Set(refresh);
+  const stored = (await store.services())
+    .filter(({ name }) => refreshed.has(name))
+    .map(({ definition, parameters }) => ({ definition, parametersJson: JSON.parse(parameters) as unknown }));
+  const given = instances.filter(({ ownDefinition }) => ownDefinition === undefined);
+  const textsOf = await definitionTexts(store, definitions);
+  const devices = await store.devices();
+  const secrets: unknown[] = [];
+  for (const [name, users] of grouped([...given, ...stored], ({ definition }) => definition.name)) {
+    const texts = await textsOf([name]);
+    const names = await secretTest(context, devices)
+      .then((test) => [...secretParameters(texts, test)])
+      .catch(allWithoutProfile);
+    secrets.push(users.map(({ parametersJson }) => hideSecrets(parametersJson, names).secrets));
+  }
+  return secrets;
+}

@@ -1,0 +1,37 @@
+/** Stores and reads the request of a put. Its files are encrypted, because they may hold secrets. */
+import type { EncryptedSubmission, SubmissionDocument } from "../../contract/documents.ts";
+import { canonicalJson } from "../../graph/canonical-json.ts";
+import { requireFormat } from "../../graph/documents/typed-documents.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { readFiles } from "../services/read-files.ts";
+
+type StoredSubmission = SubmissionDocument | EncryptedSubmission;
+
+export async function storeSubmission({ documents }: GraphStore, submission: SubmissionDocument): Promise<string> {
+  if (submission.files.length === 0) return documents.put(canonicalJson(submission));
+  const files = await documents.encrypt(JSON.stringify(submission.files));
+  const services = submittedServices(submission);
+  return documents.put(
+    canonicalJson({ ...submission, format: "tenure-submission/2", files, services } satisfies EncryptedSubmission),
+  );
+}
+
+/** Needs no key. */
+export async function storedSubmission({ documents }: GraphStore, digest: string): Promise<StoredSubmission> {
+  const stored = JSON.parse(await documents.getText(digest)) as StoredSubmission;
+  if (stored.format !== "tenure-submission/1") requireFormat(stored, digest, "tenure-submission/2");
+  return stored;
+}
+
+export async function decryptedSubmission(store: GraphStore, digest: string): Promise<SubmissionDocument> {
+  const stored = await storedSubmission(store, digest);
+  if (stored.format === "tenure-submission/1") return stored;
+  const files = JSON.parse(await store.documents.decrypt(stored.files)) as SubmissionDocument["files"];
+  return { ...stored, format: "tenure-submission/1", files };
+}
+
+export function submittedServices(stored: StoredSubmission): readonly string[] {
+  if (stored.format === "tenure-submission/2") return stored.services;
+  const parsed = readFiles(stored.files);
+  return parsed.kind === "ok" ? parsed.value.instances.map(({ name }) => name) : [];
+}

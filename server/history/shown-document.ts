@@ -1,0 +1,61 @@
+/** A document for a user. Redacting it would break its digest, so one that may hold a literal secret is refused. */
+import { isDeepStrictEqual } from "node:util";
+import type { GraphStore } from "../../graph/store.ts";
+import type { RevisionBody } from "../../services/desired-state.ts";
+import { items, member } from "../../services/review/stored-json.ts";
+import { forbidden } from "../identity/caller.ts";
+import type { ServerContext } from "../server-context.ts";
+import { withoutLiterals } from "../services/hidden-literals.ts";
+import { hiddenParameters, shownParameters } from "../services/hidden-parameters.ts";
+
+/** Each document with files, parameters or rules has such a member. Large configurations are not parsed without need. */
+const SUSPECT = /"(?:files|parameters|kind)":/u;
+
+export async function shownDocument(
+  store: GraphStore,
+  control: ServerContext | undefined,
+  digest: string,
+): Promise<string> {
+  const text = await store.documents.getText(digest);
+  if (!SUSPECT.test(text) || !(await mayHoldSecret(store, control, digest, parsed(text)))) return text;
+  throw forbidden(
+    `document ${digest} may hold a literal secret, and is not shown`,
+    "tenure plan show, tenure service show or tenure definition show",
+  );
+}
+
+async function mayHoldSecret(
+  store: GraphStore,
+  control: ServerContext | undefined,
+  digest: string,
+  json: unknown,
+): Promise<boolean> {
+  switch (member(json, "format")) {
+    case "tenure-submission/1":
+      return items(member(json, "files")).length > 0;
+    case "tenure-snapshot-services/1":
+      return true;
+    case "tenure-revision/1": {
+      const hidden = await hiddenParameters(store, control);
+      for (const write of (json as RevisionBody).services)
+        if (write.kind === "put" && (await shownParameters(hidden, write)).secrets.length > 0) return true;
+      return !(await store.documents.isInClear(digest));
+    }
+    case undefined:
+      // The row of a service that is too long for the graph database.
+      if (typeof member(json, "parameters") === "string") return true;
+      return (
+        member(json, "kind") !== undefined && !isDeepStrictEqual(json, await withoutLiterals(store, control, json))
+      );
+    default:
+      return false;
+  }
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
