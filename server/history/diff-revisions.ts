@@ -45,10 +45,10 @@ export async function diffRevisions(store: GraphStore, { from, to }: Span, contr
       .filter(({ parameters }) => parameters !== "{}");
     const targets = sides.flatMap((side) => side.targets);
     const secretParameters = await hidden(sides.flatMap(documentsOf), targets);
-    // Together, so that equal secrets get the same number.
-    const [was, is] = items(
-      hideSecrets([each.before?.parameters, each.after?.parameters], secretParameters).parameters,
-    );
+    // Together and oldest first, so that equal secrets get the same number, in both directions.
+    const ordered = (pair: readonly unknown[]): readonly unknown[] => (from <= to ? pair : [...pair].reverse());
+    const both = hideSecrets(ordered([each.before?.parameters, each.after?.parameters]), secretParameters);
+    const [was, is] = ordered(items(both.parameters));
     services.push({
       ...each,
       before: each.before && { ...each.before, parameters: was },

@@ -271,8 +271,8 @@ describe("the difference of two revisions", () => {
           service: "mtu",
           change: "changed",
           differs: ["definition", "parameters", "targets"],
-          before: { parameters: { mtu: 9000 }, targets: ["r1"] },
-          after: { parameters: { mtu: 4000 }, targets: ["r1", "r2"] },
+          before: { parameters: { mtu: "(secret 1)" }, targets: ["r1"] },
+          after: { parameters: { mtu: "(secret 2)" }, targets: ["r1", "r2"] },
           // The lab does not store the definition's document.
           secretParameters: ["params"],
         },

@@ -35,6 +35,7 @@ async function filled(): Promise<GraphStore> {
   await fillAged(store, clock);
   const { sealed, ciphertext } = (await openSecretBox(store.paths.secretKeys)).seal(SECRET);
   await store.sealedDocuments.put(sealed, ciphertext);
+  await store.documents.putEncrypted("submitted");
   await store.users.record(() => ({ kind: "put-user", user: { name: "ann", roles: [] } }));
   await writeState(store, "netbox", emptyState("https://netbox.example"));
   return store;
@@ -44,7 +45,7 @@ async function contentOf(store: GraphStore): Promise<unknown> {
   const secrets: string[] = [];
   for await (const { name } of store.sealedDocuments.list()) secrets.push(name);
   const source = await readState(store, "netbox");
-  return [await tellsFrom(store, 1), await tellsOfPlan(store, "p-two"), store.users.table, secrets, source];
+  return [await tellsFrom(store, 1), await tellsOfPlan(store, "p-two"), store.users.table, secrets.sort(), source];
 }
 
 function tenure(home: string, url: string, ...args: readonly string[]): Promise<{ out: string; err: string }> {
