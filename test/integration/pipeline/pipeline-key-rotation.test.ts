@@ -58,7 +58,7 @@ it("rotates only while the server is stopped, and then needs no old key", async 
   await site.worker().shutDown();
   const answer = rotate();
   report = JSON.parse(answer) as RotationReport;
-  expect(report, answer).toMatchObject({ stalePlans: [waiting.plan], ciphertexts: 6 });
+  expect(report, answer).toMatchObject({ stalePlans: [waiting.plan], ciphertexts: 8 });
   for (const file of report.retired) await rm(file);
   await site.restart();
   expect(await tenure("secrets", "export-key")).toMatchObject({ keyIds: [report.keyId] });
