@@ -8,6 +8,7 @@ import { MaintenanceRuns } from "../../server/history/maintenance.ts";
 import { pageOf } from "../../server/page.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { route } from "../http/route.ts";
+import { shownDocument } from "../../server/history/shown-document.ts";
 
 export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, logger: Logger): void {
   const { store } = context;
@@ -23,8 +24,8 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
     pageOf(await childNodes(context, params.device, query.path), query),
   );
   route(app, "GET /v1/revisions", ({ query }) => listRevisions(context, query));
-  route(app, "GET /v1/diff", ({ query }) => diffRevisions(store, query, context));
-  route(app, "GET /v1/documents/:digest", ({ params }) => store.documents.getText(params.digest));
+  route(app, "GET /v1/diff", ({ query }) => diffRevisions(context, query));
+  route(app, "GET /v1/documents/:digest", ({ params }) => shownDocument(context, params.digest));
   route(app, "GET /v1/check", async () => ({ findings: await store.check() }));
   route(app, "POST /v1/history/prune", ({ body, actor }) => maintenance.prune(body, actor));
   route(app, "POST /v1/backups", ({ body }) => maintenance.backup(body.folder));

@@ -14,6 +14,8 @@ import { exclusionsEqual } from "../../model/exclusive-list.ts";
 import { documentsOf } from "../../services/instance-details.ts";
 import type { ServerContext } from "../server-context.ts";
 import { hiddenParameters } from "../services/hidden-parameters.ts";
+import { hideSecrets } from "../../services/review/parameter-secrets.ts";
+import { items } from "../../services/review/stored-json.ts";
 
 interface Span {
   readonly from: number;
@@ -21,7 +23,8 @@ interface Span {
 }
 
 /** Revision 0 is the empty state. Only the devices that changed in between are read. */
-export async function diffRevisions(store: GraphStore, { from, to }: Span, control?: ServerContext): Promise<DiffView> {
+export async function diffRevisions(context: ServerContext, { from, to }: Span): Promise<DiffView> {
+  const { store } = context;
   await revisionOf(store, { revision: Math.max(from, to) });
   const names = await deviceNames(store);
   const name = (id: string): string => names.get(id) ?? id;
@@ -35,7 +38,7 @@ export async function diffRevisions(store: GraphStore, { from, to }: Span, contr
     devices.push(diffDevice(name(id), old, now));
   }
   devices.sort((a, b) => compareText(a.device, b.device));
-  const hidden = await hiddenParameters(store, control);
+  const hidden = await hiddenParameters(context);
   const services: DiffView["services"][number][] = [];
   for (const each of diffServices(before, after, name)) {
     const sides = [before, after]
@@ -43,7 +46,16 @@ export async function diffRevisions(store: GraphStore, { from, to }: Span, contr
       .filter(({ parameters }) => parameters !== "{}");
     const targets = sides.flatMap((side) => side.targets);
     const secretParameters = await hidden(sides.flatMap(documentsOf), targets);
-    services.push(secretParameters.length === 0 ? each : { ...each, secretParameters });
+    // Together and oldest first, so that equal secrets get the same number, in both directions.
+    const ordered = (pair: readonly unknown[]): readonly unknown[] => (from <= to ? pair : [...pair].reverse());
+    const both = hideSecrets(ordered([each.before?.parameters, each.after?.parameters]), secretParameters);
+    const [was, is] = ordered(items(both.parameters));
+    services.push({
+      ...each,
+      before: each.before && { ...each.before, parameters: was },
+      after: each.after && { ...each.after, parameters: is },
+      ...(secretParameters.length > 0 && { secretParameters }),
+    });
   }
   return {
     from,

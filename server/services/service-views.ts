@@ -15,6 +15,8 @@ import { fileOf } from "../../services/instance-details.ts";
 import { isRepairable } from "../../services/overrides/overrides.ts";
 import { overrideViews } from "./overrides/override-views.ts";
 import type { CacheContext } from "../caches.ts";
+import { hiddenParameters, shownParameters } from "./hidden-parameters.ts";
+import type { ServerContext } from "../server-context.ts";
 
 export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
   const service = await store.service(name, at);
@@ -53,7 +55,7 @@ export async function listServices(context: CacheContext, query: RevisionQuery):
 }
 
 export async function getService(
-  context: CacheContext,
+  context: ServerContext,
   name: string,
   query: RevisionQuery,
   editsOf?: (service: ServiceState) => Promise<ServiceDetail["fileEdits"]>,
@@ -79,7 +81,7 @@ export async function getService(
     ...(overrides.length > 0 && { overrides }),
     ...(isCurrent && isRepairable(service, links) && { repairable: true }),
     fileEdits: isCurrent ? await editsOf?.(service) : undefined,
-    parameters: JSON.parse(service.parameters) as unknown,
+    parameters: (await shownParameters(await hiddenParameters(context), service)).parameters,
     links: links
       .map((link) => {
         const { device, path, relation, value, scope, insert, chain } = link;

@@ -91,7 +91,7 @@ async function searchEdits(
       ? { readSpecs: [...devices.values()].flatMap((each) => readSpecs(service, each, overrides, options)) }
       : { readSpecs: [], parameters: Object.fromEntries([...unset, ...entriesOf(original.parameters ?? {})]) }),
     drafts: draftsOf(state, schemas),
-    hidden: await (await hiddenParameters(context.store, context))(documentsOf(service), service.targets),
+    hidden: await (await hiddenParameters(context))(documentsOf(service), service.targets),
     compile: async (edited) => {
       const prepared = await prepare(edited, service, store, present);
       const allocator = new Allocator({ pools, services: [service] });
