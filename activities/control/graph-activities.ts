@@ -21,6 +21,7 @@ import { transactionSteps } from "../../server/transactions/transaction-steps.ts
 import { beating } from "../heartbeat.ts";
 import { logDefect, translated } from "../to-application-failure.ts";
 import { decommissionSteps } from "../../server/devices/lifecycle/decommission.ts";
+import { limitingLostWorkers } from "../lost-workers.ts";
 
 const runtime: StepRuntime = {
   activityId: () => Context.current().info.activityId,
@@ -32,28 +33,35 @@ const runtime: StepRuntime = {
 
 export function createGraphActivities(options: ServerOptions): GraphActivities {
   const context = new ServerContext(options, logDefect);
-  return translated(
-    beating<GraphActivities>({
-      ...inventorySteps(context),
-      ...proposalSteps(context),
-      ...observationSteps(context),
-      ...planSteps(context),
-      ...approvalSteps(context, runtime),
-      ...retrySteps(context),
-      ...transactionSteps(context, runtime),
-      ...rolloutSteps(context, runtime),
-      ...hostGoalSteps(context),
-      ...decommissionSteps(context),
-      ...revisionSteps(context),
-      ...listSteps(context.store),
+  const steps: GraphActivities = {
+    ...inventorySteps(context),
+    ...proposalSteps(context),
+    ...observationSteps(context),
+    ...planSteps(context),
+    ...approvalSteps(context, runtime),
+    ...retrySteps(context),
+    ...transactionSteps(context, runtime),
+    ...rolloutSteps(context, runtime),
+    ...hostGoalSteps(context),
+    ...decommissionSteps(context),
+    ...revisionSteps(context),
+    ...listSteps(context.store),
 
-      /** The workflow polls through Temporal's retries. */
-      async requireUnpaused(planned) {
-        const [reason] = await pausedReasons(context.store, [planned]);
-        if (reason !== undefined) throw ApplicationFailure.retryable(reason, FailureType.failedPrecondition);
-      },
-    }),
-  );
+    /** The workflow polls through Temporal's retries. */
+    async requireUnpaused(planned) {
+      const [reason] = await pausedReasons(context.store, [planned]);
+      if (reason !== undefined) throw ApplicationFailure.retryable(reason, FailureType.failedPrecondition);
+    },
+  };
+  return translated<GraphActivities>({
+    ...beating(steps),
+    compileProposal: limitingLostWorkers("compiling this change", (input) => steps.compileProposal(input)),
+    compileAccept: limitingLostWorkers("compiling this change", (input) => steps.compileAccept(input)),
+    planTarget: limitingLostWorkers("preparing a device's plan", (input) => steps.planTarget(input)),
+    groupPlanned: limitingLostWorkers("making this plan", (input) => steps.groupPlanned(input)),
+    storePlan: limitingLostWorkers("making this plan", (input) => steps.storePlan(input)),
+    storeHostPlan: limitingLostWorkers("making this plan", (input) => steps.storeHostPlan(input)),
+  });
 }
 
 export function createLockActivities(options: LockOptions): LockActivities {

@@ -23,6 +23,8 @@ export interface RunningActivity {
   /** The task token in base64. */
   readonly token: string;
   readonly isRunning: boolean;
+  /** Those of the previous attempt, which a heartbeat without details would erase. */
+  readonly details?: unknown;
 }
 
 export interface BackupHeartbeats {
@@ -45,11 +47,11 @@ export function startBackupHeartbeats(temporal: TemporalSettings, logger: Logger
     thread.postMessage(activity);
   };
   return {
-    interceptor: ({ info: { base64TaskToken: token, heartbeatTimeoutMs = 0 } }) => ({
+    interceptor: ({ info: { base64TaskToken: token, heartbeatTimeoutMs = 0, heartbeatDetails } }) => ({
       inbound: {
         async execute(input, next) {
           if (heartbeatTimeoutMs === 0) return next(input);
-          tell({ token, isRunning: true });
+          tell({ token, isRunning: true, details: heartbeatDetails });
           try {
             return await next(input);
           } finally {

@@ -7,9 +7,9 @@ const { temporal, turns, tickMs, limitMs } = workerData as HeartbeatThreadData;
 const BLOCKED_TICKS = 3;
 const CALL_TIMEOUT_MS = 5_000;
 
-const tokens = new Set<string>();
-parentPort?.on("message", ({ token, isRunning }: RunningActivity) => {
-  if (isRunning) tokens.add(token);
+const tokens = new Map<string, unknown>();
+parentPort?.on("message", ({ token, isRunning, details }: RunningActivity) => {
+  if (isRunning) tokens.set(token, details);
   else tokens.delete(token);
 });
 
@@ -18,7 +18,10 @@ async function heartbeatAll(): Promise<void> {
   // A refusal concerns an attempt that has ended or was cancelled; the main thread learns that from its own heartbeats.
   await withClient(
     temporal,
-    ({ activity }) => Promise.allSettled([...tokens].map((token) => activity.heartbeat(Buffer.from(token, "base64")))),
+    ({ activity }) =>
+      Promise.allSettled(
+        [...tokens].map(([token, details]) => activity.heartbeat(Buffer.from(token, "base64"), details)),
+      ),
     CALL_TIMEOUT_MS,
   );
 }

@@ -39,6 +39,7 @@ export class Activity {
   readonly schedule: Schedule;
   attempt = 1;
   lastFailure: ProtoFailure | undefined;
+  readonly heartbeat: { details?: unknown } = {};
   isStarted = false;
   readonly #run: RunInfo;
   readonly #cancel = new AbortController();
@@ -123,18 +124,23 @@ export class Activity {
 }
 
 /** Timers and cached promises keep the context in which they were made, so it must not refer to the server. */
-function contextOf({ schedule, attempt }: Activity, workflowExecution: RunInfo, signal: AbortSignal): object {
+function contextOf(
+  { schedule, attempt, heartbeat }: Activity,
+  workflowExecution: RunInfo,
+  signal: AbortSignal,
+): object {
   return {
     info: {
       activityId: schedule.activityId,
       activityType: schedule.activityType,
       attempt,
+      heartbeatDetails: heartbeat.details,
       workflowExecution,
       heartbeatTimeoutMs: optionalTsToMs(schedule.heartbeatTimeout),
       startToCloseTimeoutMs: optionalTsToMs(schedule.startToCloseTimeout),
     },
     cancellationSignal: signal,
-    heartbeat: (details: unknown) => void payloadConverter.toPayload(details),
+    heartbeat: (details: unknown) => void payloadConverter.toPayload((heartbeat.details = details)),
     sleep: (time: Duration) => pause(msToNumber(time), undefined, { signal }).catch(() => signal.throwIfAborted()),
   };
 }

@@ -1,0 +1,35 @@
+/**
+ * Ends an activity that keeps losing its worker, because its input may be the cause. Temporal's limit on attempts would
+ * also count those that wait for the database. So an attempt that fails with an error counts itself in the heartbeat
+ * details, and every other earlier attempt was lost.
+ */
+import { Context } from "@temporalio/activity";
+import { FailureType } from "../contract/failure.ts";
+import { RefusedError } from "../server/refused-error.ts";
+import { withHeartbeat } from "./heartbeat.ts";
+
+const MAX_LOST = 3;
+
+/** `doing` completes "the server stopped while it was". */
+export function limitingLostWorkers<Input, Output>(
+  doing: string,
+  activity: (input: Input) => Promise<Output>,
+): (input: Input) => Promise<Output> {
+  return async (input) => {
+    const context = Context.current();
+    const { failed = 0 } = (context.info.heartbeatDetails ?? {}) as { readonly failed?: number };
+    if (context.info.attempt - 1 - failed >= MAX_LOST)
+      throw new RefusedError(
+        `the server stopped or hung ${String(MAX_LOST)} times while it was ${doing}, so this step is not tried again. ` +
+          "Look for the cause in the server's log, then submit the change again, in smaller parts if memory ran out",
+        [],
+        FailureType.limitExceeded,
+      );
+    try {
+      return await withHeartbeat(() => activity(input), { failed });
+    } catch (error) {
+      context.heartbeat({ failed: failed + 1 });
+      throw error;
+    }
+  };
+}
