@@ -1,7 +1,7 @@
 /** Device selectors: comma-separated terms that must all hold, such as `role=leaf,site in (ams,fra)`. */
 import { LABEL_KEY, LABEL_VALUE, type Labels } from "./device-metadata.ts";
 import { type Result, failure, ok } from "./diagnostic.ts";
-import { matchesWildcard } from "./wildcard.ts";
+import { wildcardTest } from "./wildcard.ts";
 
 export interface SelectableDevice {
   readonly name: string;
@@ -11,14 +11,20 @@ export interface SelectableDevice {
 interface Term {
   /** Undefined: the device's name. */
   readonly label: string | undefined;
-  readonly patterns: readonly string[];
+  readonly values: ReadonlySet<string>;
+  readonly wildcards: readonly ((value: string) => boolean)[];
   readonly isNegated: boolean;
 }
 
-export type SelectorDiagnosticCode = "selector-syntax" | "selector-empty" | "selector-label";
+export type SelectorDiagnosticCode = "selector-syntax" | "selector-empty" | "selector-label" | "selector-limit";
 
 const MAX_LENGTH = 4096;
 const SHOWN_VALUES = 12;
+const MAX_COMPARISONS = 5_000_000;
+const KEPT_CHARACTERS = 500_000;
+
+/** Most callers apply a selector to one device at a time. */
+const parsed = { byText: new Map<string, Result<readonly Term[]>>(), characters: 0 };
 
 /** A device name has none of these characters. */
 export function isSelector(text: string): boolean {
@@ -26,8 +32,20 @@ export function isSelector(text: string): boolean {
 }
 
 export function parseSelector(text: string): Result<readonly Term[]> {
-  const terms =
-    text.length > MAX_LENGTH ? [undefined] : text.split(/,(?![^()]*\))/u).map((term) => parseTerm(term.trim()));
+  const known = parsed.byText.get(text);
+  if (known !== undefined) return known;
+  parsed.characters += text.length;
+  if (parsed.characters > KEPT_CHARACTERS) {
+    parsed.byText.clear();
+    parsed.characters = text.length;
+  }
+  const terms = readSelector(text);
+  parsed.byText.set(text, terms);
+  return terms;
+}
+
+function readSelector(text: string): Result<readonly Term[]> {
+  const terms = text.length > MAX_LENGTH ? [undefined] : splitTerms(text).map((term) => parseTerm(term.trim()));
   if (terms.every((term) => term !== undefined)) return ok(terms);
   return selectorError(
     "selector-syntax",
@@ -36,20 +54,54 @@ export function parseSelector(text: string): Result<readonly Term[]> {
   );
 }
 
+/** At the commas outside parentheses. */
+function splitTerms(text: string): readonly string[] {
+  const terms: string[] = [];
+  let end = text.length;
+  for (let at = end - 1, isInside = false; at >= 0; at -= 1) {
+    if (text[at] === "(" || text[at] === ")") isInside = text[at] === ")";
+    if (text[at] !== "," || isInside) continue;
+    terms.push(text.slice(at + 1, end));
+    end = at;
+  }
+  return [text.slice(0, end), ...terms.reverse()];
+}
+
+function valueTests(patterns: readonly string[]): Pick<Term, "values" | "wildcards"> {
+  return { values: new Set(patterns), wildcards: patterns.filter((each) => each.includes("*")).map(wildcardTest) };
+}
+
 function parseTerm(text: string): Term | undefined {
-  if (/^[\w.*-]+$/u.test(text) && text.includes("*")) return { label: undefined, patterns: [text], isNegated: false };
+  if (/^[\w.*-]+$/u.test(text) && text.includes("*"))
+    return { label: undefined, ...valueTests([text]), isNegated: false };
   const match = /^([^\s=!]+)\s*(!=|==?)(.*)$/u.exec(text) ?? /^(\S+)\s+(in|notin)\s*\((.+)\)$/u.exec(text);
   const [, label = "", operator, values = ""] = match ?? [];
   const patterns = values.split(",").map((value) => value.trim());
   if (!LABEL_KEY.test(label) || !patterns.every((each) => LABEL_VALUE.test(each.replaceAll("*", "x"))))
     return undefined;
-  return { label, patterns, isNegated: operator === "!=" || operator === "notin" };
+  return { label, ...valueTests(patterns), isNegated: operator === "!=" || operator === "notin" };
 }
 
 /** The label keys that a selector reads. A device name has none. */
 export function selectorLabels(nameOrSelector: string): readonly string[] {
   const terms = parseSelector(nameOrSelector);
   return terms.kind === "ok" ? terms.value.flatMap(({ label }) => label ?? []) : [];
+}
+
+/** Refuses the names and selectors of one document if applying them to this many devices would take too long. */
+export function checkSelectorCost(texts: readonly string[], devices: number): Result<undefined> {
+  let comparisons = 0;
+  for (const text of texts.filter(isSelector)) {
+    const terms = parseSelector(text);
+    for (const { wildcards } of terms.kind === "ok" ? terms.value : []) comparisons += devices * (1 + wildcards.length);
+    if (comparisons > MAX_COMPARISONS)
+      return selectorError(
+        "selector-limit",
+        `the selectors of this document take more than ${String(MAX_COMPARISONS)} comparisons on ${String(devices)} devices`,
+        "fewer selectors: use KEY in (A,B), or give the devices a common label",
+      );
+  }
+  return ok(undefined);
 }
 
 /** Applies an accepted selector to a part of the inventory, which may lack its labels. */
@@ -91,9 +143,9 @@ export function selectDevices<D extends SelectableDevice>(
   );
 }
 
-function matches({ label, patterns, isNegated }: Term, device: SelectableDevice): boolean {
+function matches({ label, values, wildcards, isNegated }: Term, device: SelectableDevice): boolean {
   const value = label === undefined ? device.name : labelOf(device, label);
-  return (value !== undefined && patterns.some((pattern) => matchesWildcard(pattern, value))) !== isNegated;
+  return (value !== undefined && (values.has(value) || wildcards.some((test) => test(value)))) !== isNegated;
 }
 
 function labelOf({ labels = {} }: SelectableDevice, key: string): string | undefined {

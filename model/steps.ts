@@ -8,6 +8,15 @@ export function withoutPauses<T>(steps: Steps<T>): T {
   }
 }
 
+/** `breathe` decides whether to pause. */
+export async function withPauses<T>(steps: Steps<T>, breathe: (() => Promise<void>) | undefined): Promise<T> {
+  for (;;) {
+    const step = steps.next();
+    if (step.done === true) return step.value;
+    await breathe?.();
+  }
+}
+
 export function* mapInSteps<T, Result>(list: Iterable<T>, map: (each: T) => Result): Steps<Result[]> {
   const results: Result[] = [];
   for (const each of list) {

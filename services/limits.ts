@@ -32,4 +32,7 @@ export const SERVICE_LIMITS = {
   submissionItems: 500_000,
   /** Values that the expressions of a whole submission may look at (services/compile/compile-budget.ts). */
   expressionCost: 10_000_000,
+  /** Steps of work that cannot pause, and of a whole submission (services/cost/work-budget.ts). */
+  stretchSteps: 6_000_000,
+  submissionSteps: 300_000_000,
 } as const;

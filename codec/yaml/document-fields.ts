@@ -5,6 +5,7 @@ import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { FieldPath } from "../../model/document-fields.ts";
 import { type PositionedValue, positionAt } from "./read-yaml.ts";
 import { issueMessage } from "../../model/field-messages.ts";
+import { entryOf } from "./positioned-value.ts";
 
 export interface FieldProblem {
   readonly message: string;
@@ -33,7 +34,7 @@ export function fieldProblems(document: PositionedValue, error: z.ZodError): rea
 /** Where the name of a field stands; where there is none, as `positionAt`. */
 export function keyPositionAt(document: PositionedValue, path: FieldPath): SourcePosition {
   const parent = valueAt(document, path.slice(0, -1));
-  const entry = parent?.kind === "map" ? parent.entries.find(({ key }) => key === String(path.at(-1))) : undefined;
+  const entry = parent?.kind === "map" ? entryOf(parent.entries, String(path.at(-1))) : undefined;
   return entry?.position ?? positionAt(document, path);
 }
 
@@ -81,7 +82,7 @@ export function valueAt(document: PositionedValue, path: FieldPath): PositionedV
   let here: PositionedValue | undefined = document;
   for (const step of path) {
     if (here?.kind === "sequence" && typeof step === "number") here = here.items[step];
-    else here = here?.kind === "map" ? here.entries.find(({ key }) => key === String(step))?.value : undefined;
+    else here = here?.kind === "map" ? entryOf(here.entries, String(step))?.value : undefined;
   }
   return here;
 }

@@ -3,7 +3,7 @@ import { type Alias, type Node, type Pair, type Scalar, isAlias, isMap, isNode, 
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { PositionedEntry, PositionedValue } from "./positioned-value.ts";
 
-type Code = "yaml-syntax" | "yaml-alias" | "yaml-key" | "yaml-number" | "yaml-limit";
+type Code = "yaml-syntax" | "yaml-duplicate-key" | "yaml-alias" | "yaml-key" | "yaml-number" | "yaml-limit";
 
 export interface NodeReading {
   readonly position: (offset: number) => SourcePosition;
@@ -99,9 +99,13 @@ export class NodeReader {
   /** A map's own keys override merged ones, and an earlier merged map overrides a later one. */
   #entries(pairs: readonly Pair[], start: SourcePosition, level: number): readonly PositionedEntry[] {
     const entries = new Map<string, PositionedEntry>();
+    const written = new Set<string>();
     for (const pair of pairs) {
       const position = isNode(pair.key) ? this.#at(pair.key) : start;
       const key = this.#key(pair.key, position);
+      if (key !== undefined && written.has(key))
+        this.#reading.report("yaml-duplicate-key", "Map keys must be unique", position);
+      if (key !== undefined && !this.#reading.foreign) written.add(key);
       const value = isNode(pair.value)
         ? this.#read(pair.value, level)
         : ({ kind: "scalar", position, value: null } as const);

@@ -1,4 +1,5 @@
 import type { SourcePosition } from "../../model/diagnostic.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 
 export type PositionedValue =
   | { readonly kind: "map"; readonly position: SourcePosition; readonly entries: readonly PositionedEntry[] }
@@ -40,4 +41,12 @@ export function asTyped(
 export function usualSpelling(text: string): string {
   if (/^(?:True|TRUE|False|FALSE)$/u.test(text)) return text.toLowerCase();
   return /^(?:0x[\da-fA-F]+|0o[0-7]+|[-+]\d+)$/u.test(text) ? String(BigInt(text)) : text;
+}
+
+const indexes = new WeakMap<readonly PositionedEntry[], ReadonlyMap<string, PositionedEntry>>();
+
+/** A large map is indexed, because each of its entries may have an error to locate. */
+export function entryOf(entries: readonly PositionedEntry[], key: string): PositionedEntry | undefined {
+  if (entries.length < 32) return entries.find((each) => each.key === key);
+  return getOrCreate(indexes, entries, () => new Map(entries.map((each) => [each.key, each]))).get(key);
 }

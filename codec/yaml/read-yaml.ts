@@ -2,12 +2,13 @@
  * YAML (and JSON, its subset) with positions: every value and key knows its line and column, duplicate keys are
  * refused, integers keep all their digits. What a person wrote can then be blamed on the very line.
  */
-import { isScalar, LineCounter, parseAllDocuments, type Document, type Node } from "yaml";
+import { Composer, isScalar, Lexer, LineCounter, Parser, type Document, type Node } from "yaml";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import { tooMuchAt } from "./nesting.ts";
 import { NodeReader } from "./node-reader.ts";
-import type { PositionedEntry, PositionedValue } from "./positioned-value.ts";
+import { type PositionedEntry, type PositionedValue, entryOf } from "./positioned-value.ts";
 import { syntaxMistake } from "./syntax-mistake.ts";
+import { type Steps, withoutPauses } from "../../model/steps.ts";
 
 export type { PositionedEntry, PositionedValue };
 
@@ -35,6 +36,8 @@ export const YAML_MAX_CHARACTERS = 4 * 1024 * 1024;
 export const YAML_MAX_NESTING = 100;
 /** Names, values and signs of one text: `a: 1` has three. */
 export const YAML_MAX_TOKENS = 300_000;
+const MAX_ERRORS = 1_000;
+const LEXEMES_A_STEP = 2_000;
 
 /**
  * Reads every document of a text (separated by `---`). Guarantees: keys are strings and unique in their map; integers
@@ -44,9 +47,17 @@ export const YAML_MAX_TOKENS = 300_000;
  */
 export function readYaml(
   source: string,
+  text: string,
+  options?: YamlOptions,
+): Result<readonly PositionedValue[], Diagnostic<YamlDiagnosticCode>> {
+  return withoutPauses(readYamlInSteps(source, text, options));
+}
+
+export function* readYamlInSteps(
+  source: string,
   saved: string,
   { foreign = false }: YamlOptions = {},
-): Result<readonly PositionedValue[], Diagnostic<YamlDiagnosticCode>> {
+): Steps<Result<readonly PositionedValue[], Diagnostic<YamlDiagnosticCode>>> {
   const text = saved.replace(/\r(?!\n)/gu, "\n");
   const tokens = foreign ? 5 * YAML_MAX_TOKENS : YAML_MAX_TOKENS;
   const errors: Diagnostic<YamlDiagnosticCode>[] = [];
@@ -73,18 +84,13 @@ export function readYaml(
         : `the input has more than ${String(tokens)} tokens`;
     return failure([problem("yaml-limit", message, { source, line, column })]);
   }
-  const parsed: readonly Document.Parsed[] | { readonly empty: true } = parseAllDocuments(text, {
-    lineCounter: lines,
-    uniqueKeys: !foreign,
-    intAsBigInt: true,
-    prettyErrors: false,
-    version: "1.2",
-  });
-  const documents = "empty" in parsed ? [] : parsed;
+  const documents = yield* parseDocuments(text, lines);
   const values: PositionedValue[] = [];
   const limits = { values: tokens, levels: YAML_MAX_NESTING };
   const reader = new NodeReader({ position, foreign, limits, report: (...found) => errors.push(problem(...found)) });
   for (const document of documents) {
+    if (errors.length >= MAX_ERRORS) break;
+    yield;
     if (!foreign && document.directives.yaml.version !== "1.2") {
       errors.push(
         problem("yaml-version", "only YAML 1.2 is supported", position(document.range[0]), "no %YAML directive"),
@@ -98,11 +104,10 @@ export function readYaml(
       continue;
     }
     for (const error of [...document.errors, ...(foreign ? [] : document.warnings)]) {
-      const code = error.code === "DUPLICATE_KEY" ? "yaml-duplicate-key" : "yaml-syntax";
       const message = foreign
         ? `invalid YAML: ${error.code.toLowerCase().replaceAll("_", " ")}`
         : firstLine(error.message);
-      errors.push(problem(code, message, position(error.pos[0])));
+      errors.push(problem("yaml-syntax", message, position(error.pos[0])));
     }
     // Nothing between two separators, or behind the last, is no document.
     const { contents } = document;
@@ -113,8 +118,23 @@ export function readYaml(
   if (errors.length === 0 && values.length === 0)
     errors.push(problem("yaml-empty", "the input contains no document", { source, line: 1, column: 1 }));
   return errors.length > 0
-    ? failure(errors)
+    ? failure(errors.slice(0, MAX_ERRORS))
     : (ok(values) as Result<readonly PositionedValue[], Diagnostic<YamlDiagnosticCode>>);
+}
+
+function* parseDocuments(text: string, lines: LineCounter): Steps<readonly Document.Parsed[]> {
+  const parser = new Parser(lines.addNewLine);
+  // The library's check for unique keys compares every pair, so `NodeReader` does it.
+  const composer = new Composer({ uniqueKeys: false, intAsBigInt: true, version: "1.2" });
+  const documents: Document.Parsed[] = [];
+  let count = 0;
+  lines.addNewLine(0);
+  for (const lexeme of new Lexer().lex(text)) {
+    if (++count % LEXEMES_A_STEP === 0) yield;
+    for (const token of parser.next(lexeme)) documents.push(...composer.next(token));
+  }
+  for (const token of parser.end()) documents.push(...composer.next(token));
+  return [...documents, ...composer.end()];
 }
 
 export function readYamlDocument(source: string, text: string, options?: YamlOptions): Result<PositionedValue> {
@@ -180,7 +200,7 @@ export function positionAt(value: PositionedValue, path: readonly (string | numb
   let position = value.position;
   for (const step of path) {
     if (here.kind === "map") {
-      const entry = here.entries.find((each) => each.key === String(step));
+      const entry = entryOf(here.entries, String(step));
       if (entry === undefined) return position;
       position = entry.value.kind === "scalar" ? entry.value.position : entry.position;
       here = entry.value;

@@ -23,7 +23,7 @@ const CAUSES: readonly (readonly [RegExp, string, string])[] = [
 
 /** In a `foreign` file, of another tool, Jinja is allowed and Tenure's expressions and paths do not occur. */
 export function syntaxMistake(text: string, document: Document.Parsed, foreign = false): SyntaxMistake | undefined {
-  const error = document.errors.find(({ code }) => code !== "DUPLICATE_KEY" && code !== "TAB_AS_INDENT");
+  const error = document.errors.find(({ code }) => code !== "TAB_AS_INDENT");
   const at = error?.pos[0] ?? oddKey(document) ?? (foreign ? oddMapEntry(text, document) : undefined);
   if (at === undefined) return undefined;
   const fence = text.search(/^```/mu);

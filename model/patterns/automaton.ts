@@ -28,9 +28,13 @@ interface Program {
   readonly sets: readonly CharacterSet[];
 }
 
+/** Is told of work in steps of about 0.1 µs, and may throw to end it. */
+export type Spend = (steps: number) => void;
+
 /** A matcher for whole texts. Needs a pattern that is not too large. */
-export function automatonOf(node: PatternNode): (text: string) => boolean {
-  const automaton = new Automaton(new Assembler().program(node));
+export function automatonOf(node: PatternNode, spend?: Spend): (text: string) => boolean {
+  spend?.(3 * sizeOf(node));
+  const automaton = new Automaton(new Assembler().program(node), spend);
   return (text) => automaton.matches(text);
 }
 
@@ -67,7 +71,7 @@ function sizeOf(node: PatternNode): number {
     case "choice":
       return node.branches.reduce((sum, branch) => sum + sizeOf(branch) + 2, 0);
     case "repeat":
-      return (sizeOf(node.part) + 1) * (node.max ?? node.min + 1) + 1;
+      return (Math.min(sizeOf(node.part), MAX_INSTRUCTIONS) + 1) * (node.max ?? node.min + 1) + 1;
   }
 }
 
@@ -179,8 +183,12 @@ class Automaton {
   #width = 4;
   #table = new Int32Array(0);
   #remembered = 0;
+  readonly #spend: Spend | undefined;
+  /** Instructions and sets visited since the last payment. */
+  #visited = 0;
 
-  constructor(program: Program) {
+  constructor(program: Program, spend: Spend | undefined) {
+    this.#spend = spend;
     this.#program = program;
     this.#seen = new Uint32Array(program.instructions.length);
     this.#forget();
@@ -199,6 +207,7 @@ class Automaton {
         const code = text.codePointAt(at) ?? unit;
         if (code > 0xffff) at += 1;
         next = this.#advance(state, code);
+        this.#pay();
         table = this.#table;
         width = this.#width;
       }
@@ -206,6 +215,12 @@ class Automaton {
       state = next;
     }
     return this.#states[state]?.accepts === true;
+  }
+
+  #pay(): void {
+    const steps = 1 + this.#visited / 2;
+    this.#visited = 0;
+    this.#spend?.(steps);
   }
 
   /** The state after one more character; it is in the table from now on. */
@@ -224,6 +239,7 @@ class Automaton {
     if (known !== UNKNOWN) return known;
     const { instructions } = this.#program;
     const sets = this.#kinds[kind] ?? [];
+    this.#visited += 30 + places.length / 2;
     const reached: number[] = [];
     for (const place of places) {
       const instruction = instructions[place];
@@ -251,6 +267,7 @@ class Automaton {
     const known = this.#kindOfOthers.get(code);
     if (known !== undefined) return known;
     const sets = this.#program.sets.map((set) => set.has(code));
+    this.#visited += 10 + 4 * sets.length;
     const signature = sets.map(Number).join("");
     let kind = this.#kindOfSignature.get(signature);
     if (kind === undefined) {
@@ -274,6 +291,7 @@ class Automaton {
     for (let place = open.pop(); place !== undefined; place = open.pop()) {
       if (this.#seen[place] === this.#count) continue;
       this.#seen[place] = this.#count;
+      this.#visited += 1;
       const instruction = instructions[place];
       switch (instruction?.kind) {
         case "set":

@@ -6,7 +6,7 @@
  * own, which does a name or an address in a tenth of a microsecond. A translation to JavaScript's RegExp is as fast or up
  * to twice as fast, but tries one way after the other: `(a+)+b` takes it 0.8 s for 28 letters and an hour for forty.
  */
-import { automatonOf, isTooLarge } from "./automaton.ts";
+import { type Spend, automatonOf, isTooLarge } from "./automaton.ts";
 import { type ParsedPattern, type PatternError, type PatternNode, parsePattern } from "./syntax.ts";
 
 export type { PatternError };
@@ -43,11 +43,17 @@ export function patternMatcher(pattern: string): PatternMatcher | undefined {
   return matcher;
 }
 
+/** A matcher that is not shared, and that reports its work. */
+export function ownMatcher(pattern: string, spend?: Spend): PatternMatcher | PatternError {
+  const read = readPattern(pattern);
+  return read.kind === "pattern" ? madeWhenUsed(read.node, spend) : read;
+}
+
 /** Schemas have more patterns than texts ever meet. */
-function madeWhenUsed(node: PatternNode): PatternMatcher {
+function madeWhenUsed(node: PatternNode, spend?: Spend): PatternMatcher {
   let matches: PatternMatcher | undefined;
   return (text) => {
-    matches ??= automatonOf(node);
+    matches ??= automatonOf(node, spend);
     return matches(text);
   };
 }

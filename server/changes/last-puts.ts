@@ -8,6 +8,9 @@ import { previousResources } from "../../services/resources/previous-resources.t
 import type { PutChoice } from "./put-choice.ts";
 import type { PutDocuments } from "./put-documents.ts";
 import { preparedAsStored } from "./resources/retry-waiting.ts";
+import { withPauses } from "../../model/steps.ts";
+import { CompileBudget } from "../../services/compile/compile-budget.ts";
+import type { PreviousResource } from "../../services/instance-details.ts";
 
 export interface PutSources {
   readonly documents: PutDocuments;
@@ -40,13 +43,13 @@ export class LastPuts {
   }
 
   async resources(names: readonly string[]): Promise<NonNullable<CompileOptions["previous"]>> {
-    const all = new Map<string, ReturnType<typeof previousResources>>();
+    const all = new Map<string, ReadonlyMap<string, readonly PreviousResource[]>>();
     for (const name of new Set(names)) {
       const stored = this.#sources.documents.stored.get(name);
       if (stored?.details?.resources === undefined) continue;
       const { service, prepared, options } = await this.of(stored, name);
       const targets = (prepared?.instance.targets ?? []).flatMap((each) => options.targetOf(each.name) ?? []);
-      all.set(name, previousResources(service, prepared, targets));
+      all.set(name, await withPauses(previousResources(service, prepared, targets), options.breathe));
     }
     return all;
   }
@@ -56,11 +59,17 @@ export class LastPuts {
     const devices = service.targets.flatMap((id) => state.devices.get(id)?.name ?? []);
     const prepared = devices.length === 0 ? undefined : await preparedAsStored(documents.store, service, devices);
     const recorded = new Map(service.details?.inputs?.metadata?.map((each) => [each.device, each]));
+    // A costly stored document must not spend the budget of the one that replaces it.
+    const budget = new CompileBudget();
     return {
       service,
       prepared: prepared?.kind === "ok" ? prepared.value[0] : undefined,
       options: {
         ...options,
+        targetOf: (name) => {
+          const target = options.targetOf(name);
+          return target && { ...target, budget };
+        },
         allocator: new Allocator({ pools: options.allocator?.pools ?? new Map(), services: [service] }),
         metadataOf: ({ id, metadata }) => recordedMetadata(metadata, recorded.get(id)),
       },

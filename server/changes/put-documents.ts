@@ -9,7 +9,7 @@ import { errorsOf, prepareSubmission } from "../../services/compile/submission-s
 import { ruleErrors } from "../../services/compliance/rule-errors.ts";
 import type { DefinitionWrite, ServiceState } from "../../services/desired-state.ts";
 import type { DefinitionDocument } from "../../services/documents/document-types.ts";
-import { type Submission, readSubmission } from "../../services/documents/documents.ts";
+import { type Submission, readSubmissionInSteps } from "../../services/documents/documents.ts";
 import { pendingRenames } from "../../services/documents/intents.ts";
 import { prunedInstances, skippedInstanceErrors } from "../../services/documents/origins.ts";
 import { refreshedTargets, submittedTargets, withRecordedTargets } from "../../services/inputs/instance-targets.ts";
@@ -27,6 +27,9 @@ import { readFiles } from "../services/read-files.ts";
 import { type CompileContext, orRefuse, refusal } from "./compile-context.ts";
 import { definitionLibrary, definitionWrites, withOwnDocument } from "./put-definitions.ts";
 import { refuseNotImported, unknownTargets, withoutDecommissioned } from "./put-targets.ts";
+import { breather, inTurns } from "../../runtime/in-turns.ts";
+import { mapInSteps } from "../../model/steps.ts";
+import { firstCostError } from "../compliance/try-rules.ts";
 
 export interface DocumentSources {
   readonly history: GraphStore;
@@ -65,11 +68,17 @@ export async function readDocuments(context: CompileContext, submission: Submiss
   const renames = orRefuse(pending);
   const stored = withNewNames(services, renames);
 
-  const expanded = live.instances.map((each) =>
-    submission.refresh ? refreshedTargets(each, present) : submittedTargets(each, stored.get(each.name), present),
+  const expanded = await inTurns(
+    mapInSteps(live.instances, (each) =>
+      submission.refresh ? refreshedTargets(each, present) : submittedTargets(each, stored.get(each.name), present),
+    ),
   );
   const targeted = expanded.flatMap((result) => (result.kind === "ok" ? result.value : []));
-  const prepared = await prepareSubmission(targeted, await definitionLibrary(store, definitions, [...stored.values()]));
+  const prepared = await prepareSubmission(
+    targeted,
+    await definitionLibrary(store, definitions, [...stored.values()]),
+    breather(),
+  );
   const errors = [...[...expanded, prepared].flatMap(errorsOf), ...(await unknownTargets(store, targeted))];
   if (errors.length > 0) throw refusal(sortNaturally(errors, ({ places }) => places.map(formatPlace).join()));
   const records = await store.devices();
@@ -108,7 +117,7 @@ async function parseDocuments(
   { files, refresh, upgrade }: SubmissionDocument,
   { history, store, present }: DocumentSources,
 ): Promise<Submission> {
-  if (refresh === undefined) return orRefuse(readFiles(files));
+  if (refresh === undefined) return orRefuse(await readFiles(files));
   const wanted = upgrade && (await findVersion(history, upgrade));
   const names = new Set(refresh);
   const stored: SubmissionDocument["files"][number][] = [];
@@ -117,7 +126,7 @@ async function parseDocuments(
     const writing = { inventory: present.inventory, ...versionOf(service, wanted, present) };
     stored.push({ name: `service ${service.name}`, text: await storedInstanceText(history, service, writing) });
   }
-  const { definitions, instances } = orRefuse(readSubmission(stored));
+  const { definitions, instances } = orRefuse(await inTurns(readSubmissionInSteps(stored)));
   return { definitions, instances: instances.map((each) => ({ ...each, storedDefinition: wanted?.document })) };
 }
 
@@ -187,7 +196,9 @@ async function refuseInvalidRules(
   const rules = given.flatMap(({ name, compliance }) => (written.has(name) ? (compliance ?? []) : []));
   if (rules.length === 0) return;
   const { store } = context;
-  const { devices } = await fleetOf(context, await store.devices(), await store.currentRevision());
-  const errors: readonly Diagnostic[] = rules.flatMap((rule) => ruleErrors(rule, devices));
+  const fleet = await fleetOf(context, await store.devices(), await store.currentRevision());
+  const errors = (await inTurns(mapInSteps(rules, (rule) => ruleErrors(rule, fleet.devices)))).flat();
   if (errors.length > 0) throw refusal(errors);
+  const costly = await firstCostError(store, rules, fleet);
+  if (costly !== undefined) throw refusal([costly]);
 }

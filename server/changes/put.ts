@@ -1,11 +1,10 @@
 /** Compiles a put, a refresh, a pull request or a sync to a proposal. Writes only documents. */
-import { setImmediate } from "node:timers/promises";
 import type { ProposalFinding, SubmissionDocument } from "../../contract/documents.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isSelector, selectDevices } from "../../model/device-selector.ts";
 import { type Result, formatPlace } from "../../model/diagnostic.ts";
-import { inTurns } from "../../runtime/in-turns.ts";
+import { inTurns, breather } from "../../runtime/in-turns.ts";
 import { emptyInstanceWarning } from "../../services/compile/empty-instance.ts";
 import type { CompileOptions, PreparedInstance } from "../../services/compile/prepare-instances.ts";
 import { compileSubmission } from "../../services/compile/submission-stages.ts";
@@ -77,7 +76,7 @@ async function compileChanges(
   const targets: CompileOptions = {
     targetOf: targetFinder(context, records, state, await schemasFor(context, state)),
     canonicalText: (json) => canonicalText(json as object),
-    breathe: () => setImmediate(),
+    breathe: breather(),
     providerConfigs: await providerConfigs(store, definitions),
     repairs: choice.repairs,
   };

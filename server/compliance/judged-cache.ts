@@ -1,5 +1,4 @@
 /** What a rule says of each state of a device. After a change, only the devices that it wrote are read again. */
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { LRUCache } from "lru-cache";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
@@ -12,6 +11,8 @@ import { scopeDigest } from "../devices/import/device-scope.ts";
 import type { Fleet, FleetContext, FleetDevice } from "../queries/fleet-at.ts";
 import { type DeviceAnswer, queryTurns, scanFleet } from "../queries/scan-fleet.ts";
 import type { StoredRule } from "./stored-rules.ts";
+import type { Steps } from "../../model/steps.ts";
+import { FleetBudget } from "../../services/compliance/rule-budget.ts";
 
 export interface Judged extends JudgedDevice {
   readonly device: DeviceRecord;
@@ -101,16 +102,19 @@ export class JudgedCache {
     const readers = new Map(
       unread.devices.flatMap(({ model }) => (model ? [[model, readerOf(rule.subject, model)] as const] : [])),
     );
-    for await (const answer of scanFleet(this.#context.store, unread, rule.subject, { readers, turns })) {
-      const judged = judge(rule, answer);
-      found.set(answer.device, judged);
+    const budgets = new Map<StoredRule, FleetBudget>();
+    const judgeAndKeep = async (of: StoredRule, answer: DeviceAnswer): Promise<Omit<Judged, "device">> => {
+      const budget = getOrCreate(budgets, of, () => new FleetBudget());
+      const judged = await turns(judge(of, answer, budget));
       // The reason of a device without a model names the revision.
-      if (answer.device.model === undefined) continue;
-      this.#known.set(keyOf(answer.device), judged);
-      for (const other of sharing.filter((each) => appliesTo(each, answer.device.record))) {
-        await nextTurn();
-        this.#known.set(keyOf(answer.device, other), judge(other, answer));
-      }
+      if (answer.device.model !== undefined && !budget.hasCutShort) this.#known.set(keyOf(answer.device, of), judged);
+      return judged;
+    };
+    for await (const answer of scanFleet(this.#context.store, unread, rule.subject, { readers, turns })) {
+      found.set(answer.device, await judgeAndKeep(rule, answer));
+      for (const other of sharing)
+        if (appliesTo(other, answer.device.record) && !this.#known.has(keyOf(answer.device, other)))
+          await judgeAndKeep(other, answer);
     }
     return [...found].flatMap(([{ record }, judged]) => (judged === undefined ? [] : [{ ...judged, device: record }]));
   }
@@ -120,10 +124,16 @@ function cacheKey({ document }: StoredRule, profile = "", stamp = ""): string {
   return `${document} ${profile} ${stamp}`;
 }
 
-function judge(rule: StoredRule, found: DeviceAnswer): Omit<Judged, "device"> {
+function* judge(rule: StoredRule, found: DeviceAnswer, budget: FleetBudget): Steps<Omit<Judged, "device">> {
+  yield;
   const { record, model } = found.device;
   const [gap = { reason: "not-evaluated", message: "not read" } as const] = found.gaps;
-  const { answer } = judgeDevice(rule, record, found.isRead && model ? ruleAnswer(found, model) : withoutAnswer(gap));
+  const { answer } = yield* judgeDevice(
+    rule,
+    record,
+    found.isRead && model ? ruleAnswer(found, model) : withoutAnswer(gap),
+    budget,
+  );
   const named = new Set(
     answer.kind === "nodes" ? [...answer.violations, ...answer.claims].map(({ path }) => path) : [],
   );

@@ -15,6 +15,7 @@ import { deviceScope } from "../devices/import/device-scope.ts";
 import { JudgedCache, judgedSize } from "./judged-cache.ts";
 import { type RuleContext, modelOf } from "./rule-readers.ts";
 import type { StoredRule } from "./stored-rules.ts";
+import { FleetBudget } from "../../services/compliance/rule-budget.ts";
 
 export interface GatedChange {
   readonly state: DesiredState;
@@ -56,6 +57,7 @@ export async function judgedChanges(
   const stored = new JudgedCache(context);
   const turns = sharedTurns(TURN_MS, PAUSE_MS);
   const changes = new Map<StoredRule, JudgedChange[]>();
+  const budgets = new Map(rules.map((rule) => [rule, new FleetBudget()]));
   for (const writes of written) {
     const record = records.get(writes.device);
     const applying = rules.filter((rule) => record !== undefined && appliesTo(rule, record));
@@ -70,9 +72,11 @@ export async function judgedChanges(
       if (change?.affects(rule.subject, stored.dependsOn(rule, profile, stamp)) !== true) continue;
       const key = inputs !== undefined && "kind" in rule.subject ? `${rule.document} ${inputs}` : undefined;
       const judged =
-        (key === undefined ? undefined : known.get(key)) ?? (await turns(judgeChange(rule, record, change)));
+        (key === undefined ? undefined : known.get(key)) ??
+        (await turns(judgeChange(rule, record, change, budgets.get(rule))));
       if (judged === undefined) continue;
-      if (key !== undefined) known.set(key, judged);
+      const isAtLimit = [judged.before, judged.after].some(({ answer }) => "limit" in answer);
+      if (key !== undefined && !isAtLimit) known.set(key, judged);
       appendTo(changes, rule, judged);
     }
   }

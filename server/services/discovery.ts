@@ -1,5 +1,4 @@
 /** Discovers the service documents of one device. Reads desired state and writes nothing. */
-import { setImmediate } from "node:timers/promises";
 import type { DiscoveryQuery } from "../../contract/api/services/requests.ts";
 import type { DeviceDiscovery } from "../../contract/api/services/views.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -17,6 +16,7 @@ import { findDevice } from "../devices/find-device.ts";
 import { badRequest, conflict } from "../request-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { getDefinition, storedDefinition } from "./definitions.ts";
+import { breather } from "../../runtime/in-turns.ts";
 
 /** What the requests for all devices of a fleet share. */
 interface Snapshot {
@@ -63,7 +63,7 @@ export function discoverer(
         quirks: profile.quirks,
         policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
       },
-      { kinds, definition, providerConfigs: snapshot.providerConfigs, breathe: () => setImmediate() },
+      { kinds, definition, providerConfigs: snapshot.providerConfigs, breathe: breather() },
     );
     return { ...reply, ...findings };
   };

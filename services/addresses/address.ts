@@ -20,15 +20,20 @@ export function bitsOf(version: IpVersion): number {
 /** Undefined also for the forms that programs read differently: `10.1`, octal and hexadecimal parts, zones. */
 export function parseAddress(text: string): Address | undefined {
   if (text.length > 45) return undefined;
-  if (ipaddr.IPv4.isValidFourPartDecimal(text)) return { version: 4, value: valueOf(ipaddr.IPv4.parse(text)) };
+  if (isIpv4(text)) return { version: 4, value: valueOf(ipaddr.IPv4.parse(text)) };
   // ipaddr.js reads ::1.2.3.4 as ::ffff:1.2.3.4, so a dotted end is added here.
   const end = text.lastIndexOf(":") + 1;
-  const dotted = ipaddr.IPv4.isValidFourPartDecimal(text.slice(end)) ? ipaddr.IPv4.parse(text.slice(end)) : undefined;
+  const dotted = isIpv4(text.slice(end)) ? ipaddr.IPv4.parse(text.slice(end)) : undefined;
   const groups = dotted === undefined ? text : `${text.slice(0, end)}0:0`;
   const written = groups.split("::").flatMap((half) => (half === "" ? [] : half.split(":")));
   if (!written.every((group) => /^[0-9a-f]{1,4}$/iu.test(group))) return undefined;
   if ((groups.includes("::") && written.length > 7) || !ipaddr.IPv6.isValid(groups)) return undefined;
   return { version: 6, value: valueOf(ipaddr.IPv6.parse(groups)) + (dotted === undefined ? 0n : valueOf(dotted)) };
+}
+
+/** ipaddr.js rejects a text by throwing, which is slow. */
+function isIpv4(text: string): boolean {
+  return /^\d+\.[\d.]+$/u.test(text) && ipaddr.IPv4.isValidFourPartDecimal(text);
 }
 
 /** Reads `ADDRESS/LENGTH` and keeps the host bits. */

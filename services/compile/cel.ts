@@ -1,16 +1,13 @@
 /**
  * CEL (Common Expression Language) as definitions may use it: no I/O, no code, and a price for everything.
- *
- * The problem it owns: an expression always ends, but loops within loops over long lists end in years. So an expression
- * is checked and written anew before it runs, with every operand handed to the budget first. Only what is listed here
- * can be called.
+ * Only what is listed here can be called.
  */
 import { type ASTNode, Environment, ParseError } from "@marcbachmann/cel-js";
 import { ADDRESS_FUNCTIONS, wrongArgumentCount } from "../addresses/address-functions.ts";
 import { ALLOCATE_USAGE, AllocateCalls } from "../pools/allocate-call.ts";
-import { BudgetSpentError, type CompileBudget } from "./compile-budget.ts";
+import type { CompileBudget } from "./compile-budget.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
-import { linearPattern } from "../documents/linear-pattern.ts";
+import { LOOPS, meteredCel } from "../cost/metered-cel.ts";
 
 /** What an expression may name. */
 export interface KnownNames {
@@ -35,7 +32,6 @@ export type CelOutcome =
   | { readonly kind: "value"; readonly value: unknown }
   | { readonly kind: "problem"; readonly problem: CelProblem };
 
-const LOOPS: ReadonlySet<string> = new Set(["all", "exists", "exists_one", "map", "filter"]);
 const METHODS: ReadonlySet<string> = new Set([
   ...LOOPS,
   ...["size", "startsWith", "endsWith", "contains", "matches", "indexOf", "lastIndexOf", "substring"],
@@ -60,71 +56,9 @@ export const CEL_FUNCTIONS: ReadonlySet<string> = new Set([...FUNCTIONS, ...METH
 /** What `type(..)` can be compared with. */
 const TYPES: ReadonlySet<string> = new Set(["string", "int", "uint", "double", "bool", "bytes", "list", "map", "type"]);
 
-/** Names that no parameter and no variable can have, since an expression cannot begin with two underscores. */
-const BUDGET = "__budget";
-const PAY = "__pay";
-const JOIN = "__join";
-const RANGE = "__range";
-const MATCHES = "__matches";
-const ALLOCATE = "__allocate";
-
-/** Carries the budget and the allocator through an evaluation. */
-class Purse {
-  readonly budget: CompileBudget;
-  readonly calls: AllocateCalls;
-  constructor(budget: CompileBudget, calls = new AllocateCalls(undefined)) {
-    this.budget = budget;
-    this.calls = calls;
-  }
-}
-
 const environment = new Environment({
-  unlistedVariablesAreDyn: true,
-  // `[params.n, 1]` is a list of numbers, though nobody knows before what the parameter is.
-  homogeneousAggregateLiterals: false,
   limits: { maxDepth: SERVICE_LIMITS.expressionDepth, maxAstNodes: SERVICE_LIMITS.expressionLength },
-})
-  .registerType("Purse", Purse)
-  .registerVariable(BUDGET, "Purse")
-  .registerFunction(`${PAY}(Purse, dyn): dyn`, (purse: Purse, value: unknown) => {
-    purse.budget.pay(value);
-    return value;
-  })
-  .registerFunction(`${JOIN}(Purse, list<dyn>, string): string`, (purse: Purse, list: unknown, separator: string) => {
-    if (!Array.isArray(list) || !list.every((each) => typeof each === "string"))
-      throw new TypeError("join() takes a list of strings");
-    // The separator is written once for each item.
-    for (let times = 0; times < list.length; times += 1) purse.budget.pay(separator);
-    return list.join(separator);
-  })
-  .registerFunction(`${RANGE}(Purse, list<dyn>): list<dyn>`, (purse: Purse, bounds: readonly unknown[]) => {
-    const numbers = range(bounds);
-    purse.budget.pay(numbers);
-    return numbers;
-  })
-  .registerFunction(`${ALLOCATE}(Purse, list<dyn>): dyn`, (purse: Purse, args: readonly unknown[]) =>
-    purse.calls.call(args),
-  )
-  .registerFunction(`${MATCHES}(string, string): bool`, (text: string, pattern: string) => {
-    const matcher = linearPattern(pattern);
-    if (matcher.kind === "error") throw new TypeError(`matches("${pattern}"): ${matcher.reason}`);
-    return matcher.test(text);
-  });
-
-for (const [name, { parameters, run }] of ADDRESS_FUNCTIONS)
-  environment.registerFunction(`${name}(${parameters.map(() => "dyn").join(", ")}): dyn`, run);
-
-/** As in Python: `range(end)` or `range(start, end[, step])`, without `end`. */
-function range(bounds: readonly unknown[]): readonly bigint[] {
-  const [start, end, step = 1n] = bounds.length === 1 ? [0n, ...bounds] : bounds;
-  if (typeof start !== "bigint" || typeof end !== "bigint" || typeof step !== "bigint" || bounds.length > 3)
-    throw new TypeError("range() takes one to three integers");
-  if (step === 0n) throw new RangeError("the step of range() must not be 0");
-  const length = Math.ceil(Number(end - start) / Number(step));
-  if (length > SERVICE_LIMITS.listLength)
-    throw new RangeError(`range() of ${String(length)} numbers; the limit is ${String(SERVICE_LIMITS.listLength)}`);
-  return Array.from({ length }, (_, index) => start + BigInt(index) * step);
-}
+});
 
 /** Reads an expression. Problems: `syntax`, `name` (a function, variable or parameter that there is not), `limit`. */
 export function readCel(expression: string, names: KnownNames): CelProgram | CelProblem {
@@ -139,10 +73,9 @@ export function readCel(expression: string, names: KnownNames): CelProgram | Cel
     const { ast } = environment.parse(expression);
     const wrong = firstUnknownName(ast, names);
     if (wrong !== undefined) return wrong;
-    // Parentheses of our own make it deeper; it was measured as it is written.
-    const run = metering.parse(metered(ast));
-    return (context, budget, calls) =>
-      outcomeOf(() => run({ ...context, [BUDGET]: new Purse(budget, calls) }) as unknown, budget);
+    const run = meteredCel(ast);
+    return (context, budget, calls = new AllocateCalls(undefined)) =>
+      outcomeOf(() => run(context, { budget, calls }), budget);
   } catch (error) {
     return {
       kind: error instanceof ParseError && /Exceeded/.test(error.message) ? "limit" : "syntax",
@@ -165,23 +98,22 @@ function syntaxHint(expression: string): Pick<CelProblem, "expected"> {
   return expected === undefined ? {} : { expected };
 }
 
-const metering = environment.clone({ limits: { maxDepth: 1_000, maxAstNodes: 100_000 } });
-
 function outcomeOf(run: () => unknown, budget: CompileBudget): CelOutcome {
   let outcome: CelOutcome;
   try {
     outcome = { kind: "value", value: run() };
   } catch (error) {
-    const kind = error instanceof BudgetSpentError ? "limit" : "value";
     const message = firstLine(error);
-    outcome = { kind: "problem", problem: { kind, message, ...hintFor(message) } };
+    outcome = { kind: "problem", problem: { kind: "value", message, ...hintFor(message) } };
   }
-  if (!budget.spent) return outcome;
-  // `all` and `exists` go on after an error in them, so what came out says nothing.
-  const limit = String(SERVICE_LIMITS.expressionCost);
+  return budget.spent ? { kind: "problem", problem: limitProblem(budget) } : outcome;
+}
+
+export function limitProblem({ excess }: CompileBudget): Required<CelProblem> {
   return {
-    kind: "problem",
-    problem: { kind: "limit", message: `the expressions of this submission process more than ${limit} values` },
+    kind: "limit",
+    message: `evaluation ${excess}`,
+    expected: "fewer loops within loops, or less data at a time",
   };
 }
 
@@ -193,8 +125,11 @@ function hintFor(message: string): Pick<CelProblem, "expected"> {
     : {};
 }
 
+/** A message may quote a value. */
+const MESSAGE_LENGTH = 1_000;
+
 function firstLine(error: unknown): string {
-  return error instanceof Error ? (error.message.split("\n")[0] ?? error.message) : String(error);
+  return error instanceof Error ? (error.message.slice(0, MESSAGE_LENGTH).split("\n")[0] ?? "") : String(error);
 }
 
 /** The first name of an expression that means nothing. */
@@ -277,63 +212,4 @@ function partsOf(ast: ASTNode): readonly ASTNode[] {
 
 function isNode(value: unknown): value is ASTNode {
   return typeof value === "object" && value !== null && "op" in value;
-}
-
-/** The same expression in which whatever looks at a value pays for it first. Literals are as they were written. */
-function metered(ast: ASTNode): string {
-  switch (ast.op) {
-    case "value":
-      return ast.input.slice(ast.start, ast.end);
-    case "id":
-      return ast.args;
-    case ".":
-      return `(${metered(ast.args[0])}).${ast.args[1]}`;
-    case "[]":
-      return `(${metered(ast.args[0])})[${metered(ast.args[1])}]`;
-    case "call": {
-      const [name, args] = ast.args;
-      if (name === "range") return `${RANGE}(${BUDGET}, [${args.map(paid).join(", ")}])`;
-      if (name === "allocate") return `${ALLOCATE}(${BUDGET}, [${args.map(paid).join(", ")}])`;
-      // The argument of `has` is a path, and nothing looks at what is there.
-      return name === "has" ? `has(${args.map(fieldPath).join(", ")})` : `${name}(${args.map(paid).join(", ")})`;
-    }
-    case "rcall": {
-      const [name, receiver, args] = ast.args;
-      if (LOOPS.has(name)) return `${paid(receiver)}.${name}(${args.map(metered).join(", ")})`;
-      const [first] = args;
-      if (name === "join" && args.length <= 1)
-        return `${JOIN}(${BUDGET}, ${paid(receiver)}, ${first === undefined ? '""' : paid(first)})`;
-      if (name === "matches" && first !== undefined) return `${MATCHES}(${paid(receiver)}, ${paid(first)})`;
-      return `${paid(receiver)}.${name}(${args.map(paid).join(", ")})`;
-    }
-    case "list":
-      return `[${ast.args.map(metered).join(", ")}]`;
-    case "map":
-      return `{${ast.args.map(([key, value]) => `${metered(key)}: ${metered(value)}`).join(", ")}}`;
-    case "?:": {
-      const [condition, then, otherwise] = ast.args;
-      return `((${metered(condition)}) ? (${metered(then)}) : (${metered(otherwise)}))`;
-    }
-    case "||":
-    case "&&":
-      return `((${metered(ast.args[0])}) ${ast.op} (${metered(ast.args[1])}))`;
-    case "!_":
-      return `!(${metered(ast.args)})`;
-    case "-_":
-      return `-(${metered(ast.args)})`;
-    case ".?":
-    case "[?]":
-      throw new Error("optional access is not supported; use has(..)");
-    default:
-      return `(${paid(ast.args[0])} ${ast.op} ${paid(ast.args[1])})`;
-  }
-}
-
-function paid(ast: ASTNode): string {
-  return ast.op === "value" ? metered(ast) : `${PAY}(${BUDGET}, ${metered(ast)})`;
-}
-
-function fieldPath(ast: ASTNode): string {
-  if (ast.op === ".") return `${fieldPath(ast.args[0])}.${ast.args[1]}`;
-  return metered(ast);
 }

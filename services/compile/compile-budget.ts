@@ -1,65 +1,64 @@
-/**
- * What the compilation of one submission may cost. CEL always ends, but loops in loops over long lists end in years;
- * so each operation is paid for by the size of what it looks at, whatever it does with it.
- */
+/** What the expressions of one submission, or of one node, may read, yield and compute. */
+import { ValueSizes } from "../cost/value-sizes.ts";
+import { BudgetSpentError, WorkBudget } from "../cost/work-budget.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 
-/** Characters of a text that count as one value. */
-const CHARACTERS_A_VALUE = 32;
+interface Limits {
+  /** Values that operations may read. */
+  readonly cost?: number;
+  readonly items?: number;
+  readonly work?: WorkBudget;
+}
 
 export class CompileBudget {
-  #cost: number;
+  readonly work: WorkBudget;
+  readonly sizes = new ValueSizes();
+  readonly #limit: number;
+  #cost = 0;
   #items: number;
-  /** Lists and maps never change; the same ones are looked at again and again. */
-  readonly #sizes = new WeakMap<object, number>();
 
-  constructor(
-    limits: { readonly cost: number; readonly items: number } = {
-      cost: SERVICE_LIMITS.expressionCost,
-      items: SERVICE_LIMITS.submissionItems,
-    },
-  ) {
-    this.#cost = limits.cost;
-    this.#items = limits.items;
+  constructor({
+    cost = SERVICE_LIMITS.expressionCost,
+    items = SERVICE_LIMITS.submissionItems,
+    work = new WorkBudget(),
+  }: Limits = {}) {
+    this.#limit = cost;
+    this.#items = items;
+    this.work = work;
   }
 
   /** True once more was asked for than there was: no result that came about since then counts. */
   get spent(): boolean {
-    return this.#cost < 0;
+    return this.#cost > this.#limit || this.work.spent;
   }
 
-  /** Pays for one operation on a value: the numbers, texts and booleans in it. Throws when nothing is left. */
-  pay(value: unknown): void {
-    if (!this.tryPay(value)) throw new BudgetSpentError();
+  /** The exceeded limit, as the predicate of a sentence. */
+  get excess(): string {
+    return this.#cost > this.#limit ? `processes more than ${String(this.#limit)} values` : `takes ${this.work.excess}`;
   }
 
-  tryPay(value: unknown): boolean {
-    if (!this.spent) this.#cost -= this.#sizeOf(value);
-    return !this.spent;
+  /** Pays for reading all of a value. Throws when nothing is left. */
+  pay(value: unknown, times = 1): void {
+    if (!this.tryPay(value, times)) throw new BudgetSpentError();
+  }
+
+  tryPay(value: unknown, times = 1): boolean {
+    if (this.spent) return false;
+    const { values, steps } = this.sizes.of(value);
+    this.#cost += values * times;
+    return this.work.trySpend(steps * times) && !this.spent;
+  }
+
+  /** As `pay`, but the only work is finding the list's type from its first item. */
+  payForCounting(list: readonly unknown[]): void {
+    this.#cost += this.sizes.of(list).values;
+    this.work.spend(this.sizes.of(list[0]).steps);
+    if (this.spent) throw new BudgetSpentError();
   }
 
   /** Counts items; false once there are too many. */
   takeItem(count = 1): boolean {
     this.#items -= count;
     return this.#items >= 0;
-  }
-
-  #sizeOf(value: unknown): number {
-    if (typeof value === "string") return 1 + Math.floor(value.length / CHARACTERS_A_VALUE);
-    if (typeof value !== "object" || value === null) return 1;
-    const known = this.#sizes.get(value);
-    if (known !== undefined) return known;
-    let size = 1;
-    for (const each of Array.isArray(value) ? (value as readonly unknown[]) : Object.values(value))
-      size += this.#sizeOf(each);
-    this.#sizes.set(value, size);
-    return size;
-  }
-}
-
-export class BudgetSpentError extends Error {
-  constructor() {
-    super("the expression cost limit is exceeded");
-    this.name = "BudgetSpentError";
   }
 }

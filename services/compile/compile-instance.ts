@@ -19,6 +19,7 @@ import type { CompileTarget, Yield } from "./yield.ts";
 import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/document-types.ts";
 import { claimScopes, claimYields } from "../exclusive/rule-claims.ts";
 import { withKeyYields } from "./key-yields.ts";
+import type { Steps } from "../../model/steps.ts";
 
 interface Compilation {
   readonly service: string;
@@ -32,20 +33,24 @@ interface Compilation {
  * `checkParameters` gives them. Errors of all rules are gathered, each at the line of the path or value it is about and
  * at the instance; one error of a rule stands once, however often the rule is gone through.
  */
-export function compileInstance(
+export function* compileInstance(
   definition: DefinitionDocument,
   instance: InstanceDocument,
   parameters: unknown,
   target: CompileTarget,
-): Result<readonly Yield[]> {
+): Steps<Result<readonly Yield[]>> {
   const rules = compileDefinition(definition);
   if (rules.kind === "error") return rules;
   const budget = target.budget ?? new CompileBudget();
   const runner = new RoundRunner(scopeOn(target, parameters), budget);
   const compilation = { service: instance.name, target, budget, runner };
-  const stated = allOk(
-    rules.value.flatMap((rule) => [...ruleYields(rule, compilation), ...ruleClaims(rule, compilation)]),
-  );
+  const results: Result<readonly Yield[]>[] = [];
+  for (const rule of rules.value)
+    for (const rounds of [ruleYields(rule, compilation), ruleClaims(rule, compilation)])
+      for (const result of rounds)
+        if (result === undefined) yield;
+        else results.push(result);
+  const stated = allOk(results);
   const all = stated.kind === "ok" ? withKeyYields(stated.value.flat(), target) : stated;
   if (all.kind === "ok") return all;
   const distinct = new Map(all.diagnostics.map((each) => [JSON.stringify(each), each]));
@@ -56,22 +61,28 @@ export function compileInstance(
   );
 }
 
-function* ruleYields(compiled: CompiledRule, compilation: Compilation): Generator<Result<readonly Yield[]>> {
+function* ruleYields(
+  compiled: CompiledRule,
+  compilation: Compilation,
+): Generator<Result<readonly Yield[]> | undefined> {
   const { runner, target } = compilation;
   let place: Result<NodePlace> | undefined;
   for (const scope of runner.scopes(compiled.rounds)) {
-    if (scope.kind === "error") {
+    if (scope?.kind !== "ok") {
       yield scope;
       continue;
     }
     place ??= placeOf(compiled.rule, target);
     const made = place.kind === "ok" ? roundYields(compiled, place.value, scope.value, compilation) : place;
-    const more = made.kind === "ok" ? Math.max(made.value.length - 1, 0) : 0;
+    const more = Math.max((made.kind === "ok" ? made.value : made.diagnostics).length - 1, 0);
     yield runner.count(compiled.rounds, more) ?? made;
   }
 }
 
-function* ruleClaims(compiled: CompiledRule, compilation: Compilation): Generator<Result<readonly Yield[]>> {
+function* ruleClaims(
+  compiled: CompiledRule,
+  compilation: Compilation,
+): Generator<Result<readonly Yield[]> | undefined> {
   const { rule, rounds } = compiled;
   const { runner, target, budget } = compilation;
   if (rule.exclusive !== true) return;
@@ -82,7 +93,7 @@ function* ruleClaims(compiled: CompiledRule, compilation: Compilation): Generato
   };
   let place: Result<NodePlace> | undefined;
   for (const scope of claimScopes(compiled, runner, budget)) {
-    if (scope.kind === "error") {
+    if (scope?.kind !== "ok") {
       yield scope;
       continue;
     }

@@ -15,6 +15,7 @@ import { type CompileOptions, type InstanceTarget, type PreparedInstance, target
 import type { InstanceDetails } from "../instance-details.ts";
 import { hasAny, overParts } from "../nested/parts.ts";
 import { usedDefinitions } from "../nested/used-definitions.ts";
+import { withPauses } from "../../model/steps.ts";
 
 /** What the instances of a submission put, compiled on each target. Errors of all of them. */
 export function compileInstances(
@@ -51,7 +52,7 @@ async function compileInOrder(
       position: instance.position,
       ...(Object.keys(details).length > 0 && { details }),
     };
-    const checked = withChecks(change, each, targets);
+    const checked = await withPauses(withChecks(change, each, targets), breathe);
     if (checked.kind === "ok") changes.push(checked.value);
     else errors.push(...checked.diagnostics);
   }
@@ -77,9 +78,10 @@ async function compileOnTargets(
   const results: DeviceResult<readonly Yield[]>[] = [];
   for (const target of targets) {
     await breathe();
-    const clear = overParts(prepared, target, ({ definition, parameters }) =>
+    const steps = overParts(prepared, target, ({ definition, parameters }) =>
       compileInstance(definition, prepared.instance, parameters, target),
     );
+    const clear = await withPauses(steps, breathe);
     results.push({
       id: target.id,
       device: target.device,

@@ -11,6 +11,7 @@ import {
   evaluate,
   evaluateAsTyped,
   fill,
+  overBudget,
   readTemplate,
   scalarText,
   spellingOf,
@@ -20,7 +21,20 @@ import { ruleProblem } from "./rule-problem.ts";
 /** A computed value has the position of its expression. */
 export type DataTemplate = (scope: Scope, budget: CompileBudget) => Result<PositionedValue>;
 
+/** The price of building and checking one value of the result. */
+const VALUE_STEPS = 12;
+
 export function readDataTemplate(data: PositionedValue, names: KnownNames): Result<DataTemplate> {
+  return mapOk(readValue(data, names), (template) => (scope, budget) => {
+    const filled = budget.work.trySpend(VALUE_STEPS) ? template(scope, budget) : undefined;
+    if (filled !== undefined && !budget.spent) return filled;
+    // Every later value would repeat the error.
+    const first = filled?.kind === "error" ? filled.diagnostics.slice(0, 1) : undefined;
+    return first === undefined ? overBudget(budget, data.position) : failure(first);
+  });
+}
+
+function readValue(data: PositionedValue, names: KnownNames): Result<DataTemplate> {
   switch (data.kind) {
     case "scalar":
       if (typeof data.value !== "string") return ok(() => ok(data));
@@ -57,6 +71,8 @@ function stringTemplate(template: Template): DataTemplate {
     // A list may hold one large value many times.
     if (typeof value.value === "object" && !budget.tryPay(value.value))
       return failure([ruleProblem("rule-limit", `the value of \`${only.text}\` is too large`, only.position)]);
+    if (!budget.work.trySpend(VALUE_STEPS * budget.sizes.of(value.value).values))
+      return overBudget(budget, only.position);
     return positioned(value.value, only, evaluateAsTyped(only, scope, budget));
   };
 }

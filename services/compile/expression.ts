@@ -5,7 +5,7 @@
 import { UnsignedInt } from "@marcbachmann/cel-js/evaluator";
 import { usualSpelling } from "../../codec/yaml/positioned-value.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok, sourceError } from "../../model/diagnostic.ts";
-import { type CelProblem, type CelProgram, type KnownNames, readCel } from "./cel.ts";
+import { type CelProblem, type CelProgram, type KnownNames, limitProblem, readCel } from "./cel.ts";
 import type { CompileBudget } from "./compile-budget.ts";
 import type { CompileTarget } from "./yield.ts";
 import { type Allocate, AllocateCalls } from "../pools/allocate-call.ts";
@@ -160,6 +160,7 @@ function isUnsetVariable({ message }: CelProblem, { text }: Expression): boolean
 export function fill(template: Template, scope: Scope, budget: CompileBudget): Result<string> {
   let text = "";
   for (const part of template.parts) {
+    if (text.length > SERVICE_LIMITS.textLength) break;
     if (typeof part === "string") {
       text += part;
       continue;
@@ -173,7 +174,14 @@ export function fill(template: Template, scope: Scope, budget: CompileBudget): R
       ]);
     text += typeof value.value === "string" ? spelled : spellingOf(spelled, evaluateAsTyped(part, scope, budget));
   }
+  if (text.length <= SERVICE_LIMITS.textLength && (!budget.work.trySpend(text.length / 2) || budget.spent))
+    return overBudget(budget, template.position);
   return checkedLength(text, template.position);
+}
+
+export function overBudget(budget: CompileBudget, position: SourcePosition): Result<never> {
+  const { message, expected } = limitProblem(budget);
+  return failure([problem("expression-limit", message, position, expected)]);
 }
 
 /** CEL values have no spelling, so a second evaluation finds that of a parameter which the expression only passes on. */

@@ -12,6 +12,8 @@ import type { Change } from "../ownership/propose.ts";
 import type { PreviousResource } from "../instance-details.ts";
 import type { Allocator } from "../pools/allocator.ts";
 import { type InputLog, watchedBy } from "../inputs/input-log.ts";
+import { type Steps, withoutPauses } from "../../model/steps.ts";
+import { WorkBudget } from "../cost/work-budget.ts";
 
 /** A definition, and the digest of its canonical document. */
 export interface KnownDefinition {
@@ -33,10 +35,20 @@ export interface PreparedInstance extends KnownDefinition {
 export function prepareInstances(
   known: Iterable<readonly [InstanceDocument, KnownDefinition]>,
 ): Result<readonly PreparedInstance[]> {
+  return withoutPauses(prepareInSteps(known));
+}
+
+export function* prepareInSteps(
+  known: Iterable<readonly [InstanceDocument, KnownDefinition]>,
+): Steps<Result<readonly PreparedInstance[]>> {
+  const work = new WorkBudget();
   const prepared: PreparedInstance[] = [];
   const errors = new Map<string, Diagnostic>();
   for (const [instance, found] of known) {
-    const parameters = checkParameters(found.definition, instance);
+    if (work.spent) break;
+    yield;
+    work.startStretch();
+    const parameters = checkParameters(found.definition, instance, work);
     if (parameters.kind === "ok") prepared.push({ instance, ...found, parameters: parameters.value });
     // A definition that is wrong is met again at each of its instances.
     else for (const each of parameters.diagnostics) errors.set(JSON.stringify(each), each);
@@ -49,7 +61,7 @@ export interface CompileOptions extends ResourceOptions {
   readonly targetOf: (name: string) => InstanceTarget | undefined;
   /** Canonical JSON text. */
   readonly canonicalText: (json: unknown) => string;
-  /** Called between devices: a long submission must not keep a process from everything else. */
+  /** Called between devices and rounds: a long submission must not keep a process from everything else. */
   readonly breathe: () => Promise<void>;
 }
 

@@ -4,7 +4,15 @@ import { parametersAsTyped } from "../documents/parameters.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import type { KnownNames } from "./cel.ts";
 import type { CompileBudget } from "./compile-budget.ts";
-import { type Expression, GLOBAL_NAMES, type Scope, evaluate, evaluateAsTyped, readExpression } from "./expression.ts";
+import {
+  type Expression,
+  GLOBAL_NAMES,
+  type Scope,
+  evaluate,
+  evaluateAsTyped,
+  overBudget,
+  readExpression,
+} from "./expression.ts";
 import { ruleProblem } from "./rule-problem.ts";
 import type { Rule } from "../documents/document-types.ts";
 
@@ -51,6 +59,8 @@ export function compileRounds(
   };
 }
 
+const ROUND_STEPS = 50;
+
 /** Runs the rules of one instance on one device within the limits. After a limit is reached, no rule has rounds. */
 export class RoundRunner {
   readonly #base: Scope;
@@ -64,9 +74,15 @@ export class RoundRunner {
     this.#budget = budget;
   }
 
-  /** The scope of each round, or the error that prevented it. */
-  *scopes(rounds: Rounds, depth = 0, scope: Scope = this.#base): Generator<Result<Scope>> {
-    if (this.#isOver || (this.#budget.spent && this.#count > 0)) return;
+  /** The scope of each round, or the error that prevented it. Undefined: the caller should pause. */
+  *scopes(rounds: Rounds, depth = 0, scope: Scope = this.#base): Generator<Result<Scope> | undefined> {
+    if (this.#hasEnded()) return;
+    if (this.#budget.work.nextStretch()) yield undefined;
+    if (!this.#budget.work.trySpend(ROUND_STEPS)) {
+      this.#isOver = true;
+      yield overBudget(this.#budget, rounds.position);
+      return;
+    }
     const loop = rounds.loops[depth];
     if (loop === undefined) {
       const applies = this.count(rounds) ?? this.#applies(rounds, scope);
@@ -75,16 +91,20 @@ export class RoundRunner {
       return;
     }
     const list = evaluate(loop.list, scope, this.#budget);
+    const typed = list.kind === "ok" ? evaluateAsTyped(loop.list, scope, this.#budget) : undefined;
     this.#isOver = this.#budget.spent;
-    if (list.kind === "error") yield list;
+    if (list.kind === "error") yield this.count(rounds) ?? list;
+    else if (this.#isOver) yield overBudget(this.#budget, loop.list.position);
     else if (Array.isArray(list.value)) {
-      const typed = evaluateAsTyped(loop.list, scope, this.#budget);
       for (const [index, item] of (list.value as readonly unknown[]).entries()) {
+        if (this.#hasEnded()) return;
         const asTyped =
           scope.asTyped && withVariable(scope.asTyped, loop.variable, Array.isArray(typed) ? typed[index] : item);
         yield* this.scopes(rounds, depth + 1, { ...withVariable(scope, loop.variable, item), asTyped });
       }
-    } else yield failure([ruleProblem("rule-for", `\`${loop.list.text}\` must be a list`, loop.list.position)]);
+    } else
+      yield this.count(rounds) ??
+        failure([ruleProblem("rule-for", `\`${loop.list.text}\` must be a list`, loop.list.position)]);
   }
 
   /** Counts yielded nodes. Returns the error if they exceed a limit. */
@@ -97,6 +117,11 @@ export class RoundRunner {
       ? ["one instance yields more data nodes on a device", SERVICE_LIMITS.items]
       : ["the submission yields more data nodes", SERVICE_LIMITS.submissionItems];
     return failure([ruleProblem("rule-limit", `${what} than ${String(limit)}`, position)]);
+  }
+
+  /** Whatever spent the budget in an earlier round has reported it. */
+  #hasEnded(): boolean {
+    return this.#isOver || (this.#budget.spent && this.#count > 0);
   }
 
   #applies({ when }: Rounds, scope: Scope): Result<boolean> {

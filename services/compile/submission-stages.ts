@@ -17,18 +17,23 @@ import {
   type CompileOptions,
   type KnownDefinition,
   type PreparedInstance,
-  prepareInstances,
+  prepareInSteps,
 } from "./prepare-instances.ts";
+import { mapInSteps, withPauses } from "../../model/steps.ts";
 
 /** Checks the given definitions, finds each instance's own and nested ones, and checks its parameters. */
 export async function prepareSubmission(
   instances: readonly InstanceDocument[],
   library: DefinitionLibrary,
+  breathe?: () => Promise<void>,
 ): Promise<Result<readonly PreparedInstance[]>> {
-  const errors: Diagnostic[] = library.given.map(compileDefinition).flatMap(errorsOf);
+  const errors: Diagnostic[] = (await withPauses(mapInSteps(library.given, compileDefinition), breathe)).flatMap(
+    errorsOf,
+  );
   const digests = new Map<DefinitionDocument, string>();
   const known = new Map<InstanceDocument, KnownDefinition>();
   for (const instance of instances) {
+    await breathe?.();
     const found = findDefinition(instance, library);
     if (found.kind === "error") errors.push(...found.diagnostics);
     else if (found.value.kind === "stored")
@@ -41,7 +46,7 @@ export async function prepareSubmission(
       });
     }
   }
-  const prepared = prepareInstances(await withNested(known, library, errors));
+  const prepared = await withPauses(prepareInSteps(await withNested(known, library, errors)), breathe);
   // An invalid definition is reported again by each of its instances.
   const distinct = new Map([...errors, ...errorsOf(prepared)].map((each) => [JSON.stringify(each), each]));
   return distinct.size > 0 ? failure([...distinct.values()]) : prepared;

@@ -5,6 +5,7 @@ import type { DeviceChange, Sides } from "./device-change.ts";
 import { type JudgedDevice, appliesTo, evaluateRule, judgeDevice } from "./evaluate-rule.ts";
 import type { Claim } from "./judge-nodes.ts";
 import type { ComplianceRule, RuleAnswer, Violation } from "./rule-types.ts";
+import { FleetBudget } from "./rule-budget.ts";
 
 export interface JudgedChange {
   readonly before: JudgedDevice;
@@ -23,20 +24,27 @@ export function* judgeChange(
   rule: ComplianceRule,
   device: SelectableDevice,
   change: DeviceChange,
+  budget = new FleetBudget(),
 ): Steps<JudgedChange | undefined> {
   if (!change.affects(rule.subject)) return undefined;
   const touched = yield* change.touched(rule.subject);
   yield;
-  const partial = touched && judgeSides(rule, device, touched);
+  const partial = touched && (yield* judgeSides(rule, device, touched, budget));
   if (partial !== undefined && summary(partial.before) === summary(partial.after)) return undefined;
   if (partial !== undefined && !rule.required && !rule.unique) return partial;
   const whole = yield* change.whole(rule.subject);
   yield;
-  return judgeSides(rule, device, whole);
+  return yield* judgeSides(rule, device, whole, budget);
 }
 
-function judgeSides(rule: ComplianceRule, device: SelectableDevice, answers: Sides<RuleAnswer>): JudgedChange {
-  const [before, after] = [judgeDevice(rule, device, answers.before), judgeDevice(rule, device, answers.after)];
+function* judgeSides(
+  rule: ComplianceRule,
+  device: SelectableDevice,
+  answers: Sides<RuleAnswer>,
+  budget: FleetBudget,
+): Steps<JudgedChange> {
+  const before = yield* judgeDevice(rule, device, answers.before, budget);
+  const after = yield* judgeDevice(rule, device, answers.after, budget);
   const held = new Set(claimsOf(before).map(claimId));
   return { before, after, taken: claimsOf(after).filter((each) => !held.has(claimId(each))) };
 }

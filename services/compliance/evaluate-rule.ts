@@ -5,6 +5,8 @@ import { appendTo } from "../../model/grouped.ts";
 import { isInSubtree } from "../../model/path.ts";
 import { type JudgedNodes, judgeNodes, shortened, unreadFieldReasons } from "./judge-nodes.ts";
 import type { ComplianceRule, DeviceResult, FoundNodes, RuleAnswer, Violation, Waiver } from "./rule-types.ts";
+import type { Steps } from "../../model/steps.ts";
+import { FleetBudget } from "./rule-budget.ts";
 
 /** Keeps no values of nodes, so those of a whole fleet fit into memory. */
 export interface JudgedDevice {
@@ -25,12 +27,18 @@ export function subjectText({ subject }: Pick<ComplianceRule, "subject">): strin
   return "path" in subject ? subject.path : subject.kind;
 }
 
-export function judgeDevice(rule: ComplianceRule, device: SelectableDevice, answer: RuleAnswer): JudgedDevice {
+export function* judgeDevice(
+  rule: ComplianceRule,
+  device: SelectableDevice,
+  answer: RuleAnswer,
+  budget = new FleetBudget(),
+): Steps<JudgedDevice> {
   if (answer.kind !== "nodes") return { device, answer: needsAnswer(rule) ? { ...answer, kind: "unknown" } : answer };
   const { nodes, unreadFields, ...rest } = answer;
   const reasons = unreadFieldReasons(rule, unreadFields).concat(rest.incomplete ?? []);
   const incomplete = reasons.length === 0 ? undefined : reasons.join("; ");
-  return { device, answer: { ...rest, incomplete, ...judgeNodes(rule, nodes, unreadFields) } };
+  const judged = yield* judgeNodes(rule, answer, budget.nextDevice(nodes.length));
+  return { device, answer: { ...rest, incomplete, ...judged } };
 }
 
 /** A device whose model lacks the subject may have the same feature in other nodes, unless the kind is one vendor's. */

@@ -5,7 +5,9 @@ import { type Selection, WHOLE_VALUE, selectionOf } from "../query/selection.ts"
 import type { UnreadFields } from "../query/subject.ts";
 import { unlessUnread, unreadFieldGaps } from "../query/unread-fields.ts";
 import { type Expression, type Outcome, namedPart, readExpression, shownPart, valueLine } from "./rule-expression.ts";
-import type { ComplianceRule, RuleNode, Violation } from "./rule-types.ts";
+import type { ComplianceRule, FoundNodes, Violation } from "./rule-types.ts";
+import type { Steps } from "../../model/steps.ts";
+import type { WorkBudget } from "../cost/work-budget.ts";
 
 /** A node's use of a value that must be unique. */
 export interface Claim {
@@ -18,6 +20,8 @@ export interface JudgedNodes {
   readonly matched: number;
   readonly violations: readonly Violation[];
   readonly claims: readonly Claim[];
+  /** The first node that reached a cost limit. Each such node is an `unknown` violation. */
+  readonly limit?: { readonly field: string; readonly path: string; readonly problem: string };
 }
 
 interface Program {
@@ -34,33 +38,42 @@ interface Programs {
 }
 
 const MAX_TEXT = 200;
+const CLAIM_STEPS = 100;
 const IDENTITY: Program = { evaluate: (value) => ({ value }), selection: WHOLE_VALUE };
 const compiled = new WeakMap<ComplianceRule, Programs>();
 
 /** A node for which the answer depends on an unread field is no violation. The caller must not let its device pass. */
-export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>, unread?: UnreadFields): JudgedNodes {
+export function* judgeNodes(
+  rule: ComplianceRule,
+  { nodes, unreadFields: unread }: Pick<FoundNodes, "nodes" | "unreadFields">,
+  work: WorkBudget,
+): Steps<JudgedNodes> {
   const { where, condition, uniqueBy, names } = programsOf(rule);
   const violations: Violation[] = [];
   const claims: Claim[] = [];
   let matched = 0;
+  let limit: JudgedNodes["limit"];
   for (const { path, value, unreadFields: own } of nodes) {
+    yield;
+    work.startStretch();
     const report = (kind: Violation["kind"], message: (text: string) => string): void => {
       const line = valueLine(namedPart(value, names));
       const text = shortened(valueLine(shownPart(value, names)));
       violations.push({ kind, path, text, message: message(text), identity: JSON.stringify([kind, path, line]) });
     };
-    const outcomeOf = (expression: Program): Outcome | undefined => {
+    const outcomeOf = (field: string, expression: Program): Outcome | undefined => {
       const outcome = unlessUnread(
         value,
         own ? { ...unread, ...own } : unread,
-        expression,
-        (each) => "problem" in each,
+        { evaluate: (each) => expression.evaluate(each, work), selection: expression.selection },
+        (each) => "problem" in each && each.isLimit !== true,
       );
+      if (outcome !== undefined && "isLimit" in outcome) limit ??= { field, path, problem: outcome.problem };
       const problem = outcome === undefined ? unreadFieldGaps(own, expression.selection)[0]?.message : undefined;
       return problem === undefined ? outcome : { problem };
     };
     const holds = (field: string, expression: Program | undefined): boolean | undefined => {
-      const outcome = expression === undefined ? { value: true } : outcomeOf(expression);
+      const outcome = expression === undefined ? { value: true } : outcomeOf(field, expression);
       if (outcome === undefined) return undefined;
       if ("value" in outcome && typeof outcome.value === "boolean") return outcome.value;
       report("unknown", () => `cannot evaluate ${field}: ${problemOf(outcome)}`);
@@ -71,15 +84,16 @@ export function judgeNodes(rule: ComplianceRule, nodes: Iterable<RuleNode>, unre
     if (holds("condition", condition) === false)
       report("condition", (text) => `${text === "{}" ? "the node" : text} does not satisfy ${conditionText(rule)}`);
     if (!rule.unique) continue;
-    const outcome = outcomeOf(uniqueBy ?? IDENTITY);
+    const outcome = outcomeOf("uniqueBy", uniqueBy ?? IDENTITY);
     if (outcome === undefined) continue;
     if ("problem" in outcome) report("unknown", () => `cannot evaluate uniqueBy: ${outcome.problem}`);
     else {
       const keys: readonly unknown[] = Array.isArray(outcome.value) ? outcome.value : [outcome.value];
+      work.trySpend(CLAIM_STEPS * keys.length);
       for (const key of new Set(keys.map(valueLine))) claims.push({ path, key });
     }
   }
-  return { matched, violations, claims };
+  return { matched, violations, claims, ...(limit && { limit }) };
 }
 
 /** One for each unread field that the rule reads. */

@@ -1,5 +1,5 @@
 /** The faults of a rule that only the inventory and its models show. */
-import { type SelectableDevice, isSelector, selectDevices } from "../../model/device-selector.ts";
+import { type SelectableDevice, checkSelectorCost, isSelector, selectDevices } from "../../model/device-selector.ts";
 import { type Diagnostic, sourceError } from "../../model/diagnostic.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import { conditionMistake, expressionMistake } from "../query/check-condition.ts";
@@ -9,7 +9,10 @@ import { type ValueShape, eitherShape } from "../query/value-shape.ts";
 import { appliesTo, subjectText } from "./evaluate-rule.ts";
 import { readerOf } from "./rule-answer.ts";
 import { EXPRESSION_FIELDS } from "./rule-expression.ts";
-import type { ComplianceRule, Waiver } from "./rule-types.ts";
+import type { ComplianceRule, FoundNodes, Waiver } from "./rule-types.ts";
+import type { Steps } from "../../model/steps.ts";
+import type { FleetBudget } from "./rule-budget.ts";
+import { judgeNodes } from "./judge-nodes.ts";
 
 type RuleDiagnosticCode = "compliance-expression" | "compliance-subject";
 
@@ -23,6 +26,15 @@ type Field = readonly (string | number)[];
 
 export function ruleErrors(rule: ComplianceRule, inventory: readonly ModelledDevice[]): readonly Diagnostic[] {
   const records = inventory.map(({ record }) => record);
+  const cost = checkSelectorCost(
+    [rule, ...rule.waivers].flatMap(({ devices }) => devices),
+    records.length,
+  );
+  if (cost.kind === "error")
+    return cost.diagnostics.map((each) => ({
+      ...each,
+      places: [{ kind: "source", position: rule.positionOf(["devices"]) }],
+    }));
   const unknown = [
     ...deviceErrors(rule, rule.devices, ["devices"], records),
     ...rule.waivers.flatMap(({ devices }, index) =>
@@ -53,6 +65,29 @@ export function expressionErrors(rule: ComplianceRule, shape: ValueShape): reado
         )
       : [];
   });
+}
+
+/** Stops at the first node of the device on which the rule reaches a limit. */
+export function* costError(
+  rule: ComplianceRule,
+  device: string,
+  { nodes, unreadFields }: Pick<FoundNodes, "nodes" | "unreadFields">,
+  budget: FleetBudget,
+): Steps<Diagnostic | undefined> {
+  const work = budget.nextDevice(nodes.length);
+  for (const node of nodes) {
+    const { limit } = yield* judgeNodes(rule, { nodes: [node], unreadFields }, work);
+    if (limit === undefined) continue;
+    const problem = budget.hasCutShort
+      ? "the submitted rules take too many steps on all devices together"
+      : limit.problem;
+    const message = `${limit.field} reaches a cost limit on ${device} at ${limit.path}: ${problem}`;
+    return {
+      ...sourceError("compliance-expression" satisfies RuleDiagnosticCode, message, rule.positionOf([limit.field])),
+      remedy: "use fewer loops within loops, or apply the rule to fewer nodes",
+    };
+  }
+  return undefined;
 }
 
 function deviceErrors(

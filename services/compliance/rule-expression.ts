@@ -4,25 +4,29 @@ import { type CelProblem, readCel } from "../compile/cel.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
 import { type StateValue, isList } from "../health/condition.ts";
 import { withoutStrings } from "../query/expression-names.ts";
+import type { WorkBudget } from "../cost/work-budget.ts";
+import { RULE_LIMITS } from "./rule-budget.ts";
 
 export const EXPRESSION_FIELDS = ["where", "condition", "uniqueBy"] as const;
 
-export type Outcome = { readonly value: unknown } | { readonly problem: string };
-export type Expression = (value: StateValue) => Outcome;
+export type Outcome = { readonly value: unknown } | { readonly problem: string; readonly isLimit?: true };
+export type Expression = (value: StateValue, work: WorkBudget) => Outcome;
 
-/** For each node, so that the result for one node does not depend on the others. */
-const MAX_COST = 1_000_000;
+/** A result is printed and kept, and a list may hold one large value many times. */
+const RESULT_FACTOR = 8;
 
 export function readExpression(text: string): Expression | CelProblem {
   const program = readCel(text, { variables: new Set(["value"]), parameters: undefined });
   if (typeof program !== "function") return program;
   if (/\ballocate\s*\(/u.test(withoutStrings(text)))
     return { kind: "name", message: "a compliance rule cannot call allocate()" };
-  return (value) => {
-    const outcome = program({ value }, new CompileBudget({ cost: MAX_COST, items: 0 }));
-    if (outcome.kind === "value") return { value: outcome.value };
-    const { kind, message } = outcome.problem;
-    return { problem: kind === "limit" ? `it processes more than ${String(MAX_COST)} values` : message };
+  return (value, work) => {
+    const budget = new CompileBudget({ cost: RULE_LIMITS.nodeValues, work });
+    const outcome = program({ value }, budget);
+    if (outcome.kind === "value") work.trySpend(RESULT_FACTOR * budget.sizes.of(outcome.value).steps);
+    if (budget.spent)
+      return { problem: `${work.isEmpty ? "on this device the rule" : "it"} ${budget.excess}`, isLimit: true };
+    return outcome.kind === "value" ? { value: outcome.value } : { problem: outcome.problem.message };
   };
 }
 

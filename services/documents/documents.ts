@@ -9,7 +9,7 @@ import {
   jsonData,
   plainData,
   positionAt,
-  readYaml,
+  readYamlInSteps,
   roundedData,
 } from "../../codec/yaml/read-yaml.ts";
 import {
@@ -47,6 +47,8 @@ import { roundsOf } from "./round-fields.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 import type { DefinitionDocument, InstanceDocument, ServiceDocument } from "./document-types.ts";
 import { nestedRuleOf } from "../nested/nested-fields.ts";
+import { type Steps, withoutPauses } from "../../model/steps.ts";
+import { ValueSizes } from "../cost/value-sizes.ts";
 
 export type DocumentDiagnosticCode =
   | "document-kind"
@@ -61,15 +63,20 @@ export type DocumentDiagnosticCode =
  * two documents have one name is asked of a whole submission.
  */
 export function readServiceDocuments(source: string, text: string): Result<readonly ServiceDocument[]> {
-  const read = readYaml(source, text);
-  return read.kind === "error" ? failure(read.diagnostics) : serviceDocumentsOf(read.value);
+  return withoutPauses(readFileInSteps(source, text));
 }
 
-export function serviceDocumentsOf(values: readonly PositionedValue[]): Result<readonly ServiceDocument[]> {
+export function* readFileInSteps(source: string, text: string): Steps<Result<readonly ServiceDocument[]>> {
+  const read = yield* readYamlInSteps(source, text);
+  return read.kind === "error" ? failure(read.diagnostics) : yield* serviceDocumentsOf(read.value);
+}
+
+export function* serviceDocumentsOf(values: readonly PositionedValue[]): Steps<Result<readonly ServiceDocument[]>> {
   const errors: Diagnostic[] = [];
   const warnings: Diagnostic[] = [];
   const documents: ServiceDocument[] = [];
   for (const value of values) {
+    yield;
     const kind = value.kind === "map" ? value.entries.find((entry) => entry.key === "kind") : undefined;
     if (kind?.value.kind !== "scalar") {
       errors.push(problem("document-kind", "the document has no `kind`", value.position, "kind: definition | service"));
@@ -78,7 +85,7 @@ export function serviceDocumentsOf(values: readonly PositionedValue[]): Result<r
     warnings.push(...jinjaWarnings(value));
     const refused = refusedValues(value);
     if (refused.length > 0) {
-      errors.push(...refused);
+      errors.push(...refused.slice(0, MAX_ERRORS));
       continue;
     }
     collect(documents, errors, documentOf(String(kind.value.value), value));
@@ -109,6 +116,20 @@ function documentOf(kind: string, value: PositionedValue): Result<ServiceDocumen
   return resource.success ? resourceInstance(value, resource.data) : fieldErrors(value, resource.error);
 }
 
+/** With aliases expanded. */
+export function valuesIn(documents: readonly ServiceDocument[]): number {
+  const data = documents.map((each) =>
+    each.kind === "definition" ? each.json : [each.parametersJson, each.ownDefinition?.json],
+  );
+  return new ValueSizes().of(data).values;
+}
+
+type Files = readonly { readonly name: string; readonly text: string }[];
+
+/** Only aliases can give a submission this many values. Each file has its own limit on them. */
+const MAX_VALUES = SERVICE_LIMITS.characters / 2;
+const MAX_ERRORS = 10_000;
+
 export interface Submission {
   readonly definitions: readonly DefinitionDocument[];
   readonly instances: readonly InstanceDocument[];
@@ -118,25 +139,31 @@ export interface Submission {
  * Reads every document of every file. Errors of all files at once; among them two documents of one kind and name
  * (`document-duplicate-name`, both places) and more documents than a submission may have (`document-limit`).
  */
-export function readSubmission(
-  files: readonly { readonly name: string; readonly text: string }[],
-  readFile: typeof readServiceDocuments = readServiceDocuments,
-): Result<Submission> {
+export function readSubmission(files: Files): Result<Submission> {
+  return withoutPauses(readSubmissionInSteps(files));
+}
+
+export function* readSubmissionInSteps(files: Files, readFile = readFileInSteps): Steps<Result<Submission>> {
   const errors: Diagnostic[] = [];
   const documents: ServiceDocument[] = [];
   const warnings: Diagnostic[] = [];
   let characters = 0;
+  let values = 0;
   for (const file of files) {
+    if (errors.length > MAX_ERRORS) break;
+    const start = { source: file.name, line: 1, column: 1 };
     characters += file.text.length;
     if (characters > SERVICE_LIMITS.characters) {
-      const start = { source: file.name, line: 1, column: 1 };
       return failure([tooMuch("the submission has too many characters", SERVICE_LIMITS.characters, start)]);
     }
-    const read = readFile(file.name, file.text);
+    const read = yield* readFile(file.name, file.text);
     if (read.kind === "ok") {
+      values += valuesIn(read.value);
+      if (values > MAX_VALUES)
+        return failure([tooMuch("the aliases of the submission expand to too many values", MAX_VALUES, start)]);
       documents.push(...read.value);
       warnings.push(...read.warnings);
-    } else errors.push(...read.diagnostics);
+    } else errors.push(...read.diagnostics.slice(0, MAX_ERRORS));
   }
   const beyond = documents[SERVICE_LIMITS.documents];
   if (beyond !== undefined)

@@ -4,7 +4,8 @@
  * the automaton that runs the patterns of YANG. It takes what is regular: no look-around, no back reference, `^` and `$`
  * at the ends only.
  */
-import { checkXsdPattern, patternMatcher } from "../../model/patterns/xsd-pattern.ts";
+import { ownMatcher } from "../../model/patterns/xsd-pattern.ts";
+import type { Spend } from "../../model/patterns/automaton.ts";
 
 export type LinearPattern =
   | { readonly kind: "pattern"; readonly test: (text: string) => boolean }
@@ -20,7 +21,7 @@ const CLASSES: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Does the pattern match anywhere in a text, as in ECMAScript and CEL? */
-export function linearPattern(pattern: string): LinearPattern {
+export function linearPattern(pattern: string, spend?: Spend): LinearPattern {
   const start = pattern.startsWith("^") ? 1 : 0;
   const end = /(?:^|[^\\])(?:\\\\)*\$$/.test(pattern.slice(start)) ? pattern.length - 1 : pattern.length;
   const body = translate(pattern.slice(start, end));
@@ -29,11 +30,8 @@ export function linearPattern(pattern: string): LinearPattern {
   if (anchored && body.hasTopChoice)
     return { kind: "error", reason: "put alternatives in parentheses when you use `^` or `$`" };
   const whole = `${start > 0 ? "" : ANYTHING}(${body.text})${end < pattern.length ? "" : ANYTHING}`;
-  const wrong = checkXsdPattern(whole);
-  const test = wrong === undefined ? patternMatcher(whole) : undefined;
-  return test === undefined
-    ? { kind: "error", reason: wrong?.reason ?? "invalid regular expression" }
-    : { kind: "pattern", test };
+  const test = ownMatcher(whole, spend);
+  return typeof test === "function" ? { kind: "pattern", test } : { kind: "error", reason: test.reason };
 }
 
 type Translated =

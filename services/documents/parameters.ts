@@ -1,15 +1,16 @@
 /** The parameters of an instance against the JSON Schema of its definition. */
-import { type ErrorObject, type ValidateFunction } from "ajv";
+import type { ErrorObject } from "ajv";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { fieldOfSchemaError } from "../../codec/yaml/document-fields.ts";
 import { asTyped } from "../../codec/yaml/positioned-value.ts";
 import { plainData, roundedData } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, failure, ok, sourceError } from "../../model/diagnostic.ts";
 import { DEFAULT_AS_TYPED, withTypedDefaults } from "./default-spellings.ts";
-import { linearPattern } from "./linear-pattern.ts";
 import { parameterHint } from "./common-mistakes.ts";
 import type { DefinitionDocument, InstanceDocument } from "./document-types.ts";
 import { getOrCreate } from "../../model/grouped.ts";
+import { type Validate, meteredSchema } from "../cost/metered-schema.ts";
+import { WorkBudget } from "../cost/work-budget.ts";
 
 export type ParameterDiagnosticCode = "parameter" | "definition-schema";
 
@@ -33,28 +34,22 @@ export function parameterNames(definition: DefinitionDocument): ReadonlySet<stri
     : names;
 }
 
-/** Patterns of a schema in linear time; ajv asks for something like a RegExp, and tells them apart by their text. */
-const patterns = Object.assign(
-  (pattern: string): { readonly test: (text: string) => boolean; readonly toString: () => string } => {
-    const matcher = linearPattern(pattern);
-    if (matcher.kind === "error") throw new RangeError(`pattern ${JSON.stringify(pattern)}: ${matcher.reason}`);
-    return { test: matcher.test, toString: () => pattern };
-  },
-  { code: "patterns" },
-);
+const MAX_ERRORS = 1_000;
+const ERROR_STEPS = 2_000;
 
-const validators = new WeakMap<DefinitionDocument["parameters"], Result<ValidateFunction>>();
+const validators = new WeakMap<DefinitionDocument["parameters"], Result<Validate>>();
 
 /** Compiled once a schema. Error: `definition-schema`. */
-export function parameterSchema(definition: DefinitionDocument): Result<ValidateFunction> {
+export function parameterSchema(definition: DefinitionDocument): Result<Validate> {
   return getOrCreate(validators, definition.parameters, () => compileSchema(definition));
 }
 
 /** Only asked whether a schema is one: to compile the schema of schemas takes far longer than any of these. */
 const schemaOfSchemas = new Ajv2020();
 
-function compileSchema(definition: DefinitionDocument): Result<ValidateFunction> {
-  const ajv = new Ajv2020({
+function compileSchema(definition: DefinitionDocument): Result<Validate> {
+  const work = new WorkBudget();
+  const options = {
     validateSchema: false,
     allErrors: true,
     useDefaults: true,
@@ -66,15 +61,20 @@ function compileSchema(definition: DefinitionDocument): Result<ValidateFunction>
     strictRequired: false,
     allowUnionTypes: true,
     validateFormats: false,
-    code: { regExp: patterns },
-  });
+  };
   const closed = parameterNames(definition) !== undefined && !("additionalProperties" in definition.parameters);
   try {
     if (schemaOfSchemas.validateSchema(definition.parameters) !== true)
       throw new TypeError(`schema is invalid: ${schemaOfSchemas.errorsText(undefined, { dataVar: "data" })}`);
-    return ok(ajv.compile({ ...definition.parameters, ...(closed ? { additionalProperties: false } : {}) }));
+    return ok(
+      meteredSchema({ ...definition.parameters, ...(closed ? { additionalProperties: false } : {}) }, options, work),
+    );
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error);
+    const message = work.spent
+      ? `compiling it takes ${work.excess}`
+      : error instanceof Error
+        ? error.message
+        : String(error);
     return failure([
       problem(
         "definition-schema",
@@ -89,17 +89,36 @@ function compileSchema(definition: DefinitionDocument): Result<ValidateFunction>
  * Checks the parameters; defaults of the schema are filled in. Needs: a definition whose `parameterSchema` compiles.
  * Errors of all parameters at once (`parameter`), each where it is written in the instance.
  */
-export function checkParameters(definition: DefinitionDocument, instance: GivenParameters): Result<unknown> {
+export function checkParameters(
+  definition: DefinitionDocument,
+  instance: GivenParameters,
+  work = new WorkBudget(),
+): Result<unknown> {
   const schema = parameterSchema(definition);
   if (schema.kind === "error") return schema;
   // A copy of its own: the check fills in defaults.
   const data: unknown = instance.parametersSource === undefined ? {} : roundedData(instance.parametersSource);
-  if (!schema.value(data))
-    return failure((schema.value.errors ?? []).map((error) => parameterProblem(error, definition, instance)));
+  try {
+    const errors: Diagnostic[] = [];
+    for (const error of schema.value(data, work).slice(0, MAX_ERRORS)) {
+      const found = parameterProblem(error, definition, instance);
+      errors.push(found);
+      if (!work.trySpend(ERROR_STEPS + 4 * (found.expected?.length ?? 0))) break;
+    }
+    if (errors.length > 0) return failure(errors);
+  } catch (error) {
+    if (!work.spent && !(error instanceof RangeError)) throw error;
+    const reason = work.spent ? `takes ${work.excess}` : "does not end, because its schema refers to itself";
+    const message = `checking the parameters of definition ${definition.name} ${reason}`;
+    return failure([problem("parameter", message, instance.position, "a simpler schema, or less data")]);
+  }
   const parameters = restoreIntegers(data, instance.parameters);
   const typed = instance.parametersSource && asTyped(instance.parametersSource);
   const isSpelled =
-    typed !== instance.parametersSource || JSON.stringify(definition.parameters).includes(DEFAULT_AS_TYPED);
+    typed !== instance.parametersSource ||
+    getOrCreate(hasTypedDefaults, definition.parameters, () =>
+      JSON.stringify(definition.parameters).includes(DEFAULT_AS_TYPED),
+    );
   if (isSpelled && parameters instanceof Object)
     spellings.set(
       parameters,
@@ -108,6 +127,7 @@ export function checkParameters(definition: DefinitionDocument, instance: GivenP
   return ok(parameters);
 }
 
+const hasTypedDefaults = new WeakMap<object, boolean>();
 const spellings = new WeakMap<object, unknown>();
 
 /** A result of `checkParameters` with strings for spellings such as `0x8100`. Undefined if it has none. */

@@ -2,7 +2,13 @@
 import { z } from "zod";
 import { type PositionedValue, positionAt } from "../../codec/yaml/read-yaml.ts";
 import { formatLabels } from "../../model/device-metadata.ts";
-import { type SelectableDevice, isSelector, parseSelector, selectDevices } from "../../model/device-selector.ts";
+import {
+  type SelectableDevice,
+  checkSelectorCost,
+  isSelector,
+  parseSelector,
+  selectDevices,
+} from "../../model/device-selector.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 
@@ -68,6 +74,12 @@ export function resolveTargets<T extends { readonly targets: readonly Target[] }
   document: T,
   devices: readonly SelectableDevice[],
 ): Result<T> {
+  const cost = checkSelectorCost(
+    document.targets.map(({ name }) => name),
+    devices.length,
+  );
+  const places = document.targets.slice(0, 1).map(({ position }) => ({ kind: "source", position }) as const);
+  if (cost.kind === "error") return failure(cost.diagnostics.map((each) => ({ ...each, places })));
   const targets = new Map<string, Target>();
   const errors = [...splitSelectors(document.targets)];
   for (const { name: text, position } of document.targets) {

@@ -48,7 +48,7 @@ export function* claimScopes(
   compiled: CompiledRule,
   runner: RoundRunner,
   budget: CompileBudget,
-): Generator<Result<Scope>> {
+): Generator<Result<Scope> | undefined> {
   const { rule, rounds } = compiled;
   const { loops, when } = rounds;
   const namesAt = (depth: number): KnownNames => ({
@@ -67,8 +67,9 @@ export function* claimScopes(
   const outer = { ...rounds, loops: loops.slice(0, depth), when: selectsEntries ? undefined : when };
   for (const scope of runner.scopes(outer)) {
     // In CEL, `false && x` is false even if x is unknown.
-    const known = selectsEntries && scope.kind === "ok" ? evaluate(when, scope.value, budget) : undefined;
-    if (known?.kind !== "ok" || known.value !== false) yield scope;
+    const known = selectsEntries && scope?.kind === "ok" ? evaluate(when, scope.value, budget) : undefined;
+    if (known?.kind === "error" && budget.spent) yield known;
+    else if (known?.kind !== "ok" || known.value !== false) yield scope;
   }
 }
 

@@ -17,6 +17,7 @@ import { parseStatePath } from "./state-path.ts";
 import type { CheckRule, DefinitionDocument } from "../documents/document-types.ts";
 import type { PreparedInstance } from "../compile/prepare-instances.ts";
 import { hasAny, overParts } from "../nested/parts.ts";
+import type { Steps } from "../../model/steps.ts";
 
 interface CompiledCheck {
   readonly rounds: Rounds;
@@ -35,17 +36,17 @@ export function compileCheckRules(definition: DefinitionDocument): Result<readon
 }
 
 /** Adds the checks of each target to the instance's details. Reports the errors of the first target that has any. */
-export function withChecks(
+export function* withChecks(
   change: PutInstance,
   prepared: PreparedInstance,
   targets: readonly (CompileTarget & { readonly id: string })[],
-): Result<PutInstance> {
+): Steps<Result<PutInstance>> {
   if (!hasAny(prepared, "checks")) return ok(change);
   const checks: { readonly device: string; readonly checks: readonly CheckSpec[] }[] = [];
   for (const target of [...targets].sort((a, b) => compareText(a.id, b.id))) {
-    const specs = overParts(prepared, target, ({ definition, parameters }) =>
-      mapOk(instanceChecks(definition, parameters, target), (all) => all.map((spec) => ({ spec }))),
-    );
+    const specs = yield* overParts(prepared, target, function* ({ definition, parameters }) {
+      return mapOk(yield* instanceChecks(definition, parameters, target), (all) => all.map((spec) => ({ spec })));
+    });
     if (specs.kind === "error")
       return failure(specs.diagnostics.map((each) => ({ ...each, message: `on ${target.device}: ${each.message}` })));
     checks.push({ device: target.id, checks: specs.value.map(({ spec }) => spec) });
@@ -53,11 +54,11 @@ export function withChecks(
   return ok({ ...change, details: { ...change.details, checks } });
 }
 
-export function instanceChecks(
+export function* instanceChecks(
   definition: DefinitionDocument,
   parameters: unknown,
   target: CompileTarget,
-): Result<readonly CheckSpec[]> {
+): Steps<Result<readonly CheckSpec[]>> {
   const rules = compileCheckRules(definition);
   if (rules.kind === "error") return rules;
   const budget = target.budget ?? new CompileBudget();
@@ -65,6 +66,8 @@ export function instanceChecks(
   const specs: CheckSpec[] = [];
   for (const { rounds, template } of rules.value) {
     for (const scope of runner.scopes(rounds)) {
+      yield;
+      if (scope === undefined) continue;
       const data = scope.kind === "ok" ? template(scope.value, budget) : scope;
       const spec = data.kind === "ok" ? validated(data.value, target) : data;
       if (spec.kind === "error") return spec;

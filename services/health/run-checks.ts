@@ -13,6 +13,7 @@ import { CompileBudget } from "../compile/compile-budget.ts";
 import { decodeValue, encodeValue, readCondition, shownValue, usesBefore } from "./condition.ts";
 import { type DeviceState, statusReader } from "./device-state.ts";
 import { establishedSession, prefixBaseline, prefixFailures } from "./prefix-check.ts";
+import { mapInSteps, withPauses } from "../../model/steps.ts";
 
 /** What one check needs of the time before the change: ids with their states, or paths with encoded values. */
 export type Baseline = readonly (readonly [string, string])[];
@@ -62,7 +63,12 @@ function isExcepted({ of, except }: StayUpCheck, id: string): boolean {
 }
 
 /** What contradicts the check; empty if it passes. */
-export function checkFailures(check: CheckSubject, state: DeviceState, baseline: Baseline): Promise<readonly string[]> {
+export function checkFailures(
+  check: CheckSubject,
+  state: DeviceState,
+  baseline: Baseline,
+  breathe?: () => Promise<void>,
+): Promise<readonly string[]> {
   switch (check.kind) {
     case "stay-up":
       return stayUpFailures(check, state, baseline);
@@ -71,7 +77,7 @@ export function checkFailures(check: CheckSubject, state: DeviceState, baseline:
     case "prefixes":
       return prefixFailures(check, state, baseline);
     case "path":
-      return pathFailures(check, state, new Map(baseline));
+      return pathFailures(check, state, new Map(baseline), breathe);
   }
 }
 
@@ -95,6 +101,7 @@ async function pathFailures(
   { path, condition }: PathCheck,
   state: DeviceState,
   baseline: ReadonlyMap<string, string>,
+  breathe: (() => Promise<void>) | undefined,
 ): Promise<readonly string[]> {
   const { values, unreadable } = await state.values(path);
   if (unreadable.length > 0) return unreadable;
@@ -102,7 +109,10 @@ async function pathFailures(
   const program = readCondition(condition);
   if (typeof program !== "function") return [`${condition}: ${program.message}`];
   const budget = new CompileBudget();
-  const failures = [...values].flatMap(([at, value]) => {
+  const steps = mapInSteps(values, ([at, value]) => {
+    // The node that spent the budget has failed the check.
+    if (budget.spent) return [];
+    budget.work.startStretch();
     const earlier = baseline.get(at);
     const before = earlier === undefined ? null : decodeValue(earlier);
     const outcome = program({ value, before }, budget);
@@ -112,5 +122,6 @@ async function pathFailures(
     if (outcome.kind === "problem") return [`${found}: ${outcome.problem.message}`];
     return [outcome.value === false ? found : `${found}: the condition is not a boolean`];
   });
+  const failures = (await withPauses(steps, breathe)).flat();
   return [...failures, ...[...baseline.keys()].filter((at) => !values.has(at)).map((at) => `${at} no longer exists`)];
 }

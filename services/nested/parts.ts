@@ -4,7 +4,7 @@ import { plainData } from "../../codec/yaml/read-yaml.ts";
 import { type Result, type SourcePosition, failure, ok } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { CompileBudget } from "../compile/compile-budget.ts";
-import { type Scope, scopeOn } from "../compile/expression.ts";
+import { type Scope, overBudget, scopeOn } from "../compile/expression.ts";
 import type { KnownDefinition, PreparedInstance } from "../compile/prepare-instances.ts";
 import { RoundRunner } from "../compile/rounds.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
@@ -15,6 +15,7 @@ import { SERVICE_LIMITS } from "../limits.ts";
 import { type Chain, PartErrors } from "./chain.ts";
 import { includesDevice } from "./nested-targets.ts";
 import { type NestedTemplate, nestedTemplates } from "./nested-templates.ts";
+import type { Steps } from "../../model/steps.ts";
 
 export interface Part extends KnownDefinition {
   /** As its definition's JSON Schema completes them. */
@@ -24,18 +25,32 @@ export interface Part extends KnownDefinition {
 }
 
 /** What `compile` gives for all parts, outer ones first. The results of nested parts and their errors get the chain. */
-export function overParts<T extends object>(
+export function* overParts<T extends object>(
   prepared: PreparedInstance,
   target: CompileTarget,
-  compile: (part: Part) => Result<readonly T[]>,
-): Result<readonly (T & Pick<Part, "chain">)[]> {
-  if (prepared.definition.nested === undefined) return compile(prepared);
+  compile: (part: Part) => Steps<Result<readonly T[]>>,
+): Steps<Result<readonly (T & Pick<Part, "chain">)[]>> {
+  const all = yield* prepared.definition.nested === undefined
+    ? compile(prepared)
+    : overNested(prepared, target, compile);
+  // A spent budget ends the rounds, and an incomplete output would delete the rest.
+  return all.kind === "ok" && target.budget?.spent === true
+    ? overBudget(target.budget, prepared.instance.position)
+    : all;
+}
+
+function* overNested<T extends object>(
+  prepared: PreparedInstance,
+  target: CompileTarget,
+  compile: (part: Part) => Steps<Result<readonly T[]>>,
+): Steps<Result<readonly (T & Pick<Part, "chain">)[]>> {
   const errors = new PartErrors();
   const results: (T & Pick<Part, "chain">)[] = [];
-  for (const part of new Expansion(prepared, target, errors).parts()) {
+  for (const part of yield* new Expansion(prepared, target, errors).parts()) {
     if (errors.isOverLimit) break;
+    yield;
     const { chain } = part;
-    for (const each of errors.take(compile(part), chain) ?? []) results.push(chain ? { ...each, chain } : each);
+    for (const each of errors.take(yield* compile(part), chain) ?? []) results.push(chain ? { ...each, chain } : each);
     if (results.length > SERVICE_LIMITS.items)
       errors.take(overLimit("data nodes", SERVICE_LIMITS.items, chain?.steps[0] ?? part.definition.position), chain);
   }
@@ -69,12 +84,12 @@ class Expansion {
     this.#budget = target.budget ?? new CompileBudget();
   }
 
-  parts(): readonly Part[] {
-    this.#add(this.#root);
+  *parts(): Steps<readonly Part[]> {
+    yield* this.#add(this.#root);
     return this.#parts;
   }
 
-  #add(part: Part): void {
+  *#add(part: Part): Steps<void> {
     this.#parts.push(part);
     const runner = new RoundRunner(scopeOn(this.#target, part.parameters), this.#budget);
     const templates = this.#errors.take(nestedTemplates(part.definition), part.chain) ?? [];
@@ -87,9 +102,11 @@ class Expansion {
         instance: this.#root.instance.position,
       };
       for (const scope of runner.scopes(template.rounds)) {
+        yield;
+        if (scope === undefined) continue;
         const round = scope.kind === "ok" ? this.#round(template, known, scope.value) : scope;
         const parameters = this.#errors.take(round, chain);
-        if (parameters !== undefined) this.#add({ ...known, parameters, chain });
+        if (parameters !== undefined) yield* this.#add({ ...known, parameters, chain });
         if (this.#errors.isOverLimit) return;
       }
     }
@@ -109,9 +126,9 @@ class Expansion {
     if (source.value.kind !== "map")
       return failure([ruleProblem("expression-value", "parameters must be a map", source.value.position)]);
     const given = { parameters: plainData(source.value), parametersSource: source.value, position };
-    const checked = checkParameters(definition, given);
+    const checked = checkParameters(definition, given, this.#budget.work);
     if (checked.kind === "error" || this.#budget.tryPay(checked.value)) return checked;
-    const message = `the expressions of this submission process more than ${String(SERVICE_LIMITS.expressionCost)} values`;
+    const message = `evaluation ${this.#budget.excess}`;
     return failure([ruleProblem("rule-limit", message, source.value.position)]);
   }
 

@@ -5,6 +5,7 @@
 import { type ASTNode, parse } from "@marcbachmann/cel-js";
 import { nearNames } from "../../model/near-names.ts";
 import { ANY_SHAPE, type ValueShape, type ValueType, eitherShape } from "./value-shape.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 
 const BOOL: ValueShape = { types: ["bool"] };
 const COMPARISONS: ReadonlySet<string> = new Set(["==", "!=", "<", "<=", ">", ">="]);
@@ -31,8 +32,13 @@ export function expressionMistake(expression: string, value: ValueShape): string
 
 class Check {
   readonly mistakes: string[] = [];
+  readonly #shapes = new Map<ASTNode, ValueShape>();
 
   shapeOf(ast: ASTNode, scope: Scope): ValueShape {
+    return getOrCreate(this.#shapes, ast, () => this.#find(ast, scope));
+  }
+
+  #find(ast: ASTNode, scope: Scope): ValueShape {
     switch (ast.op) {
       case "value":
         return literalShape(ast.args);

@@ -18,13 +18,19 @@ export interface ValueShape {
 
 export const ANY_SHAPE: ValueShape = { types: ["any"] };
 
-export function eitherShape(shapes: readonly ValueShape[]): ValueShape {
+/** The alternatives of each union. Unions are kept flat, because nested ones would double at each level. */
+const alternatives = new WeakMap<ValueShape, readonly ValueShape[]>();
+
+export function eitherShape(given: readonly ValueShape[]): ValueShape {
+  const shapes = [...new Set([...new Set(given)].flatMap((each) => alternatives.get(each) ?? each))];
   const elements = shapes.flatMap(({ element }) => element ?? []);
-  return {
+  const union: ValueShape = {
     types: [...new Set(shapes.flatMap(({ types }) => types))],
     members: () => shapes.flatMap(({ members }) => members?.() ?? []),
     element: elements.length === 0 ? undefined : eitherShape(elements),
   };
+  alternatives.set(union, shapes);
+  return union;
 }
 
 /** Of one instance of the node. */
@@ -36,10 +42,13 @@ export function schemaShape(node: DataSchemaNode, isHidden: (node: DataSchemaNod
     const shape = schemaShape(child, isHidden);
     return child.kind === "list" || child.kind === "leaf-list" ? { types: ["list"], element: shape } : shape;
   };
+  let members: readonly (readonly [string, ValueShape])[] | undefined;
   return {
     types: ["map"],
     members: () =>
-      [...node.children.values()].filter(({ config }) => config).map((child) => [child.name, memberShape(child)]),
+      (members ??= [...node.children.values()]
+        .filter(({ config }) => config)
+        .map((child) => [child.name, memberShape(child)])),
   };
 }
 

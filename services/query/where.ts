@@ -4,6 +4,7 @@ import { CompileBudget } from "../compile/compile-budget.ts";
 import type { StateValue } from "../health/condition.ts";
 import { type Selection, selectionOf } from "./selection.ts";
 import { QueryLimitError } from "./limits.ts";
+import { WorkBudget } from "../cost/work-budget.ts";
 
 /** A string says why there is no result. */
 export type Verdict = boolean | string;
@@ -21,6 +22,8 @@ export class Where {
   readonly #cost: number;
   /** A fleet has few distinct values of most leafs. */
   readonly #known = new Map<StateValue, Verdict>();
+  /** The whole query has a time limit. */
+  readonly #work = new WorkBudget(Infinity);
   #hasDecided = false;
 
   constructor(program: CelProgram, cost: number, selection: Selection) {
@@ -42,10 +45,10 @@ export class Where {
   }
 
   #evaluate(value: StateValue): Verdict {
-    const budget = new CompileBudget({ cost: this.#cost, items: 0 });
+    this.#work.startStretch();
+    const budget = new CompileBudget({ cost: this.#cost, work: this.#work });
     const outcome = this.#program({ value }, budget);
-    if (budget.spent)
-      throw new QueryLimitError(`the condition processes more than ${String(this.#cost)} values for one node`);
+    if (budget.spent) throw new QueryLimitError(`the condition ${budget.excess} for one node`);
     if (outcome.kind === "problem") {
       const { message, expected } = outcome.problem;
       if (message.startsWith("No such key")) return `${message}; test for it with has(..)`;

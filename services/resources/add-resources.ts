@@ -26,6 +26,7 @@ import {
 import { providerConfigNames } from "./provider-config.ts";
 import { inChain } from "../nested/chain.ts";
 import { hasAny } from "../nested/parts.ts";
+import { withPauses } from "../../model/steps.ts";
 
 interface InstanceOnDevice {
   readonly service: string;
@@ -73,8 +74,10 @@ async function expandInOrder(
   for (const each of prepared.filter((one) => hasAny(one, "resources"))) {
     const service = each.instance.name;
     for (const target of each.instance.targets.flatMap(({ name }) => targetOf(name) ?? [])) {
-      if (placed.length % 100 === 99) await breathe();
-      placed.push({ name: target.device, resources: expandResources(each, targetFor(service, target, options)) });
+      placed.push({
+        name: target.device,
+        resources: await withPauses(expandResources(each, targetFor(service, target, options)), breathe),
+      });
     }
   }
   return placed;

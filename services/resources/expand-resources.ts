@@ -14,6 +14,7 @@ import { readSpec } from "./resource-spec.ts";
 import type { DefinitionDocument, ResourceRule } from "../documents/document-types.ts";
 import type { PreparedInstance } from "../compile/prepare-instances.ts";
 import { type Part, overParts } from "../nested/parts.ts";
+import type { Steps } from "../../model/steps.ts";
 
 interface ResourceTemplate {
   readonly rule: ResourceRule;
@@ -41,27 +42,32 @@ function templateOf(rule: ResourceRule, definition: DefinitionDocument): Result<
 export function expandResources(
   prepared: PreparedInstance,
   target: CompileTarget,
-): Result<readonly ExpandedResource[]> {
+): Steps<Result<readonly ExpandedResource[]>> {
   return overParts(prepared, target, (part) => partResources(prepared.instance.name, part, target));
 }
 
-function partResources(
+function* partResources(
   service: string,
   { definition, parameters }: Part,
   target: CompileTarget,
-): Result<readonly ExpandedResource[]> {
+): Steps<Result<readonly ExpandedResource[]>> {
   const templates = resourceTemplates(definition);
   if (templates.kind === "error") return templates;
   const budget = target.budget ?? new CompileBudget();
   const runner = new RoundRunner(scopeOn(target, parameters), budget);
-  return allOk(
-    templates.value.flatMap(({ rule, rounds, spec }) =>
-      Array.from(runner.scopes(rounds), (scope) => {
-        const source = scope.kind === "ok" ? spec(scope.value, budget) : scope;
-        return source.kind === "ok" ? checked(service, rule, source.value) : source;
-      }),
-    ),
-  );
+  const results: Result<ExpandedResource>[] = [];
+  for (const { rule, rounds, spec } of templates.value)
+    for (const scope of runner.scopes(rounds)) {
+      if (scope === undefined) {
+        yield;
+        continue;
+      }
+      const source = scope.kind === "ok" ? spec(scope.value, budget) : scope;
+      const made = source.kind === "ok" ? checked(service, rule, source.value) : source;
+      const more = made.kind === "ok" ? 0 : made.diagnostics.length - 1;
+      results.push((more > 0 ? runner.count(rounds, more) : undefined) ?? made);
+    }
+  return allOk(results);
 }
 
 function checked(service: string, rule: ResourceRule, source: PositionedValue): Result<ExpandedResource> {

@@ -10,14 +10,15 @@ import type { Allocate } from "../pools/allocate-call.ts";
 import { expandResources } from "./expand-resources.ts";
 import { objectKey } from "./predecessors.ts";
 import type { ExpandedResource } from "./resource-edit.ts";
+import type { Steps } from "../../model/steps.ts";
 
 /** `stored` is the service's stored document. A recorded object that it no longer gives has no `spec`. */
-export function previousResources(
+export function* previousResources(
   { details = {} }: Pick<ServiceState, "details">,
   stored: PreparedInstance | undefined,
   targets: readonly InstanceTarget[],
-): ReadonlyMap<DeviceId, readonly PreviousResource[]> {
-  const expanded = stored && expandAsPut(details, stored, targets);
+): Steps<ReadonlyMap<DeviceId, readonly PreviousResource[]>> {
+  const expanded = stored && (yield* expandAsPut(details, stored, targets));
   const outlasts = details.inputs?.onRemove === undefined ? {} : ({ outlasts: true } as const);
   return new Map(
     (details.resources ?? []).map(({ device, resources, preconditions, previous = [] }) => {
@@ -33,11 +34,11 @@ export function previousResources(
 }
 
 /** With the device names, labels, variables and pool values of that put, whatever has become of them. */
-function expandAsPut(
+function* expandAsPut(
   { inputs, allocations = [] }: InstanceDetails,
   stored: PreparedInstance,
   targets: readonly InstanceTarget[],
-): ReadonlyMap<DeviceId, readonly ExpandedResource[]> {
+): Steps<ReadonlyMap<DeviceId, readonly ExpandedResource[]>> {
   const reads = new Map(inputs?.metadata?.map((each) => [each.device, each]));
   const values = new Map(allocations.map(({ pool, key, value }) => [`${pool} ${key}`, value]));
   const allocate: Allocate = ({ pool, key }) => {
@@ -47,12 +48,12 @@ function expandAsPut(
   };
   // A nested definition may name a target that was renamed or decommissioned since.
   const instance = { ...stored, allTargets: ["*"] };
-  return new Map(
-    targets.map((target) => {
-      const read = reads.get(target.id);
-      const [device, metadata] = [read?.name ?? target.device, recordedMetadata(target.metadata, read)];
-      const expanded = expandResources(instance, { ...target, device, metadata, allocate });
-      return [target.id, expanded.kind === "ok" ? expanded.value : []];
-    }),
-  );
+  const all = new Map<DeviceId, readonly ExpandedResource[]>();
+  for (const target of targets) {
+    const read = reads.get(target.id);
+    const [device, metadata] = [read?.name ?? target.device, recordedMetadata(target.metadata, read)];
+    const expanded = yield* expandResources(instance, { ...target, device, metadata, allocate });
+    all.set(target.id, expanded.kind === "ok" ? expanded.value : []);
+  }
+  return all;
 }

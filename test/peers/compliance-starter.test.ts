@@ -28,7 +28,7 @@ async function results(lab: ResourceLab): Promise<Record<string, unknown>> {
       const reader = readerOf(rule.subject, model);
       const answer =
         "read" in reader ? ruleAnswer(withoutPauses(reader.read({ items })), model) : withoutAnswer(reader);
-      const [found] = evaluateRule(rule, [judgeDevice(rule, { name: "r1" }, answer)], 0);
+      const [found] = evaluateRule(rule, [withoutPauses(judgeDevice(rule, { name: "r1" }, answer))], 0);
       return [rule.name, found?.result === "fail" ? found.violations.map(({ path }) => path) : found?.result];
     }),
   );

@@ -100,3 +100,19 @@ test.concurrent("the revert of a partial plan may restore a violation; that of a
   );
   expect([(await site.apply(recovery)).state, mtuOn(d1)]).toEqual(["applied", "1300"]);
 });
+
+test.concurrent("case 379: a costly rule is refused; one that becomes costly is unknown, and can be removed", async () => {
+  const [z1] = await site.imported(["z1"]);
+  const record = (condition: string) => site.submit(rule("z", { condition }), { mode: "record" });
+  const costly = "range(20000).all(a, size(range(20000)) > 0)";
+  expect(await record(costly)).toMatchObject({ error: { message: expect.stringContaining("a cost limit on z1") } });
+  await record(`value != 1234 || ${costly}`);
+  expect((await tenure("set", "z1", MTU, "1234")).err).toContain("processes more than");
+  z1.edit(interfaceXml("eth0", "<mtu>1234</mtu>"));
+  await site.importOf("z1");
+  expect((await tenure("compliance", "z1")).out).toContain("processes more than");
+  const removal = JSON.parse((await tenure("definition", "remove", "compliance.z", "--json")).out) as PlanDetail;
+  expect((await site.apply(removal)).state).toBe("applied");
+  expect((await tenure("set", "z1", MTU, "1500", "--record")).code).toBe(0);
+  expect(JSON.stringify(await tenure("compliance", "z1"))).toMatch(/no (compliance )?rule/iu);
+});

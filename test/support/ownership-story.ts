@@ -30,6 +30,7 @@ import { network } from "./ownership-network.ts";
 import { acceptBody } from "./ownership-state.ts";
 import { valueOf } from "./results.ts";
 import type { DefinitionDocument, ServiceDocument } from "../../services/documents/document-types.ts";
+import { withoutPauses } from "../../model/steps.ts";
 
 /** A rule as the documents have it. */
 export interface StoryRule {
@@ -260,11 +261,13 @@ export class OwnershipStory {
       }
       const yields = new Map<string, readonly Yield[]>();
       for (const target of instance.targets) {
-        const compiled = compileInstance(definition, instance, parameters.value, {
-          device: target.name,
-          schema: this.#schemaOf(target.name),
-          isSecret: (node: DataSchemaNode) => ["password", "community"].includes(node.name),
-        });
+        const compiled = withoutPauses(
+          compileInstance(definition, instance, parameters.value, {
+            device: target.name,
+            schema: this.#schemaOf(target.name),
+            isSecret: (node: DataSchemaNode) => ["password", "community"].includes(node.name),
+          }),
+        );
         if (compiled.kind === "error") errors.push(...compiled.diagnostics);
         else yields.set(`id-${target.name}`, compiled.value);
       }

@@ -9,6 +9,7 @@ import type { DeviceAttempt } from "../write/device-attempt.ts";
 import { StepError, failureKind } from "../write/step-error.ts";
 import { withReadSession } from "../write/write-session.ts";
 import { stateOf } from "./state-of.ts";
+import { breather } from "../../../runtime/in-turns.ts";
 
 const FORMAT = "tenure-health-baseline/1";
 const SHOWN_FAILURES = 8;
@@ -70,8 +71,10 @@ async function readRound(attempt: DeviceAttempt, checks: readonly HealthCheck[])
   );
   return withState(attempt, async (state) => {
     const failures: Failure[] = [];
+    const breathe = breather();
     for (const [index, check] of checks.entries()) {
-      for (const text of await checkFailures(check, state, baselines[index] ?? [])) failures.push({ check, text });
+      for (const text of await checkFailures(check, state, baselines[index] ?? [], breathe))
+        failures.push({ check, text });
     }
     const holds = checks.map((check, index) => holdSecondsOf(check, baselines[index] ?? []));
     return { failures, holdSeconds: Math.max(0, ...holds) };

@@ -1,5 +1,4 @@
 /** Gives the search for agreeing edits a stored service and a compiler. Writes nothing and resolves no secret. */
-import { setImmediate } from "node:timers/promises";
 import { parse } from "yaml";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { isAtOrBelow } from "../../../model/path.ts";
@@ -32,6 +31,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { hiddenParameters } from "../hidden-parameters.ts";
 import { exportedInstanceText } from "../lifecycle/export-services.ts";
 import { readPresentInputs } from "../lifecycle/outdated-services.ts";
+import { breather } from "../../../runtime/in-turns.ts";
 
 const MAX_TRIALS = 40;
 /** Trials times targets. */
@@ -80,7 +80,7 @@ async function searchEdits(
       return target && { ...target, secrets: COMPARED_SECRETS };
     },
     canonicalText: () => "",
-    breathe: () => setImmediate(),
+    breathe: breather(),
     providerConfigs: await providerConfigs(store, []),
   };
   const overrides = overridesOf(service);

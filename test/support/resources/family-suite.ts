@@ -174,9 +174,9 @@ export function familySuite(set: FamilyCase): void {
           const rule = valueOf(readServiceDocuments("r.json", JSON.stringify(document)))[0].compliance;
           const answer = withoutPauses(nodeReader({ kind }, model).read({ items }));
           for (const { value } of answer.nodes) expect(value).not.toHaveProperty(field);
-          expect(evaluateRule(rule, [judgeDevice(rule, { name: "r1" }, ruleAnswer(answer, model))], 0)).toMatchObject([
-            { result: "unknown", reason: expect.stringContaining(`cannot read the field ${field}`) },
-          ]);
+          expect(
+            evaluateRule(rule, [withoutPauses(judgeDevice(rule, { name: "r1" }, ruleAnswer(answer, model)))], 0),
+          ).toMatchObject([{ result: "unknown", reason: expect.stringContaining(`cannot read the field ${field}`) }]);
         }
     }
   });

@@ -40,6 +40,7 @@ import {
   type PreparedInstance,
   prepareInstances,
 } from "../../../services/compile/prepare-instances.ts";
+import { withoutPauses } from "../../../model/steps.ts";
 
 const trees = new WeakMap<DesiredDevice["items"], DataTree>();
 
@@ -74,7 +75,8 @@ export class ResourceLab {
     });
     this.#compiled = valueOf(prepareInstances(known));
     const previous = [...this.#state.services].map(
-      ([name, service]) => [name, previousResources(service, this.#documents.get(name), [this.#target()])] as const,
+      ([name, service]) =>
+        [name, withoutPauses(previousResources(service, this.#documents.get(name), [this.#target()]))] as const,
     );
     return compileInstances(this.#compiled, {
       previous: new Map(previous),

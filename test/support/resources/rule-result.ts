@@ -14,5 +14,5 @@ export function ruleResult(lab: ResourceLab, kind: string, condition: string): s
   const reader = nodeReader({ kind }, model);
   const items = [...lab.desired.items.values()];
   const answer = "read" in reader ? ruleAnswer(withoutPauses(reader.read({ items })), model) : withoutAnswer(reader);
-  return evaluateRule(rule, [judgeDevice(rule, { name: "r1" }, answer)], 0)[0]?.result;
+  return evaluateRule(rule, [withoutPauses(judgeDevice(rule, { name: "r1" }, answer))], 0)[0]?.result;
 }

@@ -8,6 +8,7 @@ import { ciSet } from "../../support/resources/ci-sets.ts";
 import { ResourceLab, resource } from "../../support/resources/lab.ts";
 import { compileSet } from "../../support/resources/module-set.ts";
 import { valueOf } from "../../support/results.ts";
+import { withoutPauses } from "../../../model/steps.ts";
 
 let schema: Schema;
 beforeAll(async () => {
@@ -19,10 +20,12 @@ function previousOf(spec: object, details: InstanceDetails): unknown {
   const instance = valueOf(readSubmission([{ name: "v.yaml", text }])).instances[0]!;
   const [prepared] = valueOf(prepareInstances([[instance, { definition: instance.ownDefinition!, document: "" }]]));
   const resources = [{ kind: "VLAN", name: "7", origin: "adopted" }] as const;
-  return previousResources(
-    { details: { ...details, resources: [{ device: "id", family: "junos", familyVersion: 1, resources }] } },
-    prepared,
-    [{ id: "id", device: "r1", schema, isSecret: () => false }],
+  return withoutPauses(
+    previousResources(
+      { details: { ...details, resources: [{ device: "id", family: "junos", familyVersion: 1, resources }] } },
+      prepared,
+      [{ id: "id", device: "r1", schema, isSecret: () => false }],
+    ),
   ).get("id");
 }
 

@@ -12,6 +12,7 @@ import { checkParameters } from "../../../services/documents/parameters.ts";
 import { network } from "../../support/ownership-network.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 import { valueOf } from "../../support/results.ts";
+import { withoutPauses } from "../../../model/steps.ts";
 
 function compile(text: string, schema: Schema = network): Result<readonly Yield[]> {
   const read = readServiceDocuments("t.yaml", text);
@@ -22,7 +23,7 @@ function compile(text: string, schema: Schema = network): Result<readonly Yield[
   const parameters = checkParameters(definition, instance);
   if (parameters.kind === "error") return parameters;
   const isSecret = (node: DataSchemaNode): boolean => ["password", "community"].includes(node.name);
-  return compileInstance(definition, instance, parameters.value, { device: "r1", schema, isSecret });
+  return withoutPauses(compileInstance(definition, instance, parameters.value, { device: "r1", schema, isSecret }));
 }
 
 /** Rules from line 5 on, then the instance; its parameters as one JSON text on the last line. */

@@ -13,6 +13,7 @@ import { checkParameters } from "../../../services/documents/parameters.ts";
 import { expectGrowth } from "../../support/cpu-time.ts";
 import { network } from "../../support/ownership-network.ts";
 import { valueOf } from "../../support/results.ts";
+import { withoutPauses } from "../../../model/steps.ts";
 
 function told(result: Result<unknown>): readonly string[] {
   if (result.kind === "ok") throw new Error("nothing was refused");
@@ -37,7 +38,7 @@ function compile(rules: string, parameters: string, budget = new CompileBudget()
   const [by] = instances;
   if (of === undefined || by === undefined) throw new Error("no definition or no instance");
   const target = { device: "r1", schema: network, isSecret: () => false, budget };
-  return compileInstance(of, by, valueOf(checkParameters(of, by)), target);
+  return withoutPauses(compileInstance(of, by, valueOf(checkParameters(of, by)), target));
 }
 
 describe("documents", () => {

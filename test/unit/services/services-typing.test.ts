@@ -9,6 +9,7 @@ import { readSubmission } from "../../../services/documents/documents.ts";
 import { checkParameters } from "../../../services/documents/parameters.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 import { valueOf } from "../../support/results.ts";
+import { withoutPauses } from "../../../model/steps.ts";
 
 const BASE = `module base {
   yang-version 1.1; namespace "urn:t:base"; prefix b;
@@ -64,7 +65,7 @@ function compile(rule: string, parameters?: string): Result<readonly Yield[]> {
   const [instance] = read.value.instances;
   if (definition === undefined || instance === undefined) throw new Error("no definition or no instance");
   const checked = valueOf(checkParameters(definition, instance));
-  return compileInstance(definition, instance, checked, { device: "r1", schema, isSecret: () => false });
+  return withoutPauses(compileInstance(definition, instance, checked, { device: "r1", schema, isSecret: () => false }));
 }
 
 const leaf = (name: string, value: string): string => `{path: "/base:all/${name}", value: ${value}}`;

@@ -2,8 +2,8 @@
 import { type Diagnostic, type Result, allOk, failure, ok } from "../../../../model/diagnostic.ts";
 import {
   type Submission,
-  readServiceDocuments,
-  readSubmission,
+  readFileInSteps,
+  readSubmissionInSteps,
   serviceDocumentsOf,
 } from "../../../../services/documents/documents.ts";
 import { resolveTargets } from "../../../../services/documents/targets.ts";
@@ -15,6 +15,7 @@ import { readPolicyFile } from "../policy-file.ts";
 import { serviceWarnings } from "../services/compiled-services.ts";
 import type { DeviceLoader, LoadedDevice } from "./case-devices.ts";
 import type { TestCase } from "./test-file.ts";
+import { withoutPauses } from "../../../../model/steps.ts";
 
 /** An error is a refusal of the submission. A fault of the test itself, such as a missing file, is thrown. */
 export async function compileCase(test: TestCase, load: DeviceLoader): Promise<Result<OfflineCompilation>> {
@@ -46,9 +47,10 @@ export async function compileCase(test: TestCase, load: DeviceLoader): Promise<R
 /** A file that both the test file and the case name is read once. */
 function submissionOf({ position, documents }: TestCase, files: readonly TextFile[]): Result<Submission> {
   const distinct = new Map(files.map((file) => [file.name, file]));
-  return readSubmission([...distinct.values(), { name: position.source, text: "" }], (name, text) =>
-    name === position.source && text === "" ? serviceDocumentsOf(documents) : readServiceDocuments(name, text),
+  const steps = readSubmissionInSteps([...distinct.values(), { name: position.source, text: "" }], (name, text) =>
+    name === position.source && text === "" ? serviceDocumentsOf(documents) : readFileInSteps(name, text),
   );
+  return withoutPauses(steps);
 }
 
 /** Expands selectors, and refuses a target that the case does not have. */

@@ -76,7 +76,7 @@ function checkRule(rule: ComplianceRule, targets: readonly Target[], now: number
   if (faults.length > 0) return { rule: rule.name, results: [], diagnostics: faults };
   const changes = targets.map(({ record, change }) => withoutPauses(judgeChange(rule, record, change)));
   const whole = targets.map(({ record, change }) =>
-    judgeDevice(rule, record, withoutPauses(change.whole(rule.subject)).after),
+    withoutPauses(judgeDevice(rule, record, withoutPauses(change.whole(rule.subject)).after)),
   );
   const results = evaluateRule(rule, whole, now);
   const diagnostic = (place: string, message: string, unknown: boolean, severity = rule.severity): Diagnostic => ({

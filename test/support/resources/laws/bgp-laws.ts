@@ -113,7 +113,8 @@ export function complianceOf(lab: ResourceLab, schema: Schema, document?: object
   );
   const reader = nodeReader(rule.subject, { schema });
   const answer = "read" in reader ? withoutPauses(reader.read({ items })) : expect.fail(reader.message);
-  return evaluateRule(rule, [judgeDevice(rule, { name: "r1" }, ruleAnswer(answer, { schema }))], 0)[0].result;
+  return evaluateRule(rule, [withoutPauses(judgeDevice(rule, { name: "r1" }, ruleAnswer(answer, { schema })))], 0)[0]
+    .result;
 }
 
 export function bgpLaws(set: FamilyCase): void {

@@ -40,7 +40,9 @@ const nodes = (...values: readonly StateValue[]): RuleAnswer => ({
 
 function results(fields: object, answers: readonly RuleAnswer[], time = "2030-01-01T00:00:00Z"): readonly string[] {
   const rule = ruleOf(fields);
-  const devices = answers.map((answer, index) => judgeDevice(rule, { name: `d${String(index)}` }, answer));
+  const devices = answers.map((answer, index) =>
+    withoutPauses(judgeDevice(rule, { name: `d${String(index)}` }, answer)),
+  );
   return evaluateRule(rule, devices, Date.parse(time)).map(({ result }) => result);
 }
 
@@ -167,7 +169,7 @@ test("a violation shows the entries of a counted list, and an expired waiver", (
   const found = (address: string): DeviceResult["violations"] =>
     evaluateRule(
       rule,
-      [judgeDevice(rule, { name: "d0" }, nodes({ servers: [{ address }], other: 1n }))],
+      [withoutPauses(judgeDevice(rule, { name: "d0" }, nodes({ servers: [{ address }], other: 1n })))],
       Infinity,
     ).flatMap(({ violations }) => violations);
   expect(found("a")).toMatchObject([
@@ -299,7 +301,11 @@ test("a change that makes nodes unreadable, or removes the last readable one, is
     const device = { name: "d" };
     return newDoubt(
       rule,
-      { before: judgeDevice(rule, device, before), after: judgeDevice(rule, device, after), taken: [] },
+      {
+        before: withoutPauses(judgeDevice(rule, device, before)),
+        after: withoutPauses(judgeDevice(rule, device, after)),
+        taken: [],
+      },
       0,
     );
   };

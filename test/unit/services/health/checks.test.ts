@@ -18,6 +18,7 @@ import { checkFailures, holdSecondsOf, readBaseline } from "../../../../services
 import { BGP, ROUTER_MODULES } from "../../../support/health/routers.ts";
 import { jsonTree } from "../../../support/json-tree.ts";
 import { valueOf } from "../../../support/results.ts";
+import { withoutPauses } from "../../../../model/steps.ts";
 
 const schema = valueOf(compileYang(ROUTER_MODULES, { implement: "all", features: "all" }));
 const model = { schema, profile: standardProfile("netconf") };
@@ -177,7 +178,7 @@ describe("checks in a definition", () => {
     const text = `kind: definition\nname: d\nversion: 1\nrules: [{path: /x}]\nchecks:\n  - ${JSON.stringify(check)}`;
     const [definition] = valueOf(readSubmission([{ name: "d.yaml", text }])).definitions;
     if (definition === undefined) throw new Error("no definition");
-    return instanceChecks(definition, params, { device: "r1", schema, isSecret: () => false });
+    return withoutPauses(instanceChecks(definition, params, { device: "r1", schema, isSecret: () => false }));
   }
 
   it("keep parameters as values", () => {

@@ -1,0 +1,34 @@
+/** Tries submitted rules on present data, to refuse one that reaches a cost limit. */
+import type { GraphStore } from "../../graph/store.ts";
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import { mapInSteps } from "../../model/steps.ts";
+import { appliesTo } from "../../services/compliance/evaluate-rule.ts";
+import { FleetBudget } from "../../services/compliance/rule-budget.ts";
+import { costError } from "../../services/compliance/rule-errors.ts";
+import { EXPRESSION_FIELDS } from "../../services/compliance/rule-expression.ts";
+import type { ComplianceRule } from "../../services/compliance/rule-types.ts";
+import type { Fleet } from "../queries/fleet-at.ts";
+import { queryTurns, scanFleet } from "../queries/scan-fleet.ts";
+
+/** Reading a large fleet takes minutes. After this time, each further rule is tried on one device. */
+const TRIAL_MS = 20_000;
+
+export async function firstCostError(
+  store: GraphStore,
+  rules: readonly ComplianceRule[],
+  fleet: Fleet,
+): Promise<Diagnostic | undefined> {
+  const deadline = performance.now() + TRIAL_MS;
+  const turns = queryTurns();
+  const budget = new FleetBudget();
+  for (const rule of rules.filter((each) => EXPRESSION_FIELDS.some((field) => each[field] !== undefined))) {
+    const applies = await turns(mapInSteps(fleet.devices, ({ record }) => appliesTo(rule, record)));
+    const devices = fleet.devices.filter((_, index) => applies[index]);
+    for await (const answer of scanFleet(store, { ...fleet, devices }, rule.subject, { turns })) {
+      const error = await turns(costError(rule, answer.device.record.name, answer, budget));
+      if (error !== undefined) return error;
+      if (performance.now() > deadline) break;
+    }
+  }
+  return undefined;
+}
