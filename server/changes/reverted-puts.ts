@@ -112,7 +112,7 @@ async function appliedPlan(history: GraphStore, view: PlanView): Promise<Applied
   const listed = notCorrected.filter(({ reason }) => reason === "revert" || reason === "paused");
   let defined: Promise<ReadonlySet<string>> | undefined;
   const names = async (): Promise<ReadonlySet<string>> => {
-    const parsed = readFiles((await read()).files);
+    const parsed = await readFiles((await read()).files);
     return new Set(parsed.kind === "ok" ? parsed.value.instances.map(({ name }) => name) : []);
   };
   return {

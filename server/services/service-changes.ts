@@ -39,7 +39,7 @@ export async function startPut(
   }: Omit<PutServicesRequest, "commit" | "allowDiverged">,
   { commit: named, ...start }: Omit<ChangeRequest, "change"> & { readonly commit: NamedCommit | undefined },
 ): Promise<StartedSubmission> {
-  const read = readFiles(files);
+  const read = await readFiles(files);
   if (read.kind === "error") {
     const message = "the submission is invalid; nothing was written";
     throw new RequestError(400, { code: "Refused", message, diagnostics: read.diagnostics });
