@@ -1,4 +1,4 @@
-// npm run fuzz: hostile texts for the readers of XML, JSON and YANG, for a bounded time.
+// npm run fuzz: hostile texts for the readers of XML, JSON and YANG, and costly expressions, selectors and documents.
 //
 //   npm run fuzz                                  60 s, divided among the targets
 //   npm run fuzz -- --seconds 600 --seed 7        longer, and the same texts as any other run with that seed

@@ -6,8 +6,8 @@ import { Worker } from "node:worker_threads";
 import type { FuzzMessage, FuzzWork } from "./fuzz-worker.ts";
 import { TARGET_NAMES, type TargetName, fuzzTarget } from "./targets.ts";
 
-/** One text may take this long; honest ones take milliseconds, on a busy machine tenths of a second. */
-const TEXT_SECONDS = 10;
+/** One text may take this long. Most take milliseconds; one that spends a whole budget takes seconds. */
+const TEXT_SECONDS = 30;
 /** The heap of a target; generated texts and what they become need a few dozen. */
 const HEAP_MEGABYTES = 512;
 /** After as many findings a target has told enough. */

@@ -19,6 +19,7 @@ import { arbitraryModules, arbitrarySchema, arbitraryTree } from "../support/arb
 import { outlineOf } from "../support/tree-outline.ts";
 import { mutate } from "./mutate.ts";
 import { Random } from "./random.ts";
+import { costTarget } from "./cost-targets.ts";
 
 export interface FuzzTarget {
   readonly name: string;
@@ -127,11 +128,16 @@ const YANG_WORDS = [
   "not-supported",
 ]; // prettier-ignore
 
-export const TARGET_NAMES = ["xml", "json", "yang"] as const;
+export const PARSER_TARGETS = ["xml", "json", "yang"] as const;
+export const TARGET_NAMES = [...PARSER_TARGETS, "expressions", "selectors", "documents"] as const;
 export type TargetName = (typeof TARGET_NAMES)[number];
 
 export function fuzzTarget(name: TargetName, seed: number): FuzzTarget {
   switch (name) {
+    case "expressions":
+    case "selectors":
+    case "documents":
+      return costTarget(name, seed);
     case "xml":
       return dataTarget({
         name,

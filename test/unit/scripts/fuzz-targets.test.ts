@@ -1,10 +1,10 @@
 /** The fuzz targets for a moment, so that they are right when somebody lets them run for long. */
 import { expect, it } from "vitest";
-import { TARGET_NAMES, fuzzTarget } from "../../fuzz/targets.ts";
+import { PARSER_TARGETS, TARGET_NAMES, fuzzTarget } from "../../fuzz/targets.ts";
 
 const SEED = 42;
 
-it.each(TARGET_NAMES)("%s: what is generated is read or refused, and loses nothing", (name) => {
+it.each(PARSER_TARGETS)("%s: what is generated is read or refused, and loses nothing", (name) => {
   const target = fuzzTarget(name, SEED);
   const verdicts = { read: 0, refused: 0 };
   for (let iteration = 0; iteration < 150; iteration += 1) {
