@@ -11,7 +11,10 @@ import { readFiles } from "../services/read-files.ts";
 
 type StoredSubmission = SubmissionDocument | EncryptedSubmission;
 
-export async function storeSubmission({ store: { documents }, caches }: CacheContext, submission: SubmissionDocument): Promise<string> {
+export async function storeSubmission(
+  { store: { documents }, caches }: CacheContext,
+  submission: SubmissionDocument,
+): Promise<string> {
   if (submission.files.length === 0) return documents.put(canonicalJson(submission));
   const files = await documents.encrypt(JSON.stringify(submission.files));
   const services = instanceNames(await readFiles(caches, submission.files));

@@ -10,10 +10,7 @@ import { hiddenParameters, shownParameters } from "../services/hidden-parameters
 /** Each document with files, parameters or rules has such a member. Large configurations are not parsed without need. */
 const SUSPECT = /"(?:files|parameters|kind)":/u;
 
-export async function shownDocument(
-  context: ServerContext,
-  digest: string,
-): Promise<string> {
+export async function shownDocument(context: ServerContext, digest: string): Promise<string> {
   const { store } = context;
   const text = await store.documents.getText(digest);
   if (!SUSPECT.test(text) || !(await mayHoldSecret(context, digest, parsed(text)))) return text;
@@ -23,11 +20,7 @@ export async function shownDocument(
   );
 }
 
-async function mayHoldSecret(
-  context: ServerContext,
-  digest: string,
-  json: unknown,
-): Promise<boolean> {
+async function mayHoldSecret(context: ServerContext, digest: string, json: unknown): Promise<boolean> {
   const { store } = context;
   switch (member(json, "format")) {
     case "tenure-submission/1":
@@ -43,9 +36,7 @@ async function mayHoldSecret(
     case undefined:
       // The row of a service that is too long for the graph database.
       if (typeof member(json, "parameters") === "string") return true;
-      return (
-        member(json, "kind") !== undefined && !isDeepStrictEqual(json, await withoutLiterals(context, json))
-      );
+      return member(json, "kind") !== undefined && !isDeepStrictEqual(json, await withoutLiterals(context, json));
     default:
       return false;
   }

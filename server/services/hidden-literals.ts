@@ -11,16 +11,12 @@ import { unlessPruned } from "../plans/stored-plan.ts";
 import type { ServerContext } from "../server-context.ts";
 import { storedJson } from "./lifecycle/stored-instance.ts";
 
-export async function withoutLiterals(
-  context: ServerContext,
-  document: unknown,
-): Promise<unknown> {
+export async function withoutLiterals(context: ServerContext, document: unknown): Promise<unknown> {
   const { store } = context;
   const nested = await (await definitionTexts(store))(nestedNames(document));
   const hide = (test: SecretTest): unknown => hideSecrets([document], nested, test)[0];
   try {
-    const tests =
-      [await secretTest(context, await store.devices()), await formerSecretTest(context)];
+    const tests = [await secretTest(context, await store.devices()), await formerSecretTest(context)];
     return hide((steps) => tests.some((test) => test(steps)));
   } catch (error) {
     if (error instanceof UnknownProfileError) return hide(() => true);

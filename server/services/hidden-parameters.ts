@@ -18,9 +18,7 @@ export type HiddenParameters = (
 ) => Promise<readonly string[]>;
 
 /** For one request. */
-export async function hiddenParameters(
-  context: ServerContext,
-): Promise<HiddenParameters> {
+export async function hiddenParameters(context: ServerContext): Promise<HiddenParameters> {
   const { store } = context;
   const devices = new Map((await store.devices()).map((device) => [device.id, device]));
   const wasKnown = await formerSecretTest(context);
