@@ -9,7 +9,7 @@ import type { WorkBudget } from "./work-budget.ts";
 /** No errors: the data is valid. Throws `BudgetSpentError`, and `RangeError` for endless recursion. */
 export type Validate = (data: unknown, work: WorkBudget) => readonly ErrorObject[];
 
-const STEPS = { compile: 500, keyword: 4, member: 3, error: 50 } as const;
+const STEPS = { compile: 500, declaration: 8, keyword: 4, member: 3, error: 50 } as const;
 /** The number of errors so far, in the code that ajv generates. */
 const ERRORS = new Name("errors");
 /** Their value is data that is compared or searched, not a schema that pays for itself. */
@@ -42,6 +42,7 @@ export function meteredSchema(schema: object, options: Options, compiling: WorkB
 
 class SchemaMeter {
   readonly #sizes = new ValueSizes();
+  readonly #declared = new Set<unknown>();
   #work: WorkBudget;
   #mostErrors = 0;
 
@@ -61,6 +62,7 @@ class SchemaMeter {
       if (typeof found === "string") throw new RangeError(`pattern ${JSON.stringify(pattern)}: ${found}`);
       return found;
     };
+    this.#declare(pattern);
     test("");
     return { test, toString: () => pattern };
   }
@@ -69,6 +71,7 @@ class SchemaMeter {
     return (context, type) => {
       const { gen, keyword, data, it } = context;
       const schema: unknown = context.schema;
+      if (keyword === "$ref") this.#declare(schema);
       const hasData = WITH_DATA.has(keyword);
       const members: readonly unknown[] = schema instanceof Object ? Object.values(schema) : [];
       const generated = keyword.startsWith("dependen") ? this.#sizes.of(schema).values : hasData ? 0 : members.length;
@@ -83,6 +86,11 @@ class SchemaMeter {
       gen.code(_`${pay}(${steps} + ${copying}, ${comparisons}, ${data}, ${ERRORS})`);
       code(context, type);
     };
+  }
+
+  /** ajv copies all earlier declarations for each pattern or reference that it declares. */
+  #declare(value: unknown): void {
+    if (!this.#declared.has(value)) this.#work.spend(STEPS.declaration * this.#declared.add(value).size);
   }
 
   readonly #pay = (steps: number, comparisons: number, value: unknown, errors: number): void => {
