@@ -1,4 +1,4 @@
-/** Two servers on one PostgreSQL database, each behind its own proxy, and two workers. All are `tenure worker` commands. */
+/** Two `tenure worker --role all` commands on one PostgreSQL database, each behind its own proxy. */
 import { randomBytes } from "node:crypto";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -70,6 +70,7 @@ export class Cluster {
     });
     this.#closers.push(() => temporal.stop());
     const shared = {
+      ...CREDENTIALS_ENV,
       HOME: folder,
       TEMPORAL_ADDRESS: temporal.address,
       TENURE_WORKER_TOKEN: randomBytes(16).toString("hex"),
@@ -84,14 +85,11 @@ export class Cluster {
     await this.#ready(first.name);
     await sql(this.database, WRITE_LOG);
     await this.startServer(second);
-    for (const role of ["devices", "workflows"])
-      await this.#run(role, role, { ...shared, ...CREDENTIALS_ENV, TENURE_URL });
     this.#client = { TENURE_HOME: first.home };
     await this.tenure("user add admin1 --role admin --role operator --role approver");
     const { token } = await this.tenure<{ token: string }>("token create --user admin1");
     this.#client = { TENURE_URL, TENURE_TOKEN: token };
     this.api = rawApi({ dataFolder: folder, actor: "admin1", environment: this.#client });
-    await Promise.all([this.#ready("devices"), this.#ready("workflows")]);
   }
 
   async #addServer(name: string, shared: Variables, port: string, monitorPort: string): Promise<void> {
@@ -113,13 +111,9 @@ export class Cluster {
     this.servers.push({ name, home, proxy, variables, url, monitor });
   }
 
-  startServer({ name, variables }: Server): Promise<void> {
-    return this.#run(name, "graph", variables);
-  }
-
-  async #run(name: string, role: string, variables: Variables): Promise<void> {
+  async startServer({ name, variables }: Server): Promise<void> {
     await this.commands.get(name)?.exited;
-    this.commands.set(name, await startIsolated(["tenure", "worker", "--role", role], variables));
+    this.commands.set(name, await startIsolated(["tenure", "worker", "--role", "all"], variables));
   }
 
   #ready(name: string): Promise<true> {
