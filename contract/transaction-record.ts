@@ -58,6 +58,35 @@ export interface DeviceFacts {
   readonly outcome?: DeviceOutcome;
 }
 
+/** A session in which a worker may hold a device's locks. */
+export interface LockSession {
+  /** Unique, unlike the id. */
+  readonly key: string;
+  readonly id: number;
+  /** User, source and login time, as the device showed them. */
+  readonly login?: string | undefined;
+  /** The worker's process and host. */
+  readonly holder: string;
+  /** Why it was not ended, although a later attempt was denied a lock. */
+  readonly obstacle?: string;
+}
+
+export function describeLockSession({ id, holder, obstacle = "" }: LockSession): string {
+  return `Tenure's ${holder} opened session ${id}, which cannot be ended: ${obstacle}`;
+}
+
+export interface SessionReport {
+  readonly locking?: LockSession;
+  /** Keys of sessions that hold no lock any more. */
+  readonly released?: readonly string[];
+  /** By key. */
+  readonly obstacles?: Readonly<Record<string, string>>;
+}
+
+export interface ReportedFacts extends Partial<DeviceFacts> {
+  readonly sessions?: SessionReport;
+}
+
 export type SaveResult =
   | { readonly kind: "saved" }
   | { readonly kind: "failed" | "disabled" | "unsupported"; readonly message: string };
@@ -111,6 +140,8 @@ export interface DeviceJob extends Pick<TransactionHeader, "plan" | "unrelated" 
   readonly sinceSentMs: number;
   /** 0: no rollback timer of this transaction can be running. */
   readonly timerLeftMs: number;
+  /** Sessions on this device whose workers the fence now refuses. */
+  readonly superseded: readonly LockSession[];
 }
 
 export const WRITE_KINDS = ["edit", "commit", "confirm", "undo"] as const;

@@ -54,6 +54,17 @@ export interface DatastoreLocks {
   readonly unlock: (target: LockTarget) => Promise<void>;
 }
 
+/** By session id, a text that differs for a later session with the same id. */
+export type Logins = ReadonlyMap<number, string>;
+
+export interface DeviceSessions {
+  readonly own: number;
+  /** Empty if the device does not list its sessions. */
+  readonly logins: () => Promise<Logins>;
+  /** Releases the locks of another session, and rolls back a pending commit that is tied to it. */
+  readonly end: (id: number) => Promise<void>;
+}
+
 export interface Candidate {
   readonly read: (schema: Schema) => Promise<ConfigRead>;
   readonly edit: (change: Change) => Promise<WriteReply>;
@@ -80,6 +91,7 @@ export type Saving =
 
 export interface DeviceWriter {
   readonly locks?: DatastoreLocks;
+  readonly sessions?: DeviceSessions;
   readonly candidate?: Candidate;
   /** Preflight without a candidate: throws if `commit` could not express the change. Changes nothing. */
   readonly check?: (change: Change) => void | Promise<void>;

@@ -12,12 +12,15 @@ import type {
   DeviceProgress,
   FenceRefusal,
   JobAnswer,
+  LockSession,
+  SessionReport,
   TransactionHeader,
   TransactionRecord,
 } from "../../contract/transaction-record.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { type FoldedLog, openFoldedLog } from "../disk/folded-log.ts";
 import { StoreError } from "../store-error.ts";
+import { type SessionEvent, type SessionLog, type SessionTable, applySessionEvent } from "./session-log.ts";
 
 export type TransactionTable = readonly TransactionRecord[];
 
@@ -58,7 +61,7 @@ export function isUnresolved({ state, outcome, blocked }: DeviceProgress): boole
   return state !== "intended" && (outcome === undefined || blocked === "conflict");
 }
 
-function jobOf(header: TransactionHeader, progress: DeviceProgress, now: number): DeviceJob {
+function jobOf(header: TransactionHeader, progress: DeviceProgress, now: number): Omit<DeviceJob, "superseded"> {
   const { plan, unrelated, timing, decision } = header;
   const { state, sentAt = now, rollbackBy = now } = progress;
   const timerLeftMs = state === "sent" || state === "verified" ? Math.max(0, rollbackBy - now) : 0;
@@ -77,12 +80,14 @@ const SUPERSEDED: FenceRefusal = { code: "superseded", message: "a later attempt
 
 export class TransactionJournal {
   readonly #log: FoldedLog<TransactionTable, TransactionEvent>;
+  readonly #sessions: SessionLog;
   readonly #clock: () => Date;
   /** The latest claim by transaction and device. Not durable: a restart ends every claim. */
   readonly #claims = new Map<string, Map<string, string>>();
 
-  constructor(log: FoldedLog<TransactionTable, TransactionEvent>, clock: () => Date) {
+  constructor(log: FoldedLog<TransactionTable, TransactionEvent>, sessions: SessionLog, clock: () => Date) {
     this.#log = log;
+    this.#sessions = sessions;
     this.#clock = clock;
   }
 
@@ -152,13 +157,14 @@ export class TransactionJournal {
       const record = find(table, transaction);
       const progress = record?.devices[device];
       if (record === undefined || progress === undefined) return undefined;
-      if (this.#claims.get(transaction)?.get(device) !== claim) return undefined;
+      if (!this.#isLatest({ transaction, device, claim })) return undefined;
       const changes = transition({ record, progress }, this.now());
       if ("code" in changes) {
         answer = { refusal: changes };
         return undefined;
       }
-      answer = { job: jobOf(record, { ...progress, ...changes }, this.now()) };
+      const job = jobOf(record, { ...progress, ...changes }, this.now());
+      answer = { job: { ...job, superseded: this.#superseded(device) } };
       return Object.keys(changes).length === 0
         ? undefined
         : { kind: "update", transaction, devices: { [device]: changes } };
@@ -166,13 +172,32 @@ export class TransactionJournal {
     return answer;
   }
 
+  sessions(): SessionTable {
+    return this.#sessions.table;
+  }
+
+  async recordSessions({ transaction, device, claim }: Claim, report: SessionReport): Promise<void> {
+    await this.#sessions.record(() => ({ transaction, device, claim, ...report }));
+  }
+
+  #isLatest({ transaction, device, claim }: Claim): boolean {
+    return this.#claims.get(transaction)?.get(device) === claim;
+  }
+
+  #superseded(device: string): readonly LockSession[] {
+    return this.#sessions.table
+      .filter((entry) => entry.device === device)
+      .filter((entry) => !this.#isLatest(entry) || this.find(entry.transaction)?.devices[device]?.recorded === true)
+      .map(({ session }) => session);
+  }
+
   async forget(transaction: string): Promise<void> {
     await this.#log.record(() => ({ kind: "close", transaction }));
     this.#claims.delete(transaction);
   }
 
-  close(): Promise<void> {
-    return this.#log.close();
+  async close(): Promise<void> {
+    await Promise.all([this.#log.close(), this.#sessions.close()]);
   }
 }
 
@@ -182,6 +207,14 @@ export async function openTransactionJournal(options: {
   readonly clock: () => Date;
   readonly confirm?: () => Promise<void>;
 }): Promise<TransactionJournal> {
+  const sessions = await openFoldedLog<SessionTable, SessionEvent>({
+    path: join(options.folder, "sessions.jsonl"),
+    name: "session log",
+    files: options.files,
+    lazy: true,
+    empty: [],
+    apply: applySessionEvent,
+  });
   const log = await openFoldedLog<TransactionTable, TransactionEvent>({
     path: join(options.folder, "transactions.jsonl"),
     name: "transaction journal",
@@ -190,5 +223,5 @@ export async function openTransactionJournal(options: {
     empty: [],
     apply: applyTransactionEvent,
   });
-  return new TransactionJournal(log, options.clock);
+  return new TransactionJournal(log, sessions, options.clock);
 }

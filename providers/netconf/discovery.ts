@@ -131,7 +131,7 @@ async function readSchemaList(session: NetconfSession): Promise<SchemaList> {
 }
 
 /** Undefined if the server rejects the request or answers without data. */
-async function tryGet(session: NetconfSession, subtree: XmlElement): Promise<XmlElement | undefined> {
+export async function tryGet(session: NetconfSession, subtree: XmlElement): Promise<XmlElement | undefined> {
   const attributes = [{ namespace: "", name: "type", prefix: "", value: "subtree" }];
   const filter = xmlElement({ namespace: netconfBaseNamespace, name: "filter", attributes, children: [subtree] });
   const body = xmlElement({ namespace: netconfBaseNamespace, name: "get", children: [filter] });

@@ -21,6 +21,7 @@ import type {
 import type { NetconfSession } from "./client/netconf-session.ts";
 import * as rpc from "./client/operations.ts";
 import { dialectOperations, inDeviceDialect, readDatastore } from "./read-datastore.ts";
+import { deviceSessions } from "./device-sessions.ts";
 
 interface Target {
   readonly session: NetconfSession;
@@ -32,7 +33,12 @@ export function netconfWriter(session: NetconfSession, profile: DeviceProfile): 
   const { capabilities } = session;
   const target: Target = { session, profile };
   const readStartup: DeviceWriter["readStartup"] = (schema) => readDatastore(session, profile, "startup", schema);
-  const common = { locks: locksOf(target), saving: savingOf(target), ...(capabilities.startup ? { readStartup } : {}) };
+  const common = {
+    locks: locksOf(target),
+    sessions: deviceSessions(session),
+    saving: savingOf(target),
+    ...(capabilities.startup ? { readStartup } : {}),
+  };
   if (capabilities.candidate) {
     return {
       ...common,

@@ -7,7 +7,7 @@ import type { WorkerReport } from "../../contract/api/workers/requests.ts";
 import type { Assignment } from "../../contract/api/workers/views.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { Lesson } from "../../contract/documents.ts";
-import type { Claim, DeviceFacts, FenceQuestion, JobAnswer } from "../../contract/transaction-record.ts";
+import type { Claim, FenceQuestion, JobAnswer, ReportedFacts } from "../../contract/transaction-record.ts";
 import { THIS_BUILD } from "../build-id.ts";
 import type { ApiAccess } from "./api-access.ts";
 import { ServerGroup } from "./server-group.ts";
@@ -28,7 +28,7 @@ export interface ServerClient {
   /** May this write be sent now? If so, it is journalled. */
   fence(question: FenceQuestion): Promise<JobAnswer>;
   /** Durable when it returns. */
-  report(claim: Claim, facts: Partial<DeviceFacts>): Promise<JobAnswer>;
+  report(claim: Claim, facts: ReportedFacts): Promise<JobAnswer>;
   /** Records learned behaviour of a device, by id, for later plans. Durable when it returns. */
   recordBehaviour(device: string, learned: Lesson): Promise<void>;
   putCiphertext(name: SealedName, ciphertext: Uint8Array): Promise<void>;

@@ -5,11 +5,11 @@
 import { PlanState } from "../../contract/plan-state.ts";
 import type {
   Claim,
-  DeviceFacts,
   DeviceProgress,
   FenceQuestion,
   FenceRefusal,
   JobAnswer,
+  ReportedFacts,
   TransactionHeader,
   WriteKind,
 } from "../../contract/transaction-record.ts";
@@ -46,11 +46,13 @@ export async function askFence(store: GraphStore, question: FenceQuestion): Prom
 }
 
 /** Records what a worker learned. */
-export function reportFacts(
+export async function reportFacts(
   { transactions }: Pick<GraphStore, "transactions">,
   claim: Claim,
-  facts: Partial<DeviceFacts>,
+  { sessions, ...facts }: ReportedFacts,
 ): Promise<JobAnswer> {
+  // First, so that a later claim either sees the session or makes this report fail.
+  if (sessions !== undefined) await transactions.recordSessions(claim, sessions);
   return transactions.advance(claim, ({ record, progress }, now) => {
     const startedTimer =
       facts.commit === "effective" && progress.commit !== "effective" && progress.commitClass !== "direct";

@@ -13,6 +13,11 @@ export type Callable = (...args: never[]) => Promise<unknown>;
 /** Temporal repeats a control activity for ever; a test should fail instead. */
 const MAX_ATTEMPTS = 5;
 
+const FROZEN = "frozen";
+
+/** The attempts whose worker is frozen. */
+export const frozen = new WeakSet<Context>();
+
 const overWire = <T>(value: T): T => (value === undefined ? value : (JSON.parse(JSON.stringify(value)) as T));
 
 export class Engine extends PlayedTemporal {
@@ -83,6 +88,11 @@ export class Engine extends PlayedTemporal {
     for (const attempt of this.attempts) attempt.abort();
   }
 
+  /** Like a SIGSTOP: the running attempts time out, but keep their sessions. */
+  freezeAttempts(): void {
+    for (const attempt of this.attempts) attempt.abort(FROZEN);
+  }
+
   stop(): void {
     this.#runs.clear();
     this.killAttempts();
@@ -128,7 +138,12 @@ export class Engine extends PlayedTemporal {
 
   async #attempt(name: string, args: unknown[], options: ActivityOptions, attempt: number): Promise<unknown> {
     const control = new AbortController();
-    const { signal } = control;
+    const cancellation = new AbortController();
+    const { signal } = cancellation;
+    control.signal.addEventListener("abort", () => {
+      if (control.signal.reason === FROZEN) frozen.add(context);
+      else cancellation.abort();
+    });
     const heartbeatTimeoutMs = msToNumber(options.heartbeatTimeout ?? 0);
     const startToCloseTimeoutMs = msToNumber(options.startToCloseTimeout ?? 0);
     const context = {
@@ -139,12 +154,12 @@ export class Engine extends PlayedTemporal {
       log: { debug: () => undefined, info: () => undefined, warn: () => undefined, error: () => undefined },
     } as unknown as Context;
     const work = (this.activities as Record<string, Callable>)[name]!;
-    const killed = new Promise((resolve) => signal.addEventListener("abort", resolve));
+    const killed = new Promise((resolve) => control.signal.addEventListener("abort", resolve));
     this.attempts.add(control);
     const result = asyncLocalStorage.run(context, async () => work(...(overWire(args) as never[])));
     await Promise.race([result.catch(() => undefined), killed]);
     this.attempts.delete(control);
-    if (!signal.aborted) return result;
+    if (!control.signal.aborted) return result;
     if (this.#runs.size === 0) return never();
     await pause(heartbeatTimeoutMs);
     throw new TimeoutFailure("activity Heartbeat timeout", undefined, "HEARTBEAT");

@@ -36,8 +36,10 @@ import { eventually } from "../support/eventually.ts";
 import { CREDENTIALS, USER } from "../support/pipeline-world.ts";
 import { valueOf } from "../support/results.ts";
 import { type Branch, CachedStore, branchOf } from "./branch-store.ts";
-import { Engine } from "./engine.ts";
+import { Engine, frozen } from "./engine.ts";
 import { inVirtualTime } from "./virtual-time.ts";
+import { never } from "./workflow-stand-in.ts";
+import { sessionAlerts } from "../../server/transactions/session-alerts.ts";
 
 const TIMING = { confirmWindowMs: 60_000, reserveMs: 12_000 };
 const TOKEN = "harness";
@@ -58,6 +60,8 @@ interface Approved {
 /** Faults of Tenure itself. */
 export interface Interruptions {
   readonly killWorker: () => void;
+  readonly freezeWorker: () => void;
+  readonly alerts: () => ReturnType<typeof sessionAlerts>;
   readonly terminate: () => void;
 }
 
@@ -139,6 +143,8 @@ export class Harness {
         try {
           return await story(new Trial({ tenure, cell, kinds, devices, plan: approved.plan }), {
             killWorker: () => engine.killAttempts(),
+            freezeWorker: () => engine.freezeAttempts(),
+            alerts: () => sessionAlerts(branch.store.transactions),
             terminate: () => engine.drop(workflowId.applyTransaction(own!.transaction)),
           });
         } finally {
@@ -230,8 +236,11 @@ function startDevice(name: string, kind: DeviceKind, options: Partial<SimulatorO
 function mortal(owner: ServerClient): ServerClient {
   const calls = Object.entries(owner).map(([name, call]: [string, (...args: unknown[]) => Promise<unknown>]) => [
     name,
-    (...args: unknown[]) =>
-      asyncLocalStorage.getStore()?.cancellationSignal.aborted ? Promise.reject(new Error("killed")) : call(...args),
+    (...args: unknown[]) => {
+      const context = asyncLocalStorage.getStore();
+      if (context !== undefined && frozen.has(context)) return never();
+      return context?.cancellationSignal.aborted ? Promise.reject(new Error("killed")) : call(...args);
+    },
   ]);
   return Object.fromEntries(calls) as ServerClient;
 }

@@ -1,11 +1,13 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { allCells, cellName, fault } from "../faults/cell.ts";
+import { allCells, cellName, fault, rejects } from "../faults/cell.ts";
 import { OUT_OF_BAND, violations } from "../faults/invariants.ts";
 import { DEVICE_FAULTS, INTERRUPTIONS, NO_FAULT, droppedSessions } from "../faults/scenarios.ts";
 import { CREDENTIALS_ENV } from "../support/pipeline-world.ts";
 import { runCount, testSeed } from "../support/seed.ts";
 import { Harness } from "./harness.ts";
 import { randomCells } from "./random-scenarios.ts";
+import { eventually } from "../support/eventually.ts";
+import { TWO_PHASE } from "../faults/device-kinds.ts";
 
 /** Of the two largest sweeps, the seed selects a fifth. `--long` runs all. */
 function sample<Item>(items: readonly Item[], offset: number): Item[] {
@@ -61,6 +63,7 @@ describe("random faults", () => {
 
 describe.each([
   ["killed worker", "killWorker"],
+  ["frozen worker", "freezeWorker"],
   ["terminated workflow", "terminate"],
 ] as const)("%s", (name, interruption) => {
   for (const cell of sample(allCells(INTERRUPTIONS), name.length)) {
@@ -74,6 +77,33 @@ describe.each([
       });
     });
   }
+});
+
+describe("case 387: a worker freezes with the lock for its confirm", () => {
+  // Preflight and write take two locks each, and the verification asks for one.
+  const hold = fault("lock", { kind: "hold", when: "after" }, { occurrence: 6 });
+
+  test.for([
+    ["its session is ended", [], "applied", /ended session \d+/u],
+    ["the device refuses to end it", [rejects("kill-session")], "rolled-back", /process \d+ on .*injected failure/u],
+    ["the device lists no sessions", [rejects("get")], "rolled-back", /process \d+ on .*does not show/u],
+  ] as const)("%s", async ([name, faults, outcome, reports]) => {
+    const scenario = { name, faults: [hold, ...faults], outcomes: [outcome], reports };
+    await harness.run(
+      { kind: TWO_PHASE, policy: "all-or-nothing", scenario },
+      async (trial, { freezeWorker, alerts }) => {
+        await trial.approve();
+        await trial.held();
+        freezeWorker();
+        trial.releaseAfterInterruption();
+        if (outcome !== "applied")
+          expect(await eventually("the alert", () => alerts()[0]?.details?.[0])).toMatch(reports);
+        const evidence = await trial.verify();
+        expect(alerts()).toEqual([]);
+        return evidence;
+      },
+    );
+  });
 });
 
 test("each invariant rejects falsified evidence", async () => {

@@ -25,6 +25,7 @@ import { transactionResult } from "../../server/transactions/transaction-result.
 import { memoryLog } from "./memory-log.ts";
 import { type DeviceStep, type FakeDevice, partsOf, referenceTo } from "./workflow-device.ts";
 import type { ListStore } from "../../graph/documents/stored-list.ts";
+import { applySessionEvent } from "../../graph/transactions/session-log.ts";
 
 interface Surroundings {
   readonly log: string[];
@@ -62,7 +63,7 @@ export class FakeTransactions {
       return after;
     });
     this.locks = createLocks(lockLog, () => new Date());
-    this.journal = new TransactionJournal(transactionLog, () => new Date());
+    this.journal = new TransactionJournal(transactionLog, memoryLog([], applySessionEvent), () => new Date());
   }
 
   decision(transaction: string): DecisionValue | undefined {

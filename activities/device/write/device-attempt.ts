@@ -3,11 +3,11 @@ import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type {
   Claim,
-  DeviceFacts,
   DeviceJob,
   DeviceProgress,
   FenceRefusal,
   JobAnswer,
+  ReportedFacts,
   WriteKind,
 } from "../../../contract/transaction-record.ts";
 import type { DataTree } from "../../../model/tree.ts";
@@ -128,7 +128,7 @@ export class DeviceAttempt {
   }
 
   /** Journals the facts, and the warnings so far. */
-  async report(facts: Partial<DeviceFacts>): Promise<void> {
+  async report(facts: ReportedFacts): Promise<void> {
     const warnings = this.#warnings.size === 0 ? {} : { warnings: [...this.#warnings] };
     this.#progress = granted(await this.services.owner.report(this.#claim, { ...facts, ...warnings })).progress;
   }

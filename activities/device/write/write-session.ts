@@ -6,6 +6,7 @@ import { type DeviceWriter, type LockTarget, writerOf } from "../../../providers
 import { withDevice, withOverrides } from "../device-session.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { asRefusal } from "./step-error.ts";
+import { withRecordedLocks } from "./recorded-locks.ts";
 
 export interface ReadSession {
   readonly attempt: DeviceAttempt;
@@ -31,10 +32,10 @@ export function withReadSession<T>(attempt: DeviceAttempt, work: (session: ReadS
 }
 
 export function withWriteSession<T>(attempt: DeviceAttempt, work: (session: WriteSession) => Promise<T>): Promise<T> {
-  return withReadSession(attempt, (session) => {
+  return withReadSession(attempt, async (session) => {
     const writer = writerOf(session.connection, withOverrides(attempt.base.profile, attempt.device));
     if (writer === undefined) throw capabilityMissing(session.connection, "a writable datastore");
-    return work({ ...session, writer });
+    return work({ ...session, writer: await withRecordedLocks(attempt, writer) });
   });
 }
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { AUTHORSHIPS } from "../../../plan/apply/write-answers.ts";
 import type { Lesson } from "../../documents.ts";
-import { type DeviceFacts, WRITE_KINDS, WRITE_STATES } from "../../transaction-record.ts";
+import { type ReportedFacts, WRITE_KINDS, WRITE_STATES } from "../../transaction-record.ts";
 import { strings } from "../common.ts";
 import type { Output } from "../schema.ts";
 
@@ -28,7 +28,7 @@ const outcome = z
   })
   .transform(({ message, observation, ...rest }) => ({ ...rest, message, observation }));
 
-const facts: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
+const facts: z.ZodType<ReportedFacts> = z.strictObject({
   state: z.enum(WRITE_STATES).exactOptional(),
   edited: flag,
   commits: count,
@@ -59,6 +59,15 @@ const facts: z.ZodType<Partial<DeviceFacts>> = z.strictObject({
     ])
     .exactOptional(),
   outcome: outcome.exactOptional(),
+  sessions: z
+    .strictObject({
+      locking: z
+        .strictObject({ key: z.uuid(), id: z.int(), login: z.string().optional(), holder: z.string() })
+        .exactOptional(),
+      released: strings.exactOptional(),
+      obstacles: z.record(z.string(), z.string()).exactOptional(),
+    })
+    .exactOptional(),
 });
 export const reportRequest = claim.extend({ facts });
 

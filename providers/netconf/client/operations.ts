@@ -169,6 +169,11 @@ export async function unlock(session: NetconfSession, options: { readonly target
   return acknowledge(session, operation("unlock", [named("target", options.target)]), RpcEffect.None);
 }
 
+/** kill-session (RFC 6241, 7.9). */
+export async function killSession(session: NetconfSession, id: number): Promise<Acknowledged> {
+  return acknowledge(session, operation("kill-session", [leaf("session-id", String(id))]), RpcEffect.MayChange);
+}
+
 /** discard-changes (RFC 6241, 8.3.4.2): candidate becomes running again, whoever made the changes in it. */
 export async function discardChanges(session: NetconfSession): Promise<Acknowledged> {
   requireCapability(session, {
