@@ -161,6 +161,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./system/programs.ts")).addPrograms,
     },
     {
+      words: { policy: "Accept changed policies after a takeover" },
+      load: async () => (await import("./system/policy.ts")).addPolicy,
+    },
+    {
       words: { secrets: "Rotate or export the key that encrypts secrets" },
       load: async () => (await import("./system/secrets.ts")).addSecrets,
     },

@@ -18,6 +18,19 @@ export interface Leader {
   readonly address: string | undefined;
 }
 
+export interface StandbyNotice {
+  readonly server: string;
+  /** Host and process, for people. */
+  readonly holder: string;
+  /** A digest of each setting. */
+  readonly policies: Readonly<Record<string, string>>;
+}
+
+export interface Standbys {
+  announce(notice: StandbyNotice, validMs: number): Promise<void>;
+  list(): Promise<readonly StandbyNotice[]>;
+}
+
 /** Holds the lock of the local data directory until it is closed. */
 export interface Backend {
   readonly kind: "directory" | "postgres";
@@ -25,6 +38,8 @@ export interface Backend {
   readonly description: string;
   /** For a follower. Writing a file that is kept in the database fails with `not-leader`. */
   readonly files: FileOperations;
+  /** Absent for a data directory. */
+  readonly standbys?: Standbys;
   /** Undefined while another server leads. Error: `database-unavailable`. */
   tryLead(): Promise<Claim | undefined>;
   /** Undefined if no lease is running. Error: `database-unavailable`. */

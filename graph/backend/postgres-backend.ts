@@ -17,6 +17,7 @@ import { journalInode } from "./directory-backend.ts";
 import { type Database, connectDatabase } from "./postgres/database.ts";
 import { type Leadership, readLeader, tryLead } from "./postgres/leadership.ts";
 import { hasTables, prepareTables, readIdentity } from "./postgres/tables.ts";
+import { standbysOf } from "./postgres/standbys.ts";
 import { storedFiles } from "./postgres/stored-files.ts";
 import { MOVE_MARK, routedFiles } from "./routed-files.ts";
 
@@ -80,6 +81,7 @@ function backendOf(database: Database, found: Binding, options: Options): Backen
         throw error;
       }
     },
+    standbys: standbysOf(database),
     leader: () => readLeader(database),
     async close() {
       await current?.release();

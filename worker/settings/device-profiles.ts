@@ -24,7 +24,7 @@ export async function readGivenProfiles(
   dataFolder: string,
   config: Pick<TenureConfig, "profiles">,
   registry: ProviderRegistry,
-): Promise<GivenProfiles> {
+): Promise<{ readonly profiles: GivenProfiles; readonly files: readonly ProfileFile[] }> {
   const files: ProfileFile[] = [];
   const problems: Diagnostic[] = [];
   for (const file of await profileFiles(dataFolder, config)) {
@@ -46,7 +46,7 @@ export async function readGivenProfiles(
     const list = (profiles[provider] ??= []);
     if (!list.some(({ name }) => name === profile.name)) list.push(profile);
   }
-  return profiles;
+  return { profiles, files };
 }
 
 async function profileFiles(

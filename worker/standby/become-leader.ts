@@ -7,7 +7,7 @@ import { DATABASE_UNAVAILABLE, notLeader } from "../../api/http/leader-gate.ts";
 import type { ServedApi } from "../../api/serve-api.ts";
 import { serveStandby } from "../../api/serve-standby.ts";
 import type { ApiErrorBody } from "../../contract/api/common.ts";
-import type { Backend, Claim, Leader, PostgresSettings } from "../../graph/backend/backend.ts";
+import type { Backend, Claim, Leader, PostgresSettings, Standbys } from "../../graph/backend/backend.ts";
 import { ledByAnother, openBackend } from "../../graph/backend/open-backend.ts";
 import { type Follower, followJournal } from "../../graph/follow/follow-journal.ts";
 import { StoreError, isStoreError } from "../../graph/store-error.ts";
@@ -21,6 +21,8 @@ import { graphOptions } from "../roles/graph-options.ts";
 import { workerToken } from "../roles/server-link.ts";
 import { hasIdentity } from "../temporal/directory-identity.ts";
 import { type RoleMetrics, roleMetrics } from "./role-metrics.ts";
+import { type Policies, readPolicies } from "../settings/policies.ts";
+import { policyNotice } from "./policy-notice.ts";
 
 export interface StandbyOptions {
   /** Called once, with the API's address, if the server has to wait. */
@@ -31,6 +33,8 @@ export interface StandbyOptions {
 
 export interface Term {
   readonly claim: Claim;
+  readonly policies: Policies;
+  readonly standbys: Standbys | undefined;
   /** Resolves when the standby has closed the graph's file. */
   readonly graphReleased: Promise<void>;
   /** Frees the API's port. Until then requests are declined. */
@@ -45,7 +49,8 @@ export async function becomeLeader(
   { onWaiting, signal }: StandbyOptions = {},
 ): Promise<Term> {
   const { dataFolder, config, monitor, logger, closers } = context;
-  const standby = new Standby(context, postgres);
+  const policies = await readPolicies(context);
+  const standby = new Standby(context, postgres, policies);
   closers.push(() => standby.close());
   // A mistake in the settings must not wait for the takeover.
   const listen = await listenSettings(dataFolder, config.api);
@@ -62,7 +67,7 @@ export async function becomeLeader(
         logger.fatal({ epoch: claim.epoch, reason: message }, "this server no longer leads; restarting as a standby");
         process.exit(DEPOSED_EXIT_CODE);
       });
-      return { claim, graphReleased: standby.stopFollowing(), releasePort };
+      return { claim, policies, standbys: standby.standbys, graphReleased: standby.stopFollowing(), releasePort };
     }
     if (api === undefined) {
       api = await serveStandby({ dataFolder, listen, monitor, logger, refusal: () => standby.refusal() });
@@ -77,6 +82,7 @@ class Standby {
   readonly #postgres: PostgresSettings;
   readonly #paths: DataPaths;
   readonly #metrics: RoleMetrics;
+  readonly #announcePolicies: (backend: Backend) => Promise<void>;
   readonly #started = performance.now();
   #backend: Backend | undefined;
   #follower: Follower | undefined;
@@ -84,16 +90,21 @@ class Standby {
   #refusal: ApiErrorBody = DATABASE_UNAVAILABLE;
   #asking: Promise<unknown> | undefined;
 
-  constructor(context: RoleContext, postgres: PostgresSettings) {
+  constructor(context: RoleContext, postgres: PostgresSettings, { digests }: Policies) {
     const { checks, metrics } = context.monitor;
     this.#context = context;
     this.#postgres = postgres;
     this.#paths = dataPaths(context.dataFolder);
     this.#metrics = roleMetrics(metrics);
+    this.#announcePolicies = policyNotice(context, digests);
     checks.set("leader", () => "standby");
     checks.set("database", () => {
       if (this.#refusal === DATABASE_UNAVAILABLE) throw new Error("the database is unavailable");
     });
+  }
+
+  get standbys(): Standbys | undefined {
+    return this.#backend?.standbys;
   }
 
   /** Asks the database again: if it has failed since the last poll, that is the reason and not the leader. */
@@ -115,8 +126,10 @@ class Standby {
       const backend = (this.#backend ??= await openBackend({ dataFolder, postgres: this.#postgres, hangWatch }));
       await refuseMissingKeys(this.#paths, backend.files);
       const claim = await backend.tryLead();
-      if (claim === undefined) await this.#follow(backend, await backend.leader());
-      else {
+      if (claim === undefined) {
+        await this.#follow(backend, await backend.leader());
+        await this.#announcePolicies(backend);
+      } else {
         this.#refusal = notLeader("it is taking over. Try again in a few seconds");
         this.#metrics.leads.set(1);
         this.#metrics.epoch.set(claim.epoch);

@@ -14,3 +14,17 @@ export function roleMetrics(registry: Registry): RoleMetrics {
     lag: gauge("tenure_standby_lag_seconds", "Time since this standby's graph last held the whole journal."),
   };
 }
+
+/** The leader's source replaces the one that it had as a standby. */
+export function policiesDiffer(registry: Registry, differ: () => boolean): void {
+  const name = "tenure_policies_differ";
+  registry.removeSingleMetric(name);
+  new Gauge({
+    name,
+    help: "1 if this server's policies, profiles or role settings are not the accepted ones.",
+    registers: [registry],
+    collect() {
+      this.set(Number(differ()));
+    },
+  });
+}

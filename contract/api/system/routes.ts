@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { selectorQuery } from "../devices/requests.ts";
 import type { RouteTable } from "../route.ts";
-import { healthView, readiness, statusView } from "./views.ts";
+import { healthView, policyAcceptance, readiness, statusView } from "./views.ts";
 import { webhookView } from "./webhooks.ts";
 
 export const systemRoutes = {
@@ -22,6 +22,11 @@ export const systemRoutes = {
     role: "viewer",
     summary: "Get this OpenAPI document",
     reply: z.record(z.string(), z.unknown()),
+  },
+  "POST /v1/policy/:digest/accept": {
+    role: "admin",
+    summary: "Put the leader's policies into effect",
+    reply: policyAcceptance,
   },
   "GET /v1/webhooks": {
     role: "admin",

@@ -95,3 +95,8 @@ export const readiness = z.object({
   checks: z.record(z.string(), z.enum(["ok", "failed"])),
 });
 export type Readiness = Output<typeof readiness>;
+
+export const policyAcceptance = z
+  .object({ digest: z.string(), changed: strings.describe("The settings that differed.") })
+  .meta({ id: "PolicyAcceptance" });
+export type PolicyAcceptance = Output<typeof policyAcceptance>;

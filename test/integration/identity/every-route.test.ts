@@ -18,7 +18,7 @@ const ALLOWED: readonly [RegExp, readonly string[]][] = [
   [/ \/(console.*|healthz|readyz|v1\/session|v1\/oidc\/.*)?$/, CALLERS],
   [/ \/v1\/sources\/:source\/webhook$/, CALLERS],
   [/ \/internal\//, ["local", "worker"]],
-  [/ \/v1\/(users|webhooks|backups|history\/prune|runs\/upkeep)/, ["admin", "local"]],
+  [/ \/v1\/(users|policy|webhooks|backups|history\/prune|runs\/upkeep)/, ["admin", "local"]],
   [/^(POST|DELETE) \/v1\/(probes|inventory|devices(\/:device(\/name|\/settings)?)?)$/, ["admin", "local"]],
   [/ \/v1\/(inbox|plans\/:plan\/(approve|reject))$/, ["approver", "admin"]],
   [/ \/v1\/plans\/:plan\/(apply|cancel|retry)$/, ["operator", "approver", "admin"]],

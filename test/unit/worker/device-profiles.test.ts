@@ -23,7 +23,7 @@ async function given(files: Readonly<Record<string, string>>, config = "") {
     mkdirSync(join(folder, name, ".."), { recursive: true });
     writeFileSync(join(folder, name), text);
   }
-  return readGivenProfiles(folder, await readConfig(folder), registry);
+  return (await readGivenProfiles(folder, await readConfig(folder), registry)).profiles;
 }
 
 const profile = (name: string, more = ""): string => `kind: device-profile\nname: ${name}\n${more}`;

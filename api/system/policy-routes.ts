@@ -1,0 +1,23 @@
+import type { FastifyInstance } from "fastify";
+import type { AcceptedPolicies } from "../../server/policies/accepted-policies.ts";
+import { conflict } from "../../server/request-error.ts";
+import { route } from "../http/route.ts";
+import { actorOf } from "../identity/caller.ts";
+
+/** Requests that stop or finish work. */
+const STOPS = /\/(pause|resolve|reject|withdraw|cancel)$/u;
+
+/** Operators and approvers wait for accepted policies. Administrators do not, since they could accept them. */
+export function addPolicyRoutes(app: FastifyInstance, policies: AcceptedPolicies | undefined): void {
+  app.addHook("preHandler", ({ method, routeOptions: { url = "", config } }, _reply, done) => {
+    const isGoverned = [config.declaration?.role].flat().some((role) => role === "operator" || role === "approver");
+    const isChange = isGoverned && method !== "GET" && method !== "HEAD" && !STOPS.test(url);
+    const grantsOtherRoles = url.startsWith("/v1/oidc/") && policies?.differing().includes("auth.oidc") === true;
+    if (isChange || grantsOtherRoles) policies?.require();
+    done();
+  });
+  route(app, "POST /v1/policy/:digest/accept", ({ params, request }) => {
+    if (policies === undefined) throw conflict("wrong-state", "this server has no policies to accept");
+    return policies.accept(params.digest, actorOf(request));
+  });
+}

@@ -1,0 +1,13 @@
+import { randomUUID } from "node:crypto";
+import { readFile, stat, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { errorCode } from "../../runtime/durable-folder.ts";
+
+/** Stays the same over restarts. With the inode, a standby that was set up from a copy of the directory has its own. */
+export async function serverId(dataFolder: string): Promise<string> {
+  const file = join(dataFolder, "server-id");
+  await writeFile(file, randomUUID(), { flag: "wx", mode: 0o600, flush: true }).catch((error: unknown) => {
+    if (errorCode(error) !== "EEXIST") throw error;
+  });
+  return `${await readFile(file, "utf8")}:${String((await stat(file, { bigint: true })).ino)}`;
+}
