@@ -6,6 +6,7 @@ import { type RequestOptions, requestContext } from "../server/request-context.t
 import type { ServerContext } from "../server/server-context.ts";
 import { type SystemOptions, addSystemRoutes } from "./system/routes.ts";
 import { type ComplianceOptions, addComplianceRoutes } from "./compliance/routes.ts";
+import { addPolicyRoutes } from "./system/policy-routes.ts";
 import { addCiRoutes } from "./ci/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
@@ -108,6 +109,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   guardScopes(app, context, options);
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
+  addPolicyRoutes(app, options.control?.policies);
   addSystemRoutes(app, context, options);
   addDeviceRoutes(app, context, options.watches);
   addServiceRoutes(app, context, options.control);

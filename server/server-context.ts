@@ -21,6 +21,7 @@ import { RefusedError } from "./refused-error.ts";
 import type { AccessControl } from "./identity/access-control.ts";
 import { CurrentGoals } from "./devices/current-goals.ts";
 import { GoalCache } from "./devices/goal-cache.ts";
+import type { AcceptedPolicies } from "./policies/accepted-policies.ts";
 
 export interface ServerOptions {
   readonly store: GraphStore;
@@ -32,6 +33,8 @@ export interface ServerOptions {
   readonly approval: Pick<ApprovalPolicy, "author"> & Partial<ApprovalPolicy>;
   /** Left out: there are no users. */
   readonly access?: AccessControl;
+  /** Left out: these settings count as accepted. */
+  readonly policies?: AcceptedPolicies;
   /** Left out: validation findings are warnings. */
   readonly validationPolicy?: ValidationPolicy | undefined;
   /** For comparing secrets that an earlier version stored in clear text. */
@@ -41,6 +44,7 @@ export interface ServerOptions {
 export class ServerContext implements CompileContext {
   readonly store: GraphStore;
   readonly access: AccessControl | undefined;
+  readonly policies: AcceptedPolicies | undefined;
   readonly validationPolicy: ValidationPolicy | undefined;
   readonly openSecrets: ServerOptions["openSecrets"];
   readonly logDefect: (error: Error) => void;
@@ -52,12 +56,13 @@ export class ServerContext implements CompileContext {
   readonly #goals: GoalCache;
 
   constructor(
-    { store, registry, profiles = {}, approval, access, validationPolicy, openSecrets }: ServerOptions,
+    { store, registry, profiles = {}, approval, access, policies, validationPolicy, openSecrets }: ServerOptions,
     logDefect: ServerContext["logDefect"] = () => undefined,
   ) {
     this.logDefect = logDefect;
     this.store = store;
     this.access = access;
+    this.policies = policies;
     this.#approvalPolicy = { ...onePersonPolicy(approval.author), ...approval };
     this.validationPolicy = validationPolicy;
     this.openSecrets = openSecrets;

@@ -21,6 +21,7 @@ import { startPlan } from "../plans/start-plan.ts";
 import { readInput } from "../read-input.ts";
 import type { RequestContext } from "../request-context.ts";
 import { RequestError } from "../request-error.ts";
+import { refuseUnaccepted } from "../policies/accepted-policies.ts";
 
 export async function submitHostGoal(
   context: RequestContext,
@@ -59,6 +60,7 @@ export function hostGoalSteps(context: ServerContext): Pick<GraphActivities, "st
       const exported = (await exportedGoal(store, host))?.digest;
       const changes = goalChanges(await exportedContent(exported), await contentOf(goal));
       const [direction, policy] = ["export", "all-or-nothing"] as const;
+      refuseUnaccepted(context);
       const approval = requirementOf(context.approvalPolicy, { direction, devices: [{ name: host, impact: [] }] });
       const header = planHeader({
         ...{ direction, policy, allowUnrelated: false, includeDrift: false, approval, sections: {} },

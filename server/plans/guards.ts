@@ -14,6 +14,7 @@ import type { CompiledSubmission } from "../changes/compile-context.ts";
 import { commitOf, commitStaleness, refuseDiverged } from "../commits/origins.ts";
 import { complianceStaleness, unversionedInputs, withCompliance } from "../compliance/plan-gate.ts";
 import { refuseOutOfScope } from "../identity/scopes/proposal-scope.ts";
+import { refuseUnaccepted } from "../policies/accepted-policies.ts";
 import { poolStaleness, withPoolBasis } from "../pools/pool-guard.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
@@ -57,6 +58,7 @@ interface Guard {
 
 /** In the order in which they are asked. */
 const GUARDS: Readonly<Record<string, Guard>> = {
+  policies: { refuse: refuseUnaccepted },
   commits: {
     refuse: ({ store }, change, request) => refuseDiverged(store, commitOf(request?.submission), change),
     staleBecause: ({ store }, { commit }) => commitStaleness(store, commit),

@@ -20,7 +20,8 @@ export interface SourceServiceOptions extends RequestOptions {
 /** NetBox does not repeat a webhook, so its sync is repeated after these pauses. */
 const RETRY_MINUTES = [1, 2, 5, 15, 60];
 const SECRET_REUSE_MS = 10_000;
-const TRANSIENT = /^(?:source-(?:unavailable|inconsistent|bad-reply)|\w+-unavailable|unanswered|wrong-state)$/u;
+const TRANSIENT =
+  /^(?:source-(?:unavailable|inconsistent|bad-reply)|\w+-unavailable|unanswered|wrong-state|policies-differ)$/u;
 
 export class SourceService {
   readonly all: readonly Source[];
@@ -103,6 +104,7 @@ export class SourceService {
     const { name } = source.settings;
     try {
       await this.#context.store.graph.opened;
+      this.#context.control?.policies?.require();
       // No user name has parentheses.
       const report = await source.sync({ actor: `(source ${name})`, isAttended: false }, trigger);
       const { plan, planError, devices } = report;

@@ -22,11 +22,13 @@ import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { requireCurrentKey } from "../../server/secrets/required-keys.ts";
 import { openServerStore } from "../../server/system/open-server-store.ts";
-import { readConfiguredApproval, readConfiguredPolicy, timingOf } from "../settings/config.ts";
+import { timingOf } from "../settings/config.ts";
 import type { Term } from "../standby/become-leader.ts";
 import { confirmedActivities } from "../standby/confirmed-activities.ts";
 import { dataConverterPaths } from "../temporal/data-converter.ts";
-import { readGivenProfiles } from "../settings/device-profiles.ts";
+import { readPolicies } from "../settings/policies.ts";
+import { leaderPolicies } from "../standby/leader-policies.ts";
+import { sessionAlerts } from "../../server/transactions/session-alerts.ts";
 import { graphOptions } from "./graph-options.ts";
 import { superviseRecovery } from "../../server/transactions/recovery-supervisor.ts";
 import { watchWaitingResources } from "../../server/changes/resources/resource-retry.ts";
@@ -95,6 +97,7 @@ export async function startServer(
     ...changes,
     profiles: profilesDocument(graph.profiles),
     approvalPolicy: control.approvalPolicy,
+    control,
     scope,
   });
   await term?.releasePort();
@@ -138,9 +141,7 @@ async function openGraph(
   term: Term | undefined,
 ): Promise<Required<ServerOptions>> {
   const { dataFolder, config, registry, logger, monitor, closers } = context;
-  const validationPolicy = await readConfiguredPolicy(dataFolder, config);
-  const approval = await readConfiguredApproval(dataFolder, config);
-  const profiles = await readGivenProfiles(dataFolder, config, registry);
+  const { digests, usesDefaultApproval, ...settings } = term?.policies ?? (await readPolicies(context));
   const storage = term === undefined ? files && { files } : { claim: term.claim, graphReleased: term.graphReleased };
   const store = await openServerStore(
     { dataFolder, ...graphOptions(context), openGraphInBackground: true, ...storage },
@@ -160,9 +161,11 @@ async function openGraph(
     hasUsers: (): boolean => hasUsers(store.users, config.auth),
     signer: await openRequestSigner(store.paths.access, store.claim.files),
     secretRefs: config.auth.secretRefs,
-    usesDefaultApproval: (config.approval.author ?? config.approval.policy) === undefined,
+    usesDefaultApproval,
   };
-  return { store, access, registry, profiles, approval, validationPolicy, openSecrets };
+  monitor.alerts.add(() => sessionAlerts(store.transactions));
+  const policies = await leaderPolicies(context, store, digests, term);
+  return { store, access, registry, ...settings, policies, openSecrets };
 }
 
 interface Control {

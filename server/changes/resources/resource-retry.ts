@@ -15,9 +15,10 @@ import type { ServiceState } from "../../../services/desired-state.ts";
 import type { Proposal } from "../../../services/ownership/propose.ts";
 import { waitingDevices } from "../../../services/resources/conditions.ts";
 import { grouped } from "../../../model/grouped.ts";
+import type { ServerContext } from "../../server-context.ts";
 
 interface RetryOptions extends ChangeContext {
-  readonly context: CompileContext;
+  readonly context: CompileContext & Partial<Pick<ServerContext, "policies">>;
   readonly logger: Logger;
 }
 
@@ -40,7 +41,7 @@ async function watch(options: RetryOptions, signal: AbortSignal): Promise<void> 
   while (await setTimeout(POLL_MS, true, { signal }).catch(() => false)) {
     try {
       const revision = await store.currentRevision();
-      if (revision === seen) continue;
+      if (revision === seen || options.context.policies?.alert() !== undefined) continue;
       seen = revision;
       for (const [put, waiting] of grouped(await notYetRetried(store), (each) => String(each.revision)))
         await planDue(options, waiting, Number(put));

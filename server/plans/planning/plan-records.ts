@@ -37,6 +37,7 @@ import { testRefusal } from "../../../plan/device-test/terms.ts";
 import { statedSource } from "../decisions/stated-source.ts";
 import { commitOf, recordUnchanged } from "../../commits/origins.ts";
 import { submitterScope } from "../../identity/scopes/proposal-scope.ts";
+import { refuseUnaccepted } from "../../policies/accepted-policies.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -66,6 +67,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       if (refusal !== undefined) throw new RefusedError(refusal, []);
       const effects = await effectsOf(context, request);
       const leaving = await decommissionedDevices(context, request);
+      refuseUnaccepted(context);
       const requirement = await planRequirement(context, context.approvalPolicy, {
         direction: request.direction,
         sections,
