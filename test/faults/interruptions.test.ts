@@ -1,6 +1,6 @@
 /** Faults of Tenure itself. A group of cells is held at its requests, so that one interruption hits them all. */
-import { Client, Connection } from "@temporalio/client";
-import { afterAll, beforeAll, describe, test } from "vitest";
+import { Client, Connection, WorkflowNotFoundError } from "@temporalio/client";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { workflowId } from "../../contract/workflows.ts";
 import type { Site } from "../support/pipeline-site.ts";
 import { type Cell, WHOLE_MATRIX, cellName, cellsOf, sliceOf } from "./cell.ts";
@@ -15,32 +15,51 @@ const GROUP_SIZE = 24;
 /** A device rightly rolls back if the restart outlasts this. The slice shares the machine with other test files. */
 const WINDOW_SECONDS = WHOLE_MATRIX ? 45 : 90;
 
+async function hold(trials: readonly Trial[]): Promise<void> {
+  await Promise.all(trials.map((trial) => trial.approve().then(() => trial.held())));
+}
+
 function release(trials: readonly Trial[]): void {
   for (const trial of trials) trial.releaseAfterInterruption();
 }
 
 async function killWorker(site: Site, trials: readonly Trial[]): Promise<void> {
+  await hold(trials);
   await site.worker().kill();
   release(trials);
   await site.restart();
 }
 
-function restartTemporal(site: Site, trials: readonly Trial[]): Promise<void> {
-  return site.restartTemporal(() => release(trials));
+async function restartTemporal(site: Site, trials: readonly Trial[]): Promise<void> {
+  await hold(trials);
+  await site.restartTemporal(() => release(trials));
 }
 
 async function terminateTransactions(site: Site, trials: readonly Trial[]): Promise<void> {
   const connection = await Connection.connect({ address: site.temporal.address });
   const { workflow } = new Client({ connection });
-  try {
-    for (const { setup, subject } of trials) {
-      const { id } = await site.show(subject.name);
-      const { raw } = await workflow.getHandle(workflowId.planAndApply(setup.plan)).describe();
-      const children = (raw.pendingChildren ?? []).map((child) => child.workflowId!);
-      await workflow.getHandle(children.find((child) => child.includes(id)) ?? children[0]!).terminate();
+  // At once for each trial: a held request may time out, and its transaction end, while others still start.
+  const terminate = async (trial: Trial): Promise<boolean> => {
+    const { plan, cell } = trial.setup;
+    const { id } = await site.show(trial.subject.name);
+    await hold([trial]);
+    const { raw } = await workflow.getHandle(workflowId.planAndApply(plan)).describe();
+    const children = (raw.pendingChildren ?? []).map((child) => child.workflowId!);
+    const own = children.find((child) => cell.policy === "all-or-nothing" || child.includes(id));
+    try {
+      if (own !== undefined) await workflow.getHandle(own).terminate();
+      return own !== undefined;
+    } catch (error) {
+      if (error instanceof WorkflowNotFoundError) return false;
+      throw error;
+    } finally {
+      release([trial]);
     }
+  };
+  try {
+    const terminated = await Promise.all(trials.map(terminate));
+    expect(terminated).toContain(true);
   } finally {
-    release(trials);
     await connection.close();
   }
 }
@@ -65,7 +84,6 @@ describe.each<[string, Interrupt]>([
     let trials: readonly Trial[];
     beforeAll(async () => {
       trials = await Promise.all(cells.map((cell) => lab.plan(cell)));
-      await Promise.all(trials.map((trial) => trial.approve().then(() => trial.held())));
       await interrupt(lab.site, trials);
     });
 

@@ -12,8 +12,9 @@ import { startDevServer } from "../../../runtime/temporal/dev-server.ts";
 import { findFreePorts } from "../../../runtime/temporal/free-ports.ts";
 import { resolveTemporalProgram } from "../../../runtime/temporal/resolve-temporal.ts";
 import type { TiedProcess } from "../../../runtime/temporal/tied-process.ts";
+import { type Simulator, type SimulatorOptions, startSimulator } from "../../../simulator/simulator.ts";
 import { startIsolated } from "../../support/deployment/processes.ts";
-import { eventually } from "../../support/eventually.ts";
+import { PATIENCE_MS, eventually } from "../../support/eventually.ts";
 import { CREDENTIALS, CREDENTIALS_ENV } from "../../support/pipeline-world.ts";
 import { type DatabaseProxy, startProxy } from "../../support/postgres/proxy.ts";
 import { type TestPostgres, sql, startPostgres } from "../../support/postgres/server.ts";
@@ -54,6 +55,7 @@ export class Cluster {
   readonly servers: Server[] = [];
   readonly commands = new Map<string, TiedProcess>();
   readonly #closers: (() => unknown)[] = [];
+  readonly #running = new Set<string>();
   #client: Variables = {};
 
   async start(): Promise<void> {
@@ -113,7 +115,29 @@ export class Cluster {
 
   async startServer({ name, variables }: Server): Promise<void> {
     await this.commands.get(name)?.exited;
-    this.commands.set(name, await startIsolated(["tenure", "worker", "--role", "all"], variables));
+    const command = await startIsolated(["tenure", "worker", "--role", "all"], variables);
+    this.commands.set(name, command);
+    this.#running.add(name);
+    void command.exited.then(() => this.#running.delete(name));
+  }
+
+  /** Restarts a server with other settings; by default, with the cluster's. */
+  async reconfigure(server: Server, settings: object = {}): Promise<void> {
+    await writeFile(dataPaths(server.home).configFile, JSON.stringify({ ...CONFIG, ...settings }));
+    await this.commands.get(server.name)?.stop({ graceMs: PATIENCE_MS });
+    await this.startServer(server);
+  }
+
+  /** Starts the servers that an earlier case stopped or killed. */
+  async revive(): Promise<void> {
+    for (const server of this.servers) if (!this.#running.has(server.name)) await this.startServer(server);
+  }
+
+  /** It runs until the cluster stops: the inventory refuses a later device on the same port. */
+  async startDevice(options: SimulatorOptions): Promise<Simulator> {
+    const device = await startSimulator(options);
+    this.#closers.push(() => device.stop());
+    return device;
   }
 
   #ready(name: string): Promise<true> {

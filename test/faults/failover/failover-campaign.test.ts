@@ -1,12 +1,12 @@
-/** The leader fails while a device holds a request of a transaction. The runs share one cluster, in order. */
+/** The leader fails while a device holds a request of a transaction. The cases share one cluster, and run in any order. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import type { StatusView } from "../../../contract/api/system/views.ts";
 import { FINAL_PLAN_STATES } from "../../../contract/plan-state.ts";
 import type { Fault } from "../../../simulator/faults/faults.ts";
-import { type Simulator, startSimulator } from "../../../simulator/simulator.ts";
+import type { Simulator } from "../../../simulator/simulator.ts";
 import { runIsolated, startIsolated } from "../../support/deployment/processes.ts";
 import { PATIENCE_MS } from "../../support/eventually.ts";
 import { CREDENTIALS, USER } from "../../support/pipeline-world.ts";
@@ -23,15 +23,24 @@ interface Point {
   readonly hold: Fault;
   readonly rollout?: string;
   readonly isDecided?: true;
-  /** Nothing was sent yet, so there is no reason to abort. */
+  /** There is no reason to abort. */
   readonly isApplied?: true;
 }
+
+/** Preflight and write take two locks each, and the verification asks for one. */
+const CONFIRM_LOCK: Point = {
+  name: "with the lock for the confirm",
+  hold: fault("lock", { kind: "hold", when: "after" }, { occurrence: 6 }),
+  isDecided: true,
+  isApplied: true,
+};
 
 const POINTS: readonly Point[] = [
   { name: "after the confirmed commit", hold: fault("write", { kind: "hold", when: "after" }) },
   { name: "after the decision", hold: fault("confirm", { kind: "hold", when: "before" }), isDecided: true },
   { name: "before the write", hold: fault("lock", { kind: "hold", when: "before" }), isApplied: true },
   { name: "in a rollout", hold: fault("write", { kind: "hold", when: "after" }), rollout: "--canary 1 --batch-size 1" },
+  CONFIRM_LOCK,
 ];
 
 /** The second device holds the request. */
@@ -113,11 +122,12 @@ const FAILURES = Object.entries({
   "database restart": restartDatabase,
 });
 
-/** The slice has each failure at one point, except the freeze, which takes too long. */
-const RUNS = FAILURES.flatMap(([name, failure], row) =>
-  POINTS.filter(
-    (_, column) => WHOLE_MATRIX || (failure !== freeze && column === (row + testSeed()) % POINTS.length),
-  ).map((point) => [`${name} ${point.name}`, failure, point] as const),
+/** The slice has the frozen leader with a lock (case 387), and one of the other runs. */
+const RUNS = FAILURES.flatMap(([name, failure]) =>
+  POINTS.map((point) => [`${name} ${point.name}`, failure, point] as const),
+).filter(
+  ([, failure, point], index, all) =>
+    WHOLE_MATRIX || (failure === freeze && point === CONFIRM_LOCK) || index === (testSeed() * 17) % all.length,
 );
 
 function thirdServer(): Record<string, string> {
@@ -133,9 +143,9 @@ function writesTo(device: Simulator): number {
 async function plannedChange(name: string, { rollout }: Point): Promise<[PlanDetail, readonly Simulator[]]> {
   const base = { modules: MODULES, users: [USER], initialConfigXml: linkXml(LEAF_CHANGE.before) };
   const devices = await Promise.all(
-    KINDS.map((kind, index) => startSimulator({ ...base, ...kind.simulator, name: `${name}-${String(index)}` })),
+    KINDS.map((kind, index) => cluster.startDevice({ ...base, ...kind.simulator, name: `${name}-${String(index)}` })),
   );
-  for (const device of devices) onTestFinished(() => device.stop());
+  for (const device of devices) onTestFinished(() => device.releaseFault("hold"));
   const names = devices.map((device) => device.name);
   const [inventory, service] = [join(cluster.folder, "inventory.csv"), join(cluster.folder, "service.yaml")];
   await writeFile(
@@ -148,6 +158,17 @@ async function plannedChange(name: string, { rollout }: Point): Promise<[PlanDet
   const plan = await cluster.tenure(`service put ${service} ${rollout ?? "--policy all-or-nothing"}`);
   for (const device of devices) device.clearRpcs();
   return [plan, devices];
+}
+
+function endOf(plan: string): Promise<PlanDetail> {
+  return cluster.eventually("the end of the plan", async () => {
+    const { holders, openPlans } = await cluster.api.get<StatusView>("/status");
+    if (JSON.stringify([holders, openPlans]).includes(plan)) return undefined;
+    const detail = await cluster.api.get<PlanDetail>(`/plans/${plan}`);
+    const isKnown = detail.outcomes.length === KINDS.length && detail.outcomes.every(({ kind }) => kind !== "unknown");
+    if (FINAL_PLAN_STATES.has(detail.state) && isKnown) return detail;
+    throw new Error(JSON.stringify([detail.state, detail.reason, detail.outcomes]));
+  });
 }
 
 async function expectTrueOutcomes(ended: PlanDetail, simulators: readonly Simulator[], point: Point): Promise<void> {
@@ -182,8 +203,10 @@ async function expectTrueOutcomes(ended: PlanDetail, simulators: readonly Simula
 
 describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE_MS }, () => {
   const acknowledged = new Map<string, Pick<PlanDetail, "state" | "outcomes" | "approvals">>();
+  const users: string[] = [];
   let runs = 0;
   beforeAll(() => cluster.start());
+  beforeEach(() => cluster.revive());
   afterAll(() => cluster.stop());
 
   test("the standby is alive, is not ready, follows, and names the leader to a local command", async () => {
@@ -204,6 +227,7 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
   });
 
   test("a server with another secrets key, or without a shared Temporal server, does not stand by", async () => {
+    await cluster.roles();
     const refusalWith = (wrong: Record<string, string>): Promise<unknown> =>
       runIsolated(["tenure", "worker", "--role", "graph"], { ...thirdServer(), ...wrong });
     const refused = (reason: string): object => ({ code: 1, output: expect.stringContaining(reason) as string });
@@ -223,17 +247,10 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
     await cluster.api.post(`/plans/${plan}/approve`, { digest });
     await cluster.eventually("the held request", () => subject.heldBy("hold") > 0 || undefined);
     await cluster.tenure(`user add ${name} --role viewer`);
+    users.push(name);
 
     const bringBack = await failure({ leader, subject });
-    const ended = await cluster.eventually("the end of the plan", async () => {
-      const { holders, openPlans } = await cluster.api.get<StatusView>("/status");
-      if (holders.length + openPlans.length > 0) return undefined;
-      const detail = await cluster.api.get<PlanDetail>(`/plans/${plan}`);
-      const isKnown =
-        detail.outcomes.length === devices.length && detail.outcomes.every(({ kind }) => kind !== "unknown");
-      if (FINAL_PLAN_STATES.has(detail.state) && isKnown) return detail;
-      throw new Error(JSON.stringify([detail.state, detail.reason, detail.outcomes]));
-    });
+    const ended = await endOf(plan);
     const writes = devices.map(writesTo);
     await bringBack();
     const after = await cluster.roles();
@@ -244,10 +261,44 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
     expect(await cluster.sharedEpochs()).toEqual([]);
     await expectTrueOutcomes(ended, devices, point);
     expect(ended.approvals).toHaveLength(1);
-    const users = JSON.stringify(await cluster.tenure("user list"));
-    expect(users.match(/"run\d+"/gu)).toHaveLength(runs);
+    const listed = JSON.stringify(await cluster.tenure("user list"));
+    for (const user of users) expect(listed).toContain(`"${user}"`);
     acknowledged.set(plan, { state: ended.state, outcomes: ended.outcomes, approvals: ended.approvals });
     for (const [id, earlier] of acknowledged) expect(await cluster.api.get(`/plans/${id}`)).toMatchObject(earlier);
+  });
+
+  test("case 303: a standby with another policy says so, finishes a plan, and makes no other until it is accepted", async () => {
+    const { leader, standby } = await cluster.roles();
+    const alert = (code: string) =>
+      cluster.eventually(code, async () =>
+        (await cluster.api.get<StatusView>("/status")).alerts?.find((each) => each.code === code),
+      );
+    const metrics = async (): Promise<string> => (await fetch(`${standby.monitor}/metrics`)).text();
+    const settings = { auth: { credentialRefs: [CREDENTIALS], recordRole: "operator" } };
+    let isAccepted = false;
+    onTestFinished(() => (isAccepted ? cluster.reconfigure(leader, settings) : cluster.reconfigure(standby)));
+    await cluster.reconfigure(standby, settings);
+    const [{ plan, digest }, devices] = await plannedChange("policy", CONFIRM_LOCK);
+    expect((await alert("standby-policies-differ")).details).toEqual([
+      expect.stringMatching(/^process \d+ on .*: auth$/u),
+    ]);
+    expect(await metrics()).toContain("\ntenure_policies_differ 1\n");
+    expect(cluster.commands.get(standby.name)?.lastOutput()).toContain("policies differ");
+
+    const subject = devices[1]!;
+    subject.setFaults([POINTS[0]!.hold]);
+    await cluster.api.post(`/plans/${plan}/approve`, { digest });
+    await cluster.eventually("the held request", () => subject.heldBy("hold") > 0 || undefined);
+    await kill({ leader, subject });
+    const { remedy = "" } = await alert("policies-differ");
+    await expectTrueOutcomes(await endOf(plan), devices, CONFIRM_LOCK);
+    await expect(cluster.tenure(`import ${subject.name}`)).rejects.toThrow("policies-differ");
+
+    expect(await cluster.tenure(remedy.split("run: tenure ")[1]!)).toMatchObject({ changed: ["auth"] });
+    isAccepted = true;
+    await cluster.tenure(`import ${subject.name}`);
+    expect(await cluster.tenure("audit --action policy.change")).toMatchObject([{ actor: "admin1" }]);
+    expect(await metrics()).toContain("\ntenure_policies_differ 0\n");
   });
 
   test("a stopped leader hands over, and the store passes its check", async () => {
@@ -263,8 +314,12 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
   });
 
   test.runIf(WHOLE_MATRIX)("tenure up stands by, takes over, stands by again when deposed, and stops", async () => {
+    await cluster.roles();
     const up = await startIsolated(["tenure", "up"], thirdServer());
-    onTestFinished(async () => void (await up.stop()));
+    onTestFinished(async () => {
+      await up.stop();
+      await sql(cluster.database, "UPDATE tenure_leader SET expires = '-infinity' WHERE expires = 'infinity'");
+    });
     const says = (text: RegExp): Promise<true> =>
       cluster.eventually(`tenure up says ${String(text)}`, () => text.test(up.lastOutput()) || undefined);
     await says(/standing by/u);
