@@ -5,6 +5,7 @@ import { errorAnswer } from "../server/request-error.ts";
 import type { RequestContext } from "../server/request-context.ts";
 import { type SystemOptions, addSystemRoutes } from "./system/routes.ts";
 import { type ComplianceOptions, addComplianceRoutes } from "./compliance/routes.ts";
+import { addPolicyRoutes } from "./system/policy-routes.ts";
 import { addCiRoutes } from "./ci/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
@@ -109,6 +110,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   guardScopes(app, context, options);
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
+  addPolicyRoutes(app, context.policies);
   addSystemRoutes(app, context, options);
   addDeviceRoutes(app, context, options.watches);
   addServiceRoutes(app, context);

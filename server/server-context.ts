@@ -21,6 +21,7 @@ import type { AccessControl } from "./identity/access-control.ts";
 import { CurrentGoals } from "./devices/current-goals.ts";
 import { GoalCache } from "./devices/goal-cache.ts";
 import { Caches } from "./caches.ts";
+import type { AcceptedPolicies } from "./policies/accepted-policies.ts";
 
 export interface ServerOptions {
   readonly store: GraphStore;
@@ -32,6 +33,8 @@ export interface ServerOptions {
   readonly approval: Pick<ApprovalPolicy, "author"> & Partial<ApprovalPolicy>;
   /** Left out: there are no users. */
   readonly access?: AccessControl;
+  /** Left out: these settings count as accepted. */
+  readonly policies?: AcceptedPolicies;
   /** Left out: validation findings are warnings. */
   readonly validationPolicy?: ValidationPolicy | undefined;
   /** For comparing secrets that an earlier version stored in clear text. */
@@ -39,7 +42,7 @@ export interface ServerOptions {
   readonly logDefect?: (error: Error) => void;
 }
 
-export interface ServerContext extends CompileContext, Pick<ServerOptions, "validationPolicy"> {
+export interface ServerContext extends CompileContext, Pick<ServerOptions, "validationPolicy" | "policies"> {
   /** The default changes when the first user is added. */
   readonly approvalPolicy: ApprovalPolicy;
   readonly schemas: SchemaCache;

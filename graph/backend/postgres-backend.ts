@@ -19,6 +19,7 @@ import { type Leadership, readLeader, tryLead } from "./postgres/leadership.ts";
 import { asynchronousReplicas } from "./postgres/replicas.ts";
 import { hasTables, markTables, prepareTables, readIdentity } from "./postgres/tables.ts";
 import { SeenWrites } from "./postgres/seen-writes.ts";
+import { standbysOf } from "./postgres/standbys.ts";
 import { storedFiles } from "./postgres/stored-files.ts";
 import { MOVE_MARK, routedFiles } from "./routed-files.ts";
 
@@ -96,6 +97,7 @@ async function backendOf(database: Database, found: Binding, options: Options): 
         throw error;
       }
     },
+    standbys: standbysOf(database),
     leader: () => readLeader(database),
     asynchronousReplicas: () => asynchronousReplicas(database),
     async close() {

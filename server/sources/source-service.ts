@@ -18,7 +18,8 @@ export interface SourceServiceOptions {
 }
 
 const SECRET_REUSE_MS = 10_000;
-const TRANSIENT = /^(?:source-(?:unavailable|inconsistent|bad-reply)|\w+-unavailable|unanswered|wrong-state)$/u;
+const TRANSIENT =
+  /^(?:source-(?:unavailable|inconsistent|bad-reply)|\w+-unavailable|unanswered|wrong-state|policies-differ)$/u;
 
 export class SourceService {
   readonly all: readonly Source[];
@@ -95,6 +96,7 @@ export class SourceService {
     const { name } = source.settings;
     try {
       await this.#context.store.graph.opened;
+      this.#context.policies?.require();
       // No user name has parentheses.
       const report = await source.sync({ actor: `(source ${name})`, isAttended: false }, trigger);
       const { plan, planError, devices } = report;

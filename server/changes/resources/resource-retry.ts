@@ -22,7 +22,7 @@ export function watchWaitingResources(context: RequestContext): () => Promise<vo
   let seen: number | undefined;
   return tasks.start("waiting-resources", async () => {
     const revision = await store.currentRevision();
-    if (revision === seen) return;
+    if (revision === seen || context.policies?.alert() !== undefined) return;
     // A failure waits for the next revision, because its plan may have been started.
     seen = revision;
     for (const [put, waiting] of grouped(await notYetRetried(store), (each) => String(each.revision)))
