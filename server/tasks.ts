@@ -1,4 +1,5 @@
 /** Every background task of the server. Backups, pruning and periodic checks are Temporal Schedules instead. */
+import { setTimeout as pause } from "node:timers/promises";
 import type { Logger } from "pino";
 import { Counter, Registry } from "prom-client";
 import { errorMessage } from "../runtime/error-message.ts";
@@ -22,11 +23,17 @@ const TASKS = {
   "source-schedules": { job: "update the schedules of sources", retryMs: [2000, 10_000] },
 } as const satisfies Record<string, TaskTiming & { readonly job: string }>;
 
+/** They make or approve plans, which they must not do from a store that has lost data. */
+const CHANGING: ReadonlySet<keyof typeof TASKS> = new Set(["waiting-resources", "ci-reports", "source-sync"]);
+const HOLD_POLL_MS = 250;
+
 export class Tasks {
   readonly #logger: Logger;
   readonly #runs: Counter;
+  readonly #mayChange: () => boolean;
 
-  constructor(logger: Logger, metrics: Registry = new Registry()) {
+  constructor(logger: Logger, metrics: Registry = new Registry(), mayChange = () => true) {
+    this.#mayChange = mayChange;
     this.#logger = logger;
     this.#runs = new Counter({
       name: "tenure_task_runs_total",
@@ -39,7 +46,11 @@ export class Tasks {
   /** The caller stops it. `subject` tells tasks of one name apart in the log. */
   start(task: keyof typeof TASKS, work: TaskWork, subject?: string): BackgroundTask {
     this.#runs.inc({ task, outcome: "failed" }, 0);
-    return new BackgroundTask(TASKS[task], work, {
+    const whenAllowed: TaskWork = async (run) => {
+      while (CHANGING.has(task) && !this.#mayChange()) await pause(HOLD_POLL_MS, undefined, { signal: run.signal });
+      await work(run);
+    };
+    return new BackgroundTask(TASKS[task], whenAllowed, {
       succeeded: () => {
         this.#runs.inc({ task, outcome: "ok" });
       },

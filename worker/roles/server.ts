@@ -71,7 +71,9 @@ export async function startServer(
   const temporal = withSignatures(connected, graph.access.signer, graph.access.hasUsers);
   closers.push(() => temporal.close());
   const timing = timingOf(config);
-  const tasks = new Tasks(logger, monitor.metrics);
+  // Opening the graph may show a loss.
+  const mayChange = (): boolean => graph.store.graph.isAvailable() && graph.store.losses.unaccepted === undefined;
+  const tasks = new Tasks(logger, monitor.metrics, mayChange);
   const server = requestContext(graph, {
     temporal,
     tasks,

@@ -3,13 +3,13 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { createLogger } from "../../../runtime/logging.ts";
 import { Tasks } from "../../../server/tasks.ts";
 
-function openTasks() {
+function openTasks(mayChange?: () => boolean) {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const log: string[] = [];
   const metrics = new Registry();
   const logger = createLogger({ name: "test", level: "warn", write: (line) => log.push(line) });
-  return { log, metrics, tasks: new Tasks(logger, metrics) };
+  return { log, metrics, tasks: new Tasks(logger, metrics, mayChange) };
 }
 
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
@@ -64,4 +64,16 @@ test("stopping aborts the run and waits for it, logs no failure and leaves no ti
   task.wake(0);
   await vi.runAllTimersAsync();
   expect([events, log]).toEqual([["aborted: true", "stopped"], []]);
+});
+
+test("a task that makes plans waits while changes are refused, and loses no run", async () => {
+  let mayChange = false;
+  const { tasks } = openTasks(() => mayChange);
+  const [sync, deliver] = [vi.fn(() => Promise.resolve()), vi.fn(() => Promise.resolve())];
+  const started = [tasks.start("source-sync", sync), tasks.start("webhook", deliver)];
+  await vi.advanceTimersByTimeAsync(100);
+  expect([sync.mock.calls.length, deliver.mock.calls.length]).toEqual([0, 1]);
+  mayChange = true;
+  await vi.waitUntil(() => sync.mock.calls.length === 1, 30_000);
+  await Promise.all(started.map((task) => task.stop()));
 });
