@@ -54,18 +54,19 @@ export class LossLog {
       throw new StoreError("data-lost", "Tenure has lost stored data, and refuses changes until the loss is accepted");
   }
 
-  /** Begins a loss, or adds to the unaccepted one. */
-  async notice(found: readonly string[], restoredBy?: string): Promise<void> {
+  /** Begins a loss, or adds to the unaccepted one. `renewed`: the store went back again, perhaps past an acceptance. */
+  async notice(found: readonly string[], renewed?: Pick<Loss, "noticed" | "restoredBy">): Promise<void> {
     await this.#log.record(({ loss }) => {
       const open = loss?.accepted === undefined ? loss : undefined;
       const evidence = [...new Set([...(open?.evidence ?? []), ...found])].slice(0, MAX_EVIDENCE);
-      return { loss: { noticed: Date.now(), restoredBy, ...open, evidence } };
+      return { loss: { noticed: Date.now(), ...open, ...renewed, evidence } };
     });
   }
 
   /** A loss that is known and accepted does not begin again when another server's graph shows it. */
   readonly addLostRecords = async (evidence: readonly string[], isKnown: boolean): Promise<void> => {
-    if (!isKnown || this.unaccepted !== undefined) await this.notice(evidence);
+    if (!isKnown) await this.notice(evidence, { noticed: Date.now() });
+    else if (this.unaccepted !== undefined) await this.notice(evidence);
   };
 
   async update(changes: Partial<Loss>): Promise<void> {
@@ -81,8 +82,9 @@ export class LossLog {
 export async function noticeLoss(
   paths: DataPaths,
   files: FileOperations,
-  ...loss: Parameters<LossLog["notice"]>
+  evidence: readonly string[],
+  restoredBy?: string,
 ): Promise<void> {
   const log = await LossLog.open(paths, files);
-  await log.notice(...loss).finally(() => log.close());
+  await log.notice(evidence, { noticed: Date.now(), restoredBy }).finally(() => log.close());
 }

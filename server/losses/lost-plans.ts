@@ -1,4 +1,5 @@
 /** Ends the plans that were open when data was lost. Any of their devices may have been written, so recovery reads each. */
+import { chunksOf } from "../../contract/list.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { DeviceProgress, TransactionRecord } from "../../contract/transaction-record.ts";
 import type { PlanView } from "../../graph/reads.ts";
@@ -20,16 +21,18 @@ const REASON = "stored data was lost while it was open; check its devices with t
 
 /** Safe to repeat. Afterwards the plan has ended, or each of its devices without a final outcome is in a transaction. */
 export async function handOverPlan(context: RequestContext, view: PlanView, acceptance: Acceptance): Promise<void> {
-  const { store, temporal, timing } = context;
+  const { store, temporal, transactionLimit } = context;
   const { actor, noticed } = acceptance;
   const { plan, direction, contents } = view.plan;
   const enter = async (state: PlanState, revision?: number): Promise<void> => {
-    await store.recordPlanState({ plan, state, actor, comment: undefined, reason: REASON, revision });
+    const reason = state === PlanState.applied ? undefined : REASON;
+    await store.recordPlanState({ plan, state, actor, comment: undefined, reason, revision });
   };
   const isApplying = view.state === PlanState.applying;
   if (direction === "export") return enter(isApplying ? PlanState.failed : PlanState.withdrawn);
   const { sections, options } = await contentsOf(context, contents);
-  const isPerDevice = options.policy === "per-device";
+  const { policy, test } = options;
+  const isPerDevice = policy === "per-device";
   const all = sections.map(({ device }) => device);
   if (!isApplying && !(await hasStarted(temporal, plan, isPerDevice ? all : []))) return enter(PlanState.withdrawn);
   if (!isApplying) await enter(PlanState.applying);
@@ -37,15 +40,20 @@ export async function handOverPlan(context: RequestContext, view: PlanView, acce
   const since = Date.parse(view.latest.time);
   const open = store.transactions.list().filter((each) => each.plan === plan && each.openedAt >= since);
   const outcomes = new Map((await store.outcomes(plan)).map(({ device, outcome }) => [device, outcome.kind]));
-  const covered = new Set(open.flatMap(({ devices }) => Object.keys(devices)));
+  // A device test writes again after its first round has an outcome.
+  const covering = open.flatMap(({ devices }) => Object.values(devices)).filter(({ recorded }) => !(test && recorded));
+  const covered = new Set(covering.map(({ device }) => device));
   const devices = sections.filter(({ device }) => !covered.has(device) && outcomes.get(device) !== "applied");
-  if (devices.length > 0) {
-    // An earlier outcome means a retry, whose id is lost.
-    const writer = (id: string): string | undefined =>
-      outcomes.has(id) ? undefined : isPerDevice ? `${plan}/${id}` : plan;
-    const part = { transaction: `${plan}/loss-${String(noticed)}`, timing, devices };
+  // An earlier outcome means a retry, whose id is lost. A device test may be in either round.
+  const writer = (id: string): string | undefined =>
+    outcomes.has(id) || test ? undefined : isPerDevice ? `${plan}/${id}` : plan;
+  const timing = { ...context.timing, ...(test && { confirmWindowMs: test.timerSeconds * 1000 }) };
+  for (const [index, chunk] of chunksOf(devices, { count: transactionLimit }).entries()) {
+    const transaction = `${plan}/loss-${String(noticed)}-${String(open.length + index)}`;
+    const part = { transaction, timing, devices: chunk };
     await adoptPlanDevices(context, view, part, ({ device }) => ({ lost: { writer: writer(device) } }));
-  } else if (open.length === 0) {
+  }
+  if (devices.length + open.length === 0) {
     const { state, revision } = await journalledEnd(store, view, PlanState.failed);
     await enter(state, revision);
   }

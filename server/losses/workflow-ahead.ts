@@ -66,13 +66,13 @@ async function stateAhead(temporal: TemporalPort, view: PlanView): Promise<strin
   return isUndecided(view) && (await hasStarted(temporal, view.plan.plan)) ? "started" : undefined;
 }
 
-/** Whether Temporal knows a workflow that applies the plan. A small per-device plan has one for each device. */
+/** Whether Temporal knows a workflow that applies the plan. A small per-device plan has one for each device, and a device test one for its first round. */
 export async function hasStarted(
   temporal: TemporalPort,
   plan: string,
   devices: readonly string[] = [],
 ): Promise<boolean> {
-  const transactions = [plan, ...devices.map((device) => `${plan}/${device}`)];
+  const transactions = [plan, `${plan}/rollback`, ...devices.map((device) => `${plan}/${device}`)];
   for (const id of [workflowId.rollOut(plan), ...transactions.map(workflowId.applyTransaction)])
     if ((await temporal.state(id)) !== undefined) return true;
   return false;

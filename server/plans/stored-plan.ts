@@ -70,6 +70,13 @@ export async function appliedDevices(store: GraphStore, plan: string): Promise<R
   return new Set(outcomes.filter(({ outcome }) => outcome.kind === "applied").map(({ device }) => device));
 }
 
+/** Devices hold the change and desired state does not, for example after a loss of stored data. */
+export async function isOnlyOnDevices(store: GraphStore, view: PlanView): Promise<boolean> {
+  const { plan, body, operations } = view.plan;
+  if (body === undefined || operations === 0 || (await committedRevision(store, view)) !== undefined) return false;
+  return (await appliedDevices(store, plan)).size > 0;
+}
+
 /** The original requester: a refresh repeats the request of an earlier plan. */
 export async function firstAuthor(store: GraphStore, { author, follows, followsAs }: PlanRecord): Promise<string> {
   const earlier = follows !== undefined && followsAs === "refresh" ? await store.plan(follows) : undefined;

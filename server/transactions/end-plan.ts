@@ -37,10 +37,11 @@ export async function journalledEnd(
   view: PlanView,
   unchanged: PartResult,
 ): Promise<{ readonly state: PlanState; readonly revision: number | undefined }> {
-  const { sections, unreachable } = await planContents(store, view.plan);
+  const { sections, unreachable, options } = await planContents(store, view.plan);
   const revision = await committedRevision(store, view);
   const results = (await store.outcomes(view.plan.plan)).map(({ outcome }): PartResult => {
-    if (outcome.kind === "applied") return PlanState.applied;
+    // A device test must leave nothing behind.
+    if (outcome.kind === "applied") return options.test === undefined ? PlanState.applied : PlanState.partial;
     return isUnchanged(outcome) ? unchanged : PlanState.partial;
   });
   const lacksOutcome = results.length !== sections.length + unreachable.length;

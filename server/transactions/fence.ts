@@ -17,6 +17,7 @@ import { stillNeeded } from "../../plan/approval/approvals.ts";
 import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import { pausedReasons } from "./paused-writes.ts";
 import { givenApprovals } from "../../graph/reads/plan-reads.ts";
+import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { rollbackDeadline } from "./device-progress.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
@@ -69,12 +70,15 @@ export async function approvalRefusal(
   if (view.plan.digest !== digest) return unapproved("does not match the approved digest");
   if (view.state !== PlanState.applying) return unapproved(`is ${view.state}, not applying`);
   const approvals = await store.approvals(plan);
-  if (stillNeeded(view.plan.approval ?? { approvals: 1 }, givenApprovals(approvals)).approvals > 0)
-    return unapproved("lacks approvals");
+  if (lacksApprovals(view, approvals)) return unapproved("lacks approvals");
   const expires = Math.min(...approvals.flatMap((each) => (each.kind === "approval" ? (each.expires ?? []) : [])));
   if (expires > store.transactions.now()) return undefined;
   const message = `the approval of plan ${plan} expired at ${new Date(expires).toISOString()}. Run: tenure plan refresh ${plan}`;
   return { code: "expired", message };
+}
+
+export function lacksApprovals({ plan }: PlanView, approvals: Parameters<typeof givenApprovals>[0]): boolean {
+  return stillNeeded(plan.approval ?? { approvals: 1 }, givenApprovals(approvals)).approvals > 0;
 }
 
 async function pauseRefusal(store: GraphStore, progress: DeviceProgress): Promise<FenceRefusal | undefined> {

@@ -87,6 +87,10 @@ test("case 375: a workflow shows the loss, and only a read gives a device its ou
   expect(await site.waitForPlan(planned.plan)).toMatchObject({ state: "partial" });
   expect(await syncs()).toEqual(["drift", "in-sync", "drift"]);
   expect(devices.map((each) => mtuOn(each))).toEqual(["9000", undefined, "9000"]);
+
+  // Its approval is lost too.
+  expect((await tenure(`plan retry ${planned.plan}`)).err).toContain("lacks approvals");
+  expect(await site.api.get("/services")).toEqual([]);
 });
 
 test("a restore accepts its loss, and the open plans end by themselves", async () => {
@@ -111,4 +115,33 @@ test("a restore accepts its loss, and the open plans end by themselves", async (
   expect(await syncs()).toEqual(["drift", "unchecked", "unchecked"]);
   expect(await site.status()).toMatchObject({ alerts: [], openPlans: [], holders: [] });
   expect(writesTo(devices[0])).not.toContain("edit-config");
+  for (const command of ["retry", "revert"])
+    expect((await tenure(`plan ${command} ${applying.plan}`)).err).toContain("not in desired state");
+});
+
+test("a device test whose second round is lost does not pass, and reports the value that it left", async () => {
+  const { site, tenure, snapshot } = await lab();
+  const [device] = await site.imported(["direct"], { offer: { confirmedCommit: "none" } });
+  const planned = await site.planOf(await site.api.post("/devices/direct/test", {}));
+  const rewind = await snapshot(["journal", "locks", "access"]);
+  await site.apply(planned);
+  device.edit(interfaceXml("eth1", "<description>tenure-test</description>"));
+  await rewind();
+  await tenure("store accept-loss");
+  const ended = await site.waitForPlan(planned.plan);
+  expect([ended.state, outcomesOf(ended)]).toEqual(["partial", { direct: "applied" }]);
+});
+
+test("the devices are checked again when an acceptance is lost", async () => {
+  const { site, put, tenure, syncs, snapshot } = await lab();
+  const rewind = await snapshot(["journal"]);
+  await put(1400, ["r3"]);
+  await rewind();
+  const rewindAgain = await snapshot(["journal", "locks", "access"]);
+  await tenure("store accept-loss");
+  await site.apply(await put(9000, ["r1"]));
+  await rewindAgain();
+  await tenure("store accept-loss");
+  await site.idle();
+  expect(await syncs()).toEqual(["drift", "in-sync", "in-sync"]);
 });

@@ -2,7 +2,7 @@
 import type { NextCommand, PlanDetail } from "../../../contract/api/plans/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { ownershipMode } from "../../changes/ownership-only.ts";
-import { planContents } from "../stored-plan.ts";
+import { isOnlyOnDevices, planContents } from "../stored-plan.ts";
 import { retryScope } from "./retry-scope.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -37,7 +37,7 @@ export async function nextCommands(
       ? [{ purpose: "retry under the same approval", command: `tenure plan retry ${plan}` }]
       : []),
     ...(hasChanged && ownershipMode((await planContents(store, view.plan)).submission) ? [] : [refresh]),
-    ...(view.state === PlanState.partial && hasChanged
+    ...(view.state === PlanState.partial && hasChanged && !(await isOnlyOnDevices(store, view))
       ? [{ purpose: "undo it", command: `tenure plan revert ${plan}` }]
       : []),
   ];

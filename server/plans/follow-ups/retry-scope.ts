@@ -3,7 +3,8 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { hasExpired } from "../../../plan/approval/approval-window.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { appliedDevices, committedRevision, planContents, planWindow } from "../stored-plan.ts";
+import { appliedDevices, committedRevision, isOnlyOnDevices, planContents, planWindow } from "../stored-plan.ts";
+import { lacksApprovals } from "../../transactions/fence.ts";
 import { quarantineOf } from "../../transactions/quarantine.ts";
 import { storedRollout } from "../../transactions/rollout/stored-rollout.ts";
 import type { Rollout } from "../../../plan/rollout/rollout.ts";
@@ -45,6 +46,10 @@ export async function retryScope(store: GraphStore, view: PlanView, named: reado
     return refusal("wrong-device", `plan ${plan} ${what} ${await nameOf(store, other)}`, `tenure plan show ${plan}`);
   }
   if (failed.length === 0) return refusal("wrong-state", `plan ${plan} has no planned changes left to retry`, refresh);
+  if (lacksApprovals(view, await store.approvals(plan)))
+    return refusal("wrong-state", `plan ${plan} lacks approvals, because stored data was lost`, refresh);
+  if (isWhole && (await isOnlyOnDevices(store, view)))
+    return refusal("wrong-state", `the change of plan ${plan} is on devices, but not in desired state`, refresh);
   const devices = isWhole || named.length === 0 ? failed : [...new Set(named)];
   const rollout = await storedRollout(store, view.plan);
   const canary = rollout?.canary === true ? skippedCanary(rollout, applied, devices) : undefined;

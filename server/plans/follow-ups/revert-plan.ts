@@ -7,7 +7,7 @@ import { startChange } from "../../changes/start-change.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { type RequestError, conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
-import { planContents } from "../stored-plan.ts";
+import { isOnlyOnDevices, planContents } from "../stored-plan.ts";
 
 export async function revertPlan(
   context: RequestContext,
@@ -27,10 +27,8 @@ export async function revertPlan(
   });
 }
 
-export async function revertRefusal(
-  store: GraphStore,
-  { plan: record, state }: PlanView,
-): Promise<RequestError | undefined> {
+export async function revertRefusal(store: GraphStore, view: PlanView): Promise<RequestError | undefined> {
+  const { plan: record, state } = view;
   const { plan, direction } = record;
   if (direction === "export")
     return conflict(
@@ -40,6 +38,12 @@ export async function revertRefusal(
     );
   if (state !== PlanState.applied && state !== PlanState.partial)
     return conflict("wrong-state", `plan ${plan} is ${state}; only an applied or partial plan can be reverted`);
+  if (await isOnlyOnDevices(store, view))
+    return conflict(
+      "wrong-state",
+      `the change of plan ${plan} is on devices, but not in desired state`,
+      "undo it as drift: tenure plan create --device DEVICE --direction enforce",
+    );
   if ((await planContents(store, record)).submission?.kind !== "decommission") return undefined;
   return conflict(
     "wrong-state",
