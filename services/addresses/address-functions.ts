@@ -7,36 +7,39 @@ import {
   formatAddress,
   formatPrefix,
   networkOf,
-  parseAddress,
-  parseAddressOrPrefix,
-  parsePrefix,
   sizeOf,
   subnetAt,
   subnetCount,
 } from "./address.ts";
 
+/** As `parseAddressOrPrefix`. */
+type ReadAddress = (text: string) => Prefix | undefined;
+
 interface AddressFunction {
   readonly parameters: readonly string[];
-  readonly run: (...args: readonly unknown[]) => string | bigint | boolean;
+  readonly run: (read: ReadAddress, ...args: readonly unknown[]) => string | bigint | boolean;
 }
 
 export const ADDRESS_FUNCTIONS: ReadonlyMap<string, AddressFunction> = new Map<string, AddressFunction>([
-  ["cidrHost", { parameters: ["prefix", "n"], run: (prefix, n) => host(prefixOf(prefix), integerOf(n)) }],
+  ["cidrHost", { parameters: ["prefix", "n"], run: (read, prefix, n) => host(prefixOf(read, prefix), integerOf(n)) }],
   [
     "cidrSubnet",
     {
       parameters: ["prefix", "length", "n"],
-      run: (prefix, length, n) => subnet(prefixOf(prefix), Number(integerOf(length)), integerOf(n)),
+      run: (read, prefix, length, n) => subnet(prefixOf(read, prefix), Number(integerOf(length)), integerOf(n)),
     },
   ],
-  ["cidrAddress", { parameters: ["prefix"], run: (prefix) => formatAddress(prefixOf(prefix)) }],
-  ["cidrLength", { parameters: ["prefix"], run: (prefix) => BigInt(prefixOf(prefix).length) }],
-  ["cidrNetwork", { parameters: ["prefix"], run: (prefix) => formatPrefix(networkOf(prefixOf(prefix))) }],
-  ["cidrNetmask", { parameters: ["prefix"], run: (prefix) => netmask(prefixOf(prefix)) }],
-  ["cidrWildcard", { parameters: ["prefix"], run: (prefix) => wildcard(prefixOf(prefix)) }],
-  ["cidrContains", { parameters: ["prefix", "x"], run: (prefix, x) => contains(prefixOf(prefix), eitherOf(x)) }],
-  ["ipAdd", { parameters: ["address", "n"], run: (address, n) => add(address, integerOf(n)) }],
-  ["ipVersion", { parameters: ["x"], run: (x) => BigInt(eitherOf(x).version) }],
+  ["cidrAddress", { parameters: ["prefix"], run: (read, prefix) => formatAddress(prefixOf(read, prefix)) }],
+  ["cidrLength", { parameters: ["prefix"], run: (read, prefix) => BigInt(prefixOf(read, prefix).length) }],
+  ["cidrNetwork", { parameters: ["prefix"], run: (read, prefix) => formatPrefix(networkOf(prefixOf(read, prefix))) }],
+  ["cidrNetmask", { parameters: ["prefix"], run: (read, prefix) => netmask(prefixOf(read, prefix)) }],
+  ["cidrWildcard", { parameters: ["prefix"], run: (read, prefix) => wildcard(prefixOf(read, prefix)) }],
+  [
+    "cidrContains",
+    { parameters: ["prefix", "x"], run: (read, prefix, x) => contains(prefixOf(read, prefix), eitherOf(read, x)) },
+  ],
+  ["ipAdd", { parameters: ["address", "n"], run: (read, address, n) => add(read, address, integerOf(n)) }],
+  ["ipVersion", { parameters: ["x"], run: (read, x) => BigInt(eitherOf(read, x).version) }],
 ]);
 
 /** The message for a call of an address function with the wrong number of arguments. */
@@ -76,9 +79,9 @@ function wildcard(prefix: Prefix): string {
 }
 
 /** An address with a length keeps it, and must stay in its subnet. */
-function add(text: unknown, offset: bigint): string {
-  const from = eitherOf(text);
-  const bare = typeof text === "string" && parseAddress(text) !== undefined;
+function add(read: ReadAddress, text: unknown, offset: bigint): string {
+  const from = eitherOf(read, text);
+  const bare = typeof text === "string" && !text.includes("/");
   const within = networkOf(bare ? { ...from, length: 0 } : from);
   const sum = { ...from, value: from.value + offset };
   if (sum.value >= within.value && sum.value < within.value + sizeOf(within))
@@ -87,14 +90,14 @@ function add(text: unknown, offset: bigint): string {
   throw new RangeError(`${formatAddress(from)} plus ${String(offset)} is outside ${space}`);
 }
 
-function prefixOf(value: unknown): Prefix {
-  const prefix = typeof value === "string" ? parsePrefix(value) : undefined;
+function prefixOf(read: ReadAddress, value: unknown): Prefix {
+  const prefix = typeof value === "string" && value.includes("/") ? read(value) : undefined;
   if (prefix === undefined) throw wrong(value, "a prefix such as 192.0.2.0/24 or 2001:db8::/32");
   return prefix;
 }
 
-function eitherOf(value: unknown): Prefix {
-  const prefix = typeof value === "string" ? parseAddressOrPrefix(value) : undefined;
+function eitherOf(read: ReadAddress, value: unknown): Prefix {
+  const prefix = typeof value === "string" ? read(value) : undefined;
   if (prefix === undefined) throw wrong(value, "an IP address or prefix such as 192.0.2.1 or 2001:db8::/32");
   return prefix;
 }

@@ -10,11 +10,12 @@ import { SERVICE_LIMITS } from "../limits.ts";
 import type { AllocateCalls } from "../pools/allocate-call.ts";
 import { matchWithin } from "./metered-pattern.ts";
 import { slotsOf } from "./value-sizes.ts";
+import { addressWithin } from "./metered-address.ts";
 
 export const LOOPS: ReadonlySet<string> = new Set(["all", "exists", "exists_one", "map", "filter"]);
 const SEARCHES: ReadonlySet<string> = new Set(["contains", "indexOf", "lastIndexOf", "split"]);
 
-const STEPS = { start: 20, node: 1, call: 3, literal: 6, address: 200, allocate: 100, error: 200 } as const;
+const STEPS = { start: 20, node: 1, call: 3, literal: 6, address: 12, format: 100, allocate: 100, error: 200 } as const;
 
 interface Purse {
   readonly budget: CompileBudget;
@@ -157,7 +158,15 @@ const environment = new Environment({
   .registerFunction("__allocate(list<dyn>): dyn", (args: readonly unknown[]) => purse().calls.call(args));
 
 for (const [name, { parameters, run }] of ADDRESS_FUNCTIONS)
-  environment.registerFunction(`${name}(${parameters.map(() => "dyn").join(", ")}): dyn`, run);
+  environment.registerFunction(
+    `${name}(${parameters.map(() => "dyn").join(", ")}): dyn`,
+    (...args: readonly unknown[]) => {
+      const { work } = purse().budget;
+      const result = run((text) => addressWithin(work, text), ...args);
+      if (typeof result === "string") work.spend(STEPS.format);
+      return result;
+    },
+  );
 
 function join(list: unknown, separator: string): string {
   if (!Array.isArray(list) || !list.every((each) => typeof each === "string"))

@@ -18,6 +18,19 @@ export function slotsOf(key: string): number {
   return /^\d{1,10}$/u.test(key) ? Math.min(Number(key), MAX_GAP) : 0;
 }
 
+/** Numeric keys come first, in ascending order. */
+function keySteps(keys: readonly string[]): number {
+  let steps = 0;
+  let previous = 0;
+  for (const key of keys) {
+    steps += 2 + key.length / CHARACTERS_A_STEP;
+    if (slotsOf(key) === 0) continue;
+    steps += Math.min(Math.abs(Number(key) - previous), MAX_GAP) / 16;
+    previous = Number(key);
+  }
+  return steps;
+}
+
 export class ValueSizes {
   #known: WeakMap<object, ValueSize> | undefined;
 
@@ -40,8 +53,7 @@ export class ValueSizes {
       size.steps += steps;
       size.depth = Math.max(size.depth, depth + 1);
     }
-    if (!isList)
-      for (const key of Object.keys(value)) size.steps += 2 + key.length / CHARACTERS_A_STEP + slotsOf(key) / 16;
+    if (!isList) size.steps += keySteps(Object.keys(value));
     // CEL builds the name of a type at each level.
     size.steps += 2 * size.depth;
     if (size.values > 4 || !isList) (this.#known ??= new WeakMap()).set(value, size);

@@ -5,6 +5,8 @@
 import { SERVICE_LIMITS } from "../limits.ts";
 
 const PAUSE_AFTER = 100_000;
+/** The price of an error that suggests similar names. */
+export const SUGGESTION_STEPS = 50_000;
 
 export class BudgetSpentError extends Error {
   constructor() {
