@@ -73,8 +73,11 @@ export function matchPattern(children: Children, pattern: PathPattern, above: In
 
 /** Whether a path is at, above or below a node that the pattern selects. A list without keys stands for all entries. */
 export function overlapTest(pattern: PathPattern): (path: string) => boolean {
-  return (path) =>
-    segmentsOf(path)
-      .slice(0, pattern.length)
-      .every((segment, index) => selects(pattern[index], segment, segment.kind === "node" ? () => true : Object.is));
+  return (path) => overlapsPath(pattern, segmentsOf(path));
+}
+
+export function overlapsPath(pattern: PathPattern, path: InstancePath): boolean {
+  return path
+    .slice(0, pattern.length)
+    .every((segment, index) => selects(pattern[index], segment, segment.kind === "node" ? () => true : Object.is));
 }

@@ -1,11 +1,12 @@
 /** The results of rules on devices at one revision. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { ComplianceCounts } from "../../contract/api/compliance/views.ts";
-import { appliesTo, evaluateRule } from "../../services/compliance/evaluate-rule.ts";
+import { appliesTo, evaluateInSteps } from "../../services/compliance/evaluate-rule.ts";
 import type { DeviceResult, Violation } from "../../services/compliance/rule-types.ts";
 import type { Fleet } from "../queries/fleet-at.ts";
 import type { Judged, JudgedCache } from "./judged-cache.ts";
 import type { StoredRule } from "./stored-rules.ts";
+import { queryTurns } from "../queries/scan-fleet.ts";
 
 export interface CheckRequest {
   /** Every device of the revision. */
@@ -39,6 +40,7 @@ export async function checkFleet(cache: JudgedCache, request: CheckRequest): Pro
     fleet.devices.map(({ record }) => record),
     fleet.revision,
   );
+  const turns = queryTurns();
   const rules: RuleCheck[] = [];
   for (const [at, rule] of request.rules.entries()) {
     const devices = fleet.devices.filter(
@@ -46,7 +48,7 @@ export async function checkFleet(cache: JudgedCache, request: CheckRequest): Pro
     );
     const isAsked = devices.some(({ record }) => isSelected(record));
     const judged = isAsked ? await cache.judged(rule, { ...fleet, devices }, stamps, request.rules.slice(at + 1)) : [];
-    const results = evaluateRule(rule, judged, time).flatMap((result, index) => {
+    const results = (await turns(evaluateInSteps(rule, judged, time))).flatMap((result, index) => {
       const own = judged[index];
       if (own === undefined || !isSelected(own.device)) return [];
       return { ...result, id: own.device.id, subtrees: own.subtrees, isComplete: isComplete(own) };

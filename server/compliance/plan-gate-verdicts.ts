@@ -10,6 +10,7 @@ import { CONFIG_PREFIX } from "../../services/resources/resource-documents.ts";
 import { judgedChanges } from "./plan-gate-devices.ts";
 import { type RuleContext, judgedDevices } from "./rule-readers.ts";
 import { rulesAmong } from "./stored-rules.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 
 export interface RuleVerdict {
   readonly rule: string;
@@ -56,7 +57,7 @@ export async function ruleVerdicts(
       : [];
     const others = rest.length === 0 ? [] : await judgedDevices(context, rule, rest, state.revision);
     const findings = [
-      ...addedViolations(rule, judged, others, now).map(
+      ...(await inTurns(addedViolations(rule, judged, others, now))).map(
         ({ device, path, message, kind }): ComplianceFinding => ({
           ...{ rule: rule.name, severity: rule.severity, device, path: kind === "missing" ? "/" : path, message },
           ...(kind === "unknown" && { unknown: true }),

@@ -94,6 +94,7 @@ function memberOf(device: string, node: Pick<Violation, "path" | "key">): Member
   return { id, group: node.key ?? id };
 }
 
+/** Waived or not. */
 function failuresOf(rule: StoredRule, judged: Judged): readonly Violation[] {
-  return evaluateRule(rule, [judged], 0).flatMap(({ violations }) => violations);
+  return evaluateRule({ ...rule, waivers: [] }, [judged], 0).flatMap(({ violations }) => violations);
 }

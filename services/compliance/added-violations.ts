@@ -2,7 +2,7 @@
 import type { SelectableDevice } from "../../model/device-selector.ts";
 import type { Steps } from "../../model/steps.ts";
 import type { DeviceChange, Sides } from "./device-change.ts";
-import { type JudgedDevice, appliesTo, evaluateRule, judgeDevice } from "./evaluate-rule.ts";
+import { type JudgedDevice, appliesTo, evaluateInSteps, judgeDevice } from "./evaluate-rule.ts";
 import type { Claim } from "./judge-nodes.ts";
 import type { ComplianceRule, RuleAnswer, Violation } from "./rule-types.ts";
 import { FleetBudget } from "./rule-budget.ts";
@@ -67,24 +67,26 @@ function claimId({ path, key }: Claim): string {
  * Includes nodes on which an expression fails, and leaves out waived ones. If a change takes a value, `others` must
  * have the rule's other devices.
  */
-export function addedViolations(
+export function* addedViolations(
   rule: ComplianceRule,
   changes: readonly JudgedChange[],
   others: readonly JudgedDevice[],
   now: number,
-): readonly AddedViolation[] {
+): Steps<readonly AddedViolation[]> {
   const keys = new Set(changes.flatMap(({ taken }) => taken.map(({ key }) => key)));
   const withTakenKeys = ({ device, answer }: JudgedDevice): JudgedDevice => ({
     device,
     answer: answer.kind === "nodes" ? { ...answer, claims: answer.claims.filter(({ key }) => keys.has(key)) } : answer,
   });
   const holders = others.filter((each) => claimsOf(each).some(({ key }) => keys.has(key)));
-  const violations = (side: "before" | "after"): readonly AddedViolation[] =>
-    evaluateRule(rule, [...changes.map((each) => each[side]), ...holders].map(withTakenKeys), now).flatMap(
-      ({ device, violations: found, unknown }) => [...found, ...unknown].map((each) => ({ ...each, device })),
+  function* violations(side: "before" | "after"): Steps<readonly AddedViolation[]> {
+    const devices = [...changes.map((each) => each[side]), ...holders].map(withTakenKeys);
+    return (yield* evaluateInSteps(rule, devices, now)).flatMap(({ device, violations: found, unknown }) =>
+      [...found, ...unknown].map((each) => ({ ...each, device })),
     );
-  const existing = new Set(violations("before").map(({ device, identity }) => `${device} ${identity}`));
-  const added = violations("after").filter(
+  }
+  const existing = new Set((yield* violations("before")).map(({ device, identity }) => `${device} ${identity}`));
+  const added = (yield* violations("after")).filter(
     ({ device, identity, waiver }) => waiver === undefined && !existing.has(`${device} ${identity}`),
   );
   // A duplicate is reported where the change adds it. Only if that is waived, at the node that had the value first.

@@ -5,7 +5,7 @@ import { appendTo } from "../../model/grouped.ts";
 import { isInSubtree } from "../../model/path.ts";
 import { type JudgedNodes, judgeNodes, shortened, unreadFieldReasons } from "./judge-nodes.ts";
 import type { ComplianceRule, DeviceResult, FoundNodes, RuleAnswer, Violation, Waiver } from "./rule-types.ts";
-import type { Steps } from "../../model/steps.ts";
+import { type Steps, mapInSteps, withoutPauses } from "../../model/steps.ts";
 import { FleetBudget } from "./rule-budget.ts";
 
 /** Keeps no values of nodes, so those of a whole fleet fit into memory. */
@@ -37,7 +37,7 @@ export function* judgeDevice(
   const { nodes, unreadFields, ...rest } = answer;
   const reasons = unreadFieldReasons(rule, unreadFields).concat(rest.incomplete ?? []);
   const incomplete = reasons.length === 0 ? undefined : reasons.join("; ");
-  const judged = yield* judgeNodes(rule, answer, budget.nextDevice(nodes.length));
+  const judged = yield* judgeNodes(rule, answer, budget.nextDevice(nodes));
   return { device, answer: { ...rest, incomplete, ...judged } };
 }
 
@@ -46,41 +46,63 @@ function needsAnswer({ required, subject }: ComplianceRule): boolean {
   return required || ("kind" in subject && !subject.kind.includes("/"));
 }
 
+export function evaluateRule(...request: Parameters<typeof evaluateInSteps>): readonly DeviceResult[] {
+  return withoutPauses(evaluateInSteps(...request));
+}
+
 /** One result for each device, in order. A `unique` rule needs all its devices. `now` is in epoch milliseconds. */
-export function evaluateRule(
+export function* evaluateInSteps(
   rule: ComplianceRule,
   devices: readonly JudgedDevice[],
   now: number,
-): readonly DeviceResult[] {
+): Steps<readonly DeviceResult[]> {
   const holders = new Map<string, Holder[]>();
-  for (const { device, answer } of devices)
+  for (const { device, answer } of devices) {
+    yield;
     for (const { path, key } of answer.kind === "nodes" ? answer.claims : [])
       appendTo(holders, key, { device: device.name, path });
-  return devices.map(({ device, answer }): DeviceResult => {
-    const { name } = device;
-    if (answer.kind !== "nodes")
-      return { device: name, result: answer.kind, reason: answer.reason, violations: [], unknown: [] };
-    const { matched, incomplete, covers = isCovered } = answer;
-    const duplicates = answer.claims.flatMap(({ path, key }) => duplicate({ device: name, path }, key, holders));
-    const isMissing = rule.required && matched + answer.violations.length === 0 && incomplete === undefined;
-    const waivers = rule.waivers.filter((each) => appliesTo(each, device));
-    const all = [...answer.violations, ...duplicates, ...(isMissing ? [missing(rule)] : [])]
-      .sort((a, b) => compareText(a.identity, b.identity))
-      .map((each) => {
-        const own = waivers.filter(({ path }) => path === undefined || path === each.path || covers(path, each.path));
-        return withWaiver(each, own, now);
-      });
-    const found = {
-      device: name,
-      violations: all.filter(({ kind }) => kind !== "unknown"),
-      unknown: all.filter(({ kind }) => kind === "unknown"),
-    };
-    if (found.violations.some(({ waiver }) => waiver === undefined)) return { ...found, result: "fail" };
-    const doubt = unknownReason(found.unknown) ?? incomplete;
-    if (doubt !== undefined) return { ...found, result: "unknown", reason: doubt };
-    if (matched > 0 || isMissing) return { ...found, result: "pass" };
-    return { ...found, result: "not-applicable", reason: missing(rule).message };
-  });
+  }
+  const results: DeviceResult[] = [];
+  for (const each of devices) results.push(yield* resultOf(rule, each, holders, now));
+  return results;
+}
+
+function* resultOf(
+  rule: ComplianceRule,
+  { device, answer }: JudgedDevice,
+  holders: ReadonlyMap<string, readonly Holder[]>,
+  now: number,
+): Steps<DeviceResult> {
+  yield;
+  const { name } = device;
+  if (answer.kind !== "nodes")
+    return { device: name, result: answer.kind, reason: answer.reason, violations: [], unknown: [] };
+  const { matched, incomplete, coverTest = subtreeTest } = answer;
+  const duplicates = answer.claims.flatMap(({ path, key }) => duplicate({ device: name, path }, key, holders));
+  const isMissing = rule.required && matched + answer.violations.length === 0 && incomplete === undefined;
+  const waivers = rule.waivers.filter((each) => appliesTo(each, device));
+
+  const sorted = [...answer.violations, ...duplicates, ...(isMissing ? [missing(rule)] : [])].sort((a, b) =>
+    compareText(a.identity, b.identity),
+  );
+  const all =
+    waivers.length === 0
+      ? sorted
+      : yield* mapInSteps(sorted, (each) => {
+          const isCoveredBy = coverTest(each.path);
+          const own = waivers.filter(({ path }) => path === undefined || path === each.path || isCoveredBy(path));
+          return withWaiver(each, own, now);
+        });
+  const found = {
+    device: name,
+    violations: all.filter(({ kind }) => kind !== "unknown"),
+    unknown: all.filter(({ kind }) => kind === "unknown"),
+  };
+  if (found.violations.some(({ waiver }) => waiver === undefined)) return { ...found, result: "fail" };
+  const doubt = unknownReason(found.unknown) ?? incomplete;
+  if (doubt !== undefined) return { ...found, result: "unknown", reason: doubt };
+  if (matched > 0 || isMissing) return { ...found, result: "pass" };
+  return { ...found, result: "not-applicable", reason: missing(rule).message };
 }
 
 function withWaiver(violation: Violation, waivers: readonly Waiver[], now: number): Violation {
@@ -90,8 +112,8 @@ function withWaiver(violation: Violation, waivers: readonly Waiver[], now: numbe
   return { ...violation, message: `${violation.message} (its waiver expired: ${waiver.expires})` };
 }
 
-function isCovered(waiverPath: string, nodePath: string): boolean {
-  return isInSubtree(nodePath, waiverPath);
+function subtreeTest(nodePath: string): (waiverPath: string) => boolean {
+  return (waiverPath) => isInSubtree(nodePath, waiverPath);
 }
 
 function duplicate(own: Holder, key: string, holders: ReadonlyMap<string, readonly Holder[]>): readonly Violation[] {

@@ -1,8 +1,8 @@
 /** Connects rules to the engine of queries. */
 import { getOrCreate } from "../../model/grouped.ts";
-import { schemaPathOf } from "../../model/path.ts";
+import { segmentsOf } from "../../model/paths/path-text.ts";
 import { nodeReader } from "../query/node-reader.ts";
-import { overlapTest } from "../../model/paths/path-pattern.ts";
+import { overlapsPath } from "../../model/paths/path-pattern.ts";
 import type { Answer, Gap, NodeReader, QueryModel, Subject, Unanswerable } from "../query/subject.ts";
 import type { RuleAnswer } from "./rule-types.ts";
 
@@ -24,15 +24,17 @@ export function ruleAnswer({ nodes, gaps, unreadFields }: Answer, model: QueryMo
     nodes,
     unreadFields,
     incomplete: gaps.length === 0 ? undefined : gaps.map(({ message }) => message).join("; "),
-    covers: (waiverPath, nodePath) => covers(model, waiverPath, nodePath),
+    coverTest: (nodePath) => coverTest(model, nodePath),
   };
 }
 
 /** A resource is covered only by its own name, which `evaluateRule` compares. */
-function covers(model: QueryModel, waiverPath: string, nodePath: string): boolean {
-  if (!nodePath.startsWith("/")) return false;
-  const reader = readerOf({ path: waiverPath }, model);
-  const depth = schemaPathOf(nodePath).split("/").length - 1;
-  const patterns = "read" in reader ? (reader.patterns ?? []) : [];
-  return patterns.some((pattern) => pattern.length <= depth && overlapTest(pattern)(nodePath));
+function coverTest(model: QueryModel, nodePath: string): (waiverPath: string) => boolean {
+  if (!nodePath.startsWith("/")) return () => false;
+  const segments = segmentsOf(nodePath);
+  return (path) => {
+    const reader = readerOf({ path }, model);
+    const patterns = "read" in reader ? (reader.patterns ?? []) : [];
+    return patterns.some((pattern) => pattern.length <= segments.length && overlapsPath(pattern, segments));
+  };
 }

@@ -74,7 +74,7 @@ export function* costError(
   { nodes, unreadFields }: Pick<FoundNodes, "nodes" | "unreadFields">,
   budget: FleetBudget,
 ): Steps<Diagnostic | undefined> {
-  const work = budget.nextDevice(nodes.length);
+  const work = budget.nextDevice(nodes);
   for (const node of nodes) {
     const { limit } = yield* judgeNodes(rule, { nodes: [node], unreadFields }, work);
     if (limit === undefined) continue;

@@ -14,6 +14,8 @@ export type Expression = (value: StateValue, work: WorkBudget) => Outcome;
 
 /** A result is printed and kept, and a list may hold one large value many times. */
 const RESULT_FACTOR = 8;
+/** The results of a whole fleet are in memory together, so one that is much larger than its node costs more. */
+const GROWTH = { freeSteps: 16, freeFactor: 2, price: 2_000 } as const;
 
 export function readExpression(text: string): Expression | CelProblem {
   const program = readCel(text, { variables: new Set(["value"]), parameters: undefined });
@@ -23,11 +25,17 @@ export function readExpression(text: string): Expression | CelProblem {
   return (value, work) => {
     const budget = new CompileBudget({ cost: RULE_LIMITS.nodeValues, work });
     const outcome = program({ value }, budget);
-    if (outcome.kind === "value") work.trySpend(RESULT_FACTOR * budget.sizes.of(outcome.value).steps);
+    if (outcome.kind === "value") work.trySpend(resultSteps(outcome.value, value, budget));
     if (budget.spent)
       return { problem: `${work.isEmpty ? "on this device the rule" : "it"} ${budget.excess}`, isLimit: true };
     return outcome.kind === "value" ? { value: outcome.value } : { problem: outcome.problem.message };
   };
+}
+
+function resultSteps(result: unknown, node: StateValue, { sizes }: CompileBudget): number {
+  const { steps } = sizes.of(result);
+  const growth = steps <= GROWTH.freeSteps ? 0 : steps - GROWTH.freeSteps - GROWTH.freeFactor * sizes.of(node).steps;
+  return RESULT_FACTOR * steps + GROWTH.price * Math.max(0, growth);
 }
 
 /** The value with only the named members. */

@@ -62,7 +62,7 @@ export interface FoundNodes {
   /** Why nodes may be missing. Such a device cannot pass. */
   readonly incomplete?: string | undefined;
   /** Is a node's path at or below a waiver's? Default: the texts are compared. */
-  readonly covers?: ((waiverPath: string, nodePath: string) => boolean) | undefined;
+  readonly coverTest?: ((nodePath: string) => (waiverPath: string) => boolean) | undefined;
 }
 
 export type RuleAnswer = FoundNodes | { readonly kind: "not-applicable" | "unknown"; readonly reason: string };

@@ -86,11 +86,13 @@ function checkRule(rule: ComplianceRule, targets: readonly Target[], now: number
     places: [],
   });
   const others = whole.filter((_, index) => changes[index] === undefined);
-  const added = addedViolations(
-    rule,
-    changes.filter((each) => each !== undefined),
-    others,
-    now,
+  const added = withoutPauses(
+    addedViolations(
+      rule,
+      changes.filter((each) => each !== undefined),
+      others,
+      now,
+    ),
   );
   const reported = new Set(added.filter(({ kind }) => kind === "unknown").map(({ device }) => device));
   const doubts = results.flatMap(({ device, result, reason }, index) => {

@@ -239,7 +239,7 @@ function deviceChange(before: object, after: object): DeviceChange {
 
 function addedBy(rule: ComplianceRule, change: DeviceChange): ReturnType<typeof addedViolations> {
   const judged = withoutPauses(judgeChange(rule, { name: "d" }, change));
-  return addedViolations(rule, judged === undefined ? [] : [judged], [], 0);
+  return withoutPauses(addedViolations(rule, judged === undefined ? [] : [judged], [], 0));
 }
 
 test("a change adds a violation through a default, also in an entry that it does not touch", () => {
