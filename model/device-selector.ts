@@ -88,7 +88,7 @@ export function selectorLabels(nameOrSelector: string): readonly string[] {
   return terms.kind === "ok" ? terms.value.flatMap(({ label }) => label ?? []) : [];
 }
 
-/** Refuses the names and selectors of one document if applying them to this many devices would take too long. */
+/** Refuses the names and selectors of one document or request if applying them to this many devices would take too long. */
 export function checkSelectorCost(texts: readonly string[], devices: number): Result<undefined> {
   let comparisons = 0;
   for (const text of texts.filter(isSelector)) {
@@ -97,7 +97,7 @@ export function checkSelectorCost(texts: readonly string[], devices: number): Re
     if (comparisons > MAX_COMPARISONS)
       return selectorError(
         "selector-limit",
-        `the selectors of this document take more than ${String(MAX_COMPARISONS)} comparisons on ${String(devices)} devices`,
+        `these selectors take more than ${String(MAX_COMPARISONS)} comparisons on ${String(devices)} devices`,
         "fewer selectors: use KEY in (A,B), or give the devices a common label",
       );
   }

@@ -11,6 +11,7 @@ import type { DesiredNow } from "../devices/current-desired.ts";
 import { reservedValues } from "../pools/reserved-values.ts";
 import { readUsage, storedPools } from "../pools/stored-pools.ts";
 import { type CompileContext, refusal } from "./compile-context.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 
 interface PoolUsers {
   /** The definitions and pools of the submission. */
@@ -38,10 +39,12 @@ export async function poolSources(
   const { revision } = await store.desiredState({ devices: [], services: [] });
   const usage = await readUsage(context, revision, allocates ? [...pools.values()] : written);
   const errors = [
-    ...overlapErrors(
-      pools,
-      written.map(({ name }) => name),
-    ),
+    ...(await inTurns(
+      overlapErrors(
+        pools,
+        written.map(({ name }) => name),
+      ),
+    )),
     ...written.flatMap(({ name }) => usage.get(name)?.errors ?? []),
   ];
   if (errors.length > 0) throw refusal(errors);

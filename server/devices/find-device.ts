@@ -1,7 +1,7 @@
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { RequestError, notFound, badRequest } from "../request-error.ts";
-import { isSelector, selectDevices } from "../../model/device-selector.ts";
+import { checkSelectorCost, isSelector, selectDevices } from "../../model/device-selector.ts";
 
 /** By id or present name; removed devices are not found. Error 404 `unknown-device`. */
 export async function findDevice(store: GraphStore, idOrName: string): Promise<DeviceRecord> {
@@ -61,13 +61,16 @@ export async function findDevices(
       "add one: tenure device add NAME --address HOST:PORT --credentials REF",
     );
   }
+  const cost = checkSelectorCost(names, all.length);
+  if (cost.kind === "error") throw badRequest(cost.diagnostics[0]?.message ?? "", cost.diagnostics);
   const known = new Map(all.flatMap((device) => [[device.name, device] as const, [device.id, device] as const]));
-  const found = names.flatMap((name) => {
+  const found = new Set<DeviceRecord>();
+  for (const name of names) {
     const devices = isSelector(name) ? selected(name, all) : known.get(name);
     if (devices === undefined) throw unknownDevice(name);
-    return devices;
-  });
-  return [...new Set(found)];
+    for (const device of [devices].flat()) found.add(device);
+  }
+  return [...found];
 }
 
 export function listDevices(

@@ -15,6 +15,7 @@ import { reservedValues } from "./reserved-values.ts";
 import { readUses, storedPools } from "./stored-pools.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { CacheContext } from "../caches.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 
 /** Throws Refused if a value would be held twice, outside its pool or despite a reservation, or if pools would overlap. */
 export async function withPoolBasis(context: CacheContext, compiled: CompiledSubmission): Promise<CompiledSubmission> {
@@ -31,7 +32,7 @@ export async function withPoolBasis(context: CacheContext, compiled: CompiledSub
   const basis = poolBasisOf(all, body);
   if (basis === undefined) return compiled;
   const pools = await storedPools(store, definitions.values());
-  const errors = poolErrors(basis, pools, [...all.services.values(), ...body.services]);
+  const errors = await poolErrors(basis, pools, [...all.services.values(), ...body.services]);
   const refused = errors.length > 0 ? errors : await reservationErrors(store, basis);
   if (refused.length > 0) throw refusal(refused);
   const unused = await unusedValues(context, state.revision, pools, takenIn(basis));
@@ -47,11 +48,11 @@ function takenIn({ moves }: PoolBasis): readonly Holding[] {
 }
 
 /** A later holder replaces an earlier one of its name. Pools that the change does not concern cannot refuse it. */
-function poolErrors(
+async function poolErrors(
   basis: PoolBasis,
   pools: ReadonlyMap<string, KnownPool>,
   holders: readonly Holder[],
-): readonly Diagnostic[] {
+): Promise<readonly Diagnostic[]> {
   const changed = basis.changed.map(({ pool }) => pool);
   const taken = takenIn(basis);
   const concerned = new Set([...changed, ...taken.map(({ pool }) => pool)]);
@@ -61,7 +62,7 @@ function poolErrors(
     ...heldTwiceErrors(taken, holdings),
     ...missingPoolErrors(pools, holdings),
     ...shrinkErrors([...pools.values()], holdings),
-    ...overlapErrors(pools, changed),
+    ...(await inTurns(overlapErrors(pools, changed))),
   ];
 }
 

@@ -11,6 +11,7 @@ import type { CompileTarget } from "./yield.ts";
 import { type Allocate, AllocateCalls } from "../pools/allocate-call.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import type { DeviceMetadata } from "../../model/device-metadata.ts";
+import { SUGGESTION_STEPS } from "../cost/work-budget.ts";
 
 export type ExpressionDiagnosticCode =
   | "expression-syntax"
@@ -142,6 +143,7 @@ export function evaluate(expression: Expression, scope: Scope, budget: CompileBu
   const calls = new AllocateCalls(scope.allocate);
   const outcome = expression.program(context, budget, calls);
   if (calls.refusal !== undefined) {
+    budget.work.trySpend(SUGGESTION_STEPS);
     const place = { kind: "source", position: expression.position } as const;
     return failure(calls.refusal.map((each) => ({ ...each, places: [place, ...each.places] })));
   }

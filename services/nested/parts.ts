@@ -141,7 +141,7 @@ class Expansion {
       this.#root,
       () => new Set(allTargets ?? instance.targets.map(({ name }) => name)),
     );
-    return includesDevice(data.value, this.#target, all);
+    return includesDevice(data.value, this.#target, all, this.#budget);
   }
 }
 

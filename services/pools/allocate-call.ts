@@ -35,9 +35,10 @@ export class AllocateCalls {
       wanted: wanted === undefined ? undefined : textOf(wanted, "value"),
     };
     if (this.#allocate === undefined) throw new TypeError("allocate() is not available here");
+    if (this.refusal !== undefined) throw new RangeError("allocate() was refused");
     const result = this.#allocate(request);
     if (result.kind === "ok") return /^\d+$/u.test(result.value) ? BigInt(result.value) : result.value;
-    this.refusal ??= result.diagnostics;
+    this.refusal = result.diagnostics;
     throw new RangeError("allocate() was refused");
   }
 }

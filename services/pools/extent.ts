@@ -91,6 +91,7 @@ export function indexesOf(extent: Extent, span: Span): Indexes | undefined {
 
 /** A value of one overlaps a value of the other. */
 export function shareValues(a: Extent, b: Extent): boolean {
+  if (!overlaps(a, b)) return false;
   const startOf = (position: bigint): bigint => a.first + position * a.step;
   const firsts = [a.first, ...a.gaps.map(({ to }) => startOf(to + 1n))];
   const lasts = a.gaps.map(({ from }) => startOf(from) - 1n);

@@ -7,6 +7,7 @@ import { Allocator } from "./allocator.ts";
 import { usesIn, usesOn } from "./in-use.ts";
 import { inUseErrors } from "./in-use-paths.ts";
 import { overlapErrors } from "./pool-rules.ts";
+import { withoutPauses } from "../../model/steps.ts";
 
 /** The schemas may be those of one vendor only, so an unknown `inUse` path is a warning if the pool has a known one. */
 export function offlineAllocator(
@@ -20,7 +21,7 @@ export function offlineAllocator(
       pool === undefined ? [] : [[pool.name, { ...pool, version, document: digestOf(json) }] as const],
     ),
   );
-  const errors = [...overlapErrors(pools, [...pools.keys()])];
+  const errors = [...withoutPauses(overlapErrors(pools, [...pools.keys()]))];
   const warnings: Diagnostic[] = [];
   const schemas = [...new Set(schemasByDevice.values())];
   for (const pool of schemas.length === 0 ? [] : pools.values()) {

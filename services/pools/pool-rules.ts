@@ -7,15 +7,16 @@ import { indexOf, shareValues } from "./extent.ts";
 import { type Holding, valueId } from "./holdings.ts";
 import { patternOf } from "./in-use.ts";
 import type { Pool } from "./pool-types.ts";
+import { type Steps, mapInSteps } from "../../model/steps.ts";
 
 /** One error for each changed pool that overlaps an unchanged or an earlier one. */
-export function overlapErrors(
+export function* overlapErrors(
   pools: ReadonlyMap<string, KnownPool>,
   changed: readonly string[],
-): readonly Diagnostic[] {
+): Steps<readonly Diagnostic[]> {
   const names = new Set(changed);
   const accepted = [...pools.values()].filter(({ name }) => !names.has(name));
-  return changed.flatMap((name) => {
+  const errors = yield* mapInSteps(changed, (name): readonly Diagnostic[] => {
     const pool = pools.get(name);
     if (pool === undefined) return [];
     const other = accepted.find((each) => shareValues(each.extent, pool.extent) && areRelated(each, pool));
@@ -33,6 +34,7 @@ export function overlapErrors(
     );
     return [{ ...error, places: [...error.places, { kind: "source", position: other.position }] }];
   });
+  return errors.flat();
 }
 
 /** Pools are related unless their documents show otherwise. */

@@ -5,7 +5,7 @@ import type { ChecksDocument, ProposalDocument } from "../../../contract/documen
 import type { PlanOptions } from "../../../contract/workflows.ts";
 import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
-import { isSelector, selectDevices } from "../../../model/device-selector.ts";
+import { checkSelectorCost, isSelector, selectDevices } from "../../../model/device-selector.ts";
 import type { DesiredDevice, RevisionBody, ServiceState } from "../../../services/desired-state.ts";
 import {
   type CheckOptions,
@@ -74,11 +74,12 @@ async function refuseUnknownDevices(
   { store, read }: ServerContext,
   { options, sections, unreachable, proposal }: StorePlanRequest,
 ): Promise<void> {
-  const named = options.checks?.flatMap(({ devices = [] }) => devices) ?? [];
+  const named = [...new Set(options.checks?.flatMap(({ devices = [] }) => devices))];
   if (named.length === 0) return;
   const document = proposal === undefined ? undefined : await sharedDocument<ProposalDocument>(read, proposal);
   const ids = new Set([...sections, ...unreachable].map(({ device }) => device).concat(document?.skippedDevices ?? []));
   const all = await store.devices();
+  orRefuse(checkSelectorCost(named, all.length));
   const planned = all.filter(({ id }) => ids.has(id));
   const unused = named.find((each) => !planned.some((device) => selects(each, device)));
   if (unused !== undefined)

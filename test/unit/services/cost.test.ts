@@ -1,17 +1,22 @@
 /** Inputs that would run for minutes or for ever without their price. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { checkSelectorCost } from "../../../model/device-selector.ts";
 import { withoutPauses } from "../../../model/steps.ts";
 import { type CelProgram, readCel } from "../../../services/compile/cel.ts";
 import { CompileBudget } from "../../../services/compile/compile-budget.ts";
 import { compileInstance } from "../../../services/compile/compile-instance.ts";
-import { evaluateRule, judgeDevice } from "../../../services/compliance/evaluate-rule.ts";
+import { evaluateInSteps, evaluateRule, judgeDevice } from "../../../services/compliance/evaluate-rule.ts";
 import { FleetBudget } from "../../../services/compliance/rule-budget.ts";
 import { WorkBudget } from "../../../services/cost/work-budget.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { checkParameters } from "../../../services/documents/parameters.ts";
 import { network } from "../../support/ownership-network.ts";
 import { valueOf } from "../../support/results.ts";
+import type { StateValue } from "../../../services/health/condition.ts";
+import { AllocateCalls } from "../../../services/pools/allocate-call.ts";
+import { failure } from "../../../model/diagnostic.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { findDevices } from "../../../server/devices/find-device.ts";
 
 const many = <T>(length: number, each: (nth: number) => T): T[] => Array.from({ length }, (_, nth) => each(nth));
 const budgetOf = (steps: number): CompileBudget => new CompileBudget({ work: new WorkBudget(steps) });
@@ -111,4 +116,74 @@ test.each([
   expect(nodes.some(() => steps.next().done)).toBe(false);
   expect(evaluateRule(rule, [withoutPauses(steps)], 0)).toMatchObject([{ result }]);
   expect(budget.hasCutShort).toBe(result === "unknown");
+});
+
+test("the selectors of a request have the limit of a document", async () => {
+  const devices = many(2000, (nth) => ({ id: String(nth), name: `r${String(nth)}` }));
+  const store = { devices: () => Promise.resolve(devices) } as unknown as GraphStore;
+  await expect(
+    findDevices(
+      store,
+      many(2000, () => "*"),
+    ),
+  ).rejects.toThrow("comparisons");
+  expect(await findDevices(store, ["r1", "*"])).toHaveLength(2000);
+});
+
+function judged(fields: object, values: readonly StateValue[]) {
+  const rule = read({ kind: "compliance", name: "r", devices: "*", path: "/a", ...fields }).definitions[0]!.compliance!;
+  const nodes = values.map((value, nth) => ({ path: `/m:a[k='${String(nth)}']`, value }));
+  const device = withoutPauses(judgeDevice(rule, { name: "r1" }, { kind: "nodes", nodes }, new FleetBudget(0)));
+  return [rule, [device], 0] as const;
+}
+
+test("a long ACL is compared with several prefixes in a fleet of any size", () => {
+  const prefixes = JSON.stringify(many(8, (nth) => `${String(nth)}.0.0.0/8`));
+  const condition = `value.all(e, !${prefixes}.exists(p, cidrContains(p, e.source)))`;
+  const acl = many(4000, (nth) => ({
+    sequence: BigInt(nth),
+    action: "permit",
+    source: `10.${String(nth >> 8)}.${String(nth & 255)}.0/24`,
+  }));
+  expect(evaluateRule(...judged({ condition }, [acl]))).toMatchObject([{ result: "pass" }]);
+});
+
+test("a map by VLAN id costs about as much as one by name", () => {
+  const steps = (prefix: string): number =>
+    new CompileBudget().sizes.of(Object.fromEntries(many(4094, (nth) => [prefix + String(nth), 1]))).steps;
+  expect(steps("")).toBeLessThan(2 * steps("v"));
+});
+
+test.each([
+  ["value", many(3000, BigInt), "pass"],
+  ["range(3000)", 1n, "unknown"],
+])("uniqueBy %s may give as many values as its node has", (uniqueBy, value, result) => {
+  expect(evaluateRule(...judged({ unique: true, uniqueBy }, [value]))).toMatchObject([{ result }]);
+});
+
+test("waivers are matched with a pause for each violation", () => {
+  const waivers = [{ devices: "*", path: "/a", reason: "planned", expires: "2099-01-01" }];
+  expect([...evaluateInSteps(...judged({ condition: "false", waivers }, many(50, String)))].length).toBeGreaterThan(50);
+});
+
+test("an expression asks no pool after a refusal", () => {
+  const allocate = vi.fn(() => failure([]));
+  const program = readCel("range(9).all(n, allocate('p', n) > 0)", { variables: new Set(), parameters: undefined });
+  (program as CelProgram)({}, new CompileBudget(), new AllocateCalls(allocate));
+  expect(allocate).toHaveBeenCalledOnce();
+});
+
+test("wherever the budget ends, a service yields everything or fails", () => {
+  const path = "/interfaces/interface[name='e${n}']";
+  const documents = service({
+    rules: [
+      { path, for: "n in range(3)", when: "n != 1 || false", value: { mtu: "${1500 + n}" }, exclusive: true },
+      { path: "/system/hostname", value: "x" },
+    ],
+  });
+  const compile = (budget: CompileBudget) =>
+    withoutPauses(compileInstance(...documents, {}, { device: "r1", schema: network, isSecret: () => false, budget }));
+  const ample = new CompileBudget();
+  valueOf(compile(ample));
+  for (let steps = 0; steps < ample.work.used; steps += 3) expect(compile(budgetOf(steps)).kind).toBe("error");
 });

@@ -26,6 +26,7 @@ import { BEFORE, labTree } from "../../../support/api-lab.ts";
 import { valueOf } from "../../../support/results.ts";
 import { poolJsonSchema } from "../../../support/schemas/service-schemas.ts";
 import { testSeed } from "../../../support/seed.ts";
+import { withoutPauses } from "../../../../model/steps.ts";
 
 const schemaFile = new URL("../../../../docs/schemas/pool.schema.json", import.meta.url);
 if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(schemaFile, `${JSON.stringify(poolJsonSchema(), null, 2)}\n`);
@@ -87,7 +88,9 @@ test.each<[object, object, boolean]>([
   [{ space: "a", inUse: ["/vlans/vlan"] }, { space: "b", inUse: ["v:vlans/vlan/id"] }, false],
 ])("ranges with %j and %j may overlap: %s", (one, other, allowed) => {
   const pools = [known({ name: "a", range, ...one }), known({ name: "b", range: { from: 199, to: 300 }, ...other })];
-  expect(overlapErrors(new Map(pools.map((each) => [each.name, each])), ["a", "b"])).toHaveLength(allowed ? 0 : 1);
+  expect(withoutPauses(overlapErrors(new Map(pools.map((each) => [each.name, each])), ["a", "b"]))).toHaveLength(
+    allowed ? 0 : 1,
+  );
 });
 
 test.each([
