@@ -21,7 +21,7 @@ export function limitingLostWorkers<Input, Output>(
     if (context.info.attempt - 1 - failed >= MAX_LOST)
       throw new RefusedError(
         `the server stopped or hung ${String(MAX_LOST)} times while it was ${doing}, so this step is not tried again. ` +
-          "Look for the cause in the server's log, then submit the change again, in smaller parts if memory ran out",
+          "Look for the cause in the server's log, then run the command again. If memory ran out, add memory or split the change",
         [],
         FailureType.limitExceeded,
       );

@@ -56,6 +56,7 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
     ...beating(steps),
     compileProposal: limitingLostWorkers("compiling this change", (input) => steps.compileProposal(input)),
     compileAccept: limitingLostWorkers("compiling this change", (input) => steps.compileAccept(input)),
+    importObservation: limitingLostWorkers("importing this device", (input) => steps.importObservation(input)),
     planTarget: limitingLostWorkers("preparing a device's plan", (input) => steps.planTarget(input)),
     groupPlanned: limitingLostWorkers("making this plan", (input) => steps.groupPlanned(input)),
     storePlan: limitingLostWorkers("making this plan", (input) => steps.storePlan(input)),
