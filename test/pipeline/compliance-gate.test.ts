@@ -1,11 +1,12 @@
 /** The compliance gate on the pipeline. Each test has its own devices and rule. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import type { PlanDetail, PlanReviewPage } from "../../contract/api/plans/views.ts";
 import type { Fault } from "../../simulator/faults/faults.ts";
 import { eventually } from "../support/eventually.ts";
 import { type Site, interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
 import { runInProcess } from "../support/run-cli.ts";
+import { SERVICE_LIMITS } from "../../services/limits.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -115,4 +116,25 @@ test.concurrent("case 379: a costly rule is refused; one that becomes costly is 
   expect((await site.apply(removal)).state).toBe("applied");
   expect((await tenure("set", "z1", MTU, "1500", "--record")).code).toBe(0);
   expect(JSON.stringify(await tenure("compliance", "z1"))).toMatch(/no (compliance )?rule/iu);
+});
+
+test("a service that was stored under higher limits can be replaced and removed", async () => {
+  const [y1, y2] = await site.imported(["y1", "y2"]);
+  const service = (name: string, version: string, value: string): string =>
+    [
+      { kind: "definition", name, version, rules: [{ path: MTU, value }] },
+      { kind: "service", name, definition: name, targets: [name] },
+    ]
+      .map((each) => `---\n${JSON.stringify(each)}\n`)
+      .join("");
+  const costly = "${size(range(20000)) - 18000}";
+  await site.apply(await site.put(service("y1", "1", costly) + service("y2", "1", costly)));
+  const limits = { ...SERVICE_LIMITS };
+  onTestFinished(() => void Object.assign(SERVICE_LIMITS, limits));
+  Object.assign(SERVICE_LIMITS, { stretchSteps: 20_000 });
+  expect(JSON.stringify(await site.submit(service("y1", "2", costly)))).toContain("steps at once");
+
+  await site.apply(await site.put(service("y1", "2", "1600")));
+  await site.apply(JSON.parse((await tenure("service", "remove", "y2", "--json")).out) as PlanDetail);
+  expect([mtuOn(y1), mtuOn(y2)]).toEqual(["1600", undefined]);
 });
