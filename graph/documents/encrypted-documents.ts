@@ -1,6 +1,6 @@
 /** Documents that may hold a literal secret. They stay encrypted unless a revision makes them desired state. */
 import type { SealedValue } from "../../model/value.ts";
-import { SecretError, openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { REQUEST_PLACE, SecretError, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { type Digest, digestOf } from "../canonical-json.ts";
 import { StoreError } from "../store-error.ts";
 import type { DocumentStore, StoredDocuments } from "./document-store.ts";
@@ -18,23 +18,20 @@ export interface EncryptedDocuments extends DocumentStore, Pick<StoredDocuments,
   decrypt(sealed: SealedValue): Promise<string>;
 }
 
-/** No device has this id, so such a ciphertext never opens as the value of a leaf. */
-const PLACE = { device: "", path: "/" } as const;
-
 export function encryptedDocuments(
   stored: StoredDocuments,
   ciphertexts: SealedDocuments,
   keyFolder: string,
 ): EncryptedDocuments {
   async function encrypt(text: string): Promise<SealedValue> {
-    const { sealed, ciphertext } = (await openSecretBox(keyFolder)).seal({ ...PLACE, type: "string", text });
+    const { sealed, ciphertext } = (await openSecretBox(keyFolder)).seal({ ...REQUEST_PLACE, type: "string", text });
     await ciphertexts.put(sealed, ciphertext);
     return sealed;
   }
 
   async function decrypt(sealed: SealedValue): Promise<string> {
     try {
-      return (await openSecretBox(keyFolder)).unseal(sealed, PLACE, await ciphertexts.get(sealed));
+      return (await openSecretBox(keyFolder)).unseal(sealed, REQUEST_PLACE, await ciphertexts.get(sealed));
     } catch (error) {
       if (!(error instanceof SecretError)) throw error;
       throw new StoreError(

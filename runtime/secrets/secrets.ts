@@ -53,9 +53,14 @@ interface Key {
 
 /** The first byte of a ciphertext. After a rotation, the id of the encrypting key follows it. */
 const FORMAT = { sameKey: 1, rotated: 2 } as const;
+/** Added to that byte for a request. */
+const REQUEST_FLAG = 0x40;
 const ROTATED_HEADER_BYTES = 9;
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
+
+/** The place of a submitted change. No device has this id, so its ciphertext never opens as the value of a leaf. */
+export const REQUEST_PLACE = { device: "", path: "/" } as const;
 
 /** Opens the key ring, making the first key if it is empty. Several processes may do so at once. */
 export async function openSecretBox(folder: string): Promise<SecretBox> {
@@ -78,7 +83,7 @@ export async function openSecretBox(folder: string): Promise<SecretBox> {
     seal(secret) {
       const hmac = fingerprint(current, secret, secret.text);
       const sealed = { kind: "sealed", type: secret.type, keyId: current.id, hmac } as const;
-      return { sealed, ciphertext: encrypt(current, sealed, secret.text) };
+      return { sealed, ciphertext: encrypt(current, sealed, secret.text, secret.device === REQUEST_PLACE.device) };
     },
     unseal(sealed, place, ciphertext) {
       const key = keyFor(sealed, ciphertext);
@@ -91,26 +96,37 @@ export async function openSecretBox(folder: string): Promise<SecretBox> {
       return text;
     },
     reencrypt: (sealed, ciphertext) =>
-      encrypt(current, sealed, decrypt(keyFor(sealed, ciphertext), sealed, ciphertext)),
+      encrypt(current, sealed, decrypt(keyFor(sealed, ciphertext), sealed, ciphertext), holdsRequest(ciphertext)),
   };
 }
 
 /** The key that decrypts a ciphertext. */
 export function encryptingKeyId({ keyId }: Fingerprint, ciphertext: Uint8Array): string {
-  return ciphertext[0] === FORMAT.rotated ? Buffer.from(ciphertext).toString("hex", 1, ROTATED_HEADER_BYTES) : keyId;
+  const isRotated = ((ciphertext[0] ?? 0) & ~REQUEST_FLAG) === FORMAT.rotated;
+  return isRotated ? Buffer.from(ciphertext).toString("hex", 1, ROTATED_HEADER_BYTES) : keyId;
+}
+
+/** Desired state never needs such a ciphertext, so the loss of its key must block nothing. */
+export function holdsRequest(ciphertext: Uint8Array): boolean {
+  return ((ciphertext[0] ?? 0) & REQUEST_FLAG) !== 0;
 }
 
 /** The authenticated data differs by format, so that a changed header cannot skip the check of the place. */
-function framing(key: Key, { keyId, hmac }: Fingerprint): { readonly header: Buffer; readonly authenticated: Buffer } {
-  if (key.id === keyId) return { header: Buffer.of(FORMAT.sameKey), authenticated: Buffer.from(hmac, "hex") };
-  return {
-    header: Buffer.of(FORMAT.rotated, ...Buffer.from(key.id, "hex")),
-    authenticated: Buffer.from(`${keyId}:${hmac}`),
-  };
+function framing(
+  key: Key,
+  { keyId, hmac }: Fingerprint,
+  isRequest: boolean,
+): { readonly header: Buffer; readonly authenticated: Buffer } {
+  const flag = isRequest ? REQUEST_FLAG : 0;
+  const [header, name] =
+    key.id === keyId
+      ? [Buffer.of(FORMAT.sameKey | flag), Buffer.from(hmac, "hex")]
+      : [Buffer.of(FORMAT.rotated | flag, ...Buffer.from(key.id, "hex")), Buffer.from(`${keyId}:${hmac}`)];
+  return { header, authenticated: isRequest ? Buffer.concat([header, name]) : name };
 }
 
-function encrypt(key: Key, sealed: Fingerprint, text: string): Uint8Array {
-  const { header, authenticated } = framing(key, sealed);
+function encrypt(key: Key, sealed: Fingerprint, text: string, isRequest: boolean): Uint8Array {
+  const { header, authenticated } = framing(key, sealed, isRequest);
   const nonce = randomBytes(NONCE_BYTES);
   const cipher = createCipheriv("aes-256-gcm", key.encryption, nonce, { authTagLength: TAG_BYTES });
   cipher.setAAD(authenticated);
@@ -119,7 +135,7 @@ function encrypt(key: Key, sealed: Fingerprint, text: string): Uint8Array {
 }
 
 function decrypt(key: Key, sealed: Fingerprint, ciphertext: Uint8Array): string {
-  const { header, authenticated } = framing(key, sealed);
+  const { header, authenticated } = framing(key, sealed, holdsRequest(ciphertext));
   const bytes = ciphertext.subarray(header.length);
   const bodyStart = NONCE_BYTES + TAG_BYTES;
   if (bytes.length < bodyStart || ciphertext[0] !== header[0])

@@ -5,7 +5,7 @@ import type { FileOperations } from "../../graph/disk/files.ts";
 import { fingerprintOfName, openSealedDocuments } from "../../graph/documents/sealed-documents.ts";
 import type { DataPaths } from "../../runtime/paths.ts";
 import { KEYS_VARIABLE, SecretError, keyIdOf, readKeyRing } from "../../runtime/secrets/secret-keys.ts";
-import { encryptingKeyId, openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { encryptingKeyId, holdsRequest, openSecretBox } from "../../runtime/secrets/secrets.ts";
 
 /** Returns the ids of the required keys. Only reads, so a standby may call it. Error: `unknown-key`. */
 export async function refuseMissingKeys(paths: DataPaths, files: FileOperations): Promise<readonly string[]> {
@@ -41,7 +41,8 @@ export async function requiredIds(paths: DataPaths, files: FileOperations): Prom
   const ids = new Set<string>();
   for await (const { name } of sealed.list()) {
     const fingerprint = fingerprintOfName(name);
-    ids.add(encryptingKeyId(fingerprint, await sealed.get(fingerprint)));
+    const ciphertext = await sealed.get(fingerprint);
+    if (!holdsRequest(ciphertext)) ids.add(encryptingKeyId(fingerprint, ciphertext));
   }
   return [...ids];
 }

@@ -13,7 +13,7 @@ import {
   readKeyRing,
   retireOldKeys,
 } from "../../runtime/secrets/secret-keys.ts";
-import { type SecretBox, encryptingKeyId, openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { type SecretBox, encryptingKeyId, holdsRequest, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { recordSeen, seenRevision } from "../devices/record-condition.ts";
 import { rekeyBody } from "./rekey-revision.ts";
 import { Rekeyer } from "./rekeyer.ts";
@@ -82,13 +82,22 @@ async function refuseWhileBusy(store: GraphStore): Promise<void> {
 /** Finds a missing key or a damaged file before anything is changed. */
 async function verifyCiphertexts({ sealedDocuments }: GraphStore, box: SecretBox): Promise<void> {
   for await (const { name } of sealedDocuments.list()) {
-    const fingerprint = fingerprintOfName(name);
     try {
-      box.reencrypt(fingerprint, await sealedDocuments.get(fingerprint));
+      reencrypted(box, name, await sealedDocuments.get(fingerprintOfName(name)));
     } catch (error) {
       if (!(error instanceof SecretError)) throw error;
       throw new SecretError(error.code, `cannot decrypt secret ${name}: ${error.message}. Nothing was changed.`);
     }
+  }
+}
+
+/** Undefined for a request whose key is lost. */
+function reencrypted(box: SecretBox, name: string, ciphertext: Uint8Array): Uint8Array | undefined {
+  try {
+    return box.reencrypt(fingerprintOfName(name), ciphertext);
+  } catch (error) {
+    if (error instanceof SecretError && error.code === "unknown-key" && holdsRequest(ciphertext)) return undefined;
+    throw error;
   }
 }
 
@@ -133,7 +142,9 @@ async function reencryptAll({ sealedDocuments }: GraphStore, box: SecretBox): Pr
     const fingerprint = fingerprintOfName(name);
     const ciphertext = await sealedDocuments.get(fingerprint);
     if (encryptingKeyId(fingerprint, ciphertext) === box.keyId) continue;
-    await sealedDocuments.replace(fingerprint, box.reencrypt(fingerprint, ciphertext));
+    const next = reencrypted(box, name, ciphertext);
+    if (next === undefined) continue;
+    await sealedDocuments.replace(fingerprint, next);
     count += 1;
   }
   return count;

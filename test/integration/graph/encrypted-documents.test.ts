@@ -7,6 +7,8 @@ import { realFiles } from "../../../graph/disk/files.ts";
 import { openDocumentStore } from "../../../graph/documents/document-store.ts";
 import { openRetention } from "../../../graph/history/retention.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
+import { requiredIds } from "../../../server/secrets/required-keys.ts";
 import { rotateKey } from "../../../server/secrets/rotate-key.ts";
 
 const TEXT = "a password";
@@ -36,6 +38,19 @@ test("survives a rotation, a backup and a restore without the key", async () => 
   await expect(store.documents.getText(digest)).rejects.toThrow(keyId);
   await cp(keys, store.paths.secretKeys, { recursive: true });
   expect(await store.documents.getText(digest)).toBe(TEXT);
+});
+
+test("a lost key that encrypted only requests blocks neither a leader nor a rotation", async () => {
+  await store.documents.putEncrypted(TEXT);
+  await rotateKey(store, "admin");
+  await store.documents.encrypt("files");
+  await rm(store.paths.secretKeys, { recursive: true });
+  expect.soft(await requiredIds(store.paths, realFiles)).toEqual([]);
+  const secret = { device: "d1", path: "/p", type: "string", text: TEXT } as const;
+  const { sealed, ciphertext } = (await openSecretBox(store.paths.secretKeys)).seal(secret);
+  await store.sealedDocuments.put(sealed, ciphertext);
+  const { keyId, ciphertexts } = await rotateKey(store, "admin");
+  expect([ciphertexts, await requiredIds(store.paths, realFiles)]).toEqual([1, [keyId]]);
 });
 
 test("a prune keeps the ciphertext and what the document needs, until it is stored in clear", async () => {
