@@ -48,7 +48,7 @@ export async function definitionWrites(
 }
 
 /**
- * Stores the document of a resource, which is its own definition. The stored one stays if the two differ only in how
+ * Chooses the document of a resource, which is its own definition. The stored one stays if the two differ only in how
  * they name the same targets, as they do after a device was decommissioned or renamed.
  */
 export async function withOwnDocument(
@@ -63,8 +63,22 @@ export async function withOwnDocument(
   const isSame =
     stored?.details?.inputs?.targets.join() === inputsOf(written, []).targets.join() &&
     textOf(await storedJson(documents, stored.definition.document)) === textOf(json);
-  const document = isSame ? stored.definition.document : await documents.put(canonicalText(json));
+  const document = isSame ? stored.definition.document : digestOf(canonicalText(json));
   return { ...submitted, prepared: { ...prepared, document } };
+}
+
+/** Call after the resources are compiled: a refused one may hold a literal secret. */
+export async function storeOwnDocuments(
+  { documents }: DesiredNow,
+  instances: readonly SubmittedInstance[],
+  stored: ReadonlyMap<string, ServiceState>,
+): Promise<void> {
+  const texts = instances.flatMap(({ prepared: { instance, document } }) =>
+    instance.ownDefinition === undefined || document === stored.get(instance.name)?.definition.document
+      ? []
+      : [canonicalText(instance.ownDefinition.json as object)],
+  );
+  if (texts.length > 0) await documents.putAll(texts);
 }
 
 /**

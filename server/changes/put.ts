@@ -21,7 +21,7 @@ import { withEarlierOutput } from "./earlier-output.ts";
 import { LastPuts } from "./last-puts.ts";
 import { linksElsewhere, narrowState, proposeNarrowly } from "./narrow-state.ts";
 import { type PutChoice, type PutTerms, chooseChanges } from "./put-choice.ts";
-import { withNestedBasis } from "./put-definitions.ts";
+import { storeOwnDocuments, withNestedBasis } from "./put-definitions.ts";
 import { type PutDocuments, readDocuments } from "./put-documents.ts";
 import { putNotes } from "./put-notes.ts";
 import { poolSources, refuseShrunkPools } from "./put-pools.ts";
@@ -40,6 +40,7 @@ export async function compilePut(
   const documents = await readDocuments(context, submission);
   const choice = await chooseChanges(documents, terms);
   const compiled = await compileChanges(context, documents, choice, terms);
+  await storeOwnDocuments(documents.store, documents.instances, documents.stored);
   const proposed = await proposeChanges(context, documents, choice, compiled);
   return { ...proposed, warnings: compiled.warnings, terms: await putNotes(documents, choice, proposed.proposal) };
 }
