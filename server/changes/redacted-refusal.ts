@@ -1,12 +1,12 @@
-/** The error of an expression may quote a parameter. Temporal keeps a refusal, and every user can read it. */
+/** The error of an expression may quote a parameter or a literal. Temporal keeps a refusal, and every user can read it. */
 import type { SubmissionDocument } from "../../contract/documents.ts";
 import { grouped } from "../../model/grouped.ts";
-import { secretParameters } from "../../services/review/document-secrets.ts";
+import { literalSecrets, secretParameters } from "../../services/review/document-secrets.ts";
 import { hideSecrets, textRedactor } from "../../services/review/parameter-secrets.ts";
 import { secretTest } from "../plans/planning/secret-test.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
-import { definitionTexts } from "../services/hidden-literals.ts";
+import { definitionTexts, withSecretTest } from "../services/hidden-literals.ts";
 import { allWithoutProfile } from "../services/hidden-parameters.ts";
 import { readFiles } from "../services/read-files.ts";
 import { MAX_FAILURE_DIAGNOSTICS } from "../../contract/failure.ts";
@@ -18,10 +18,16 @@ export async function redactedRefusal(
 ): Promise<RefusedError> {
   const redact = textRedactor(await submittedSecrets(context, submission));
   // Later ones are only counted.
-  const diagnostics = error.diagnostics.map((each, index) => ({
-    ...each,
-    message: index < MAX_FAILURE_DIAGNOSTICS ? redact(each.message) : "",
-  }));
+  const diagnostics = error.diagnostics.map(({ message, expected, remedy, ...rest }, index) =>
+    index < MAX_FAILURE_DIAGNOSTICS
+      ? {
+          ...rest,
+          message: redact(message),
+          ...(expected && { expected: redact(expected) }),
+          ...(remedy && { remedy: redact(remedy) }),
+        }
+      : { ...rest, message: "" },
+  );
   return new RefusedError(redact(error.message), diagnostics, error.type);
 }
 
@@ -37,8 +43,11 @@ async function submittedSecrets(context: ServerContext, { files, refresh }: Subm
   const given = instances.filter(({ ownDefinition }) => ownDefinition === undefined);
   const textsOf = await definitionTexts(store, definitions);
   const devices = await store.devices();
-  const secrets: unknown[] = [];
-  for (const [name, users] of grouped([...given, ...stored], ({ definition }) => definition.name)) {
+  const used = grouped([...given, ...stored], ({ definition }) => definition.name);
+  const all = await textsOf([...used.keys(), ...definitions.map(({ name }) => name)]);
+  if (all.length + used.size === 0) return [];
+  const secrets: unknown[] = [await withSecretTest(context, (test) => literalSecrets(all, test))];
+  for (const [name, users] of used) {
     const texts = await textsOf([name]);
     const names = await secretTest(context, devices)
       .then((test) => [...secretParameters(texts, test)])

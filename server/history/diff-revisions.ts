@@ -13,8 +13,8 @@ import { linkMarks } from "../../services/exclusive/link-marks.ts";
 import { exclusionsEqual } from "../../model/exclusive-list.ts";
 import { documentsOf } from "../../services/instance-details.ts";
 import type { ServerContext } from "../server-context.ts";
-import { hiddenParameters } from "../services/hidden-parameters.ts";
-import { hideSecrets } from "../../services/review/parameter-secrets.ts";
+import { hiddenParameters, redactedParameters } from "../services/hidden-parameters.ts";
+import { hideNamed } from "../../services/review/parameter-secrets.ts";
 import { items } from "../../services/review/stored-json.ts";
 
 interface Span {
@@ -38,7 +38,7 @@ export async function diffRevisions(context: ServerContext, { from, to }: Span):
     devices.push(diffDevice(name(id), old, now));
   }
   devices.sort((a, b) => compareText(a.device, b.device));
-  const hidden = await hiddenParameters(context);
+  const [hidden, redacted] = [await hiddenParameters(context), await redactedParameters(context)];
   const services: DiffView["services"][number][] = [];
   for (const each of diffServices(before, after, name)) {
     const sides = [before, after]
@@ -48,7 +48,10 @@ export async function diffRevisions(context: ServerContext, { from, to }: Span):
     const secretParameters = await hidden(sides.flatMap(documentsOf), targets);
     // Together and oldest first, so that equal secrets get the same number, in both directions.
     const ordered = (pair: readonly unknown[]): readonly unknown[] => (from <= to ? pair : [...pair].reverse());
-    const both = hideSecrets(ordered([each.before?.parameters, each.after?.parameters]), secretParameters);
+    const both = hideNamed(
+      ordered([each.before?.parameters, each.after?.parameters]),
+      await redacted(sides.flatMap(documentsOf), targets),
+    );
     const [was, is] = ordered(items(both.parameters));
     services.push({
       ...each,

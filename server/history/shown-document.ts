@@ -1,11 +1,11 @@
 /** A document for a user. Redacting it would break its digest, so one that may hold a literal secret is refused. */
 import { isDeepStrictEqual } from "node:util";
 import type { RevisionBody } from "../../services/desired-state.ts";
-import { items, member } from "../../services/review/stored-json.ts";
+import { items, member, nestedNames } from "../../services/review/stored-json.ts";
 import { forbidden } from "../identity/caller.ts";
 import type { ServerContext } from "../server-context.ts";
 import { withoutLiterals } from "../services/hidden-literals.ts";
-import { hiddenParameters, shownParameters } from "../services/hidden-parameters.ts";
+import { redactedParameters, shownParameters } from "../services/hidden-parameters.ts";
 
 /** Each document with files, parameters or rules has such a member. Large configurations are not parsed without need. */
 const SUSPECT = /"(?:files|parameters|kind)":/u;
@@ -28,7 +28,7 @@ async function mayHoldSecret(context: ServerContext, digest: string, json: unkno
     case "tenure-snapshot-services/1":
       return true;
     case "tenure-revision/1": {
-      const hidden = await hiddenParameters(context);
+      const hidden = await redactedParameters(context);
       for (const write of (json as RevisionBody).services)
         if (write.kind === "put" && (await shownParameters(hidden, write)).secrets.length > 0) return true;
       return !(await store.documents.isInClear(digest));
@@ -36,6 +36,8 @@ async function mayHoldSecret(context: ServerContext, digest: string, json: unkno
     case undefined:
       // The row of a service that is too long for the graph database.
       if (typeof member(json, "parameters") === "string") return true;
+      // The definitions that it nests may have been submitted with it, and differ from the stored ones.
+      if (nestedNames(json).length > 0 && !(await store.documents.isInClear(digest))) return true;
       return member(json, "kind") !== undefined && !isDeepStrictEqual(json, await withoutLiterals(context, json));
     default:
       return false;

@@ -12,14 +12,17 @@ import type { ServerContext } from "../server-context.ts";
 import { storedJson } from "./lifecycle/stored-instance.ts";
 
 export async function withoutLiterals(context: ServerContext, document: unknown): Promise<unknown> {
-  const { store } = context;
-  const nested = await (await definitionTexts(store))(nestedNames(document));
-  const hide = (test: SecretTest): unknown => hideSecrets([document], nested, test)[0];
+  const nested = await (await definitionTexts(context.store))(nestedNames(document));
+  return withSecretTest(context, (test) => hideSecrets([document], nested, test)[0]);
+}
+
+/** With the secrets of all present and former devices. If a profile is missing, every node counts as one. */
+export async function withSecretTest<T>(context: ServerContext, use: (test: SecretTest) => T): Promise<T> {
   try {
-    const tests = [await secretTest(context, await store.devices()), await formerSecretTest(context)];
-    return hide((steps) => tests.some((test) => test(steps)));
+    const tests = [await secretTest(context, await context.store.devices()), await formerSecretTest(context)];
+    return use((steps) => tests.some((test) => test(steps)));
   } catch (error) {
-    if (error instanceof UnknownProfileError) return hide(() => true);
+    if (error instanceof UnknownProfileError) return use(() => true);
     throw error;
   }
 }

@@ -1,13 +1,13 @@
-/** The parameters that replies redact: those that a plan does, and those that are named or marked as secrets. */
+/** The secret parameters of services. Each finder is for one request. */
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { localName } from "../../model/path.ts";
 import { isSecretName } from "../../plan/device/secrets/possible-secrets.ts";
-import { secretParameters } from "../../services/review/document-secrets.ts";
+import { type SecretTest, secretParameters } from "../../services/review/document-secrets.ts";
 import { UnknownProfileError } from "../devices/behaviour/profile-of.ts";
 import { formerSecretTest, secretTest, secretsKey } from "../plans/planning/secret-test.ts";
 import type { ServerContext } from "../server-context.ts";
 import { storedJson } from "./lifecycle/stored-instance.ts";
-import { type HiddenSecrets, hideSecrets } from "../../services/review/parameter-secrets.ts";
+import { type HiddenSecrets, hideNamed } from "../../services/review/parameter-secrets.ts";
 import { documentsOf } from "../../services/instance-details.ts";
 import type { InstanceContent } from "../../services/ownership/instance-differences.ts";
 
@@ -17,8 +17,17 @@ export type HiddenParameters = (
   targets: readonly string[],
 ) => Promise<readonly string[]>;
 
-/** For one request. */
-export async function hiddenParameters(context: ServerContext): Promise<HiddenParameters> {
+/** For replies that programs read: the parameters that a plan redacts, and those that their schema marks. */
+export function redactedParameters(context: ServerContext): Promise<HiddenParameters> {
+  return parameterFinder(context, () => false);
+}
+
+/** For the screen: also those that set a leaf which is only named like a secret. */
+export function hiddenParameters(context: ServerContext): Promise<HiddenParameters> {
+  return parameterFinder(context, (steps) => isSecretName(steps.map(localName)));
+}
+
+async function parameterFinder(context: ServerContext, isSuspect: SecretTest): Promise<HiddenParameters> {
   const { store } = context;
   const devices = new Map((await store.devices()).map((device) => [device.id, device]));
   const wasKnown = await formerSecretTest(context);
@@ -26,11 +35,9 @@ export async function hiddenParameters(context: ServerContext): Promise<HiddenPa
     // A diff still works without a definition's document, but any parameter may then be a secret.
     if ((await Promise.all(digests.map((digest) => store.documents.has(digest)))).includes(false)) return ["params"];
     const contents = await Promise.all(digests.map((digest) => storedJson(store.documents, digest)));
-    const isKnown = await secretTest(context, targets);
-    const derived = secretParameters(
-      contents,
-      (steps) => isSecretName(steps.map(localName)) || isKnown(steps) || wasKnown(steps),
-    );
+    // A service keeps its parameters when its selector no longer matches a device.
+    const isKnown = await secretTest(context, targets.length > 0 ? targets : [...devices.values()]);
+    const derived = secretParameters(contents, (steps) => isSuspect(steps) || isKnown(steps) || wasKnown(steps));
     return [...new Set([...derived, ...contents.flatMap(({ parameters }) => markedSecrets(parameters))])].sort();
   };
   const known = new Map<string, readonly string[]>();
@@ -45,7 +52,7 @@ export async function hiddenParameters(context: ServerContext): Promise<HiddenPa
 }
 
 export async function shownParameters(hidden: HiddenParameters, service: InstanceContent): Promise<HiddenSecrets> {
-  return hideSecrets(JSON.parse(service.parameters), await hidden(documentsOf(service), service.targets));
+  return hideNamed(JSON.parse(service.parameters), await hidden(documentsOf(service), service.targets));
 }
 
 /** History stays readable without a device's profile, which says what its secrets are. */

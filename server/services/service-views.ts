@@ -15,7 +15,7 @@ import { fileOf } from "../../services/instance-details.ts";
 import { isRepairable } from "../../services/overrides/overrides.ts";
 import { overrideViews } from "./overrides/override-views.ts";
 import type { CacheContext } from "../caches.ts";
-import { hiddenParameters, shownParameters } from "./hidden-parameters.ts";
+import { redactedParameters, shownParameters } from "./hidden-parameters.ts";
 import type { ServerContext } from "../server-context.ts";
 
 export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
@@ -81,7 +81,7 @@ export async function getService(
     ...(overrides.length > 0 && { overrides }),
     ...(isCurrent && isRepairable(service, links) && { repairable: true }),
     fileEdits: isCurrent ? await editsOf?.(service) : undefined,
-    parameters: (await shownParameters(await hiddenParameters(context), service)).parameters,
+    parameters: (await shownParameters(await redactedParameters(context), service)).parameters,
     links: links
       .map((link) => {
         const { device, path, relation, value, scope, insert, chain } = link;

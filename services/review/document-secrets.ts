@@ -19,6 +19,7 @@ const LIST_LITERAL = /(?:\bin|[^\w\])\s])\s*\[/u;
 const MAP_LITERAL = /(?<!\$)\{/u;
 /** A member of a map in an expression, with a string as its value. */
 const LITERAL_MEMBER = /(["']([\w:-]+)["']\s*:\s*)("(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*')/gu;
+const QUOTED = /"[^"]*"|'[^']*'/gu;
 const SCHEMA_LITERALS: ReadonlySet<string> = new Set(["default", "const", "enum", "examples"]);
 
 function mapScalars(value: unknown, visit: Visitor, steps: readonly string[] = []): unknown {
@@ -102,6 +103,23 @@ export function hideSecrets(
   related: readonly unknown[],
   isKnownSecret: SecretTest,
 ): readonly unknown[] {
+  return separateSecrets(documents, related, isKnownSecret).hidden;
+}
+
+/** The literals that `hideSecrets` hides, and the strings within those that are expressions. */
+export function literalSecrets(documents: readonly unknown[], isKnownSecret: SecretTest): readonly Scalar[] {
+  return separateSecrets(documents, [], isKnownSecret).literals.flatMap((literal) => [
+    literal,
+    ...(String(literal).match(QUOTED) ?? []).map((quoted) => quoted.slice(1, -1)),
+  ]);
+}
+
+function separateSecrets(
+  documents: readonly unknown[],
+  related: readonly unknown[],
+  isKnownSecret: SecretTest,
+): { readonly hidden: readonly unknown[]; readonly literals: readonly Scalar[] } {
+  const known = new Set([...documents, ...related].map((each) => member(each, "name")));
   const looksSecret: SecretTest = (steps) => isSecretName(steps.map((each) => each.slice(each.indexOf(":") + 1)));
   const isSecret: SecretTest = (steps) => looksSecret(steps) || isKnownSecret(steps);
   const names = secretParameters([...documents, ...related], isSecret);
@@ -148,9 +166,10 @@ export function hideSecrets(
           mapMembers(nested, (key, each) =>
             key === "parameters" || key === "parametersAsTyped" ? mapScalars(each, visit) : each,
           ),
-        isParameter,
+        // Without the nested definition, any of its parameters may be a secret.
+        known.has(member(nested, "definition")) ? isParameter : () => true,
       ),
     );
   };
-  return documents.map((document) => mapMembers(document, hideField));
+  return { hidden: documents.map((document) => mapMembers(document, hideField)), literals: [...numbers.keys()] };
 }

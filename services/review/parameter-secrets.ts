@@ -19,8 +19,11 @@ export function isReference(value: unknown): value is { readonly secretRef: stri
 /** `names` is the server's `secretParameters`. */
 export function isSecretField(path: FieldPath, names: readonly string[]): boolean {
   const steps = path.filter((step) => typeof step === "string");
-  if (steps.length === 0) return false;
-  return names.includes("params") || steps.some((step) => names.includes(step)) || isSecretName(steps);
+  return isNamed(path, names) || isSecretName(steps);
+}
+
+function isNamed(path: FieldPath, names: readonly string[]): boolean {
+  return path.some((step) => typeof step === "string" && (names.includes("params") || names.includes(step)));
 }
 
 export interface HiddenSecrets {
@@ -29,7 +32,21 @@ export interface HiddenSecrets {
   readonly secrets: readonly unknown[];
 }
 
+/** Hides the named parameters, and those that look like secrets. */
 export function hideSecrets(parameters: unknown, names: readonly string[]): HiddenSecrets {
+  // Stored text that looks like a placeholder gets one too, so that it is restored as it was.
+  return hideWhere(
+    parameters,
+    (value, path) =>
+      isSecretField(path, names) || isPlaceholder(value) || (typeof value === "string" && hasSecretValue(value)),
+  );
+}
+
+export function hideNamed(parameters: unknown, names: readonly string[]): HiddenSecrets {
+  return hideWhere(parameters, (_value, path) => isNamed(path, names));
+}
+
+function hideWhere(parameters: unknown, isSecret: (value: unknown, path: FieldPath) => boolean): HiddenSecrets {
   const secrets: unknown[] = [];
   const numbers = new Map<string, number>();
   const placeholder = (value: unknown): string => {
@@ -41,9 +58,7 @@ export function hideSecrets(parameters: unknown, names: readonly string[]): Hidd
   const visit = (value: unknown, path: FieldPath): unknown => {
     if (Array.isArray(value)) return value.map((item, index) => visit(item, [...path, index]));
     if (isReference(value) || value === null || typeof value === "boolean") return value;
-    // Stored text that looks like a placeholder gets one too, so that it is restored as it was.
-    if (isSecretField(path, names) || isPlaceholder(value) || (typeof value === "string" && hasSecretValue(value)))
-      return placeholder(value);
+    if (isSecret(value, path)) return placeholder(value);
     if (!isCollection(value)) return value;
     return Object.fromEntries(entriesOf(value).map(([key, each]) => [key, visit(each, [...path, key])]));
   };

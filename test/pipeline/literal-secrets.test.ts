@@ -41,6 +41,16 @@ parameters: { word: ${word}, note: ${"long".repeat(1500)} }
 targets: [${device}]
 `;
 
+const nesting = (value: string) =>
+  `${files("inner", "x", { value })
+    .replace("definition: inner", "definition: outer")
+    .replace(/^parameters: \{ word.*\n/mu, "")}---
+kind: definition
+name: outer
+version: "1"
+definitions: [{ definition: inner, parameters: { word: kestrel-nested } }]
+`;
+
 let site: Site;
 let folder: string;
 let r1: Simulator;
@@ -85,6 +95,10 @@ test("case 384: a preview, a refusal and a rejection leave nothing readable", as
     failureOf(await submit(files("long", "kestrel".repeat(9)))),
     failureOf(await submit(files("lookup", "kestrel-4", { value: "${{'a': 'b'}[params.word]}" }))),
     failureOf(await submit(files("address", "kestrel-5", { value: "${int(params.word)}" }))),
+    failureOf(await submit(files("inline", "x", { value: "${'kestrel-a' + params.missing}" }))),
+    failureOf(await submit(files("listed", "x").replace("default: kestrel-default", "enum: [kestrel-b]"))),
+    failureOf(await submit(nesting("${{'a': 'b'}[params.word]}"))),
+    failureOf(await submit(`kind: User\nname: u\ntargets: [r1]\nspec: { name: u, passwordHash: "\${'kestrel-c'}" }`)),
     await site.refusal(site.startPut(files("syntax", '"kestrel-6'))),
     await site.refusal(site.startPut(files("alias", "*kestrel-7"))),
     await site.refusal(site.startPut("word: |kestrel\n")),
@@ -101,6 +115,17 @@ test("the device gets the secret, also from a refreshed plan", async () => {
   expect(r1.configXml("running")).toContain("kestrel-10");
   await site.apply(await site.put(files("login", "0x7E57AB")));
   expect((await cli("diff", "3", "4")).out).toMatch(/\(secret 1\).*\(secret 2\)/u);
+});
+
+test("a parameter that is only named like a secret stays in replies", async () => {
+  const text = files("ring", "x", { leaf: "note", value: "${params.token}" })
+    .replace("note: { type", "token: { type")
+    .replace(/note: long\w+/u, "token: blue");
+  await site.apply(await site.put(text));
+  const { parameters, revision } = (await as("local", "GET /v1/services/ring")).body;
+  expect(parameters.token).toBe("blue");
+  const { services } = (await as("local", `GET /v1/diff?from=${revision - 1}&to=${revision}`)).body;
+  expect(services[0].after.parameters).toEqual(parameters);
 });
 
 test("without the key, a waiting plan writes nothing and can be ended", async () => {
@@ -157,7 +182,7 @@ test("case 384: no GET route shows a viewer a secret", async () => {
     form: ["netconf", "restconf", "gnmi"],
   };
   const path = ["path=/box:box/user[name='login']/word"];
-  const revisions = [3, 4, 5];
+  const revisions = [3, 4, 6];
   const queries: Record<string, readonly string[]> = {
     "/v1/diff": revisions.map((to) => `from=${to - 1}&to=${to}`),
     "/v1/services/:service": revisions.map((each) => `revision=${each}`),

@@ -38,7 +38,7 @@ test("texts with too many edits are replaced whole; a terminal cuts them and say
 });
 
 const isPin = (steps: readonly string[]): boolean => steps.at(-1) === "pin";
-const inner = { rules: [{ path: "/pin", value: "${params.code}" }] };
+const inner = { name: "inner", rules: [{ path: "/pin", value: "${params.code}" }] };
 
 test.each<[string, object]>([
   ["a leaf", { rules: [{ path: "/user[name='a/b']/pin", value: "hunter2" }] }],
