@@ -19,7 +19,7 @@ import type { FileOperations } from "./disk/files.ts";
 import { refuseWithoutSpace } from "./disk/free-space.ts";
 import { type PruneContext, type PruneReport, type PruneRequest, previewPrune, pruneHistory } from "./history/prune.ts";
 import { type VerifyReport, verifyStore } from "./history/verify.ts";
-import { markFormat } from "./journal/format-marker.ts";
+import { checkFormat, markFormat } from "./journal/format-marker.ts";
 import { type JournalOpening, openJournal } from "./journal/journal.ts";
 import { type Locks, openLocks } from "./locks/locks.ts";
 import { LossLog } from "./losses/loss-log.ts";
@@ -57,6 +57,8 @@ export interface StoreOptions {
   readonly openGraphInBackground?: boolean;
   /** A graph that is ahead of the journal becomes an entry in `losses`, in place of the error `graph-ahead`. */
   readonly recordsLosses?: boolean;
+  /** For a caller that only reads: the release that wrote the data can still open it. */
+  readonly keepsFormat?: boolean;
   /** The graph's file is opened only after this. */
   readonly graphReleased?: Promise<void> | undefined;
 }
@@ -124,7 +126,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
   };
 
   try {
-    await markFormat(paths.journal, files);
+    await (options.keepsFormat === true ? checkFormat : markFormat)(paths.journal, files);
     const documents = await openDocumentStore(paths.documents, files);
     const journal = await openJournal({
       folder: paths.journal,
