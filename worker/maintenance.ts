@@ -17,6 +17,8 @@ export interface MaintenanceReport {
   readonly verdict: "sound" | "unsound";
 }
 
+type Options = Pick<StoreOptions, "postgres" | "keepsFormat">;
+
 const isJson = process.argv.includes("--json");
 
 /** The arguments of the program without its options. */
@@ -25,21 +27,22 @@ export function programArguments(): readonly string[] {
 }
 
 /** Refused while a server holds the data directory. */
-export async function runMaintenance(work: (store: GraphStore) => Promise<MaintenanceReport>): Promise<void> {
-  await runReported(() => withStore(work));
+export async function runMaintenance(
+  work: (store: GraphStore) => Promise<MaintenanceReport>,
+  options?: Options,
+): Promise<void> {
+  await runReported(() => withStore(work, options));
 }
 
 /** Locks the data directory, and leads its database, while `work` runs. Repairs are reported on standard error. */
-export async function withStore<T>(
-  work: (store: GraphStore) => Promise<T>,
-  storage?: Pick<StoreOptions, "postgres">,
-): Promise<T> {
+export async function withStore<T>(work: (store: GraphStore) => Promise<T>, options: Options = {}): Promise<T> {
   // A mistake in `config.yaml` must not prevent a repair.
   const config = await readConfig(defaultDataFolder()).catch(() => undefined);
   const store = await openStore({
     bufferPoolBytes: config && config.graph.bufferPool * 2 ** 20,
     dataFolder: defaultDataFolder(),
-    ...(storage ?? { postgres: await readPostgresSettings(defaultDataFolder()) }),
+    ...options,
+    postgres: "postgres" in options ? options.postgres : await readPostgresSettings(defaultDataFolder()),
     report: (event) => {
       if (!isJson) print.err(`${eventText(event)}\n`);
     },

@@ -16,15 +16,17 @@ export interface BackendOptions {
   readonly files?: FileOperations | undefined;
   readonly clock?: (() => Date) | undefined;
   readonly hangWatch?: HangWatch | undefined;
+  /** Leading does not raise the database's format version. */
+  readonly keepsFormat?: boolean | undefined;
 }
 
 /** Locks the data directory, creating it if needed. Errors: `already-open`, `wrong-storage`, `database-unavailable`. */
 export async function openBackend(options: BackendOptions): Promise<Backend> {
-  const { postgres, files = realFiles } = options;
+  const { postgres, keepsFormat, files = realFiles } = options;
   const paths = dataPaths(options.dataFolder);
   const lock = await lockDirectory(paths, options);
   try {
-    if (postgres !== undefined) return await openPostgresBackend({ paths, files, lock, postgres });
+    if (postgres !== undefined) return await openPostgresBackend({ paths, files, lock, postgres, keepsFormat });
     await refuseBound(paths, files);
     return directoryBackend(paths, files, lock);
   } catch (error) {

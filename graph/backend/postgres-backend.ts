@@ -28,6 +28,7 @@ interface Options {
   readonly files: FileOperations;
   readonly lock: DirectoryLock;
   readonly postgres: PostgresSettings;
+  readonly keepsFormat?: boolean | undefined;
 }
 
 /** Errors: `wrong-storage`, `database-unavailable`. */
@@ -72,7 +73,7 @@ async function backendOf(database: Database, found: Binding, options: Options): 
         await refuseUnfinishedMove(database);
         // A standby keeps running while the database is restored from a dump.
         const { storageId } = await readIdentity(database);
-        await markTables(database, epoch);
+        if (options.keepsFormat !== true) await markTables(database, epoch);
         const files = routedFiles(paths.folder, local, storedFiles(database, leadership));
         const missing = await seen.compare();
         if (missing !== undefined) await seen.record(missing, files);

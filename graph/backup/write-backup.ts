@@ -71,7 +71,9 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
   }));
 
   const segments: ListedFile[] = [];
-  for (const { name, path, bytes } of [{ ...markerSegment(context.source.journal), bytes: undefined }, ...at.spans]) {
+  const marker = markerSegment(context.source.journal);
+  for (const { name, path, bytes } of [{ ...marker, bytes: await files.size(marker.path) }, ...at.spans]) {
+    if (bytes === undefined) continue;
     const content = (await files.read(path)).subarray(0, bytes);
     await writer.write(join(paths.journal, name), content);
     segments.push({ name, bytes: content.byteLength, sha256: digestOf(content) });

@@ -72,6 +72,16 @@ describe.skipIf(lacksHistory)("the previous release", () => {
     await expectRefusal(dataFolder);
   });
 
+  it("opens its directory after this release has only read it, and restores that backup", async () => {
+    const [dataFolder, backup] = [testFolder(), testFolder()];
+    await (await old.openStore({ dataFolder })).close();
+    const reader = await openStore({ dataFolder, keepsFormat: true });
+    await reader.backup(backup);
+    await reader.close();
+    await (await old.openStore({ dataFolder })).close();
+    await expect(old.restoreBackup(restoring(backup))).resolves.toMatchObject({ revision: 0 });
+  });
+
   it("refuses a pruned directory, its backup, and a restored directory that was never opened", async () => {
     const [dataFolder, backup, clock] = [testFolder(), testFolder(), testClock()];
     const store = await openAged(dataFolder, clock);
@@ -102,6 +112,8 @@ describe.skipIf(lacksHistory)("the previous release", () => {
     const oldStandby = await old.openBackend(options());
     onTestFinished(() => oldStandby.close());
     await leader.close();
+    await (await openStore({ ...options(), keepsFormat: true })).close();
+    expect(await sql(postgres.url, stored)).toEqual(before);
 
     const claim = await standby.tryLead();
     await expect(old.openBackend(options())).rejects.toMatchObject({ code: "journal-newer" });
