@@ -5,6 +5,14 @@ import { StoreError } from "../../store-error.ts";
 const SSL_MODES = ["disable", "allow", "prefer", "require", "verify-ca", "verify-full"] as const;
 type SslMode = (typeof SSL_MODES)[number];
 
+/** The values of the driver's parameter `ssl`. */
+const DRIVER_MODES = new Map<string, SslMode>([
+  ["true", "verify-full"],
+  ["1", "verify-full"],
+  ["no-verify", "require"],
+  ["0", "disable"],
+]);
+
 /** The parameters that Tenure reads, each with the variable that gives its default. */
 const VARIABLES = {
   host: "PGHOST",
@@ -104,9 +112,9 @@ function hostsOf({ hostaddr, host = hostaddr ?? "", port = "" }: UrlParameters):
 
 function sslModeOf(given: UrlParameters, { sslmode, sslrootcert, sslnegotiation }: UrlParameters): SslMode {
   // Such URLs were verified before Tenure followed libpq, and must not fall back to plain text.
-  const impliesTls = (given.sslrootcert ?? given.sslcert) !== undefined || ["true", "1"].includes(given.ssl ?? "");
+  const impliesTls = (given.sslrootcert ?? given.sslcert) !== undefined;
   const fallback = impliesTls || sslrootcert === "system" || sslnegotiation === "direct" ? "verify-full" : "prefer";
-  const name = sslmode ?? (given.ssl === "no-verify" ? "require" : fallback);
+  const name = given.sslmode ?? DRIVER_MODES.get(given.ssl ?? "") ?? sslmode ?? fallback;
   const mode = SSL_MODES.find((each) => each === (name === "no-verify" ? "require" : name));
   if (mode === undefined) throw invalid(`has sslmode=${name}. Use one of ${SSL_MODES.join(", ")}`);
   if (sslrootcert === "system" && mode !== "verify-full")

@@ -18,6 +18,8 @@ it.each([
   ["sslmode=disable", "require", "disable"],
   ["sslmode=no-verify", undefined, "require"],
   ["ssl=true", undefined, "verify-full"],
+  ["ssl=true", "disable", "verify-full"],
+  ["ssl=0", "require", "disable"],
   ["sslrootcert=ca.pem", undefined, "verify-full"],
 ])("reads ?%s with PGSSLMODE=%s as %s", (query, PGSSLMODE, mode) => {
   expect(parseConnectionUrl(`postgresql://a/d?${query}`, { PGSSLMODE }).sslMode).toBe(mode);
