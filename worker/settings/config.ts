@@ -45,7 +45,7 @@ const fileSchema = z.strictObject({
       /** Keeps the logs and documents in this database. */
       url: z
         .string()
-        .refine((url) => !/^[^@]*\/\/[^@]*:[^@]*@|[?&]password=/u.test(url), {
+        .refine((url) => !/^[^@]*\/\/[^@]*:[^@]*@|[?&](ssl)?password=/u.test(url), {
           error: "must not hold a password, because backups copy this file; use TENURE_POSTGRES_URL or PGPASSWORD",
         })
         .optional(),

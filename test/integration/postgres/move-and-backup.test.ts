@@ -178,13 +178,14 @@ describe.skipIf(lacksPostgres)("data between the back ends", () => {
   });
 });
 
-it.each(["postgres://u:hunter2@db/tenure", "postgres://db/tenure?password=hunter2"])(
-  "config.yaml refuses the password in %s without showing it",
-  async (url) => {
-    const folder = testFolder();
-    writeFileSync(join(folder, "config.yaml"), `postgres:\n  url: ${url}\n`);
-    const error = String(await readConfig(folder).catch((thrown: unknown) => thrown));
-    expect(error).toContain("must not hold a password");
-    expect(error).not.toContain("hunter2");
-  },
-);
+it.each([
+  "postgres://u:hunter2@db/tenure",
+  "postgres://db/tenure?password=hunter2",
+  "postgres://db/tenure?sslpassword=hunter2",
+])("config.yaml refuses the password in %s without showing it", async (url) => {
+  const folder = testFolder();
+  writeFileSync(join(folder, "config.yaml"), `postgres:\n  url: ${url}\n`);
+  const error = String(await readConfig(folder).catch((thrown: unknown) => thrown));
+  expect(error).toContain("must not hold a password");
+  expect(error).not.toContain("hunter2");
+});
