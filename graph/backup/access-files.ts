@@ -1,10 +1,10 @@
-/** The logs of `access/` in a backup. */
+/** The logs and accepted policies of `access/` in a backup. */
 import { join } from "node:path";
 import { digestOf } from "../canonical-json.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { type FileWriter, type ListedFile, backupBroken, readIfThere } from "./backup-files.ts";
 
-const LOG_NAME = /^(users|origins|pull-requests|compliance|webhooks-disabled|audit-\d+)\.jsonl$/u;
+const COPIED = /^(users|origins|pull-requests|compliance|webhooks-disabled|audit-\d+)\.jsonl$|^policies\.json$/u;
 
 /** Writes may continue: an incomplete last line is ignored when the copy is opened. */
 export async function copyAccessFiles(
@@ -13,7 +13,7 @@ export async function copyAccessFiles(
   writer: FileWriter,
 ): Promise<readonly ListedFile[]> {
   const listed: ListedFile[] = [];
-  for (const name of (await files.list(from)).filter((each) => LOG_NAME.test(each))) {
+  for (const name of (await files.list(from)).filter((each) => COPIED.test(each))) {
     const content = await files.read(join(from, name));
     await writer.write(join(to, name), content);
     listed.push({ name, bytes: content.byteLength, sha256: digestOf(content) });
@@ -27,7 +27,7 @@ export async function readAccessFile(
   { name, sha256 }: ListedFile,
   files: FileOperations,
 ): Promise<Uint8Array> {
-  const content = LOG_NAME.test(name) ? await readIfThere(files, join(folder, name)) : undefined;
+  const content = COPIED.test(name) ? await readIfThere(files, join(folder, name)) : undefined;
   if (content !== undefined && digestOf(content) === sha256) return content;
   throw backupBroken(`access/${name} of the backup is missing or was changed`, { file: name });
 }

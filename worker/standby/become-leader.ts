@@ -83,7 +83,7 @@ class Standby {
   readonly #postgres: PostgresSettings;
   readonly #paths: DataPaths;
   readonly #metrics: RoleMetrics;
-  readonly #announcePolicies: (backend: Backend) => Promise<void>;
+  readonly #announcePolicies: ReturnType<typeof policyNotice>;
   readonly #started = performance.now();
   #backend: Backend | undefined;
   #follower: Follower | undefined;
@@ -128,8 +128,9 @@ class Standby {
       await refuseMissingKeys(this.#paths, backend.files);
       const claim = await backend.tryLead();
       if (claim === undefined) {
-        await this.#follow(backend, await backend.leader());
-        await this.#announcePolicies(backend);
+        const leader = await backend.leader();
+        await this.#follow(backend, leader);
+        await this.#announcePolicies(backend, leader);
       } else {
         this.#refusal = notLeader("it is taking over. Try again in a few seconds");
         this.#metrics.leads.set(1);

@@ -3,6 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { AuditEvent } from "../../../contract/api/identity/views.ts";
+import { copyAccessFiles } from "../../../graph/backup/access-files.ts";
+import { fileWriter } from "../../../graph/backup/backup-files.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
@@ -11,6 +13,7 @@ import { differingSettings, shortDigest } from "../../../server/policies/policy-
 import { createRegistry } from "../../../worker/providers.ts";
 import { readConfig } from "../../../worker/settings/config.ts";
 import { readPolicies } from "../../../worker/settings/policies.ts";
+import { serverId, standbyId } from "../../../worker/standby/server-id.ts";
 
 async function newFolder(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "tenure-policies-"));
@@ -40,6 +43,14 @@ test.for([
   );
 });
 
+const STORED_DIGESTS = "with other digests, an upgraded standby refuses changes; leave a new default out of them";
+
+test("unchanged settings keep their digests in later releases", async () => {
+  const repositories = "repositories: [{name: r, kind: github, project: a/b, token: 'env:TOKEN'}]";
+  const digests = await digestsOf({ "config.yaml": `${oidc("noc")}\n${repositories}` });
+  expect(shortDigest(digests), STORED_DIGESTS).toBe("42431c5e2b06");
+});
+
 test("policy and profile files count by content, not by name", async () => {
   const withFiles = (name: string, isStrict: boolean) =>
     digestsOf({
@@ -49,6 +60,7 @@ test("policy and profile files count by content, not by name", async () => {
       [`profiles/${name}.yaml`]: `kind: device-profile\nname: p\nprovider: netconf\nlocks: [${isStrict ? "candidate" : ""}]`,
     });
   const strict = await withFiles("x", true);
+  expect(shortDigest(strict), STORED_DIGESTS).toBe("a71ec44ba04c");
   expect(await withFiles("y", true)).toEqual(strict);
   expect(differingSettings(strict, await withFiles("x", false))).toEqual(["approval", "validation", "profiles"]);
 });
@@ -80,6 +92,23 @@ test("case 303: neither a takeover nor a restart after it changes the policy", a
   refuseUnaccepted({ policies });
   expect((await lead("b", "strict")).differing()).toEqual(["approval"]);
   expect(entries).toMatchObject([{ action: "policy.change", actor: "anna" }]);
+});
+
+test("a standby keeps its id, unless the running leader has the same", async () => {
+  const folder = await newFolder();
+  const cloned = await serverId(folder);
+  for (const leader of [undefined, "another"]) expect(await standbyId(folder, leader)).toBe(cloned);
+  await standbyId(folder, cloned);
+  expect(await serverId(folder)).not.toBe(cloned);
+});
+
+test("the first leader after a restore needs the policies of the backup", async () => {
+  const [original, restored] = [await newStore(), await newStore()];
+  await original.lead("a", "strict");
+  const { folder, access } = restored.store.paths;
+  await copyAccessFiles({ from: original.store.paths.access, to: access }, realFiles, fileWriter(folder, realFiles));
+  expect((await restored.lead("b", "weak")).differing()).toEqual(["approval"]);
+  expect((await restored.lead("c", "strict")).differing()).toEqual([]);
 });
 
 test("a damaged record accepts nothing", async () => {
