@@ -30,6 +30,8 @@ export interface DeviceFacts {
   readonly unseenUndone?: boolean;
   /** The device refused the running lock while the commit was pending, so a granted lock shows that none is. */
   readonly pendingBlocksLock?: boolean;
+  /** The device did not list its sessions, so later sessions lock without asking. */
+  readonly hidesSessions?: boolean;
   /** Digest of the observation before the write, if it is not the plan's. */
   readonly before?: string;
   /** Digest of the first observation after the write, if it followed at once or showed the expected state. */

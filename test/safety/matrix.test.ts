@@ -106,6 +106,15 @@ describe("case 387: a worker freezes with the lock for its confirm", () => {
   });
 });
 
+test.for([
+  ["refuses", rejects("get")],
+  ["ends the session at", fault("get", { kind: "drop-session", when: "before" }, { occurrence: "every" })],
+] as const)("a device that %s the request for its sessions is changed, and asked once", async ([name, answer]) => {
+  const scenario = { name, faults: [answer], outcomes: ["applied"] } as const;
+  const { devices } = await harness.run({ kind: TWO_PHASE, policy: "all-or-nothing", scenario });
+  expect(devices[0]!.requests.filter(({ operation }) => operation === "get")).toHaveLength(1);
+});
+
 test("each invariant rejects falsified evidence", async () => {
   const evidence = await harness.run(allCells([NO_FAULT])[0]!);
   const device = evidence.devices[1]!;

@@ -71,6 +71,7 @@ class RecordedLocks implements DatastoreLocks {
   async #end({ id, login, holder }: LockSession): Promise<string | undefined> {
     const attempt = this.#attempt;
     if (id === this.#sessions.own) return undefined;
+    if (login === undefined && attempt.progress.hidesSessions === true) return UNIDENTIFIED;
     const logins = await this.#readLogins();
     if (!logins.has(this.#sessions.own)) return UNIDENTIFIED;
     if (!logins.has(id)) return undefined;
@@ -86,7 +87,9 @@ class RecordedLocks implements DatastoreLocks {
   }
 
   #readLogins(): Promise<Logins> {
-    return (this.#logins ??= this.#sessions.logins().catch((error: unknown): Logins => {
+    return (this.#logins ??= this.#sessions.logins().catch(async (error: unknown): Promise<Logins> => {
+      // The request itself may have ended the session.
+      await this.#attempt.report({ hidesSessions: true });
       asRefusal(error);
       return new Map();
     }));
@@ -94,9 +97,10 @@ class RecordedLocks implements DatastoreLocks {
 
   async #record(): Promise<void> {
     const id = this.#sessions.own;
-    const login = (await this.#readLogins()).get(id);
+    const login = this.#attempt.progress.hidesSessions === true ? undefined : (await this.#readLogins()).get(id);
     const holder = `process ${process.pid} on ${hostname()}`;
-    await this.#attempt.report({ sessions: { locking: { key: this.#key, id, login, holder } } });
+    const sessions = { locking: { key: this.#key, id, login, holder } };
+    await this.#attempt.report({ sessions, ...(login === undefined && { hidesSessions: true }) });
   }
 
   async #release(): Promise<void> {
