@@ -11,6 +11,8 @@ export interface SelectableDevice {
 interface Term {
   /** Undefined: the device's name. */
   readonly label: string | undefined;
+  /** As written. Two terms are compared by their JSON, which shows nothing of the next two fields. */
+  readonly patterns: readonly string[];
   readonly values: ReadonlySet<string>;
   readonly wildcards: readonly ((value: string) => boolean)[];
   readonly isNegated: boolean;
@@ -67,8 +69,12 @@ function splitTerms(text: string): readonly string[] {
   return [text.slice(0, end), ...terms.reverse()];
 }
 
-function valueTests(patterns: readonly string[]): Pick<Term, "values" | "wildcards"> {
-  return { values: new Set(patterns), wildcards: patterns.filter((each) => each.includes("*")).map(wildcardTest) };
+function valueTests(patterns: readonly string[]): Pick<Term, "patterns" | "values" | "wildcards"> {
+  return {
+    patterns,
+    values: new Set(patterns),
+    wildcards: patterns.filter((each) => each.includes("*")).map(wildcardTest),
+  };
 }
 
 function parseTerm(text: string): Term | undefined {
