@@ -7,6 +7,8 @@ import { listRevisions, nodeHistory } from "../../server/history/list-history.ts
 import { MaintenanceRuns } from "../../server/history/maintenance.ts";
 import { pageOf } from "../../server/page.ts";
 import type { RequestContext } from "../../server/request-context.ts";
+import { readsLiterals } from "../../server/identity/scopes/literal-access.ts";
+import { callerOf } from "../identity/caller.ts";
 import { route } from "../http/route.ts";
 import { shownDocument } from "../../server/history/shown-document.ts";
 
@@ -24,7 +26,9 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
     pageOf(await childNodes(context, params.device, query.path), query),
   );
   route(app, "GET /v1/revisions", ({ query }) => listRevisions(context, query));
-  route(app, "GET /v1/diff", ({ query }) => diffRevisions(context, query));
+  route(app, "GET /v1/diff", async ({ query, request }) =>
+    diffRevisions(context, query, await readsLiterals(store, callerOf(request))),
+  );
   route(app, "GET /v1/documents/:digest", ({ params }) => shownDocument(context, params.digest));
   route(app, "GET /v1/check", async () => ({ findings: await store.check() }));
   route(app, "POST /v1/history/prune", ({ body, actor }) => maintenance.prune(body, actor));

@@ -22,8 +22,13 @@ import { readsLiterals } from "../../server/identity/scopes/literal-access.ts";
 export function addServiceRoutes(app: FastifyInstance, context: RequestContext): void {
   const { store } = context;
   route(app, "GET /v1/services", ({ query }) => listServices(context, query));
-  route(app, "GET /v1/services/:service", ({ params, query }) =>
-    getService(context, params.service, query, (service) => fileEdits(context, service)),
+  route(app, "GET /v1/services/:service", async ({ params, query, request }) =>
+    getService(
+      context,
+      params.service,
+      { ...query, mayExport: await readsLiterals(store, callerOf(request)) },
+      (service) => fileEdits(context, service),
+    ),
   );
   route(app, "GET /v1/services/:service/graph", async ({ params, query }) =>
     pageOf(selectNodes(await listServiceNodes(store, params.service), query), query),

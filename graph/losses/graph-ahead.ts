@@ -6,6 +6,7 @@ import { type LadybugOptions, type Run, openLadybug, removeDatabase } from "../d
 import type { FileOperations } from "../disk/files.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { GraphMeta } from "../start/probe.ts";
+import { LATER_DEVICES, LATER_PLANS, LATER_REVISIONS } from "../statements/lost-records.ts";
 import { StoreError } from "../store-error.ts";
 
 export interface AheadOptions extends LadybugOptions {
@@ -58,21 +59,17 @@ async function differenceOf({ record, digest }: GraphMeta, journal: Journal): Pr
 async function lostContents(read: Run, { n, time }: Journal["last"]): Promise<readonly string[]> {
   const column = async (statement: string, parameters: Parameters<Run>[1]): Promise<readonly string[]> =>
     (await read(statement, parameters)).map((row) => String(row["value"]));
-  const revisions = await column("MATCH (r:Revision) WHERE r.record > $n RETURN r.id AS value ORDER BY r.id", { n });
+  const revisions = await column(LATER_REVISIONS, { n });
   const [first] = revisions;
   const lines: string[] = [];
   if (first !== undefined) {
-    const devices = await column("MATCH (d:Device) WHERE d.revision >= $first RETURN d.name AS value ORDER BY d.name", {
+    const devices = await column(LATER_DEVICES, {
       first: Number(first),
     });
     const range = revisions.length === 1 ? `revision ${first}` : `revisions ${first} to ${revisions.at(-1) ?? ""}`;
     lines.push(`lost: ${range}${devices.length === 0 ? "" : `, on ${firstFew(devices).join(", ")}`}`);
   }
-  const plans = await column(
-    `MATCH (p:Plan) WHERE regexp_extract(p.latest, '"time":"([^"]*)"', 1) > $time
-     RETURN p.id + ' became ' + p.state AS value ORDER BY p.opened`,
-    { time },
-  );
+  const plans = await column(LATER_PLANS, { time });
   return [...lines, ...firstFew(plans.map((each) => `lost: plan ${each}`))];
 }
 

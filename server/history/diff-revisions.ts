@@ -23,7 +23,7 @@ interface Span {
 }
 
 /** Revision 0 is the empty state. Only the devices that changed in between are read. */
-export async function diffRevisions(context: ServerContext, { from, to }: Span): Promise<DiffView> {
+export async function diffRevisions(context: ServerContext, { from, to }: Span, mayExport = false): Promise<DiffView> {
   const { store } = context;
   await revisionOf(store, { revision: Math.max(from, to) });
   const names = await deviceNames(store);
@@ -38,7 +38,7 @@ export async function diffRevisions(context: ServerContext, { from, to }: Span):
     devices.push(diffDevice(name(id), old, now));
   }
   devices.sort((a, b) => compareText(a.device, b.device));
-  const [hidden, redacted] = [await hiddenParameters(context), await redactedParameters(context)];
+  const [hidden, redacted] = [await hiddenParameters(context), await redactedParameters(context, mayExport)];
   const services: DiffView["services"][number][] = [];
   for (const each of diffServices(before, after, name)) {
     const sides = [before, after]

@@ -26,7 +26,8 @@ export interface LocalPolicies {
 
 type Store = Pick<GraphStore, "paths" | "claim" | "audit">;
 
-const CODE = "policies-differ";
+type PolicyDiagnosticCode = "policies-differ";
+const CODE: PolicyDiagnosticCode = "policies-differ";
 
 function fileOf({ access }: DataPaths): string {
   return join(access, "policies.json");

@@ -17,9 +17,12 @@ export type HiddenParameters = (
   targets: readonly string[],
 ) => Promise<readonly string[]>;
 
-/** For replies that programs read: the parameters that a plan redacts, and those that their schema marks. */
-export function redactedParameters(context: ServerContext): Promise<HiddenParameters> {
-  return parameterFinder(context, () => false);
+/**
+ * For replies that programs read: the parameters that a plan redacts, and those that their schema marks. If a profile is
+ * missing, as after restoring an old backup, a reader who may export all services gets every parameter, and others none.
+ */
+export function redactedParameters(context: ServerContext, mayExport = false): Promise<HiddenParameters> {
+  return parameterFinder(context, () => false, mayExport);
 }
 
 /** For the screen: also those that set a leaf which is only named like a secret. */
@@ -27,7 +30,11 @@ export function hiddenParameters(context: ServerContext): Promise<HiddenParamete
   return parameterFinder(context, (steps) => isSecretName(steps.map(localName)));
 }
 
-async function parameterFinder(context: ServerContext, isSuspect: SecretTest): Promise<HiddenParameters> {
+async function parameterFinder(
+  context: ServerContext,
+  isSuspect: SecretTest,
+  mayExport = false,
+): Promise<HiddenParameters> {
   const { store } = context;
   const devices = new Map((await store.devices()).map((device) => [device.id, device]));
   const wasKnown = await formerSecretTest(context);
@@ -40,12 +47,13 @@ async function parameterFinder(context: ServerContext, isSuspect: SecretTest): P
     const derived = secretParameters(contents, (steps) => isSuspect(steps) || isKnown(steps) || wasKnown(steps));
     return [...new Set([...derived, ...contents.flatMap(({ parameters }) => markedSecrets(parameters))])].sort();
   };
+  const withoutProfile = (error: unknown): readonly string[] => allWithoutProfile(error).filter(() => !mayExport);
   const known = new Map<string, readonly string[]>();
   return async (documents, ids) => {
     const digests = [...new Set(documents.map(({ document }) => document))];
     const targets = ids.flatMap((id) => devices.get(id) ?? []);
     const key = JSON.stringify([digests, [...new Set(targets.map(secretsKey))]]);
-    const names = known.get(key) ?? (await find(digests, targets).catch(allWithoutProfile));
+    const names = known.get(key) ?? (await find(digests, targets).catch(withoutProfile));
     known.set(key, names);
     return names;
   };

@@ -57,7 +57,7 @@ export async function listServices(context: CacheContext, query: RevisionQuery):
 export async function getService(
   context: ServerContext,
   name: string,
-  query: RevisionQuery,
+  query: RevisionQuery & { readonly mayExport?: boolean },
   editsOf?: (service: ServiceState) => Promise<ServiceDetail["fileEdits"]>,
 ): Promise<ServiceDetail> {
   const { store } = context;
@@ -81,7 +81,7 @@ export async function getService(
     ...(overrides.length > 0 && { overrides }),
     ...(isCurrent && isRepairable(service, links) && { repairable: true }),
     fileEdits: isCurrent ? await editsOf?.(service) : undefined,
-    parameters: (await shownParameters(await redactedParameters(context), service)).parameters,
+    parameters: (await shownParameters(await redactedParameters(context, query.mayExport), service)).parameters,
     links: links
       .map((link) => {
         const { device, path, relation, value, scope, insert, chain } = link;

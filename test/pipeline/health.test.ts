@@ -221,16 +221,16 @@ it("keeps a service's checks when a failed change that only deletes is refreshed
 });
 
 it.each([
-  { name: "before", occurrence: 1, outcome: "not-applied" },
-  { name: "after", occurrence: 2, outcome: "rolled-back" },
-])("aborts if the state cannot be read $name the change", async ({ name, occurrence, outcome }) => {
+  { name: "before", when: { occurrence: 1 }, outcome: "not-applied" },
+  { name: "after", when: { occurrence: "every", while: DESCRIPTION }, outcome: "rolled-back" },
+])("aborts if the state cannot be read $name the change", async ({ name, when, outcome }) => {
   const [device] = await routers(name, [TWO_PHASE]);
   const plan = await site.put(service(name, [DESCRIPTION]), BGP_STAYS_UP);
   device?.setFaults([
     {
       id: "denied",
       operation: "get",
-      occurrence,
+      ...when,
       action: { kind: "fail", tag: "access-denied", message: "no state for you" },
     },
   ]);

@@ -119,6 +119,7 @@ test("the device gets the secret, also from a refreshed plan", async () => {
 
 test("a parameter that is only named like a secret stays in replies", async () => {
   const text = files("ring", "x", { leaf: "note", value: "${params.token}" })
+    .replace("kestrel-default", "unused")
     .replace("note: { type", "token: { type")
     .replace(/note: long\w+/u, "token: blue");
   await site.apply(await site.put(text));

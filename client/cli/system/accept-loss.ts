@@ -13,7 +13,7 @@ export function addAcceptLoss(store: Command, cli: CliRun): void {
       const accepted = await session.api.call("POST /v1/store/accept-loss", { body: { comment } });
       session.result(accepted, () =>
         linesText([
-          "The loss is accepted, and changes are allowed again.",
+          "The loss is accepted.",
           ...accepted.lost.map((line) => `  ${line}`),
           ...accepted.plans.map((plan) => `Plan ${plan} was open. For its result, run: tenure plan show ${plan}`),
           "The devices are being read. Lost changes appear as drift in: tenure status",

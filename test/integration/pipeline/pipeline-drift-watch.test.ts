@@ -120,12 +120,11 @@ test("a rollout is no drift, also on the devices that wait for their batch", asy
   expect((await site.waitForPlan(plan.plan)).state).toBe("applied");
   expect(await scheduledRound()).toMatchObject(Array(3).fill({ kind: "in-sync" }));
   expect(await driftReports()).toEqual([]);
-  // In a restored copy, nothing else would end the plan.
   const restored = await runIsolated(["tenure", "restore", backup], {
     HOME: site.folder,
     TENURE_HOME: `${backup}-restored`,
   });
-  expect(restored.output).toContain(`was applying: tenure plan cancel ${plan.plan}`);
+  expect(restored.output).toContain(`plan ${plan.plan} was applying; the server will end it`);
 });
 
 test("notifications and the schedule find out-of-band changes, and nothing is written", async () => {

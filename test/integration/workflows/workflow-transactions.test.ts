@@ -222,9 +222,14 @@ describe.concurrent("all-or-nothing", () => {
   });
 
   test("a confirm is answered abort if the journal does not show every device as verified", async () => {
-    device("unwritten-r2").next("prepare", () => ({ kind: "done" }));
+    device("unwritten-r2").next("verify", async (proceed) => {
+      const { journal } = environment.world.transactions;
+      const { transaction } = journal.list().find(({ devices }) => "unwritten-r2" in devices);
+      await journal.update(transaction, { devices: { "unwritten-r2": { state: "sent" } } });
+      return proceed();
+    });
     const result = await (await approved({ name: "unwritten", devices: ["r1", "r2"] })).result();
-    expect(outcomesOf(result)).toEqual(["r1 rolled-back", "r2 not-applied"]);
+    expect(outcomesOf(result)).toEqual(["r1 rolled-back", "r2 rolled-back"]);
   });
 
   test("a confirm whose reply is lost is sent again", async () => {

@@ -13,6 +13,7 @@ test.each([
   const session = {
     api: { call: () => Promise.resolve(view), text: () => Promise.resolve(JSON.stringify(proposal)) },
     progress: { show: () => undefined, clear: () => undefined },
+    seen: {},
     result: () => undefined,
     remark: (text: string) => remarks.push(text),
   } as unknown as Session;
