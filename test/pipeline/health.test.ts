@@ -222,7 +222,14 @@ it("keeps a service's checks when a failed change that only deletes is refreshed
 
 it.each([
   { name: "before", when: { occurrence: 1 }, outcome: "not-applied" },
-  { name: "after", when: { occurrence: "every", while: DESCRIPTION }, outcome: "rolled-back" },
+  {
+    name: "after",
+    when: {
+      occurrence: "every",
+      while: { ...DESCRIPTION, path: `/openconfig-interfaces:${DESCRIPTION.path.slice(1)}` },
+    },
+    outcome: "rolled-back",
+  },
 ])("aborts if the state cannot be read $name the change", async ({ name, when, outcome }) => {
   const [device] = await routers(name, [TWO_PHASE]);
   const plan = await site.put(service(name, [DESCRIPTION]), BGP_STAYS_UP);
