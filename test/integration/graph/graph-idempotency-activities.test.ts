@@ -50,6 +50,10 @@ async function waitingPlan(store: GraphStore): Promise<void> {
 
 async function startedPlan(store: GraphStore): Promise<void> {
   await waitingPlan(store);
+  await approve(store);
+}
+
+async function approve(store: GraphStore): Promise<void> {
   await store.recordApproval({
     plan: "p1",
     digest: planRecord("p1").digest,
@@ -68,7 +72,8 @@ async function applyingPlan(store: GraphStore): Promise<void> {
   const contents = await store.documents.put(
     canonicalJson({ format: "tenure-plan-contents/1", sections, unreachable: [], options: {} }),
   );
-  await store.putPlan({ plan: planRecord("p1", { contents }), state: "applying" });
+  await store.putPlan({ plan: planRecord("p1", { contents }), state: "waiting" });
+  await approve(store);
 }
 
 async function abortedTransaction(store: GraphStore): Promise<void> {
