@@ -2,7 +2,6 @@ import type { FastifyInstance } from "fastify";
 import type { AcceptedPolicies } from "../../server/policies/accepted-policies.ts";
 import { conflict } from "../../server/request-error.ts";
 import { route } from "../http/route.ts";
-import { actorOf } from "../identity/caller.ts";
 
 /** Requests that stop or finish work. */
 const STOPS = /\/(pause|resolve|reject|withdraw|cancel)$/u;
@@ -16,8 +15,8 @@ export function addPolicyRoutes(app: FastifyInstance, policies: AcceptedPolicies
     if (isChange || grantsOtherRoles) policies?.require();
     done();
   });
-  route(app, "POST /v1/policy/:digest/accept", ({ params, request }) => {
+  route(app, "POST /v1/policy/:digest/accept", (call) => {
     if (policies === undefined) throw conflict("wrong-state", "this server has no policies to accept");
-    return policies.accept(params.digest, actorOf(request));
+    return policies.accept(call.params.digest, call.actor);
   });
 }

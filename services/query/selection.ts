@@ -1,5 +1,6 @@
 /** The fields of `value` that CEL expressions read. */
 import { type ASTNode, parse } from "@marcbachmann/cel-js";
+import { LOOPS } from "../cost/metered-cel.ts";
 import { namesIn } from "./expression-names.ts";
 
 export interface Selection {
@@ -18,8 +19,6 @@ interface Part {
   readonly isObject: boolean;
 }
 type Variables = ReadonlyMap<string, Part | undefined>;
-
-const LOOPS: ReadonlySet<string> = new Set(["all", "exists", "exists_one", "map", "filter"]);
 
 export function selectionOf(expressions: readonly string[]): Selection {
   const uses = new WholeUses();

@@ -74,7 +74,7 @@ function statusText(status: StatusView): string {
   return parts.join("\n");
 }
 
-export function alertText({ severity, message, details = [], remedy }: Alert): string {
+function alertText({ severity, message, details = [], remedy }: Alert): string {
   const lines = [...details, ...(remedy === undefined ? [] : [remedy])].map((line) => `  ${line}`);
   return linesText([`${severity === "error" ? "Error" : "Warning"}: ${message}`, ...lines]);
 }

@@ -1,6 +1,7 @@
 /** The only table that a server writes without leading. It informs people, and no decision depends on it. */
 import type { StandbyNotice, Standbys } from "../backend.ts";
 import type { Database } from "./database.ts";
+import { hasTables } from "./tables.ts";
 
 const CREATE = `DO $$ BEGIN
   PERFORM pg_advisory_xact_lock(hashtext('tenure_tables'));
@@ -8,8 +9,7 @@ const CREATE = `DO $$ BEGIN
 END $$`;
 
 export function standbysOf(database: Database): Standbys {
-  const hasTable = async (): Promise<boolean> =>
-    (await database.query("logs", "SELECT WHERE to_regclass('tenure_standbys') IS NOT NULL")).length > 0;
+  const hasTable = (): Promise<boolean> => hasTables(database, ["tenure_standbys"]);
   return {
     async announce(notice, validMs) {
       if (!(await hasTable())) await database.query("logs", CREATE);
