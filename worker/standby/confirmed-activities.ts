@@ -1,3 +1,4 @@
+import { countFailedAttempt } from "../../activities/lost-workers.ts";
 import { toApplicationFailure } from "../../activities/to-application-failure.ts";
 import type { Claim } from "../../graph/backend/backend.ts";
 
@@ -8,6 +9,7 @@ import type { Claim } from "../../graph/backend/backend.ts";
 export function confirmedActivities<T extends object>(claim: Pick<Claim, "confirm">, activities: T): T {
   const confirm = (): Promise<void> =>
     claim.confirm().catch((error: unknown) => {
+      countFailedAttempt();
       throw toApplicationFailure(error);
     });
   return Object.fromEntries(
