@@ -33,8 +33,7 @@ export async function handOverPlan(context: RequestContext, view: PlanView, acce
   const { sections, options } = await contentsOf(context, contents);
   const { policy, test } = options;
   const isPerDevice = policy === "per-device";
-  const all = sections.map(({ device }) => device);
-  if (!isApplying && !(await hasStarted(temporal, plan, isPerDevice ? all : []))) return enter(PlanState.withdrawn);
+  if (!isApplying && !(await hasStarted(store, temporal, view))) return enter(PlanState.withdrawn);
   if (!isApplying) await enter(PlanState.applying);
 
   const since = Date.parse(view.latest.time);

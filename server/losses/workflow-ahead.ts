@@ -8,6 +8,7 @@ import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { TemporalPort } from "../../runtime/temporal/temporal-port.ts";
 import { isOpen, isUndecided } from "../plans/plan-views.ts";
+import { planContents } from "../plans/stored-plan.ts";
 
 export type LossStore = Pick<GraphStore, "transactions" | "losses" | "decision">;
 
@@ -53,26 +54,25 @@ export async function requireInterrupted(store: LossStore, temporal: TemporalPor
 export async function noticePlanAhead(store: GraphStore, temporal: TemporalPort, view: PlanView): Promise<void> {
   const { plan } = view.plan;
   if (!isOpen(view) || store.losses.latest?.plans?.includes(plan) === true) return;
-  const reached = await stateAhead(temporal, view);
+  const reached = await stateAhead(store, temporal, view);
   // The plan may have gone on meanwhile.
   if (reached !== undefined && (await store.plan(plan))?.latest.time === view.latest.time)
     await store.losses.notice([`plan ${plan} is ${view.state} in the store, but ${reached} in Temporal`]);
 }
 
-async function stateAhead(temporal: TemporalPort, view: PlanView): Promise<string | undefined> {
+async function stateAhead(store: GraphStore, temporal: TemporalPort, view: PlanView): Promise<string | undefined> {
   const run = await temporal.state(workflowId.planAndApply(view.plan.plan));
   const ended = run?.kind === "completed" ? (run.result as Pick<PlanView, "state">).state : undefined;
   if (ended !== undefined && FINAL_PLAN_STATES.has(ended)) return ended;
-  return isUndecided(view) && (await hasStarted(temporal, view.plan.plan)) ? "started" : undefined;
+  return isUndecided(view) && (await hasStarted(store, temporal, view)) ? "started" : undefined;
 }
 
 /** Whether Temporal knows a workflow that applies the plan. A small per-device plan has one for each device, and a device test one for its first round. */
-export async function hasStarted(
-  temporal: TemporalPort,
-  plan: string,
-  devices: readonly string[] = [],
-): Promise<boolean> {
-  const transactions = [plan, `${plan}/rollback`, ...devices.map((device) => `${plan}/${device}`)];
+export async function hasStarted(store: GraphStore, temporal: TemporalPort, view: PlanView): Promise<boolean> {
+  const { plan, policy, direction } = view.plan;
+  const isPerDevice = policy === "per-device" && direction !== "export";
+  const devices = isPerDevice ? (await planContents(store, view.plan)).sections : [];
+  const transactions = [plan, `${plan}/rollback`, ...devices.map(({ device }) => `${plan}/${device}`)];
   for (const id of [workflowId.rollOut(plan), ...transactions.map(workflowId.applyTransaction)])
     if ((await temporal.state(id)) !== undefined) return true;
   return false;

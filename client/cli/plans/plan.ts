@@ -1,5 +1,6 @@
 import type { Command } from "commander";
 import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
+import { FINAL_PLAN_STATES } from "../../../contract/plan-state.ts";
 import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { followPlan } from "./follow-plan.ts";
@@ -135,9 +136,10 @@ export function addPlan(program: Command, cli: CliRun): void {
 
 /** The reply has the state before the cancel; the rollback follows. */
 function cancelled(session: Session, reply: DecisionAnswer): ExitCode {
-  session.result(
-    reply,
-    () => `Cancelling plan ${reply.plan}, which was ${reply.state}. To follow it: tenure plan watch ${reply.plan}`,
+  session.result(reply, () =>
+    FINAL_PLAN_STATES.has(reply.state)
+      ? `Plan ${reply.plan} is already ${reply.state}.`
+      : `Cancelling plan ${reply.plan}, which was ${reply.state}. To follow it: tenure plan watch ${reply.plan}`,
   );
   return ExitCode.ok;
 }
