@@ -30,6 +30,8 @@ export interface CiJob {
   readonly needsManualApproval?: true | undefined;
   /** Its commit was applied before, and the pull request keeps that outcome. */
   readonly isRepeat?: true | undefined;
+  /** It applies the head of an open pull request. */
+  readonly isBeforeMerge?: true | undefined;
   readonly result?: JobResult | undefined;
   /** The state that the forge shows, and a digest of its details. */
   readonly reported?: { readonly state: string; readonly details: string } | undefined;

@@ -3,7 +3,6 @@ import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import { givenApprovals } from "../../graph/reads/plan-reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import type { ForgeComment } from "../forges/forge.ts";
 import { reviewOf } from "../plans/plan-review.ts";
 import { planOutcomes, waitsFor } from "../plans/plan-views.ts";
 import { jsonDigest } from "./change-digest.ts";
@@ -12,14 +11,8 @@ import { type CiJob, type JobResult, pullKey, pullRecord, saveJob, savePull } fr
 import { isAmbiguous } from "./count-reviews.ts";
 import { jobMoveWarnings } from "./job-result.ts";
 import { planChain } from "./plan-chain.ts";
-import {
-  type PlanFacts,
-  type Report,
-  outcomeReport,
-  previewReport,
-  refusalReport,
-  statusContext,
-} from "./report-text.ts";
+import { publish } from "./publish.ts";
+import { type PlanFacts, outcomeReport, previewReport, refusalReport } from "./report-text.ts";
 
 export async function reportJob(context: CiContext, job: CiJob): Promise<void> {
   if (job.result === undefined) return;
@@ -106,21 +99,4 @@ async function planFacts(store: GraphStore, view: PlanView, earlier: readonly Pl
       view.state === PlanState.applying ? [] : outcomes.map(({ name, kind, message }) => ({ name, kind, message })),
     earlier: earlier.map((each) => ({ plan: each.plan.plan, state: each.state })),
   };
-}
-
-/** Returns the comment's URL. A success waits for its comment; any other status does not. */
-async function publish(
-  { forge }: CiContext,
-  job: CiJob,
-  { text, ...status }: Report,
-  onShown?: (comment: ForgeComment) => Promise<void>,
-): Promise<string | undefined> {
-  const { id, pullRequest } = job.commit;
-  const setStatus = (url: string | undefined): Promise<void> =>
-    forge.setStatus(id, { ...status, context: statusContext(job), url });
-  if (status.state !== "success") await setStatus(pullRequest?.url);
-  const comment = pullRequest && (await forge.putComment(pullRequest.number, jsonDigest([job.directory]), text));
-  if (comment !== undefined) await onShown?.(comment);
-  if (status.state === "success") await setStatus(comment?.url);
-  return comment?.url;
 }

@@ -10,16 +10,8 @@ import { withWarnings } from "../../plan/review/fold-warnings.ts";
 import { markdownCode, markdownText } from "../../plan/review/markdown.ts";
 import { type PlanDisplay, planMarkdown } from "../../plan/review/plan-markdown.ts";
 import type { PlanReview } from "../../plan/review/review.ts";
-import type { CommitStatus } from "../forges/forge.ts";
 import type { CiJob } from "./ci-log.ts";
-
-export interface Report extends Pick<CommitStatus, "state" | "description"> {
-  readonly text: string;
-}
-
-export function statusContext({ kind, directory }: CiJob): string {
-  return `tenure/${kind} (${directory})`;
-}
+import type { Report } from "./publish.ts";
 
 function subject({ directory, commit }: CiJob): string {
   return `${directory} at ${shortCommit(commit.id)}`;
@@ -40,8 +32,7 @@ export function refusalReport(job: CiJob, { message, diagnostics = [], omitted =
   while (count > 0 && block(count).length > 28_000) count = Math.floor(count / 2);
   const head = job.kind === "plan" ? "No plan for" : "Not applied:";
   return {
-    state: "failure",
-    description: `Refused: ${message}`,
+    statuses: [{ check: job.kind, state: "failure", description: `Refused: ${message}` }],
     text: `## ${head} ${markdownText(subject(job))}\n\n${block(count)}\n`,
   };
 }
@@ -79,8 +70,12 @@ export function previewReport(
     next: [],
   };
   const text = planMarkdown(display, limit).join("\n");
-  if (blockers.length > 0) return { state: "failure", description: `Cannot be applied: ${blockers.join("; ")}`, text };
-  return { state: "success", description: review.summary, text };
+  if (blockers.length > 0)
+    return {
+      statuses: [{ check: "plan", state: "failure", description: `Cannot be applied: ${blockers.join("; ")}` }],
+      text,
+    };
+  return { statuses: [{ check: "plan", state: "success", description: review.summary }], text };
 }
 
 export interface PlanFacts extends Pick<PlanSummary, "plan" | "digest" | "state" | "reason" | "waitsFor" | "revision"> {
@@ -115,8 +110,13 @@ export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit }: O
     next: [`tenure plan show ${plan}`],
   };
   return {
-    state: state === PlanState.applied ? "success" : FINAL_PLAN_STATES.has(state) ? "failure" : "pending",
-    description: headline,
+    statuses: [
+      {
+        check: "apply",
+        state: state === PlanState.applied ? "success" : FINAL_PLAN_STATES.has(state) ? "failure" : "pending",
+        description: headline,
+      },
+    ],
     text: planMarkdown(display, limit).join("\n"),
   };
 }

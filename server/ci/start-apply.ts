@@ -21,7 +21,7 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
   const { checkout, directory, content, allowDiverged } = request;
   const { id } = checkout;
   const pull = await forge.mergedPullRequest(id);
-  const job = newJob(context, "apply", directory, commitLink(context, id, pull?.number));
+  const job = newJob(context, "apply", directory, commitLink(context, id, pull));
   const jobs = log.table.jobs.filter(
     (each) => each.kind === "apply" && each.repository === settings.name && each.directory === directory,
   );

@@ -5,13 +5,14 @@ import { shallowClone } from "../commits/put-commit.ts";
 import { conflict } from "../request-error.ts";
 import type { CiContext } from "./ci-context.ts";
 import type { CiJob } from "./ci-log.ts";
-import { statusContext } from "./report-text.ts";
+import { publish } from "./publish.ts";
 import { commitLink, newJob, submitJob } from "./submit-job.ts";
 
 export async function startPreview(context: CiContext, request: CiPlanRequest, actor: string): Promise<CiJob> {
   const { forge, settings } = context;
   const { checkout, directory, content } = request;
-  const { number, state, headCommit: head, baseBranch } = await forge.pullRequest(request.pullRequest);
+  const pull = await forge.pullRequest(request.pullRequest);
+  const { number, state, headCommit: head, baseBranch } = pull;
   const name = `pull request ${String(number)}`;
   if (state !== "open") throw conflict("ci-outdated", `${name} is ${state}`);
   const contains = (commit: string): boolean => checkout.id === commit || checkout.ancestors.includes(commit);
@@ -19,8 +20,8 @@ export async function startPreview(context: CiContext, request: CiPlanRequest, a
   // A late job must not replace the comment of a newer commit.
   if (request.head === undefined ? !contains(head) && checkout.shallow !== true : request.head !== head)
     throw conflict("ci-outdated", `this job is not for ${shortCommit(head)}, the head of ${name}`, "plan that commit");
-  const job = newJob(context, "plan", directory, commitLink(context, head, number));
-  await forge.setStatus(head, { state: "pending", context: statusContext(job), description: "Planning" });
+  const job = newJob(context, "plan", directory, commitLink(context, head, pull));
+  await publish(context, job, { statuses: [{ check: "plan", state: "pending", description: "Planning" }] });
   const commit = async () => {
     const { branch } = settings;
     if (baseBranch !== branch)

@@ -4,6 +4,8 @@ import type { CiApplyRequest, CiContent } from "../../contract/api/ci/requests.t
 import type { CommitLink } from "../../contract/commit.ts";
 import type { ChangeRequest } from "../changes/start-change.ts";
 import type { NamedCommit } from "../commits/put-commit.ts";
+import type { PullRequest } from "../forges/forge.ts";
+import { userOf } from "../forges/settings.ts";
 import { newRunId } from "../new-id.ts";
 import { RequestError, badRequest } from "../request-error.ts";
 import { startPut } from "../services/service-changes.ts";
@@ -20,8 +22,13 @@ export function newJob({ settings }: CiContext, kind: CiJob["kind"], directory: 
   return { id: newRunId("ci"), kind, ...place, created: Date.now(), authors: [], notes: [] };
 }
 
-export function commitLink({ forge }: CiContext, id: string, number: number | undefined): CommitLink {
-  const pullRequest = number === undefined ? undefined : { number, url: forge.pullRequestUrl(number) };
+export function commitLink({ forge, settings }: CiContext, id: string, pull: PullRequest | undefined): CommitLink {
+  const pullRequest = pull && {
+    number: pull.number,
+    url: forge.pullRequestUrl(pull.number),
+    title: pull.title?.slice(0, 200).replace(/[\p{Cc}\p{Cs}]/gu, " "),
+    author: pull.author && (userOf(settings, pull.author) ?? pull.author),
+  };
   return { id, url: forge.commitUrl(id), pullRequest };
 }
 

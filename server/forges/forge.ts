@@ -2,6 +2,7 @@
 
 export interface PullRequest {
   readonly number: number;
+  readonly title?: string | undefined;
   readonly state: "open" | "closed" | "merged";
   /** A login. Undefined for a deleted account. */
   readonly author: string | undefined;

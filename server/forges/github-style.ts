@@ -13,6 +13,7 @@ export const loginField = z
 export const pullSchema = z
   .object({
     number: z.int(),
+    title: z.string().optional(),
     state: z.enum(["open", "closed"]),
     user: loginField,
     base: z.object({ ref: z.string() }),
@@ -23,6 +24,7 @@ export const pullSchema = z
   .transform(
     (pull): PullRequest => ({
       number: pull.number,
+      title: pull.title,
       state: pull.merged_at === null ? pull.state : "merged",
       author: pull.user,
       baseBranch: pull.base.ref,

@@ -11,6 +11,7 @@ const userSchema = z.object({ username: z.string() });
 const mergeRequestSchema = z
   .object({
     iid: z.int(),
+    title: z.string().optional(),
     state: z.enum(["opened", "locked", "closed", "merged"]),
     author: userSchema.nullable(),
     target_branch: z.string(),
@@ -22,6 +23,7 @@ const mergeRequestSchema = z
   .transform(
     (request): PullRequest => ({
       number: request.iid,
+      title: request.title,
       state: STATES[request.state],
       author: request.author?.username,
       baseBranch: request.target_branch,

@@ -24,6 +24,12 @@ const repositorySchema = z
     token: secretReferenceSetting,
     /** The protected branch, whose commits are applied. */
     branch: z.string().regex(/^\S+$/u, "expected a branch name").default("main"),
+    /** With `before-merge`, a job applies a reviewed pull request, and only its success allows the merge. */
+    apply: z.enum(["after-merge", "before-merge"]).default("after-merge"),
+    /** Sets the status `tenure/review`. */
+    reviewStatus: z.boolean().default(true),
+    /** Seconds between two reads of the forge for new reviews. Each read covers one open pull request. */
+    pollEvery: z.number().positive().max(3600).default(5),
     /** The directories that CI may plan, relative to the root. Absent: any. */
     directories: z
       .array(

@@ -8,7 +8,14 @@ export const commitLink = z
     /** The full hash. */
     id: z.string(),
     url: z.string().optional().describe("Present if its repository is configured."),
-    pullRequest: z.object({ number: z.int(), url: z.string() }).optional(),
+    pullRequest: z
+      .object({
+        number: z.int(),
+        url: z.string(),
+        title: z.string().optional(),
+        author: z.string().optional().describe("The user, or the login if it maps to none."),
+      })
+      .optional(),
   })
   .meta({ id: "Commit" });
 
