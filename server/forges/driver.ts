@@ -12,6 +12,12 @@ export interface StoredComment {
   readonly time: string;
 }
 
+export interface LoggedCommit {
+  readonly commit: string;
+  readonly parents: readonly string[];
+  readonly message: string;
+}
+
 export interface ForgeDriver
   extends Pick<Forge, "commitUrl" | "pullRequestUrl" | "pullRequest" | "reviews" | "descendsFrom" | "setStatus"> {
   readonly service: string;
@@ -21,6 +27,10 @@ export interface ForgeDriver
   branchHead(branch: string): Promise<string>;
   pullRequestsWith(commit: string): Promise<readonly PullRequest[]>;
   commits(number: number): Promise<readonly ForgeCommit[]>;
+  /** `git log BASE..HEAD`, newest first. */
+  log(base: string, head: string): Promise<readonly LoggedCommit[]>;
+  /** The hash of an entry in the directory `path` of `commit`. `tree` names that directory by hash. */
+  entryHash(directory: Readonly<Record<"commit" | "path" | "tree", string>>, name: string): Promise<string | undefined>;
   /** Oldest first. */
   comments(number: number): Promise<readonly StoredComment[]>;
   /** Without `id`, creates the comment. */

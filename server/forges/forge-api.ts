@@ -23,13 +23,15 @@ export interface Paging {
   readonly size: number;
   /** The total counts rows that the token may not see, so any page may be short. */
   readonly hidesRows?: boolean;
+  /** The fields with the rows and their total, if a page is an object. */
+  readonly fields?: { readonly rows: string; readonly total: string };
 }
 
 export const COMMIT = /^[0-9a-f]{40}([0-9a-f]{24})?$/u;
 export const commitField = z.string().regex(COMMIT);
 export const timeField = z.iso.datetime({ offset: true }).transform((time) => new Date(time).toISOString());
 
-const PAGING: Paging = { parameter: "per_page", size: 100 };
+export const PAGING: Paging = { parameter: "per_page", size: 100 };
 const MAX_PAGES = 200;
 
 export class ForgeApi {
@@ -50,7 +52,11 @@ export class ForgeApi {
   }
 
   /** Counts the pages itself: behind a reverse proxy, the URLs in `Link` often name another host. */
-  async list<T>(path: string, row: z.ZodType<T>, { parameter, size, hidesRows }: Paging = PAGING): Promise<T[]> {
+  async list<T>(
+    path: string,
+    row: z.ZodType<T>,
+    { parameter, size, hidesRows, fields }: Paging = PAGING,
+  ): Promise<T[]> {
     const rows: T[] = [];
     const seen = new Set<string>();
     const incomplete = (why: string): Error =>
@@ -59,12 +65,16 @@ export class ForgeApi {
     for (let page = 1; page <= MAX_PAGES; page += 1) {
       const query = `${path.includes("?") ? "&" : "?"}${parameter}=${String(size)}&page=${String(page)}`;
       const reply = await this.#request("GET", path + query);
-      const found = this.#validated(path, z.array(row), reply);
+      const wrapper = fields && this.#validated(path, z.record(z.string(), z.unknown()), reply);
+      const json = fields ? wrapper?.[fields.rows] : reply.json;
+      const stated = fields
+        ? this.#validated(path, z.int(), { json: wrapper?.[fields.total] })
+        : totalOf(reply.headers);
+      const found = this.#validated(path, z.array(row), { json });
       rows.push(...found);
-      for (const each of reply.json as unknown[]) seen.add(JSON.stringify(each));
-      if (page === 1) total = totalOf(reply.headers);
-      if (seen.size < rows.length || totalOf(reply.headers) !== total)
-        throw incomplete("it changed while it was read; try again");
+      for (const each of json as unknown[]) seen.add(JSON.stringify(each));
+      if (page === 1) total = stated;
+      if (seen.size < rows.length || stated !== total) throw incomplete("it changed while it was read; try again");
       const covered = hidesRows ? Math.max(page * size, rows.length) : rows.length;
       // Without any paging header, only a short page shows the end.
       const hasMore = total === undefined ? found.length >= size : covered < total;
@@ -87,7 +97,7 @@ export class ForgeApi {
     }
   }
 
-  #validated<T>(path: string, schema: z.ZodType<T>, { json }: JsonReply): T {
+  #validated<T>(path: string, schema: z.ZodType<T>, { json }: Pick<JsonReply, "json">): T {
     const parsed = schema.safeParse(json);
     if (parsed.success) return parsed.data;
     const [problem = ""] = parsed.error.issues.map((issue) => `${issue.path.join(".") || "body"}: ${issue.message}`);

@@ -27,6 +27,12 @@ export interface ForgeCommit {
   readonly coAuthors?: readonly string[];
 }
 
+export interface TitledCommit {
+  readonly commit: string;
+  /** The first line of its message. */
+  readonly title: string;
+}
+
 export interface Review {
   readonly reviewer: string;
   readonly state: "approved" | "changes-requested" | "dismissed";
@@ -72,6 +78,11 @@ export interface Forge {
   reviews(number: number): Promise<readonly Review[]>;
   /** A commit descends from itself. Error: `forge-not-found` if the forge lacks either commit. */
   descendsFrom(commit: string, ancestor: string): Promise<boolean>;
+  /**
+   * The commits in `head` and not in `base` that change the directory, oldest first; for `.`, all of them. A merge that
+   * only brings in its parents' version of the directory is not listed. Error: as for `descendsFrom`.
+   */
+  commitsSince(base: string, head: string, directory: string): Promise<readonly TitledCommit[]>;
   branchHead(branch: string): Promise<string>;
   /** Creates or updates the comment that the token's account wrote with this marker, which is added invisibly. */
   putComment(number: number, marker: string, text: string): Promise<ForgeComment>;

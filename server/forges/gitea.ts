@@ -3,7 +3,7 @@ import { type ForgeDriver, issueCommentSchema, latestReviews } from "./driver.ts
 import { ForgeApi, type ForgeOptions, type Paging, commitField, timeField } from "./forge-api.ts";
 import { forgeError, isForgeError } from "./forge-error.ts";
 import type { PullRequest } from "./forge.ts";
-import { branchPath, commitSchema, loginField, pullSchema, sharedRequests } from "./github-style.ts";
+import { branchPath, commitSchema, loggedSchema, loginField, pullSchema, sharedRequests } from "./github-style.ts";
 import type { RepositorySettings } from "./settings.ts";
 
 const DECISIONS = { APPROVED: "approved", REQUEST_CHANGES: "changes-requested" } as const;
@@ -81,6 +81,8 @@ export function gitea({ url, project, token }: RepositorySettings, options: Forg
       const missing = `${repo}/commits?sha=${ancestor}&not=${commit}&limit=1&${BRIEF}`;
       return (await api.get(missing, z.array(z.unknown()))).length === 0;
     },
+    log: async (base, head) =>
+      api.list(`${repo}/commits?sha=${head}&not=${base}&${BRIEF}`, loggedSchema, await paging()),
     async branchHead(branch) {
       const reply = z.object({ commit: z.object({ id: commitField }) });
       return (await api.get(`${repo}/branches/${branchPath(branch)}`, reply)).commit.id;

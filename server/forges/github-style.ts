@@ -1,7 +1,8 @@
 /** The requests and replies that Gitea shares with GitHub. */
 import { z } from "zod";
-import { type ForgeDriver, accountSchema, coAuthorsOf, issueCommentSchema } from "./driver.ts";
+import { type ForgeDriver, type LoggedCommit, accountSchema, coAuthorsOf, issueCommentSchema } from "./driver.ts";
 import { type ForgeApi, commitField, timeField } from "./forge-api.ts";
+import { forgeError } from "./forge-error.ts";
 import type { ForgeCommit, PullRequest } from "./forge.ts";
 
 /** An unknown or deleted account is null, an empty object, or has an id below 1. */
@@ -56,13 +57,38 @@ export const commitSchema = z
     }),
   );
 
+export const loggedSchema = z
+  .object({
+    sha: commitField,
+    parents: z.array(z.object({ sha: commitField })),
+    commit: z.object({ message: z.string() }),
+  })
+  .transform(
+    ({ sha, parents, commit: { message } }): LoggedCommit => ({
+      commit: sha,
+      parents: parents.map((each) => each.sha),
+      message,
+    }),
+  );
+
+const treeSchema = z.object({
+  truncated: z.boolean(),
+  tree: z.array(z.object({ path: z.string(), sha: commitField })).nullable(),
+});
+
 export function sharedRequests(
   api: ForgeApi,
   repo: string,
-): Pick<ForgeDriver, "service" | "account" | "writeComment" | "commentAnchor" | "setStatus"> {
+): Pick<ForgeDriver, "service" | "account" | "entryHash" | "writeComment" | "commentAnchor" | "setStatus"> {
   return {
     service: api.service,
     account: async () => (await api.get("/user", accountSchema)).id,
+    async entryHash({ tree, path }, name) {
+      const { truncated, tree: entries } = await api.get(`${repo}/git/trees/${tree}`, treeSchema);
+      const found = entries?.find((entry) => entry.path === name);
+      if (found !== undefined || !truncated) return found?.sha;
+      throw forgeError("incomplete", `${api.service} listed only part of the directory /${path}`);
+    },
     writeComment: (number, id, body) =>
       id === undefined
         ? api.send("POST", `${repo}/issues/${String(number)}/comments`, { body }, issueCommentSchema)

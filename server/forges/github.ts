@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { type ForgeDriver, issueCommentSchema, latestReviews } from "./driver.ts";
-import { ForgeApi, type ForgeOptions, commitField, timeField } from "./forge-api.ts";
+import { ForgeApi, type ForgeOptions, PAGING, commitField, timeField } from "./forge-api.ts";
 import { forgeError, isForgeError } from "./forge-error.ts";
-import { branchPath, commitSchema, loginField, pullSchema, sharedRequests } from "./github-style.ts";
+import { branchPath, commitSchema, loggedSchema, loginField, pullSchema, sharedRequests } from "./github-style.ts";
 import type { RepositorySettings } from "./settings.ts";
 
 const DECISIONS = { APPROVED: "approved", CHANGES_REQUESTED: "changes-requested", DISMISSED: "dismissed" } as const;
@@ -62,6 +62,15 @@ export function github({ url, project, token }: RepositorySettings, options: For
       } catch (error) {
         if (isForgeError(error, "not-found", /No common ancestor/u)) return false;
         throw error;
+      }
+    },
+    async log(base, head) {
+      const paging = { ...PAGING, fields: { rows: "commits", total: "total_commits" } };
+      try {
+        return (await api.list(`${repo}/compare/${base}...${head}`, loggedSchema, paging)).reverse();
+      } catch (error) {
+        if (!isForgeError(error, "not-found", /No common ancestor/u)) throw error;
+        return api.list(`${repo}/commits?sha=${head}`, loggedSchema);
       }
     },
     async branchHead(branch) {

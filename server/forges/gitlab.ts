@@ -47,6 +47,10 @@ const commitSchema = z
     }),
   );
 
+const loggedSchema = z
+  .object({ id: commitField, parent_ids: z.array(commitField), message: z.string() })
+  .transform(({ id: commit, parent_ids: parents, message }) => ({ commit, parents, message }));
+
 const noteSchema = z
   .object({ id: z.int(), author: accountSchema.nullable(), body: z.string(), updated_at: timeField })
   .transform(({ id, author, body, updated_at: time }): StoredComment => ({ id, account: author?.id, body, time }));
@@ -81,6 +85,12 @@ export function gitlab({ url, project, token }: RepositorySettings, options: For
         if (isForgeError(error, "not-found", /Merge Base/iu)) return false;
         throw isForgeError(error, "refused", /Could not find ref/u) ? forgeError("not-found", error.message) : error;
       }
+    },
+    log: (base, head) => api.list(`${repo}/repository/commits?ref_name=${base}..${head}`, loggedSchema),
+    async entryHash({ commit, path }, name) {
+      const tree = `${repo}/repository/tree?ref=${commit}${path === "" ? "" : `&path=${encodeURIComponent(path)}`}`;
+      const entries = await api.list(tree, z.object({ id: commitField, name: z.string() }));
+      return entries.find((entry) => entry.name === name)?.id;
     },
     async branchHead(branch) {
       const reply = z.object({ commit: z.object({ id: commitField }) });

@@ -1,5 +1,6 @@
 import { createMutex } from "../../graph/mutex.ts";
 import { badRequest } from "../request-error.ts";
+import { directoryHistory } from "./directory-history.ts";
 import type { ForgeDriver } from "./driver.ts";
 import { COMMIT, type ForgeOptions } from "./forge-api.ts";
 import { forgeError } from "./forge-error.ts";
@@ -17,6 +18,7 @@ const MAX_DESCRIPTION = 140;
 export function openForge(settings: RepositorySettings, options: ForgeOptions = {}): Forge {
   const driver = DRIVERS[settings.kind](settings, options);
   const commenting = createMutex();
+  const commitsSince = directoryHistory(driver);
   return {
     commentLimit: driver.maxCommentLength - MARKER_ROOM,
     commitUrl: (commit) => driver.commitUrl(encodeURIComponent(commit)),
@@ -29,6 +31,7 @@ export function openForge(settings: RepositorySettings, options: ForgeOptions = 
     commits: (number) => commitsUpToHead(driver, number),
     reviews: (number) => driver.reviews(number),
     descendsFrom: async (commit, ancestor) => driver.descendsFrom(checked(commit), checked(ancestor)),
+    commitsSince: async (base, head, directory) => commitsSince(checked(base), checked(head), directory),
     async branchHead(branch) {
       if (/(^|\/)(\.|\/|$)/u.test(branch)) throw badRequest(`${JSON.stringify(branch)} is not a branch name`);
       return driver.branchHead(branch);

@@ -29,6 +29,7 @@ export function forgeContract(labOf: () => ForgeLab): void {
     expect(await forge.branchHead(branch)).toBe(head);
     expect(await forge.pullRequest(number)).toEqual({
       number,
+      title: branch,
       state: "open",
       author: "alice",
       baseBranch: "main",
@@ -87,6 +88,22 @@ export function forgeContract(labOf: () => ForgeLab): void {
     expect(await forge.descendsFrom(other, side)).toBe(false);
     expect(await forge.descendsFrom(orphan, base)).toBe(false);
     expect(await forge.descendsFrom(base, orphan)).toBe(false);
+    expect(await forge.commitsSince(base, orphan, ".")).toMatchObject([{ commit: orphan }]);
+  });
+
+  test("the commits that change a directory include a merge that combines two changes of it", async () => {
+    const { lab, forge } = open();
+    const base = await forge.branchHead("main");
+    const files = { "sites/a b/x": "1", "sites/c/x": "1" };
+    const side = await lab.push({ by: "alice", branch: "since", files, message: "Add x\n\nWhy" });
+    const direct = await lab.push({ by: "alice", branch: "main", files: { "sites/a b/y": "1" } });
+    const head = await lab.merge("bob", await lab.openPullRequest("alice", "since"));
+    const since = async (directory: string): Promise<string[]> =>
+      (await forge.commitsSince(base, head, directory)).map(({ commit }) => commit).sort();
+    for (const directory of [".", "sites/a b"]) expect(await since(directory)).toEqual([side, direct, head].sort());
+    expect(await since("sites/a")).toEqual([]);
+    expect(await forge.commitsSince(base, head, "sites/c")).toEqual([{ commit: side, title: "Add x" }]);
+    expect(await forge.commitsSince(head, base, ".")).toEqual([]);
   });
 
   test("only the token's own marked comment is updated, and a status replaces the one of its name", async () => {
@@ -126,6 +143,7 @@ export function forgeContract(labOf: () => ForgeLab): void {
       () => forge.reviews(999),
       () => forge.branchHead("absent"),
       () => forge.mergedPullRequest(UNKNOWN),
+      () => forge.commitsSince(UNKNOWN, main, "."),
       () => forge.descendsFrom(main, UNKNOWN),
       () => forge.descendsFrom(UNKNOWN, main),
       () => openForge({ ...lab.settings, project: "alice/absent" }).mergedPullRequest(main),

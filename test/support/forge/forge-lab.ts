@@ -17,7 +17,6 @@ export interface Push {
   readonly files: Readonly<Record<string, string | null>>;
   /** The commit's author address. Default: that of `by`, who is the committer. */
   readonly authorEmail?: string;
-  /** Only on Gitea. */
   readonly message?: string;
 }
 
@@ -25,7 +24,7 @@ export interface ForgeLab {
   readonly settings: RepositorySettings;
   /** Adds one commit and returns it. */
   push(push: Push): Promise<string>;
-  /** Returns the number. */
+  /** Returns the number. The title is the name of the branch. */
   openPullRequest(by: Login, branch: string, base?: string): Promise<number>;
   closePullRequest(number: number): Promise<void>;
   /** Reviews the current head. */

@@ -2,6 +2,7 @@
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { repositoriesSchema } from "../../../server/forges/settings.ts";
 import { LOGINS, type ForgeLab } from "./forge-lab.ts";
 import { type StubReply, startStub } from "../http-stub.ts";
 import { githubReply } from "./mock-github.ts";
@@ -48,9 +49,13 @@ export async function startMockForge(kind: "github" | "gitlab"): Promise<MockFor
       [`${login}@example.net`, login],
     ]),
   );
+  const [settings] = repositoriesSchema.parse([
+    { name: "intent", kind, url: stub.url, project, token: `file:${folder}/token`, users },
+  ]);
+  if (settings === undefined) throw new Error("no settings");
   const forge: MockForge = {
     ...repository.actions({ fastForward: kind === "gitlab" }),
-    settings: { name: "intent", kind, url: stub.url, project, token: `file:${folder}/token`, branch: "main", users },
+    settings,
     alter: (_path, reply) => reply,
     async close() {
       stub.close();

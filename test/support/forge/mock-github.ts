@@ -15,6 +15,7 @@ export function githubReply(
   repository: MockRepository,
   request: string,
   { body = "", state = "", context = "default", description = "" }: Readonly<Record<string, string>>,
+  query: URLSearchParams,
 ): StubReply | undefined {
   const [, number, sha = "", other = ""] = /\/(?:(\d{1,9})(?:\/|$)|(\w{40})(?:\.\.\.(\w{40}))?)/u.exec(request) ?? [];
   const route = request.replace(/\w{40}/gu, "SHA").replace(/\/\d+/u, "/N");
@@ -34,10 +35,17 @@ export function githubReply(
       const base = repository.mergeBase(sha, other);
       if (base === undefined)
         return { status: 404, body: { message: `No common ancestor between ${sha} and ${other}.` } };
-      return {
-        body: { status: sha === other ? "identical" : ({ [sha]: "ahead", [other]: "behind" }[base] ?? "diverged") },
-      };
+      const status = sha === other ? "identical" : ({ [sha]: "ahead", [other]: "behind" }[base] ?? "diverged");
+      const all = repository.log(sha, other).reverse().map(commitJson);
+      const page = Number(query.get("page") ?? 1);
+      return { body: { status, total_commits: all.length, commits: all.slice((page - 1) * 2, page * 2) } };
     }
+    case "GET /commits":
+      return { body: repository.log("", query.get("sha") ?? "").map(commitJson) };
+    case "GET /git/trees/SHA":
+      return {
+        body: { truncated: false, tree: repository.entries(sha).map(({ name, id }) => ({ path: name, sha: id })) },
+      };
     case "POST /statuses/SHA":
       if (!["error", "failure", "pending", "success"].includes(state)) return INVALID;
       repository.statuses.set(sha + context, { commit: sha, context, state, description });
@@ -85,6 +93,7 @@ function pullJson({ number, isOpen, by, base, start, branch, head, merge }: Mock
   return {
     id: 1000 + number,
     number,
+    title: branch,
     state: isOpen ? "open" : "closed",
     user: user(by),
     base: { ref: base, sha: start },
@@ -95,10 +104,10 @@ function pullJson({ number, isOpen, by, base, start, branch, head, merge }: Mock
   };
 }
 
-function commitJson({ sha, authorEmail, committerEmail, parents }: MockCommit): object {
+function commitJson({ sha, authorEmail, committerEmail, parents, message }: MockCommit): object {
   return {
     sha,
-    commit: { author: { name: "A", email: authorEmail }, committer: { name: "C", email: committerEmail } },
+    commit: { message, author: { name: "A", email: authorEmail }, committer: { name: "C", email: committerEmail } },
     author: user(authorEmail),
     committer: user(committerEmail),
     parents: parents.map((parent) => ({ sha: parent })),

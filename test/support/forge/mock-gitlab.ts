@@ -31,6 +31,14 @@ export function gitlabReply(
     }
     case "GET /repository/commits/SHA/merge_requests":
       return repository.commits.has(sha) ? { body: repository.pullsWith(sha).map(requestJson) } : undefined;
+    case "GET /repository/commits": {
+      const [base = "", head = ""] = query.get("ref_name")?.split("..") ?? [];
+      return {
+        body: repository.log(base, head).map(({ sha: id, parents, message }) => ({ id, parent_ids: parents, message })),
+      };
+    }
+    case "GET /repository/tree":
+      return { body: repository.entries(query.get("ref") ?? "", query.get("path") ?? "") };
     case "GET /repository/merge_base": {
       const [a = "", b = ""] = query.getAll("refs[]");
       const unknown = [a, b].find((ref) => !repository.commits.has(ref));
@@ -105,6 +113,7 @@ function requestJson({ number, isOpen, by, base, branch, head, merge }: MockPull
   return {
     id: 1000 + number,
     iid: number,
+    title: branch,
     state: merge === undefined ? (isOpen ? "opened" : "closed") : "merged",
     author: user(by),
     source_branch: branch,

@@ -1,10 +1,12 @@
 /** The state behind the mocks of GitHub and GitLab. Its clock advances by a second at each action. */
 import { createHash } from "node:crypto";
-import type { ForgeLab, Login, MergeStyle, Verdict } from "./forge-lab.ts";
+import type { ForgeLab, Login, MergeStyle, Push, Verdict } from "./forge-lab.ts";
 
 export interface MockCommit {
   readonly sha: string;
   readonly parents: readonly string[];
+  readonly message: string;
+  readonly files: Push["files"];
   readonly authorEmail: string;
   readonly committerEmail: string;
 }
@@ -41,6 +43,7 @@ export class MockRepository {
   readonly pulls: MockPull[] = [];
   /** By commit and context. */
   readonly statuses = new Map<string, Record<"commit" | "context" | "state" | "description", string>>();
+  readonly #trees = new Map<string, Push["files"]>();
   #ticks = 0;
 
   constructor() {
@@ -57,9 +60,33 @@ export class MockRepository {
     return commit === undefined ? [] : [...new Set([commit, ...commit.parents.flatMap((each) => this.history(each))])];
   }
 
+  /** Newest first. */
+  log(base: string, head: string): MockCommit[] {
+    const [old, all] = [this.history(base), this.history(head)];
+    return [...this.commits.values()].filter((commit) => all.includes(commit) && !old.includes(commit)).reverse();
+  }
+
   commitsOf({ head, start }: MockPull): MockCommit[] {
-    const base = this.history(start);
-    return this.history(head).filter((commit) => !base.includes(commit));
+    return this.log(start, head);
+  }
+
+  /** The entries of a directory in a commit or tree. */
+  entries(hash: string, path = ""): { name: string; id: string }[] {
+    const below = (files: Push["files"], prefix: string): Push["files"] =>
+      Object.fromEntries(
+        Object.entries(files).flatMap(([name, text]) =>
+          text !== null && name.startsWith(prefix) ? [[name.slice(prefix.length), text]] : [],
+        ),
+      );
+    const files = below(this.#trees.get(hash) ?? this.#files(hash), path === "" ? "" : `${path}/`);
+    return [...new Set(Object.keys(files).map((name) => name.replace(/\/.*/u, "")))].map((name) => {
+      const tree = below(files, `${name}/`);
+      const id = createHash("sha1")
+        .update(files[name] ?? JSON.stringify(Object.entries(tree).sort()))
+        .digest("hex");
+      this.#trees.set(id, tree);
+      return { name, id };
+    });
   }
 
   pullsWith(sha: string): MockPull[] {
@@ -83,9 +110,9 @@ export class MockRepository {
   actions({ fastForward }: { readonly fastForward: boolean }): Omit<ForgeLab, "settings"> {
     const done = Promise.resolve();
     return {
-      push: ({ by, branch, from = "main", authorEmail }) => {
+      push: ({ by, branch, from = "main", ...content }) => {
         const parent = this.branches.get(branch) ?? (from === null ? undefined : this.#head(from));
-        const sha = this.#commit(parent === undefined ? [] : [parent], by, authorEmail);
+        const sha = this.#commit(parent === undefined ? [] : [parent], by, content);
         this.branches.set(branch, sha);
         for (const pull of this.pulls.filter((each) => each.isOpen && each.branch === branch)) {
           pull.head = sha;
@@ -117,7 +144,8 @@ export class MockRepository {
       merge: (by, number, style = "merge") => {
         const pull = this.#pull(number);
         const parents = [this.#head(pull.base), ...(style === "merge" ? [pull.head] : [])];
-        const sha = style === "rebase" && fastForward ? pull.head : this.#commit(parents, by);
+        const sha =
+          style === "rebase" && fastForward ? pull.head : this.#commit(parents, by, { files: this.#changes(pull) });
         this.branches.set(pull.base, sha);
         Object.assign(pull, { isOpen: false, merge: { style, sha, time: this.now() } });
         return Promise.resolve(sha);
@@ -132,10 +160,27 @@ export class MockRepository {
     };
   }
 
-  #commit(parents: readonly string[], by: Login, authorEmail = `${by}@example.net`): string {
+  /** `files` are the changes to the first parent. */
+  #commit(parents: readonly string[], by: Login, content: Partial<Push> = {}): string {
+    const committerEmail = `${by}@example.net`;
+    const {
+      files: changed = {},
+      authorEmail = committerEmail,
+      message = `Change ${Object.keys(changed).join(", ")}`,
+    } = content;
     const sha = createHash("sha1").update(this.now()).digest("hex");
-    this.commits.set(sha, { sha, parents, authorEmail, committerEmail: `${by}@example.net` });
+    const files = { ...this.#files(parents[0]), ...changed };
+    this.commits.set(sha, { sha, parents, message, files, authorEmail, committerEmail });
     return sha;
+  }
+
+  #files(sha = ""): Push["files"] {
+    return this.commits.get(sha)?.files ?? {};
+  }
+
+  #changes({ base, head }: MockPull): Push["files"] {
+    const before = this.#files(this.mergeBase(this.#head(base), head));
+    return Object.fromEntries(Object.entries(this.#files(head)).filter(([name, text]) => before[name] !== text));
   }
 
   #head(branch: string): string {
