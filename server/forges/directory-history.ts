@@ -36,9 +36,10 @@ export function directoryHistory(driver: ForgeDriver): Forge["commitsSince"] {
     const found = log.filter(({ commit, parents }) =>
       parents.length === 0 ? trees.get(commit) !== undefined : parents.every(differs(commit)),
     );
-    if (found.length > 0 || !differs(base)(log[0]?.commit ?? base)) return found;
+    const start = startOf(log, base);
+    if (found.length > 0 || !differs(start)(log[0]?.commit ?? start)) return found;
     // A merge can undo a change by keeping the directory of its older parent.
-    return log.filter(({ commit, parents }) => differs(commit)(base) && parents.some(differs(commit)));
+    return log.filter(({ commit, parents }) => differs(commit)(start) && parents.some(differs(commit)));
   }
 
   return async (base, head, directory) => {
@@ -50,4 +51,11 @@ export function directoryHistory(driver: ForgeDriver): Forge["commitsSince"] {
       .map(({ commit, message }) => ({ commit, title: message.replace(/[\r\n].*/su, "") }))
       .reverse();
   };
+}
+
+/** `base` if it is an ancestor; otherwise the commit at which the line of first parents leaves the log. */
+function startOf(log: readonly LoggedCommit[], base: string): string {
+  if (log.some(({ parents }) => parents.includes(base))) return base;
+  const firstParents = new Map(log.map(({ commit, parents }) => [commit, parents[0]]));
+  return log.reduce((commit) => firstParents.get(commit) ?? commit, log[0]?.commit ?? base);
 }

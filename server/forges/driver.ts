@@ -19,7 +19,18 @@ export interface LoggedCommit {
 }
 
 export interface ForgeDriver
-  extends Pick<Forge, "commitUrl" | "pullRequestUrl" | "pullRequest" | "reviews" | "descendsFrom" | "setStatus"> {
+  extends Pick<
+    Forge,
+    | "commitUrl"
+    | "pullRequestUrl"
+    | "pullRequest"
+    | "reviews"
+    | "descendsFrom"
+    | "setStatus"
+    | "queuedCommit"
+    | "newestPullRequest"
+    | "protection"
+  > {
   readonly service: string;
   readonly maxCommentLength: number;
   /** The id of the token's account. */

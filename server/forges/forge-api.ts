@@ -1,7 +1,7 @@
 /** A forge's REST API: authentication, validated replies and paging. */
 import { z } from "zod";
 import { type JsonReply, OutgoingError, requestJson } from "../../runtime/http/outgoing.ts";
-import { resolveSecret } from "../../runtime/secrets/secret-reference.ts";
+import type { Credential } from "./credential.ts";
 import { forgeError } from "./forge-error.ts";
 
 export interface ForgeOptions {
@@ -10,11 +10,12 @@ export interface ForgeOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-interface ApiSettings extends ForgeOptions {
+export interface ApiSettings extends ForgeOptions {
   readonly service: string;
   readonly baseUrl: string;
-  /** A secret reference. It is read for each request, so a token can be rotated without a restart. */
-  readonly token: string;
+  readonly credential: Credential;
+  /** The remedy for HTTP 403. */
+  readonly permissionFor?: (path: string) => string;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -85,15 +86,25 @@ export class ForgeApi {
     throw incomplete(`it has more than ${String(MAX_PAGES)} pages`);
   }
 
-  async #request(method: "GET" | "POST" | "PUT" | "PATCH", path: string, body?: object): Promise<JsonReply> {
-    const { baseUrl, token, ...request } = this.#settings;
-    const secret = await resolveSecret(token);
-    if ("problem" in secret) throw forgeError("unauthorized", `${this.service} token ${token}: ${secret.problem}`);
-    const authorization = `Bearer ${secret.text.trim()}`;
+  async #request(
+    method: "GET" | "POST" | "PUT" | "PATCH",
+    path: string,
+    body?: object,
+    isRetry = false,
+  ): Promise<JsonReply> {
+    const { baseUrl, credential, permissionFor, ...request } = this.#settings;
+    const authorization = `Bearer ${await credential.token()}`;
     try {
       return await requestJson({ ...request, method, url: baseUrl + path, authorization, body });
     } catch (error) {
-      throw error instanceof OutgoingError ? forgeError(error.kind, error.message) : error;
+      if (!(error instanceof OutgoingError)) throw error;
+      const isDenied = error.kind === "unauthorized";
+      // The token may have been revoked, or issued before a permission was granted.
+      if (isDenied && credential.forget !== undefined && !isRetry) {
+        credential.forget();
+        return this.#request(method, path, body, true);
+      }
+      throw forgeError(error.kind, error.message, isDenied && error.status === 403 ? permissionFor?.(path) : undefined);
     }
   }
 

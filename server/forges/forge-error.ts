@@ -13,8 +13,7 @@ const REMEDIES = {
 
 export type ForgeFailure = keyof typeof REMEDIES;
 
-export function forgeError(kind: ForgeFailure, message: string): RequestError {
-  const remedy = REMEDIES[kind];
+export function forgeError(kind: ForgeFailure, message: string, remedy = REMEDIES[kind]): RequestError {
   const body = { code: `forge-${kind}`, message, ...(remedy === undefined ? {} : { remedy }) };
   return new RequestError(kind === "not-found" ? 404 : 502, body);
 }
@@ -22,4 +21,11 @@ export function forgeError(kind: ForgeFailure, message: string): RequestError {
 /** Forges tell some cases apart only by the text of their error. */
 export function isForgeError(error: unknown, kind: ForgeFailure, text = /^/u): error is RequestError {
   return error instanceof RequestError && error.body.code === `forge-${kind}` && text.test(error.message);
+}
+
+export function unlessMissing<T>(request: Promise<T>): Promise<T | undefined> {
+  return request.catch((error: unknown) => {
+    if (isForgeError(error, "not-found")) return undefined;
+    throw error;
+  });
 }

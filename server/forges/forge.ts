@@ -8,7 +8,10 @@ export interface PullRequest {
   readonly author: string | undefined;
   readonly baseBranch: string;
   readonly headCommit: string;
-  /** Once merged: the head of the base branch right after the merge, squash or rebase. */
+  /**
+   * Once merged: the head of the base branch right after the merge, squash or rebase.
+   * After GitLab's automatic rebase, only `mergedPullRequest` knows it; `pullRequest` gives `headCommit`.
+   */
   readonly mergeCommit: string | undefined;
   readonly mergedAt: string | undefined;
 }
@@ -63,9 +66,22 @@ export interface CommitStatus {
   readonly url?: string | undefined;
 }
 
+/** Selects the pipeline on GitLab: the given one, else the merge request's, else the commit's newest on `branch`. */
+export interface StatusPlace {
+  readonly pipeline?: number | undefined;
+  readonly pullRequest?: number | undefined;
+  readonly branch?: string | undefined;
+}
+
+export interface BranchProtection {
+  readonly isProtected: boolean;
+  /** The names of the statuses that a merge needs. A final `*` stands for any text. */
+  readonly required: readonly string[];
+}
+
 /** A method rejects with a `RequestError` whose code starts with `forge-`. A list is complete, or an error. */
 export interface Forge {
-  /** The longest `text` of `putComment`, as `String.length`. */
+  /** The longest `text` of `putComment`, as `String.length`. It leaves room for a warning about a status. */
   readonly commentLimit: number;
   commitUrl(commit: string): string;
   pullRequestUrl(number: number): string;
@@ -86,5 +102,13 @@ export interface Forge {
   branchHead(branch: string): Promise<string>;
   /** Creates or updates the comment that the token's account wrote with this marker, which is added invisibly. */
   putComment(number: number, marker: string, text: string): Promise<ForgeComment>;
-  setStatus(commit: string, status: CommitStatus): Promise<void>;
+  setStatus(commit: string, status: CommitStatus, place?: StatusPlace): Promise<void>;
+  /** The commit that a merge queue or merge train made for the pull request, if the job's ref or pipeline is one. */
+  queuedCommit(
+    number: number,
+    job: { readonly ref: string; readonly pipeline?: number | undefined },
+  ): Promise<string | undefined>;
+  /** In any state. */
+  newestPullRequest(): Promise<number | undefined>;
+  protection(branch: string): Promise<BranchProtection>;
 }

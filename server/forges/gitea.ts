@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { storedToken } from "./credential.ts";
 import { type ForgeDriver, issueCommentSchema, latestReviews } from "./driver.ts";
 import { ForgeApi, type ForgeOptions, type Paging, commitField, timeField } from "./forge-api.ts";
 import { forgeError, isForgeError } from "./forge-error.ts";
@@ -19,8 +20,23 @@ const reviewSchema = z.object({
   updated_at: timeField,
 });
 
+const permissionFor = (): string =>
+  "give the account write access to the repository, and its token the scopes write:repository, write:issue and read:user";
+
+const protectionSchema = z.object({
+  protected: z.boolean(),
+  enable_status_check: z.boolean(),
+  status_check_contexts: z.array(z.string()).nullable(),
+});
+
 export function gitea({ url, project, token }: RepositorySettings, options: ForgeOptions): ForgeDriver {
-  const api = new ForgeApi({ ...options, service: "Gitea", baseUrl: `${url}/api/v1`, token });
+  const api = new ForgeApi({
+    ...options,
+    service: "Gitea",
+    baseUrl: `${url}/api/v1`,
+    credential: storedToken(token),
+    permissionFor,
+  });
   const repo = `/repos/${project}`;
   const pull = (number: number): string => `${repo}/pulls/${String(number)}`;
   const requireCommit = (commit: string): Promise<unknown> =>
@@ -87,6 +103,15 @@ export function gitea({ url, project, token }: RepositorySettings, options: Forg
       const reply = z.object({ commit: z.object({ id: commitField }) });
       return (await api.get(`${repo}/branches/${branchPath(branch)}`, reply)).commit.id;
     },
+    async protection(branch) {
+      const found = await api.get(`${repo}/branches/${branchPath(branch)}`, protectionSchema);
+      return {
+        isProtected: found.protected,
+        required: found.enable_status_check ? (found.status_check_contexts ?? []) : [],
+      };
+    },
+    // Gitea has no merge queue.
+    queuedCommit: () => Promise.resolve(undefined),
     // This list has no pages.
     comments: (number) => api.get(`${repo}/issues/${String(number)}/comments`, z.array(issueCommentSchema)),
   };

@@ -79,10 +79,15 @@ const treeSchema = z.object({
 export function sharedRequests(
   api: ForgeApi,
   repo: string,
-): Pick<ForgeDriver, "service" | "account" | "entryHash" | "writeComment" | "commentAnchor" | "setStatus"> {
+): Pick<
+  ForgeDriver,
+  "service" | "account" | "newestPullRequest" | "entryHash" | "writeComment" | "commentAnchor" | "setStatus"
+> {
   return {
     service: api.service,
     account: async () => (await api.get("/user", accountSchema)).id,
+    newestPullRequest: async () =>
+      (await api.get(`${repo}/pulls?state=all&per_page=1&limit=1`, z.array(z.object({ number: z.int() }))))[0]?.number,
     async entryHash({ tree, path }, name) {
       const { truncated, tree: entries } = await api.get(`${repo}/git/trees/${tree}`, treeSchema);
       const found = entries?.find((entry) => entry.path === name);

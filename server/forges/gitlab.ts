@@ -1,8 +1,10 @@
 import { z } from "zod";
+import { storedToken } from "./credential.ts";
 import { type ForgeDriver, type StoredComment, accountSchema, coAuthorsOf } from "./driver.ts";
-import { ForgeApi, type ForgeOptions, commitField, timeField } from "./forge-api.ts";
+import { ForgeApi, type ForgeOptions, PAGING, commitField, timeField } from "./forge-api.ts";
 import { forgeError, isForgeError } from "./forge-error.ts";
 import type { ForgeCommit, PullRequest, Review } from "./forge.ts";
+import { gitlabPipelines } from "./gitlab-pipelines.ts";
 import type { RepositorySettings } from "./settings.ts";
 
 const STATES = { opened: "open", locked: "open", closed: "closed", merged: "merged" } as const;
@@ -61,11 +63,26 @@ const approvalsSchema = z.object({
 const reviewerSchema = z.object({ user: userSchema, state: z.string() });
 const versionSchema = z.object({ id: z.int(), head_commit_sha: commitField.nullable(), created_at: timeField });
 
+function permissionFor(path: string): string {
+  const basic = "give the token the scope api and at least the role Developer";
+  return path.includes("/statuses/")
+    ? `${basic}. On a protected branch its account must also be "Allowed to merge", which by default needs the role Maintainer`
+    : basic;
+}
+
 export function gitlab({ url, project, token }: RepositorySettings, options: ForgeOptions): ForgeDriver {
-  const api = new ForgeApi({ ...options, service: "GitLab", baseUrl: `${url}/api/v4`, token });
+  const api = new ForgeApi({
+    ...options,
+    service: "GitLab",
+    baseUrl: `${url}/api/v4`,
+    credential: storedToken(token),
+    permissionFor,
+  });
   const repo = `/projects/${encodeURIComponent(project)}`;
   const request = (number: number): string => `${repo}/merge_requests/${String(number)}`;
+  const commits = (number: number): Promise<ForgeCommit[]> => api.list(`${request(number)}/commits`, commitSchema);
   return {
+    ...gitlabPipelines(api, repo),
     service: api.service,
     // GitLab takes 1,000,000 characters. This stays below that in UTF-8 bytes too.
     maxCommentLength: 250_000,
@@ -74,8 +91,20 @@ export function gitlab({ url, project, token }: RepositorySettings, options: For
     commentAnchor: (id) => `note_${String(id)}`,
     account: async () => (await api.get("/user", accountSchema)).id,
     pullRequest: (number) => api.get(request(number), mergeRequestSchema),
-    pullRequestsWith: (commit) => api.list(`${repo}/repository/commits/${commit}/merge_requests`, mergeRequestSchema),
-    commits: (number) => api.list(`${request(number)}/commits`, commitSchema),
+    async pullRequestsWith(commit) {
+      const all = await api.list(`${repo}/repository/commits/${commit}/merge_requests`, mergeRequestSchema);
+      // GitLab finds a request by the result of an automatic rebase, which no field names.
+      const rebased: PullRequest[] = [];
+      for (const each of all) {
+        if (each.mergeCommit !== each.headCommit || each.headCommit === commit) continue;
+        const isOwn = (await commits(each.number)).some((own) => own.commit === commit);
+        if (!isOwn) rebased.push({ ...each, mergeCommit: commit });
+      }
+      return [...all, ...rebased];
+    },
+    newestPullRequest: async () =>
+      (await api.get(`${repo}/merge_requests?state=all&per_page=1`, z.array(z.object({ iid: z.int() }))))[0]?.iid,
+    commits,
     reviews: (number) => reviewsOf(api, request(number)),
     async descendsFrom(commit, ancestor) {
       const path = `${repo}/repository/merge_base?refs[]=${ancestor}&refs[]=${commit}`;
@@ -96,7 +125,9 @@ export function gitlab({ url, project, token }: RepositorySettings, options: For
       const reply = z.object({ commit: z.object({ id: commitField }) });
       return (await api.get(`${repo}/repository/branches/${encodeURIComponent(branch)}`, reply)).commit.id;
     },
-    comments: (number) => api.list(`${request(number)}/notes?order_by=created_at&sort=asc`, noteSchema),
+    // The total counts mentions in issues that the account cannot read.
+    comments: (number) =>
+      api.list(`${request(number)}/notes?order_by=created_at&sort=asc`, noteSchema, { ...PAGING, hidesRows: true }),
     writeComment(number, id, text) {
       // GitLab runs a line such as `/merge` as a command of the token's account.
       const note = { body: text.replace(/^\//gmu, " /") };
@@ -104,14 +135,16 @@ export function gitlab({ url, project, token }: RepositorySettings, options: For
         ? api.send("POST", `${request(number)}/notes`, note, noteSchema)
         : api.send("PUT", `${request(number)}/notes/${String(id)}`, note, noteSchema);
     },
-    async setStatus(commit, { state, context: name, description, url: link }) {
-      const status = { state: state === "failure" ? "failed" : state, name, description, target_url: link };
-      await api
-        .send("POST", `${repo}/statuses/${commit}`, status, z.object({ id: z.int() }))
-        .catch((error: unknown) => {
-          // GitLab refuses `pending` for a status that is pending already.
-          if (!isForgeError(error, "refused", /Cannot transition status via :enqueue from :pending/u)) throw error;
-        });
+    async protection(branch) {
+      const found = await api.get(
+        `${repo}/repository/branches/${encodeURIComponent(branch)}`,
+        z.object({ protected: z.boolean() }),
+      );
+      const merging = await api.get(repo, z.object({ only_allow_merge_if_pipeline_succeeds: z.boolean().nullish() }));
+      return {
+        isProtected: found.protected,
+        required: merging.only_allow_merge_if_pipeline_succeeds === true ? ["*"] : [],
+      };
     },
   };
 }

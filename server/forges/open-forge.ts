@@ -11,7 +11,8 @@ import { gitlab } from "./gitlab.ts";
 import type { RepositorySettings } from "./settings.ts";
 
 const DRIVERS = { github, gitlab, gitea };
-const MARKER_ROOM = 512;
+/** For the marker and a warning. */
+const RESERVED = 4096;
 const MAX_DESCRIPTION = 140;
 
 /** Sends nothing yet. Keep one for each repository: it serializes its comments, so that none is created twice. */
@@ -20,7 +21,7 @@ export function openForge(settings: RepositorySettings, options: ForgeOptions = 
   const commenting = createMutex();
   const commitsSince = directoryHistory(driver);
   return {
-    commentLimit: driver.maxCommentLength - MARKER_ROOM,
+    commentLimit: driver.maxCommentLength - RESERVED,
     commitUrl: (commit) => driver.commitUrl(encodeURIComponent(commit)),
     pullRequestUrl: (number) => driver.pullRequestUrl(number),
     pullRequest: (number) => driver.pullRequest(number),
@@ -37,8 +38,11 @@ export function openForge(settings: RepositorySettings, options: ForgeOptions = 
       return driver.branchHead(branch);
     },
     putComment: (number, marker, text) => commenting.run(() => putComment(driver, number, marker, text)),
-    setStatus: async (commit, status) =>
-      driver.setStatus(checked(commit), { ...status, description: statusText(status.description) }),
+    setStatus: async (commit, status, place) =>
+      driver.setStatus(checked(commit), { ...status, description: statusText(status.description) }, place),
+    queuedCommit: (number, job) => driver.queuedCommit(number, job),
+    newestPullRequest: () => driver.newestPullRequest(),
+    protection: (branch) => driver.protection(branch),
   };
 }
 

@@ -21,7 +21,11 @@ const repositorySchema = z
       .transform((url) => new URL(url).href.replace(/\/+$/u, ""))
       .optional(),
     project: z.string().regex(PROJECT, "expected OWNER/REPOSITORY, without .git"),
-    token: secretReferenceSetting,
+    token: secretReferenceSetting.optional(),
+    /** A GitHub App. `id` is its App ID or client ID. */
+    app: z
+      .strictObject({ id: z.union([z.int().min(1), z.string().min(1)]), privateKey: secretReferenceSetting })
+      .optional(),
     /** The protected branch, whose commits are applied. */
     branch: z.string().regex(/^\S+$/u, "expected a branch name").default("main"),
     /** With `before-merge`, a job applies a reviewed pull request, and only its success allows the merge. */
@@ -54,6 +58,11 @@ const repositorySchema = z
     error: "is required for Gitea",
     path: ["url"],
   })
+  .refine(({ token, app }) => (token === undefined) !== (app === undefined), {
+    error: "give either token or, for GitHub, app",
+    path: ["token"],
+  })
+  .refine(({ kind, app }) => kind === "github" || app === undefined, { error: "is only for GitHub", path: ["app"] })
   .transform((settings) => ({ ...settings, url: settings.url ?? PUBLIC_URLS[settings.kind] ?? "" }));
 
 export const repositoriesSchema = z
