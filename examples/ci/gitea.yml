@@ -11,7 +11,8 @@ on:
 
 jobs:
   plan:
-    if: github.event_name == 'pull_request'
+    # A pull request from a fork gets no secrets; see forks.yml.
+    if: github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository
     runs-on: self-hosted
     steps:
       - uses: actions/checkout@v4

@@ -8,6 +8,8 @@ on:
     branches: [main]
     # `edited` includes a change of the base branch.
     types: [opened, synchronize, reopened, edited]
+  merge_group:
+    branches: [main]
   push:
     branches: [main]
 
@@ -17,18 +19,25 @@ permissions:
 
 jobs:
   plan:
-    # A pull request from a fork gets no secrets.
-    if: github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository
+    # A pull request from a fork gets no secrets; see forks.yml.
+    if: github.event_name == 'merge_group' || github.event.pull_request.head.repo.full_name == github.repository
     runs-on: self-hosted
     concurrency:
-      group: tenure-plan-${{ github.event.pull_request.number }}
+      group: tenure-plan-${{ github.event.pull_request.number || github.sha }}
       cancel-in-progress: true
     steps:
-      # For a pull request, this checks out the merge result.
       - uses: actions/checkout@v4
         with:
+          ref: ${{ github.event.pull_request.head.sha || github.sha }}
           fetch-depth: 0
           persist-credentials: false
+      # GitHub's own trial merge can be hours old.
+      - name: Merge into the protected branch
+        if: github.event_name == 'pull_request'
+        run: |
+          head=$(git rev-parse HEAD)
+          git switch --detach origin/main
+          git -c user.name=Tenure -c user.email=tenure@example.invalid merge --no-ff --no-edit "$head"
       - run: tenure ci plan network
         env:
           TENURE_URL: ${{ secrets.TENURE_URL }}

@@ -9,12 +9,18 @@ tenure-plan:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_TARGET_BRANCH_NAME == "main"
   interruptible: true
   script:
-    # Only a merged results pipeline checks out the merge result itself.
     - |
-      if [ "$CI_MERGE_REQUEST_EVENT_TYPE" = detached ]; then
-        git fetch origin refs/heads/main
-        git switch --detach FETCH_HEAD
-        git -c user.name=Tenure -c user.email=tenure@example.invalid merge --no-ff --no-edit "$CI_COMMIT_SHA"
+      if [ "$CI_PROJECT_ID" != "$CI_MERGE_REQUEST_PROJECT_ID" ]; then
+        echo "This pipeline runs in a fork. A member of the parent project must select Run pipeline." >&2
+        exit 1
+      fi
+    # A repeated job gets the same merged result, which may be old. A merge train's commit is planned as it is.
+    - |
+      if [ "$CI_MERGE_REQUEST_EVENT_TYPE" != merge_train ]; then
+        head=${CI_MERGE_REQUEST_SOURCE_BRANCH_SHA:-$CI_COMMIT_SHA}
+        git fetch origin +refs/heads/main:refs/remotes/origin/main "refs/merge-requests/$CI_MERGE_REQUEST_IID/head"
+        git switch --detach origin/main
+        git -c user.name=Tenure -c user.email=tenure@example.invalid merge --no-ff --no-edit "$head"
       fi
     - tenure ci plan network
 
