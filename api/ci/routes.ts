@@ -14,6 +14,8 @@ export function addCiRoutes(app: FastifyInstance, context: RequestContext): void
   route(app, "POST /v1/ci/apply", async ({ body, actor, request }) =>
     audited(request, await service.apply(body, actor)),
   );
+  route(app, "POST /v1/ci/merges", ({ body }) => service.merges(body));
+  route(app, "POST /v1/ci/check", ({ body }) => service.check(body));
   route(app, "GET /v1/ci/jobs/:job", ({ params, query }) => service.job(params.job, query.wait));
 }
 

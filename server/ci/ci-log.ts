@@ -32,6 +32,10 @@ export interface CiJob {
   readonly isRepeat?: true | undefined;
   /** It applies the head of an open pull request. */
   readonly isBeforeMerge?: true | undefined;
+  /** Its commit is the one that a merge queue or merge train made for the pull request. */
+  readonly isMergeGroup?: true | undefined;
+  /** The GitLab pipeline that its statuses join. */
+  readonly pipeline?: number | undefined;
   readonly result?: JobResult | undefined;
   /** The state that the forge shows, and a digest of its details. */
   readonly reported?: { readonly state: string; readonly details: string } | undefined;
@@ -105,11 +109,11 @@ export async function saveJob(log: CiLog, job: CiJob): Promise<CiJob> {
   return storable;
 }
 
-type Place = Pick<CiJob, "repository" | "directory" | "commit">;
+type Place = Pick<CiJob, "repository" | "directory" | "commit" | "isMergeGroup">;
 
-/** One for each comment. */
-export function pullKey({ repository, directory, commit }: Place): string {
-  return JSON.stringify([repository, commit.pullRequest?.url ?? commit.id, directory]);
+/** One for each comment, and for each merge group. */
+export function pullKey({ repository, directory, commit, isMergeGroup }: Place): string {
+  return JSON.stringify([repository, isMergeGroup ? commit.id : (commit.pullRequest?.url ?? commit.id), directory]);
 }
 
 export function pullRecord(log: CiLog, job: Place): PullRecord {

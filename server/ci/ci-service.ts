@@ -1,14 +1,17 @@
 /** Runs the CI jobs. They are stored, so their reports outlive the CI job and a restart. */
-import type { CiApplyRequest, CiPlanRequest } from "../../contract/api/ci/requests.ts";
-import type { CiJobView } from "../../contract/api/ci/views.ts";
+import type { CiApplyRequest, CiCheckRequest, CiMergesRequest, CiPlanRequest } from "../../contract/api/ci/requests.ts";
+import type { CiCheckView, CiJobView } from "../../contract/api/ci/views.ts";
+import type { CommitLink } from "../../contract/commit.ts";
 import { type Mutex, createMutex } from "../../graph/mutex.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { type Repository, repositoryAt } from "../commits/repositories.ts";
 import { askUntil } from "../long-poll.ts";
 import type { RequestContext } from "../request-context.ts";
 import { conflict, errorAnswer, notFound } from "../request-error.ts";
+import { checkSetup } from "./check-setup.ts";
 import type { CiContext } from "./ci-context.ts";
 import { type CiJob, type CiLog, openCiLog, saveJob } from "./ci-log.ts";
+import { earlierMerges } from "./earlier-merges.ts";
 import { withResult } from "./job-result.ts";
 import { reportJob } from "./report-job.ts";
 import { startApply } from "./start-apply.ts";
@@ -17,6 +20,12 @@ import type { BackgroundTask, TaskWork } from "../background/background-task.ts"
 
 /** How often the plan of a reported job is looked at: after an entry in the audit log, and without one. */
 const WATCH_MS = { active: 1000, idle: 60_000 };
+
+interface Wanted {
+  readonly repository?: string | undefined;
+  readonly checkout: { readonly remote?: string | undefined };
+  readonly directory?: string;
+}
 
 export class CiService {
   readonly #context: RequestContext;
@@ -48,6 +57,14 @@ export class CiService {
     return jobView(await this.#inTurn(this.#find(request), (context) => startApply(context, request, actor)));
   }
 
+  async merges(request: CiMergesRequest): Promise<readonly CommitLink[]> {
+    return this.#inTurn(this.#find({ ...request, checkout: request }), (context) => earlierMerges(context, request));
+  }
+
+  async check({ repository, pullRequest }: CiCheckRequest): Promise<CiCheckView> {
+    return checkSetup(this.#find({ repository, checkout: {} }), pullRequest);
+  }
+
   async job(id: string, waitSeconds: number): Promise<CiJobView> {
     const read = async (): Promise<CiJob> => {
       const job = (await this.#openLog()).table.jobs.find((each) => each.id === id);
@@ -62,7 +79,7 @@ export class CiService {
     return (this.#log ??= openCiLog(this.#context.store));
   }
 
-  #find({ repository: name, checkout, directory }: CiApplyRequest): Repository {
+  #find({ repository: name, checkout, directory }: Wanted): Repository {
     const { repositories: all } = this.#context;
     const found =
       name === undefined
@@ -71,13 +88,14 @@ export class CiService {
     if (found === undefined) {
       const names = all.map(({ settings }) => settings.name).join(", ");
       const remedy = names === "" ? "add it to repositories in config.yaml" : `give --repository with one of: ${names}`;
+      const wanted = name ?? checkout.remote;
       throw notFound(
         "unknown-repository",
-        `repository ${name ?? checkout.remote ?? "(no remote)"} is not configured`,
+        wanted === undefined ? "no repository is selected" : `repository ${wanted} is not configured`,
         remedy,
       );
     }
-    if (found.settings.directories?.includes(directory) === false)
+    if (directory !== undefined && found.settings.directories?.includes(directory) === false)
       throw conflict(
         "ci-directory",
         `${directory} is not among the directories of repository ${found.settings.name} in config.yaml`,

@@ -10,6 +10,7 @@ import type { CiContext } from "./ci-context.ts";
 import { type CiJob, type JobResult, pullKey, pullRecord, saveJob, savePull } from "./ci-log.ts";
 import { isAmbiguous } from "./count-reviews.ts";
 import { jobMoveWarnings } from "./job-result.ts";
+import { reportMergeGroup } from "./merge-group.ts";
 import { planChain } from "./plan-chain.ts";
 import { publish } from "./publish.ts";
 import { type PlanFacts, outcomeReport, previewReport, refusalReport } from "./report-text.ts";
@@ -23,6 +24,7 @@ export async function reportJob(context: CiContext, job: CiJob): Promise<void> {
 type Changes = Promise<Partial<CiJob> | undefined>;
 
 async function reportPreview(context: CiContext, job: CiJob, result: JobResult): Changes {
+  if (job.isMergeGroup) return reportMergeGroup(context, job, result);
   const { forge, log } = context;
   const pull = await forge.pullRequest(job.commit.pullRequest?.number ?? 0);
   if (pull.state !== "open" || pull.headCommit !== job.commit.id || laterJobs(context, job).length > 0) {

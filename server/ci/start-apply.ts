@@ -55,6 +55,7 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
     rejection(chain);
   const started: CiJob = {
     ...job,
+    pipeline: request.pipeline,
     authors,
     unknownAuthors: people.unknownAuthors,
     notes: obstacle === undefined ? people.notes : [`No review counts: ${obstacle}.`],

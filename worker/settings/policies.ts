@@ -35,7 +35,7 @@ export async function readPolicies({
     providers: config.providers && [...config.providers].sort(),
     auth: { recordRole, secretRefs, credentialRefs, sessionLifetime },
     "auth.oidc": oidc && { ...oidc, clientSecret: undefined, clientAuthMethod: undefined },
-    repositories: config.repositories.map((repository) => ({ ...repository, token: undefined })),
+    repositories: config.repositories.map((repository) => ({ ...repository, token: undefined, app: undefined })),
   };
   const digests = Object.fromEntries(
     Object.entries(settings).map(([name, value]) => [name, digestOf(canonicalize(value) ?? "")]),

@@ -26,6 +26,7 @@ const shared = {
   repository: z.string().min(1).optional().describe("Its name. The default is the only one, or the checkout's remote."),
   directory: path.refine((text) => text.length <= 200, "at most 200 characters"),
   checkout,
+  pipeline: z.int().min(1).optional().describe("The job's GitLab pipeline, which the statuses join."),
   content: z.union([
     content,
     z.strictObject({ problem: z.string().min(1).max(4000).describe("Why the job could not read the files.") }),
@@ -36,8 +37,28 @@ export const ciPlanRequest = z.strictObject({
   ...shared,
   pullRequest: z.int().min(1),
   head: commitId.optional().describe("The pull request's head that the job runs for."),
+  mergeGroup: z.string().min(1).max(1000).optional().describe("The checkout's ref in a merge queue or merge train."),
 });
 export type CiPlanRequest = Output<typeof ciPlanRequest>;
 
-export const ciApplyRequest = z.strictObject({ ...shared, allowDiverged });
+export const ciApplyRequest = z.strictObject({
+  ...shared,
+  allowDiverged,
+  pullRequest: ciPlanRequest.shape.pullRequest.optional(),
+  head: ciPlanRequest.shape.head,
+});
 export type CiApplyRequest = Output<typeof ciApplyRequest>;
+
+export const ciMergesRequest = z.strictObject({
+  repository: shared.repository,
+  remote: checkout.shape.remote,
+  directory: shared.directory,
+  commits: z.array(commitId).max(1000).describe("The commits of one push along first parents, newest first."),
+});
+export type CiMergesRequest = Output<typeof ciMergesRequest>;
+
+export const ciCheckRequest = z.strictObject({
+  repository: z.string().min(1).optional().describe("Its name. The default is the only one."),
+  pullRequest: z.int().min(1).optional().describe("It gets the test comment. The default is the newest."),
+});
+export type CiCheckRequest = Output<typeof ciCheckRequest>;

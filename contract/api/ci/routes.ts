@@ -1,9 +1,9 @@
 import { z } from "zod";
 import { waitQuery } from "../common.ts";
 import type { RouteTable } from "../route.ts";
-import { originView } from "./commits.ts";
-import { ciApplyRequest, ciPlanRequest } from "./requests.ts";
-import { ciJobView } from "./views.ts";
+import { commitLink, originView } from "./commits.ts";
+import { ciApplyRequest, ciCheckRequest, ciMergesRequest, ciPlanRequest } from "./requests.ts";
+import { ciCheckView, ciJobView } from "./views.ts";
 
 export const ciRoutes = {
   "GET /v1/origins": {
@@ -24,6 +24,18 @@ export const ciRoutes = {
     body: ciApplyRequest,
     status: 202,
     reply: ciJobView,
+  },
+  "POST /v1/ci/merges": {
+    role: "operator",
+    summary: "List the merges of a push that are to be applied before its last commit, oldest first",
+    body: ciMergesRequest,
+    reply: z.array(commitLink),
+  },
+  "POST /v1/ci/check": {
+    role: "operator",
+    summary: "Try the server's rights on a forge, with a test status and a test comment",
+    body: ciCheckRequest,
+    reply: ciCheckView,
   },
   "GET /v1/ci/jobs/:job": {
     role: "viewer",

@@ -26,3 +26,21 @@ export const ciJobView = z
   })
   .meta({ id: "CiJob" });
 export type CiJobView = Output<typeof ciJobView>;
+
+export const ciCheckView = z
+  .object({
+    repository: z.string(),
+    checks: z
+      .array(
+        z.object({
+          name: z.string(),
+          result: z.enum(["ok", "warning", "failed"]),
+          code: z.string().optional(),
+          message: z.string().optional(),
+          remedy: z.string().optional(),
+        }),
+      )
+      .describe("If the branch cannot be read, nothing else is tried."),
+  })
+  .meta({ id: "CiCheck" });
+export type CiCheckView = Output<typeof ciCheckView>;
