@@ -1,8 +1,11 @@
 /** Writes a job's comment and commit statuses to the forge. */
+import type { ApiErrorBody } from "../../contract/api/common.ts";
+import { markdownCode } from "../../plan/review/markdown.ts";
 import type { CommitStatus, ForgeComment } from "../forges/forge.ts";
+import { RequestError } from "../request-error.ts";
 import { jsonDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
-import type { CiJob } from "./ci-log.ts";
+import { type CiJob, pullKey } from "./ci-log.ts";
 
 export interface Status extends Pick<CommitStatus, "state" | "description"> {
   readonly check: "plan" | "review" | "apply";
@@ -14,21 +17,74 @@ export interface Report {
   readonly text?: string | undefined;
 }
 
-/** Returns the comment's URL. A success waits for its comment; any other status does not. */
+const NOT_SET = "could not set the status";
+
+export function statusName(check: string, directory: string): string {
+  return `tenure/${check} (${directory})`;
+}
+
+/** Returns the comment's URL. Writes all that it can before it rejects; only a plan's success needs its comment. */
 export async function publish(
-  { forge }: CiContext,
-  { commit: { id, pullRequest }, directory }: CiJob,
+  context: CiContext,
+  job: CiJob,
   { text, statuses }: Report,
   onShown?: (comment: ForgeComment) => Promise<void>,
 ): Promise<string | undefined> {
-  const set = ({ check, ...status }: Status, url = pullRequest?.url): Promise<void> =>
-    forge.setStatus(id, { ...status, context: `tenure/${check} (${directory})`, url });
+  const { forge } = context;
+  const { id, pullRequest } = job.commit;
+  const place = { pipeline: pipelineOf(context, job), pullRequest: pullRequest?.number };
+  const refused = new Map<string, RequestError>();
+  const set = async ({ check, ...status }: Status, url = pullRequest?.url): Promise<void> => {
+    const name = statusName(check, job.directory);
+    const error = await forge.setStatus(id, { ...status, context: name, url }, place).catch(asFailure);
+    if (error instanceof RequestError) refused.set(name, error);
+  };
+  const write = async (warning: string): Promise<ForgeComment | undefined> =>
+    pullRequest === undefined || text === undefined || job.isMergeGroup
+      ? undefined
+      : forge.putComment(pullRequest.number, jsonDigest([job.directory]), warning + text);
+
+  // On GitLab, a pipeline is green until its pending statuses exist.
   for (const status of statuses) if (status.state !== "success") await set(status);
-  const comment =
-    pullRequest && text !== undefined
-      ? await forge.putComment(pullRequest.number, jsonDigest([directory]), text)
-      : undefined;
+  const successes = statuses.filter(({ state }) => state === "success");
+  // A retry keeps the warning until the successes are set.
+  const earlier = successes.length > 0 && job.reportError?.message.startsWith(NOT_SET) ? job.reportError : undefined;
+  const shown = warningOf(earlier ?? statusFailure(refused)?.body);
+  const comment = await write(shown).catch(asFailure);
+  if (comment instanceof RequestError) {
+    for (const status of successes) if (status.check !== "plan") await set(status);
+    throw comment;
+  }
   if (comment !== undefined) await onShown?.(comment);
-  for (const status of statuses) if (status.state === "success") await set(status, comment?.url);
+  for (const status of successes) await set(status, comment?.url);
+  const failure = statusFailure(refused);
+  if (warningOf(failure?.body) !== shown) await write(warningOf(failure?.body));
+  if (failure !== undefined) throw failure;
   return comment?.url;
+}
+
+/** Before the merge, the outcome must replace the pending status that the latest preview set. */
+function pipelineOf({ log }: CiContext, job: CiJob): number | undefined {
+  if (job.isBeforeMerge !== true) return job.pipeline;
+  const previews = log.table.jobs.filter(
+    (each) => each.kind === "plan" && each.commit.id === job.commit.id && pullKey(each) === pullKey(job),
+  );
+  return previews.at(-1)?.pipeline ?? job.pipeline;
+}
+
+function asFailure(error: unknown): RequestError {
+  if (error instanceof RequestError) return error;
+  throw error;
+}
+
+function statusFailure(refused: ReadonlyMap<string, RequestError>): RequestError | undefined {
+  const [first] = refused.values();
+  const names = [...refused.keys()].join(", ");
+  return first && new RequestError(first.status, { ...first.body, message: `${NOT_SET} ${names}: ${first.message}` });
+}
+
+function warningOf(problem: ApiErrorBody | undefined): string {
+  if (problem === undefined) return "";
+  const lines = [problem.message.slice(0, 1200), ...(problem.remedy === undefined ? [] : [`try: ${problem.remedy}`])];
+  return `**Warning: a status of this commit is missing or out of date.**\n\n${markdownCode("text", lines).join("\n")}\n\n`;
 }

@@ -3,8 +3,9 @@ import { usageError } from "../../cli-error.ts";
 import { changeFlags, repairFlags } from "../changes/change.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
+import { applyEarlierMerges } from "./earlier-merges.ts";
 import { followApply, followPreview, showPreview } from "./follow-job.ts";
-import { pullRequestEvent } from "./job-environment.ts";
+import { type JobEvent, jobEvent } from "./job-environment.ts";
 import { type JobFlags, startJob } from "./start-job.ts";
 
 const NOT_IN_CI = ["--preview", "--record", "--apply", "--title", "--comment", "--as", "--no-wait"];
@@ -15,24 +16,41 @@ const jobFlags = (): readonly Option[] => [
   ...changeFlags().filter(({ long = "" }) => !NOT_IN_CI.includes(long)),
 ];
 
-export function addCi(program: Command, cli: CliRun): void {
-  const ci = program.command("ci").description("Plan pull requests, and apply them after the merge");
+interface PullFlags {
+  readonly pullRequest?: string;
+  readonly head?: string;
+}
 
-  addCommand<JobFlags & { readonly pullRequest?: string; readonly head?: string }>(ci, cli, {
+const NO_PULL_REQUEST = "this job does not run for a pull request; give --pull-request";
+
+const pullFlags = (): readonly Option[] => [
+  option("--pull-request <number>", "the pull request (default: from the CI job's environment)"),
+  option("--head <hash>", "the head commit that the job runs for (default: from the CI job's environment)"),
+];
+
+function pullOf(flags: PullFlags, event: JobEvent): { pullRequest: number; head: string | undefined } | undefined {
+  const number = flags.pullRequest ?? event.number;
+  if (number === undefined) return undefined;
+  if (!/^[1-9]\d{0,14}$/u.test(number)) throw usageError(`${number} is not the number of a pull request`);
+  return {
+    pullRequest: Number(number),
+    head: flags.head ?? (flags.pullRequest === undefined ? event.head : undefined),
+  };
+}
+
+export function addCi(program: Command, cli: CliRun): void {
+  const ci = program.command("ci").description("Plan pull requests, and apply them before or after the merge");
+
+  addCommand<JobFlags & PullFlags>(ci, cli, {
     usage: "plan <directory>",
     summary: "Show the plan of a pull request in a comment and a commit status. No plan is opened.",
     examples: ["tenure ci plan network", "tenure ci plan network --pull-request 42"],
-    options: [
-      option("--pull-request <number>", "the pull request (default: from the CI job's environment)"),
-      option("--head <hash>", "the head commit that the job runs for (default: from the CI job's environment)"),
-      ...jobFlags(),
-    ],
+    options: [...pullFlags(), ...jobFlags()],
     run: async ({ session, args, options: flags }) => {
-      const event = flags.pullRequest === undefined ? await pullRequestEvent(session.terminal.environment) : {};
-      const number = flags.pullRequest ?? event.number;
-      if (number === undefined) throw usageError("this job does not run for a pull request; give --pull-request");
-      if (!/^[1-9]\d{0,14}$/u.test(number)) throw usageError(`${number} is not the number of a pull request`);
-      const pull = { pullRequest: Number(number), head: flags.head ?? event.head };
+      const event = await jobEvent(session.terminal.environment);
+      const named = pullOf(flags, event);
+      if (named === undefined) throw usageError(NO_PULL_REQUEST);
+      const pull = { ...named, pipeline: event.pipeline, mergeGroup: event.mergeGroup };
       const { job } = await startJob(session, { folder: argument(args, 0), flags }, (request) =>
         session.api.call("POST /v1/ci/plan", { body: { ...request, ...pull } }),
       );
@@ -40,19 +58,53 @@ export function addCi(program: Command, cli: CliRun): void {
     },
   });
 
-  addCommand<JobFlags & { readonly allowDiverged?: true }>(ci, cli, {
+  addCommand<JobFlags & PullFlags & { readonly allowDiverged?: true }>(ci, cli, {
     usage: "apply <directory>",
-    summary: "Plan a merged commit, and apply it if its reviews approved the same change. Exit code 5 if it waits.",
-    examples: ["tenure ci apply network"],
+    summary:
+      "Plan a merged commit or a pull request's head, and apply it if its reviews approved the same change. Exit code 5 if it waits.",
+    examples: ["tenure ci apply network", "tenure ci apply network --pull-request 42"],
     options: [
       option("--allow-diverged", "accept a commit that does not descend from the last applied one; no review counts"),
+      ...pullFlags(),
       ...jobFlags(),
     ],
     run: async ({ session, args, options: flags }) => {
-      const { job } = await startJob(session, { folder: argument(args, 0), flags }, (request) =>
-        session.api.call("POST /v1/ci/apply", { body: { ...request, allowDiverged: flags.allowDiverged } }),
+      const event = await jobEvent(session.terminal.environment);
+      if (event.mergeGroup !== undefined)
+        throw usageError("this job runs in a merge queue; run only tenure ci plan there");
+      // A job for a closed pull request applies its merge.
+      const pull = pullOf(flags, event.isClosed === true ? {} : event);
+      if (pull === undefined && flags.head !== undefined) throw usageError(NO_PULL_REQUEST);
+      const source = { folder: argument(args, 0), flags };
+      const before = pull === undefined ? event.before : undefined;
+      const earlier = before === undefined ? ExitCode.ok : await applyEarlierMerges(session, source, before);
+      const more = { ...pull, pipeline: event.pipeline, allowDiverged: flags.allowDiverged };
+      const { job } = await startJob(session, source, (request) =>
+        session.api.call("POST /v1/ci/apply", { body: { ...request, ...more } }),
       );
-      return followApply(session, job);
+      const code = await followApply(session, job);
+      return earlier === ExitCode.ok ? code : earlier;
+    },
+  });
+
+  addCommand<Pick<JobFlags, "repository"> & PullFlags>(ci, cli, {
+    usage: "check",
+    summary: "Try the server's rights on the forge. Writes a test status and a test comment.",
+    examples: ["tenure ci check", "tenure ci check --repository network --pull-request 42"],
+    options: [
+      option("--repository <name>", "its name in config.yaml (default: the only one)"),
+      option("--pull-request <number>", "the pull request that gets the comment (default: the newest)"),
+    ],
+    run: async ({ session, options: flags }) => {
+      const body = { repository: flags.repository, pullRequest: pullOf(flags, {})?.pullRequest };
+      const view = await session.api.call("POST /v1/ci/check", { body });
+      session.result(view, () =>
+        view.checks.flatMap(({ name, result, message, remedy }) => [
+          `${result.padEnd(9)}${name}${message === undefined ? "" : `: ${message}`}`,
+          ...(remedy === undefined ? [] : [`         try: ${remedy}`]),
+        ]),
+      );
+      return view.checks.some(({ result }) => result === "failed") ? ExitCode.failed : ExitCode.ok;
     },
   });
 

@@ -7,10 +7,15 @@ import { CliError, usageError } from "../../cli-error.ts";
 import { type ChangeFlags, type RepairFlags, changeOptions, repairOf } from "../changes/change.ts";
 import { readServiceFiles } from "../services/service-files.ts";
 import type { Session } from "../session.ts";
-import { openClone, readCheckout, refuseOtherFiles } from "./git-checkout.ts";
+import { type Clone, openClone, readCheckout, refuseOtherFiles } from "./git-checkout.ts";
 
 export interface JobFlags extends ChangeFlags, RepairFlags {
   readonly repository?: string;
+}
+
+export async function openDirectory(session: Session, folder: string): Promise<Clone> {
+  if (!(await stat(folder).catch(() => undefined))?.isDirectory()) throw usageError(`${folder} is not a directory`);
+  return openClone(session, [folder]);
 }
 
 /** If the files cannot be sent, the problem is, so that the pull request does not keep an earlier success. */
@@ -19,8 +24,7 @@ export async function startJob(
   { folder, flags }: { readonly folder: string; readonly flags: JobFlags },
   send: (request: CiApplyRequest) => Promise<CiJobView>,
 ): Promise<CiJobView> {
-  if (!(await stat(folder).catch(() => undefined))?.isDirectory()) throw usageError(`${folder} is not a directory`);
-  const clone = await openClone(session, [folder]);
+  const clone = await openDirectory(session, folder);
   const [directory = "."] = clone.paths;
   const isOwn = (origin: string): boolean => (origin.split("/").slice(1).join("/") || ".") === directory;
   const checkout = await readCheckout(session, clone, "HEAD", isOwn);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { remoteName } from "../../../../client/cli/ci/git-checkout.ts";
-import { pullRequestEvent } from "../../../../client/cli/ci/job-environment.ts";
+import { jobEvent } from "../../../../client/cli/ci/job-environment.ts";
 import type { PlanReview } from "../../../../plan/review/review.ts";
 import type { CiJob } from "../../../../server/ci/ci-log.ts";
 import { type ReviewQuestion, countReviews } from "../../../../server/ci/count-reviews.ts";
@@ -131,6 +131,6 @@ test.each([
 
 test("GitLab names the head in one of two variables", async () => {
   const detached = { CI_MERGE_REQUEST_IID: "7", CI_COMMIT_SHA: "a", CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: "" };
-  expect(await pullRequestEvent(detached)).toEqual({ number: "7", head: "a" });
-  expect(await pullRequestEvent({ ...detached, CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: "b" })).toMatchObject({ head: "b" });
+  expect(await jobEvent(detached)).toEqual({ number: "7", head: "a" });
+  expect(await jobEvent({ ...detached, CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: "b" })).toMatchObject({ head: "b" });
 });
