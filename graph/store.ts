@@ -31,6 +31,7 @@ import { type GraphDatabase, type GraphEvent, openGraphDatabase } from "./start/
 import { type TransactionJournal, openTransactionJournal } from "./transactions/transaction-journal.ts";
 import { type CheckBasis, type StoreWrites, createWrites } from "./writes.ts";
 import { type OriginLog, openOriginLog } from "./access/origin-log.ts";
+import { type SupersededLog, openSupersededLog } from "./access/superseded-log.ts";
 
 export interface StoreOptions {
   readonly dataFolder: string;
@@ -77,6 +78,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly losses: LossLog;
   readonly users: UserDirectory;
   readonly origins: OriginLog;
+  readonly superseded: SupersededLog;
   readonly audit: AuditLog;
   /** Tells a second opener where the API of this owner answers. */
   announce(api: string): Promise<void>;
@@ -166,6 +168,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     closers.push(() => users.close());
     const origins = await openOriginLog(paths.access, files);
     closers.push(() => origins.close());
+    const superseded = await openSupersededLog(paths.access, files);
+    closers.push(() => superseded.close());
     const deviceName = async (id: string): Promise<string> => (await reads.device(id))?.name ?? id;
     const audit = new AuditLog({ folder: paths.access, files, clock, journal, deviceName, graph: availability });
     closers.push(() => audit.close());
@@ -220,6 +224,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       losses,
       users,
       origins,
+      superseded,
       audit,
       announce: (api) => claim.announce(api),
       check: () => upkeep.run(async () => [...(await checkStore(checking)), ...(await audit.check())]),

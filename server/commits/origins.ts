@@ -23,10 +23,13 @@ export function appliedTo(store: GraphStore, origins: readonly string[]): readon
   );
 }
 
+export async function ancestorsOf(store: GraphStore, { history }: PutCommit): Promise<readonly string[]> {
+  return (await sharedDocument<CommitHistory>((each) => store.documents.getText(each), history)).ancestors;
+}
+
 /** A last applied commit that this one is not known to descend from. */
 async function missingCommit(store: GraphStore, commit: PutCommit): Promise<AppliedCommit | undefined> {
-  const { ancestors } = await sharedDocument<CommitHistory>((each) => store.documents.getText(each), commit.history);
-  const known = new Set([commit.link.id, ...ancestors, ...(commit.overrides ?? [])]);
+  const known = new Set([commit.link.id, ...(await ancestorsOf(store, commit)), ...(commit.overrides ?? [])]);
   return appliedTo(store, commit.checked).find((applied) => !known.has(applied.commit));
 }
 

@@ -12,6 +12,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import type { CompiledSubmission } from "../changes/compile-context.ts";
 import { commitOf, commitStaleness, refuseDiverged } from "../commits/origins.ts";
+import { supersededReasons } from "../commits/superseded.ts";
 import { complianceStaleness, unversionedInputs, withCompliance } from "../compliance/plan-gate.ts";
 import { refuseOutOfScope } from "../identity/scopes/proposal-scope.ts";
 import { refuseUnaccepted } from "../policies/accepted-policies.ts";
@@ -64,6 +65,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
     refuse: ({ store }, change, request) => refuseDiverged(store, commitOf(request?.submission), change),
     staleBecause: ({ store }, { commit }) => commitStaleness(store, commit),
   },
+  superseded: { staleBecause: ({ store }, { plan }) => supersededReasons(store, plan?.record.plan) },
   pools: {
     assume: withPoolBasis,
     staleBecause: (context, { body }) => poolStaleness(context, body?.basis.pools),

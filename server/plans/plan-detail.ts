@@ -11,6 +11,7 @@ import { isLarge, reviewOf } from "./plan-review.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
 import { isOpen, isUndecided, planApproval, planOutcomes, planRejection, planSummary } from "./plan-views.ts";
 import { planCommit, planParts, planWindow, unlessPruned } from "./stored-plan.ts";
+import { supersededText } from "../commits/superseded.ts";
 import type { RequestContext } from "../request-context.ts";
 import { nextCommands } from "./follow-ups/next-commands.ts";
 import { knownStaleness } from "./staleness/plan-staleness.ts";
@@ -57,6 +58,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     remarks: [
       ...staleRemarks(line),
       ...(view.state === PlanState.stale ? await knownStaleness(context, view) : []),
+      ...(view.state === PlanState.aborted ? [supersededText(store, view) ?? []].flat() : []),
       ...risks,
       ...cautions,
     ],

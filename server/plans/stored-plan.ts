@@ -93,6 +93,5 @@ export async function planCommit(store: GraphStore, plan: PlanRecord | undefined
 export async function commitAuthors(store: GraphStore, plan: PlanRecord): Promise<readonly string[]> {
   const earlier =
     plan.follows !== undefined && plan.followsAs === "refresh" ? await store.plan(plan.follows) : undefined;
-  const own = (await planCommit(store, plan))?.authors ?? [];
-  return earlier === undefined ? own : [...own, ...(await commitAuthors(store, earlier.plan))];
+  return (await planCommit(store, plan))?.authors ?? (earlier === undefined ? [] : commitAuthors(store, earlier.plan));
 }

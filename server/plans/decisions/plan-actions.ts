@@ -6,6 +6,7 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import { windowText } from "../../../plan/approval/approval-window.ts";
 import { type Caller, hasScopedRole, isUser } from "../../identity/caller.ts";
+import { supersededText } from "../../commits/superseded.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { retryScope } from "../follow-ups/retry-scope.ts";
 import { revertRefusal } from "../follow-ups/revert-plan.ts";
@@ -61,7 +62,11 @@ export async function planActions(
       const scope = await retryScope(store, view, []);
       return scope.kind === "refused" ? refused(scope) : ALLOWED;
     }),
-    refresh: await withRole("refresh", () => when(state !== PlanState.applying && state !== PlanState.applied)),
+    refresh: await withRole("refresh", () => {
+      const message = supersededText(store, view);
+      if (message !== undefined) return refused({ code: "superseded", message });
+      return when(state !== PlanState.applying && state !== PlanState.applied);
+    }),
     revert: await withRole("revert", async () => {
       const refusal = await revertRefusal(store, view);
       return refusal === undefined ? ALLOWED : refused(refusal.body);

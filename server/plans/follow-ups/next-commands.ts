@@ -2,6 +2,7 @@
 import type { NextCommand, PlanDetail } from "../../../contract/api/plans/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { ownershipMode } from "../../changes/ownership-only.ts";
+import { supersededText } from "../../commits/superseded.ts";
 import { isOnlyOnDevices, planContents } from "../stored-plan.ts";
 import { retryScope } from "./retry-scope.ts";
 import type { PlanView } from "../../../graph/reads.ts";
@@ -17,6 +18,7 @@ export async function nextCommands(
   view: PlanView,
   facts: PlanFacts,
 ): Promise<readonly NextCommand[] | undefined> {
+  if (supersededText(store, view) !== undefined) return undefined;
   const { plan, direction } = view.plan;
   const refresh = { purpose: "plan again", command: `tenure plan refresh ${plan}` };
   if (view.state === PlanState.stale || facts.staleBecause !== undefined) {

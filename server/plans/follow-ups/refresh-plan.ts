@@ -5,6 +5,7 @@ import { storeList } from "../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { ownershipMode } from "../../changes/ownership-only.ts";
 import { permissionsOf, startChange } from "../../changes/start-change.ts";
+import { supersededText } from "../../commits/superseded.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
@@ -27,6 +28,8 @@ export async function refreshPlan(
   const view = await findPlan(store, plan);
   if (view.state === PlanState.applying || view.state === PlanState.applied)
     throw conflict("wrong-state", `plan ${plan} is ${view.state} and cannot be refreshed`);
+  const superseded = supersededText(store, view);
+  if (superseded !== undefined) throw conflict("superseded", superseded, "tenure plan list");
   const { direction, digest } = view.plan;
   const follows = { kind: "refresh", plan } as const;
   const { scope, proposal, policy } = await readHeader(store, digest);

@@ -4,6 +4,7 @@ import { hasExpired } from "../../../plan/approval/approval-window.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { appliedDevices, committedRevision, isOnlyOnDevices, planContents, planWindow } from "../stored-plan.ts";
+import { supersededText } from "../../commits/superseded.ts";
 import { lacksApprovals } from "../../transactions/fence.ts";
 import { quarantineOf } from "../../transactions/quarantine.ts";
 import { storedRollout } from "../../transactions/rollout/stored-rollout.ts";
@@ -30,6 +31,8 @@ export async function retryScope(store: GraphStore, view: PlanView, named: reado
       isOutdated ? refresh : `tenure plan show ${plan}`,
     );
   }
+  const superseded = supersededText(store, view);
+  if (superseded !== undefined) return refusal("superseded", superseded, "tenure plan list");
   if (hasExpired(await planWindow(store, plan), Date.now()))
     return refusal("expired", `the approval of plan ${plan} has expired`, refresh);
 

@@ -36,6 +36,7 @@ import { ownershipMode, refuseOperations } from "../../changes/ownership-only.ts
 import { testRefusal } from "../../../plan/device-test/terms.ts";
 import { statedSource } from "../decisions/stated-source.ts";
 import { commitOf, recordUnchanged } from "../../commits/origins.ts";
+import { supersedeAncestors } from "../../commits/superseded.ts";
 import { submitterScope } from "../../identity/scopes/proposal-scope.ts";
 import { refuseUnaccepted } from "../../policies/accepted-policies.ts";
 
@@ -124,13 +125,11 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       const stored = storedPlan(plan, { unreachable: request.unreachable.length });
       if (request.draft === true) return stored;
       const commit = commitOf(request.submission);
-      // Nobody approves such a plan, and a scoped role must not move the commit of another team's origin.
-      if (
-        commit !== undefined &&
-        request.body === undefined &&
-        submitterScope(context.store, request.actor) === undefined
-      )
-        await recordUnchanged(context.store, commit);
+      // Nobody approves these effects, and a scoped role must not have them on another team's origin.
+      if (commit !== undefined && submitterScope(context.store, request.actor) === undefined) {
+        if (request.body === undefined) await recordUnchanged(context.store, commit);
+        await supersedeAncestors(context.store, commit, request.plan);
+      }
       // It can be approved from here on. A decision that arrives early waits in the workflow.
       await context.store.putPlan({ plan, state: stored.nothingToDo ? emptyPlanState(stored) : PlanState.waiting });
       return stored;

@@ -1,0 +1,43 @@
+/** An approval must not outlive the intent that it approved: a later commit ends the earlier plans that wrote nothing. */
+import { type PutCommit, shortCommit } from "../../contract/commit.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { planCommit, unlessPruned } from "../plans/stored-plan.ts";
+import { ancestorsOf } from "./origins.ts";
+
+const WRITTEN: readonly PlanState[] = [PlanState.applied, PlanState.partial];
+
+export function laterCommitText(commit: string, plan?: string): string {
+  return `the later commit ${shortCommit(commit)} ${plan === undefined ? "was merged" : `has plan ${plan}`}`;
+}
+
+export async function supersede(store: GraphStore, { plan, state, latest }: PlanView, reason: string): Promise<void> {
+  if (!WRITTEN.includes(state)) await store.superseded.record(() => ({ plan: plan.plan, reason, after: latest.time }));
+}
+
+/** Supersedes the plans of the commit's ancestors, if it puts all their origins. Safe to repeat. */
+export async function supersedeAncestors(store: GraphStore, commit: PutCommit, plan: string): Promise<void> {
+  if (commit.unmerged === true) return;
+  const ancestors = new Set((await ancestorsOf(store, commit)).filter((each) => each !== commit.link.id));
+  const known = new Set(store.superseded.table.map((each) => each.plan));
+  for (const view of await store.plans(Object.values(PlanState).filter((state) => !WRITTEN.includes(state)))) {
+    const earlier = known.has(view.plan.plan) ? undefined : await unlessPruned(planCommit(store, view.plan));
+    if (earlier === undefined || !ancestors.has(earlier.link.id)) continue;
+    if (earlier.origins.length > 0 && earlier.origins.every((origin) => commit.origins.includes(origin)))
+      await supersede(store, view, laterCommitText(commit.link.id, plan));
+  }
+}
+
+/** Why the plan may not be applied, retried or refreshed. */
+export function supersededText(store: GraphStore, { plan: { plan }, state, latest }: PlanView): string | undefined {
+  const found = store.superseded.table.find((each) => each.plan === plan);
+  if (found === undefined || WRITTEN.includes(state)) return undefined;
+  const mayFinish = state === PlanState.applying && (latest.time === found.after || latest.revision !== undefined);
+  return mayFinish ? undefined : `plan ${plan} is superseded: ${found.reason}`;
+}
+
+export async function supersededReasons(store: GraphStore, plan: string | undefined): Promise<readonly string[]> {
+  const view = store.superseded.table.some((each) => each.plan === plan) ? await store.plan(plan ?? "") : undefined;
+  return [(view && supersededText(store, view)) ?? []].flat();
+}
