@@ -2,7 +2,8 @@
 import { compareText } from "../../model/compare-text.ts";
 import { grouped } from "../../model/grouped.ts";
 import type { ConsentReason, TeamConsent } from "../documents/team-consent.ts";
-import { type ApprovalPolicy, type PlanInQuestion, ruleApplies } from "./approval-policy.ts";
+import { type ApprovalPolicy, type PlanInQuestion, groupsOf, ruleApplies } from "./approval-policy.ts";
+import type { GivenApproval, Needs } from "./approvals.ts";
 
 export interface TouchedService extends ConsentReason {
   /** The stored team, before the plan. */
@@ -65,6 +66,33 @@ export function teamsNeedingAuthor(
   return Object.entries(teams).flatMap(([team, count]) =>
     (membersOf(policy, team) ?? []).filter((member) => !authors.includes(member)).length < count ? team : [],
   );
+}
+
+export type Requirement = Needs & { readonly author: ApprovalPolicy["author"] | undefined };
+
+interface AuthoredPlan {
+  readonly policy: ApprovalPolicy | undefined;
+  readonly needs: Requirement;
+  readonly submitters: readonly string[];
+  /** Those of its commits. */
+  readonly authors: readonly string[];
+}
+
+/** What a person's approval is worth. `own` is undefined for an author whom no team needs. */
+export function approvalBy(
+  approver: string,
+  { policy, needs, submitters, authors }: AuthoredPlan,
+): { readonly own: GivenApproval | undefined; readonly shortTeams: readonly string[] } {
+  const excluded = needs.author === "may-not-approve" ? [...submitters, ...authors] : [];
+  const groups = policy === undefined ? [] : groupsOf(policy, approver);
+  const shortWithout = (people: readonly string[]): readonly string[] =>
+    policy === undefined ? [] : teamsNeedingAuthor(policy, needs.teams ?? {}, people);
+  const shortTeams = shortWithout(excluded);
+  if (!excluded.includes(approver)) return { own: { approver, groups }, shortTeams };
+  // A submitter states the commits' authors, and so could name their whole team to consent alone.
+  const ownTeams = submitters.includes(approver) ? shortWithout(submitters) : shortTeams;
+  const needed = groups.filter((group) => ownTeams.includes(group));
+  return { own: needed.length === 0 ? undefined : { approver, groups: needed, teamsOnly: true }, shortTeams };
 }
 
 /** The first reason of each of the first services. */

@@ -33,7 +33,7 @@ export function jsonDigest(value: object): string {
 }
 
 /** A put also reads devices whose state is unknown, and may find nothing to do there. */
-function isIdle({ operations, checks = [], services, findings }: PlanSection): boolean {
+export function isIdle({ operations, checks = [], services, findings }: PlanSection): boolean {
   const hasDrift = findings.some(({ kind }) => kind === "drift");
   return operations.length + checks.length === 0 && !hasDrift && services.every(({ lines }) => lines.length === 0);
 }

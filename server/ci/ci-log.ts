@@ -1,5 +1,6 @@
 /** The CI jobs, and what was shown in each pull request. A stored format: add optional fields only. */
 import { join } from "node:path";
+import type { CiJobView } from "../../contract/api/ci/views.ts";
 import type { ApiErrorBody } from "../../contract/api/common.ts";
 import type { CommitLink } from "../../contract/commit.ts";
 import { type FoldedLog, openFoldedLog } from "../../graph/disk/folded-log.ts";
@@ -21,7 +22,21 @@ export interface CiJob {
   readonly input?: string | undefined;
   /** Digest of the options that a plan's header lacks, and their description. */
   readonly permissions?: { readonly digest: string; readonly terms: readonly string[] } | undefined;
+  readonly actor?: string | undefined;
+  /** Of a preview: the revision when it began. */
+  readonly revision?: number | undefined;
+  /** Some of the commits that it includes, among them those with unapplied jobs. */
+  readonly ancestors?: readonly string[] | undefined;
+  /** The last applied commit of its origin when it began. */
+  readonly appliedBefore?: string | undefined;
+  /** Its commit is not on the protected branch, or lacks the last applied one. */
+  readonly isOffBranch?: true | undefined;
+  /** Those who cannot approve its plan. */
   readonly authors: readonly string[];
+  /** The distinct groups of people who wrote a commit. */
+  readonly commitAuthors?: readonly (readonly string[])[] | undefined;
+  /** The authors whose commits were merged without enough reviews. Absent: all. */
+  readonly unreviewed?: readonly string[] | undefined;
   /** The author addresses of the pull request's commits that belong to no account and map to no user. */
   readonly unknownAuthors?: readonly string[] | undefined;
   /** Why reviews do not count. */
@@ -37,6 +52,12 @@ export interface CiJob {
   readonly reported?: { readonly state: string; readonly details: string } | undefined;
   /** Of a preview: the services that one plan removes and another moves. */
   readonly warnings?: readonly string[] | undefined;
+  /** As last reported: see `CiJobView`. */
+  readonly blockers?: readonly string[] | undefined;
+  readonly outdated?: readonly string[] | undefined;
+  readonly review?: CiJobView["review"];
+  /** Of a preview: why it differs from the one before. */
+  readonly changes?: readonly string[] | undefined;
   readonly comment?: string | undefined;
   readonly reportError?: ApiErrorBody | undefined;
   /** Nothing more will be reported. */
@@ -50,7 +71,7 @@ export type JobResult =
       readonly header: string;
       readonly digest: string;
       readonly plan?: string | undefined;
-      /** Of a preview: what was known to stop the apply. Absent: nothing. */
+      /** Only in jobs of earlier releases. */
       readonly blockers?: readonly string[];
     };
 
@@ -76,7 +97,7 @@ type CiEvent = { readonly job: CiJob } | { readonly pull: PullRecord };
 export type CiLog = FoldedLog<CiTable, CiEvent>;
 
 const DAY_MS = 86_400_000;
-const KEEP_MS = { plan: 7 * DAY_MS, apply: 90 * DAY_MS, pull: 180 * DAY_MS };
+export const KEEP_MS = { plan: 7 * DAY_MS, apply: 90 * DAY_MS, pull: 180 * DAY_MS };
 
 export function openCiLog({ paths, claim }: GraphStore): Promise<CiLog> {
   return openFoldedLog<CiTable, CiEvent>({
@@ -86,7 +107,12 @@ export function openCiLog({ paths, claim }: GraphStore): Promise<CiLog> {
     empty: { jobs: [], pulls: [] },
     apply: ({ jobs, pulls }, event) =>
       "job" in event
-        ? { pulls, jobs: put(jobs, event.job).filter((job) => job.created > event.job.created - KEEP_MS[job.kind]) }
+        ? {
+            pulls,
+            jobs: put(jobs, event.job).filter(
+              (job) => job.created > event.job.created - KEEP_MS[job.isDone ? job.kind : "apply"],
+            ),
+          }
         : { jobs, pulls: put(pulls, event.pull).filter((pull) => pull.updated > event.pull.updated - KEEP_MS.pull) },
     lazy: true,
   });
@@ -110,6 +136,12 @@ type Place = Pick<CiJob, "repository" | "directory" | "commit">;
 /** One for each comment. */
 export function pullKey({ repository, directory, commit }: Place): string {
   return JSON.stringify([repository, commit.pullRequest?.url ?? commit.id, directory]);
+}
+
+/** The later jobs that share its comment. */
+export function laterJobs({ table }: CiLog, job: CiJob): readonly CiJob[] {
+  const key = pullKey(job);
+  return table.jobs.slice(table.jobs.findIndex(({ id }) => id === job.id) + 1).filter((each) => pullKey(each) === key);
 }
 
 export function pullRecord(log: CiLog, job: Place): PullRecord {

@@ -93,6 +93,7 @@ export class CiService {
   #follow(repository: Repository, log: CiLog): TaskWork {
     const { store } = this.#context;
     let [watched, seen, seenBefore] = [-Infinity, -1, -1];
+    let poll = { time: -Infinity, turn: 0 };
     return async ({ attempt }) => {
       const jobs = log.table.jobs.filter((job) => job.repository === repository.settings.name && job.isDone !== true);
       if (jobs.length === 0 || !store.graph.isAvailable()) return;
@@ -100,18 +101,24 @@ export class CiService {
       // Twice for each entry, because the graph gets a record after the audit log can.
       const watches = performance.now() - watched >= (entry === seenBefore ? WATCH_MS.idle : WATCH_MS.active);
       if (watches) [watched, seen, seenBefore] = [performance.now(), entry, seen];
+      // One pull request at a time, so that many of them do not use up the forge's rate limit.
+      const open = jobs.filter((job) => job.kind === "plan" || job.isBeforeMerge);
+      const polls = performance.now() - poll.time >= repository.settings.pollEvery * 1000;
+      if (polls) poll = { time: performance.now(), turn: poll.turn + 1 };
+      const polled = polls ? open[poll.turn % open.length]?.id : undefined;
       for (const { id, reported, reportError } of jobs) {
-        const isDue = watches || reported === undefined || reportError !== undefined;
-        if (isDue) await attempt(id, () => this.#inTurn(repository, (context) => this.#advance(context, id)));
+        const isDue = watches || id === polled || reported === undefined || reportError !== undefined;
+        if (isDue)
+          await attempt(id, () => this.#inTurn(repository, (context) => this.#advance(context, id, id === polled)));
       }
     };
   }
 
-  async #advance(context: CiContext, id: string): Promise<void> {
+  async #advance(context: CiContext, id: string, polls: boolean): Promise<void> {
     const current = (): CiJob | undefined => context.log.table.jobs.find((each) => each.id === id);
     try {
       const job = current();
-      if (job !== undefined) await reportJob(context, await withResult(context, job));
+      if (job !== undefined) await reportJob(context, await withResult(context, job), polls);
     } catch (error) {
       if (context.closing.aborted) return;
       const reportError = errorAnswer(error)?.body ?? { code: "internal", message: "see the Tenure server's log" };
@@ -127,5 +134,15 @@ function jobView(job: CiJob): CiJobView {
   const { id, kind, repository, directory, commit, notes, result, comment, reported, reportError } = job;
   const { kind: state, ...details } = result ?? { kind: "running" as const };
   const view = { job: id, kind, state, repository, directory, commit, notes, ...details };
-  return { ...view, warnings: job.warnings, comment, reported: reported?.state, reportError };
+  const { warnings, blockers, outdated, review } = job;
+  return {
+    ...view,
+    ...(blockers && { blockers }),
+    warnings,
+    outdated,
+    review,
+    comment,
+    reported: reported?.state,
+    reportError,
+  };
 }

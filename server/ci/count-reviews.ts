@@ -1,4 +1,4 @@
-/** Decides which reviews of a merged pull request approved a plan. All times but `now` are the forge's. */
+/** Decides which reviews of a pull request approved a plan. All times but `now` are the forge's. */
 import { shortCommit } from "../../contract/commit.ts";
 import type { PullRequest, Review } from "../forges/forge.ts";
 
@@ -12,6 +12,8 @@ export interface Showing {
   readonly time: string;
   /** The forge did not confirm it. It may have been visible from `time`. */
   readonly isUnconfirmed?: true | undefined;
+  /** The server found it outdated before it was replaced. */
+  readonly isOutdated?: true | undefined;
 }
 
 export interface ReviewQuestion {
@@ -42,8 +44,9 @@ export function countReviews(question: ReviewQuestion): CountedReviews {
   const none = (note: string): CountedReviews => ({ approvals: [], notes: [note] });
   const objectors = reviews.filter(({ state }) => state === "changes-requested").map(({ reviewer }) => reviewer);
   if (objectors.length > 0) return none(`No review counts: ${objectors.join(", ")} requested changes.`);
-  if (reviews.length === 0) return none("The pull request has no approving review.");
-  if (!(now - Date.parse(pull.mergedAt ?? "") <= MAX_MERGE_AGE_MS))
+  const isOpen = pull.state === "open";
+  if (!isOpen && reviews.length === 0) return none("The pull request has no approving review.");
+  if (!isOpen && !(now - Date.parse(pull.mergedAt ?? "") <= MAX_MERGE_AGE_MS))
     return none("No review counts: the pull request was not merged within the last 24 hours.");
   if (unknownAuthors.length > 0)
     return none(
@@ -71,8 +74,8 @@ function flawOf({ state, commit, time, latestTime }: Review, question: ReviewQue
   if (state !== "approved") return "it was dismissed";
   if (commit === undefined || time === undefined) return "the forge does not say which commit it approved";
   if (commit !== pull.headCommit)
-    return `it approved commit ${shortCommit(commit)}, but ${shortCommit(pull.headCommit)} was merged`;
-  if ((latestTime ?? time) > (pull.mergedAt ?? "")) return "it was given after the merge";
+    return `it approved commit ${shortCommit(commit)}, but ${shortCommit(pull.headCommit)} ${pull.state === "open" ? "is the head" : "was merged"}`;
+  if (pull.state !== "open" && (latestTime ?? time) > (pull.mergedAt ?? "")) return "it was given after the merge";
   if (now - Date.parse(time) >= expiresAfterMs) return "it is older than approval.expiresAfter";
   // Forges give whole seconds, so a text of the same second may have come after the review.
   const before = shown.filter((each) => each.time < time);
@@ -91,6 +94,11 @@ function flawOf({ state, commit, time, latestTime }: Review, question: ReviewQue
 /** The reviewer may have read the earlier text, and CI must not be able to swap it just before the review. */
 export function isAmbiguous(earlier: readonly Showing[], { commit, digest, input }: Omit<Showing, "time">): boolean {
   return earlier.some(
-    (each) => each.commit === commit && each.digest !== undefined && each.digest !== digest && each.input !== input,
+    (each) =>
+      !each.isOutdated &&
+      each.commit === commit &&
+      each.digest !== undefined &&
+      each.digest !== digest &&
+      each.input !== input,
   );
 }

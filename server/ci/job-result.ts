@@ -4,21 +4,18 @@ import { PlanState } from "../../contract/plan-state.ts";
 import { type ChangeServiceResult, workflowId } from "../../contract/workflows.ts";
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
 import type { Review } from "../forges/forge.ts";
-import { userOf } from "../forges/settings.ts";
-import { inGroups } from "../in-groups.ts";
 import { planOfSubmission } from "../new-id.ts";
 import { approvePlan } from "../plans/decisions/decide.ts";
 import { findPlan } from "../plans/find-plan.ts";
-import { previewBlockers } from "../plans/known-blockers.ts";
-import { moveWarnings } from "../plans/moved-services.ts";
-import { readHeader, sectionFacts } from "../plans/plan-document.ts";
-import { unlessPruned } from "../plans/stored-plan.ts";
+import { readHeader } from "../plans/plan-document.ts";
 import { RequestError, failureBody } from "../request-error.ts";
 import { changeDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
 import { type CiJob, type JobResult, pullRecord, saveJob, savePull } from "./ci-log.ts";
-import { countReviews, notCounted } from "./count-reviews.ts";
-import { expiredRoles } from "../identity/oidc-user.ts";
+import { notCounted } from "./count-reviews.ts";
+import { changesSincePreview } from "./previews/outdated.ts";
+import { changesText } from "./report-text.ts";
+import { readReviews } from "./reviews/read-reviews.ts";
 
 /** Returns the job as it is while it is still planning. Safe to repeat after a crash. */
 export async function withResult(context: CiContext, job: CiJob): Promise<CiJob> {
@@ -27,23 +24,9 @@ export async function withResult(context: CiContext, job: CiJob): Promise<CiJob>
   if (result.kind === "refused" || result.plan === undefined) return saveJob(context.log, { ...job, result });
   const { operations, body } = (await findPlan(context.store, result.plan)).plan;
   if (operations === 0 && body === undefined) return saveJob(context.log, { ...job, result, notes: [] });
+  const changes = job.isRepeat ? [] : await changesSincePreview(context, { ...job, result });
   const notes = await approveByReviews(context, job, { ...result, plan: result.plan });
-  return saveJob(context.log, { ...job, result, notes: [...job.notes, ...notes] });
-}
-
-/** Also looks at the latest previews of the other directories of the pull request. */
-export async function jobMoveWarnings(
-  { store, log }: CiContext,
-  job: CiJob,
-  header: string,
-): ReturnType<typeof moveWarnings> {
-  const bodyOf = async (digest: string): Promise<string | undefined> =>
-    (await unlessPruned(readHeader(store, digest)))?.revisionBody;
-  const others = new Map<string, string | undefined>();
-  for (const { kind, directory, commit, result } of log.table.jobs)
-    if (kind === "plan" && directory !== job.directory && commit.pullRequest?.url === job.commit.pullRequest?.url)
-      others.set(`the plan for ${directory}`, result?.kind === "planned" ? await bodyOf(result.header) : undefined);
-  return moveWarnings(store, await bodyOf(header), others);
+  return saveJob(context.log, { ...job, result, notes: [...job.notes, ...notes, ...changesText(changes)] });
 }
 
 async function resultOf(context: CiContext, job: CiJob): Promise<JobResult | undefined> {
@@ -62,16 +45,10 @@ async function resultOf(context: CiContext, job: CiJob): Promise<JobResult | und
   const draft = (run?.result as ChangeServiceResult | undefined)?.draft;
   if (draft === undefined)
     return { kind: "refused", error: { code: "Internal", message: "planning ended without a plan; repeat the job" } };
-  const { unread, sections: digests, revisionBody } = await readHeader(store, draft);
+  const { unread } = await readHeader(store, draft);
   if (unread !== undefined)
     return { kind: "refused", error: { code: "Unreachable", message: `${deviceRanges(unread)} could not be read` } };
-  const sections = await inGroups(Object.values(digests), async (section) => ({
-    ...(await sectionFacts(context, section)),
-    section,
-  }));
-  const isEmpty = revisionBody === undefined && sections.every(({ operations }) => operations === 0);
-  const blockers = isEmpty ? [] : await previewBlockers(context, { sections });
-  return { ...(await planned(draft)), ...(blockers.length > 0 && { blockers }) };
+  return planned(draft);
 }
 
 interface OpenedPlan {
@@ -82,52 +59,26 @@ interface OpenedPlan {
 
 /** Returns why reviews do not count. */
 async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPlan): Promise<readonly string[]> {
-  const { store, forge, settings, log } = context;
+  const { store, log } = context;
   const isWaiting = async (): Promise<boolean> => (await store.plan(opened.plan))?.state === PlanState.waiting;
   const number = job.commit.pullRequest?.number;
   if (job.needsManualApproval === true || number === undefined || !(await isWaiting())) return [];
   const record = pullRecord(log, job);
-  if ((record.usedBy ?? opened.plan) !== opened.plan)
+  // The reviews of an open pull request can still be withdrawn, so they count for each attempt.
+  if (!job.isBeforeMerge && (record.usedBy ?? opened.plan) !== opened.plan)
     return [`No review counts: the reviews were already used for plan ${record.usedBy ?? ""}.`];
-  const { removing } = await jobMoveWarnings(context, job, opened.header);
-  if (removing.length > 0) return removing.map((each) => `No review counts: ${each}.`);
-  let read;
-  try {
-    read = { pull: await forge.pullRequest(number), reviews: await forge.reviews(number) };
-  } catch (error) {
-    if (!(error instanceof RequestError) || context.closing.aborted) throw error;
-    return [`No review counts: ${error.message}. Repeat the job to read them again.`];
-  }
-  const { approval } = (await findPlan(store, opened.plan)).plan;
-  const counted = countReviews({
-    ...read,
-    shown: record.shown,
-    digest: opened.digest,
-    userOf: (login) => userOf(settings, login),
-    unknownAuthors: approval?.author === "may-approve" ? [] : job.unknownAuthors,
-    now: Date.now(),
-    expiresAfterMs: context.approvalPolicy.expiresAfterMs,
-  });
+  const counted = await readReviews(context, job, opened);
   const notes = [...counted.notes];
   for (const { user, review } of counted.approvals) {
     if (!(await isWaiting())) break;
     // Before the approval, so that a crash cannot make it usable twice.
     await savePull(log, { ...record, usedBy: opened.plan });
-    const refusal = reviewerRefusal(context, user) ?? (await approve(context, job, { ...opened, user, review }));
+    const refusal = await approve(context, job, { ...opened, user, review });
     if (refusal !== undefined) notes.push(notCounted(review, refusal));
   }
   const isUnused = !(await store.approvals(opened.plan)).some(({ kind }) => kind === "approval");
   if (counted.approvals.length > 0 && isUnused) await savePull(log, { ...record, usedBy: undefined });
   return notes;
-}
-
-/** The approval itself checks the roles of a user. */
-function reviewerRefusal({ store, access }: CiContext, name: string): string | undefined {
-  if (access?.hasUsers() === false) return undefined;
-  const user = store.users.table.users.find((each) => each.name === name);
-  if (user === undefined) return `there is no user ${name}`;
-  const expired = expiredRoles(user, access?.rolesLifetimeMs ?? 0, Date.now());
-  return expired && `${expired}. Sign in to the console or with tenure login, then approve the plan`;
 }
 
 async function approve(

@@ -1,67 +1,45 @@
 /** Brings the forge up to date with a job. Safe to repeat. */
+import { shortCommit } from "../../contract/commit.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import { givenApprovals } from "../../graph/reads/plan-reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import { laterCommitText, supersede, supersededText } from "../commits/superseded.ts";
+import type { PullRequest } from "../forges/forge.ts";
+import { decide } from "../plans/decisions/decide.ts";
 import { reviewOf } from "../plans/plan-review.ts";
-import { planOutcomes, waitsFor } from "../plans/plan-views.ts";
+import { isOpen, isUndecided, planOutcomes, waitsFor } from "../plans/plan-views.ts";
+import { mergeBlockers, releaseIfReverted, writtenPlans } from "./applied-pulls.ts";
+import { appliedCommits, applyJobs } from "./branch-history.ts";
 import { jsonDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
-import { type CiJob, type JobResult, pullKey, pullRecord, saveJob, savePull } from "./ci-log.ts";
-import { isAmbiguous } from "./count-reviews.ts";
-import { jobMoveWarnings } from "./job-result.ts";
+import { type CiJob, type JobResult, laterJobs, saveJob } from "./ci-log.ts";
 import { planChain } from "./plan-chain.ts";
+import { reportPreview } from "./previews/report-preview.ts";
 import { publish } from "./publish.ts";
-import { type PlanFacts, outcomeReport, previewReport, refusalReport } from "./report-text.ts";
+import { type PlanFacts, outcomeReport, refusalReport } from "./report-text.ts";
 
-export async function reportJob(context: CiContext, job: CiJob): Promise<void> {
+/** With `polls`, an open pull request is read again. */
+export async function reportJob(context: CiContext, job: CiJob, polls: boolean): Promise<void> {
   if (job.result === undefined) return;
-  const changes = await (job.kind === "plan" ? reportPreview : reportOutcome)(context, job, job.result);
+  const changes = await (job.kind === "plan"
+    ? reportPreview(context, job, polls)
+    : reportOutcome(context, job, job.result, polls));
   if (changes !== undefined) await saveJob(context.log, { ...job, reportError: undefined, ...changes });
 }
 
-type Changes = Promise<Partial<CiJob> | undefined>;
-
-async function reportPreview(context: CiContext, job: CiJob, result: JobResult): Changes {
-  const { forge, log } = context;
-  const pull = await forge.pullRequest(job.commit.pullRequest?.number ?? 0);
-  if (pull.state !== "open" || pull.headCommit !== job.commit.id || laterJobs(context, job).length > 0) {
-    const message = "the pull request has a newer commit or job, or is no longer open; this result was not shown";
-    return { isDone: true, reportError: { code: "ci-outdated", message } };
-  }
-  const record = pullRecord(log, job);
-  const digest = result.kind === "planned" ? result.digest : undefined;
-  const showing = { commit: job.commit.id, digest, input: job.input };
-  const moves =
-    result.kind === "planned" ? Object.values(await jobMoveWarnings(context, job, result.header)).flat() : [];
-  const report =
-    result.kind === "refused"
-      ? refusalReport(job, result.error)
-      : previewReport(
-          job,
-          { review: await reviewOf(context, result.header), digest: result.digest, limit: forge.commentLimit },
-          { isAmbiguous: isAmbiguous(record.shown, showing), blockers: result.blockers ?? [], moves },
-        );
-  const last = record.shown.at(-1);
-  const isSame = last?.commit === showing.commit && last.digest === digest;
-  // The forge may store the text although its reply is lost.
-  if (!isSame)
-    await savePull(log, {
-      ...record,
-      shown: [...record.shown, { ...showing, time: last?.time ?? "", isUnconfirmed: true }],
-    });
-  const comment = await publish(context, job, report, async ({ time }) => {
-    if (!isSame || last.isUnconfirmed === true)
-      await savePull(log, { ...record, shown: [...record.shown, { ...showing, time }] });
-  });
-  const warnings = moves.length === 0 ? undefined : moves;
-  return { comment, warnings, reported: { state: result.kind, details: "" }, isDone: true };
-}
-
-async function reportOutcome(context: CiContext, job: CiJob, result: JobResult): Changes {
-  const { store, forge } = context;
-  // A later job of the commit refreshes this one's plan, and reports from then on.
-  if (laterJobs(context, job).some((each) => each.result?.kind === "planned" && each.isRepeat === job.isRepeat))
+async function reportOutcome(
+  context: CiContext,
+  job: CiJob,
+  result: JobResult,
+  polls: boolean,
+): Promise<Partial<CiJob> | undefined> {
+  const { store, forge, log } = context;
+  const pull = polls ? await forge.pullRequest(job.commit.pullRequest?.number ?? 0) : undefined;
+  await endIfUnwanted(context, job, pull);
+  const later = laterJobs(log, job);
+  // A later job refreshes or replaces this one's plan, and reports from then on.
+  if (later.some((each) => each.kind === "apply" && each.result?.kind === "planned" && each.isRepeat === job.isRepeat))
     return { isDone: true };
   if (result.kind === "refused") {
     const comment = job.isRepeat ? undefined : await publish(context, job, refusalReport(job, result.error));
@@ -70,17 +48,60 @@ async function reportOutcome(context: CiContext, job: CiJob, result: JobResult):
   const chain = await planChain(store, job);
   const view = chain.at(-1);
   if (view === undefined) return { isDone: true };
-  const facts = await planFacts(store, view, chain.slice(0, -1));
+  const mayBeMerged = job.isBeforeMerge === true && pull?.state !== "merged";
+  if (mayBeMerged) await releaseIfReverted(context, job);
+  const found = mayBeMerged && view.state === PlanState.applied ? await mergeBlockers(context, job) : [];
+  const blockers = found.length === 0 ? undefined : found;
+  const facts = { ...(await planFacts(store, view, chain.slice(0, -1))), blockers };
   const reported = { state: facts.state, details: jsonDigest(facts) };
-  if (reported.details === job.reported?.details) return job.reportError === undefined ? undefined : {};
+  const isOver = mayBeMerged
+    ? pull?.state === "closed" && !appliedCommits(context, job.directory).includes(job.commit.id)
+    : facts.state === PlanState.applied || facts.superseded !== undefined;
+  const isDone = (isOver && !isOpen(view)) || undefined;
+  if (reported.details === job.reported?.details) return (isDone ?? job.reportError) ? { isDone } : undefined;
   const planned = { review: await reviewOf(context, facts.digest), limit: forge.commentLimit };
-  const comment = job.isRepeat ? undefined : await publish(context, job, outcomeReport(job, facts, planned));
-  return { comment, reported, isDone: facts.state === PlanState.applied || undefined };
+  const { text, statuses } = outcomeReport(job, facts, planned);
+  const keepsComment =
+    later.some(({ commit }) => commit.id !== job.commit.id) || (await onlyMerges(context, job, view));
+  const comment = job.isRepeat
+    ? undefined
+    : await publish(context, job, keepsComment ? { statuses } : { text, statuses });
+  return { comment, reported, blockers, isDone };
 }
 
-function laterJobs({ log: { table } }: CiContext, job: CiJob): readonly CiJob[] {
-  const key = pullKey(job);
-  return table.jobs.slice(table.jobs.findIndex(({ id }) => id === job.id) + 1).filter((each) => pullKey(each) === key);
+/** The comment shows what was applied before the merge. */
+async function onlyMerges(context: CiContext, job: CiJob, { plan }: PlanView): Promise<boolean> {
+  const isEmpty = plan.operations === 0 && plan.body === undefined;
+  return !job.isBeforeMerge && isEmpty && (await writtenPlans(context, job)).length > 0;
+}
+
+/** Storing a later plan supersedes this one. This covers the later commits that got no plan, and withdraws what still waits. */
+async function endIfUnwanted(context: CiContext, job: CiJob, pull: PullRequest | undefined): Promise<void> {
+  const { store } = context;
+  const reason = unwantedBecause(context, job, pull);
+  for (const view of await planChain(store, job)) {
+    if (reason !== undefined) await supersede(store, view, reason);
+    const comment = supersededText(store, view);
+    if (comment !== undefined && isUndecided(view))
+      await decide(context, view.plan.plan, { name: "withdraw", args: { actor: view.plan.author, comment } });
+  }
+}
+
+function unwantedBecause(context: CiContext, job: CiJob, pull: PullRequest | undefined): string | undefined {
+  const { id } = job.commit;
+  if (job.isBeforeMerge) {
+    const head = [pull?.headCommit ?? id, ...laterJobs(context.log, job).map(({ commit }) => commit.id)].find(
+      (each) => each !== id,
+    );
+    if (head !== undefined) return `its pull request has the later commit ${shortCommit(head)}`;
+    return pull?.state === "closed" ? "its pull request was closed" : undefined;
+  }
+  const { commit, result } =
+    applyJobs(context, job.directory).find(
+      (each) =>
+        each.created >= job.created && !each.isOffBranch && each.commit.id !== id && each.ancestors?.includes(id),
+    ) ?? {};
+  return commit && result && laterCommitText(commit.id, result.kind === "planned" ? result.plan : undefined);
 }
 
 async function planFacts(store: GraphStore, view: PlanView, earlier: readonly PlanView[]): Promise<PlanFacts> {
@@ -90,6 +111,7 @@ async function planFacts(store: GraphStore, view: PlanView, earlier: readonly Pl
     plan,
     digest,
     state: view.state,
+    superseded: supersededText(store, view),
     reason: view.latest.reason,
     revision: view.latest.revision,
     waitsFor: await waitsFor(store, view),

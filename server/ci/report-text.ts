@@ -10,15 +10,20 @@ import { withWarnings } from "../../plan/review/fold-warnings.ts";
 import { markdownCode, markdownText } from "../../plan/review/markdown.ts";
 import { type PlanDisplay, planMarkdown } from "../../plan/review/plan-markdown.ts";
 import type { PlanReview } from "../../plan/review/review.ts";
+import { ORIGIN_HELD } from "./applied-pulls.ts";
 import type { CiJob } from "./ci-log.ts";
-import type { Report } from "./publish.ts";
+import type { Report, Status } from "./publish.ts";
+import type { ReviewVerdict } from "./reviews/review-verdict.ts";
 
 function subject({ directory, commit }: CiJob): string {
   return `${directory} at ${shortCommit(commit.id)}`;
 }
 
 /** At most 30,000 characters, which every forge takes. */
-export function refusalReport(job: CiJob, { message, diagnostics = [], omitted = 0, remedy }: ApiErrorBody): Report {
+export function refusalReport(
+  job: CiJob,
+  { code, message, diagnostics = [], omitted = 0, remedy }: ApiErrorBody,
+): Report {
   const lines = [
     ...(diagnostics[0]?.message === message ? [] : [message]),
     ...diagnostics.flatMap((each) => formatDiagnostic(each).split("\n")),
@@ -30,9 +35,14 @@ export function refusalReport(job: CiJob, { message, diagnostics = [], omitted =
   };
   let count = lines.length;
   while (count > 0 && block(count).length > 28_000) count = Math.floor(count / 2);
+  const status: Status =
+    code === ORIGIN_HELD
+      ? { check: job.kind, state: "pending", description: `Waiting: ${message}` }
+      : { check: job.kind, state: "failure", description: `Refused: ${message}` };
+  const review: Status = { check: "review", state: "pending", description: "There is no plan to review" };
   const head = job.kind === "plan" ? "No plan for" : "Not applied:";
   return {
-    statuses: [{ check: job.kind, state: "failure", description: `Refused: ${message}` }],
+    statuses: job.kind === "plan" ? [status, review] : [status],
     text: `## ${head} ${markdownText(subject(job))}\n\n${block(count)}\n`,
   };
 }
@@ -44,52 +54,83 @@ interface Planned {
   readonly limit: number;
 }
 
-interface Cautions {
-  readonly isAmbiguous: boolean;
+export interface Cautions {
+  /** The pull request that holds the origin. */
+  readonly waitsFor: string | undefined;
+  readonly outdated: readonly string[];
   readonly blockers: readonly string[];
   readonly moves: readonly string[];
 }
 
-export function previewReport(
-  job: CiJob,
-  { review, digest, limit }: Planned,
-  { isAmbiguous, blockers, moves }: Cautions,
-): Report {
-  const terms = [...review.terms, ...(job.permissions?.terms ?? []), `Digest: ${digest}`];
+interface PreviewFacts extends Cautions {
+  readonly verdict: ReviewVerdict;
+  readonly changes: readonly string[];
+  readonly isAmbiguous: boolean;
+  readonly isBeforeMerge: boolean;
+}
+
+export function changesText(changes: readonly string[]): readonly string[] {
+  return changes.length === 0 ? [] : [`Changed since the last plan: ${changes.join("; ")}.`];
+}
+
+export function previewReport(job: CiJob, { review, digest, limit }: Planned, facts: PreviewFacts): Report {
+  const { waitsFor, outdated, blockers, moves, verdict, isAmbiguous } = facts;
+  const waits = [
+    ...(waitsFor === undefined ? [] : [`Waiting: ${waitsFor}.`]),
+    ...(outdated.length === 0 ? [] : [`Outdated: ${outdated.join("; ")}. Repeat the plan job.`]),
+  ];
+  const terms = [
+    ...(waits.length > 0 ? waits : [`${verdict.description}.`, ...verdict.notes]),
+    ...changesText(facts.changes),
+    ...review.terms,
+    ...(job.permissions?.terms ?? []),
+    `Digest: ${digest}`,
+  ];
   const warning =
     "another plan, from other files or options, was shown for this commit. Further reviews will not count until a new commit is pushed.";
   const display: PlanDisplay = {
     plan: job.id,
     showAll: `tenure ci show ${job.id}`,
     digest,
-    title: `Plan for ${subject(job)}`,
+    title: `${outdated.length > 0 ? "Outdated plan" : "Plan"} for ${subject(job)}`,
     review: withWarnings({ ...review, terms }, [...blockers, ...moves, ...(isAmbiguous ? [warning] : [])]),
     outcomes: [
-      "Nothing is applied yet. After the merge, a review counts as an approval if the digest is still the same.",
+      facts.isBeforeMerge
+        ? "This plan is not applied yet. After the review, run the apply job, and merge once it has succeeded."
+        : "Nothing is applied yet. After the merge, a review counts as an approval if the digest is still the same.",
     ],
     next: [],
   };
   const text = planMarkdown(display, limit).join("\n");
-  if (blockers.length > 0)
-    return {
-      statuses: [{ check: "plan", state: "failure", description: `Cannot be applied: ${blockers.join("; ")}` }],
-      text,
-    };
-  return { statuses: [{ check: "plan", state: "success", description: review.summary }], text };
+  const pending = waits.length === 0 ? undefined : ({ state: "pending", description: waits.join(" ") } as const);
+  const plan: Status =
+    blockers.length > 0
+      ? { check: "plan", state: "failure", description: `Cannot be applied: ${blockers.join("; ")}` }
+      : { check: "plan", state: "success", description: review.summary, ...pending };
+  return {
+    statuses: [plan, { check: "review", state: verdict.state, description: verdict.description, ...pending }],
+    text,
+  };
 }
 
 export interface PlanFacts extends Pick<PlanSummary, "plan" | "digest" | "state" | "reason" | "waitsFor" | "revision"> {
   readonly approvers: readonly string[];
   readonly outcomes: readonly Pick<PlanOutcome, "name" | "kind" | "message">[];
+  readonly superseded?: string | undefined;
+  /** Why the pull request must not be merged, although the plan is applied. */
+  readonly blockers?: readonly string[] | undefined;
   /** The plans that it refreshes. */
   readonly earlier: readonly Pick<PlanSummary, "plan" | "state">[];
 }
 
 export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit }: Omit<Planned, "digest">): Report {
-  const { plan, digest, state, reason, waitsFor, revision, approvers, earlier } = facts;
+  const { plan, digest, state, reason, waitsFor, revision, approvers, earlier, superseded, blockers } = facts;
   const wait = waitsFor === undefined ? "" : `${state === PlanState.waiting ? "" : ", waiting"} for ${waitsFor}`;
-  const headline = `Plan ${plan} is ${state}${wait}`;
+  const headline = blockers
+    ? `Do not merge: ${blockers.join("; ")}`
+    : `Plan ${plan} is ${state}${superseded ? " and superseded" : wait}`;
   const terms = [
+    ...(superseded === undefined ? [] : [`It cannot be retried: ${superseded}.`]),
     ...(reason === undefined ? [] : [`Reason: ${reason}`]),
     ...(approvers.length === 0 ? [] : [`Approved by ${approvers.join(", ")}.`]),
     ...(revision === undefined ? [] : [`Desired state is at revision ${String(revision)}.`]),
@@ -113,7 +154,8 @@ export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit }: O
     statuses: [
       {
         check: "apply",
-        state: state === PlanState.applied ? "success" : FINAL_PLAN_STATES.has(state) ? "failure" : "pending",
+        state:
+          state === PlanState.applied && !blockers ? "success" : FINAL_PLAN_STATES.has(state) ? "failure" : "pending",
         description: headline,
       },
     ],

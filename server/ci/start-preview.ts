@@ -5,6 +5,7 @@ import { shallowClone } from "../commits/put-commit.ts";
 import { conflict } from "../request-error.ts";
 import type { CiContext } from "./ci-context.ts";
 import type { CiJob } from "./ci-log.ts";
+import { previewJob } from "./previews/preview-job.ts";
 import { publish } from "./publish.ts";
 import { commitLink, newJob, submitJob } from "./submit-job.ts";
 
@@ -38,5 +39,5 @@ export async function startPreview(context: CiContext, request: CiPlanRequest, a
       );
     return { link: { id: checkout.id }, ancestors: checkout.ancestors, shallow: checkout.shallow, authors: [] };
   };
-  return submitJob(context, job, { content, commit, actor, draft: true });
+  return submitJob(context, await previewJob(context, job, pull, checkout), { content, commit, actor, draft: true });
 }

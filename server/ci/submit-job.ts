@@ -9,13 +9,10 @@ import { userOf } from "../forges/settings.ts";
 import { newRunId } from "../new-id.ts";
 import { RequestError, badRequest } from "../request-error.ts";
 import { startPut } from "../services/service-changes.ts";
+import { replacedHeads } from "./applied-pulls.ts";
 import { jsonDigest } from "./change-digest.ts";
-import type { CiContext } from "./ci-context.ts";
+import { type CiContext, originOf } from "./ci-context.ts";
 import { type CiJob, saveJob } from "./ci-log.ts";
-
-export function originOf({ settings }: CiContext, directory: string): string {
-  return posix.join(settings.name, directory);
-}
 
 export function newJob({ settings }: CiContext, kind: CiJob["kind"], directory: string, commit: CommitLink): CiJob {
   const place = { repository: settings.name, directory, commit };
@@ -56,9 +53,22 @@ export async function submitJob(context: CiContext, job: CiJob, { content, commi
       allTargets,
       repair,
     };
-    const { submission } = await startPut(context, request, { ...start, commit: await commit() });
+    const named = await commit();
+    const { heads } = await replacedHeads(context, job);
+    const { submission } = await startPut(context, request, {
+      ...start,
+      commit: { ...named, ancestors: [...named.ancestors, ...heads] },
+    });
+    const ancestors = [...(job.ancestors ?? []), ...heads];
     const permissions = permissionsOf(content);
-    return await saveJob(context.log, { ...job, submission, input: jsonDigest(content), permissions });
+    return await saveJob(context.log, {
+      ...job,
+      actor: start.actor,
+      ancestors,
+      submission,
+      input: jsonDigest(content),
+      permissions,
+    });
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     return saveJob(context.log, { ...job, result: { kind: "refused", error: error.body } });

@@ -48,7 +48,14 @@ export async function showPreview(session: Session, job: string): Promise<CiJobV
   session.result(view, () =>
     paragraphs<TextLine>([
       [{ text: `Plan for ${view.directory} at ${commitText(view.commit)}`, style: "heading" }],
-      reviewText(withWarnings(reviewDocuments(documents), [...(view.blockers ?? []), ...(view.warnings ?? [])])),
+      reviewText(
+        withWarnings(reviewDocuments(documents), [
+          ...(view.blockers ?? []),
+          ...(view.warnings ?? []),
+          ...(view.outdated ?? []).map((each) => `outdated: ${each}`),
+        ]),
+      ),
+      view.review === undefined ? [] : [`${view.review.description}.`],
       [`Change digest: ${view.digest ?? ""}`, ...(view.comment === undefined ? [] : [`Comment: ${view.comment}`])],
     ]),
   );
@@ -75,10 +82,15 @@ export async function followApply(session: Session, job: string): Promise<ExitCo
   session.result({ ...view, outcome: plan }, () =>
     paragraphs<TextLine>([
       displayLines(planDisplay(plan, documents), "text"),
-      [...view.notes, `Plan ${plan.plan} is ${plan.state}.`],
+      [
+        ...view.notes,
+        `Plan ${plan.plan} is ${plan.state}.`,
+        ...(view.blockers ?? []).map((each) => `Do not merge: ${each}`),
+      ],
     ]),
   );
   warnIfUnreported(session, view);
+  if (view.blockers !== undefined) return ExitCode.failed;
   return FINAL_PLAN_STATES.has(plan.state) ? exitCodeOfState(plan.state) : ExitCode.waiting;
 }
 

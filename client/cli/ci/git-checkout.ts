@@ -84,16 +84,30 @@ export async function readCheckout(
   const known = new Set(history);
   const applied = (await session.api.call("GET /v1/origins")).filter(({ commit }) => known.has(commit));
   const since = applied.filter(({ origin }) => isOwn(origin)).map(({ commit }) => `^${commit}`);
-  const format = "--format=%ae%n%(trailers:key=Co-authored-by,valueonly,unfold)";
+  const format = "--format=%x00%H%n%ae%n%(trailers:key=Co-authored-by,valueonly,unfold)";
   const people = await git("log", "--no-merges", format, id, ...(since.length > 0 ? since : ["-1"]), "--", ...paths);
-  const addresses = people.split("\n").map((line) => (/<([^<>]*)>/u.exec(line)?.[1] ?? line).trim().slice(0, 254));
+  const commits = people
+    .split("\0")
+    .slice(1)
+    .map((entry) => {
+      const [commit = "", ...lines] = entry.split("\n");
+      return {
+        id: commit,
+        authors: distinct(lines.map((line) => (/<([^<>]*)>/u.exec(line)?.[1] ?? line).trim().slice(0, 254))),
+      };
+    });
   return {
     id,
     ancestors: [...new Set([...parents, ...history.slice(1, RECENT_COMMITS), ...applied.map(({ commit }) => commit)])],
     shallow: (await git("rev-parse", "--is-shallow-repository")) === "true",
-    authors: [...new Set(addresses)].filter(Boolean).slice(0, MAX_AUTHORS),
+    authors: distinct(commits.flatMap(({ authors }) => authors)),
+    ...(commits.length <= MAX_AUTHORS && { commits }),
     remote: remoteName(await git("remote", "get-url", "origin").catch(() => "")),
   };
+}
+
+function distinct(addresses: readonly string[]): string[] {
+  return [...new Set(addresses)].filter(Boolean).slice(0, MAX_AUTHORS);
 }
 
 /** `HOST/PROJECT`. The URL itself may contain a token. */

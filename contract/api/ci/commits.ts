@@ -19,11 +19,18 @@ export const commitLink = z
   })
   .meta({ id: "Commit" });
 
+const addresses = z.array(z.string().min(1).max(254)).max(500);
+
 export const checkout = z.strictObject({
   id: commitId,
   ancestors: z.array(commitId).max(5000).describe("The newest, and all that `GET /v1/origins` lists."),
   shallow: z.boolean().optional().describe("The clone lacks part of the history."),
-  authors: z.array(z.string().min(1).max(254)).max(500).optional().describe("E-mail addresses."),
+  authors: addresses.optional().describe("E-mail addresses."),
+  commits: z
+    .array(z.strictObject({ id: commitId, authors: addresses }))
+    .max(500)
+    .optional()
+    .describe("The same addresses by commit, newest first."),
   remote: z.string().max(1000).optional().describe("`HOST/PROJECT` of the Git remote."),
 });
 export type Checkout = Output<typeof checkout>;

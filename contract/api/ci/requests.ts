@@ -39,5 +39,10 @@ export const ciPlanRequest = z.strictObject({
 });
 export type CiPlanRequest = Output<typeof ciPlanRequest>;
 
-export const ciApplyRequest = z.strictObject({ ...shared, allowDiverged });
+export const ciApplyRequest = z.strictObject({
+  ...shared,
+  allowDiverged,
+  pullRequest: ciPlanRequest.shape.pullRequest.optional().describe("An open one is applied before its merge."),
+  head: ciPlanRequest.shape.head,
+});
 export type CiApplyRequest = Output<typeof ciApplyRequest>;

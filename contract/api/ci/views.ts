@@ -17,6 +17,11 @@ export const ciJobView = z
     blockers: strings
       .optional()
       .describe("What is known to stop the apply. The status of the commit is then a failure."),
+    outdated: strings.optional().describe("What has changed since a preview was made. Its status is then pending."),
+    review: z
+      .object({ state: z.enum(["pending", "success", "failure"]), description: z.string() })
+      .optional()
+      .describe("Whether the reviews of a preview satisfy the approval policy."),
     warnings: strings.optional().describe("The services that one plan removes and another moves."),
     notes: strings.describe("Why reviews do not count."),
     error: errorBody.optional().describe("Why it was refused."),

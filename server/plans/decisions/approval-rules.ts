@@ -4,17 +4,11 @@ import { planScopeRefusal, rolesOfUser } from "../../identity/scopes/scope-refus
 import type { PlanView } from "../../../graph/reads.ts";
 import { givenApprovals } from "../../../graph/reads/plan-reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { type ApprovalPolicy, groupsOf } from "../../../plan/approval/approval-policy.ts";
-import {
-  type GivenApproval,
-  type Needs,
-  isNeeded,
-  notNeededText,
-  stateAfter,
-} from "../../../plan/approval/approvals.ts";
+import type { ApprovalPolicy } from "../../../plan/approval/approval-policy.ts";
+import { type GivenApproval, isNeeded, notNeededText, stateAfter } from "../../../plan/approval/approvals.ts";
 import { commitAuthors, firstAuthor } from "../stored-plan.ts";
 import { type DecisionSource, LOCAL_ISSUER } from "../../../contract/decision-source.ts";
-import { teamsNeedingAuthor } from "../../../plan/approval/team-consent.ts";
+import { type Requirement, approvalBy } from "../../../plan/approval/team-consent.ts";
 
 export interface Approver extends Pick<DecisionSource, "credential"> {
   readonly approver: string;
@@ -36,8 +30,6 @@ export type ApprovalVerdict =
       readonly message: string;
     };
 
-type Requirement = Needs & { readonly author: ApprovalPolicy["author"] | undefined };
-
 interface Rules {
   readonly store: GraphStore;
   readonly approvalPolicy: ApprovalPolicy | undefined;
@@ -55,19 +47,10 @@ export async function checkApproval(
     return { kind: "refused", code: "already-approved", message: `${approver} has already approved plan ${plan}` };
   const requester = isUser ? await firstAuthor(store, record) : author;
   const authors = [author, requester, ...(await commitAuthors(store, record))];
-  const excluded = needs.author === "may-not-approve" ? authors : [];
-  const groups = approvalPolicy === undefined ? [] : groupsOf(approvalPolicy, approver);
-  const shortWithout = (people: readonly string[]): readonly string[] =>
-    approvalPolicy === undefined ? [] : teamsNeedingAuthor(approvalPolicy, needs.teams ?? {}, people);
-  const shortTeams = shortWithout(excluded);
-  const isSubmitter = [author, requester].includes(approver);
-  // A submitter states the commits' authors, and so could name their whole team to consent alone.
-  const ownTeams = isSubmitter ? shortWithout([author, requester]) : shortTeams;
-  const own: GivenApproval = excluded.includes(approver)
-    ? { approver, groups: groups.filter((group) => ownTeams.includes(group)), teamsOnly: true }
-    : { approver, groups };
-  if (own.teamsOnly && own.groups.length === 0) {
-    const role = isSubmitter ? "the author of" : "an author of the commits in";
+  const submitters = [author, requester];
+  const { own, shortTeams } = approvalBy(approver, { policy: approvalPolicy, needs, submitters, authors });
+  if (own === undefined) {
+    const role = submitters.includes(approver) ? "the author of" : "an author of the commits in";
     const message = `${approver} is ${role} plan ${plan}; another person must approve it`;
     return { kind: "refused", code: "author", message };
   }

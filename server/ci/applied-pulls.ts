@@ -1,0 +1,132 @@
+/** A pull request that was applied before its merge holds its origin until it is merged or reverted. */
+import { PlanState } from "../../contract/plan-state.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import { namesText } from "../../plan/text/value-text.ts";
+import { deviceNames } from "../devices/device-views.ts";
+import { planContents, unlessPruned } from "../plans/stored-plan.ts";
+import { devicesLackingChange } from "../plans/unfinished-plans.ts";
+import { type RequestError, conflict } from "../request-error.ts";
+import { ancestorsAmong, appliedCommits, applyJobs } from "./branch-history.ts";
+import { type CiContext, originOf } from "./ci-context.ts";
+import { type CiJob, pullKey } from "./ci-log.ts";
+import { planChain } from "./plan-chain.ts";
+
+export const ORIGIN_HELD = "ci-origin-held";
+
+/** The job of another pull request that this one must wait for, as far as the store knows. */
+export async function holderOf(context: CiContext, job: CiJob): Promise<CiJob | undefined> {
+  const jobs = applyJobs(context, job.directory);
+  const applied = appliedCommits(context, job.directory);
+  const merged = new Set([job, ...jobs.filter((each) => !each.isBeforeMerge)].map(pullKey));
+  for (const other of jobs.filter((each) => !merged.has(pullKey(each)))) {
+    if (applied.includes(other.commit.id) && !(await isReverted(context, other))) return other;
+    const state = other.isDone ? undefined : (await planChain(context.store, other)).at(-1)?.state;
+    if (other.result === undefined || state === PlanState.applying || state === PlanState.held) return other;
+  }
+  return undefined;
+}
+
+export function heldError(context: CiContext, { commit, directory }: CiJob): RequestError {
+  const verb = appliedCommits(context, directory).includes(commit.id) ? "is applied" : "is being applied";
+  return conflict(
+    ORIGIN_HELD,
+    `pull request ${String(commit.pullRequest?.number)} ${verb} to ${originOf(context, directory)}, and is not merged yet`,
+    `merge it, or close it and repeat the last job of ${context.settings.branch} to revert it; then update this branch`,
+  );
+}
+
+/**
+ * The applied heads of pull requests that the job may replace without descending from them, as after a squash, a rebase
+ * or a revert. `reverts` is set if that undoes a closed pull request. Error: `ci-origin-held`.
+ */
+export async function replacedHeads(
+  context: CiContext,
+  job: CiJob,
+): Promise<{ readonly heads: readonly string[]; readonly reverts?: number | undefined }> {
+  const { forge } = context;
+  const isOnBranch = job.kind === "apply" && !job.isBeforeMerge;
+  const holder = await holderOf(context, job);
+  const pull = holder && (await forge.pullRequest(holder.commit.pullRequest?.number ?? 0));
+  const reverts = isOnBranch && pull?.state === "closed" ? pull.number : undefined;
+  if (holder !== undefined && pull?.state !== "merged" && reverts === undefined) throw heldError(context, holder);
+  const applied = appliedCommits(context, job.directory);
+  const last = applyJobs(context, job.directory).find((each) => each.isBeforeMerge && applied.includes(each.commit.id));
+  if (last === undefined) return { heads: [] };
+  // A job of a pull request has been checked to contain the branch. An old commit of the branch must not undo the head.
+  const isCurrent =
+    !isOnBranch ||
+    pullKey(last) === pullKey(job) ||
+    (await ancestorsAmong(context, job.commit.id, [await forge.branchHead(context.settings.branch)])).length > 0;
+  return isCurrent ? { heads: [last.commit.id], reverts } : { heads: [] };
+}
+
+/** The plans of the job's pull request that changed desired state or devices before the merge. */
+export async function writtenPlans(context: CiContext, job: CiJob): Promise<readonly PlanView[]> {
+  const plans = new Map<string, PlanView>();
+  for (const each of applyJobs(context, job.directory))
+    if (each.isBeforeMerge && pullKey(each) === pullKey(job))
+      for (const view of await planChain(context.store, each)) plans.set(view.plan.plan, view);
+  return [...plans.values()].filter(
+    ({ state, plan }) => plan.body !== undefined && (state === PlanState.applied || state === PlanState.partial),
+  );
+}
+
+/** Those of the plans that `plan revert` has undone. */
+async function revertedAmong({ store }: CiContext, plans: readonly PlanView[]): Promise<readonly PlanView[]> {
+  const reverted = new Set<string>();
+  for (const { plan, opened } of plans.length === 0 ? [] : await store.plans([PlanState.applied])) {
+    if (plan.follows === undefined || plan.direction !== "change" || plans.every((each) => each.opened > opened))
+      continue;
+    const { submission } = (await unlessPruned(planContents(store, plan))) ?? {};
+    if (submission?.kind === "revert") reverted.add(submission.plan);
+  }
+  return plans.filter(({ plan }) => reverted.has(plan.plan));
+}
+
+export async function isReverted(context: CiContext, job: CiJob): Promise<boolean> {
+  const plans = await writtenPlans(context, job);
+  return plans.length > 0 && (await revertedAmong(context, plans)).length === plans.length;
+}
+
+/** Why the pull request must not be merged, although the job's own plan is applied. */
+export async function mergeBlockers(context: CiContext, job: CiJob): Promise<readonly string[]> {
+  const { store } = context;
+  const plans = await writtenPlans(context, job);
+  const [reverted] = await revertedAmong(context, plans.slice(-1));
+  if (reverted !== undefined) return [`plan ${reverted.plan.plan} of this pull request was reverted`];
+  const applied = appliedCommits(context, job.directory);
+  const isLast = applyJobs(context, job.directory).some(
+    (each) => pullKey(each) === pullKey(job) && applied.includes(each.commit.id),
+  );
+  if (plans.length > 0 && !isLast) return ["another commit has replaced this pull request's changes"];
+  for (const { plan } of plans.filter(({ state }) => state === PlanState.partial)) {
+    const lacking = await devicesLackingChange(
+      store,
+      (await store.outcomes(plan.plan)).map(({ device }) => device),
+    );
+    const names = await deviceNames(store);
+    if (lacking.size > 0)
+      return [
+        `plan ${plan.plan} has not reached ${namesText([...lacking].map((id) => names.get(id) ?? id))}. Run: tenure plan retry ${plan.plan}`,
+      ];
+  }
+  return [];
+}
+
+/** Once the pull request is reverted, the commit before it is the last applied one again. */
+export async function releaseIfReverted(context: CiContext, job: CiJob): Promise<void> {
+  const { store } = context;
+  const own = applyJobs(context, job.directory).filter((each) => pullKey(each) === pullKey(job));
+  const isOwn = (id: string): boolean => own.some((each) => each.commit.id === id);
+  const commit = own
+    .flatMap(({ appliedBefore }) => appliedBefore ?? [])
+    .filter((id) => !isOwn(id))
+    .at(-1);
+  if (commit === undefined || !(await isReverted(context, job))) return;
+  const [origin, revision] = [originOf(context, job.directory), await store.currentRevision()];
+  await store.origins.record((table) =>
+    table.some((each) => each.origin === origin && isOwn(each.commit))
+      ? { applied: [{ origin, commit, revision }] }
+      : undefined,
+  );
+}

@@ -1,0 +1,40 @@
+/** The stored plan of a preview. */
+import type { PlanHeader } from "../../../plan/documents/plan-document.ts";
+import { inGroups } from "../../in-groups.ts";
+import { type SectionFacts, readHeader, sectionFacts } from "../../plans/plan-document.ts";
+import type { PlanParts } from "../../plans/plan-scope.ts";
+import { revisionBody } from "../../plans/stored-plan.ts";
+import type { CiContext } from "../ci-context.ts";
+import { type CiJob, pullKey } from "../ci-log.ts";
+
+export interface Draft extends PlanParts {
+  readonly job: CiJob;
+  /** The change digest. */
+  readonly digest: string;
+  readonly headerDigest: string;
+  readonly header: PlanHeader;
+  readonly sections: readonly (SectionFacts & { readonly section: string })[];
+  readonly isEmpty: boolean;
+}
+
+/** Undefined unless the job has a plan. */
+export async function readDraft(context: CiContext, job: CiJob | undefined): Promise<Draft | undefined> {
+  if (job?.result?.kind !== "planned") return undefined;
+  const { header: headerDigest, digest } = job.result;
+  const header = await readHeader(context.store, headerDigest);
+  const sections = await inGroups(Object.values(header.sections), async (section) => ({
+    ...(await sectionFacts(context, section)),
+    section,
+  }));
+  const body = await revisionBody(context.store, header.revisionBody);
+  const isEmpty = body === undefined && sections.every(({ operations }) => operations === 0);
+  return { job, digest, headerDigest, header, sections, body, isEmpty };
+}
+
+/** The other previews of the job's pull request that showed a plan, oldest first. */
+export function shownPreviews({ log }: CiContext, job: CiJob): readonly CiJob[] {
+  const key = pullKey(job);
+  return log.table.jobs.filter(
+    (each) => each.id !== job.id && each.kind === "plan" && each.reported?.state === "planned" && pullKey(each) === key,
+  );
+}

@@ -1,0 +1,116 @@
+/** Why the plan after the merge may differ from a preview. Neither a device nor the forge is contacted. */
+import { shortCommit } from "../../../contract/commit.ts";
+import { readObservation } from "../../../graph/documents/typed-documents.ts";
+import type { DesiredState } from "../../../services/desired-state.ts";
+import { checkBasis } from "../../../services/ownership/basis.ts";
+import type { CacheKind } from "../../caches.ts";
+import { appliedTo } from "../../commits/origins.ts";
+import { IN_SYNC } from "../../devices/device-views.ts";
+import { planRequirement } from "../../plans/consent/plan-requirement.ts";
+import { requirementInputs } from "../../plans/consent/raised-requirement.ts";
+import { staleBecause } from "../../plans/guards.ts";
+import { readSection } from "../../plans/plan-document.ts";
+import { effectiveWrites } from "../../plans/plan-scope.ts";
+import { fewReasons } from "../../plans/staleness/device-changes.ts";
+import { unlessPruned } from "../../plans/stored-plan.ts";
+import { RefusedError } from "../../refused-error.ts";
+import { unappliedJobs } from "../branch-history.ts";
+import { isIdle, jsonDigest } from "../change-digest.ts";
+import { type CiContext, originOf } from "../ci-context.ts";
+import { type CiJob, pullKey } from "../ci-log.ts";
+import { changedAllocations, changedInputs, changedOutsideGit, writtenBasis } from "./changed-state.ts";
+import { type Draft, readDraft, shownPreviews } from "./draft.ts";
+
+type Reasons = Promise<readonly string[]>;
+
+const REASONS: CacheKind<readonly string[]> = { name: "outdated-previews", bytes: ({ length }) => 200 + 600 * length };
+
+export async function outdatedBecause(context: CiContext, draft: Draft): Reasons {
+  const { store, caches } = context;
+  const { job } = draft;
+  const cached = (key: readonly unknown[], compute: () => Reasons): Reasons =>
+    caches.load(REASONS, JSON.stringify([job.id, ...key]), async () => fewReasons(await compute()));
+  const put = Math.max(0, ...appliedTo(store, [originOf(context, job.directory)]).map(({ revision }) => revision));
+  const inputs = [await store.currentRevision(), put, await requirementInputs(context)];
+  const reasons = [...(await cached(inputs, () => changedDesiredState(context, draft, put)))];
+  for (const { device: id, section } of draft.sections) {
+    const { status, observation, time = "" } = (await store.condition({ kind: "device", id }, IN_SYNC)) ?? {};
+    if (observation === undefined || Date.parse(time) <= job.created) continue;
+    const read = { observation, hasDrift: status === "false" };
+    reasons.push(...(await cached([section, read], () => changedDrift(context, section, read))));
+  }
+  return fewReasons([...reasons, ...mergedSince(context, job)]);
+}
+
+/** What happened between the last plan that the pull request showed and this job's, if their digests differ. */
+export async function changesSincePreview(context: CiContext, job: CiJob): Reasons {
+  const compare = async (): Reasons => {
+    const [earlier, own] = [
+      await readDraft(context, shownPreviews(context, job).at(-1)),
+      await readDraft(context, job),
+    ];
+    if (earlier === undefined || own === undefined || earlier.digest === own.digest) return [];
+    return fewReasons([...(await outdatedBecause(context, earlier)), ...changedAllocations(earlier.body, own.body)]);
+  };
+  return (await unlessPruned(compare())) ?? [];
+}
+
+/** `put` is the revision of the origin's last applied commit. */
+async function changedDesiredState(context: CiContext, draft: Draft, put: number): Reasons {
+  const { store } = context;
+  const { job, body } = draft;
+  const { revision = await store.currentRevision() } = job;
+  if (revision < ((await store.prunedAt())?.revision ?? 0) || revision > (await store.currentRevision()))
+    return ["the desired state that it was made from is no longer stored"];
+  const servicesAt = async (at: number): Promise<DesiredState["services"]> =>
+    (await store.desiredState({ devices: [], services: "all" }, { revision: at })).services;
+  const then = await servicesAt(revision);
+  const basis = body && writtenBasis(body);
+  const now = await store.desiredState({ devices: basis?.devices.map(({ device }) => device) ?? [], services: "all" });
+  const reasons = [
+    ...(basis ? checkBasis(now, basis) : []),
+    ...(body ? changedInputs(body, then, now.services) : []),
+    ...changedOutsideGit(originOf(context, job.directory), await servicesAt(Math.max(revision, put)), now.services),
+  ];
+  // A body cannot be judged against a state that it no longer fits.
+  if (reasons.length > 0 || draft.isEmpty) return reasons;
+  const change = body && { ...body, ...effectiveWrites(body, then) };
+  return [
+    ...(await staleBecause(context, { body: change })),
+    ...(await changedRequirement(context, { ...draft, body: change })),
+  ];
+}
+
+async function changedRequirement(context: CiContext, { header, sections, body }: Draft): Reasons {
+  try {
+    const plan = { direction: header.direction, sections, body, isOwnershipOnly: false };
+    const { approval } = await planRequirement(context, context.approvalPolicy, plan);
+    return jsonDigest([approval]) === jsonDigest([header.approval]) ? [] : ["the approvals that it needs have changed"];
+  } catch (error) {
+    if (error instanceof RefusedError) return [error.message];
+    throw error;
+  }
+}
+
+/** The change digest covers the drift on the plan's devices. */
+async function changedDrift(
+  { store, read }: CiContext,
+  digest: string,
+  { observation, hasDrift }: { readonly observation: string; readonly hasDrift: boolean },
+): Reasons {
+  const section = await readSection(store, digest);
+  const hadDrift = section.findings.some(({ kind }) => kind === "drift");
+  if (!hasDrift || isIdle(section)) return hadDrift ? [`the drift on ${section.name} was settled`] : [];
+  const [then, now] = [await readObservation(read, section.observation), await readObservation(read, observation)];
+  return then.content === now.content ? [] : [`${section.name} was changed out of band`];
+}
+
+function mergedSince(context: CiContext, job: CiJob): readonly string[] {
+  const last = unappliedJobs(context, job.directory)
+    .filter((each) => pullKey(each) !== pullKey(job))
+    .at(-1);
+  if (last === undefined || job.ancestors?.includes(last.commit.id) !== false) return [];
+  return [
+    `commit ${shortCommit(last.commit.id)} was merged and is not applied, so this plan would include its changes`,
+  ];
+}

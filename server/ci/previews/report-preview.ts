@@ -1,0 +1,146 @@
+/** Keeps the comment and statuses of an open pull request true, until it has a newer commit or job. Safe to repeat. */
+import { PlanState } from "../../../contract/plan-state.ts";
+import { previewBlockers } from "../../plans/known-blockers.ts";
+import { reviewOf } from "../../plans/plan-review.ts";
+import { unlessPruned } from "../../plans/stored-plan.ts";
+import { heldError, holderOf } from "../applied-pulls.ts";
+import { applyJobs } from "../branch-history.ts";
+import { jsonDigest } from "../change-digest.ts";
+import type { CiContext } from "../ci-context.ts";
+import { type CiJob, KEEP_MS, laterJobs, pullRecord, savePull } from "../ci-log.ts";
+import { isAmbiguous } from "../count-reviews.ts";
+import { type Report, type Status, publish } from "../publish.ts";
+import { type Cautions, previewReport, refusalReport } from "../report-text.ts";
+import { jobMoveWarnings } from "../reviews/read-reviews.ts";
+import { reviewVerdict } from "../reviews/review-verdict.ts";
+import { type Draft, readDraft, shownPreviews } from "./draft.ts";
+import { changesSincePreview, outdatedBecause } from "./outdated.ts";
+
+type Changes = Promise<Partial<CiJob> | undefined>;
+
+/** Without `polls`, the forge is asked only if something has changed in Tenure. */
+export async function reportPreview(context: CiContext, job: CiJob, polls: boolean): Changes {
+  if (laterJobs(context.log, job).length > 0) return ended(job);
+  const isOld = Date.now() - job.created > KEEP_MS.plan;
+  const done = isOld ? undefined : await unlessPruned(update(context, job, polls).then((changes) => ({ changes })));
+  return done === undefined ? conclude(context, job, "pending", "The plan is too old. Repeat the job") : done.changes;
+}
+
+async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
+  const { forge, log } = context;
+  const attempt = applyJobs(context, job.directory)
+    .filter(({ commit }) => commit.id === job.commit.id)
+    .at(-1);
+  if (attempt?.isBeforeMerge && attempt.reported?.state === PlanState.applied && attempt.blockers === undefined)
+    return conclude(context, job, "success", "Applied before the merge");
+  const draft = await readDraft(context, job);
+  const cautions = draft && (await cautionsOf(context, draft));
+  const local = jsonDigest([cautions]);
+  if (!polls && job.reportError === undefined && job.reported?.details.startsWith(local) === true) return undefined;
+  const pull = await forge.pullRequest(job.commit.pullRequest?.number ?? 0);
+  if (pull.state !== "open" || pull.headCommit !== job.commit.id) return ended(job);
+  if (job.result?.kind === "refused") {
+    const comment = await show(context, job, refusalReport(job, job.result.error));
+    return { comment, reported: { state: "refused", details: "" }, isDone: true };
+  }
+  if (draft === undefined || cautions === undefined) return undefined;
+  const verdict = await reviewVerdict(context, draft, pull);
+  const reported = { state: "planned", details: local + jsonDigest(verdict) };
+  if (reported.details === job.reported?.details && job.reportError === undefined) return undefined;
+  if (job.reported === undefined) await markOutdated(context, job);
+  const { changes = await changesSincePreview(context, job) } = job;
+  const { digest, headerDigest } = draft;
+  const isBeforeMerge = context.settings.apply === "before-merge";
+  const { text, statuses } = previewReport(
+    job,
+    { review: await reviewOf(context, headerDigest), digest, limit: forge.commentLimit },
+    {
+      ...cautions,
+      verdict,
+      changes,
+      isBeforeMerge,
+      isAmbiguous: isAmbiguous(pullRecord(log, job).shown, { commit: job.commit.id, digest, input: job.input }),
+    },
+  );
+  const gate: Status = {
+    check: "apply",
+    state: "pending",
+    description: "Not applied. Run the apply job after the review",
+  };
+  const comment = await show(context, job, {
+    text,
+    statuses: [...statuses, ...(isBeforeMerge && !attempt ? [gate] : [])],
+  });
+  const [warnings, blockers, outdated] = [cautions.moves, cautions.blockers, cautions.outdated].map((all) =>
+    all.length === 0 ? undefined : all,
+  );
+  return {
+    comment,
+    reported,
+    changes,
+    warnings,
+    blockers,
+    outdated,
+    review: { state: verdict.state, description: verdict.description },
+  };
+}
+
+async function cautionsOf(context: CiContext, draft: Draft): Promise<Cautions> {
+  const { job, sections, isEmpty, headerDigest } = draft;
+  const holder = await holderOf(context, job);
+  // The job checked with the forge that an earlier holder was merged.
+  const isHeld = holder !== undefined && job.ancestors?.includes(holder.commit.id) !== true;
+  return {
+    waitsFor: isHeld ? heldError(context, holder).message : undefined,
+    outdated: await outdatedBecause(context, draft),
+    blockers: isEmpty ? [] : await previewBlockers(context, { sections }),
+    moves: Object.values(await jobMoveWarnings(context, job, headerDigest)).flat(),
+  };
+}
+
+/** An outdated plan must be replaced, usually from newer files of the branch, so that is no swap by CI. */
+async function markOutdated(context: CiContext, job: CiJob): Promise<void> {
+  const earlier = await unlessPruned(readDraft(context, shownPreviews(context, job).at(-1)));
+  if (earlier?.job.commit.id !== job.commit.id || earlier.job.permissions?.digest !== job.permissions?.digest) return;
+  if (((await unlessPruned(outdatedBecause(context, earlier))) ?? []).length === 0) return;
+  const record = pullRecord(context.log, job);
+  const shown = record.shown.map((each) =>
+    each.input === earlier.job.input ? { ...each, isOutdated: true as const } : each,
+  );
+  await savePull(context.log, { ...record, shown });
+}
+
+/** Publishes the report, and records from when the comment showed the job's plan. */
+async function show(context: CiContext, job: CiJob, report: Report): Promise<string | undefined> {
+  const { log } = context;
+  const record = pullRecord(log, job);
+  const digest = job.result?.kind === "planned" ? job.result.digest : undefined;
+  const showing = { commit: job.commit.id, digest, input: job.input };
+  const last = record.shown.at(-1);
+  const isSame = last?.commit === showing.commit && last.digest === digest;
+  // The forge may store the text although its reply is lost.
+  if (!isSame)
+    await savePull(log, {
+      ...record,
+      shown: [...record.shown, { ...showing, time: last?.time ?? "", isUnconfirmed: true }],
+    });
+  return publish(context, job, wanted(context, report), async ({ time }) => {
+    if (!isSame || last.isUnconfirmed === true || last.isOutdated === true || last.input !== job.input)
+      await savePull(log, { ...record, shown: [...record.shown, { ...showing, time }] });
+  });
+}
+
+function wanted({ settings }: CiContext, report: Report): Report {
+  return { ...report, statuses: report.statuses.filter(({ check }) => check !== "review" || settings.reviewStatus) };
+}
+
+async function conclude(context: CiContext, job: CiJob, state: Status["state"], description: string): Changes {
+  const statuses = (["plan", "review"] as const).map((check) => ({ check, state, description }));
+  await publish(context, job, wanted(context, { statuses }));
+  return { reported: { state: job.result?.kind ?? "", details: "" }, review: { state, description }, isDone: true };
+}
+
+function ended({ reported }: CiJob): Partial<CiJob> {
+  const message = "the pull request has a newer commit or job, or is no longer open; this result was not shown";
+  return { isDone: true, reportError: reported === undefined ? { code: "ci-outdated", message } : undefined };
+}

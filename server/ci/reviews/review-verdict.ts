@@ -1,0 +1,65 @@
+/** Whether the reviews of a pull request will approve the plan that it shows. */
+import { scopeFor } from "../../../model/scoped-roles.ts";
+import { reviewCoverage } from "../../../plan/approval/commit-reviews.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+import type { CommitStatus, PullRequest } from "../../forges/forge.ts";
+import { userOf } from "../../forges/settings.ts";
+import { type Reach, changeReach } from "../../identity/scopes/reach.ts";
+import { rolesOfUser, scopeRefusal } from "../../identity/scopes/scope-refusal.ts";
+import type { CiContext } from "../ci-context.ts";
+import { notCounted } from "../count-reviews.ts";
+import type { Draft } from "../previews/draft.ts";
+import { readReviews } from "./read-reviews.ts";
+
+export interface ReviewVerdict extends Pick<CommitStatus, "state" | "description"> {
+  readonly notes: readonly string[];
+  /** The authors who count as approvers, because they reviewed each other's commits. */
+  readonly mutual?: readonly string[];
+}
+
+export async function reviewVerdict(context: CiContext, draft: Draft, pull: PullRequest): Promise<ReviewVerdict> {
+  const { settings, approvalPolicy: policy } = context;
+  const { job, header, digest, headerDigest } = draft;
+  if (draft.isEmpty) return { state: "success", description: "No changes to approve", notes: [] };
+  const needs = header.approval ?? { approvals: 1, author: policy.author };
+  const counted = await readReviews(context, job, { header: headerDigest, digest }, pull);
+  const reach = await changeReach(context.store, draft);
+  const refusals = new Map<string, string | undefined>();
+  for (const user of new Set(Object.values(settings.users)))
+    refusals.set(user, await roleRefusal(context, user, reach));
+  const mayApprove = (user: string): boolean => refusals.get(user) === undefined;
+  const reviewers = [...new Set(counted.approvals.map(({ user }) => user))].filter(mayApprove);
+  const notes = counted.notes.concat(
+    counted.approvals.flatMap(({ user, review }) =>
+      mayApprove(user) ? [] : notCounted(review, refusals.get(user) ?? ""),
+    ),
+  );
+  // Forges do not let the author of a pull request approve it.
+  const approvers = [...refusals.keys()].filter(
+    (user) => mayApprove(user) && user !== userOf(settings, pull.author ?? ""),
+  );
+  const commits = job.commitAuthors ?? [job.authors];
+  const coverage = reviewCoverage({ policy, needs, submitter: job.actor ?? "", commits, reviewers, approvers });
+  if (coverage.kind === "approved")
+    return { state: "success", description: `Approved by ${namesText(reviewers)}`, notes, mutual: coverage.mutual };
+  if (needs.author === "may-not-approve")
+    notes.push(`Authors, who cannot approve their own commits: ${namesText(job.authors)}.`);
+  const { progress, candidates } = coverage;
+  if (coverage.kind === "waiting")
+    return {
+      state: "pending",
+      description: `Waiting for reviews: ${progress}. Can approve: ${namesText(candidates)}`,
+      notes,
+    };
+  const remedy =
+    "Give each author's commits their own pull request, or map another approver under repositories in config.yaml.";
+  return { state: "failure", description: `Nobody can complete the reviews: ${progress}`, notes: [...notes, remedy] };
+}
+
+async function roleRefusal({ store, access }: CiContext, actor: string, reach: Reach): Promise<string | undefined> {
+  const holder = rolesOfUser(store, actor);
+  if (holder === undefined) return access?.hasUsers() === false ? undefined : `there is no user ${actor}`;
+  const scope = scopeFor(holder, ["approver"]);
+  if (scope?.length === 0) return `${actor} needs the role approver`;
+  return scope && scopeRefusal(store, { actor, scope }, reach);
+}
