@@ -2,13 +2,15 @@
 import type { CiPlanRequest } from "../../contract/api/ci/requests.ts";
 import { shortCommit } from "../../contract/commit.ts";
 import type { PullRequest } from "../forges/forge.ts";
-import { inGroups } from "../in-groups.ts";
-import { readHeader, sectionFacts } from "../plans/plan-document.ts";
 import { reviewOf } from "../plans/plan-review.ts";
+import { unlessPruned } from "../plans/stored-plan.ts";
 import { conflict } from "../request-error.ts";
 import type { CiContext } from "./ci-context.ts";
-import type { CiJob, JobResult } from "./ci-log.ts";
+import type { CiJob } from "./ci-log.ts";
+import { readDraft, shownPreviews } from "./previews/draft.ts";
+import { outdatedBecause } from "./previews/outdated.ts";
 import { type Status, publish } from "./publish.ts";
+import { reviewVerdict } from "./reviews/review-verdict.ts";
 
 /** The forge must confirm the commit, or a job could get one pull request's statuses for another's. */
 export async function groupCheckout(
@@ -26,31 +28,43 @@ export async function groupCheckout(
   return { ...checkout, ancestors: [...checkout.ancestors, headCommit] };
 }
 
-/** `inherited` are statuses of the pull request that hold for the group too. */
-export async function reportMergeGroup(
-  context: CiContext,
-  job: CiJob,
-  result: JobResult,
-  inherited: readonly Status[] = [],
-): Promise<Partial<CiJob>> {
-  await publish(context, job, { statuses: [...(await groupStatuses(context, result)), ...inherited] });
-  return { reported: { state: result.kind, details: "" }, isDone: true };
+/** No status stays pending, because that would hold up the whole queue. */
+export async function reportMergeGroup(context: CiContext, job: CiJob): Promise<Partial<CiJob>> {
+  await publish(context, job, { statuses: await groupStatuses(context, job) });
+  return { reported: { state: job.result?.kind ?? "", details: "" }, isDone: true };
 }
 
-async function groupStatuses(context: CiContext, result: JobResult): Promise<Status[]> {
-  if (result.kind === "refused")
-    return [{ check: "plan", state: "failure", description: `Refused: ${result.error.message}` }];
-  if (result.blockers !== undefined)
-    return [{ check: "plan", state: "failure", description: `Cannot be applied: ${result.blockers.join("; ")}` }];
-  const plan: Status = {
-    check: "plan",
-    state: "success",
-    description: (await reviewOf(context, result.header)).summary,
-  };
-  if (context.settings.apply === "after-merge") return [plan];
-  const { revisionBody, sections } = await readHeader(context.store, result.header);
-  const facts = await inGroups(Object.values(sections), (section) => sectionFacts(context, section));
-  return revisionBody === undefined && facts.every(({ operations }) => operations === 0)
-    ? [plan, { check: "apply", state: "success", description: "The merge changes nothing" }]
-    : [plan, { check: "apply", state: "failure", description: "The merge has changes that are not applied" }];
+async function groupStatuses(context: CiContext, job: CiJob): Promise<Status[]> {
+  const { result } = job;
+  const { apply, reviewStatus } = context.settings;
+  if (result?.kind !== "planned") return [status("plan", false, `Refused: ${result?.error.message ?? ""}`)];
+  if (result.blockers !== undefined) return [status("plan", false, `Cannot be applied: ${result.blockers.join("; ")}`)];
+  const isEmpty = (await readDraft(context, job))?.isEmpty === true;
+  const statuses = [status("plan", true, (await reviewOf(context, result.header)).summary)];
+  if (reviewStatus)
+    statuses.push(isEmpty ? status("review", true, "No changes to approve") : await ownReviews(context, job));
+  if (apply === "before-merge")
+    statuses.push(
+      status("apply", isEmpty, isEmpty ? "The merge changes nothing" : "The merge has changes that are not applied"),
+    );
+  return statuses;
+}
+
+/** Reviews approve the pull request's own plan. The group's also has the changes of those ahead in the queue. */
+async function ownReviews(context: CiContext, job: CiJob): Promise<Status> {
+  const pull = await context.forge.pullRequest(job.commit.pullRequest?.number ?? 0);
+  const preview = shownPreviews(context, job)
+    .filter(({ commit }) => commit.id === pull.headCommit)
+    .at(-1);
+  // Without ancestors, a pull request that the queue has just merged does not outdate it.
+  const draft = await unlessPruned(readDraft(context, preview && { ...preview, ancestors: undefined }));
+  if (draft === undefined) return status("review", false, "The pull request shows no plan for its head");
+  const outdated = await outdatedBecause(context, draft);
+  if (outdated.length > 0) return status("review", false, `The reviewed plan is outdated: ${outdated.join("; ")}`);
+  const { state, description } = await reviewVerdict(context, draft, pull);
+  return status("review", state === "success", description);
+}
+
+function status(check: Status["check"], isGood: boolean, description: string): Status {
+  return { check, state: isGood ? "success" : "failure", description };
 }

@@ -6,6 +6,7 @@ import type { CiContext } from "./ci-context.ts";
 import type { CiJob } from "./ci-log.ts";
 import { groupCheckout } from "./merge-group.ts";
 import { contains, previewCommit } from "./preview-commit.ts";
+import { previewJob } from "./previews/preview-job.ts";
 import { publish } from "./publish.ts";
 import { commitLink, newJob, submitJob } from "./submit-job.ts";
 
@@ -29,5 +30,6 @@ export async function startPreview(context: CiContext, request: CiPlanRequest, a
     if (!(error instanceof RequestError)) throw error;
   }
   const commit = () => previewCommit(context, { checkout, directory }, pull);
-  return submitJob(context, job, { content, commit, actor, draft: true });
+  const started = isMergeGroup ? job : await previewJob(context, job, pull, checkout);
+  return submitJob(context, started, { content, commit, actor, draft: true });
 }
