@@ -35,7 +35,15 @@ export async function readPolicies({
     providers: config.providers && [...config.providers].sort(),
     auth: { recordRole, secretRefs, credentialRefs, sessionLifetime },
     "auth.oidc": oidc && { ...oidc, clientSecret: undefined, clientAuthMethod: undefined },
-    repositories: config.repositories.map((repository) => ({ ...repository, token: undefined, app: undefined })),
+    repositories: config.repositories.map(({ apply, reviewStatus, ...repository }) => ({
+      ...repository,
+      token: undefined,
+      app: undefined,
+      pollEvery: undefined,
+      // Defaults are left out, so that a standby of a newer release has the accepted digest.
+      ...(apply !== "after-merge" && { apply }),
+      ...(!reviewStatus && { reviewStatus }),
+    })),
   };
   const digests = Object.fromEntries(
     Object.entries(settings).map(([name, value]) => [name, digestOf(canonicalize(value) ?? "")]),
