@@ -1,4 +1,5 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { checkSetup } from "../../server/ci/check-setup.ts";
 import { openForge } from "../../server/forges/open-forge.ts";
 import { eventually } from "../support/eventually.ts";
 import { forgeContract } from "../support/forge/forge-contract.ts";
@@ -30,6 +31,29 @@ describePeer("Gitea", missingGitea, () => {
     const [review] = await openForge(lab.settings).reviews(number);
     expect(Date.parse(review?.time ?? "")).toBeLessThan(next);
     expect(Date.parse(review?.latestTime ?? "")).toBeGreaterThanOrEqual(next);
+  });
+
+  test("the documented token serves a protected branch and a fork, and the check finds a missing right", async () => {
+    const { settings, statuses } = await createRepository(gitea, "guarded");
+    const [forge, repo] = [openForge(settings), `/repos/${settings.project}`];
+    const problems = async () => (await checkSetup({ forge, settings })).checks.filter(({ result }) => result !== "ok");
+    expect(await problems()).toMatchObject([{ result: "warning" }, { message: "main is not protected" }]);
+    const required = ["tenure/plan (net)", "tenure/review (net)"];
+    await gitea.call("alice", "POST", `${repo}/branch_protections`, {
+      rule_name: "main",
+      enable_status_check: true,
+      status_check_contexts: required,
+    });
+    await gitea.call("bob", "POST", `${repo}/forks`, {});
+    await gitea.call("bob", "POST", "/repos/bob/guarded/contents/net/a", { content: "MQ==" });
+    await gitea.call("bob", "POST", `${repo}/pulls`, { head: "bob:main", base: "main", title: "From a fork" });
+    expect(await problems()).toEqual([]);
+    const [{ commit }] = await forge.commits(1);
+    expect(await forge.commitsSince(await forge.branchHead("main"), commit, "net")).toMatchObject([{ commit }]);
+    await forge.setStatus(commit, { state: "success", context: required[0], description: "" });
+    expect(await statuses(commit)).toMatchObject([{ state: "success" }]);
+    await gitea.call("alice", "PUT", `${repo}/collaborators/tenure`, { permission: "read" });
+    expect(await problems()).toMatchObject([{ result: "failed", remedy: expect.stringContaining("write access") }]);
   });
 
   test("a page of drafts that the token cannot see does not end the reviews; web URLs exist", async () => {

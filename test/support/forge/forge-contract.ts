@@ -128,8 +128,13 @@ export function forgeContract(labOf: () => ForgeLab): void {
       { by: "tenure", body: "<!-- tenure:outcome -->\n\napplied" },
     ]);
 
-    for (const state of ["pending", "pending", "failure"] as const)
-      await forge.setStatus(head, { state, context: "tenure/plan", description: "x".repeat(300) });
+    for (const [step, state] of (["success", "pending", "pending", "success"] as const).entries()) {
+      const status = { state, context: "tenure/plan", description: `step ${String(step)}` };
+      await forge.setStatus(head, status);
+      expect(await lab.statuses(head)).toEqual([status]);
+    }
+    expect(await forge.newestPullRequest()).toBe(number);
+    await forge.setStatus(head, { state: "failure", context: "tenure/plan", description: "x".repeat(300) });
     expect(await lab.statuses(head)).toEqual([
       { context: "tenure/plan", state: "failure", description: `${"x".repeat(137)}...` },
     ]);

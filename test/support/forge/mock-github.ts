@@ -19,11 +19,11 @@ export function githubReply(
 ): StubReply | undefined {
   const [, number, sha = "", other = ""] = /\/(?:(\d{1,9})(?:\/|$)|(\w{40})(?:\.\.\.(\w{40}))?)/u.exec(request) ?? [];
   const route = request.replace(/\w{40}/gu, "SHA").replace(/\/\d+/u, "/N");
-  if (route === "GET /user") return { body: user("tenure") };
+  if (route === "GET /user" || request === "GET /users/tenure%5Bbot%5D") return { body: user("tenure") };
   if (route.startsWith("GET /branches/")) {
     const name = decodeURIComponent(request.slice("GET /branches/".length));
     const head = repository.branches.get(name);
-    return head === undefined ? undefined : { body: { name, commit: { sha: head }, protected: true } };
+    return head === undefined ? undefined : { body: { name, commit: { sha: head }, protected: name === "main" } };
   }
   if (body.length > 65_536 || description.length > 140) return INVALID;
   switch (route) {
@@ -40,6 +40,12 @@ export function githubReply(
       const page = Number(query.get("page") ?? 1);
       return { body: { status, total_commits: all.length, commits: all.slice((page - 1) * 2, page * 2) } };
     }
+    case "GET /rules/branches/main": {
+      const parameters = { required_status_checks: repository.requiredStatuses.map((name) => ({ context: name })) };
+      return { body: [{ type: "deletion" }, { type: "required_status_checks", parameters }] };
+    }
+    case "GET /pulls":
+      return { body: repository.pulls.map(pullJson).reverse() };
     case "GET /commits":
       return { body: repository.log("", query.get("sha") ?? "").map(commitJson) };
     case "GET /git/trees/SHA":
@@ -47,7 +53,7 @@ export function githubReply(
         body: { truncated: false, tree: repository.entries(sha).map(({ name, id }) => ({ path: name, sha: id })) },
       };
     case "POST /statuses/SHA":
-      if (!["error", "failure", "pending", "success"].includes(state)) return INVALID;
+      if (!repository.commits.has(sha) || !["error", "failure", "pending", "success"].includes(state)) return INVALID;
       repository.statuses.set(sha + context, { commit: sha, context, state, description });
       return { status: 201, body: { id: 1, state, context, description } };
     case "PATCH /issues/comments/N": {

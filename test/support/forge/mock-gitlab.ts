@@ -1,5 +1,6 @@
 import type { StubReply } from "../http-stub.ts";
 import { LOGINS, type Login } from "./forge-lab.ts";
+import { PROJECT_ID, createStatus, headPipeline, pipelinesOf } from "./mock-gitlab-pipelines.ts";
 import type { MockComment, MockPull, MockRepository } from "./mock-repository.ts";
 
 const STATES = {
@@ -13,9 +14,10 @@ const STATES = {
 export function gitlabReply(
   repository: MockRepository,
   request: string,
-  { body = "", state = "", name = "default", description = "" }: Readonly<Record<string, string>>,
+  sent: Readonly<Record<string, string>>,
   query: URLSearchParams,
 ): StubReply | undefined {
+  const { body = "" } = sent;
   const sha = /\w{40}/u.exec(request)?.[0] ?? "";
   const [, number, noteId] = /merge_requests\/(\d+)(?:\/notes\/(\d+))?/u.exec(request) ?? [];
   const route = request
@@ -27,7 +29,7 @@ export function gitlabReply(
       return { body: user("tenure") };
     case "GET /repository/branches/NAME": {
       const head = repository.branches.get(decodeURIComponent(request.split("/").at(-1) ?? ""));
-      return head === undefined ? undefined : { body: { commit: { id: head }, protected: true } };
+      return head === undefined ? undefined : { body: { commit: { id: head }, protected: request.endsWith("/main") } };
     }
     case "GET /repository/commits/SHA/merge_requests":
       return repository.commits.has(sha) ? { body: repository.pullsWith(sha).map(requestJson) } : undefined;
@@ -47,17 +49,23 @@ export function gitlabReply(
       return id === undefined ? { status: 404, body: { message: "404 Merge Base Not Found" } } : { body: { id } };
     }
     case "POST /statuses/SHA":
-      if (!["pending", "running", "success", "failed", "canceled"].includes(state))
-        return { status: 400, body: { error: "state does not have a valid value" } };
-      if (state === "pending" && repository.statuses.get(sha + name)?.state === state)
-        return { status: 400, body: { message: "Cannot transition status via :enqueue from :pending" } };
-      repository.statuses.set(sha + name, {
-        commit: sha,
-        context: name,
-        state: state.replace("failed", "failure"),
-        description,
-      });
-      return { status: 201, body: { id: 1, sha, status: state, name } };
+      return createStatus(repository, sha, sent);
+    case "GET /repository/commits/SHA/statuses":
+      return {
+        body: pipelinesOf(repository, sha, query.get("pipeline_id")).flatMap(({ id, jobs }) =>
+          Object.entries(jobs).flatMap(([name, job]) =>
+            name === (query.get("name") ?? name) ? { ...job, name, pipeline_id: id } : [],
+          ),
+        ),
+      };
+    case "GET /pipelines/N": {
+      const pipeline = repository.pipelines.find(({ id }) => request.endsWith(`/${String(id)}`));
+      return pipeline?.project_id === PROJECT_ID ? { body: pipeline } : undefined;
+    }
+    case "GET ":
+      return { body: { only_allow_merge_if_pipeline_succeeds: repository.requiredStatuses.length > 0 } };
+    case "GET /merge_requests":
+      return { body: repository.pulls.map(requestJson).reverse() };
   }
   const pull = repository.pulls[Number(number) - 1];
   if (pull === undefined) return undefined;
@@ -66,7 +74,7 @@ export function gitlabReply(
   ];
   switch (route) {
     case "GET /merge_requests/N":
-      return { body: requestJson(pull) };
+      return { body: { ...requestJson(pull), head_pipeline: headPipeline(repository, pull) ?? null } };
     case "GET /merge_requests/N/commits":
       return {
         body: repository.commitsOf(pull).map((commit) => ({
@@ -108,10 +116,11 @@ function user(username: Login): object {
   return { id: LOGINS.indexOf(username) + 1, username, state: "active" };
 }
 
-/** The project merges by fast-forward, except for the style `merge`. */
+/** The project merges by fast-forward with automatic rebase, except for the style `merge`. */
 function requestJson({ number, isOpen, by, base, branch, head, merge }: MockPull): object {
   return {
     id: 1000 + number,
+    project_id: PROJECT_ID,
     iid: number,
     title: branch,
     state: merge === undefined ? (isOpen ? "opened" : "closed") : "merged",
@@ -125,6 +134,6 @@ function requestJson({ number, isOpen, by, base, branch, head, merge }: MockPull
   };
 }
 
-function noteJson({ id, by, body, time }: MockComment): object {
-  return { id, author: user(by), body, updated_at: time, system: false };
+function noteJson({ id, by, body, time, isHidden }: MockComment): object | null {
+  return isHidden ? null : { id, author: user(by), body, updated_at: time, system: false };
 }

@@ -1,6 +1,9 @@
 /** The state behind the mocks of GitHub and GitLab. Its clock advances by a second at each action. */
 import { createHash } from "node:crypto";
 import type { ForgeLab, Login, MergeStyle, Push, Verdict } from "./forge-lab.ts";
+import { MockAccess } from "./mock-access.ts";
+import { writeCommit } from "./mock-git.ts";
+import type { MockPipeline } from "./mock-gitlab-pipelines.ts";
 
 export interface MockCommit {
   readonly sha: string;
@@ -16,6 +19,8 @@ export interface MockComment {
   readonly by: Login;
   body: string;
   time: string;
+  /** On GitLab: a mention in an issue that the token cannot read. */
+  isHidden?: boolean;
 }
 
 export interface MockPull {
@@ -39,14 +44,23 @@ export interface MockPull {
 
 export class MockRepository {
   readonly commits = new Map<string, MockCommit>();
+  /** A name that starts with `fork/` is a branch of a fork. */
   readonly branches = new Map<string, string>();
   readonly pulls: MockPull[] = [];
   /** By commit and context. */
   readonly statuses = new Map<string, Record<"commit" | "context" | "state" | "description", string>>();
+  readonly access = new MockAccess();
+  /** Newest first. */
+  readonly pipelines: MockPipeline[] = [];
+  /** For a merge into `main`, the only protected branch. On GitLab, any stands for "Pipelines must succeed". */
+  requiredStatuses = ["tenure/plan (net)", "tenure/review (net)"];
+  readonly #queue: { number: number; style: MergeStyle; sha: string; branch: string }[] = [];
+  readonly #gitFolder: string | undefined;
   readonly #trees = new Map<string, Push["files"]>();
   #ticks = 0;
 
-  constructor() {
+  constructor(gitFolder?: string) {
+    this.#gitFolder = gitFolder;
     this.branches.set("main", this.#commit([], "alice"));
   }
 
@@ -106,6 +120,41 @@ export class MockRepository {
     return comment;
   }
 
+  /** A commit on no branch. */
+  trialMerge(
+    number: number,
+    style: MergeStyle = "merge",
+    onto = this.#head(this.#pull(number).base),
+    by: Login = "tenure",
+  ): string {
+    const pull = this.#pull(number);
+    return this.#commit([onto, ...(style === "merge" ? [pull.head] : [])], by, {
+      files: this.#changes(pull),
+      authorEmail: style === "merge" ? undefined : `${pull.by}@example.net`,
+    });
+  }
+
+  /** Adds it to the merge queue or merge train. `ref` is GitHub's. */
+  enqueue(number: number, style: MergeStyle): { sha: string; ref: string } {
+    const onto = this.#queue.at(-1)?.sha ?? this.#head("main");
+    const [sha, branch] = [this.trialMerge(number, style, onto), `gh-readonly-queue/main/pr-${String(number)}-${onto}`];
+    this.branches.set(branch, sha);
+    this.#queue.push({ number, style, sha, branch });
+    return { sha, ref: `refs/heads/${branch}` };
+  }
+
+  mergeQueue(): void {
+    for (const { number, style, sha, branch } of this.#queue.splice(0)) {
+      this.branches.delete(branch);
+      this.#merged(this.#pull(number), style, sha);
+    }
+  }
+
+  #merged(pull: MockPull, style: MergeStyle, sha: string): void {
+    this.branches.set(pull.base, sha);
+    Object.assign(pull, { isOpen: false, merge: { style, sha, time: this.now() } });
+  }
+
   /** With `fastForward`, a rebase of a branch that is up to date keeps its commits, as on GitLab. */
   actions({ fastForward }: { readonly fastForward: boolean }): Omit<ForgeLab, "settings"> {
     const done = Promise.resolve();
@@ -143,11 +192,10 @@ export class MockRepository {
       },
       merge: (by, number, style = "merge") => {
         const pull = this.#pull(number);
-        const parents = [this.#head(pull.base), ...(style === "merge" ? [pull.head] : [])];
-        const sha =
-          style === "rebase" && fastForward ? pull.head : this.#commit(parents, by, { files: this.#changes(pull) });
-        this.branches.set(pull.base, sha);
-        Object.assign(pull, { isOpen: false, merge: { style, sha, time: this.now() } });
+        const base = this.#head(pull.base);
+        const isKept = style === "rebase" && fastForward && this.mergeBase(base, pull.head) === base;
+        const sha = isKept ? pull.head : this.trialMerge(number, style, base, by);
+        this.#merged(pull, style, sha);
         return Promise.resolve(sha);
       },
       comment: (by, number, body) => {
@@ -168,9 +216,12 @@ export class MockRepository {
       authorEmail = committerEmail,
       message = `Change ${Object.keys(changed).join(", ")}`,
     } = content;
-    const sha = createHash("sha1").update(this.now()).digest("hex");
-    const files = { ...this.#files(parents[0]), ...changed };
-    this.commits.set(sha, { sha, parents, message, files, authorEmail, committerEmail });
+    const commit = { parents, message, files: { ...this.#files(parents[0]), ...changed }, authorEmail, committerEmail };
+    const sha =
+      this.#gitFolder === undefined
+        ? createHash("sha1").update(this.now()).digest("hex")
+        : writeCommit(this.#gitFolder, commit, this.now());
+    this.commits.set(sha, { sha, ...commit });
     return sha;
   }
 

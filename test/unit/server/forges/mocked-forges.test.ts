@@ -79,6 +79,9 @@ test("a repository has defaults, and only listed logins are users", () => {
 
 test.each([
   { kind: "gitea" },
+  { token: undefined },
+  { app: { id: 1, privateKey: "env:KEY" } },
+  { kind: "gitlab", token: undefined, app: { id: 1, privateKey: "env:KEY" } },
   { project: "acme/group/net" },
   { project: "acme/net.git" },
   { project: "acme/.." },
