@@ -22,7 +22,12 @@ type Changes = Promise<Partial<CiJob> | undefined>;
 /** Without `polls`, the forge is asked only if something has changed in Tenure. */
 export async function reportPreview(context: CiContext, job: CiJob, polls: boolean): Changes {
   if (job.isMergeGroup) return reportMergeGroup(context, job);
-  if (laterJobs(context.log, job).length > 0) return ended(job);
+  const later = laterJobs(context.log, job);
+  if (later.length > 0) {
+    // An apply job starts only with complete reviews, which it may have read before the next poll.
+    const isReviewed = later.every(({ isBeforeMerge, commit }) => isBeforeMerge && commit.id === job.commit.id);
+    return isReviewed && job.review?.state !== "success" ? conclude(context, job, "success", "Reviewed") : ended(job);
+  }
   const isOld = Date.now() - job.created > KEEP_MS.plan;
   const done = isOld ? undefined : await unlessPruned(update(context, job, polls).then((changes) => ({ changes })));
   return done === undefined ? conclude(context, job, "pending", "The plan is too old. Repeat the job") : done.changes;
