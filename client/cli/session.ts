@@ -80,5 +80,6 @@ export function reportError(error: unknown, terminal: Terminal, form: OutputForm
 
 function exitCodeOf(code: string): ExitCode {
   if (["usage", "bad-request", "query-path", "query-condition"].includes(code)) return ExitCode.usage;
+  if (code === "ci-origin-held" || code === "ci-not-reviewed") return ExitCode.waiting;
   return code === "stale" || code === "Stale" || code === "stale-basis" ? ExitCode.stale : ExitCode.failed;
 }

@@ -42,6 +42,8 @@ async function reportOutcome(
   if (later.some((each) => each.kind === "apply" && each.result?.kind === "planned" && each.isRepeat === job.isRepeat))
     return { isDone: true };
   if (result.kind === "refused") {
+    for (const each of applyJobs(context, job.directory))
+      if (!each.isDone) await endIfUnwanted(context, each, undefined);
     const comment = job.isRepeat ? undefined : await publish(context, job, refusalReport(job, result.error));
     return { comment, reported: { state: result.kind, details: "" }, isDone: true };
   }

@@ -63,6 +63,11 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "lose", place: "e1 a", value: "2" },
     put("file", "s4", NONE),
   ],
+  "case 363: a later commit supersedes a plan that wrote nothing": [
+    put("commit", "s1", leaf("a", "2"), { ...APPROVED, policy: "all-or-nothing", fate: { down: "core" } }),
+    put("commit", "s1", leaf("a", "3"), OPEN),
+    { kind: "retry", pick: 0 },
+  ],
   "case 360: moving a file leaves accepted drift": [
     { kind: "accept", place: "e1 a", value: "2", ...APPROVED },
     put("directory", "s1", { kind: "move" }),

@@ -107,7 +107,7 @@ export class Network implements Inputs {
   );
   /** Commits are numbered, and each descends from all earlier ones. */
   head = 0;
-  readonly appliedCommits = new Map<string, number>();
+  readonly plannedCommits = new Map<string, number>();
   /** Devices that were changed out of band since Tenure last compared them. */
   readonly unchecked = new Set<string>();
   /** The running configuration at a drift check, for as long as it is certainly the last read. */
@@ -199,7 +199,7 @@ export class Network implements Inputs {
       differing(desired.nodes, running).filter((place) => devices.includes(deviceOf(place)));
     switch (ask.kind) {
       case "put":
-        return { ...this.#put(ask), ...(this.#isSuperseded(ask) && { refusal: "a later commit was applied" }) };
+        return { ...this.#put(ask), ...(this.#isSuperseded(ask) && { refusal: "a later commit was planned" }) };
       case "refresh-service":
       case "sync": {
         const instances = ask.services.flatMap((name) => desired.services[name]?.instance ?? []);
@@ -260,7 +260,7 @@ export class Network implements Inputs {
 
   #isSuperseded(ask: Ask): boolean {
     return (
-      ask.kind === "put" && ask.commit !== undefined && (this.appliedCommits.get(ask.directory!) ?? 0) > ask.commit
+      ask.kind === "put" && ask.commit !== undefined && (this.plannedCommits.get(ask.directory!) ?? 0) > ask.commit
     );
   }
 
@@ -304,7 +304,7 @@ export class Network implements Inputs {
     );
     if ((changed ?? service ?? document) !== undefined)
       return `${changed ?? service ?? document} has changed since planning`;
-    if (this.#isSuperseded(ask)) return "a later commit was applied";
+    if (this.#isSuperseded(ask)) return "a later commit was planned";
     return this.#guards(patched(desired, base, next), ask.kind === "revert" && ask.plan.state === "partial");
   }
 
@@ -394,8 +394,12 @@ export class Network implements Inputs {
       const isAgreed = same(file && { ...file, renamedFrom: undefined, adopt: undefined }, services[name]?.instance);
       if (isAgreed && (services[name] ?? last)?.origin === ask.directory) this.undone.delete(name);
     }
-    if (ask.commit === undefined) return;
-    this.appliedCommits.set(ask.directory!, ask.commit);
+    this.noteCommit(ask);
+  }
+
+  noteCommit(ask: Ask): void {
+    if (ask.kind !== "put" || ask.commit === undefined) return;
+    this.plannedCommits.set(ask.directory!, ask.commit);
     this.#events.push(["shared"]);
   }
 

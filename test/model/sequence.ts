@@ -326,6 +326,7 @@ export class Sequence {
       network.conclude(ask, network.desired);
       return undefined;
     }
+    network.noteCommit(ask);
     const detail = view.plan;
     const header = await api.get<PlanHeader>(`/documents/${detail.digest}`);
     const sections = await Promise.all(

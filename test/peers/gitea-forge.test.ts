@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openForge } from "../../server/forges/open-forge.ts";
 import { eventually } from "../support/eventually.ts";
+import { badWeek } from "../support/forge/bad-week.ts";
 import { forgeContract } from "../support/forge/forge-contract.ts";
 import { type GiteaRepository, createRepository } from "../support/forge/gitea-repository.ts";
 import { type Gitea, missingGitea, startGitea } from "../support/forge/gitea-server.ts";
@@ -18,6 +19,7 @@ describePeer("Gitea", missingGitea, () => {
 
   forgeContract(() => lab);
   pullRequestFlow(() => gitea);
+  badWeek(() => gitea);
 
   test("a review that was a draft has both its times", async () => {
     await lab.push({ by: "alice", branch: "slow", files: { s: "1" } });

@@ -19,5 +19,5 @@ export async function namedCommit(
     checkout.id,
     files.map(({ name }) => name),
   );
-  return checkout;
+  return { ...checkout, commits: undefined };
 }

@@ -44,8 +44,15 @@ export async function startCiSite(gitea: Gitea): Promise<CiSite> {
   const site = await startSite({ config: { repositories } });
   for (const mock of Object.values(mocks)) site.atEnd(() => mock.close());
   const [r1, r2, r3, r4] = await site.imported(DEVICES);
+  return { site, repository, mocks, devices: { r1, r2, r3, r4 }, ...(await addUsers(site, USERS)) };
+}
+
+export async function addUsers(
+  site: Site,
+  users: Partial<typeof USERS>,
+): Promise<Pick<CiSite, "run" | "json" | "call">> {
   const tokens = new Map<string, string>();
-  for (const [name, roles] of Object.entries(USERS)) {
+  for (const [name, roles] of Object.entries(users)) {
     await site.api.post("/users", { name, roles });
     tokens.set(name, (await site.api.post<{ token: string }>("/tokens", { user: name })).token);
   }
@@ -58,10 +65,6 @@ export async function startCiSite(gitea: Gitea): Promise<CiSite> {
       ...environment,
     });
   return {
-    site,
-    repository,
-    mocks,
-    devices: { r1, r2, r3, r4 },
     run,
     async json<T>(user: User, ...argv: string[]) {
       const { out, err } = await run(user, [...argv, "--json"]);

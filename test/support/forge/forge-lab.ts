@@ -19,6 +19,8 @@ export interface Push {
   readonly authorEmail?: string;
   /** Only on Gitea. */
   readonly message?: string;
+  /** Only on Gitea: a revision that the commit merges. */
+  readonly merging?: string | undefined;
 }
 
 export interface ForgeLab {

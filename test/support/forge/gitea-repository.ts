@@ -49,12 +49,21 @@ export async function createRepository(
     return (await promisify(execFile)("git", [...options, ...args], { cwd, env })).stdout.trim();
   }
 
-  async function push({ by, branch, from = "main", files: changed, authorEmail, message }: Push): Promise<string> {
+  async function push({
+    by,
+    branch,
+    from = "main",
+    files: changed,
+    authorEmail,
+    message,
+    merging,
+  }: Push): Promise<string> {
     const run = (...args: string[]): Promise<string> => git(by, work, ...args);
     await run("fetch", "-q", "origin");
     const exists = (await run("branch", "-r", "--list", `origin/${branch}`)) !== "";
     if (!exists && from === null) await run("switch", "-q", "--orphan", branch);
     else await run("switch", "-q", "--detach", `origin/${exists ? branch : String(from)}`);
+    if (merging !== undefined) await run("merge", "-q", "--no-commit", merging);
     for (const [path, content] of Object.entries(changed)) {
       await mkdir(dirname(join(work, path)), { recursive: true });
       await (content === null ? rm(join(work, path)) : writeFile(join(work, path), content));

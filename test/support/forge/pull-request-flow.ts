@@ -49,7 +49,11 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       expect(own).toHaveLength(1);
       return own[0]?.body ?? "";
     }
-    const status = async (commit: string) => (await lab.repository.statuses(commit)).map(({ state }) => state).join();
+    const status = async (commit: string) =>
+      (await lab.repository.statuses(commit))
+        .filter(({ context }) => !context.includes("review"))
+        .map(({ state }) => state)
+        .join();
     const byHand = (user: "alice" | "bob" | "carol", { plan: id, digest }: PlanDetail) =>
       lab.json(user, "plan", "approve", id, "--digest", digest);
     let first: string;

@@ -103,14 +103,20 @@ test("a partial plan fails the status, and the comment names each device's outco
     totals,
     summary: "",
   };
-  const { state, description, text } = outcomeReport(job, facts, { review: empty, limit: 2000 });
+  const {
+    statuses: [{ state, description }],
+    text,
+  } = outcomeReport(job, facts, { review: empty, limit: 2000 });
   expect([state, description]).toEqual(["failure", "Plan p-1 is partial"]);
   expect(text).toMatch(/r1: applied\n.*r2: unknown: no reply/u);
 });
 
 test("a refusal fits a comment, and its text stays in a code block", () => {
   const diagnostic = { code: "x", severity: "error" as const, message: "```\n/merge ".repeat(50), places: [] };
-  const { text, state } = refusalReport(job, {
+  const {
+    text,
+    statuses: [{ state }],
+  } = refusalReport(job, {
     code: "Refused",
     message: "m",
     diagnostics: Array.from({ length: 500 }, () => diagnostic),

@@ -1,0 +1,171 @@
+/** What the server makes of open pull requests, on the mock of GitHub. The whole flow runs on Gitea, in `test/peers`. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { openForge } from "../../server/forges/open-forge.ts";
+import { rejects } from "../faults/cell.ts";
+import { eventually } from "../support/eventually.ts";
+import { addUsers } from "../support/forge/ci-site.ts";
+import { startMockForge } from "../support/forge/mock-forge.ts";
+import { interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
+import { testFolder } from "../support/graph-bodies.ts";
+
+const file = (name, mtu, targets = ["r1"], more = "") => ({
+  [`net/${name}.yaml`]: mtuService({ name, definition: `${name}-mtu`, mtu, targets }) + more,
+});
+
+async function lab(apply = "after-merge") {
+  const forge = await startMockForge("github");
+  const policy = join(testFolder(), "policy.yaml");
+  writeFileSync(policy, "kind: approval-policy\nname: p\ngroups: {voice: [carol]}\nrules: [{owners: 1}]");
+  const site = await startSite({
+    config: { approval: { policy }, repositories: [{ ...forge.settings, apply, pollEvery: 0.2 }] },
+  });
+  site.atEnd(() => forge.close());
+  onTestFinished(() => site.stop());
+  const [r1, r2] = await site.imported(["r1", "r2"]);
+  const both = ["operator", "approver"];
+  const { call, json } = await addUsers(site, { ci: ["operator"], alice: both, bob: both, carol: both });
+  const main = { files: {}, commits: [await openForge(forge.settings).branchHead("main")] };
+  async function job(verb, id, changed = {}, more = {}, options = {}) {
+    const files = Object.entries({ ...main.files, ...changed }).map(([name, text]) => ({ name, text }));
+    const started = await call(`/ci/${verb}`, {
+      directory: "net",
+      checkout: { id, ancestors: main.commits },
+      content: { files, options },
+      ...more,
+    });
+    const view = started.job ? await call(`/ci/jobs/${started.job}?wait=25`) : started;
+    return view.plan ? { ...view, outcome: await call(`/plans/${view.plan}?after=applying&wait=25`) } : view;
+  }
+  let branches = 0;
+  async function open(by, files, { reviewer = by === "bob" ? "alice" : "bob", writers = [by], options = {} } = {}) {
+    const branch = `b${(branches += 1)}`;
+    let head;
+    const push = async (writer = by) => (head = await forge.push({ by: writer, branch, files }));
+    for (const writer of writers) await push(writer);
+    const pullRequest = await forge.openPullRequest(by, branch);
+    const pull = {
+      push,
+      close: () => forge.closePullRequest(pullRequest),
+      review: (who, verdict = "approve") => forge.review(who, pullRequest, verdict),
+      plan: () => job("plan", head, files, { pullRequest }, options),
+      apply: () => job("apply", head, files, { pullRequest }, options),
+      async merge(sent = files) {
+        const commit = await forge.merge(by, pullRequest, "squash");
+        main.commits.unshift(commit);
+        Object.assign(main.files, files);
+        return job("apply", commit, sent, {}, options);
+      },
+      shows: (check, state, text = "") =>
+        eventually("the status", async () => {
+          const status = (await forge.statuses(head)).find(({ context }) => context.includes(check));
+          expect(status).toMatchObject({ state, description: expect.stringContaining(text) });
+          return true;
+        }),
+    };
+    const preview = await pull.plan();
+    if (reviewer) await pull.review(reviewer);
+    return { ...pull, preview };
+  }
+  const byHand = ({ plan, digest }) => json("carol", "plan", "approve", plan, "--digest", digest);
+  return { r1, r2, open, json, byHand, repeat: (back = 0) => job("apply", main.commits[back]) };
+}
+const ends = (state) => ({ outcome: { state } });
+
+test("case 365: the statuses follow consent, pauses, drift and revisions, but no unrelated change", async () => {
+  const { r1, open, json, byHand } = await lab();
+  await (
+    await open("alice", { ...file("phones", 2000, ["r1"], "team: voice"), ...file("other", 2000, ["r2"]) })
+  ).merge();
+  const pull = await open("alice", file("phones", 3000, ["r1"], "team: voice"));
+  await pull.shows("review", "pending", "still needed: 1 of team voice. Can approve: carol");
+  expect(await (await open("bob", file("other", 2500, ["r2"]))).merge()).toMatchObject(ends("applied"));
+  await byHand(await json("alice", "set", "r1", mtuPath("eth1"), "1700"));
+  await pull.review("carol");
+  await pull.shows("review", "success");
+  await pull.review("bob", "request-changes");
+  await pull.shows("review", "pending");
+  await pull.review("bob");
+
+  await json("alice", "device", "pause", "r1");
+  await pull.shows("plan", "failure", "r1 is paused");
+  await json("alice", "device", "resume", "r1");
+  for (const [mtu, state] of [
+    [1701, "pending"],
+    [1700, "success"],
+  ]) {
+    r1.edit(interfaceXml("eth1", `<mtu>${mtu}</mtu>`));
+    await json("alice", "drift", "r1");
+    await pull.shows("plan", state);
+  }
+  const bystander = await open("bob", {}, { reviewer: null });
+  expect(await pull.apply()).toMatchObject({ code: "ci-not-merged" });
+  expect(await pull.merge()).toMatchObject(ends("applied"));
+  await bystander.shows("review", "success", "No changes");
+  await byHand(await json("alice", "service", "remove", "other"));
+  await bystander.shows("plan", "pending", "service other was changed outside Git");
+});
+
+test("cases 363 and 364: later commits supersede a plan, and each commit needs a reviewer of its own", async () => {
+  const { r1, open, json, repeat } = await lab();
+  const bystander = await open("carol", file("other", 2000, ["r2"]));
+  r1.setFaults([rejects("edit-config")]);
+  const failed = await (await open("alice", file("core", 2000))).merge();
+  r1.setFaults([]);
+  await bystander.shows("plan", "pending", "was merged and is not applied");
+  // Reviewed, but its job gets no plan.
+  expect(await (await open("bob", file("core", 3000))).merge(file("core", 1))).toMatchObject({ state: "refused" });
+  expect(await repeat(1)).toMatchObject({ code: "superseded" });
+  for (const verb of ["retry", "refresh"])
+    expect(await json("alice", "plan", verb, failed.plan)).toMatchObject({ code: "superseded" });
+
+  const unreviewed = await (await open("alice", file("core", 4000), { reviewer: null })).merge();
+  expect(unreviewed.outcome).toMatchObject({ state: "waiting", commitAuthors: ["alice"] });
+  const shared = await open("carol", file("core", 5000), { writers: ["bob"], reviewer: "alice" });
+  await shared.shows("review", "pending", "Can approve: bob");
+  await shared.review("bob");
+  expect(await shared.merge()).toMatchObject(ends("applied"));
+  await eventually(
+    "the withdrawal",
+    async () => (await json("bob", "plan", "show", unreviewed.plan)).state === "withdrawn" || undefined,
+  );
+  expect(mtuOn(r1)).toBe("5000");
+});
+
+test("a pull request that was applied holds its origin until it is reverted, and a partial one cannot be merged", async () => {
+  const { r1, r2, open, json, byHand, repeat } = await lab("before-merge");
+  const first = await open("alice", file("core", 2000, ["r1", "r2"]));
+  r1.setFaults([rejects("edit-config")]);
+  expect(await first.apply()).toMatchObject(ends("aborted"));
+  r1.setFaults([]);
+  expect(await first.apply()).toMatchObject(ends("applied"));
+  await first.plan();
+  await first.shows("apply", "success");
+  await first.merge();
+
+  const reverted = await open("alice", file("core", 3000, ["r1", "r2"]));
+  const { plan } = await reverted.apply();
+  const next = await open("bob", file("core", 4000, ["r1", "r2"]), { options: { policy: "per-device" } });
+  await next.shows("plan", "pending", "is not merged yet");
+  await byHand(await json("alice", "plan", "revert", plan));
+  await reverted.shows("apply", "failure", "was reverted");
+
+  await next.plan();
+  await next.review("alice");
+  r2.setFaults([rejects("edit-config")]);
+  expect(await next.apply()).toMatchObject(ends("partial"));
+  r2.setFaults([]);
+  await next.push();
+  await next.plan();
+  await next.apply();
+  await next.shows("apply", "failure", "has not reached r2");
+
+  expect(await repeat()).toMatchObject({ code: "ci-origin-held" });
+  await next.close();
+  const undo = await repeat();
+  expect(undo).toMatchObject({ ...ends("waiting"), notes: [expect.stringContaining("reverts pull request")] });
+  await byHand(undo.outcome);
+  expect([mtuOn(r1), mtuOn(r2)]).toEqual(["2000", "2000"]);
+  expect((await open("bob", file("core", 5000))).preview.state).toBe("planned");
+});
