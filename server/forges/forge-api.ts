@@ -1,7 +1,7 @@
 /** A forge's REST API: authentication, validated replies and paging. */
 import { z } from "zod";
 import { type JsonReply, OutgoingError, requestJson } from "../../runtime/http/outgoing.ts";
-import { resolveSecret } from "../../runtime/secrets/secret-reference.ts";
+import type { Credential } from "./credential.ts";
 import { forgeError } from "./forge-error.ts";
 
 export interface ForgeOptions {
@@ -10,11 +10,12 @@ export interface ForgeOptions {
   readonly timeoutMs?: number | undefined;
 }
 
-interface ApiSettings extends ForgeOptions {
+export interface ApiSettings extends ForgeOptions {
   readonly service: string;
   readonly baseUrl: string;
-  /** A secret reference. It is read for each request, so a token can be rotated without a restart. */
-  readonly token: string;
+  readonly credential: Credential;
+  /** The remedy for HTTP 403. */
+  readonly permissionFor?: (path: string) => string;
   readonly headers?: Readonly<Record<string, string>>;
 }
 
@@ -23,13 +24,15 @@ export interface Paging {
   readonly size: number;
   /** The total counts rows that the token may not see, so any page may be short. */
   readonly hidesRows?: boolean;
+  /** The fields with the rows and their total, if a page is an object. */
+  readonly fields?: { readonly rows: string; readonly total: string };
 }
 
 export const COMMIT = /^[0-9a-f]{40}([0-9a-f]{24})?$/u;
 export const commitField = z.string().regex(COMMIT);
 export const timeField = z.iso.datetime({ offset: true }).transform((time) => new Date(time).toISOString());
 
-const PAGING: Paging = { parameter: "per_page", size: 100 };
+export const PAGING: Paging = { parameter: "per_page", size: 100 };
 const MAX_PAGES = 200;
 
 export class ForgeApi {
@@ -50,7 +53,11 @@ export class ForgeApi {
   }
 
   /** Counts the pages itself: behind a reverse proxy, the URLs in `Link` often name another host. */
-  async list<T>(path: string, row: z.ZodType<T>, { parameter, size, hidesRows }: Paging = PAGING): Promise<T[]> {
+  async list<T>(
+    path: string,
+    row: z.ZodType<T>,
+    { parameter, size, hidesRows, fields }: Paging = PAGING,
+  ): Promise<T[]> {
     const rows: T[] = [];
     const seen = new Set<string>();
     const incomplete = (why: string): Error =>
@@ -59,12 +66,16 @@ export class ForgeApi {
     for (let page = 1; page <= MAX_PAGES; page += 1) {
       const query = `${path.includes("?") ? "&" : "?"}${parameter}=${String(size)}&page=${String(page)}`;
       const reply = await this.#request("GET", path + query);
-      const found = this.#validated(path, z.array(row), reply);
+      const wrapper = fields && this.#validated(path, z.record(z.string(), z.unknown()), reply);
+      const json = fields ? wrapper?.[fields.rows] : reply.json;
+      const stated = fields
+        ? this.#validated(path, z.int(), { json: wrapper?.[fields.total] })
+        : totalOf(reply.headers);
+      const found = this.#validated(path, z.array(row), { json });
       rows.push(...found);
-      for (const each of reply.json as unknown[]) seen.add(JSON.stringify(each));
-      if (page === 1) total = totalOf(reply.headers);
-      if (seen.size < rows.length || totalOf(reply.headers) !== total)
-        throw incomplete("it changed while it was read; try again");
+      for (const each of json as unknown[]) seen.add(JSON.stringify(each));
+      if (page === 1) total = stated;
+      if (seen.size < rows.length || stated !== total) throw incomplete("it changed while it was read; try again");
       const covered = hidesRows ? Math.max(page * size, rows.length) : rows.length;
       // Without any paging header, only a short page shows the end.
       const hasMore = total === undefined ? found.length >= size : covered < total;
@@ -75,19 +86,29 @@ export class ForgeApi {
     throw incomplete(`it has more than ${String(MAX_PAGES)} pages`);
   }
 
-  async #request(method: "GET" | "POST" | "PUT" | "PATCH", path: string, body?: object): Promise<JsonReply> {
-    const { baseUrl, token, ...request } = this.#settings;
-    const secret = await resolveSecret(token);
-    if ("problem" in secret) throw forgeError("unauthorized", `${this.service} token ${token}: ${secret.problem}`);
-    const authorization = `Bearer ${secret.text.trim()}`;
+  async #request(
+    method: "GET" | "POST" | "PUT" | "PATCH",
+    path: string,
+    body?: object,
+    isRetry = false,
+  ): Promise<JsonReply> {
+    const { baseUrl, credential, permissionFor, ...request } = this.#settings;
+    const authorization = `Bearer ${await credential.token()}`;
     try {
       return await requestJson({ ...request, method, url: baseUrl + path, authorization, body });
     } catch (error) {
-      throw error instanceof OutgoingError ? forgeError(error.kind, error.message) : error;
+      if (!(error instanceof OutgoingError)) throw error;
+      const isDenied = error.kind === "unauthorized";
+      // The token may have been revoked, or issued before a permission was granted.
+      if (isDenied && credential.forget !== undefined && !isRetry) {
+        credential.forget();
+        return this.#request(method, path, body, true);
+      }
+      throw forgeError(error.kind, error.message, isDenied && error.status === 403 ? permissionFor?.(path) : undefined);
     }
   }
 
-  #validated<T>(path: string, schema: z.ZodType<T>, { json }: JsonReply): T {
+  #validated<T>(path: string, schema: z.ZodType<T>, { json }: Pick<JsonReply, "json">): T {
     const parsed = schema.safeParse(json);
     if (parsed.success) return parsed.data;
     const [problem = ""] = parsed.error.issues.map((issue) => `${issue.path.join(".") || "body"}: ${issue.message}`);

@@ -1,5 +1,6 @@
 import { createMutex } from "../../graph/mutex.ts";
 import { badRequest } from "../request-error.ts";
+import { directoryHistory } from "./directory-history.ts";
 import type { ForgeDriver } from "./driver.ts";
 import { COMMIT, type ForgeOptions } from "./forge-api.ts";
 import { forgeError } from "./forge-error.ts";
@@ -10,15 +11,17 @@ import { gitlab } from "./gitlab.ts";
 import type { RepositorySettings } from "./settings.ts";
 
 const DRIVERS = { github, gitlab, gitea };
-const MARKER_ROOM = 512;
+/** For the marker and a warning. */
+const RESERVED = 4096;
 const MAX_DESCRIPTION = 140;
 
 /** Sends nothing yet. Keep one for each repository: it serializes its comments, so that none is created twice. */
 export function openForge(settings: RepositorySettings, options: ForgeOptions = {}): Forge {
   const driver = DRIVERS[settings.kind](settings, options);
   const commenting = createMutex();
+  const commitsSince = directoryHistory(driver);
   return {
-    commentLimit: driver.maxCommentLength - MARKER_ROOM,
+    commentLimit: driver.maxCommentLength - RESERVED,
     commitUrl: (commit) => driver.commitUrl(encodeURIComponent(commit)),
     pullRequestUrl: (number) => driver.pullRequestUrl(number),
     pullRequest: (number) => driver.pullRequest(number),
@@ -29,13 +32,17 @@ export function openForge(settings: RepositorySettings, options: ForgeOptions = 
     commits: (number) => commitsUpToHead(driver, number),
     reviews: (number) => driver.reviews(number),
     descendsFrom: async (commit, ancestor) => driver.descendsFrom(checked(commit), checked(ancestor)),
+    commitsSince: async (base, head, directory) => commitsSince(checked(base), checked(head), directory),
     async branchHead(branch) {
       if (/(^|\/)(\.|\/|$)/u.test(branch)) throw badRequest(`${JSON.stringify(branch)} is not a branch name`);
       return driver.branchHead(branch);
     },
     putComment: (number, marker, text) => commenting.run(() => putComment(driver, number, marker, text)),
-    setStatus: async (commit, status) =>
-      driver.setStatus(checked(commit), { ...status, description: statusText(status.description) }),
+    setStatus: async (commit, status, place) =>
+      driver.setStatus(checked(commit), { ...status, description: statusText(status.description) }, place),
+    queuedCommit: (number, job) => driver.queuedCommit(number, job),
+    newestPullRequest: () => driver.newestPullRequest(),
+    protection: (branch) => driver.protection(branch),
   };
 }
 

@@ -35,6 +35,11 @@ export async function readDraft(context: CiContext, job: CiJob | undefined): Pro
 export function shownPreviews({ log }: CiContext, job: CiJob): readonly CiJob[] {
   const key = pullKey(job);
   return log.table.jobs.filter(
-    (each) => each.id !== job.id && each.kind === "plan" && each.reported?.state === "planned" && pullKey(each) === key,
+    (each) =>
+      each.id !== job.id &&
+      each.kind === "plan" &&
+      !each.isMergeGroup &&
+      each.reported?.state === "planned" &&
+      pullKey(each) === key,
   );
 }

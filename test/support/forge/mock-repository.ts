@@ -1,10 +1,15 @@
 /** The state behind the mocks of GitHub and GitLab. Its clock advances by a second at each action. */
 import { createHash } from "node:crypto";
-import type { ForgeLab, Login, MergeStyle, Verdict } from "./forge-lab.ts";
+import type { ForgeLab, Login, MergeStyle, Push, Verdict } from "./forge-lab.ts";
+import { MockAccess } from "./mock-access.ts";
+import { writeCommit } from "./mock-git.ts";
+import type { MockPipeline } from "./mock-gitlab-pipelines.ts";
 
 export interface MockCommit {
   readonly sha: string;
   readonly parents: readonly string[];
+  readonly message: string;
+  readonly files: Push["files"];
   readonly authorEmail: string;
   readonly committerEmail: string;
 }
@@ -14,6 +19,8 @@ export interface MockComment {
   readonly by: Login;
   body: string;
   time: string;
+  /** On GitLab: a mention in an issue that the token cannot read. */
+  isHidden?: boolean;
 }
 
 export interface MockPull {
@@ -37,13 +44,23 @@ export interface MockPull {
 
 export class MockRepository {
   readonly commits = new Map<string, MockCommit>();
+  /** A name that starts with `fork/` is a branch of a fork. */
   readonly branches = new Map<string, string>();
   readonly pulls: MockPull[] = [];
   /** By commit and context. */
   readonly statuses = new Map<string, Record<"commit" | "context" | "state" | "description", string>>();
+  readonly access = new MockAccess();
+  /** Newest first. */
+  readonly pipelines: MockPipeline[] = [];
+  /** For a merge into `main`, the only protected branch. On GitLab, any stands for "Pipelines must succeed". */
+  requiredStatuses = ["tenure/plan (net)", "tenure/review (net)"];
+  readonly #queue: { number: number; style: MergeStyle; sha: string; branch: string }[] = [];
+  readonly #gitFolder: string | undefined;
+  readonly #trees = new Map<string, Push["files"]>();
   #ticks = 0;
 
-  constructor() {
+  constructor(gitFolder?: string) {
+    this.#gitFolder = gitFolder;
     this.branches.set("main", this.#commit([], "alice"));
   }
 
@@ -57,9 +74,33 @@ export class MockRepository {
     return commit === undefined ? [] : [...new Set([commit, ...commit.parents.flatMap((each) => this.history(each))])];
   }
 
+  /** Newest first. */
+  log(base: string, head: string): MockCommit[] {
+    const [old, all] = [this.history(base), this.history(head)];
+    return [...this.commits.values()].filter((commit) => all.includes(commit) && !old.includes(commit)).reverse();
+  }
+
   commitsOf({ head, start }: MockPull): MockCommit[] {
-    const base = this.history(start);
-    return this.history(head).filter((commit) => !base.includes(commit));
+    return this.log(start, head);
+  }
+
+  /** The entries of a directory in a commit or tree. */
+  entries(hash: string, path = ""): { name: string; id: string }[] {
+    const below = (files: Push["files"], prefix: string): Push["files"] =>
+      Object.fromEntries(
+        Object.entries(files).flatMap(([name, text]) =>
+          text !== null && name.startsWith(prefix) ? [[name.slice(prefix.length), text]] : [],
+        ),
+      );
+    const files = below(this.#trees.get(hash) ?? this.#files(hash), path === "" ? "" : `${path}/`);
+    return [...new Set(Object.keys(files).map((name) => name.replace(/\/.*/u, "")))].map((name) => {
+      const tree = below(files, `${name}/`);
+      const id = createHash("sha1")
+        .update(files[name] ?? JSON.stringify(Object.entries(tree).sort()))
+        .digest("hex");
+      this.#trees.set(id, tree);
+      return { name, id };
+    });
   }
 
   pullsWith(sha: string): MockPull[] {
@@ -79,13 +120,48 @@ export class MockRepository {
     return comment;
   }
 
+  /** A commit on no branch. */
+  trialMerge(
+    number: number,
+    style: MergeStyle = "merge",
+    onto = this.#head(this.#pull(number).base),
+    by: Login = "tenure",
+  ): string {
+    const pull = this.#pull(number);
+    return this.#commit([onto, ...(style === "merge" ? [pull.head] : [])], by, {
+      files: this.#changes(pull),
+      authorEmail: style === "merge" ? undefined : `${pull.by}@example.net`,
+    });
+  }
+
+  /** Adds it to the merge queue or merge train. `ref` is GitHub's. */
+  enqueue(number: number, style: MergeStyle): { sha: string; ref: string } {
+    const onto = this.#queue.at(-1)?.sha ?? this.#head("main");
+    const [sha, branch] = [this.trialMerge(number, style, onto), `gh-readonly-queue/main/pr-${String(number)}-${onto}`];
+    this.branches.set(branch, sha);
+    this.#queue.push({ number, style, sha, branch });
+    return { sha, ref: `refs/heads/${branch}` };
+  }
+
+  mergeQueue(): void {
+    for (const { number, style, sha, branch } of this.#queue.splice(0)) {
+      this.branches.delete(branch);
+      this.#merged(this.#pull(number), style, sha);
+    }
+  }
+
+  #merged(pull: MockPull, style: MergeStyle, sha: string): void {
+    this.branches.set(pull.base, sha);
+    Object.assign(pull, { isOpen: false, merge: { style, sha, time: this.now() } });
+  }
+
   /** With `fastForward`, a rebase of a branch that is up to date keeps its commits, as on GitLab. */
   actions({ fastForward }: { readonly fastForward: boolean }): Omit<ForgeLab, "settings"> {
     const done = Promise.resolve();
     return {
-      push: ({ by, branch, from = "main", authorEmail }) => {
+      push: ({ by, branch, from = "main", ...content }) => {
         const parent = this.branches.get(branch) ?? (from === null ? undefined : this.#head(from));
-        const sha = this.#commit(parent === undefined ? [] : [parent], by, authorEmail);
+        const sha = this.#commit(parent === undefined ? [] : [parent], by, content);
         this.branches.set(branch, sha);
         for (const pull of this.pulls.filter((each) => each.isOpen && each.branch === branch)) {
           pull.head = sha;
@@ -116,10 +192,10 @@ export class MockRepository {
       },
       merge: (by, number, style = "merge") => {
         const pull = this.#pull(number);
-        const parents = [this.#head(pull.base), ...(style === "merge" ? [pull.head] : [])];
-        const sha = style === "rebase" && fastForward ? pull.head : this.#commit(parents, by);
-        this.branches.set(pull.base, sha);
-        Object.assign(pull, { isOpen: false, merge: { style, sha, time: this.now() } });
+        const base = this.#head(pull.base);
+        const isKept = style === "rebase" && fastForward && this.mergeBase(base, pull.head) === base;
+        const sha = isKept ? pull.head : this.trialMerge(number, style, base, by);
+        this.#merged(pull, style, sha);
         return Promise.resolve(sha);
       },
       comment: (by, number, body) => {
@@ -132,10 +208,30 @@ export class MockRepository {
     };
   }
 
-  #commit(parents: readonly string[], by: Login, authorEmail = `${by}@example.net`): string {
-    const sha = createHash("sha1").update(this.now()).digest("hex");
-    this.commits.set(sha, { sha, parents, authorEmail, committerEmail: `${by}@example.net` });
+  /** `files` are the changes to the first parent. */
+  #commit(parents: readonly string[], by: Login, content: Partial<Push> = {}): string {
+    const committerEmail = `${by}@example.net`;
+    const {
+      files: changed = {},
+      authorEmail = committerEmail,
+      message = `Change ${Object.keys(changed).join(", ")}`,
+    } = content;
+    const commit = { parents, message, files: { ...this.#files(parents[0]), ...changed }, authorEmail, committerEmail };
+    const sha =
+      this.#gitFolder === undefined
+        ? createHash("sha1").update(this.now()).digest("hex")
+        : writeCommit(this.#gitFolder, commit, this.now());
+    this.commits.set(sha, { sha, ...commit });
     return sha;
+  }
+
+  #files(sha = ""): Push["files"] {
+    return this.commits.get(sha)?.files ?? {};
+  }
+
+  #changes({ base, head }: MockPull): Push["files"] {
+    const before = this.#files(this.mergeBase(this.#head(base), head));
+    return Object.fromEntries(Object.entries(this.#files(head)).filter(([name, text]) => before[name] !== text));
   }
 
   #head(branch: string): string {
