@@ -152,7 +152,7 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       const head = await lab.repository.push({ by: "carol", branch: "behind", files: file("edge", 4200, "r2") });
       const own = join(await lab.repository.checkout(head), "net");
       expect((await plan(number, own)).code).toBe(0);
-      await lab.repository.push({ by: "bob", branch: "main", files: { "net/README.md": "Newer\n" } });
+      await lab.repository.push({ by: "alice", branch: "main", files: { "net/README.md": "Newer\n" } });
       expect((await plan(number, own)).code).toBe(1);
       expect([await status(head), await comment(number)]).toEqual([
         "failure",
