@@ -87,7 +87,7 @@ export function mockedForgeTests(site: () => CiSite): void {
     const pull = await pullRequest("github", "swapped");
     await pull.plan(2100);
     expect(await pull.plan(1)).toMatchObject({ state: "refused", reported: "refused" });
-    expect(await pull.forge.statuses(pull.head)).toMatchObject([{ state: "failure" }]);
+    expect(await pull.forge.statuses(pull.head)).toMatchObject([{ state: "failure" }, { state: "pending" }]);
     expect(await pull.plan(2100, { directory: "other" })).toMatchObject({ code: "ci-directory" });
     await pull.plan(2666);
     await pull.forge.review("bob", pull.number, "approve");
@@ -104,12 +104,13 @@ export function mockedForgeTests(site: () => CiSite): void {
     expect(blocked).toMatchObject({ state: "planned", blockers: [blocker] });
     expect(await pull.forge.statuses(pull.head)).toMatchObject([
       { state: "failure", description: expect.stringContaining(blocker) as unknown },
+      { state: "pending" },
     ]);
     expect(await pull.forge.comments(pull.number)).toMatchObject([
       { body: expect.stringContaining(blocker) as unknown },
     ]);
     expect(await pull.plan(2120)).not.toHaveProperty("blockers");
-    expect(await pull.forge.statuses(pull.head)).toMatchObject([{ state: "success" }]);
+    expect(await pull.forge.statuses(pull.head)).toMatchObject([{ state: "success" }, { state: "pending" }]);
   });
 
   test("case 334: no review approves the prune of a service that the pull request moves to another directory", async () => {

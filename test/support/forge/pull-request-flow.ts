@@ -142,7 +142,13 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       lab.devices.r2.edit(interfaceXml("eth0", "<mtu>1234</mtu>"));
       const merged = await lab.repository.merge("alice", number, "rebase");
       const waiting = await apply(merged);
-      expect(waiting).toMatchObject({ code: 5, notes: [expect.stringContaining("but the plan now has digest")] });
+      expect(waiting).toMatchObject({
+        code: 5,
+        notes: [
+          expect.stringContaining("but the plan now has digest"),
+          expect.stringContaining("r2 was changed out of band"),
+        ],
+      });
       expect(mtuOn(lab.devices.r2)).toBe("1234");
       expect(await byHand("bob", waiting.outcome)).toMatchObject({ state: "applied" });
     });
