@@ -50,6 +50,7 @@ const FUNCTIONS: ReadonlySet<string> = new Set([
   "allocate",
   ...ADDRESS_FUNCTIONS.keys(),
   "range",
+  "fail",
 ]);
 /** Everything that can be called. */
 export const CEL_FUNCTIONS: ReadonlySet<string> = new Set([...FUNCTIONS, ...METHODS]);

@@ -155,6 +155,7 @@ const environment = new Environment({
   .registerFunction("__range(list<dyn>): list<dyn>", range)
   .registerFunction("__search(string, list<dyn>): dyn", search)
   .registerFunction("__matches(string, string): bool", matches)
+  .registerFunction("fail(string): dyn", fail)
   .registerFunction("__allocate(list<dyn>): dyn", (args: readonly unknown[]) => purse().calls.call(args));
 
 for (const [name, { parameters, run }] of ADDRESS_FUNCTIONS)
@@ -167,6 +168,10 @@ for (const [name, { parameters, run }] of ADDRESS_FUNCTIONS)
       return result;
     },
   );
+
+function fail(message: string): never {
+  throw new Error(message);
+}
 
 function join(list: unknown, separator: string): string {
   if (!Array.isArray(list) || !list.every((each) => typeof each === "string"))
