@@ -23,7 +23,9 @@ export function specDifferences(kind: Kind, { spec, dropped }: Expectation, read
   const [wanted, found] = [kind.normal?.(spec) ?? spec, kind.normal?.(read) ?? read];
   const staying = [...dropped].flatMap(([field, items]): SpecDifference | [] => {
     const [present, needed] = [itemsAt(kind, found, field), itemsAt(kind, wanted, field)];
-    const keys = items.filter((key) => present.has(key) && !needed.has(key));
+    const stays = (key: string): boolean =>
+      (key === kind.lists?.[field]?.implied ? itemsAt(kind, read, field) : present).has(key);
+    const keys = items.filter((key) => stays(key) && !needed.has(key));
     return keys.length === 0 ? [] : { field, message: `${field} would still have ${listed(keys)}`, stays: true };
   });
   return [...compare(kind, wanted, found, { field: "", label: "" }), ...staying];

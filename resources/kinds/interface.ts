@@ -59,7 +59,7 @@ export const interfaceKind: Kind<InterfaceSpec> = {
   lists: {
     ipv4: { isWatched: true, carries: true },
     ipv6: { isWatched: true, carries: true },
-    "switchport.vlans": { isWatched: true, hasDefault: true, all: ALL_VLANS },
+    "switchport.vlans": { isWatched: true, hasDefault: true, all: ALL_VLANS, implied: "1" },
   },
   normal: ({ name, switchport, ...spec }) => ({
     ...spec,

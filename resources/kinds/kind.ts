@@ -6,6 +6,8 @@ export interface ListField {
   readonly key?: readonly string[];
   /** The items that the value `all` stands for. */
   readonly all?: readonly unknown[];
+  /** An item that `normal` adds for a device's default. It has stayed only if the device lists it. */
+  readonly implied?: string;
   /** The object has items even if the document omits the list. */
   readonly hasDefault?: true;
   /** The document always states the whole list and whole items, apart from these fields of an item. */

@@ -27,6 +27,8 @@ test.each([
   ["Interface", trunk("all"), undefined, trunk("2-4094"), ["switchport.vlans would lack 1"]],
   ["Interface", trunk([10]), trunk([10, 20]), trunk([10, 20, 30]), ["switchport.vlans would still have 20"]],
   ["Interface", trunk([10], 20), trunk([10, 20]), trunk([10, 20], 20), []],
+  ["Interface", trunk([20]), trunk("all"), trunk([20], 1), []],
+  ["Interface", trunk([20]), trunk("all"), trunk([1, 20], 1), ["switchport.vlans would still have 1"]],
   ["NTP", ntp(1), ntp(1, 2), ntp(1, 3), []],
   ["NTP", ntp(1, 4), ntp(1, 2), ntp(1, 2), ["servers would lack 192.0.2.4", "servers would still have 192.0.2.2"]],
   ["OSPF", ospf({ 0: ["a"] }), ospf({ 0: ["a"], 1: ["b"] }), ospf({ 0: ["a"], 1: ["c"] }), []],
