@@ -4,21 +4,13 @@ import type { InventoryDevice } from "../../contract/api/devices/requests.ts";
 import type { SourceNote } from "../../contract/api/sources/views.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { DeviceMetadata, MetadataChange } from "../../model/device-metadata.ts";
-import { grouped } from "../../model/grouped.ts";
 import { differs } from "../devices/inventory/device-changes.ts";
 import { type HeldLabel, holdLabels } from "./held-labels.ts";
-import type { SourceSettings } from "./settings.ts";
+import { type IdentityInput, identifyDevices } from "./identify-devices.ts";
 import type { SourceDevice } from "./snapshot.ts";
 import type { Binding, MetadataNames } from "./source-files.ts";
 
-export interface MatchInput {
-  readonly settings: SourceSettings;
-  readonly devices: readonly SourceDevice[];
-  readonly bindings: readonly Binding[];
-  /** Tenure's devices, with the removed ones that have a binding. */
-  readonly records: readonly DeviceRecord[];
-  /** The names of other sources, by the ids of their devices. */
-  readonly foreign: ReadonlyMap<string, string>;
+export interface MatchInput extends IdentityInput {
   /** An admin started the sync. */
   readonly isAttended: boolean;
   /** The labels whose changes are held, each with what uses it. */
@@ -47,65 +39,26 @@ export interface Matches {
 type GivenMetadata = Pick<SourceDevice, "labels" | "variables">;
 type Note = (kind: SourceNote["kind"], message: string) => void;
 
-const DEVICE_NAME = /^[A-Za-z0-9][\w.-]{0,62}$/u;
 const NONE: MetadataNames = { labels: [], variables: [] };
 
 export function matchDevices(input: MatchInput): Matches {
-  const { settings, devices, bindings, records, foreign } = input;
-  const byId = new Map(records.map((record) => [record.id, record]));
-  const byName = new Map(records.filter(({ state }) => state !== "removed").map((record) => [record.name, record]));
-  const recordOf = (binding: Binding): DeviceRecord | undefined => {
-    const bound = binding.device === undefined ? byName.get(binding.name) : byId.get(binding.device);
-    return bound?.state === "removed" ? (byName.get(bound.name) ?? bound) : bound;
-  };
-  const ids = new Set(devices.map(({ id }) => id));
-  const bound = new Map(bindings.map((binding) => [binding.id, binding]));
-  const taken = new Set(bindings.filter(({ id }) => ids.has(id)).flatMap((binding) => recordOf(binding)?.id ?? []));
-  // An object that was deleted and created again continues its binding.
-  const vanished = new Map(
-    bindings.flatMap((binding) => {
-      const record = recordOf(binding);
-      return record === undefined || ids.has(binding.id) ? [] : [[record.name, { binding, record }] as const];
-    }),
-  );
-  const namesakes = grouped(devices, ({ name }) => name);
-  const [matches, kept, notes]: [Match[], Binding[], SourceNote[]] = [[], [], []];
-
-  for (const source of devices) {
-    const own = bound.get(source.id);
-    const earlier = own ?? vanished.get(source.name)?.binding;
-    const known = own && recordOf(own);
-    const record = known ?? byName.get(source.name) ?? vanished.get(source.name)?.record;
-    const name = record?.name ?? (source.name || `#${String(source.id)}`);
-    const note: Note = (kind, message) => notes.push({ device: name, kind, message });
-    const other = record && foreign.get(record.id);
-    if (known === undefined && !DEVICE_NAME.test(source.name))
-      note("skipped", "its name must have 1 to 63 letters, digits, dots, underscores and hyphens");
-    else if (known === undefined && ((namesakes.get(source.name)?.length ?? 0) > 1 || taken.has(record?.id ?? "")))
-      note("skipped", "another device in NetBox has or had this name");
-    else if (known === undefined && other !== undefined) note("skipped", `it belongs to source ${other}`);
-    else {
-      vanished.delete(name);
-      const base = { owned: NONE, dropped: NONE, ...earlier, id: source.id, name: source.name, device: record?.id };
-      const binding = { ...base, isInactive: !settings.statuses.includes(source.status) || undefined };
-      if (record?.state === "removed") {
-        note("skipped", "it was removed from Tenure. To manage it again, use tenure device add");
-        kept.push(binding);
-      } else
-        matches.push(
-          ...(record === undefined
-            ? added(input, source, binding, note)
-            : [updated(input, { source, record, binding }, note)]),
-        );
-    }
+  const found = identifyDevices(input);
+  const [matches, kept, notes]: [Match[], Binding[], SourceNote[]] = [[], [...found.kept], []];
+  for (const { source, record, earlier } of found.identities) {
+    const { id, name, chassis, status, problem } = source;
+    const note: Note = (kind, message) => notes.push({ device: record?.name ?? name, kind, message });
+    const isInactive = !input.settings.statuses.includes(status) || undefined;
+    const binding = { owned: NONE, dropped: NONE, ...earlier, id, name, chassis, device: record?.id, isInactive };
+    if (record?.state === "removed") {
+      note("skipped", "it was removed from Tenure. To manage it again, use tenure device add");
+      kept.push(binding);
+    } else if (problem !== undefined && !isInactive) {
+      note("failed", `not ${record === undefined ? "added" : "updated"}: ${problem}`);
+      if (earlier !== undefined) kept.push(binding);
+    } else if (record === undefined) matches.push(...added(input, source, binding, note));
+    else matches.push(updated(input, { source, record, binding }, note));
   }
-  for (const [name, { binding, record }] of vanished) {
-    if (record.state === "removed") continue;
-    const message = "NetBox no longer lists it; nothing was changed. To remove it, use tenure device decommission";
-    notes.push({ device: name, kind: "vanished", message });
-    kept.push({ ...binding, device: record.id, isInactive: true });
-  }
-  return { matches, kept, notes };
+  return { matches, kept, notes: [...notes, ...found.notes] };
 }
 
 function added(input: MatchInput, source: SourceDevice, binding: Binding, note: Note): readonly Match[] {
@@ -143,7 +96,7 @@ function updated(
     const { labels, held } = holdLabels(input.protectedLabels, given.labels, record, binding.owned.labels);
     return { source, record, held, ...merged({ ...given, labels }, record, bound, note) };
   };
-  if (source.name !== record.name)
+  if (source.name !== record.name && !source.aliases?.includes(record.name))
     note("renamed", `its name in NetBox is ${JSON.stringify(source.name)}. To follow, use tenure device rename`);
   if (binding.isInactive) {
     note("inactive", `its status is ${source.status}; only its label status is updated`);

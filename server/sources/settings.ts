@@ -3,6 +3,7 @@ import { z } from "zod";
 import { SITE_NAME, SITE_NAME_FORM } from "../../contract/temporal/task-queue.ts";
 import { isPrivateTransport } from "../../runtime/api/private-transport.ts";
 import { durationSetting, secretReferenceSetting } from "../../runtime/setting-schemas.ts";
+import { nameTemplate } from "./device-name.ts";
 
 const RELATIONS = "site|site_group|region|location|rack|role|platform|manufacturer|device_type|tenant|tenant_group";
 /** NetBox ignores a filter that it does not know, so a misspelling would select every device. */
@@ -40,6 +41,9 @@ const sourceSchema = z
     plaintext: z.boolean().default(false),
     token: secretReferenceSetting,
     filters: filters.default({}),
+    deviceName: nameTemplate.default("{name}"),
+    /** False if the members of a virtual chassis are configured one by one. */
+    mergeChassis: z.boolean().default(true),
     /** Devices with another status are not contacted. */
     statuses: z.array(z.string().min(1)).min(1).default(["active"]),
     address: z.enum(["primary_ip", "primary_ip4", "primary_ip6", "oob_ip"]).default("primary_ip"),

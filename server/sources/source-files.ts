@@ -16,6 +16,8 @@ const binding = z.object({
   id: z.int(),
   /** The name in the source. */
   name: z.string(),
+  /** The virtual chassis that the object stands for. */
+  chassis: z.int().optional(),
   /** The id in Tenure; absent until the device has been added. */
   device: z.string().optional(),
   /** The labels and variables that the source set, and those that it removed again. */

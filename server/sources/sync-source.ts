@@ -13,7 +13,7 @@ import { toSnapshot } from "./netbox/to-snapshot.ts";
 import { dueServices } from "./plans/due-services.ts";
 import { planChanges } from "./plans/source-plan.ts";
 import type { SourceSettings } from "./settings.ts";
-import { type Snapshot, confirmationCode, emptiedDevices, largeDrops } from "./snapshot.ts";
+import { type Snapshot, confirmationCode, emptiedDevices, largeDrops, newlyHidden } from "./snapshot.ts";
 import { type Binding, type SourceState, readSnapshot, writeSnapshot } from "./source-files.ts";
 import { type Updated, unfinished, updateInventory } from "./update-inventory.ts";
 
@@ -22,7 +22,7 @@ export interface SyncRequest {
   /** An admin started it. */
   readonly isAttended: boolean;
   readonly preview?: boolean | undefined;
-  /** The code of the drop, or of the held labels, that is accepted. */
+  /** The code of the drop, held match or held labels that is accepted. */
   readonly confirm?: string | undefined;
 }
 
@@ -40,22 +40,25 @@ export async function syncSource(context: SyncContext, request: SyncRequest): Pr
   const { actor, isAttended, preview = false } = request;
   const { name: source, url } = settings;
   const time = new Date().toISOString();
-  const snapshot = await toSnapshot(await readNetbox(settings, context.closing), settings, context.secretRefs);
-  const { counts, leftOut, devices } = snapshot;
+  const rows = await readNetbox(settings, context.closing);
+  // Ids mean nothing in another NetBox, so its devices are matched by name.
+  const bindings =
+    state.url === url
+      ? state.bindings
+      : state.bindings.map((each) => ({ ...each, id: -Math.abs(each.id), chassis: undefined }));
+  const records = await recordsOf(store, bindings);
+  const snapshot = await toSnapshot(rows, settings, context.secretRefs, { bindings, records });
+  const { counts, leftOut, devices, stackedPeers } = snapshot;
   const drops = await dropsOf(context, snapshot);
   const code = drops.length === 0 ? undefined : confirmationCode(source, drops);
   if (code !== undefined && !preview && request.confirm !== code) throw dropError(source, drops, code);
 
-  // Ids mean nothing in another NetBox, so its devices are matched by name.
-  const bindings =
-    state.url === url ? state.bindings : state.bindings.map((each) => ({ ...each, id: -Math.abs(each.id) }));
-  const records = await recordsOf(store, bindings);
   const { matches, kept, notes } = confirmedMatches(
     { settings, devices, bindings, records, foreign, isAttended, protectedLabels: protectedLabels(context) },
     request.confirm,
   );
   if (!preview) {
-    await writeSnapshot(store, source, { source, url, time, ...snapshot });
+    await writeSnapshot(store, source, { source, url, time, counts, leftOut, devices, stackedPeers });
     // Before the inventory changes, so that after a crash the changes are still known as the source's.
     await save({ url, counts, bindings: [...kept, ...matches.map(unfinished)] });
   }
@@ -72,7 +75,7 @@ export async function syncSource(context: SyncContext, request: SyncRequest): Pr
     devices: updated.changes,
     services: due.services,
   };
-  const all = [...notes, ...due.notes];
+  const all = [...snapshot.notes, ...notes, ...due.notes];
   if (preview) return { ...report, notes: all };
   await save({ bindings: bound, notes: [...all, ...failureNotes(updated)] });
   const remember = (plan: SourceState["plan"]): Promise<void> => save({ plan });
@@ -86,12 +89,14 @@ export async function syncSource(context: SyncContext, request: SyncRequest): Pr
 async function dropsOf({ store, settings, state }: SyncContext, snapshot: Snapshot): Promise<readonly RowDrop[]> {
   const totals = largeDrops(state.counts, snapshot.counts, settings.maxDrop);
   const isCovered = settings.maxDrop === 100 || totals.some(({ kind }) => kind === "interfaces");
-  const last = isCovered ? undefined : await readSnapshot(store, settings.name);
-  return [...totals, ...(last?.url === settings.url ? emptiedDevices(last.devices, snapshot.devices) : [])];
+  const stored = await readSnapshot(store, settings.name);
+  const last = stored?.url === settings.url ? stored : undefined;
+  const emptied = isCovered || last === undefined ? [] : emptiedDevices(last.devices, snapshot.devices);
+  return [...totals, ...emptied, ...newlyHidden(last, snapshot)];
 }
 
 export function confirmedMatches(input: MatchInput, confirm: string | undefined): Matches {
-  const found = matchDevices(input);
+  const found = matchDevices({ ...input, confirm: input.isAttended ? confirm : undefined });
   const held = found.matches.flatMap((match) => match.held ?? []);
   const code = confirmationCode(input.settings.name, held);
   if (input.isAttended && confirm === code) return matchDevices({ ...input, protectedLabels: new Map() });
@@ -99,12 +104,18 @@ export function confirmedMatches(input: MatchInput, confirm: string | undefined)
 }
 
 function dropError(source: string, drops: readonly RowDrop[], code: string): Error {
-  const texts = drops.map(({ kind, before, after }) =>
-    after === 0 && before === 0 ? `no ${kind}` : `${String(after)} ${kind} instead of ${String(before)}`,
-  );
+  const listed = drops
+    .filter(({ hidden }) => !hidden)
+    .map(({ kind, before, after }) =>
+      after === 0 && before === 0 ? `no ${kind}` : `${String(after)} ${kind} instead of ${String(before)}`,
+    );
+  const sentences = [
+    ...(listed.length === 0 ? [] : [`NetBox lists ${listed.join(", ")}`]),
+    ...drops.flatMap(({ kind, before, hidden }) => (hidden ? [`NetBox hides ${String(before)} of the ${kind}`] : [])),
+  ];
   return conflict(
     "source-drop",
-    `NetBox lists ${texts.join(", ")}. Nothing was changed`,
+    `${sentences.join(". ")}. Nothing was changed`,
     `check the filters and the token's permissions. If this is intended: tenure source sync ${source} --confirm ${code}`,
   );
 }

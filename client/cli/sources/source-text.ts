@@ -49,6 +49,9 @@ export function syncText(report: SyncReport): readonly string[] {
     devices.filter((each) => each.action === action);
   const count = (action: DeviceChange["action"]): string =>
     String(new Set(having(action).map(({ device }) => device)).size);
+  const failed = new Set(
+    [...having("failed"), ...notes.filter(({ kind }) => kind === "failed")].map(({ device }) => device),
+  );
   const added = having("add").map(({ device }) => device);
   const dropText = drops.map(({ kind, before, after }) => `${kind} ${String(before)} -> ${String(after)}`).join(", ");
   return [
@@ -62,8 +65,8 @@ export function syncText(report: SyncReport): readonly string[] {
       ? [`Warning: large drop in rows (${dropText}). The sync needs --confirm ${confirm}`]
       : []),
     preview
-      ? `Preview: ${count("add")} to add, ${count("update")} to update, ${count("failed")} with errors.`
-      : `${count("add")} added, ${count("update")} updated, ${count("failed")} failed.`,
+      ? `Preview: ${count("add")} to add, ${count("update")} to update, ${String(failed.size)} with errors.`
+      : `${count("add")} added, ${count("update")} updated, ${String(failed.size)} failed.`,
     ...(!preview && added.length > 0
       ? [`Next: tenure import ${added.length > SHOWN_CHANGES ? "NAME|SELECTOR" : added.join(" ")}, then sync again`]
       : []),

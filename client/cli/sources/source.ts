@@ -24,7 +24,7 @@ export function addSource(program: Command, cli: CliRun): void {
     examples: ["tenure source sync --preview", "tenure source sync netbox"],
     options: [
       option("--preview", "show the changes; change nothing and contact no device"),
-      option("--confirm <code>", "accept the large drop in rows, or the held labels, that an earlier sync reported"),
+      option("--confirm <code>", "accept the drop in rows, held match or held labels that an earlier sync reported"),
     ],
     run: sync,
   });
@@ -68,9 +68,9 @@ async function sync({ session, args, options: { preview, confirm } }: CommandCal
   });
   const report: SyncReport = await waitForRun(session, "sync", run, `syncing ${source}`);
   session.result(report, () => syncText(report));
-  return report.planError !== undefined || report.devices.some(({ action }) => action === "failed")
-    ? ExitCode.failed
-    : ExitCode.ok;
+  const hasFailed =
+    report.devices.some(({ action }) => action === "failed") || report.notes.some(({ kind }) => kind === "failed");
+  return report.planError !== undefined || hasFailed ? ExitCode.failed : ExitCode.ok;
 }
 
 async function nameOf(session: Session, args: CommandCall<object>["args"]): Promise<string> {

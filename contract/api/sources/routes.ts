@@ -10,7 +10,9 @@ const syncRequest = z.strictObject({
     .string()
     .regex(/^[0-9a-f]{16}$/u, "the code that an earlier sync printed")
     .optional()
-    .describe("Accepts a large drop in rows, or the held changes of protected labels. Needs the role admin."),
+    .describe(
+      "Accepts a large drop in rows, a held match, or the held changes of protected labels. Needs the role admin.",
+    ),
 });
 
 export const sourceRoutes = {

@@ -17,6 +17,7 @@ export const sourceSnapshot = z
     time: z.string(),
     counts,
     leftOut,
+    stackedPeers: z.array(z.int()).optional().describe("The ids of the cable peers that are in a virtual chassis."),
     devices: z.array(
       z
         .object({
@@ -24,6 +25,11 @@ export const sourceSnapshot = z
           name: z.string(),
           status: z.string(),
           address: z.string().optional(),
+          aliases: strings.optional().describe("Names that match a device of Tenure if the address does too."),
+          otherAddresses: strings.optional().describe("Its other primary and out-of-band addresses."),
+          chassis: z.int().optional().describe("The id of the virtual chassis that it stands for."),
+          hiddenRows: z.int().optional().describe("Interfaces and addresses that the source counts but does not list."),
+          problem: z.string().optional().describe("Why its labels and variables are not used."),
           labels: z.record(z.string(), z.string()),
           variables: z.record(z.string(), z.unknown()),
         })
@@ -77,7 +83,14 @@ export const sourceDetail = z
   .meta({ id: "SourceDetail" });
 export type SourceDetail = Output<typeof sourceDetail>;
 
-const rowDrop = z.object({ kind: z.string(), before: z.int(), after: z.int() }).meta({ id: "RowDrop" });
+const rowDrop = z
+  .object({
+    kind: z.string(),
+    before: z.int(),
+    after: z.int(),
+    hidden: z.boolean().optional().describe("The rows exist, but the token may not view them."),
+  })
+  .meta({ id: "RowDrop" });
 export type RowDrop = Output<typeof rowDrop>;
 
 const deviceChange = z

@@ -23,8 +23,8 @@ export interface ObjectChange {
 }
 
 const LISTS = [
-  { variable: "netbox_interfaces", kind: "interface", key: "name", folder: "dcim/interfaces" },
-  { variable: "netbox_vlans", kind: "VLAN", key: "vid", folder: "ipam/vlans" },
+  { variables: ["netbox_interfaces"], kind: "interface", key: "name", folder: "dcim/interfaces" },
+  { variables: ["netbox_vlans", "netbox_all_vlans"], kind: "VLAN", key: "vid", folder: "ipam/vlans" },
 ] as const;
 
 export function devicePath(id: number): string {
@@ -43,7 +43,7 @@ export function objectChanges(id: number, before: DeviceMetadata, after: DeviceM
   ];
   return [
     ...whole.filter(({ fields }) => fields.length > 0),
-    ...LISTS.flatMap((list) => listChanges(list, byId(old[list.variable]), byId(next[list.variable]), id)),
+    ...LISTS.flatMap((list) => listChanges(list, byId(old, list.variables), byId(next, list.variables), id)),
   ];
 }
 
@@ -64,8 +64,11 @@ function listChanges(
   });
 }
 
-function byId(list: Variable | undefined): ReadonlyMap<string, Vars> {
-  const rows = (isList(list) ? list : []).map(mapOf);
+function byId(variables: Vars, names: readonly string[]): ReadonlyMap<string, Vars> {
+  const rows = names
+    .map((name) => variables[name])
+    .flatMap((list) => (isList(list) ? list : []))
+    .map(mapOf);
   return new Map(rows.flatMap((row) => (typeof row["id"] === "number" ? [[String(row["id"]), row] as const] : [])));
 }
 

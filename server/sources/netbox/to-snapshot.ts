@@ -1,5 +1,4 @@
 /** Turns NetBox's rows into labels and variables. Secrets end here: nothing else sees the rows. */
-import { isIP } from "node:net";
 import type { SourceSnapshot } from "../../../contract/api/sources/views.ts";
 import {
   LABEL_KEY,
@@ -9,15 +8,27 @@ import {
   type Variable,
   type Variables,
 } from "../../../model/device-metadata.ts";
-import { appendTo, grouped } from "../../../model/grouped.ts";
+import { appendTo, groupBy, grouped } from "../../../model/grouped.ts";
 import { InventoryFilter } from "../../../model/inventory/secret-filter.ts";
 import { listedName } from "../../../model/inventory/secret-patterns.ts";
 import { type Vars, definedOf, mapOf } from "../../../model/inventory/variables.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 import { isAllowedReference } from "../../../runtime/secrets/allowed-reference.ts";
 import { inGroups } from "../../in-groups.ts";
+import type { Inventory } from "../identify-devices.ts";
 import type { SourceSettings } from "../settings.ts";
 import type { Snapshot } from "../snapshot.ts";
-import type { AddressRow, DeviceRow, InterfaceRow, NetboxRows } from "./replies.ts";
+import { chassisNames, pathFields } from "./cable-paths.ts";
+import { type Port, joinPorts } from "./chassis-ports.ts";
+import { type Unit, type UnitSettings, identityOf, rowName, unitAddress, unitName, unitsOf } from "./chassis.ts";
+import {
+  type DeviceRow,
+  type InterfaceRow,
+  type NetboxRows,
+  type VlanRow,
+  carriesAllVlans,
+  peerIds,
+} from "./replies.ts";
 
 /** The prefix of the variables that are not keys of the config context. */
 export const OWN_PREFIX = "netbox_";
@@ -27,11 +38,17 @@ type LeaveOut = (reason: string, path: string) => void;
 
 export async function toSnapshot(
   rows: NetboxRows,
-  { address, notSecret }: Pick<SourceSettings, "address" | "notSecret">,
+  settings: UnitSettings & Pick<SourceSettings, "notSecret">,
   secretRefs: readonly string[],
+  inventory: Inventory = { bindings: [], records: [] },
 ): Promise<Snapshot> {
+  const { notSecret } = settings;
+  const { units, notes } = unitsOf(rows, settings, inventory);
+  const chassis = chassisNames(units, [...rows.members, ...rows.peers]);
   const interfaces = grouped(rows.interfaces, ({ device }) => String(device.id));
   const addresses = grouped(rows.addresses, ({ assigned_object: port }) => String(port.id));
+  const portsOf = ({ id }: DeviceRow): readonly Port[] =>
+    (interfaces.get(String(id)) ?? []).map((port) => ({ ...port, addresses: addresses.get(String(port.id)) ?? [] }));
   const leftOut = new Map<string, string[]>();
   let device = "";
   const leaveOut: LeaveOut = (reason, path) => {
@@ -39,46 +56,66 @@ export async function toSnapshot(
   };
   const filter = new InventoryFilter(leaveOut, notSecret, (reference) => isAllowedReference(secretRefs, reference));
   const clean = (vars: Vars): Variables => filter.clean(vars, vars);
-  const cleaned = await inGroups(rows.devices, (row) => {
-    device = nameOf(row);
-    const ports = interfaces.get(String(row.id)) ?? [];
+  const cleaned = await inGroups(units, (unit) => {
+    const { lead: row, members } = unit;
+    device = rowName(row);
+    const { ports, repeated, problem } = joinPorts(
+      members.flatMap(portsOf),
+      row.id,
+      unitAddress(unit, settings.address),
+    );
+    if (repeated.length > 0) leaveOut("name repeated on another member", namesText(repeated));
     const custom = { netbox_custom_fields: variableOf(row.custom_fields, "netbox_custom_fields", leaveOut) };
     const free = clean({ ...contextOf(row, leaveOut), ...custom });
     const fields = ports.map((port) => {
       const read = { custom_fields: variableOf(port.custom_fields, "netbox_interfaces.custom_fields", leaveOut) };
       return mapOf(mapOf(clean({ netbox_interfaces: definedOf(read) })["netbox_interfaces"])["custom_fields"]);
     });
-    return { row, ports, free, fields };
+    return { unit, ports, problem, free, fields };
   });
   // Only now are the passwords of all devices known.
   const withoutCopies = (variables: Variables): Variables => filter.finish({ labels: {}, variables }).variables;
-  const devices = await inGroups(cleaned, ({ row, ports, free, fields }) => {
-    device = nameOf(row);
-    const host = row[address]?.address.replace(/\/\d+$/u, "") ?? "";
+  const devices = await inGroups(cleaned, ({ unit, ports, problem, free, fields }) => {
+    const { lead: row, members } = unit;
+    device = rowName(row);
     const listed = ports.map((port, at) => {
       const texts = { description: port.description, custom_fields: definedOf(fields[at] ?? {}) };
       const kept = mapOf(withoutCopies({ netbox_interfaces: texts })["netbox_interfaces"]);
-      return interfaceOf(port, addresses.get(String(port.id)) ?? [], kept);
+      const member = unit.chassis && rowName(port.device);
+      return definedOf({ ...interfaceOf(port, kept), ...pathFields(port, chassis), member });
     });
     return {
-      id: row.id,
-      name: row.name ?? "",
+      ...identityOf(unit, settings),
       status: row.status.value,
-      address: isIP(host) === 0 ? undefined : host,
+      hiddenRows: sum(members, (member) => hiddenRows(member, portsOf(member))) || undefined,
+      problem,
       labels: labelsOf(row, leaveOut),
       variables: {
         ...withoutCopies(free),
-        netbox_device: deviceOf(row),
+        netbox_device: deviceOf(unit),
         netbox_interfaces: listed,
         netbox_vlans: vlansOf(ports),
+        ...allVlansOf(ports, rows.availableVlans, leaveOut),
       },
     };
   });
-  return { devices, counts: countsOf(rows), leftOut: [...leftOut].map(leftOutEntry) };
+  return {
+    devices,
+    notes,
+    counts: countsOf(rows),
+    leftOut: [...leftOut].map(leftOutEntry),
+    stackedPeers: peerIds(rows.interfaces).filter((id) => chassis.has(id)),
+    hiddenPeers: rows.hiddenPeers,
+  };
 }
 
-function nameOf({ name, id }: DeviceRow): string {
-  return name ?? `#${String(id)}`;
+function sum<Row>(list: readonly Row[], count: (row: Row) => number): number {
+  return list.reduce((total, row) => total + count(row), 0);
+}
+
+function hiddenRows(device: DeviceRow, ports: readonly Port[]): number {
+  const addresses = sum(ports, (port) => Math.max(0, port.count_ipaddresses - port.addresses.length));
+  return Math.max(0, device.interface_count - ports.length) + addresses;
 }
 
 function leftOutEntry([key, devices]: readonly [string, readonly string[]]): SourceSnapshot["leftOut"][number] {
@@ -86,17 +123,19 @@ function leftOutEntry([key, devices]: readonly [string, readonly string[]]): Sou
   return { reason, path, devices: [...new Set(devices)] };
 }
 
-function countsOf({ devices, interfaces, addresses }: NetboxRows): Snapshot["counts"] {
-  const sum = <Row>(list: readonly Row[], count: (row: Row) => number): number =>
-    list.reduce((total, row) => total + count(row), 0);
+function countsOf({ devices, interfaces, addresses, availableVlans }: NetboxRows): Snapshot["counts"] {
   const filled = (fields: object | null): number =>
     Object.values(fields ?? {}).filter((value) => value !== null).length;
   return {
     devices: devices.length,
     interfaces: interfaces.length,
     addresses: addresses.length,
-    "VLAN assignments": sum(interfaces, (port) => port.tagged_vlans.length + (port.untagged_vlan === null ? 0 : 1)),
+    "VLAN assignments": sum(interfaces, (port) => assignedVlans(port).length),
+    ...(interfaces.some(carriesAllVlans) && {
+      "available VLANs": new Set([...new Set(availableVlans.values())].flat().map(({ id }) => id)).size,
+    }),
     "cable peers": sum(interfaces, (port) => port.link_peers.length),
+    "cable paths": sum(interfaces, (port) => port.connected_endpoints?.length ?? 0),
     "device tags": sum(devices, ({ tags }) => tags.length),
     "config context keys": sum(devices, (row) => filled(row.config_context)),
     "custom field values": sum([...devices, ...interfaces], (row) => filled(row.custom_fields)),
@@ -158,18 +197,25 @@ function variableOf(value: unknown, path: string, leaveOut: LeaveOut, depth = 0)
   );
 }
 
-function deviceOf(row: DeviceRow): Variables {
+function deviceOf(unit: Unit): Variables {
+  const { lead, members, chassis } = unit;
   return definedOf<Variable>({
-    id: row.id,
-    name: row.name ?? undefined,
-    serial: row.serial,
-    primary_ip4: row.primary_ip4?.address,
-    primary_ip6: row.primary_ip6?.address,
-    oob_ip: row.oob_ip?.address,
+    id: lead.id,
+    name: unitName(unit),
+    serial: lead.serial,
+    primary_ip4: unitAddress(unit, "primary_ip4"),
+    primary_ip6: unitAddress(unit, "primary_ip6"),
+    oob_ip: unitAddress(unit, "oob_ip"),
+    virtual_chassis: chassis?.name,
+    members: chassis && members.map(memberOf),
   });
 }
 
-function interfaceOf(port: InterfaceRow, addresses: readonly AddressRow[], texts: Vars): Variables {
+function memberOf(row: DeviceRow): Variables {
+  return definedOf<Variable>({ name: rowName(row), position: row.vc_position ?? undefined, status: row.status.value });
+}
+
+function interfaceOf(port: Port, texts: Vars): Variables {
   const custom = definedOf(mapOf(texts["custom_fields"]));
   return definedOf<Variable>({
     id: port.id,
@@ -183,24 +229,37 @@ function interfaceOf(port: InterfaceRow, addresses: readonly AddressRow[], texts
     mode: port.mode?.value ?? "",
     untagged_vlan: port.untagged_vlan?.vid,
     tagged_vlans: port.tagged_vlans.map(({ vid }) => vid).sort((a, b) => a - b),
+    qinq_svlan: port.qinq_svlan?.vid,
     lag: port.lag?.name,
     parent: port.parent?.name,
     vrf: port.vrf?.name,
-    addresses: addresses.map(({ address, status, role }) =>
+    addresses: port.addresses.map(({ address, status, role }) =>
       definedOf({ address, status: status.value, role: role?.value }),
-    ),
-    peers: port.link_peers.flatMap((peer) =>
-      peer.device === undefined ? [] : [{ device: peer.device.name ?? "", name: peer.name ?? "" }],
     ),
     tags: port.tags.map(({ slug }) => slug).sort(),
     custom_fields: Object.keys(custom).length === 0 ? undefined : custom,
   });
 }
 
-function vlansOf(ports: readonly InterfaceRow[]): readonly Variables[] {
-  const used = ports.flatMap((port) => [
-    ...port.tagged_vlans,
-    ...(port.untagged_vlan === null ? [] : [port.untagged_vlan]),
-  ]);
+function assignedVlans(port: InterfaceRow): readonly VlanRow[] {
+  return [...port.tagged_vlans, port.untagged_vlan ?? [], port.qinq_svlan ?? []].flat();
+}
+
+function vlansOf(ports: readonly InterfaceRow[]): readonly VlanRow[] {
+  const used = ports.flatMap(assignedVlans);
   return [...new Map(used.map((vlan) => [vlan.id, vlan])).values()].sort((a, b) => a.vid - b.vid || a.id - b.id);
+}
+
+/** The VLANs that `tagged-all` stands for. Of two with one number, it takes the assigned one, else the older. */
+function allVlansOf(
+  ports: readonly InterfaceRow[],
+  available: NetboxRows["availableVlans"],
+  leaveOut: LeaveOut,
+): Variables {
+  const lists = new Set(ports.filter(carriesAllVlans).map(({ device }) => available.get(device.id)));
+  if (lists.has(undefined)) leaveOut("the token may not view VLANs", "netbox_all_vlans");
+  if (lists.has(undefined) || lists.size === 0) return {};
+  const all = [vlansOf(ports), ...lists].flatMap((list) => list ?? []);
+  const unique = groupBy(all, ({ vid }) => String(vid)).map(([first]) => first);
+  return { netbox_all_vlans: unique.sort((a, b) => a.vid - b.vid) };
 }

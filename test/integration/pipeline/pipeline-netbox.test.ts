@@ -12,18 +12,19 @@ import type { SourceDetail, SyncReport } from "../../../contract/api/sources/vie
 import { FailureType } from "../../../contract/failure.ts";
 import { type Simulator, startSimulator } from "../../../simulator/simulator.ts";
 import { eventually } from "../../support/eventually.ts";
-import { type NetboxLab, SECRETS, SITE, realNetbox, startNetboxLab } from "../../support/netbox/lab.ts";
+import { type NetboxLab, SECRETS, realNetbox, startNetboxLab, unique } from "../../support/netbox/lab.ts";
 import { LOGIN, type Site, TWO_PORTS, exampleModules, startSite } from "../../support/pipeline-site.ts";
 import { runInProcess } from "../../support/run-cli.ts";
 import { storedBytes } from "../../support/stored-bytes.ts";
 
+const SITE = unique("lab");
 const HOOK_SECRET = "shared with NetBox";
 let netbox: NetboxLab;
 let site: Site;
 let sw1: Simulator;
 
 beforeAll(async () => {
-  netbox = await startNetboxLab(realNetbox);
+  netbox = await startNetboxLab(realNetbox, SITE);
   sw1 = await startSimulator({ name: "sw1", modules: exampleModules(), users: [LOGIN], initialConfigXml: TWO_PORTS });
   const credentials = await netbox.secretFile(
     "login",
@@ -179,12 +180,18 @@ test("a changed address is followed only if the device there has the pinned host
   expect((await site.show("sw1")).address).toContain("127.0.0.2");
 });
 
-test("a signed webhook from NetBox opens the plan, and an unsigned one is refused", async () => {
+test("a signed webhook for a stack member's port opens the plan, and an unsigned one is refused", async () => {
   const { address } = JSON.parse(readFileSync(join(site.folder, "api.json"), "utf8"));
   const url = `${address}/v1/sources/netbox/webhook`;
   const signature = createHmac("sha512", HOOK_SECRET).update('{"a":1}').digest("hex");
   for (const headers of [{}, { "x-hook-signature": signature }] as Record<string, string>[])
     expect((await fetch(url, { method: "POST", headers, body: '{"a": 1}' })).status).toBe(403);
+
+  const chassis = await netbox.create("dcim/virtual-chassis", { name: SITE });
+  for (const [position, id] of [netbox.ids.sw1, netbox.ids.sw2].entries())
+    await netbox.update("dcim/devices", id, { virtual_chassis: chassis, vc_position: position });
+  await netbox.remove("dcim/interfaces", netbox.ids.eth0);
+  const port = await netbox.create("dcim/interfaces", { device: netbox.ids.sw2, name: "eth0", type: "1000base-t" });
 
   const hook = await netbox.create("extras/webhooks", { name: SITE, payload_url: url, secret: HOOK_SECRET });
   const action = { action_type: "webhook", action_object_type: "extras.webhook", action_object_id: hook };
@@ -192,10 +199,12 @@ test("a signed webhook from NetBox opens the plan, and an unsigned one is refuse
     name: SITE,
     object_types: ["dcim.interface"],
     event_types: ["object_updated"],
+    // The same for NetBox 4.0.
+    type_update: true,
     ...action,
   });
   const earlier = await waiting();
-  await setVlan("guests");
+  await netbox.update("dcim/interfaces", port, { mode: "access", untagged_vlan: netbox.ids.vlans.guests });
   const isNew = (id: string): boolean => !earlier.includes(id);
   const plan = await site.plan(await eventually("the plan", async () => (await waiting()).find(isNew)));
   expect(plan.author).toBe("(source netbox)");

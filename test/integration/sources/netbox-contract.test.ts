@@ -3,8 +3,9 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { readNetbox } from "../../../server/sources/netbox/read-netbox.ts";
 import { toSnapshot } from "../../../server/sources/netbox/to-snapshot.ts";
 import { type SourceSettings, sourcesSchema } from "../../../server/sources/settings.ts";
-import { type NetboxLab, SITE, realNetbox, startNetboxLab } from "../../support/netbox/lab.ts";
+import { type NetboxLab, realNetbox, startNetboxLab, unique } from "../../support/netbox/lab.ts";
 
+const SITE = unique("lab");
 const labs = new Map<string, NetboxLab>();
 afterAll(() => Promise.all([...labs.values()].map((lab) => lab.close())));
 
@@ -24,7 +25,7 @@ for (const [name, real] of [
     const read = (more?: object) => readNetbox(settingsOf(lab, more));
     const spare = (port: string) => lab.create("dcim/interfaces", { device: lab.ids.sw2, name: port, type: "virtual" });
     beforeAll(async () => {
-      lab = await startNetboxLab(real);
+      lab = await startNetboxLab(real, SITE);
       labs.set(name, lab);
     }, 240_000);
     afterEach(() => {
@@ -80,6 +81,8 @@ for (const [name, real] of [
               lag: "ae0",
               mtu: 9000,
               peers: [{ device: "sw2", name: "eth1" }],
+              link_peers: [{ device: "sw2", name: "eth1" }],
+              cable_path: "connected",
             },
             { ...port, name: "mgmt", mgmt_only: true, addresses: [{ address: "127.0.0.1/8", status: "active" }] },
           ],
@@ -187,8 +190,9 @@ test.skipIf(realNetbox === undefined)("each reply of the mock is part of NetBox'
     ["NetBox", real],
   ] as const) {
     const lab = labs.get(name)!;
+    // Without a cable, "reachable" is null in NetBox 4.0 and false in 4.7.
     const withoutIds = (key: string, value: unknown): unknown =>
-      key === "id" || key === "next" ? typeof value : value;
+      key === "id" || key === "next" ? typeof value : key.endsWith("_reachable") ? Boolean(value) : value;
     lab.tap.rewrite = (_, reply) => replies.push(JSON.parse(JSON.stringify(reply, withoutIds)));
     await readNetbox(settingsOf(lab));
   }

@@ -9,14 +9,16 @@ import { peerPath } from "../peer-folder.ts";
 import { type NetboxAccess, type Row, listen, startMockNetbox } from "./mock.ts";
 
 const RUNNING = peerPath("netbox", "running.json");
+/** NetBox's web server closes an idle connection after two seconds, before Node does. */
+const NO_REUSE = { connection: "close" };
 
 /** Defined while `scripts/start-netbox` runs. */
 export const realNetbox = existsSync(RUNNING) ? (JSON.parse(readFileSync(RUNNING, "utf8")) as NetboxAccess) : undefined;
 
 export const SECRETS = { community: "c0mmunity-in-context", tacacs: "tacacs-in-context", enable: "enable-in-a-field" };
 
-/** A real NetBox keeps the sites of earlier runs. */
-export const SITE = `lab-${randomBytes(4).toString("hex")}`;
+/** A real NetBox keeps the objects of earlier runs. */
+export const unique = (prefix: string): string => `${prefix}-${randomBytes(4).toString("hex")}`;
 
 export interface Tap {
   readonly requests: string[];
@@ -30,10 +32,15 @@ export interface Tap {
 export type NetboxLab = Awaited<ReturnType<typeof startNetboxLab>>;
 
 /** Without `real`, on a mock. */
-export async function startNetboxLab(real: NetboxAccess | undefined) {
+export async function startNetboxLab(real: NetboxAccess | undefined, slug = unique("lab")) {
   const netbox = real === undefined ? await startMockNetbox() : { ...real, close: () => Promise.resolve() };
   async function call(method: string, path: string, body?: object): Promise<Row> {
-    const headers = { authorization: `Bearer ${netbox.writeToken}`, "content-type": "application/json" };
+    const scheme = netbox.writeToken.startsWith("nbt_") ? "Bearer" : "Token";
+    const headers = {
+      ...NO_REUSE,
+      authorization: `${scheme} ${netbox.writeToken}`,
+      "content-type": "application/json",
+    };
     const response = await fetch(`${netbox.url}/api/${path}`, {
       method,
       headers,
@@ -46,6 +53,7 @@ export async function startNetboxLab(real: NetboxAccess | undefined) {
   const created: string[] = [];
   const api = {
     get: (path: string) => call("GET", path),
+    post: (path: string, body: object) => call("POST", path, body),
     async create(table: string, body: object): Promise<number> {
       const { id } = await call("POST", `${table}/`, body);
       // These would affect later runs.
@@ -60,7 +68,7 @@ export async function startNetboxLab(real: NetboxAccess | undefined) {
     const url = new URL(path, netbox.url);
     tap.requests.push(`${method} ${path}`);
     if ((await tap.before?.(url, response)) === true) return;
-    const reply = await fetch(url, { method, headers: { authorization } });
+    const reply = await fetch(url, { method, headers: { ...NO_REUSE, authorization } });
     const body = (await reply.json()) as Parameters<NonNullable<Tap["rewrite"]>>[1];
     tap.rewrite?.(url, body);
     response.writeHead(reply.status, { "content-type": "application/json" }).end(JSON.stringify(body));
@@ -74,13 +82,13 @@ export async function startNetboxLab(real: NetboxAccess | undefined) {
     ...api,
     tap,
     secretFile,
-    ids: await seed(api),
+    ids: await seed(api, slug),
     /** For `sources` in `config.yaml`. */
     source: {
       name: "netbox",
       url: proxy.url,
       token: await secretFile("token", netbox.readToken),
-      filters: { site: SITE },
+      filters: { site: slug },
     },
     async close(): Promise<void> {
       for (const path of created) await call("DELETE", path);
@@ -95,12 +103,12 @@ interface Api {
   update(table: string, id: number, body: object): Promise<unknown>;
 }
 
-async function seed(api: Api) {
+async function seed(api: Api, slug: string) {
   async function shared(table: string, key: "slug" | "name", name: string, more: object = {}): Promise<number> {
     const [found] = (await api.get(`${table}/?${key}=${name}`))["results"] as readonly Row[];
     return found?.id ?? api.create(table, { name, slug: name, ...more });
   }
-  const site = await api.create("dcim/sites", { name: SITE, slug: SITE });
+  const site = await api.create("dcim/sites", { name: slug, slug });
   const manufacturer = await shared("dcim/manufacturers", "slug", "acme");
   const common = {
     site,
@@ -135,7 +143,7 @@ async function seed(api: Api) {
     assigned_object_type: "dcim.interface",
     assigned_object_id: await port(sw1, "mgmt", { mgmt_only: true }),
   };
-  const vrf = await api.create("ipam/vrfs", { name: SITE });
+  const vrf = await api.create("ipam/vrfs", { name: slug });
   const address = await api.create("ipam/ip-addresses", { address: "127.0.0.1/8", vrf, ...assigned });
   await api.update("dcim/devices", sw1, { primary_ip4: address });
   return { common, sw1, sw2, eth0, eth1, vlans, address };

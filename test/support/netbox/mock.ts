@@ -4,6 +4,7 @@ import { type IncomingMessage, type ServerResponse, createServer } from "node:ht
 import { once } from "node:events";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
+import { END_TABLES, type End, trace } from "./cables.ts";
 
 export interface NetboxAccess {
   readonly url: string;
@@ -38,7 +39,14 @@ export async function startMockNetbox(): Promise<NetboxAccess & { readonly close
     const send = (status: number, body?: object): void =>
       void response.writeHead(status, { "content-type": "application/json" }).end(body && JSON.stringify(body));
     const allowed = request.method === "GET" ? Object.values(TOKENS) : [TOKENS.writeToken];
-    if (!allowed.some((token) => request.headers.authorization === `Bearer ${token}`)) {
+    const user = /^Bearer nbt_(.+)\.limited$/u.exec(request.headers.authorization ?? "")?.[1];
+    if (user !== undefined && request.method === "GET") {
+      const mayView = tables.permission(user, table);
+      if (mayView === undefined) send(403, { detail: "You do not have permission to perform this action." });
+      else send(200, tables.list(table, url, mayView));
+    } else if (url.pathname === "/api/users/tokens/provision/") {
+      send(201, { key: JSON.parse(await text(request)).username, token: "limited" });
+    } else if (!allowed.some((token) => request.headers.authorization === `Bearer ${token}`)) {
       send(403, { detail: "Invalid v2 token" });
     } else if (request.method === "GET") send(200, tables.list(table, url));
     else if (request.method === "DELETE") {
@@ -67,7 +75,17 @@ class Tables {
     this.#rows.delete(`${table}/${String(id)}`);
   }
 
-  list(table: string, url: URL): object {
+  /** Undefined if the user may not view the table. */
+  permission(username: string, table: string): ((row: Row) => boolean) | undefined {
+    const user = this.#all("users/users").find((row) => row["username"] === username);
+    const plural = table.replace("/", ".").replace("-", "");
+    const found = this.#all("users/permissions").find(
+      (row) => String(row["users"]) === String(user?.id) && plural.startsWith(String(row["object_types"])),
+    );
+    return found && (({ id }) => (found["constraints"] as { id__in: number[] } | null)?.id__in.includes(id) ?? true);
+  }
+
+  list(table: string, url: URL, mayView: (row: Row) => boolean = () => true): object {
     const query = url.searchParams;
     const allows = (name: string, value: unknown): boolean =>
       !query.has(name) || query.getAll(name).includes(String(value));
@@ -75,7 +93,17 @@ class Tables {
       const device = row["device"] ?? this.#get("dcim/interfaces", row["assigned_object_id"])?.["device"];
       const site = this.#get("dcim/sites", row["site"])?.["slug"];
       const isNamed = allows("name", row["name"]) && allows("slug", row["slug"]);
-      return row.id > Number(query.get("id__gt")) && isNamed && allows("site", site) && allows("device_id", device);
+      const availableOn = this.#get("dcim/devices", query.get("available_on_device"));
+      return (
+        mayView(row) &&
+        row.id > Number(query.get("id__gt")) &&
+        isNamed &&
+        allows("id", row.id) &&
+        allows("site", site) &&
+        allows("device_id", device) &&
+        allows("virtual_chassis_id", row["virtual_chassis"]) &&
+        (availableOn === undefined || [undefined, availableOn["site"]].includes(row["site"]))
+      );
     });
     if (query.get("ordering") === "-id") found.reverse();
     const limit = Number(query.get("limit") ?? 50);
@@ -116,9 +144,30 @@ class Tables {
     return row === undefined ? null : Object.fromEntries(["id", ...names].map((name) => [name, row[name] ?? null]));
   }
 
+  #count(table: string, field: string, id: number): number {
+    return this.#all(table).filter((row) => row[field] === id).length;
+  }
+
   #port(id: unknown): Fields {
-    const device = this.#brief("dcim/devices", this.#get("dcim/interfaces", id)?.["device"], "name");
-    return { ...this.#brief("dcim/interfaces", id, "name"), device };
+    return this.#end({ object_type: "dcim.interface", object_id: id });
+  }
+
+  #end({ object_type: type, object_id: id }: End): Fields {
+    const row = this.#get(END_TABLES[type]!, id);
+    const device = this.#brief("dcim/devices", row?.["device"], "name") ?? undefined;
+    return {
+      id,
+      name: row?.["name"],
+      device,
+      circuit: this.#brief("circuits/circuits", row?.["circuit"], "cid") ?? undefined,
+    };
+  }
+
+  #chassis(id: unknown): Fields | null {
+    const row = this.#get("dcim/virtual-chassis", id);
+    if (row === undefined) return null;
+    const master = this.#brief("dcim/devices", row["master"], "name");
+    return { ...row, master, member_count: this.#count("dcim/devices", "virtual_chassis", row.id) };
   }
 
   #render(table: string, row: Row): Fields {
@@ -137,10 +186,7 @@ class Tables {
         assigned_object: this.#port(row["assigned_object_id"]),
       };
     if (table === "dcim/interfaces") {
-      const ends = this.#all("dcim/cables").map((cable) =>
-        ["a_terminations", "b_terminations"].map((side) => (cable[side] as readonly Fields[])[0]?.["object_id"]),
-      );
-      const peers = ends.filter((pair) => pair.includes(row.id)).flatMap((pair) => pair.filter((id) => id !== row.id));
+      const path = trace((name) => this.#all(name), { object_type: "dcim.interface", object_id: row.id });
       return {
         ...{
           enabled: true,
@@ -159,7 +205,12 @@ class Tables {
         untagged_vlan: vlan(row["untagged_vlan"]),
         tagged_vlans: each("tagged_vlans").map(vlan),
         lag: this.#brief(table, row["lag"], "name"),
-        link_peers: peers.map((id) => this.#port(id)),
+        qinq_svlan: vlan(row["qinq_svlan"]) ?? undefined,
+        count_ipaddresses: this.#count("ipam/ip-addresses", "assigned_object_id", row.id),
+        link_peers: path ? [this.#end(path.near)] : [],
+        connected_endpoints: path?.far ? [this.#end(path.far)] : null,
+        connected_endpoints_type: path?.far?.object_type ?? null,
+        connected_endpoints_reachable: path?.isActive ?? false,
         tags,
       };
     }
@@ -176,7 +227,8 @@ class Tables {
         tenant: null,
         location: null,
         rack: null,
-        virtual_chassis: null,
+        cluster: null,
+        vc_position: null,
         primary_ip6: null,
         oob_ip: null,
       },
@@ -186,6 +238,8 @@ class Tables {
       role: this.#brief("dcim/device-roles", row["role"], "slug"),
       platform: this.#brief("dcim/platforms", row["platform"], "slug"),
       device_type: { ...this.#brief("dcim/device-types", row["device_type"], "slug"), manufacturer },
+      virtual_chassis: this.#chassis(row["virtual_chassis"]),
+      interface_count: this.#count("dcim/interfaces", "device", row.id),
       primary_ip: address,
       primary_ip4: address,
       config_context: row["local_context_data"] ?? {},

@@ -175,3 +175,61 @@ test("while labels are protected, only an admin's sync adds a device", () => {
   expect(match({ ...input, isAttended: false }, INSIDE)).toMatchObject({ matches: [], notes: [{ kind: "not-added" }] });
   expect(match(input, INSIDE).matches[0]?.contact).toMatchObject({ address: "192.0.2.1" });
 });
+
+const FAR = { id: 8, address: "192.0.2.2" };
+
+test.each<[string, Partial<MatchInput>, number | undefined]>([
+  ["the namesake with its address", { devices: [source(FAR), source()] }, 7],
+  ["no namesake without its address", { devices: [source(FAR), source({ address: undefined })] }, undefined],
+  ["a device with its out-of-band address", { devices: [source({ ...FAR, otherAddresses: ["192.0.2.1"] })] }, 8],
+  [
+    "its address in another notation",
+    { devices: [source({ address: "2001:db8::1" })], records: [record({ host: "2001:DB8:0::1" })] },
+    7,
+  ],
+  ["its name, if it has a host name", { records: [record({ host: "r1.example" })] }, 7],
+  [
+    "its name before the template",
+    { devices: [source({ ...FAR, name: "fra-r1", aliases: ["r1"] }), source({ name: "ams-r1", aliases: ["r1"] })] },
+    7,
+  ],
+  ["no successor at another address", { bindings: [binding()], devices: [source(FAR)] }, undefined],
+  [
+    "no namesake that could not be added earlier",
+    { bindings: [binding({ ...FAR, device: undefined })], devices: [source(FAR)] },
+    undefined,
+  ],
+  [
+    "the chassis that its member left",
+    {
+      bindings: [binding({ chassis: 3 })],
+      devices: [source({ address: undefined }), source({ id: 8, name: "r1-2", chassis: 3 })],
+    },
+    8,
+  ],
+  [
+    "the member that left with the address",
+    {
+      bindings: [binding({ chassis: 3 })],
+      devices: [source(), source({ id: 8, name: "r1-2", chassis: 3, address: undefined })],
+    },
+    7,
+  ],
+])("case 332: a device matches %s", (_, input, id) => {
+  const known = match({ bindings: [], ...input }).matches.filter((each) => each.record !== undefined);
+  expect(known.map((each) => each.source.id)).toEqual(id === undefined ? [] : [id]);
+});
+
+test("case 332: an admin confirms one held match or all, and only as they were shown", () => {
+  const input = {
+    bindings: [],
+    devices: [source(FAR), source({ name: "r2" })],
+    records: [record(), record({ id: "d-2", name: "r2", host: "192.0.2.3" })],
+  };
+  const [one, all] = match(input).notes[0]?.message.match(/[0-9a-f]{16}/gu) ?? [];
+  const matched = (code?: string, more: object = {}) =>
+    match({ ...input, ...more }, {}, code).matches.map((each) => each.record?.name);
+  expect([matched(), matched(one), matched(all)]).toEqual([[], ["r1"], ["r1", "r2"]]);
+  expect(matched(one, { isAttended: false })).toEqual([]);
+  expect(matched(one, { devices: [source({ ...FAR, address: "192.0.2.4" })] })).toEqual([]);
+});

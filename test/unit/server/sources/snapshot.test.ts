@@ -13,6 +13,7 @@ async function snapshotOf(context: string, more: object = {}) {
     id: 1,
     name: "r1",
     serial: "",
+    interface_count: 0,
     status: { value: "active" },
     site: slug,
     role: slug,
@@ -26,10 +27,9 @@ async function snapshotOf(context: string, more: object = {}) {
     config_context: JSON.parse(context),
     ...more,
   });
-  const settings = { address: "primary_ip" as const, notSecret: ["ecmp.hash"] };
-  const { devices, leftOut } = await toSnapshot({ devices: [row], interfaces: [], addresses: [] }, settings, [
-    "env:SNMP_*",
-  ]);
+  const settings = { address: "primary_ip" as const, deviceName: "{name}", notSecret: ["ecmp.hash"] };
+  const none = { members: [], interfaces: [], addresses: [], peers: [], hiddenPeers: [], availableVlans: new Map() };
+  const { devices, leftOut } = await toSnapshot({ ...none, devices: [row] }, settings, ["env:SNMP_*"]);
   const variables = Object.entries(devices[0]?.variables ?? {}).filter(([name]) => !name.startsWith("netbox_"));
   return {
     labels: devices[0]?.labels,
@@ -146,5 +146,7 @@ test("the example's settings are valid, and usual mistakes are named", () => {
   expect(read({ url: "https://example.com/netbox/api/" }).data?.[0]?.url).toBe("https://example.com/netbox");
   expect(read({ filters: { sites: "ams" } }).error?.message).toContain("unknown filter");
   expect(read({ url: "http://netbox.example.com" }).error?.message).toContain("must use https");
+  for (const deviceName of ["{site}", "{sight}-{name}", "{site}/{name}", "${name}", { name: null }])
+    expect(read({ deviceName }).error?.message).toContain("expected a quoted template");
   expect(read({ token: "nbt_a.b" }).error?.message).toContain("not the secret itself");
 });
