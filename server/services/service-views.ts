@@ -17,6 +17,7 @@ import { overrideViews } from "./overrides/override-views.ts";
 import type { CacheContext } from "../caches.ts";
 import { redactedParameters, shownParameters } from "./hidden-parameters.ts";
 import type { ServerContext } from "../server-context.ts";
+import { serviceObjects } from "./service-objects.ts";
 
 export async function findService(store: GraphStore, name: string, at?: { revision: number }): Promise<ServiceState> {
   const service = await store.service(name, at);
@@ -82,6 +83,8 @@ export async function getService(
     ...(isCurrent && isRepairable(service, links) && { repairable: true }),
     fileEdits: isCurrent ? await editsOf?.(service) : undefined,
     parameters: (await shownParameters(await redactedParameters(context, query.mayExport), service)).parameters,
+    allocations: service.details?.allocations ?? [],
+    objects: serviceObjects(service, links, names),
     links: links
       .map((link) => {
         const { device, path, relation, value, scope, insert, chain } = link;

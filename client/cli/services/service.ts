@@ -28,6 +28,7 @@ import { addServiceLifecycle } from "./service-lifecycle.ts";
 import { usageError } from "../../cli-error.ts";
 import { namedCommit } from "../ci/named-commit.ts";
 import { unmetLines } from "./override-text.ts";
+import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 
 interface PutFlags extends RepairFlags {
   readonly adopt?: true;
@@ -155,7 +156,7 @@ export function addService(program: Command, cli: CliRun): void {
 
   addCommand<AtRevisionOptions>(service, cli, {
     usage: "show <name>",
-    summary: "Show a service's parameters, status and the nodes that it owns or depends on.",
+    summary: "Show a service's parameters, allocations, objects, status and the nodes that it owns or depends on.",
     examples: ["tenure service show mtu-core", "tenure service show mtu-core --at 2030-01-31T12:00:00Z"],
     options: atRevision(),
     run: async ({ session, args, options }) => {
@@ -176,16 +177,22 @@ function statusText(service: ServiceView): string {
   return serviceStates(service).join(", ");
 }
 
+const SHOWN_OBJECTS = 20;
+
 function serviceText(detail: ServiceDetail): string {
+  const { allocations = [], objects = [] } = detail;
   const head = [
     `service ${detail.name}, definition ${definitionText(detail)}${detail.pinned === true ? " (pinned)" : ""}, put in revision ${detail.revision}`,
+    `parameters ${JSON.stringify(detail.parameters)}`,
+    ...allocations.map(({ pool, key, value }) => `allocation ${value} from pool ${pool}${key && `, key ${key}`}`),
+    ...objects.slice(0, SHOWN_OBJECTS).map(({ object, devices }) => `object ${object} on ${deviceRanges(devices)}`),
+    ...(objects.length > SHOWN_OBJECTS ? [`  and ${objects.length - SHOWN_OBJECTS} more; --json shows all`] : []),
     `targets ${sortNaturally(detail.targets, String).join(", ")}`,
     ...selectorLines(detail),
     ...(detail.team === undefined ? [] : [`team ${detail.team}`]),
     ...(detail.onRemove === undefined ? [] : [`onRemove ${detail.onRemove}`]),
     ...(detail.origin === undefined ? [] : [`origin ${detail.origin}`]),
     ...(detail.file === undefined || detail.file.endsWith("/") ? [] : [`file ${detail.file}`]),
-    `parameters ${JSON.stringify(detail.parameters)}`,
     `status ${statusText(detail)}`,
     ...unmetLines(detail),
     ...(detail.outdated ?? []).map((each) => `  outdated: ${each.message}. Run: ${remedyCommand(detail.name, each)}`),

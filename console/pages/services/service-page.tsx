@@ -11,7 +11,7 @@ import { Conditions, Facts } from "../../components/facts.tsx";
 import { Badge, Lines, Loaded, Notice } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
-import { Text, valueLabel } from "../../components/text.tsx";
+import { Text, valueLabel, Name, Sentence } from "../../components/text.tsx";
 import { useRole } from "../identity/session.ts";
 import { hideSecrets } from "../../../services/review/parameter-secrets.ts";
 import { ServiceGraph } from "./service-graph.tsx";
@@ -19,6 +19,7 @@ import { remedyCommand } from "../../../services/inputs/outdated-reason.ts";
 import { fileEditsText, repairText } from "../../../plan/text/override-text.ts";
 import { overridesOf } from "../../../services/overrides/overrides.ts";
 import { OverrideTable } from "./overrides.tsx";
+import { Table } from "../../components/table.tsx";
 
 export function ServicePage(): ReactNode {
   const { name = "" } = useParams();
@@ -70,17 +71,19 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
           />
         </Card>
       )}
-      <ServiceGraph service={name} />
       <div className="columns">
-        <Card title="Parameters">
-          {hasForm ? (
-            <Loaded query={form}>
-              {({ secretParameters }) => <Parameters service={service} secrets={secretParameters} />}
-            </Loaded>
-          ) : (
-            <Parameters service={service} secrets={[]} />
-          )}
-        </Card>
+        <div className="stack">
+          <Card title="Parameters">
+            {hasForm ? (
+              <Loaded query={form}>
+                {({ secretParameters }) => <Parameters service={service} secrets={secretParameters} />}
+              </Loaded>
+            ) : (
+              <Parameters service={service} secrets={[]} />
+            )}
+          </Card>
+          <Outputs service={service} />
+        </div>
         <Card title="Details">
           <Facts
             facts={{
@@ -101,7 +104,40 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
           />
         </Card>
       </div>
+      <ServiceGraph service={name} />
       <Conditions conditions={service.conditions} />
+    </>
+  );
+}
+
+function Outputs({ service: { allocations = [], objects = [] } }: { readonly service: ServiceDetail }): ReactNode {
+  return (
+    <>
+      {allocations.length > 0 && (
+        <Card title="Allocations">
+          <Table
+            rows={allocations}
+            size={10}
+            columns={{
+              Value: ({ value }) => <Name>{value}</Name>,
+              Pool: ({ pool }) => <Links to="pools" names={[pool]} />,
+              Key: ({ key }) => <Text>{key}</Text>,
+            }}
+          />
+        </Card>
+      )}
+      {objects.length > 0 && (
+        <Card title="Objects">
+          <Table
+            rows={objects}
+            size={10}
+            columns={{
+              Object: ({ object }) => <Sentence>{object}</Sentence>,
+              Devices: ({ devices }) => <Links to="devices" names={devices} most={2} />,
+            }}
+          />
+        </Card>
+      )}
     </>
   );
 }

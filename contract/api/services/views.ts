@@ -159,6 +159,14 @@ export const serviceDetail = serviceView
     pinned: z.boolean().optional().describe("Whether a refresh keeps its version. Absent if that is unknown."),
     inputsRecorded: z.boolean().optional().describe("False if it was put by a release that recorded no inputs."),
     parameters: z.unknown(),
+    allocations: z
+      .array(z.object({ pool: z.string(), key: z.string(), value: z.string() }))
+      .optional()
+      .describe("The pool values that it holds."),
+    objects: z
+      .array(z.object({ object: z.string(), devices: strings }))
+      .optional()
+      .describe("Its resources. On a device without any, the innermost list entries that it configures."),
     conditions: z
       .array(
         conditionLine.extend({
