@@ -4,12 +4,14 @@ import { Text } from "./text.tsx";
 interface HeaderProps {
   readonly title: string;
   readonly status?: ReactNode;
+  /** In the words of a user. */
+  readonly reason?: string | undefined;
   readonly about?: ReactNode;
   /** Filters and buttons. */
   readonly children?: ReactNode;
 }
 
-export function PageHeader({ title, status, about, children }: HeaderProps): ReactNode {
+export function PageHeader({ title, status, reason, about, children }: HeaderProps): ReactNode {
   return (
     <div className="page-header">
       <title>{`${title} · Tenure`}</title>
@@ -22,6 +24,11 @@ export function PageHeader({ title, status, about, children }: HeaderProps): Rea
             {status}
           </span>
         </div>
+        {reason !== undefined && (
+          <blockquote>
+            <Text>{reason}</Text>
+          </blockquote>
+        )}
         <p className="muted">{about}</p>
       </div>
       <div className="row">{children}</div>

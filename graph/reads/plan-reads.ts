@@ -17,6 +17,10 @@ export interface PlanView {
 export type ApprovalView =
   | ({ readonly kind: "approval" } & ApprovalEntry & Recorded)
   | ({ readonly kind: "refusal" } & RefusalEntry & Recorded);
+export function approverNames(views: readonly ApprovalView[]): readonly string[] {
+  return [...new Set(givenApprovals(views).map(({ approver }) => approver))];
+}
+
 /** The approvals among them. */
 export function givenApprovals(
   views: readonly ApprovalView[],

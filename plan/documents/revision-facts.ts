@@ -16,6 +16,8 @@ export const revisionFacts = z.strictObject({
   kind: z.optional(z.enum(REVISION_KINDS)),
   plan: z.optional(text),
   author: z.optional(text),
+  requestedBy: z.optional(described(text, "The author of its pull request.")),
+  title: z.optional(described(text, "The title of its pull request.")),
   approvers: z.optional(texts),
   comment: z.optional(described(text, "The author's comment, else their title, else an approver's comment.")),
 });

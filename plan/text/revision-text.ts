@@ -16,7 +16,9 @@ const KIND_WORDS: Readonly<Partial<Record<RevisionKind, string>>> = {
 };
 
 /** `revision 12 (accepted drift) by anna: "leaked routes"`. One line without control characters; Markdown needs `markdownText`. */
-export function revisionText({ revision, kind, author, comment }: RevisionFacts): string {
+export function revisionText(facts: RevisionFacts): string {
+  const { revision, kind } = facts;
+  const [author, comment] = [facts.requestedBy ?? facts.author, facts.title ?? facts.comment];
   const words = kind && KIND_WORDS[kind];
   const characters = Array.from(comment ?? "");
   const shown = characters.slice(0, LONGEST_COMMENT).join("") + (characters.length > LONGEST_COMMENT ? "..." : "");

@@ -11,8 +11,10 @@ import { type Fleet, fleetAt } from "../queries/fleet-at.ts";
 import { notFound } from "../request-error.ts";
 import { checkFleet, countsOf } from "./check-fleet.ts";
 import type { ComplianceChecks } from "./compliance-checks.ts";
-import { resultViews, waiverView } from "./result-views.ts";
+import { resultViews } from "./result-views.ts";
 import { type StoredRule, storedRules } from "./stored-rules.ts";
+import { waiverTerms, waiverViewer } from "./waiver-views.ts";
+import { inGroups } from "../in-groups.ts";
 
 interface ComplianceQuery extends RevisionQuery {
   readonly selector?: string | undefined;
@@ -41,6 +43,8 @@ export async function complianceReport(checks: ComplianceChecks, query: Complian
     : chosen;
   const check = shared ?? (await checkFleet(checks.cache, { fleet, rules, time, selected }));
   const results = query.detail === "counts" ? [] : await resultViews(checks, check);
+  const viewers =
+    query.detail === "counts" ? [] : await inGroups(check.rules, ({ rule }) => waiverViewer(context, rule, revision));
   return {
     revision,
     time: new Date(time).toISOString(),
@@ -49,7 +53,7 @@ export async function complianceReport(checks: ComplianceChecks, query: Complian
     devices: devices.length,
     totals: countsOf(check.rules.flatMap((each) => each.results)),
     rules: check.rules.map((each, index) => ({
-      rule: ruleView(each.rule),
+      rule: ruleView(each.rule, viewers[index]),
       counts: countsOf(each.results),
       results: results[index] ?? [],
     })),
@@ -90,7 +94,7 @@ async function syncStates(
   return { drifted: named("drift"), unverified: named("unchecked", "not-imported") };
 }
 
-function ruleView(rule: StoredRule): RuleView {
+function ruleView(rule: StoredRule, waiverView = waiverTerms): RuleView {
   const { name, description, severity, devices, subject, where, condition, required, unique, uniqueBy } = rule;
   return {
     ...{ name, description, severity, devices, where, condition, required, unique, uniqueBy },

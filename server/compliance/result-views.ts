@@ -1,13 +1,14 @@
 /** Adds the owners and the origin to the violations of a check. */
-import type { DeviceResultView, RuleView, ViolationView } from "../../contract/api/compliance/views.ts";
+import type { DeviceResultView, ViolationView } from "../../contract/api/compliance/views.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { compareNatural, sortNaturally } from "../../model/natural-order.ts";
-import { RULE_PREFIX, type Violation, type Waiver } from "../../services/compliance/rule-types.ts";
+import { RULE_PREFIX, type Violation } from "../../services/compliance/rule-types.ts";
 import { ownersOf } from "../queries/query-rows.ts";
 import { type DeviceCheck, type FleetCheck, type RuleCheck, violationId } from "./check-fleet.ts";
 import type { ComplianceChecks } from "./compliance-checks.ts";
 import { revisionFacts } from "../history/revision-facts.ts";
 import { OriginFinder } from "./violation-origins.ts";
+import { waiverViewer } from "./waiver-views.ts";
 
 interface ListedViolation extends Violation {
   readonly device: { readonly id: string };
@@ -45,6 +46,7 @@ export async function resultViews(
       if ("revision" in origin && !facts.has(origin.revision))
         facts.set(origin.revision, await introduced(store, origin.revision));
     const ruleRevision = ruleRevisions.get(RULE_PREFIX + rule.name) ?? 0;
+    const waiverView = await waiverViewer(checks.context, rule, revision);
     const viewOf = (violation: ListedViolation): ViolationView => {
       const { device, path, text, message, waiver } = violation;
       const origin = origins.get(violationId(device.id, violation));
@@ -67,10 +69,6 @@ export async function resultViews(
     );
   }
   return all;
-}
-
-export function waiverView({ devices, path, reason, expires }: Waiver): RuleView["waivers"][number] {
-  return { devices, path, reason, expires };
 }
 
 /** How many violations one result may list. */
@@ -102,6 +100,15 @@ function listed(check: DeviceCheck, most: number): ListedResult {
 type Introduced = NonNullable<ViolationView["introduced"]>;
 
 async function introduced(store: GraphStore, revision: number): Promise<Introduced> {
-  const { time, plan, author, approvers = [] } = await revisionFacts(store, revision);
-  return { revision, time, cause: (await store.revision(revision))?.cause.kind, plan, author, approvers };
+  const { time, plan, author, requestedBy, title, approvers = [] } = await revisionFacts(store, revision);
+  return {
+    revision,
+    time,
+    cause: (await store.revision(revision))?.cause.kind,
+    plan,
+    author,
+    requestedBy,
+    title,
+    approvers,
+  };
 }

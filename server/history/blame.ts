@@ -8,6 +8,7 @@ import { parseDevicePath } from "../../services/edits/device-path.ts";
 import type { RequestContext } from "../request-context.ts";
 import { configurationLevel } from "./configuration-level.ts";
 import { desiredOf, validPath } from "./desired-configuration.ts";
+import { revisionCommit, revisionPeople } from "./revision-people.ts";
 
 export async function blame(
   context: RequestContext,
@@ -15,9 +16,9 @@ export async function blame(
   query: SubtreeQuery,
 ): Promise<readonly BlameLine[]> {
   const desired = await desiredOf(context, device, query);
-  if (query.path === undefined) return withCommits(context, blameLines(desired, "/"));
+  if (query.path === undefined) return attributed(context, blameLines(desired, "/"));
   const { path } = validPath(parseDevicePath(await context.schemas.get(desired.moduleSet), desired, query.path));
-  return withCommits(context, blameLines(desired, formatInstancePath(path)));
+  return attributed(context, blameLines(desired, formatInstancePath(path)));
 }
 
 export async function childNodes(
@@ -25,16 +26,16 @@ export async function childNodes(
   device: string,
   path: string,
 ): Promise<readonly ConfigurationNode[]> {
-  return configurationLevel(await withCommits(context, blameLines(await desiredOf(context, device, {}), path)), path);
+  return configurationLevel(await attributed(context, blameLines(await desiredOf(context, device, {}), path)), path);
 }
 
-async function withCommits({ store }: RequestContext, lines: readonly BlameLine[]): Promise<readonly BlameLine[]> {
-  const commits = new Map<number | undefined, BlameLine["commit"]>();
-  for (const since of new Set(lines.map((line) => line.since))) {
-    const cause = since === undefined ? undefined : (await store.revision(since))?.cause;
-    if (cause !== undefined && "commit" in cause) commits.set(since, cause.commit);
+async function attributed(context: RequestContext, lines: readonly BlameLine[]): Promise<readonly BlameLine[]> {
+  const known = new Map<number | undefined, Pick<BlameLine, "commit" | "actor" | "requestedBy" | "approvers">>();
+  for (const since of new Set(lines.flatMap((line) => line.since ?? []))) {
+    const view = await context.store.revision(since);
+    known.set(since, { commit: revisionCommit(view), actor: view?.actor, ...(await revisionPeople(context, view)) });
   }
-  return lines.map((line) => (commits.has(line.since) ? { ...line, commit: commits.get(line.since) } : line));
+  return lines.map((line) => ({ ...line, ...known.get(line.since) }));
 }
 
 /** Includes nodes that a service owns or depends on but that do not exist. */

@@ -13,6 +13,7 @@ import { revisionReason } from "../plans/plan-subject.ts";
 import type { RequestContext } from "../request-context.ts";
 import { validPath } from "./desired-configuration.ts";
 import type { CacheContext } from "../caches.ts";
+import { revisionPeople } from "./revision-people.ts";
 
 export async function listRevisions(
   context: CacheContext,
@@ -22,10 +23,14 @@ export async function listRevisions(
   const names = await deviceNames(store);
   const revisions = await store.revisions({ limit, ...(to === undefined ? {} : { to }) });
   return Promise.all(
-    revisions.map(async ({ revision, time, actor, cause, devices }) => ({
-      ...{ revision, time, actor, cause, devices: devices.map((id) => names.get(id) ?? id).sort(compareText) },
-      why: await revisionReason(context, cause),
-    })),
+    revisions.map(async (view) => {
+      const { revision, time, actor, cause, devices } = view;
+      return {
+        ...{ revision, time, actor, cause, devices: devices.map((id) => names.get(id) ?? id).sort(compareText) },
+        why: await revisionReason(context, cause),
+        ...(await revisionPeople(context, view)),
+      };
+    }),
   );
 }
 
@@ -84,6 +89,7 @@ async function historyLine(
   return {
     ...{ kind, from, until, item: present?.item, setBy: present?.setBy, time, actor, cause },
     why: await revisionReason(context, cause),
+    ...(await revisionPeople(context, revision)),
     evidence: seen === undefined ? undefined : evidenceOf(seen),
   };
 }

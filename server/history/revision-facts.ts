@@ -1,4 +1,4 @@
-import { givenApprovals } from "../../graph/reads/plan-reads.ts";
+import { approverNames } from "../../graph/reads/plan-reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { RevisionFacts } from "../../plan/documents/revision-facts.ts";
 import { planContents, unlessPruned } from "../plans/stored-plan.ts";
@@ -8,7 +8,14 @@ export async function revisionFacts(store: GraphStore, revision: number): Promis
   const view = await store.revision(revision);
   if (view === undefined) return { revision };
   const { time, cause, actor } = view;
-  const known = { revision, time, kind: ("request" in cause ? cause.request : undefined) ?? cause.kind, author: actor };
+  const pull = "commit" in cause ? cause.commit?.pullRequest : undefined;
+  const known = {
+    revision,
+    time,
+    kind: ("request" in cause ? cause.request : undefined) ?? cause.kind,
+    author: actor,
+    ...(pull && { requestedBy: pull.author, title: pull.title }),
+  };
   if (cause.kind === "record") return { ...known, comment: cause.comment ?? cause.title };
   if (!("plan" in cause)) return known;
   const { plan } = cause;
@@ -23,7 +30,7 @@ export async function revisionFacts(store: GraphStore, revision: number): Promis
     kind: known.kind === "change" ? (request ?? "change") : known.kind,
     plan,
     author: record.author,
-    approvers: [...new Set(givenApprovals(approvals).map(({ approver }) => approver))],
+    approvers: approverNames(approvals),
     comment: options?.comment ?? options?.title ?? remarks[0],
   };
 }

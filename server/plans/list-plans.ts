@@ -6,6 +6,7 @@ import type { RequestContext } from "../request-context.ts";
 import { planLine } from "./plan-detail.ts";
 import { planSubject } from "./plan-subject.ts";
 import { isOpen } from "./plan-views.ts";
+import { requester } from "../../contract/attribution.ts";
 
 /** Oldest first. */
 export async function listPlans(context: RequestContext, filter: PlanFilter): Promise<readonly PlanSummary[]> {
@@ -16,8 +17,9 @@ export async function listPlans(context: RequestContext, filter: PlanFilter): Pr
   const found: PlanView[] = [];
   for (const view of await store.plans()) {
     if (state === "open" ? !isOpen(view) : state !== undefined && view.state !== state) continue;
-    if (author !== undefined && view.plan.author !== author) continue;
-    const { devices, services } = await planSubject(context, view.plan);
+    const { devices, services, commit } = await planSubject(context, view.plan);
+    if (author !== undefined && ![view.plan.author, requester(commit?.link, commit?.authors)].includes(author))
+      continue;
     if (names !== undefined && !devices.some((name) => names.has(name))) continue;
     if (service === undefined || services.includes(service)) found.push(view);
   }

@@ -63,7 +63,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     cautions,
     compliance,
     consent,
-    ...(commit && { commit: commit.link, commitAuthors: commit.authors }),
+    commitAuthors: commit?.authors,
     workflowUrl: workflowUrl(context, plan),
     sections,
     approvals: (await store.approvals(plan)).map(planApproval),

@@ -11,10 +11,13 @@ import { pathWords } from "../../plan/review/path-words.ts";
 import { defaultTitle } from "../../plan/review/plan-title.ts";
 import { readHeader, readSection } from "./plan-document.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";
+import type { PutCommit } from "../../contract/commit.ts";
+import { commitOf } from "../commits/origins.ts";
 
 export interface PlanSubject {
   readonly title: string;
   readonly comment?: string | undefined;
+  readonly commit?: PutCommit | undefined;
   readonly devices: readonly string[];
   readonly services: readonly string[];
 }
@@ -41,6 +44,7 @@ async function readSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSub
   return {
     title: options?.title ?? (await submissionTitle(store, header, submission)) ?? defaultTitle(header),
     comment: options?.comment,
+    commit: commitOf(submission),
     devices: [...Object.keys(header.sections), ...(header.unread ?? []), ...(header.decommissioned ?? [])].sort(
       compareNames,
     ),

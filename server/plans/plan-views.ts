@@ -1,7 +1,7 @@
 import type { PlanApproval, PlanDetail, PlanOutcome, PlanSummary } from "../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
 import type { ApprovalView, OutcomeView, PlanView } from "../../graph/reads.ts";
-import { givenApprovals } from "../../graph/reads/plan-reads.ts";
+import { givenApprovals, approverNames } from "../../graph/reads/plan-reads.ts";
 import { type Needs, describeProgress } from "../../plan/approval/approvals.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { planWindow } from "./stored-plan.ts";
@@ -9,11 +9,12 @@ import { heldText } from "../../plan/approval/approval-window.ts";
 import { planSubject } from "./plan-subject.ts";
 import { sourceOf } from "../../contract/decision-source.ts";
 import type { CacheContext } from "../caches.ts";
+import { requester } from "../../contract/attribution.ts";
 
 export async function planSummary(context: CacheContext, view: PlanView): Promise<PlanSummary> {
   const { store } = context;
   const { plan, state, opened, latest } = view;
-  const { devices, ...subject } = await planSubject(context, plan);
+  const { devices, commit, ...subject } = await planSubject(context, plan);
   return {
     plan: plan.plan,
     ...subject,
@@ -23,6 +24,9 @@ export async function planSummary(context: CacheContext, view: PlanView): Promis
     direction: plan.direction,
     policy: plan.policy,
     author: plan.author,
+    requestedBy: requester(commit?.link, commit?.authors),
+    approvers: approverNames(await store.approvals(plan.plan)),
+    commit: commit?.link,
     state,
     opened,
     since: latest.time,

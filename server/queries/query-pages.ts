@@ -46,7 +46,7 @@ export function queryPages(context: FleetContext, limits?: QueryLimits): (query:
       answered,
       removed,
       total,
-      rows: await queryRows(context.store, revision, rows.slice(start, end)),
+      rows: await queryRows(context, revision, rows.slice(start, end)),
       groups: groups?.slice(start, end).map(({ value, devices: having, ...group }) => ({
         ...group,
         value: jsonValue(value),

@@ -9,10 +9,17 @@ import type { Match } from "../../services/query/matches.ts";
 import { unionOf } from "../../services/query/schema-paths.ts";
 import type { SchemaPaths } from "../../services/query/subject.ts";
 import { jsonValue, valueText } from "../../services/query/value-text.ts";
+import { revisionCommit, revisionPeople } from "../history/revision-people.ts";
+import type { CacheContext } from "../caches.ts";
 
 const DEVICES_A_READ = 100;
 
-export async function queryRows(store: GraphStore, revision: number, matches: readonly Match[]): Promise<QueryRow[]> {
+export async function queryRows(
+  context: CacheContext,
+  revision: number,
+  matches: readonly Match[],
+): Promise<QueryRow[]> {
+  const { store } = context;
   const owners = await ownersOf(store, revision, matches);
   const changes = await lastChanges(
     store,
@@ -31,15 +38,21 @@ export async function queryRows(store: GraphStore, revision: number, matches: re
       default: isDefault,
       defaults,
       owners: [...(owners.get(match) ?? [])].sort(compareNatural),
-      changed: since === undefined ? undefined : await getOrCreate(described, since, () => describe(store, since)),
+      changed: since === undefined ? undefined : await getOrCreate(described, since, () => describe(context, since)),
     });
   }
   return rows;
 }
 
-async function describe(store: GraphStore, revision: number): Promise<QueryRow["changed"]> {
-  const view = await store.revision(revision);
-  return { revision, time: view?.time, actor: view?.actor };
+async function describe(context: CacheContext, revision: number): Promise<QueryRow["changed"]> {
+  const view = await context.store.revision(revision);
+  return {
+    revision,
+    time: view?.time,
+    actor: view?.actor,
+    commit: revisionCommit(view),
+    ...(await revisionPeople(context, view)),
+  };
 }
 
 interface Placed {

@@ -5,7 +5,7 @@ import { omittedText, originText } from "./wording.ts";
 
 const HEAD = [
   ...["revision", "rule", "severity", "device", "drift", "result", "reason", "path", "value", "message", "owners"],
-  ...["introduced", "time", "plan", "author", "approvers", "origin", "waiver", "waiver_expires"],
+  ...["introduced", "time", "plan", "author", "approvers", "origin", "waiver", "waiver_expires", "waiver_approvers"],
 ];
 
 export function reportCsv({ revision, rules, drifted, unverified = [] }: ComplianceReport): string {
@@ -30,5 +30,14 @@ function violationCells(violation: ViolationView): readonly string[] {
   const { path, text, message, owners, introduced, waiver } = violation;
   const { revision, time, plan, author, approvers } = introduced ?? {};
   const origin = [revision?.toString(), time, plan, author, approvers?.join(", "), originText(violation)];
-  return [path, text, message, owners.join(", "), ...origin, waiver?.reason, waiver?.expires].map((cell) => cell ?? "");
+  return [
+    path,
+    text,
+    message,
+    owners.join(", "),
+    ...origin,
+    waiver?.reason,
+    waiver?.expires,
+    waiver?.approvers?.join(", "),
+  ].map((cell) => cell ?? "");
 }

@@ -4,6 +4,7 @@ import { waiverEnd } from "../../../services/compliance/rule-types.ts";
 import { timeText } from "../output/value-text.ts";
 import { type Html, html } from "./html.ts";
 import * as words from "./wording.ts";
+import { approvalText } from "../../../contract/attribution.ts";
 
 type RuleReport = ComplianceReport["rules"][number];
 
@@ -62,8 +63,14 @@ function summaryRow({ rule, counts }: RuleReport, index: number): Html {
 function ruleSection({ rule, results }: RuleReport, index: number, now: number): Html {
   const groups = words.resultGroups(results);
   const violations = results.flatMap(({ device, violations: own }) => own.map((each) => violationRow(device, each)));
-  const waivers = rule.waivers.map(({ devices, path = "all", reason, expires }) =>
-    row([devices.join("; "), path, reason, now < waiverEnd(expires) ? expires : `${expires} (expired)`]),
+  const waivers = rule.waivers.map(({ devices, path = "all", reason, expires, approvers }) =>
+    row([
+      devices.join("; "),
+      path,
+      reason,
+      now < waiverEnd(expires) ? expires : `${expires} (expired)`,
+      approvalText(approvers),
+    ]),
   );
   return html`<section>
 <h2 id="rule-${index}">${rule.name}</h2>
@@ -71,7 +78,7 @@ ${rule.description === undefined ? [] : html`<p>${words.oneLine(rule.description
 <dl>${ruleFields(rule)}</dl>
 ${results.length === 0 ? html`<p>${words.NO_DEVICE}</p>` : table("Results", ["Result", "Devices", "Remark"], groups.map(resultRow))}
 ${table("Violations", ["Device", "Violation", "Origin", "Service"], violations)}
-${table("Waivers in the rule", ["Devices", "Path", "Reason", "Expires"], waivers)}
+${table("Waivers in the rule", ["Devices", "Path", "Reason", "Expires", "Approval"], waivers)}
 </section>`;
 }
 

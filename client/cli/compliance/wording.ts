@@ -10,6 +10,7 @@ import { grouped } from "../../../model/grouped.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { timeText } from "../output/value-text.ts";
+import { approvalText, peopleText } from "../../../contract/attribution.ts";
 
 export const RESULT_WORDS = { pass: "pass", fail: "fail", "not-applicable": "not applicable", unknown: "unknown" };
 
@@ -60,13 +61,13 @@ export function originText({ introduced, untraced }: ViolationView): string {
     if (untraced === undefined) return "origin unknown";
     return `present since revision ${String(untraced.since)} or earlier; ${UNTRACED[untraced.reason]}`;
   }
-  const { revision, time, cause, plan, author, approvers, beforeRule } = introduced;
-  const approval = approvers.length > 0 ? `approved by ${approvers.join(", ")}` : "no approval recorded";
+  const { revision, time, cause, plan, author, requestedBy, title, approvers, beforeRule } = introduced;
   return [
     `introduced in revision ${String(revision)}${time === undefined ? "" : ` (${timeText(time)})`}`,
     plan === undefined ? cause : `plan ${plan}`,
-    author && `author ${author}`,
-    approval,
+    title && JSON.stringify(title),
+    author && `author ${peopleText(author, { requestedBy })}`,
+    approvalText(approvers),
     beforeRule && "before the rule had its present form",
   ]
     .filter(Boolean)
@@ -83,8 +84,8 @@ export function ownersText({ owners }: ViolationView): string {
   return owners.length === 0 ? "no owning service" : `owned by ${owners.join(", ")}`;
 }
 
-export function waiverText({ reason, expires }: RuleView["waivers"][number]): string {
-  return `waived until ${expires}: ${reason}`;
+export function waiverText({ reason, expires, approvers }: RuleView["waivers"][number]): string {
+  return `waived until ${expires}: ${reason} (${approvalText(approvers)})`;
 }
 
 /** Each violation with its details, indented. */

@@ -14,6 +14,7 @@ import type { BlameLine } from "../../../contract/api/history/views.ts";
 import type { LinkRelation } from "../../../services/desired-state.ts";
 import { chainText } from "../../../services/nested/chain-text.ts";
 import { reviewText } from "../../../plan/review/review-text.ts";
+import { peopleText } from "../../../contract/attribution.ts";
 
 interface ShowOptions extends AtRevisionOptions {
   readonly as: "goal" | "xml" | "json";
@@ -63,7 +64,7 @@ export function addRead(program: Command, cli: CliRun): void {
         const rows = revisions.map((each) => [
           String(each.revision),
           instantText(each.time),
-          each.actor,
+          peopleText(each.actor, each),
           causeText(each.cause, each.why),
           deviceRanges(each.devices),
         ]);
@@ -101,12 +102,13 @@ export function addRead(program: Command, cli: CliRun): void {
         each.since === undefined ? "" : String(each.since),
         each.owners.map((service) => userText(each, service, "owns")).join(" "),
         each.dependants.map(({ service }) => userText(each, service, "depends")).join(" "),
-        ...(each.commit === undefined ? [] : [commitText(each.commit)]),
+        peopleText(each.actor, each),
+        ...(each.commit === undefined ? [] : [commitText(each.commit), each.commit.pullRequest?.title ?? ""]),
       ]);
-      const commit = lines.some((each) => each.commit !== undefined) ? ["commit"] : [];
+      const commit = lines.some((each) => each.commit !== undefined) ? ["commit", "title"] : [];
       session.result(lines, () =>
         table(
-          ["path", "value", "set by", "since", "owners", "dependants", ...commit],
+          ["path", "value", "set by", "since", "owners", "dependants", "by", ...commit],
           rows,
           "no configuration at this path",
         ),
@@ -160,11 +162,11 @@ function revision(args: readonly string[], index: number): number {
 
 function historyRow(line: HistoryLine): readonly string[] {
   if (line.kind === "pruned") return [`up to ${line.until}`, "", "", "pruned", "", ""];
-  const { from, time, actor = "", item, setBy, cause, evidence } = line;
+  const { from, time, actor, item, setBy, cause, evidence } = line;
   return [
     String(from),
     time === undefined ? "" : instantText(time),
-    actor,
+    peopleText(actor, line),
     item === undefined ? "deleted" : itemText(item),
     setByText(setBy),
     [

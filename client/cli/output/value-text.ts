@@ -10,6 +10,7 @@ import { setterText } from "../../../services/ownership/setter-text.ts";
 import { table } from "./table.ts";
 import { type CommitLink, shortCommit } from "../../../contract/commit.ts";
 import type { ProposalFinding } from "../../../contract/documents.ts";
+import { shownReason } from "../../../contract/attribution.ts";
 
 const MAX_OPAQUE = 60;
 
@@ -41,7 +42,8 @@ export function setByText(setter: Setter | undefined): string {
 export function causeText(cause: RevisionCause, why?: string): string {
   const commit = "commit" in cause ? cause.commit : undefined;
   const source = sourceText(cause) + (commit === undefined ? "" : `, commit ${commitText(commit)}`);
-  return why === undefined ? source : `${why} (${source})`;
+  const reason = shownReason(cause, why);
+  return reason === undefined ? source : `${reason} (${source})`;
 }
 
 /** A terminal makes the URL a link. */

@@ -12,6 +12,7 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
 import { approveLines, canApprove, createdText, nextLines, outcomeLines, stateLines } from "./plan-text.ts";
+import { shownTitle } from "../../../contract/attribution.ts";
 
 export type DisplayForm = "text" | "markdown";
 
@@ -47,7 +48,7 @@ export function reviewDocuments(documents: PlanDocuments, cut?: Abridged): PlanD
 export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: Extent = {}): Display {
   const cut = abridged(plan.plan, extent);
   const review = reviewDocuments(documents, cut);
-  const head = { plan: plan.plan, digest: plan.digest, title: `Plan ${plan.plan}: ${plan.title}`, cut };
+  const head = { plan: plan.plan, digest: plan.digest, title: `Plan ${plan.plan}: ${shownTitle(plan)}`, cut };
   if (plan.state === PlanState.applied && !needsApproval(documents.header, documents.sections))
     return { ...head, review: { ...review, terms: [] }, outcomes: [], next: [] };
   const terms = [...stateLines(plan), ...review.terms, ...(canApprove(plan) ? [] : [`Digest: ${plan.digest}`])];

@@ -15,15 +15,16 @@ import { groupBy } from "../../../model/grouped.ts";
 import { distinctReason } from "../../../plan/review/redundant-status.ts";
 import { reportLines } from "../../../plan/device-test/report.ts";
 import { sourceText } from "../../../contract/decision-source.ts";
+import { peopleText, shownTitle } from "../../../contract/attribution.ts";
 
 export function planTable(plans: readonly PlanSummary[], empty: string): string {
   const rows = plans.map((plan) => [
     plan.plan,
     plan.staleBecause === undefined ? plan.state : `${plan.state} (stale)`,
-    plan.title,
+    shownTitle(plan),
     plan.deviceCount > plan.devices.length ? counted(plan.deviceCount, "device") : deviceRanges(plan.devices),
     plan.services.length === 0 ? "" : namesText(plan.services),
-    plan.author,
+    peopleText(plan.author, plan),
     timeText(plan.since),
     plan.waitsFor ?? "",
   ]);
@@ -49,8 +50,12 @@ export function decisionText({ plan, state, waitsFor }: DecisionAnswer): string 
   return `Plan ${plan} is ${state === PlanState.waiting ? "waiting:" : `${state}, waiting for`} ${waitsFor}.`;
 }
 
-export function createdText({ author, opened }: Pick<PlanSummary, "author" | "opened">): string {
-  return `Created by ${author}, ${timeText(opened)}.`;
+export function createdText({
+  author,
+  requestedBy,
+  opened,
+}: Pick<PlanSummary, "author" | "requestedBy" | "opened">): string {
+  return `Created by ${peopleText(author, { requestedBy })}, ${timeText(opened)}.`;
 }
 
 /** The facts outside the digest. Comments are quoted, so that none reads as a fact. */
@@ -59,6 +64,8 @@ export function stateLines(plan: PlanDetail): readonly string[] {
   return [
     `${createdText(plan)} ${stateText(plan)}`,
     ...(plan.comment === undefined ? [] : [`Comment: ${JSON.stringify(plan.comment)}`]),
+    ...(shownTitle(plan) === plan.title ? [] : [`Summary: ${JSON.stringify(plan.title)}`]),
+    ...(plan.commit?.pullRequest === undefined ? [] : [`Pull request: ${plan.commit.pullRequest.url}`]),
     ...(plan.commit === undefined ? [] : [`Commit: ${commitText(plan.commit)}`]),
     ...(plan.commitAuthors?.length ? [`Commit authors: ${plan.commitAuthors.join(", ")}`] : []),
     ...(plan.follows === undefined

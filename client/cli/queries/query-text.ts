@@ -5,6 +5,7 @@ import { csv } from "../output/csv.ts";
 import { table } from "../output/table.ts";
 import { instantText } from "../output/value-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
+import { peopleText } from "../../../contract/attribution.ts";
 
 export function resultTable({ rows, groups, answered }: QueryPage): string {
   const empty = answered === 0 ? "No device could answer." : "No matches.";
@@ -29,10 +30,11 @@ export function resultCsv({ rows, groups }: QueryPage): string {
       groups.map(({ text, count, defaults, devices }) => [text, String(count), String(defaults), devices.join(" ")]),
     );
   return csv(
-    ["device", "path", "value", "default", "owners", "revision", "time", "actor"],
+    ["device", "path", "value", "default", "owners", "revision", "time", "actor", "requested_by", "approvers", "title"],
     rows.map(({ device, path, text, default: isDefault, owners, changed }) => [
       ...[device, path, text, String(isDefault), owners.join(" ")],
       ...[changed?.revision ?? "", changed?.time ?? "", changed?.actor ?? ""].map(String),
+      ...[changed?.requestedBy ?? "", changed?.approvers?.join(" ") ?? "", changed?.commit?.pullRequest?.title ?? ""],
     ]),
   );
 }
@@ -64,6 +66,13 @@ function markedValue({ text, default: isDefault, defaults }: QueryRow): string {
 
 function changeText({ changed }: QueryRow): string {
   if (changed === undefined) return "-";
-  const { revision, time, actor } = changed;
-  return [`revision ${String(revision)}`, time && instantText(time), actor].filter(Boolean).join(", ");
+  const { revision, time, actor, commit } = changed;
+  return [
+    `revision ${String(revision)}`,
+    time && instantText(time),
+    peopleText(actor, changed),
+    commit?.pullRequest?.title,
+  ]
+    .filter(Boolean)
+    .join(", ");
 }

@@ -15,6 +15,7 @@ import { Code, Name, Path, Sentence } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { DriftNotice, RESULTS, ResultBadge, ResultCounts, scopeQuery } from "./results.tsx";
 import { Violations } from "./violations.tsx";
+import { approvalText } from "../../../contract/attribution.ts";
 
 export function RulePage(): ReactNode {
   const { name = "" } = useParams();
@@ -84,6 +85,7 @@ function Waivers({ rule, time }: { readonly rule: RuleView; readonly time: strin
           Devices: ({ devices }) => <Sentence>{devices.join("; ")}</Sentence>,
           Path: ({ path }) => (path === undefined ? "all nodes" : <Path>{path}</Path>),
           Reason: ({ reason }) => <Sentence>{reason}</Sentence>,
+          Approval: ({ approvers }) => <Sentence>{approvalText(approvers)}</Sentence>,
           Expires: ({ expires }) => (
             <>
               <Name>{expires}</Name> {waiverEnd(expires) <= Date.parse(time) && <Badge state="expired" />}

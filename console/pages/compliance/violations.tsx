@@ -9,6 +9,8 @@ import { Search, matches } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
 import { Name, Sentence, Time } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
+import { approvalText } from "../../../contract/attribution.ts";
+import { People } from "../../components/people.tsx";
 
 export function Violations({ results }: { readonly results: readonly DeviceResultView[] }): ReactNode {
   const [search, setSearch] = useFilter("violation");
@@ -17,7 +19,7 @@ export function Violations({ results }: { readonly results: readonly DeviceResul
   if (all.length + omitted === 0) return null;
   const rows = all
     .filter(({ device, path, text, owners, introduced }) =>
-      matches(search, [device, path, text, ...owners, introduced?.author, introduced?.plan]),
+      matches(search, [device, path, text, ...owners, introduced?.author, introduced?.requestedBy, introduced?.plan]),
     )
     .sort((a, b) => Number("waiver" in a) - Number("waiver" in b) || compareNames(a.device, b.device));
   return (
@@ -42,7 +44,8 @@ export function Violations({ results }: { readonly results: readonly DeviceResul
               </p>
               {waiver && (
                 <p className="muted">
-                  <Badge state="waived" /> until <Name>{waiver.expires}</Name>: <Sentence>{waiver.reason}</Sentence>
+                  <Badge state="waived" /> until <Name>{waiver.expires}</Name>:{" "}
+                  <Sentence>{`${waiver.reason} (${approvalText(waiver.approvers)})`}</Sentence>
                 </p>
               )}
             </>
@@ -68,7 +71,7 @@ function Introduced({ violation: { introduced, untraced } }: { readonly violatio
         {untraced === undefined ? "unknown" : `revision ${untraced.since} or earlier; ${UNTRACED[untraced.reason]}`}
       </span>
     );
-  const { revision, time, cause, plan, author, approvers, beforeRule } = introduced;
+  const { revision, time, cause, plan, author, title, beforeRule } = introduced;
   return (
     <>
       <p>
@@ -76,16 +79,16 @@ function Introduced({ violation: { introduced, untraced } }: { readonly violatio
         {(plan ?? cause) !== undefined && ", "}
         {plan === undefined ? cause : <Links to="plans" names={[plan]} />}
       </p>
-      {author !== undefined && (
+      {title !== undefined && (
         <p>
-          by <Name>{author}</Name>
+          <Sentence>{title}</Sentence>
         </p>
       )}
-      {approvers.map((name) => (
-        <p key={name}>
-          approved by <Name>{name}</Name>
-        </p>
-      ))}
+      {author !== undefined && (
+        <div>
+          by <People actor={author} of={introduced} />
+        </div>
+      )}
       <Time at={time} />
       {beforeRule && <p className="muted">before the rule was added or changed</p>}
     </>

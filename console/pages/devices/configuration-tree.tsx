@@ -10,6 +10,7 @@ import { Pager } from "../../components/table.tsx";
 import { Text, itemLabel } from "../../components/text.tsx";
 import { chainText } from "../../../services/nested/chain-text.ts";
 import { Commit } from "../../components/commit-link.tsx";
+import { peopleText } from "../../../contract/attribution.ts";
 
 interface TreeProps {
   readonly device: string;
@@ -68,7 +69,7 @@ function TreeNode({ node: { path, label, hasChildren, blame }, isOnly, tree }: N
 }
 
 function Blame({
-  blame: { owners, dependants, setBy, since, commit, chains = [] },
+  blame: { owners, dependants, setBy, since, commit, chains = [], actor, ...people },
 }: {
   readonly blame: BlameLine;
 }): ReactNode {
@@ -92,6 +93,8 @@ function Blame({
       ))}
       {!isOwnersValue && <Text>{setBy === undefined ? "absent" : setterText(setBy)}</Text>}
       {since !== undefined && <span>revision {since}</span>}
+      {commit?.pullRequest?.title !== undefined && <Text>{commit.pullRequest.title}</Text>}
+      {commit !== undefined && <Text>{peopleText(actor, people)}</Text>}
       <Commit commit={commit} />
     </span>
   );

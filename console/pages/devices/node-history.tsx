@@ -7,6 +7,7 @@ import { RevisionLink } from "../../components/links.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Text, Time, itemLabel } from "../../components/text.tsx";
 import { Commit } from "../../components/commit-link.tsx";
+import { peopleText, shownReason } from "../../../contract/attribution.ts";
 
 interface HistoryProps {
   readonly device: string;
@@ -44,7 +45,10 @@ export function NodeHistory({ device, path = "" }: HistoryProps): ReactNode {
 
 function Version({ line }: { readonly line: HistoryLine }): ReactNode {
   if (line.kind === "pruned") return <li className="muted">History before revision {line.until} was pruned.</li>;
-  const origin = [line.actor ?? [], line.why ?? (line.setBy === undefined ? [] : setterText(line.setBy))].flat();
+  const origin = [
+    peopleText(line.actor, line) || [],
+    shownReason(line.cause, line.why) ?? (line.setBy === undefined ? [] : setterText(line.setBy)),
+  ].flat();
   return (
     <li>
       <strong>

@@ -7,8 +7,10 @@ import { Loaded } from "../../components/feedback.tsx";
 import { Links, RevisionLink } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
 import { Table } from "../../components/table.tsx";
-import { Name, Sentence, Time } from "../../components/text.tsx";
+import { Sentence, Time } from "../../components/text.tsx";
 import { Commit } from "../../components/commit-link.tsx";
+import { shownReason } from "../../../contract/attribution.ts";
+import { People } from "../../components/people.tsx";
 
 const LIMIT = 50;
 
@@ -42,13 +44,13 @@ export function RevisionTable({ revisions }: { readonly revisions: readonly Revi
         Revision: ({ revision }) => <RevisionLink revision={revision} />,
         Cause: ({ cause, why }) => (
           <>
-            <Sentence>{why ?? cause.kind}</Sentence>
+            <Sentence>{shownReason(cause, why) ?? cause.kind}</Sentence>
             {"commit" in cause && <Commit commit={cause.commit} />}
           </>
         ),
         Plan: ({ cause }) => "plan" in cause && <Links to="plans" names={[cause.plan]} />,
         Devices: ({ devices }) => <Links to="devices" names={devices} most={1} />,
-        By: ({ actor }) => <Name>{actor}</Name>,
+        By: (line) => <People actor={line.actor} of={line} />,
         Time: ({ time }) => <Time at={time} />,
       }}
     />

@@ -6,6 +6,7 @@ import { Card } from "../../components/page-header.tsx";
 import { Name, Text, Time } from "../../components/text.tsx";
 import { type DecisionSource, sourceText } from "../../../contract/decision-source.ts";
 import { Commit } from "../../components/commit-link.tsx";
+import { shownTitle } from "../../../contract/attribution.ts";
 
 export function Activity({ plan }: { readonly plan: PlanDetail }): ReactNode {
   const { follows, revision, window, rejection } = plan;
@@ -13,7 +14,7 @@ export function Activity({ plan }: { readonly plan: PlanDetail }): ReactNode {
     <Card title="Activity">
       <Facts
         facts={{
-          Comment: plan.comment,
+          Summary: shownTitle(plan) === plan.title ? undefined : plan.title,
           Source: plan.commit && <Commit commit={plan.commit} />,
           "Commit authors": plan.commitAuthors?.length ? plan.commitAuthors.join(", ") : undefined,
           "Waiting for": plan.waitsFor,

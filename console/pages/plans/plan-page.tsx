@@ -9,12 +9,14 @@ import { Badge, Failure, Loaded, Notice } from "../../components/feedback.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Search } from "../../components/search.tsx";
 import { Pager } from "../../components/table.tsx";
-import { Name, Time } from "../../components/text.tsx";
+import { Time } from "../../components/text.tsx";
 import { Activity } from "./activity.tsx";
 import { Decision } from "./decision.tsx";
 import { PlanButtons, usePlanActions } from "./plan-actions.tsx";
 import { shownState } from "./plan-labels.ts";
 import { Progress } from "./progress.tsx";
+import { shownTitle } from "../../../contract/attribution.ts";
+import { People } from "../../components/people.tsx";
 
 export function PlanPage(): ReactNode {
   const { name = "" } = useParams();
@@ -74,12 +76,13 @@ function Header({ plan, children }: { readonly plan: PlanDetail; readonly childr
   const reason = state === "stale" ? plan.reason : distinctReason(plan);
   const about = (
     <>
-      Plan {plan.plan}, created by <Name>{plan.author}</Name> on <Time at={plan.opened} />
+      Plan {plan.plan}, created by <People actor={plan.author} of={{ requestedBy: plan.requestedBy }} /> on{" "}
+      <Time at={plan.opened} />
     </>
   );
   return (
     <>
-      <PageHeader title={plan.title} status={<Badge state={state} />} about={about}>
+      <PageHeader title={shownTitle(plan)} reason={plan.comment} status={<Badge state={state} />} about={about}>
         {children}
       </PageHeader>
       <Notice

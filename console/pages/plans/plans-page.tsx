@@ -9,10 +9,12 @@ import { Links } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
 import { Search, StateSelect, matches } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
-import { Name, Sentence, Time } from "../../components/text.tsx";
+import { Sentence, Time } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
 import { shownState } from "./plan-labels.ts";
+import { shownTitle } from "../../../contract/attribution.ts";
+import { People } from "../../components/people.tsx";
 
 export function useInbox(): UseQueryResult<readonly PlanSummary[]> {
   return useRoute("GET /v1/inbox", {}, { ...POLL, enabled: useRole("approver") });
@@ -34,7 +36,16 @@ export function PlansPage(): ReactNode {
   const [state, setState] = useFilter("state");
   const isShown = (plan: PlanSummary): boolean =>
     (state === "" || shownState(plan) === state) &&
-    matches(search, [plan.plan, plan.title, plan.author, shownState(plan), ...plan.devices, ...plan.services]);
+    matches(search, [
+      plan.plan,
+      plan.title,
+      shownTitle(plan),
+      plan.author,
+      plan.requestedBy,
+      shownState(plan),
+      ...plan.devices,
+      ...plan.services,
+    ]);
   return (
     <>
       <PageHeader title="Plans" about="Every change to a device is a plan that a person approves.">
@@ -68,12 +79,12 @@ export function PlanTable({ plans, ...table }: PlanTableProps): ReactNode {
       {...table}
       columns={{
         Plan: ({ plan }) => <Links to="plans" names={[plan]} />,
-        Title: (plan) => <Sentence>{plan.title}</Sentence>,
+        Title: (plan) => <Sentence>{shownTitle(plan)}</Sentence>,
         State: (plan) => <Badge state={shownState(plan)} />,
         Devices: ({ devices, deviceCount }) =>
           deviceCount > 2 ? `${deviceCount} devices` : <Links to="devices" names={devices} />,
         Operations: ({ operations }) => operations.toLocaleString("en"),
-        Author: ({ author }) => <Name>{author}</Name>,
+        Author: (plan) => <People actor={plan.author} of={plan} />,
         Created: ({ opened }) => <Time at={opened} />,
       }}
     />

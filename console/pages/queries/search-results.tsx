@@ -7,7 +7,8 @@ import { Links, NodeLink, RevisionLink } from "../../components/links.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { shownOf } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
-import { Code, Name, Sentence } from "../../components/text.tsx";
+import { Code, Name, Sentence, Text } from "../../components/text.tsx";
+import { People } from "../../components/people.tsx";
 
 export function SearchResults({ page }: { readonly page: QueryPage }): ReactNode {
   const { revision, devices, answered, total, rows, groups, notes, next } = page;
@@ -82,10 +83,12 @@ function Changed({ changed }: { readonly changed: NonNullable<QueryRow["changed"
   if (changed.time === undefined) return <span className="muted">revision {changed.revision} or earlier</span>;
   return (
     <>
-      <RevisionLink revision={changed.revision} />{" "}
-      <span className="muted">
-        by <Name>{changed.actor}</Name>
-      </span>
+      <RevisionLink revision={changed.revision} /> by <People actor={changed.actor} of={changed} />
+      {changed.commit?.pullRequest?.title !== undefined && (
+        <p>
+          <Text>{changed.commit.pullRequest.title}</Text>
+        </p>
+      )}
     </>
   );
 }

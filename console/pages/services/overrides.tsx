@@ -24,8 +24,8 @@ export function OverrideTable({ overrides, showsService = false }: OverrideTable
         ),
         "Present value": (row) => <Text>{presentText(row)}</Text>,
         Revision: ({ revision }) => <RevisionLink revision={revision} />,
-        Author: ({ author = "unknown" }) => <Name>{author}</Name>,
-        Comment: ({ comment }) => <Text>{comment}</Text>,
+        Author: ({ requestedBy, author = "unknown" }) => <Name>{requestedBy ?? author}</Name>,
+        Comment: ({ title, comment }) => <Text>{title ?? comment}</Text>,
       }}
     />
   );

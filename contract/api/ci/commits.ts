@@ -19,6 +19,12 @@ export const commitLink = z
   })
   .meta({ id: "Commit" });
 
+/** The people behind a revision, besides its actor. */
+export const attribution = {
+  requestedBy: z.string().optional().describe("The author of the pull request, or else the authors of the commits."),
+  approvers: z.array(z.string()).optional().describe("Absent if there is no plan, or it was pruned."),
+};
+
 export const checkout = z.strictObject({
   id: commitId,
   ancestors: z.array(commitId).max(5000).describe("The newest, and all that `GET /v1/origins` lists."),

@@ -7,6 +7,8 @@ const waiver = z.object({
   path: z.string().optional(),
   reason: z.string(),
   expires: z.string(),
+  revision: z.int().optional().describe("The revision that gave it its present form. Absent if that was pruned."),
+  approvers: strings.optional().describe("Of that revision. Absent if they are not known, and with `detail=counts`."),
 });
 
 const violation = z
@@ -22,6 +24,8 @@ const violation = z
         cause: z.string().optional().describe("The kind of the revision's cause, such as `import`."),
         plan: z.string().optional(),
         author: z.string().optional(),
+        requestedBy: z.string().optional().describe("The author of the pull request."),
+        title: z.string().optional().describe("The title of the pull request."),
         approvers: strings,
         beforeRule: z.literal(true).optional().describe("The rule was added or changed later."),
       })

@@ -3,7 +3,7 @@ import type { Setter } from "../../../services/desired-state.ts";
 import { item, strings, value } from "../common.ts";
 import { type Output, schemaOf } from "../schema.ts";
 import { linkRelation } from "../services/views.ts";
-import { commitLink } from "../ci/commits.ts";
+import { commitLink, attribution } from "../ci/commits.ts";
 
 const plan = z.string();
 
@@ -41,7 +41,15 @@ export const revisionCause = z
 const why = z.string().optional().describe("The title and comment of the plan or recorded change.");
 
 export const revisionLine = z
-  .object({ revision: z.int(), time: z.string(), actor: z.string(), cause: revisionCause, why, devices: strings })
+  .object({
+    revision: z.int(),
+    time: z.string(),
+    actor: z.string(),
+    ...attribution,
+    cause: revisionCause,
+    why,
+    devices: strings,
+  })
   .meta({ id: "Revision" });
 export type RevisionLine = Output<typeof revisionLine>;
 
@@ -55,6 +63,7 @@ export const historyLine = z
       setBy: setter.optional(),
       time: z.string().optional().describe("Absent, like `actor` and `cause`, if the revision was pruned."),
       actor: z.string().optional(),
+      ...attribution,
       cause: revisionCause.optional(),
       why,
       evidence: z
@@ -82,6 +91,8 @@ export const blameLine = z
     setBy: setter.optional(),
     since: z.int().optional(),
     commit: commitLink.optional().describe("The commit behind revision `since`."),
+    actor: z.string().optional(),
+    ...attribution,
     retained: z.boolean().describe("The node has no owner left, and is kept for its dependants."),
     absent: z.literal(true).optional().describe("A service requires that the node does not exist."),
     exclusive: z.literal(true).optional().describe("A service allows only its own entries in this list."),

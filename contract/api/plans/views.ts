@@ -9,7 +9,7 @@ import { type Output, schemaOf } from "../schema.ts";
 import { decisionSource } from "../identity/views.ts";
 import { complianceFinding } from "../../../plan/documents/compliance-findings.ts";
 import { consentReason } from "../../../plan/documents/team-consent.ts";
-import { commitLink } from "../ci/commits.ts";
+import { commitLink, attribution } from "../ci/commits.ts";
 
 const text = z.string().optional();
 const state = z.enum(PlanState).meta({ id: "PlanState" });
@@ -27,6 +27,8 @@ export const planSummary = z
     direction: z.enum(PLAN_DIRECTIONS),
     policy: z.enum(["all-or-nothing", "per-device"]),
     author: z.string(),
+    ...attribution,
+    commit: commitLink.optional(),
     state,
     opened: z.string(),
     since: z.string().describe("When it entered its state."),
@@ -121,7 +123,6 @@ export const planDetail = planSummary
     cautions: strings.optional().describe("The remarks that its documents do not show, such as paused writes."),
     compliance: compliance.optional(),
     consent: z.array(consent).optional(),
-    commit: commitLink.optional(),
     commitAuthors: strings.optional().describe("They count as authors of the plan."),
     workflowUrl: text.describe("Its page in Temporal's UI."),
     sections: z.record(z.string(), z.string()).describe("Section digests by device name."),

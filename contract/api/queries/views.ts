@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { strings } from "../common.ts";
 import type { Output } from "../schema.ts";
+import { attribution, commitLink } from "../ci/commits.ts";
 
 const value = z.unknown().describe("As conditions see it. An integer beyond 2^53 is a decimal string.");
 
@@ -14,7 +15,13 @@ export const queryRow = z
     defaults: strings.optional().describe("The members of a configured value that are defaults, as relative paths."),
     owners: strings.describe("The services that own a node at or below the path."),
     changed: z
-      .object({ revision: z.int(), time: z.string().optional(), actor: z.string().optional() })
+      .object({
+        revision: z.int(),
+        time: z.string().optional(),
+        actor: z.string().optional(),
+        ...attribution,
+        commit: commitLink.optional(),
+      })
       .optional()
       .describe("The last change at or below the path. A pruned revision has no `time` or `actor`."),
   })

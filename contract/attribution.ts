@@ -1,0 +1,35 @@
+/** How the CLI and the console name a change and the people behind it. */
+import type { CommitLink } from "./commit.ts";
+
+interface People {
+  readonly requestedBy?: string | undefined;
+  readonly approvers?: readonly string[] | undefined;
+}
+
+export function requester(commit: CommitLink | undefined, authors: readonly string[] = []): string | undefined {
+  return commit?.pullRequest?.author ?? (authors.join(", ") || undefined);
+}
+
+/** `anna via ci, approved by ben`. */
+export function peopleText(actor: string | undefined, { requestedBy, approvers = [] }: People): string {
+  const person = [...new Set([requestedBy, actor])].filter(Boolean).join(" via ");
+  return approvers.length === 0 ? person : `${person}, approved by ${approvers.join(", ")}`;
+}
+
+export function shownTitle(plan: { readonly title: string; readonly commit?: CommitLink | undefined }): string {
+  return plan.commit?.pullRequest?.title ?? plan.title;
+}
+
+/** A revision's `why`, after the title of its pull request. */
+export function shownReason(
+  cause: { readonly kind: string; readonly commit?: CommitLink | undefined } | undefined,
+  why: string | undefined,
+): string | undefined {
+  return [...new Set([cause?.commit?.pullRequest?.title, why])].filter(Boolean).join(": ") || undefined;
+}
+
+/** Undefined stands for approvers that were pruned. */
+export function approvalText(approvers: People["approvers"]): string {
+  if (approvers === undefined) return "approvers unknown";
+  return approvers.length === 0 ? "no approval recorded" : `approved by ${approvers.join(", ")}`;
+}
