@@ -21,6 +21,8 @@ export interface CiJob {
   readonly input?: string | undefined;
   /** Digest of the options that a plan's header lacks, and their description. */
   readonly permissions?: { readonly digest: string; readonly terms: readonly string[] } | undefined;
+  /** Its commit is not on the protected branch, or lacks the last applied one. */
+  readonly isOffBranch?: true | undefined;
   readonly authors: readonly string[];
   /** The author addresses of the pull request's commits that belong to no account and map to no user. */
   readonly unknownAuthors?: readonly string[] | undefined;

@@ -60,6 +60,7 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
     notes: obstacle === undefined ? people.notes : [`No review counts: ${obstacle}.`],
     needsManualApproval: obstacle !== undefined || undefined,
     isRepeat,
+    isOffBranch: !isMerged || (!applied.every((each) => ancestors.includes(each)) && !allowDiverged) || undefined,
   };
   return submitJob(context, started, {
     content,
