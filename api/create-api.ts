@@ -111,14 +111,14 @@ export function createApi(options: ApiOptions): FastifyInstance {
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
   addPolicyRoutes(app, context.policies);
-  addSystemRoutes(app, context, options);
+  const origins = addCiRoutes(app, context);
+  addSystemRoutes(app, context, origins, options);
   addDeviceRoutes(app, context, options.watches);
   addServiceRoutes(app, context);
   addComplianceRoutes(app, context, options);
   addChangeRoutes(app, context);
   addSourceRoutes(app, context, options);
   addPlanRoutes(app, context);
-  addCiRoutes(app, context);
   addHistoryRoutes(app, context, logger);
   addImpactRoutes(app, context);
   addQueryRoutes(app, context);

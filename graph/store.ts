@@ -30,6 +30,7 @@ import { type GraphAvailability, whileOpening } from "./start/graph-availability
 import { type GraphDatabase, type GraphEvent, openGraphDatabase } from "./start/graph-database.ts";
 import { type TransactionJournal, openTransactionJournal } from "./transactions/transaction-journal.ts";
 import { type CheckBasis, type StoreWrites, createWrites } from "./writes.ts";
+import { type OriginFilesLog, openOriginFilesLog } from "./access/origin-files-log.ts";
 import { type OriginLog, openOriginLog } from "./access/origin-log.ts";
 
 export interface StoreOptions {
@@ -76,6 +77,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly transactions: TransactionJournal;
   readonly losses: LossLog;
   readonly users: UserDirectory;
+  readonly originFiles: OriginFilesLog;
   readonly origins: OriginLog;
   readonly audit: AuditLog;
   /** Tells a second opener where the API of this owner answers. */
@@ -164,6 +166,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     const reads = createReads(graph, documents);
     const users = await openUserDirectory(paths.access, files);
     closers.push(() => users.close());
+    const originFiles = await openOriginFilesLog(paths.access, files);
+    closers.push(() => originFiles.close());
     const origins = await openOriginLog(paths.access, files);
     closers.push(() => origins.close());
     const deviceName = async (id: string): Promise<string> => (await reads.device(id))?.name ?? id;
@@ -219,6 +223,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       transactions,
       losses,
       users,
+      originFiles,
       origins,
       audit,
       announce: (api) => claim.announce(api),

@@ -14,9 +14,11 @@ const TASKS = {
   "waiting-resources": { job: "plan waiting resources", everyMs: 2000, retryMs: [2000, 60_000] },
   compliance: { job: "check compliance", everyMs: 2000, restFactor: 4, retryMs: [60_000, 60_000] },
   "drift-checks": { job: "start drift checks", everyMs: 1000, retryMs: [2000, 10_000] },
+  origins: { job: "compare origins with their commits", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
   // One for each webhook, repository, and source with a webhook.
   webhook: { job: "deliver a webhook event", everyMs: 500, retryMs: [1000, 300_000] },
   "ci-reports": { job: "report a CI job", everyMs: 250, retryMs: [2000, 300_000] },
+  branches: { job: "read the branch of a repository", everyMs: 250, retryMs: [1000, 60_000] },
   "source-sync": { job: "finish the sync of a source", retryMs: [60_000, 3_600_000] },
   // Once after the start.
   "upkeep-schedules": { job: "update the schedules of backups and pruning", retryMs: [2000, 10_000] },

@@ -3,18 +3,29 @@ import type { CiJobView } from "../../contract/api/ci/views.ts";
 import { CiService } from "../../server/ci/ci-service.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { route } from "../http/route.ts";
+import { OriginService } from "../../server/origins/origin-service.ts";
 
-export function addCiRoutes(app: FastifyInstance, context: RequestContext): void {
+export function addCiRoutes(app: FastifyInstance, context: RequestContext): OriginService {
   const service = new CiService(context);
-  app.addHook("onReady", () => service.start());
-  app.addHook("onClose", () => service.close());
+  const origins = new OriginService(context, () => service.jobs());
+  app.addHook("onReady", async () => {
+    await service.start();
+    origins.start();
+  });
+  app.addHook("onClose", async () => {
+    await origins.close();
+    await service.close();
+  });
 
   route(app, "GET /v1/origins", () => context.store.origins.table);
   route(app, "POST /v1/ci/plan", async ({ body, actor, request }) => audited(request, await service.plan(body, actor)));
-  route(app, "POST /v1/ci/apply", async ({ body, actor, request }) =>
-    audited(request, await service.apply(body, actor)),
-  );
+  route(app, "POST /v1/ci/apply", async ({ body, actor, request }) => {
+    const job = audited(request, await service.apply(body, actor));
+    await origins.jobStarted(job.repository);
+    return job;
+  });
   route(app, "GET /v1/ci/jobs/:job", ({ params, query }) => service.job(params.job, query.wait));
+  return origins;
 }
 
 function audited(request: FastifyRequest, view: CiJobView): CiJobView {

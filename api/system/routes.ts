@@ -14,6 +14,8 @@ import type { WebhookQueue } from "../../server/webhooks/webhook-queue.ts";
 import { route } from "../http/route.ts";
 import { addMonitoringRoutes } from "./monitoring-routes.ts";
 import { temporalAlerts } from "../../server/system/temporal-outage.ts";
+import type { OriginService } from "../../server/origins/origin-service.ts";
+import { addOriginMetrics } from "../../server/origins/origin-metrics.ts";
 
 export interface SystemOptions {
   readonly logger: Logger;
@@ -23,19 +25,25 @@ export interface SystemOptions {
   readonly upkeep?: () => readonly UpkeepView[];
 }
 
-export function addSystemRoutes(app: FastifyInstance, context: RequestContext, options: SystemOptions): void {
+export function addSystemRoutes(
+  app: FastifyInstance,
+  context: RequestContext,
+  origins: OriginService,
+  options: SystemOptions,
+): void {
   const { logger, webhooks = [], upkeep = () => [], losses = new LossService(context, logger) } = options;
   const monitor = options.monitor ?? emptyMonitor();
   monitor.alerts.add(() => lossAlerts(context.store));
   monitor.alerts.add(() => temporalAlerts(context));
   addStoreMetrics(monitor.metrics, context);
+  addOriginMetrics(monitor.metrics, context.store, origins);
   addUpkeepMetrics(monitor.metrics, upkeep);
   addRequestMetrics(monitor.metrics, app);
   addMonitoringRoutes(app, monitor, logger);
   route(app, "GET /v1/health", () => serverHealth(context));
   route(app, "GET /v1/status", async ({ query }) => ({
     alerts: await currentAlerts(monitor),
-    ...(await serverStatus(context, query.selector)),
+    ...(await serverStatus(context, query.selector, await origins.statuses())),
     upkeep: upkeep(),
   }));
   route(app, "POST /v1/store/accept-loss", ({ actor, body }) => losses.accept(actor, body.comment));

@@ -5,8 +5,8 @@ import { ApiError } from "../api/request.ts";
 import { Sentence } from "./text.tsx";
 
 const TONES = {
-  good: ["applied", "in-sync", "consistent"],
-  busy: ["waiting", "held", "planning", "applying"],
+  good: ["applied", "in-sync", "consistent", "up-to-date"],
+  busy: ["waiting", "held", "planning", "applying", "not-merged"],
   warn: [
     "drift",
     "stale",
@@ -21,6 +21,9 @@ const TONES = {
     "refused",
     "waived",
     "exhausted",
+    "behind",
+    "changed",
+    "no-job",
   ],
   bad: ["aborted", "failed", "rejected", "unknown", "not-applied", "compensation-refused", "quarantined"],
 };

@@ -4,7 +4,8 @@ import { digestOf } from "../canonical-json.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { type FileWriter, type ListedFile, backupBroken, readIfThere } from "./backup-files.ts";
 
-const COPIED = /^(users|origins|pull-requests|compliance|webhooks-disabled|audit-\d+)\.jsonl$|^policies\.json$/u;
+const COPIED =
+  /^(users|origins|origin-files|pull-requests|compliance|webhooks-disabled|audit-\d+)\.jsonl$|^policies\.json$/u;
 
 /** Writes may continue: an incomplete last line is ignored when the copy is opened. */
 export async function copyAccessFiles(

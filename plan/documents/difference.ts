@@ -30,6 +30,10 @@ export const putNotes = z.strictObject({
     "Overrides and known drift of the submitted services that the plan leaves.",
   ),
   undone: optional(z.array(difference), "Overrides and reverts that the plan undoes."),
+  withoutFile: optional(
+    texts,
+    "Stored definitions, pools and rules of the submitted directories whose files are gone.",
+  ),
   notices: optional(texts, "Warnings about the submitted documents."),
 });
 export type PutNotes = Stored<typeof putNotes>;

@@ -16,6 +16,7 @@ import { revisionsFacts } from "../history/revision-facts.ts";
 import type { CompiledSubmission } from "./compile-context.ts";
 import type { PutChoice } from "./put-choice.ts";
 import type { PutDocuments } from "./put-documents.ts";
+import { lostFiles } from "../origins/lost-files.ts";
 
 /** Of each service and decision. */
 const SHOWN_NODES = 10;
@@ -44,12 +45,18 @@ export async function putNotes(
     ),
     notCorrected: merged([...(await described(documents, left)), ...drift], choice),
     undone: merged([...(await described(documents, undone)), ...choice.undone], choice),
+    withoutFile: await withoutFile(documents),
     notices: noticesOf([...warnings, ...(proposal.warnings ?? [])]),
   };
   return {
     ...(unchanged.length > 0 && { unchanged: { services: unchanged.length, devices: theirs.length, unread } }),
     ...Object.fromEntries(Object.entries(lists).filter(([, list]) => list.length > 0)),
   };
+}
+
+async function withoutFile({ history, store, submission, definitions }: PutDocuments): Promise<readonly string[]> {
+  const put = { directories: submission.directories, given: definitions, stored: await store.definitions() };
+  return [...new Set(lostFiles(history.originFiles.table.definitions, put).map(({ name }) => name))].sort();
 }
 
 function noticesOf(warnings: readonly Diagnostic[]): readonly string[] {

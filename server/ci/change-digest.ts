@@ -21,7 +21,7 @@ export async function changeDigest(store: GraphStore, headerDigest: string, perm
   }
   return jsonDigest({
     format: "tenure-change/1",
-    header: without(header, ["proposal", "revisionBody", "sections", "unchanged", "notCorrected"]),
+    header: without(header, ["proposal", "revisionBody", "sections", "unchanged", "notCorrected", "withoutFile"]),
     sections,
     desired: await desiredChanges(store, header.revisionBody),
     permissions,

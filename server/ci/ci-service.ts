@@ -58,6 +58,10 @@ export class CiService {
     return jobView(await askUntil(read, { done, waitSeconds, signal: this.#context.closing }));
   }
 
+  async jobs(): Promise<readonly CiJob[]> {
+    return this.#context.repositories.length === 0 ? [] : (await this.#openLog()).table.jobs;
+  }
+
   #openLog(): Promise<CiLog> {
     return (this.#log ??= openCiLog(this.#context.store));
   }

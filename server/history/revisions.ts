@@ -17,6 +17,8 @@ import { learnFromRevision } from "../devices/import/imported-changes.ts";
 import { commitOf, recordApplied } from "../commits/origins.ts";
 import { planContents, unlessPruned } from "../plans/stored-plan.ts";
 import { storedSubmission } from "../changes/stored-submission.ts";
+import { recordFiles } from "../origins/record-files.ts";
+import { changedDevices } from "../plans/unfinished-plans.ts";
 
 export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
   return {
@@ -54,6 +56,8 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
       cause: { ...cause, ...(commit && { commit: commit.link }), ...(await requestOf(context, submission)) },
     });
     if (commit !== undefined) await recordApplied(context.store, commit, revision);
+    const unsent = cause.kind === "record" ? { revision, devices: changedDevices(body) } : undefined;
+    await recordFiles(context, submission, { unsent });
     await learnFromRevision(context, whole);
     return { kind: "committed", revision };
   } catch (error) {

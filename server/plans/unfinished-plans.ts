@@ -37,14 +37,27 @@ export async function devicesBehind(
   for (const id of new Set(devices)) {
     const outcome = outcomes.get(id) ?? "not-applied";
     if (revision === undefined ? UNDONE.has(outcome) : outcome === "applied") continue;
-    if (((await store.device(id))?.state ?? "removed") === "removed") continue;
-    // Later drift does not put a device behind again.
-    if (revision !== undefined && ((await seenRevision(store, id)) ?? 0) >= revision) continue;
-    const sync = await store.condition({ kind: "device", id }, IN_SYNC);
-    const isLater = revision === undefined ? (sync?.time ?? "") >= latest.time : (sync?.revision ?? 0) >= revision;
-    if (sync?.status !== "true" || !isLater) behind.add(id);
+    if (await isBehind(store, id, revision ?? { time: latest.time })) behind.add(id);
   }
   return behind;
+}
+
+/** Whether a device was not seen to match desired state since a revision or a time. */
+export async function isBehind(
+  store: GraphStore,
+  id: DeviceId,
+  since: number | { readonly time: string },
+): Promise<boolean> {
+  if (((await store.device(id))?.state ?? "removed") === "removed") return false;
+  // Later drift does not put a device behind again.
+  if (typeof since === "number" && ((await seenRevision(store, id)) ?? 0) >= since) return false;
+  const sync = await store.condition({ kind: "device", id }, IN_SYNC);
+  if (sync?.status !== "true") return true;
+  return typeof since === "number" ? (sync.revision ?? 0) < since : sync.time < since.time;
+}
+
+export function changedDevices({ devices }: RevisionBody): readonly DeviceId[] {
+  return devices.filter(changesDevice).map(({ device }) => device);
 }
 
 /** Which of these devices have yet to get a change that a plan has committed. */
@@ -55,10 +68,16 @@ export async function devicesLackingChange(
   const [asked, lacking] = [new Set(ids), new Set<DeviceId>()];
   for await (const plan of unfinishedPlans(store)) {
     if (plan.revision === undefined || plan.view.plan.direction !== "change") continue;
-    const changed = plan.body.devices.flatMap((each) =>
-      asked.has(each.device) && changesDevice(each) ? each.device : [],
-    );
+    const changed = changedDevices(plan.body).filter((id) => asked.has(id));
     for (const id of await devicesBehind(store, plan, changed)) lacking.add(id);
   }
   return lacking;
+}
+
+/** The devices that have yet to get a running or partial plan's change. Undefined unless it has committed one. */
+export async function devicesLacking(store: GraphStore, view: PlanView): Promise<readonly DeviceId[] | undefined> {
+  if (view.state !== PlanState.partial && view.state !== PlanState.applying) return undefined;
+  const revision = await committedRevision(store, view);
+  const body = revision === undefined ? undefined : await unlessPruned(revisionBody(store, view.plan.body));
+  return body && [...(await devicesBehind(store, { view, body, revision }, changedDevices(body)))];
 }

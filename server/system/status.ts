@@ -12,6 +12,9 @@ import { isOpen } from "../plans/plan-views.ts";
 import type { RequestContext } from "../request-context.ts";
 import { outdatedServices } from "../services/lifecycle/outdated-services.ts";
 import { overrideViews } from "../services/overrides/override-views.ts";
+import type { OriginStatus } from "../../contract/api/system/origins.ts";
+import { failedPlans } from "../plans/failed-plans.ts";
+import { inGroups } from "../in-groups.ts";
 
 const SHOWN_OVERRIDES = 20;
 
@@ -26,16 +29,23 @@ export async function serverHealth({ store, temporal, version }: RequestContext)
   };
 }
 
-export async function serverStatus(context: RequestContext, selector: string | undefined): Promise<StatusView> {
+export async function serverStatus(
+  context: RequestContext,
+  selector: string | undefined,
+  origins: readonly OriginStatus[],
+): Promise<StatusView> {
   const { store } = context;
   const { holders, waiters } = store.locks.list();
   const services = await store.services();
+  const plans = await store.plans();
   const lockLine = ({ request, since, token }: LockLine): LockLine => ({ request, since, token });
   const devices = await listDevices(store, { selector });
   return {
     health: await serverHealth(context),
     devices: await deviceViews(store, devices),
-    openPlans: await Promise.all((await store.plans()).filter(isOpen).map((plan) => openPlan(context, plan))),
+    openPlans: await Promise.all(plans.filter(isOpen).map((plan) => openPlan(context, plan))),
+    failedPlans: await inGroups(await failedPlans(context, plans, origins), (plan) => planLine(context, plan)),
+    origins,
     inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
     ...(await overrideViews(store, services, new Map(devices.map(({ id, name }) => [id, name])), SHOWN_OVERRIDES)),
     outdatedServices: [...(await outdatedServices(context, services))].map(([name, outdated]) => ({ name, outdated })),

@@ -5,6 +5,7 @@ import type { WebhookEvent } from "../../contract/api/system/webhooks.ts";
 export function webhookEvent(entry: AuditEntry, publicUrl: string | undefined): WebhookEvent | undefined {
   const { action, result, record, subject = "", time: timestamp } = entry;
   if (entry.violations !== undefined) return violationEvent(entry, entry.violations, publicUrl);
+  if (entry.origin !== undefined) return originEvent(entry, entry.origin, publicUrl);
   if (record === undefined) return undefined;
   const event = (type: WebhookEvent["type"], sentence: string, data: WebhookEvent["data"]): WebhookEvent => {
     const url = publicUrl && `${publicUrl}/console/${type === "device.drift" ? "devices" : "plans"}/${subject}`;
@@ -38,4 +39,16 @@ function violationEvent(
   const text = `Compliance rule ${rule} (${severity}): ${detail}.${url === undefined ? "" : ` ${url}`}`;
   const data = { rule, severity, count: String(count), devices, revision: String(revision), url };
   return { type: "compliance.violation", timestamp, text, data };
+}
+
+function originEvent(
+  { subject: origin = "", detail = "", time: timestamp }: AuditEntry,
+  { state, commit, unapplied, unappliedCount, services, serviceCount }: NonNullable<AuditEntry["origin"]>,
+  publicUrl: string | undefined,
+): WebhookEvent {
+  const url = publicUrl && `${publicUrl}/console/`;
+  const text = `Origin ${origin}: ${detail}.${url === undefined ? "" : ` ${url}`}`;
+  const lists = { unapplied: unapplied.join(" "), services: services.join(" ") };
+  const counts = { unappliedCount: String(unappliedCount), serviceCount: String(serviceCount) };
+  return { type: "origin.changed", timestamp, text, data: { origin, state, commit, ...lists, ...counts, url } };
 }

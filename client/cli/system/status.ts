@@ -10,11 +10,12 @@ import { visibleText } from "../../../model/visible-text.ts";
 import { outdatedText } from "../services/outdated-text.ts";
 import { overrideLines } from "../services/override-text.ts";
 import { linesText } from "../output/terminal-text.ts";
+import { originText } from "./origin-text.ts";
 
 export function addStatus(program: Command, cli: CliRun): void {
   addCommand(program, cli, {
     usage: "status [selector]",
-    summary: "Show open plans, locks and device sync status.",
+    summary: "Show open and failed plans, locks, device sync status, and where Git and the network differ.",
     examples: ["tenure status", "tenure status site=ams", "tenure status --json"],
     run: async ({ session, args }) => {
       const status = await session.api.call("GET /v1/status", { query: { selector: args[0] } });
@@ -25,7 +26,7 @@ export function addStatus(program: Command, cli: CliRun): void {
 }
 
 function statusText(status: StatusView): string {
-  const { health } = status;
+  const { health, failedPlans = [], origins = [] } = status;
   const ui = health.temporal.ui === undefined ? "" : `, web UI ${health.temporal.ui}`;
   const leader = health.leader === undefined ? "" : `leader ${health.leader.holder}, epoch ${health.leader.epoch}\n`;
   const parts = [
@@ -37,6 +38,8 @@ function statusText(status: StatusView): string {
       "no devices",
     ),
     planTable(status.openPlans, "no open plans"),
+    ...(failedPlans.length === 0 ? [] : [`failed plans\n${planTable(failedPlans, "")}`]),
+    ...origins.map(originText),
   ];
   if (status.inconsistentServices.length > 0)
     parts.push(

@@ -34,8 +34,11 @@ export function InboxPage(): ReactNode {
 export function PlansPage(): ReactNode {
   const [search, setSearch] = useFilter("q");
   const [state, setState] = useFilter("state");
+  const isUnresolved = state === "unresolved";
+  const all = useRoute("GET /v1/plans", {}, { ...POLL, enabled: !isUnresolved });
+  const status = useRoute("GET /v1/status", {}, { ...POLL, enabled: isUnresolved });
   const isShown = (plan: PlanSummary): boolean =>
-    (state === "" || shownState(plan) === state) &&
+    (state === "" || isUnresolved || shownState(plan) === state) &&
     matches(search, [
       plan.plan,
       plan.title,
@@ -46,21 +49,24 @@ export function PlansPage(): ReactNode {
       ...plan.devices,
       ...plan.services,
     ]);
+  const list = (plans: readonly PlanSummary[]): ReactNode => (
+    <PlanTable
+      key={`${state} ${search}`}
+      plans={plans.filter(isShown)}
+      empty={plans.length > 0 || isUnresolved ? "No plan matches the filters." : "No plans yet."}
+    />
+  );
   return (
     <>
       <PageHeader title="Plans" about="Every change to a device is a plan that a person approves.">
         <Search label="Filter by title, author or device" value={search} onChange={setSearch} />
-        <StateSelect states={Object.values(PlanState)} value={state} onChange={setState} />
+        <StateSelect states={[...Object.values(PlanState), "unresolved"]} value={state} onChange={setState} />
       </PageHeader>
-      <Loaded query={useRoute("GET /v1/plans", {}, POLL)}>
-        {(plans) => (
-          <PlanTable
-            key={`${state} ${search}`}
-            plans={plans.filter(isShown)}
-            empty={plans.length > 0 ? "No plan matches the filters." : "No plans yet."}
-          />
-        )}
-      </Loaded>
+      {isUnresolved ? (
+        <Loaded query={status}>{({ failedPlans = [] }) => list(failedPlans)}</Loaded>
+      ) : (
+        <Loaded query={all}>{list}</Loaded>
+      )}
     </>
   );
 }

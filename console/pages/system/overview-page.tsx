@@ -13,6 +13,7 @@ import { RevisionTable } from "../history/revisions-page.tsx";
 import { shownState } from "../plans/plan-labels.ts";
 import { PlanTable, useInbox } from "../plans/plans-page.tsx";
 import { OverrideTable } from "../services/overrides.tsx";
+import { OriginCard } from "./origin-card.tsx";
 
 interface Count<Data> {
   readonly label: string;
@@ -28,10 +29,11 @@ const plans = (label: string, state: string): Count<StatusView> => ({
   to: `/plans?state=${state}`,
   of: ({ openPlans }) => openPlans.filter((plan) => shownState(plan) === state),
 });
-const PLANS = [
+const PLANS: readonly Count<StatusView>[] = [
   plans("Waiting for approval", "waiting"),
   plans("Approved and held", "held"),
   plans("Applying", "applying"),
+  { label: "Failed", tone: "bad", to: "/plans?state=unresolved", of: (all) => all.failedPlans },
 ];
 
 const devices = (label: string, state: string, tone: "warn" | "bad" = "warn"): Count<StatusView> => ({
@@ -127,6 +129,9 @@ export function OverviewPage(): ReactNode {
           </Loaded>
         </Card>
       )}
+      {known?.origins?.map((each) => (
+        <OriginCard key={each.origin} status={each} />
+      ))}
       {overrides.length > 0 && (
         <Card title="Overridden nodes" tools={<Link to="/services?state=inconsistent">Inconsistent services</Link>}>
           <OverrideTable overrides={overrides} showsService />

@@ -5,6 +5,7 @@ import { ROLES } from "../protocol.ts";
 import type { Output } from "../schema.ts";
 import { CREDENTIAL_KINDS } from "../../decision-source.ts";
 import { commitLink } from "../ci/commits.ts";
+import { originSummary } from "../system/origins.ts";
 
 const roles = z.array(z.enum(ROLES).meta({ id: "Role" }));
 
@@ -98,6 +99,7 @@ export const auditEntry = z
     ...decisionSource,
     record: z.int().optional().describe("The journal record that the entry was copied from."),
     device: z.string().optional().describe("The device's id, in entries about drift."),
+    origin: originSummary.optional().describe("In `origin.changed`: the new state of the origin in `subject`."),
     violations: z
       .object({ severity: z.string(), count: z.int(), devices: z.string(), revision: z.int() })
       .optional()

@@ -5,6 +5,7 @@ import { deviceView } from "../devices/views.ts";
 import { planSummary } from "../plans/views.ts";
 import type { Output } from "../schema.ts";
 import { outdatedReason, overrideView } from "../services/views.ts";
+import { originStatus } from "./origins.ts";
 
 export const healthView = z
   .object({
@@ -73,6 +74,8 @@ export const statusView = z
     health: healthView,
     devices: z.array(deviceView),
     openPlans: z.array(planSummary),
+    failedPlans: z.array(planSummary).optional().describe("Failed, aborted and partial plans that are not resolved."),
+    origins: z.array(originStatus).optional().describe("How Git and the network differ."),
     inconsistentServices: strings,
     overrides: z.array(overrideView).optional().describe("The newest 20 on the listed devices."),
     overrideCount: z.int().optional().describe("The number of all on the listed devices."),

@@ -7,6 +7,7 @@ export const WEBHOOK_EVENTS = [
   "plan.failed",
   "device.drift",
   "compliance.violation",
+  "origin.changed",
 ] as const;
 export type WebhookEventType = (typeof WEBHOOK_EVENTS)[number];
 
@@ -18,7 +19,10 @@ export interface WebhookEvent {
   readonly text: string;
   readonly data: Readonly<
     Partial<Record<"plan" | "state" | "digest" | "author" | "device" | "url", string | undefined>> &
-      Partial<Record<"rule" | "severity" | "count" | "devices" | "revision", string | undefined>>
+      Partial<Record<"rule" | "severity" | "count" | "devices" | "revision", string | undefined>> &
+      Partial<
+        Record<"origin" | "commit" | "unapplied" | "unappliedCount" | "services" | "serviceCount", string | undefined>
+      >
   >;
 }
 

@@ -33,9 +33,18 @@ export function notCorrectedBlocks({ notCorrected = [] }: PutNotes): readonly Re
   return notes.length === 0 ? [] : [{ title: "Not corrected", devices: [], lines: [], notes }];
 }
 
-export function putWarnings({ notCorrected = [], undone = [], notices = [] }: PutNotes): readonly string[] {
+export function putWarnings({
+  notCorrected = [],
+  undone = [],
+  notices = [],
+  withoutFile = [],
+}: PutNotes): readonly string[] {
   return [
     ...notices,
+    ...withoutFile.map(
+      (name) =>
+        `${name} has lost its file, but stays in force. Restore the file, or run: tenure definition remove ${name}`,
+    ),
     ...notCorrected.filter(({ reason }) => reason === "unreadable").map((each) => `${differenceText(each)}.`),
     ...undone.map((each) => `undoes an earlier decision: ${differenceText(each)}.`),
   ];

@@ -38,6 +38,7 @@ import { statedSource } from "../decisions/stated-source.ts";
 import { commitOf, recordUnchanged } from "../../commits/origins.ts";
 import { submitterScope } from "../../identity/scopes/proposal-scope.ts";
 import { refuseUnaccepted } from "../../policies/accepted-policies.ts";
+import { recordFiles } from "../../origins/record-files.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -125,12 +126,10 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       if (request.draft === true) return stored;
       const commit = commitOf(request.submission);
       // Nobody approves such a plan, and a scoped role must not move the commit of another team's origin.
-      if (
-        commit !== undefined &&
-        request.body === undefined &&
-        submitterScope(context.store, request.actor) === undefined
-      )
-        await recordUnchanged(context.store, commit);
+      if (request.body === undefined && submitterScope(context.store, request.actor) === undefined) {
+        if (commit !== undefined) await recordUnchanged(context.store, commit);
+        if (commit?.unmerged !== true) await recordFiles(context, request.submission);
+      }
       // It can be approved from here on. A decision that arrives early waits in the workflow.
       await context.store.putPlan({ plan, state: stored.nothingToDo ? emptyPlanState(stored) : PlanState.waiting });
       return stored;
@@ -229,7 +228,7 @@ async function proposalTerms(
   Pick<PlanHeader, "definitions" | "importedLater" | "notRestored" | "unchanged" | "upgrades" | keyof PutNotes>
 > {
   if (proposal === undefined) return {};
-  const { definitions, explanations, unchanged, upgrades, notCorrected, undone, notices } =
+  const { definitions, explanations, unchanged, upgrades, notCorrected, undone, notices, withoutFile } =
     await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
   const removed = explanations.flatMap((each) =>
     each.kind === "left-alone" && each.services !== undefined ? [[each.name, each.services] as const] : [],
@@ -243,6 +242,7 @@ async function proposalTerms(
     ...(upgrades && { upgrades }),
     ...(notCorrected && { notCorrected }),
     ...(undone && { undone }),
+    ...(withoutFile && { withoutFile }),
     ...(notices && { notices }),
     ...(removed.length === 0 ? {} : { notRestored: Object.fromEntries(removed) }),
     ...(later.length === 0 ? {} : { importedLater: Object.fromEntries(later) }),

@@ -1,0 +1,43 @@
+import { NO_FORGE, changedServiceText, originStateText } from "../../../contract/api/system/origin-text.ts";
+import type { OriginStatus, UnappliedCommit } from "../../../contract/api/system/origins.ts";
+import { type CommitLink, shortCommit } from "../../../contract/commit.ts";
+import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+import { linesText } from "../output/terminal-text.ts";
+import { timeText } from "../output/value-text.ts";
+
+const SHOWN = 20;
+
+export function originText(status: OriginStatus): string {
+  const { origin, applied, unapplied, changedServices, branch, unknown } = status;
+  const details = [
+    applied === undefined
+      ? "no commit was applied"
+      : `${applied.notMerged ? "applied, not merged" : "last applied"}: ${commitLabel(applied.commit)}, revision ${applied.revision}`,
+    ...abridged(unapplied.map(unappliedText)),
+    ...abridged(changedServices.map((each) => `service ${each.name} ${changedServiceText(each)}`)),
+    ...unknown.map((reason) => `unknown: ${reason}`),
+    ...(branch === undefined ? [NO_FORGE] : []),
+    ...(branch?.read === undefined
+      ? []
+      : [`branch ${branch.name} was at ${shortCommit(branch.head ?? "")} on ${timeText(branch.read)}`]),
+  ];
+  return linesText([`origin ${origin}: ${originStateText(status)}`, ...details.map((line) => `  ${line}`)]);
+}
+
+function abridged(lines: readonly string[]): readonly string[] {
+  return lines.length <= SHOWN
+    ? lines
+    : [...lines.slice(0, SHOWN), `and ${lines.length - SHOWN} more; --json shows all`];
+}
+
+function commitLabel({ id, pullRequest }: CommitLink, title = pullRequest?.title): string {
+  return [shortCommit(id), pullRequest && `#${pullRequest.number}`, title && JSON.stringify(title)]
+    .filter(Boolean)
+    .join(" ");
+}
+
+function unappliedText({ commit, title, state, plan, job, devices }: UnappliedCommit): string {
+  const where = devices === undefined ? "" : ` on ${deviceRanges(devices)}`;
+  const command = plan === undefined ? job && `ci show ${job}` : `plan show ${plan}`;
+  return `not applied${where}: ${commitLabel(commit, title)}: ${state.replace("-", " ")}${command === undefined ? "" : ` (tenure ${command})`}`;
+}

@@ -1,0 +1,76 @@
+import type { ReactNode } from "react";
+import { NO_FORGE, changedServiceText, originStateText } from "../../../contract/api/system/origin-text.ts";
+import type { OriginStatus } from "../../../contract/api/system/origins.ts";
+import { shortCommit } from "../../../contract/commit.ts";
+import { visibleText } from "../../../model/visible-text.ts";
+import { Commit } from "../../components/commit-link.tsx";
+import { Facts } from "../../components/facts.tsx";
+import { Badge, Lines } from "../../components/feedback.tsx";
+import { Links } from "../../components/links.tsx";
+import { Card } from "../../components/page-header.tsx";
+import { Table } from "../../components/table.tsx";
+import { Name, Sentence, Text, Time } from "../../components/text.tsx";
+
+export function OriginCard({ status }: { readonly status: OriginStatus }): ReactNode {
+  const { origin, state, applied, unapplied, changedServices, branch, unknown } = status;
+  return (
+    <Card title={`Origin ${visibleText(origin)}`} tools={<Badge state={state} />}>
+      <Facts
+        facts={{
+          Status: state === "up-to-date" || state === "unknown" ? undefined : originStateText(status),
+          "Last applied":
+            applied === undefined ? (
+              "none"
+            ) : (
+              <>
+                <Commit commit={applied.commit} /> <Text>{applied.commit.pullRequest?.title}</Text>
+              </>
+            ),
+          Branch:
+            branch === undefined
+              ? NO_FORGE
+              : branch.head && (
+                  <>
+                    <Name>{branch.name}</Name> was at {shortCommit(branch.head)} on <Time at={branch.read} />
+                  </>
+                ),
+          Unknown: unknown.length === 0 ? undefined : <Lines lines={unknown} />,
+        }}
+      />
+      {unapplied.length > 0 && (
+        <Table
+          rows={unapplied}
+          size={5}
+          columns={{
+            "Not applied": ({ commit }) => <Commit commit={commit} />,
+            Title: ({ title }) => <Text>{title}</Text>,
+            State: (row) => (
+              <>
+                <Badge state={row.state} />
+                {row.devices && (
+                  <>
+                    {" "}
+                    missing on <Links to="devices" names={row.devices} most={2} />
+                  </>
+                )}
+              </>
+            ),
+            "Plan or job": ({ plan, job }) =>
+              plan === undefined ? <Name>{job}</Name> : <Links to="plans" names={[plan]} />,
+          }}
+        />
+      )}
+      {changedServices.length > 0 && (
+        <Table
+          rows={changedServices}
+          size={5}
+          columns={{
+            "Changed from elsewhere": ({ name, difference }) =>
+              difference === "removed" ? <Name>{name}</Name> : <Links to="services" names={[name]} />,
+            Difference: (row) => <Sentence>{changedServiceText(row)}</Sentence>,
+          }}
+        />
+      )}
+    </Card>
+  );
+}

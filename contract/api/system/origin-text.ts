@@ -1,0 +1,27 @@
+/** The words for an origin in the CLI, the console and webhooks. */
+import { revisionText } from "../../../plan/text/revision-text.ts";
+import { counted } from "../../../plan/text/value-text.ts";
+import type { ChangedService, OriginStatus } from "./origins.ts";
+
+export function originStateText({ state, applied, unapplied, changedServices, unknown }: OriginStatus): string {
+  const parts = [
+    unapplied.length > 0 && `${counted(unapplied.length, "commit")} not applied`,
+    changedServices.length > 0 && `${counted(changedServices.length, "service")} changed from elsewhere`,
+    applied?.notMerged && "applied, not merged",
+  ].filter(Boolean);
+  if (parts.length === 0) return state.replaceAll("-", " ");
+  return [...parts, ...(unknown.length > 0 ? ["the rest is unknown"] : [])].join("; ");
+}
+
+const DIFFERENCES = {
+  changed: "differs from its file",
+  removed: "is removed, but has a file",
+  "no-file": "has no file",
+  overridden: "has overridden nodes",
+};
+
+export function changedServiceText({ difference, cause }: ChangedService): string {
+  return DIFFERENCES[difference] + (cause === undefined ? "" : `; ${revisionText(cause)}`);
+}
+
+export const NO_FORGE = "No forge is configured, so only commits that were put are known.";

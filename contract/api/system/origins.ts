@@ -1,0 +1,69 @@
+import { z } from "zod";
+import { revisionFacts } from "../../../plan/documents/revision-facts.ts";
+import { PlanState } from "../../plan-state.ts";
+import { commitLink } from "../ci/commits.ts";
+import { strings } from "../common.ts";
+import type { Output } from "../schema.ts";
+
+/** The first that holds. */
+export const ORIGIN_STATES = ["behind", "changed", "not-merged", "unknown", "up-to-date"] as const;
+
+const unappliedCommit = z
+  .object({
+    commit: commitLink,
+    title: z.string().optional().describe("Of its pull request, or else of the commit."),
+    state: z
+      .enum([...Object.values(PlanState), "refused", "no-job", "recorded", "undone"])
+      .describe("That of its latest plan, if it has one."),
+    plan: z.string().optional(),
+    job: z.string().optional(),
+    devices: strings.optional().describe("Desired state has the commit, but these devices lack it."),
+  })
+  .meta({ id: "UnappliedCommit" });
+export type UnappliedCommit = Output<typeof unappliedCommit>;
+
+const changedService = z
+  .object({
+    name: z.string(),
+    difference: z.enum(["changed", "removed", "no-file", "overridden"]),
+    cause: z.object(revisionFacts.shape).optional().describe("The revision that changed it last, if that is known."),
+  })
+  .meta({ id: "ChangedService" });
+export type ChangedService = Output<typeof changedService>;
+
+export const originStatus = z
+  .object({
+    origin: z.string(),
+    state: z.enum(ORIGIN_STATES),
+    applied: z
+      .object({
+        commit: commitLink,
+        revision: z.int(),
+        notMerged: z.literal(true).optional().describe("It was applied before its merge."),
+      })
+      .optional()
+      .describe("The last commit that desired state took. It is also in `unapplied` while devices lack it."),
+    unapplied: z.array(unappliedCommit).describe("Oldest first."),
+    changedServices: z.array(changedService).describe("They differ from their files in the last applied commit."),
+    branch: z
+      .object({
+        name: z.string(),
+        head: z.string().optional(),
+        read: z.string().optional().describe("When the forge gave that head."),
+      })
+      .optional()
+      .describe("Absent without a forge. Then only commits that were put are known."),
+    unknown: strings.describe("Why the lists may be incomplete."),
+  })
+  .meta({ id: "OriginStatus" });
+export type OriginStatus = Output<typeof originStatus>;
+
+/** Names and counts only: it is sent to webhooks. */
+export const originSummary = z.object({
+  state: z.enum(ORIGIN_STATES),
+  commit: z.string().optional(),
+  unappliedCount: z.int(),
+  unapplied: strings.describe("The first 20 commits."),
+  serviceCount: z.int(),
+  services: strings.describe("The first 20."),
+});

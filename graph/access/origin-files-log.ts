@@ -1,0 +1,67 @@
+/** What the files of applied puts defined. It outlives their plans. A stored format: add optional fields only. */
+import { join } from "node:path";
+import type { CommitLink } from "../../contract/commit.ts";
+import type { FileOperations } from "../disk/files.ts";
+import { type FoldedLog, openFoldedLog } from "../disk/folded-log.ts";
+
+export interface FiledService {
+  readonly name: string;
+  readonly directory: string;
+  /** Digest of its definition's name, parameters and settings. */
+  readonly content: string;
+  readonly selectors: readonly string[];
+  /** The ids of the devices that it names. */
+  readonly devices: readonly string[];
+  /** The version of its definition, if it names one. */
+  readonly version?: string | undefined;
+  readonly pinned?: true | undefined;
+}
+
+/** Also a pool, compliance rule or vendor document. */
+export interface FiledDefinition {
+  readonly name: string;
+  readonly directory: string;
+  readonly version: string;
+  readonly document: string;
+  /** The last put of its directory lacked it. */
+  readonly isGone?: true | undefined;
+}
+
+export interface OriginFiles {
+  readonly origin: string;
+  readonly commit: CommitLink;
+  /** When the commit was applied, in epoch milliseconds. */
+  readonly time: number;
+  readonly services: readonly FiledService[];
+  readonly definitions: readonly FiledDefinition[];
+  /** Commits that were put with `--record`, and the devices that may still lack them. */
+  readonly recorded: readonly {
+    readonly commit: CommitLink;
+    readonly revision: number;
+    readonly devices: readonly string[];
+  }[];
+}
+
+interface FilesTable {
+  /** Of the last applied commit of each origin. */
+  readonly origins: readonly OriginFiles[];
+  /** Of the last put of each directory, with or without a commit. */
+  readonly definitions: readonly FiledDefinition[];
+}
+
+/** An event has all definitions, and the origins that changed. */
+export type OriginFilesLog = FoldedLog<FilesTable, FilesTable>;
+
+export function openOriginFilesLog(folder: string, files: FileOperations): Promise<OriginFilesLog> {
+  return openFoldedLog<FilesTable, FilesTable>({
+    path: join(folder, "origin-files.jsonl"),
+    name: "log of applied files",
+    files,
+    empty: { origins: [], definitions: [] },
+    apply: (table, { origins, definitions }) => ({
+      origins: [...table.origins.filter(({ origin }) => !origins.some((each) => each.origin === origin)), ...origins],
+      definitions,
+    }),
+    lazy: true,
+  });
+}

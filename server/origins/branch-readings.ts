@@ -1,0 +1,106 @@
+/** What each repository's branch has beyond the commits of its origins. Kept in memory, so that `status` never waits for a forge. */
+import { posix } from "node:path";
+import { shortCommit } from "../../contract/commit.ts";
+import { errorMessage } from "../../runtime/error-message.ts";
+import type { Repository } from "../commits/repositories.ts";
+import { isDefect } from "../defect.ts";
+import { isForgeError } from "../forges/forge-error.ts";
+import type { TitledCommit } from "../forges/forge.ts";
+import { isOpen } from "../plans/plan-views.ts";
+import { type KnownOrigin, baseCommit, earlyPull, mergedJobs } from "./known-origins.ts";
+
+export interface BranchReading {
+  readonly head: string;
+  readonly time: string;
+  /** The branch has the base, or its pull request was merged. */
+  readonly hasBase: boolean;
+  /** Those after the base that change the directory, oldest first. A merge with a job stands for its pull request's commits. */
+  readonly commits: readonly TitledCommit[];
+  /** The newest job that was known. */
+  readonly job: string | undefined;
+}
+
+/** After a failure, the last reading stays: its commits are still not applied. */
+export interface BranchKnowledge {
+  readonly reading?: BranchReading | undefined;
+  readonly error?: string;
+}
+
+const MAX_MERGES = 20;
+
+export class BranchReadings {
+  /** By origin and base. */
+  readonly #known = new Map<string, ReadonlyMap<string, BranchKnowledge>>();
+
+  of(known: KnownOrigin): BranchKnowledge {
+    return this.#known.get(known.origin)?.get(baseCommit(known) ?? "") ?? {};
+  }
+
+  /** One request while nothing changes. Calls for one repository must not overlap. Rejects if the head cannot be read. */
+  async read(repository: Repository, origins: readonly KnownOrigin[]): Promise<void> {
+    const time = new Date().toISOString();
+    let branchHead: Promise<string> | undefined;
+    for (const known of origins) {
+      const next = new Map<string, BranchKnowledge>();
+      for (const base of basesOf(known)) {
+        const { reading: last } = this.#known.get(known.origin)?.get(base) ?? {};
+        try {
+          const head = await (branchHead ??= repository.forge.branchHead(repository.settings.branch));
+          const job = known.jobs.at(-1)?.id;
+          // A forge may move the branch before it marks the pull request as merged.
+          const isSame =
+            last?.head === head &&
+            last.job === job &&
+            (last.hasBase || last.commits.length === 0 || earlyPull(known, base) === undefined);
+          next.set(base, {
+            reading: { ...(isSame ? last : await compare(repository, known, base, head)), head, time, job },
+          });
+        } catch (error) {
+          if (isDefect(error)) throw error;
+          const hint = isForgeError(error, "not-found")
+            ? `; check that the branch and commit ${shortCommit(base)} are pushed`
+            : "";
+          next.set(base, { reading: last, error: errorMessage(error) + hint });
+        }
+      }
+      this.#known.set(known.origin, next);
+    }
+    await branchHead;
+  }
+}
+
+/** Also the commits that may be applied next, so that the answer is there when their plans end. */
+function basesOf(known: KnownOrigin): ReadonlySet<string> {
+  const planned = known.plans.filter(isOpen).map(({ commit }) => commit.link.id);
+  const started = known.jobs.filter(({ result }, index, all) => result === undefined || index === all.length - 1);
+  return new Set([baseCommit(known) ?? [], started.map(({ commit }) => commit.id), planned].flat());
+}
+
+async function compare(
+  { forge, settings }: Repository,
+  known: KnownOrigin,
+  base: string,
+  head: string,
+): Promise<Pick<BranchReading, "hasBase" | "commits">> {
+  if (base === head) return { hasBase: true, commits: [] };
+  const directory = posix.relative(settings.name, known.origin) || ".";
+  let commits = await forge.commitsSince(base, head, directory);
+  const number = earlyPull(known, base);
+  const isOnBranch = await forge.descendsFrom(head, base);
+  const pull = number === undefined ? undefined : await forge.pullRequest(number);
+  const merge = pull?.state === "merged" && pull.headCommit === base ? pull.mergeCommit : undefined;
+  if (merge !== undefined) {
+    // A rebase gives the applied commits new hashes, and keeps their titles.
+    const titles = new Set((await forge.commitsSince(merge, base, directory)).map(({ title }) => title));
+    const copies = (await forge.commitsSince(base, merge, directory)).filter(({ title }) => titles.has(title));
+    commits = commits.filter(({ commit }) => commit !== merge && !copies.some((each) => each.commit === commit));
+  }
+  const jobs = commits.length === 0 ? [] : mergedJobs(known);
+  const later = jobs.slice(jobs.findIndex(({ commit }) => commit.id === base) + 1).slice(-MAX_MERGES);
+  for (const [id, pullRequest] of new Map(later.map(({ commit }) => [commit.id, commit.pullRequest]))) {
+    if (pullRequest === undefined || id === base) continue;
+    const parts = new Set((await forge.commits(pullRequest.number)).map(({ commit }) => commit));
+    commits = commits.map((each) => (parts.has(each.commit) ? { ...each, commit: id } : each));
+  }
+  return { hasBase: isOnBranch || merge !== undefined, commits };
+}

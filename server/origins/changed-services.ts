@@ -1,0 +1,60 @@
+/** The services of an origin that differ from their files in its last applied commit. */
+import type { ChangedService } from "../../contract/api/system/origins.ts";
+import type { OriginFiles } from "../../graph/access/origin-files-log.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { sortNaturally } from "../../model/natural-order.ts";
+import type { ServiceState } from "../../services/desired-state.ts";
+import { isSubmitted } from "../../services/documents/origins.ts";
+import { overridesOf } from "../../services/overrides/overrides.ts";
+import { revisionsFacts } from "../history/revision-facts.ts";
+import { matchesFile } from "./filed-service.ts";
+
+type Found = Omit<ChangedService, "cause"> & { readonly revision: number | undefined };
+
+/** Without `files`, only overrides are found. */
+export async function changedServices(
+  store: GraphStore,
+  origin: string,
+  files: OriginFiles | undefined,
+): Promise<readonly ChangedService[]> {
+  const isOwn = directoryTest(store, origin);
+  const filed = new Map(files?.services.filter(({ directory }) => isOwn(directory)).map((each) => [each.name, each]));
+  const services = (await store.services()).filter(({ name, details }) => filed.has(name) || isOwn(details?.origin));
+  const definitions = new Map(files?.definitions.map((each) => [each.name, each]));
+  const devices = new Map((await store.devices()).map(({ id, name }) => [id, name]));
+  const matches = (service: ServiceState): boolean => {
+    const file = filed.get(service.name);
+    return file === undefined ? files === undefined : matchesFile(service, file, { definitions, devices });
+  };
+  const matching = new Set(services.filter(matches).map(({ name }) => name));
+  const found = services.flatMap((service): readonly Found[] => {
+    const { name, revision } = service;
+    if (!matching.has(name)) return [{ name, revision, difference: filed.has(name) ? "changed" : "no-file" }];
+    // Two files of the origin that contradict each other are no change from elsewhere.
+    const [last] = overridesOf(service)
+      .filter(({ by = "" }) => !matching.has(by))
+      .sort((a, b) => b.revision - a.revision);
+    return last === undefined ? [] : [{ name, difference: "overridden", revision: last.revision }];
+  });
+  const stored = new Set(services.map(({ name }) => name));
+  const removed = [...filed.keys()].filter((name) => !stored.has(name));
+  const ends = removed.length === 0 ? undefined : await store.serviceEnds();
+  for (const name of removed) found.push({ name, difference: "removed", revision: ends?.get(name) });
+  const facts = await revisionsFacts(
+    store,
+    found.flatMap(({ revision }) => revision ?? []),
+  );
+  return sortNaturally(found, ({ name }) => name).map(({ revision = 0, ...each }) => ({
+    ...each,
+    cause: facts.get(revision),
+  }));
+}
+
+/** A directory belongs to the innermost origin, which may have a newer commit. */
+function directoryTest(store: GraphStore, origin: string): (directory: string | undefined) => boolean {
+  const own = { directories: [origin] };
+  const inner = store.origins.table
+    .map((each) => each.origin)
+    .filter((each) => each !== origin && isSubmitted(own, each));
+  return (directory) => isSubmitted(own, directory) && !isSubmitted({ directories: inner }, directory);
+}

@@ -1,0 +1,80 @@
+/** The origins that have a commit, a plan, a CI job or an entry in `config.yaml`. */
+import { posix } from "node:path";
+import type { PutCommit } from "../../contract/commit.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import type { OriginFiles } from "../../graph/access/origin-files-log.ts";
+import type { AppliedCommit } from "../../graph/access/origin-log.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import { grouped } from "../../model/grouped.ts";
+import { sortNaturally } from "../../model/natural-order.ts";
+import { isAtOrBelow } from "../../model/path.ts";
+import type { CiJob } from "../ci/ci-log.ts";
+import type { Repository } from "../commits/repositories.ts";
+import { planSubject } from "../plans/plan-subject.ts";
+import type { RequestContext } from "../request-context.ts";
+import { filesOf } from "./record-files.ts";
+
+export interface CommitPlan extends PlanView {
+  readonly commit: PutCommit;
+}
+
+export interface KnownOrigin {
+  readonly origin: string;
+  readonly repository: Repository | undefined;
+  readonly applied: AppliedCommit | undefined;
+  readonly files: OriginFiles | undefined;
+  /** Its apply jobs, oldest first. */
+  readonly jobs: readonly CiJob[];
+  /** Those that are not applied, oldest first. */
+  readonly plans: readonly CommitPlan[];
+}
+
+const NOT_APPLIED = Object.values(PlanState).filter((state) => state !== PlanState.applied);
+
+export async function knownOrigins(context: RequestContext, all: readonly CiJob[]): Promise<readonly KnownOrigin[]> {
+  const { store, repositories } = context;
+  const plans: CommitPlan[] = [];
+  for (const view of await store.plans(NOT_APPLIED)) {
+    const { commit } = await planSubject(context, view.plan);
+    if (commit !== undefined) plans.push({ ...view, commit });
+  }
+  plans.sort((a, b) => Date.parse(a.opened) - Date.parse(b.opened));
+  const jobs = grouped(
+    all.filter(({ kind, result }) => kind === "apply" || result?.kind === "planned"),
+    ({ repository, directory }) => posix.join(repository, directory),
+  );
+  const names = new Set([
+    ...store.origins.table.map(({ origin }) => origin),
+    ...plans.flatMap(({ state, commit }) => (state === PlanState.withdrawn ? [] : commit.origins)),
+    ...jobs.keys(),
+    ...repositories.flatMap(({ settings: { name, directories = [] } }) =>
+      directories.map((each) => posix.join(name, each)),
+    ),
+  ]);
+  return sortNaturally(names, String).map((origin) => {
+    const applied = store.origins.table.find((each) => each.origin === origin);
+    return {
+      origin,
+      repository: repositories.find(({ settings }) => isAtOrBelow(origin, settings.name)),
+      applied,
+      files: applied && filesOf(store, applied),
+      jobs: (jobs.get(origin) ?? []).filter(({ kind }) => kind === "apply"),
+      plans: plans.filter(({ commit }) => commit.origins.includes(origin)),
+    };
+  });
+}
+
+export function mergedJobs({ jobs }: KnownOrigin): readonly CiJob[] {
+  return jobs.filter(({ isBeforeMerge, isOffBranch }) => !isBeforeMerge && !isOffBranch);
+}
+
+/** The commit from which the branch is compared. */
+export function baseCommit(known: KnownOrigin): string | undefined {
+  return known.applied?.commit ?? mergedJobs(known)[0]?.commit.id;
+}
+
+/** The number of the pull request, if the commit is a head that had a job before its merge. */
+export function earlyPull({ jobs }: KnownOrigin, id: string | undefined): number | undefined {
+  return jobs.find(({ commit, isBeforeMerge }) => isBeforeMerge === true && commit.id === id)?.commit.pullRequest
+    ?.number;
+}

@@ -1,0 +1,55 @@
+import type { OriginStatus } from "../../contract/api/system/origins.ts";
+import type { CacheContext } from "../caches.ts";
+import type { BranchKnowledge } from "./branch-readings.ts";
+import { changedServices } from "./changed-services.ts";
+import { type KnownOrigin, baseCommit, earlyPull } from "./known-origins.ts";
+import { unappliedCommits } from "./unapplied-commits.ts";
+
+export const NOT_READ = "the forge was not read yet";
+
+export async function originStatus(
+  context: CacheContext,
+  known: KnownOrigin,
+  branch: BranchKnowledge,
+): Promise<OriginStatus> {
+  const { origin, repository, applied, files } = known;
+  const { reading } = branch;
+  const facts = {
+    origin,
+    applied: applied && {
+      commit: files?.commit ?? { id: applied.commit, url: repository?.forge.commitUrl(applied.commit) },
+      revision: applied.revision,
+      notMerged: isUnmerged(known, branch) || undefined,
+    },
+    unapplied: await unappliedCommits(context, known, reading),
+    changedServices: applied === undefined ? [] : await changedServices(context.store, origin, files),
+    branch: repository && { name: repository.settings.branch, head: reading?.head, read: reading?.time },
+    unknown: [...unknowns(known, branch)],
+  };
+  return { ...facts, state: stateOf(facts) };
+}
+
+function isUnmerged(known: KnownOrigin, { reading }: BranchKnowledge): boolean {
+  return reading === undefined ? earlyPull(known, known.applied?.commit) !== undefined : !reading.hasBase;
+}
+
+function* unknowns(known: KnownOrigin, { reading, error }: BranchKnowledge): Generator<string> {
+  if (known.applied !== undefined && known.files === undefined)
+    yield "the files of the last applied commit are not recorded; put its directory again, or repeat its job";
+  if (known.repository === undefined) return;
+  if (baseCommit(known) === undefined) yield "no merged commit has had a job; check that CI runs tenure ci apply";
+  else if (error !== undefined) yield `the forge could not be read: ${error}`;
+  else if (reading === undefined) yield NOT_READ;
+}
+
+function stateOf({
+  applied,
+  unapplied,
+  changedServices: services,
+  unknown,
+}: Omit<OriginStatus, "state">): OriginStatus["state"] {
+  if (unapplied.length > 0) return "behind";
+  if (services.length > 0) return "changed";
+  if (applied?.notMerged) return "not-merged";
+  return unknown.length > 0 || applied === undefined ? "unknown" : "up-to-date";
+}

@@ -1,0 +1,107 @@
+/** The commits of an origin that the network lacks: from its plans, its CI jobs and the last reading of its branch. */
+import type { UnappliedCommit } from "../../contract/api/system/origins.ts";
+import type { CommitHistory, CommitLink } from "../../contract/commit.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import { sharedDocument } from "../../graph/documents/shared-documents.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { sortNaturally } from "../../model/natural-order.ts";
+import type { CacheContext, CacheKind } from "../caches.ts";
+import type { CiJob } from "../ci/ci-log.ts";
+import { deviceNames } from "../devices/device-views.ts";
+import { planOfSubmission } from "../new-id.ts";
+import { unlessPruned } from "../plans/stored-plan.ts";
+import { devicesLacking } from "../plans/unfinished-plans.ts";
+import type { BranchReading } from "./branch-readings.ts";
+import { type KnownOrigin, earlyPull, mergedJobs } from "./known-origins.ts";
+import { stillUnsent } from "./record-files.ts";
+
+export async function unappliedCommits(
+  context: CacheContext,
+  known: KnownOrigin,
+  reading: BranchReading | undefined,
+): Promise<readonly UnappliedCommit[]> {
+  const tried = [...jobCommits(known), ...(await plannedCommits(context, known))];
+  const titles = new Map(reading?.commits.map(({ commit, title }) => [commit, title]));
+  const listed = [...titles.keys()].map((id) => ({ id, url: known.repository?.forge.commitUrl(id) }));
+  const all = new Map((await onlyDesired(context.store, known)).map((each) => [each.commit.id, each]));
+  // Before the first applied commit, the branch is read from the first job on.
+  for (const commit of [...(known.applied ? [] : tried.slice(0, 1)), ...listed, ...tried])
+    if (!all.has(commit.id)) all.set(commit.id, lastAttempt(known, commit));
+  return [...all.values()].map((each) => ({
+    ...each,
+    title: each.commit.pullRequest?.title ?? titles.get(each.commit.id),
+  }));
+}
+
+/** The merged commits whose first job came after that of the applied one. */
+function jobCommits(known: KnownOrigin): readonly CommitLink[] {
+  const { applied, files, jobs } = known;
+  const since =
+    jobs.find(({ commit }) => commit.id === applied?.commit)?.created ?? files?.time ?? (applied ? Infinity : 0);
+  const earlier = new Set(jobs.flatMap((job) => (job.created <= since || wasApplied(job) ? job.commit.id : [])));
+  const early = earlyPull(known, applied?.commit);
+  // The merge of an applied head counts only if its job does not find it applied.
+  const isExpected = ({ commit, result }: CiJob): boolean =>
+    early !== undefined && commit.pullRequest?.number === early && result === undefined;
+  return mergedJobs(known).flatMap((job) => (earlier.has(job.commit.id) || isExpected(job) ? [] : job.commit));
+}
+
+function wasApplied({ reported }: CiJob): boolean {
+  return reported?.state === PlanState.applied;
+}
+
+const DESCENTS: CacheKind<{ readonly descends: boolean }> = { name: "commit-descents", bytes: () => 0 };
+
+/** The commits of plans that follow the applied commit, or replace it. */
+async function plannedCommits(
+  { store, caches }: CacheContext,
+  { plans, applied }: KnownOrigin,
+): Promise<readonly CommitLink[]> {
+  const found: CommitLink[] = [];
+  for (const { state, commit } of new Map(plans.map((each) => [each.commit.link.id, each])).values()) {
+    const { link, history, overrides = [], unmerged } = commit;
+    if (unmerged || state === PlanState.withdrawn || link.id === applied?.commit) continue;
+    const { descends } = await caches.load(DESCENTS, `${history} ${applied?.commit ?? ""}`, async () => {
+      const read = await unlessPruned(sharedDocument<CommitHistory>((each) => store.documents.getText(each), history));
+      return { descends: applied === undefined || read?.ancestors.includes(applied.commit) === true };
+    });
+    if (descends || overrides.includes(applied?.commit ?? "")) found.push(link);
+  }
+  return found;
+}
+
+function lastAttempt({ plans, jobs }: KnownOrigin, link: CommitLink): UnappliedCommit {
+  const job = jobs.filter(({ commit }) => commit.id === link.id).at(-1);
+  const view = plans.filter(({ commit }) => commit.link.id === link.id).at(-1);
+  const known = { commit: job?.commit ?? view?.commit.link ?? link, job: job?.id };
+  const isLatest =
+    view?.plan.plan === planOfSubmission(job?.submission ?? "") ||
+    Date.parse(view?.opened ?? "") >= (job?.created ?? 0);
+  if (view !== undefined && isLatest) return { ...known, state: view.state, plan: view.plan.plan };
+  if (job === undefined) return { ...known, state: "no-job" };
+  if (job.result?.kind === "refused") return { ...known, state: "refused" };
+  // An older commit has replaced it since.
+  if (wasApplied(job)) return { ...known, state: "undone" };
+  return {
+    ...known,
+    state: Object.values(PlanState).find((state) => state === job.reported?.state) ?? PlanState.planning,
+  };
+}
+
+/** Commits that desired state has and some devices lack. A later commit does not send them. */
+async function onlyDesired(store: GraphStore, { plans, files }: KnownOrigin): Promise<readonly UnappliedCommit[]> {
+  const recorded = await stillUnsent(store, files?.recorded ?? []);
+  const found = recorded.map(({ commit, devices }): UnappliedCommit => ({ commit, devices, state: "recorded" }));
+  for (const view of plans) {
+    const devices = (await devicesLacking(store, view)) ?? [];
+    if (devices.length > 0) found.push({ commit: view.commit.link, state: view.state, plan: view.plan.plan, devices });
+  }
+  const names = found.length === 0 ? undefined : await deviceNames(store);
+  return found.map(({ devices = [], ...each }) => ({
+    ...each,
+    devices: sortNaturally(
+      devices.map((id) => names?.get(id) ?? id),
+      String,
+    ),
+  }));
+}
