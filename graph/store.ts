@@ -32,6 +32,7 @@ import { type TransactionJournal, openTransactionJournal } from "./transactions/
 import { type CheckBasis, type StoreWrites, createWrites } from "./writes.ts";
 import { type OriginFilesLog, openOriginFilesLog } from "./access/origin-files-log.ts";
 import { type OriginLog, openOriginLog } from "./access/origin-log.ts";
+import { type SupersededLog, openSupersededLog } from "./access/superseded-log.ts";
 
 export interface StoreOptions {
   readonly dataFolder: string;
@@ -79,6 +80,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly users: UserDirectory;
   readonly originFiles: OriginFilesLog;
   readonly origins: OriginLog;
+  readonly superseded: SupersededLog;
   readonly audit: AuditLog;
   /** Tells a second opener where the API of this owner answers. */
   announce(api: string): Promise<void>;
@@ -170,6 +172,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     closers.push(() => originFiles.close());
     const origins = await openOriginLog(paths.access, files);
     closers.push(() => origins.close());
+    const superseded = await openSupersededLog(paths.access, files);
+    closers.push(() => superseded.close());
     const deviceName = async (id: string): Promise<string> => (await reads.device(id))?.name ?? id;
     const audit = new AuditLog({ folder: paths.access, files, clock, journal, deviceName, graph: availability });
     closers.push(() => audit.close());
@@ -225,6 +229,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       users,
       originFiles,
       origins,
+      superseded,
       audit,
       announce: (api) => claim.announce(api),
       check: () => upkeep.run(async () => [...(await checkStore(checking)), ...(await audit.check())]),
