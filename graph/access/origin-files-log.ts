@@ -34,6 +34,8 @@ export interface OriginFiles {
   readonly time: number;
   readonly services: readonly FiledService[];
   readonly definitions: readonly FiledDefinition[];
+  /** While the commit is not merged: the files that a revert returns to. */
+  readonly merged?: OriginFiles | undefined;
   /** Commits that were put with `--record`, and the devices that may still lack them. */
   readonly recorded: readonly {
     readonly commit: CommitLink;

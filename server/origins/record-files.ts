@@ -22,7 +22,8 @@ type Recorded = OriginFiles["recorded"];
 
 /** Undefined if they are not known. */
 export function filesOf(store: GraphStore, { origin, commit }: AppliedCommit): OriginFiles | undefined {
-  return store.originFiles.table.origins.find((each) => each.origin === origin && each.commit.id === commit);
+  const last = store.originFiles.table.origins.find((each) => each.origin === origin);
+  return [last, last?.merged].find((each) => each?.commit.id === commit);
 }
 
 /** Call it after the put's commit was recorded as applied. Safe to repeat. */
@@ -54,6 +55,7 @@ export async function recordFiles(
       time: before?.commit.id === applied ? before.time : time,
       services: lastOfEachName([...kept.services, ...own]),
       definitions: lastOfEachName([...kept.definitions, ...filed.definitions]),
+      merged: commit.unmerged && (before?.merged ?? before),
       recorded: await stillUnsent(store, [
         ...(before?.recorded ?? []),
         ...(unsent ? [{ ...unsent, commit: commit.link }] : []),
