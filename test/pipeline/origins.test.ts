@@ -1,4 +1,6 @@
 /** Cases 361 and 371: where Git and the network differ, and who changed what. */
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { CiJobView } from "../../contract/api/ci/views.ts";
 import type { AuditEntry } from "../../contract/api/identity/views.ts";
@@ -232,6 +234,14 @@ test("without a forge: a service is listed exactly while it differs from its fil
   expect(await changed()).toBe("removed remove");
   await cli.apply("rollback", "--to", String(revision));
   expect(await changed()).toBe("changed rollback");
+
+  // An earlier release kept no summary of the files.
+  await site.worker().shutDown();
+  await rm(join(site.folder, "access", "origin-files.jsonl"));
+  await site.restart();
+  await becomes("net", "changed");
+  await cli.tenure(0, "history", "prune", "--before", new Date().toISOString());
+  expect(await origin("net")).toMatchObject({ changedServices: [{ name: "n" }], unknown: [] });
 
   await site.submitted(await start(service("n", 2500, "n1"), "record"));
   expect(await unapplied("net")).toEqual([[ancestors.at(-1), "recorded"]]);

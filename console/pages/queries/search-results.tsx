@@ -7,7 +7,7 @@ import { Links, NodeLink, RevisionLink } from "../../components/links.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { shownOf } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
-import { Code, Name, Sentence, Text } from "../../components/text.tsx";
+import { Code, Sentence, Text } from "../../components/text.tsx";
 import { People } from "../../components/people.tsx";
 
 export function SearchResults({ page }: { readonly page: QueryPage }): ReactNode {

@@ -24,4 +24,4 @@ export function changedServiceText({ difference, cause }: ChangedService): strin
   return DIFFERENCES[difference] + (cause === undefined ? "" : `; ${revisionText(cause)}`);
 }
 
-export const NO_FORGE = "No forge is configured, so only commits that were put are known.";
+export const NO_FORGE = "It belongs to no configured repository, so only commits that were put are known.";

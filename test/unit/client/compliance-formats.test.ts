@@ -56,7 +56,7 @@ test("the text has the worst results first, and the verdict last", () => {
           introduced in revision 4 (2030-01-02 03:04:05Z), plan p-1, author X, approved by bob, eve; owned by uplinks
         /b: old
           present since revision 2 or earlier; older history was pruned; no owning service
-          waived until 2030-02-01: X
+          waived until 2030-02-01: X (approvers unknown)
         2 more violations not listed; select fewer devices or one rule
       unknown         r5: X
       pass            r2..r4
@@ -88,15 +88,15 @@ test("CSV has a row for each violation and each other result, and no formula", (
   const csv = reportCsv(reportWith("=1+1"));
   expect(csv).not.toMatch(/(?:^|,)"?=/mu);
   expect(csv).toMatchInlineSnapshot(`
-    "revision,rule,severity,device,drift,result,reason,path,value,message,owners,introduced,time,plan,author,approvers,origin,waiver,waiver_expires
-    7,mtu,error,r2,no,pass,,,,,,,,,,,,,
-    7,mtu,error,r3,yes,pass,,,,,,,,,,,,,
-    7,mtu,error,r4,no,pass,,,,,,,,,,,,,
-    7,mtu,error,r5,no,unknown,'=1+1,,,,,,,,,,,,
-    7,mtu,error,r6,no,not-applicable,no ports,,,,,,,,,,,,
-    7,mtu,error,r1,no,fail,,'=1+1,'=1+1,'=1+1,uplinks,4,2030-01-02T03:04:05.000Z,p-1,'=1+1,"bob, eve","introduced in revision 4 (2030-01-02 03:04:05Z), plan p-1, author =1+1, approved by bob, eve",,
-    7,mtu,error,r1,no,fail,,/b,,old,,,,,,,"present since revision 2 or earlier; older history was pruned",'=1+1,2030-02-01
-    7,mtu,error,r1,no,fail,,,,"2 more violations not listed; select fewer devices or one rule",,,,,,,,,
+    "revision,rule,severity,device,drift,result,reason,path,value,message,owners,introduced,time,plan,author,approvers,origin,waiver,waiver_expires,waiver_approvers
+    7,mtu,error,r2,no,pass,,,,,,,,,,,,,,
+    7,mtu,error,r3,yes,pass,,,,,,,,,,,,,,
+    7,mtu,error,r4,no,pass,,,,,,,,,,,,,,
+    7,mtu,error,r5,no,unknown,'=1+1,,,,,,,,,,,,,
+    7,mtu,error,r6,no,not-applicable,no ports,,,,,,,,,,,,,
+    7,mtu,error,r1,no,fail,,'=1+1,'=1+1,'=1+1,uplinks,4,2030-01-02T03:04:05.000Z,p-1,'=1+1,"bob, eve","introduced in revision 4 (2030-01-02 03:04:05Z), plan p-1, author =1+1, approved by bob, eve",,,
+    7,mtu,error,r1,no,fail,,/b,,old,,,,,,,"present since revision 2 or earlier; older history was pruned",'=1+1,2030-02-01,
+    7,mtu,error,r1,no,fail,,,,"2 more violations not listed; select fewer devices or one rule",,,,,,,,,,
     "
   `);
 });
