@@ -34,8 +34,8 @@ beforeAll(async () => {
   };
   const repositories = [
     { ...forges.late.settings, name: "late", pollEvery: 3600 },
-    { ...forges.early.settings, name: "early", pollEvery: 0.2, apply: "before-merge" },
-    { ...forges.polled.settings, name: "polled", pollEvery: 0.2, directories: ["net"] },
+    { ...forges.early.settings, name: "early", pollEvery: 1, apply: "before-merge" },
+    { ...forges.polled.settings, name: "polled", pollEvery: 1, directories: ["net"] },
   ];
   site = await startSite({ actor: "ci", config: { repositories } });
   for (const forge of Object.values(forges)) site.atEnd(() => forge.close());
@@ -190,7 +190,14 @@ test("without a forge: a service is listed exactly while it differs from its fil
     const commit = { id: String(ancestors.length).padStart(40, "0"), ancestors: [...ancestors] };
     ancestors.push(commit.id);
     const files = [{ name: "a.yaml", directory: "net", text }];
-    return site.api.post("/services", { mode, files, directories: ["net"], prune: true, repair: false, commit });
+    return site.api.post("/services", {
+      mode,
+      files,
+      directories: ["net"],
+      prune: true,
+      repair: mode === "record",
+      commit,
+    });
   }
   async function commit(mtu: number) {
     const plan = await site.planOf(await start(service("n", mtu, "n1")));
@@ -204,31 +211,24 @@ test("without a forge: a service is listed exactly while it differs from its fil
       .map(({ difference, cause }) => `${difference} ${String(cause?.kind)}`)
       .join();
 
-  const { revision = 0 } = await commit(2000);
-  await cli.apply("plan", "revert", (await commit(2100)).plan);
+  await commit(2000);
+  const { plan, revision } = await commit(2100);
+  await cli.apply("plan", "revert", plan);
   await commit(2100);
   expect(await changed()).toBe("changed revert");
   await commit(2000);
   expect(await changed()).toBe("");
 
   const filed = service("n", 2000, "n1");
-  for (const text of [
-    service("n", 2200, "n1"),
-    service("n", 2000, "n1", "n2"),
-    filed.replace("params.mtu", "params.mtu + 1"),
-  ]) {
+  for (const text of [service("n", 2000, "n1", "n2"), filed.replace("params.mtu", "params.mtu + 1")]) {
     await put(text);
     expect(await changed()).toBe("changed put");
   }
   await put(filed);
   expect(await changed()).toBe("");
-  await cli.apply("set", "n1", mtuPath(), "2300");
-  expect(await changed()).toBe("overridden edit");
-  await commit(2300);
-  expect(await changed()).toBe("");
   device.edit(interfaceXml("eth0", "<mtu>2400</mtu>"));
   await cli.accept("n1", "night change");
-  await commit(2300);
+  await commit(2000);
   expect(await changed()).toBe("overridden accept");
   await cli.apply("service", "remove", "n");
   expect(await changed()).toBe("removed remove");

@@ -67,11 +67,12 @@ function markedValue({ text, default: isDefault, defaults }: QueryRow): string {
 function changeText({ changed }: QueryRow): string {
   if (changed === undefined) return "-";
   const { revision, time, actor, commit } = changed;
+  const title = commit?.pullRequest?.title;
   return [
     `revision ${String(revision)}`,
     time && instantText(time),
+    title && JSON.stringify(title),
     peopleText(actor, changed),
-    commit?.pullRequest?.title,
   ]
     .filter(Boolean)
     .join(", ");

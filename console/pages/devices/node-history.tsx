@@ -57,7 +57,7 @@ function Version({ line }: { readonly line: HistoryLine }): ReactNode {
       in <RevisionLink revision={line.from} />
       {line.cause && "commit" in line.cause && <Commit commit={line.cause.commit} />}
       <div className="muted">
-        <Text>{origin.join(", ")}</Text> <Time at={line.time} />
+        <Text>{origin.join("; ")}</Text> <Time at={line.time} />
       </div>
     </li>
   );

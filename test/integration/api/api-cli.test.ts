@@ -558,7 +558,7 @@ test("show gives the goal byte by byte, history and blame and diff tables, check
     /^REVISION.*\n2 .*alice +9000 +service mtu +change plan p-aaaaaaaa\n1 .*1500 +import +import import d-aaaaaaaa\n$/,
   );
   expect((await api.cli("history")).out).toMatch(/change plan p-aaaaaaaa/);
-  expect((await api.cli("blame", "r1", MTU_PATH)).out).toMatch(/9000 +service mtu +2 +mtu\n$/);
+  expect((await api.cli("blame", "r1", MTU_PATH)).out).toMatch(/9000 +service mtu +2 +mtu +alice\n$/);
   expect((await api.cli("diff", "1", "2")).out).toMatch(
     /\+ definition port-mtu 1 .*\n {2}\+ service mtu\n[^]*\+ {3}targets r1\n[^]*\nr1\n +ports\n +port a\/1\n {2}~ +mtu 1500 -> 9000\n\n {2}Service mtu now owns ports port a\/1 mtu 9000\n$/u,
   );
