@@ -24,6 +24,8 @@ export function addCiRoutes(app: FastifyInstance, context: RequestContext): Orig
     await origins.jobStarted(job.repository);
     return job;
   });
+  route(app, "POST /v1/ci/merges", ({ body }) => service.merges(body));
+  route(app, "POST /v1/ci/check", ({ body }) => service.check(body));
   route(app, "GET /v1/ci/jobs/:job", ({ params, query }) => service.job(params.job, query.wait));
   return origins;
 }

@@ -47,6 +47,10 @@ export interface CiJob {
   readonly isRepeat?: true | undefined;
   /** It applies the head of an open pull request. */
   readonly isBeforeMerge?: true | undefined;
+  /** Its commit is the one that a merge queue or merge train made for the pull request. */
+  readonly isMergeGroup?: true | undefined;
+  /** The GitLab pipeline that its statuses join. */
+  readonly pipeline?: number | undefined;
   readonly result?: JobResult | undefined;
   /** The state that the forge shows, and a digest of its details. */
   readonly reported?: { readonly state: string; readonly details: string } | undefined;
@@ -141,7 +145,9 @@ export function pullKey({ repository, directory, commit }: Place): string {
 /** The later jobs that share its comment. */
 export function laterJobs({ table }: CiLog, job: CiJob): readonly CiJob[] {
   const key = pullKey(job);
-  return table.jobs.slice(table.jobs.findIndex(({ id }) => id === job.id) + 1).filter((each) => pullKey(each) === key);
+  return table.jobs
+    .slice(table.jobs.findIndex(({ id }) => id === job.id) + 1)
+    .filter((each) => !each.isMergeGroup && pullKey(each) === key);
 }
 
 export function pullRecord(log: CiLog, job: Place): PullRecord {

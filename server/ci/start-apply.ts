@@ -27,6 +27,7 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
   const job: CiJob = {
     ...newJob(context, "apply", directory, commitLink(context, id, pull)),
     isBeforeMerge: open && true,
+    pipeline: request.pipeline,
   };
   const earlier = applyJobs(context, directory)
     .filter((each) => each.commit.id === id && each.submission !== undefined && each.result?.kind !== "refused")

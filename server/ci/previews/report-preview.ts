@@ -9,6 +9,7 @@ import { jsonDigest } from "../change-digest.ts";
 import type { CiContext } from "../ci-context.ts";
 import { type CiJob, KEEP_MS, laterJobs, pullRecord, savePull } from "../ci-log.ts";
 import { isAmbiguous } from "../count-reviews.ts";
+import { reportMergeGroup } from "../merge-group.ts";
 import { type Report, type Status, publish } from "../publish.ts";
 import { type Cautions, previewReport, refusalReport } from "../report-text.ts";
 import { jobMoveWarnings } from "../reviews/read-reviews.ts";
@@ -20,7 +21,13 @@ type Changes = Promise<Partial<CiJob> | undefined>;
 
 /** Without `polls`, the forge is asked only if something has changed in Tenure. */
 export async function reportPreview(context: CiContext, job: CiJob, polls: boolean): Changes {
-  if (laterJobs(context.log, job).length > 0) return ended(job);
+  if (job.isMergeGroup) return reportMergeGroup(context, job);
+  const later = laterJobs(context.log, job);
+  if (later.length > 0) {
+    // An apply job starts only with complete reviews, which it may have read before the next poll.
+    const isReviewed = later.every(({ isBeforeMerge, commit }) => isBeforeMerge && commit.id === job.commit.id);
+    return isReviewed && job.review?.state !== "success" ? conclude(context, job, "success", "Reviewed") : ended(job);
+  }
   const isOld = Date.now() - job.created > KEEP_MS.plan;
   const done = isOld ? undefined : await unlessPruned(update(context, job, polls).then((changes) => ({ changes })));
   return done === undefined ? conclude(context, job, "pending", "The plan is too old. Repeat the job") : done.changes;
@@ -62,6 +69,8 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
       isAmbiguous: isAmbiguous(pullRecord(log, job).shown, { commit: job.commit.id, digest, input: job.input }),
     },
   );
+  // A new pipeline on GitLab lacks the status of an earlier attempt.
+  const needsGate = !attempt || (job.reported === undefined && attempt.pipeline !== job.pipeline);
   const gate: Status = {
     check: "apply",
     state: "pending",
@@ -69,7 +78,7 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
   };
   const comment = await show(context, job, {
     text,
-    statuses: [...statuses, ...(isBeforeMerge && !attempt ? [gate] : [])],
+    statuses: [...statuses, ...(isBeforeMerge && needsGate ? [gate] : [])],
   });
   const [warnings, blockers, outdated] = [cautions.moves, cautions.blockers, cautions.outdated].map((all) =>
     all.length === 0 ? undefined : all,

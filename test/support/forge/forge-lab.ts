@@ -18,6 +18,8 @@ export interface Push {
   /** The commit's author address. Default: that of `by`, who is the committer. */
   readonly authorEmail?: string;
   readonly message?: string;
+  /** Only on Gitea: a revision that the commit merges. */
+  readonly merging?: string | undefined;
 }
 
 export interface ForgeLab {

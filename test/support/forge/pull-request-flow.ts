@@ -49,7 +49,11 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       expect(own).toHaveLength(1);
       return own[0]?.body ?? "";
     }
-    const status = async (commit: string) => (await lab.repository.statuses(commit)).map(({ state }) => state).join();
+    const status = async (commit: string) =>
+      (await lab.repository.statuses(commit))
+        .filter(({ context }) => !context.includes("review"))
+        .map(({ state }) => state)
+        .join();
     const byHand = (user: "alice" | "bob" | "carol", { plan: id, digest }: PlanDetail) =>
       lab.json(user, "plan", "approve", id, "--digest", digest);
     let first: string;
@@ -148,7 +152,7 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       const head = await lab.repository.push({ by: "carol", branch: "behind", files: file("edge", 4200, "r2") });
       const own = join(await lab.repository.checkout(head), "net");
       expect((await plan(number, own)).code).toBe(0);
-      await lab.repository.push({ by: "bob", branch: "main", files: { "README.md": "Newer\n" } });
+      await lab.repository.push({ by: "bob", branch: "main", files: { "net/README.md": "Newer\n" } });
       expect((await plan(number, own)).code).toBe(1);
       expect([await status(head), await comment(number)]).toEqual([
         "failure",

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { remoteName } from "../../../../client/cli/ci/git-checkout.ts";
-import { pullRequestEvent } from "../../../../client/cli/ci/job-environment.ts";
+import { jobEvent } from "../../../../client/cli/ci/job-environment.ts";
 import type { PlanReview } from "../../../../plan/review/review.ts";
 import type { CiJob } from "../../../../server/ci/ci-log.ts";
 import { type ReviewQuestion, countReviews } from "../../../../server/ci/count-reviews.ts";
@@ -103,14 +103,20 @@ test("a partial plan fails the status, and the comment names each device's outco
     totals,
     summary: "",
   };
-  const { state, description, text } = outcomeReport(job, facts, { review: empty, limit: 2000 });
+  const {
+    statuses: [{ state, description }],
+    text,
+  } = outcomeReport(job, facts, { review: empty, limit: 2000 });
   expect([state, description]).toEqual(["failure", "Plan p-1 is partial"]);
   expect(text).toMatch(/r1: applied\n.*r2: unknown: no reply/u);
 });
 
 test("a refusal fits a comment, and its text stays in a code block", () => {
   const diagnostic = { code: "x", severity: "error" as const, message: "```\n/merge ".repeat(50), places: [] };
-  const { text, state } = refusalReport(job, {
+  const {
+    text,
+    statuses: [{ state }],
+  } = refusalReport(job, {
     code: "Refused",
     message: "m",
     diagnostics: Array.from({ length: 500 }, () => diagnostic),
@@ -131,6 +137,6 @@ test.each([
 
 test("GitLab names the head in one of two variables", async () => {
   const detached = { CI_MERGE_REQUEST_IID: "7", CI_COMMIT_SHA: "a", CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: "" };
-  expect(await pullRequestEvent(detached)).toEqual({ number: "7", head: "a" });
-  expect(await pullRequestEvent({ ...detached, CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: "b" })).toMatchObject({ head: "b" });
+  expect(await jobEvent(detached)).toEqual({ number: "7", head: "a" });
+  expect(await jobEvent({ ...detached, CI_MERGE_REQUEST_SOURCE_BRANCH_SHA: "b" })).toMatchObject({ head: "b" });
 });
