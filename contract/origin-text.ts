@@ -1,7 +1,7 @@
 /** The words for an origin in the CLI, the console and webhooks. */
-import { revisionText } from "../../../plan/text/revision-text.ts";
-import { counted } from "../../../plan/text/value-text.ts";
-import type { ChangedService, OriginStatus } from "./origins.ts";
+import { revisionText } from "../plan/text/revision-text.ts";
+import { counted } from "../plan/text/value-text.ts";
+import type { ChangedService, OriginStatus } from "./api/system/origins.ts";
 
 export function originStateText({ state, applied, unapplied, changedServices, unknown }: OriginStatus): string {
   const parts = [
