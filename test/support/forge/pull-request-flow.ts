@@ -142,7 +142,13 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       lab.devices.r2.edit(interfaceXml("eth0", "<mtu>1234</mtu>"));
       const merged = await lab.repository.merge("alice", number, "rebase");
       const waiting = await apply(merged);
-      expect(waiting).toMatchObject({ code: 5, notes: [expect.stringContaining("but the plan now has digest")] });
+      expect(waiting).toMatchObject({
+        code: 5,
+        notes: [
+          expect.stringContaining("but the plan now has digest"),
+          expect.stringContaining("r2 was changed out of band"),
+        ],
+      });
       expect(mtuOn(lab.devices.r2)).toBe("1234");
       expect(await byHand("bob", waiting.outcome)).toMatchObject({ state: "applied" });
     });
@@ -152,7 +158,7 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       const head = await lab.repository.push({ by: "carol", branch: "behind", files: file("edge", 4200, "r2") });
       const own = join(await lab.repository.checkout(head), "net");
       expect((await plan(number, own)).code).toBe(0);
-      await lab.repository.push({ by: "bob", branch: "main", files: { "net/README.md": "Newer\n" } });
+      await lab.repository.push({ by: "alice", branch: "main", files: { "net/README.md": "Newer\n" } });
       expect((await plan(number, own)).code).toBe(1);
       expect([await status(head), await comment(number)]).toEqual([
         "failure",
