@@ -1,7 +1,7 @@
 /** Writes an audit entry, and so a webhook event, when an origin's status changes. */
 import { join } from "node:path";
 import type { AuditEvent } from "../../contract/api/identity/views.ts";
-import { originStateText } from "../../contract/origin-text.ts";
+import { originStateText } from "../../plan/text/origin-text.ts";
 import type { OriginStatus } from "../../contract/api/system/origins.ts";
 import { shortCommit } from "../../contract/commit.ts";
 import { PlanState } from "../../contract/plan-state.ts";

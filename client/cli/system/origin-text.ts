@@ -1,4 +1,4 @@
-import { NO_FORGE, changedServiceText, originStateText } from "../../../contract/origin-text.ts";
+import { NO_FORGE, changedServiceText, originStateText } from "../../../plan/text/origin-text.ts";
 import type { OriginStatus, UnappliedCommit } from "../../../contract/api/system/origins.ts";
 import { type CommitLink, shortCommit } from "../../../contract/commit.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { NO_FORGE, changedServiceText, originStateText } from "../../../contract/origin-text.ts";
+import { NO_FORGE, changedServiceText, originStateText } from "../../../plan/text/origin-text.ts";
 import type { OriginStatus } from "../../../contract/api/system/origins.ts";
 import { shortCommit } from "../../../contract/commit.ts";
 import { visibleText } from "../../../model/visible-text.ts";

@@ -1,7 +1,17 @@
 /** The words for an origin in the CLI, the console and webhooks. */
-import { revisionText } from "../plan/text/revision-text.ts";
-import { counted } from "../plan/text/value-text.ts";
-import type { ChangedService, OriginStatus } from "./api/system/origins.ts";
+import { revisionText } from "./revision-text.ts";
+import { counted } from "./value-text.ts";
+import type { RevisionFacts } from "../documents/revision-facts.ts";
+
+interface OriginStatus extends Readonly<Record<"unapplied" | "changedServices" | "unknown", readonly unknown[]>> {
+  readonly state: string;
+  readonly applied?: { readonly notMerged?: true | undefined } | undefined;
+}
+
+interface ChangedService {
+  readonly difference: keyof typeof DIFFERENCES;
+  readonly cause?: RevisionFacts | undefined;
+}
 
 export function originStateText({ state, applied, unapplied, changedServices, unknown }: OriginStatus): string {
   const parts = [
