@@ -30,6 +30,7 @@ import { type GraphAvailability, whileOpening } from "./start/graph-availability
 import { type GraphDatabase, type GraphEvent, openGraphDatabase } from "./start/graph-database.ts";
 import { type TransactionJournal, openTransactionJournal } from "./transactions/transaction-journal.ts";
 import { type CheckBasis, type StoreWrites, createWrites } from "./writes.ts";
+import { type OriginFilesLog, openOriginFilesLog } from "./access/origin-files-log.ts";
 import { type OriginLog, openOriginLog } from "./access/origin-log.ts";
 import { type SupersededLog, openSupersededLog } from "./access/superseded-log.ts";
 
@@ -77,6 +78,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly transactions: TransactionJournal;
   readonly losses: LossLog;
   readonly users: UserDirectory;
+  readonly originFiles: OriginFilesLog;
   readonly origins: OriginLog;
   readonly superseded: SupersededLog;
   readonly audit: AuditLog;
@@ -166,6 +168,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     const reads = createReads(graph, documents);
     const users = await openUserDirectory(paths.access, files);
     closers.push(() => users.close());
+    const originFiles = await openOriginFilesLog(paths.access, files);
+    closers.push(() => originFiles.close());
     const origins = await openOriginLog(paths.access, files);
     closers.push(() => origins.close());
     const superseded = await openSupersededLog(paths.access, files);
@@ -223,6 +227,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       transactions,
       losses,
       users,
+      originFiles,
       origins,
       superseded,
       audit,

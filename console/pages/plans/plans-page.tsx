@@ -9,10 +9,12 @@ import { Links } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
 import { Search, StateSelect, matches } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
-import { Name, Sentence, Time } from "../../components/text.tsx";
+import { Sentence, Time } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
 import { shownState } from "./plan-labels.ts";
+import { shownTitle } from "../../../contract/attribution.ts";
+import { People } from "../../components/people.tsx";
 
 export function useInbox(): UseQueryResult<readonly PlanSummary[]> {
   return useRoute("GET /v1/inbox", {}, { ...POLL, enabled: useRole("approver") });
@@ -32,24 +34,39 @@ export function InboxPage(): ReactNode {
 export function PlansPage(): ReactNode {
   const [search, setSearch] = useFilter("q");
   const [state, setState] = useFilter("state");
+  const isUnresolved = state === "unresolved";
+  const all = useRoute("GET /v1/plans", {}, { ...POLL, enabled: !isUnresolved });
+  const status = useRoute("GET /v1/status", {}, { ...POLL, enabled: isUnresolved });
   const isShown = (plan: PlanSummary): boolean =>
-    (state === "" || shownState(plan) === state) &&
-    matches(search, [plan.plan, plan.title, plan.author, shownState(plan), ...plan.devices, ...plan.services]);
+    (state === "" || isUnresolved || shownState(plan) === state) &&
+    matches(search, [
+      plan.plan,
+      plan.title,
+      shownTitle(plan),
+      plan.author,
+      plan.requestedBy,
+      shownState(plan),
+      ...plan.devices,
+      ...plan.services,
+    ]);
+  const list = (plans: readonly PlanSummary[]): ReactNode => (
+    <PlanTable
+      key={`${state} ${search}`}
+      plans={plans.filter(isShown)}
+      empty={plans.length > 0 || isUnresolved ? "No plan matches the filters." : "No plans yet."}
+    />
+  );
   return (
     <>
       <PageHeader title="Plans" about="Every change to a device is a plan that a person approves.">
         <Search label="Filter by title, author or device" value={search} onChange={setSearch} />
-        <StateSelect states={Object.values(PlanState)} value={state} onChange={setState} />
+        <StateSelect states={[...Object.values(PlanState), "unresolved"]} value={state} onChange={setState} />
       </PageHeader>
-      <Loaded query={useRoute("GET /v1/plans", {}, POLL)}>
-        {(plans) => (
-          <PlanTable
-            key={`${state} ${search}`}
-            plans={plans.filter(isShown)}
-            empty={plans.length > 0 ? "No plan matches the filters." : "No plans yet."}
-          />
-        )}
-      </Loaded>
+      {isUnresolved ? (
+        <Loaded query={status}>{({ failedPlans = [] }) => list(failedPlans)}</Loaded>
+      ) : (
+        <Loaded query={all}>{list}</Loaded>
+      )}
     </>
   );
 }
@@ -68,12 +85,12 @@ export function PlanTable({ plans, ...table }: PlanTableProps): ReactNode {
       {...table}
       columns={{
         Plan: ({ plan }) => <Links to="plans" names={[plan]} />,
-        Title: (plan) => <Sentence>{plan.title}</Sentence>,
+        Title: (plan) => <Sentence>{shownTitle(plan)}</Sentence>,
         State: (plan) => <Badge state={shownState(plan)} />,
         Devices: ({ devices, deviceCount }) =>
           deviceCount > 2 ? `${deviceCount} devices` : <Links to="devices" names={devices} />,
         Operations: ({ operations }) => operations.toLocaleString("en"),
-        Author: ({ author }) => <Name>{author}</Name>,
+        Author: (plan) => <People actor={plan.author} of={plan} />,
         Created: ({ opened }) => <Time at={opened} />,
       }}
     />

@@ -39,6 +39,7 @@ import { commitOf, recordUnchanged } from "../../commits/origins.ts";
 import { supersedeAncestors } from "../../commits/superseded.ts";
 import { submitterScope } from "../../identity/scopes/proposal-scope.ts";
 import { refuseUnaccepted } from "../../policies/accepted-policies.ts";
+import { recordFiles } from "../../origins/record-files.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -126,9 +127,11 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       if (request.draft === true) return stored;
       const commit = commitOf(request.submission);
       // Nobody approves these effects, and a scoped role must not have them on another team's origin.
-      if (commit !== undefined && submitterScope(context.store, request.actor) === undefined) {
-        if (request.body === undefined) await recordUnchanged(context.store, commit);
-        await supersedeAncestors(context.store, commit, request.plan);
+      if (submitterScope(context.store, request.actor) === undefined) {
+        const isUnchanged = request.body === undefined;
+        if (isUnchanged && commit !== undefined) await recordUnchanged(context.store, commit);
+        if (isUnchanged && commit?.unmerged !== true) await recordFiles(context, request.submission);
+        if (commit !== undefined) await supersedeAncestors(context.store, commit, request.plan);
       }
       // It can be approved from here on. A decision that arrives early waits in the workflow.
       await context.store.putPlan({ plan, state: stored.nothingToDo ? emptyPlanState(stored) : PlanState.waiting });
@@ -228,7 +231,7 @@ async function proposalTerms(
   Pick<PlanHeader, "definitions" | "importedLater" | "notRestored" | "unchanged" | "upgrades" | keyof PutNotes>
 > {
   if (proposal === undefined) return {};
-  const { definitions, explanations, unchanged, upgrades, notCorrected, undone, notices } =
+  const { definitions, explanations, unchanged, upgrades, notCorrected, undone, notices, withoutFile } =
     await readFormat<ProposalDocument>(context.read, proposal, "tenure-proposal/1");
   const removed = explanations.flatMap((each) =>
     each.kind === "left-alone" && each.services !== undefined ? [[each.name, each.services] as const] : [],
@@ -242,6 +245,7 @@ async function proposalTerms(
     ...(upgrades && { upgrades }),
     ...(notCorrected && { notCorrected }),
     ...(undone && { undone }),
+    ...(withoutFile && { withoutFile }),
     ...(notices && { notices }),
     ...(removed.length === 0 ? {} : { notRestored: Object.fromEntries(removed) }),
     ...(later.length === 0 ? {} : { importedLater: Object.fromEntries(later) }),
