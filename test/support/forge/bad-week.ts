@@ -46,6 +46,8 @@ async function team(gitea: Gitea, apply: string) {
     return { ...JSON.parse(out || err), exit: code };
   };
 
+  const origin = async () => (await json("bob", "status")).origins[0];
+
   async function open(by, branch, files) {
     let head = await forge.push({ by, branch, files });
     const number = await forge.openPullRequest(by, branch);
@@ -80,18 +82,23 @@ async function team(gitea: Gitea, apply: string) {
       cannotMerge: () => expect(forge.merge(by, number)).rejects.toThrow(/status checks/iu),
       merge: async () => job("apply", forge.checkout(await forge.merge(by, number, by === "bob" ? "squash" : "merge"))),
       async land() {
-        if (apply === "before-merge") expect(await pull.apply()).toMatchObject({ exit: 0 });
+        if (apply === "before-merge") {
+          expect(await pull.apply()).toMatchObject({ exit: 0 });
+          expect(await origin()).toMatchObject({ applied: { commit: { id: head }, notMerged: true }, unapplied: [] });
+        }
         const merged = await pull.merge();
         expect(merged).toMatchObject({ exit: 0, outcome: apply === "before-merge" ? { operations: 0 } : {} });
         await pull.says(/is applied[^]*Approved by/u);
-        return merged.commit.id;
+        const { origins, failedPlans } = await json("bob", "status");
+        const applied = { commit: { id: merged.commit.id, pullRequest: { title: branch, author: by } } };
+        expect([origins, failedPlans]).toMatchObject([[{ state: "up-to-date", applied }], []]);
       },
     };
     expect(await pull.plan()).toMatchObject({ exit: 0, review: { state: "pending" } });
     await pull.review();
     return pull;
   }
-  return { r1, r2, open, json };
+  return { r1, r2, open, json, origin };
 }
 
 export function badWeek(gitea: () => Gitea): void {
@@ -99,7 +106,7 @@ export function badWeek(gitea: () => Gitea): void {
     "cases 361 and 363-365: a bad week, applying %s",
     { timeout: 600_000 },
     async (mode) => {
-      const { r1, r2, open, json } = await team(gitea(), mode);
+      const { r1, r2, open, json, origin } = await team(gitea(), mode);
       const isBefore = mode === "before-merge";
 
       // A failed apply, and its repair.
@@ -107,6 +114,8 @@ export function badWeek(gitea: () => Gitea): void {
       r1.setFaults([rejects("edit-config")]);
       const failed = await (isBefore ? first.apply() : first.merge());
       expect(failed).toMatchObject({ exit: 1, outcome: { state: "aborted" } });
+      const unapplied = isBefore ? [] : [{ commit: { id: failed.commit.id }, state: "aborted" }];
+      expect(await origin()).toMatchObject({ state: isBefore ? "unknown" : "behind", unapplied });
       r1.setFaults([]);
       const smaller = service("core", "small", "r1");
       if (isBefore) {
@@ -121,9 +130,14 @@ export function badWeek(gitea: () => Gitea): void {
       if (!isBefore) await first.says(/aborted and superseded/u);
       expect(mtuOn(r1)).toBe("4000");
 
-      // A night change, which a pull request accepts.
+      // A night change, accepted by a pull request. In one mode, Tenure is told first.
       r1.edit(interfaceXml("eth0", "<mtu>9000</mtu>"));
       await json("bob", "drift");
+      if (!isBefore) {
+        const accept = await json("bob", "plan", "create", "--device", "r1", "--direction", "accept");
+        await json("alice", "plan", "approve", accept.plan, "--digest", accept.digest);
+        expect(await origin()).toMatchObject({ state: "changed", changedServices: [{ name: "core" }] });
+      }
       await (await open("bob", "night", service("core", "jumbo", "r1"))).land();
 
       // Two pull requests on one pool.
