@@ -1,5 +1,5 @@
 # VLANs, LAGs and switch ports as NetBox has them, on vendors' models. The variables come from `tenure source sync`.
-# Interfaces without a mode, SVIs and subinterfaces are not changed.
+# Interfaces without a mode, SVIs and subinterfaces are not managed.
 kind: definition
 name: netbox-interfaces
 version: "1"

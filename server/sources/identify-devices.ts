@@ -14,11 +14,15 @@ export interface Inventory {
   readonly records: readonly DeviceRecord[];
 }
 
+/** The addresses of host names. */
+export type Resolved = ReadonlyMap<string, readonly string[]>;
+
 export interface IdentityInput extends Inventory {
   readonly settings: SourceSettings;
   readonly devices: readonly SourceDevice[];
   /** The names of other sources, by the ids of their devices. */
   readonly foreign: ReadonlyMap<string, string>;
+  readonly resolved: Resolved;
   /** The code that an admin gave. */
   readonly confirm?: string | undefined;
 }
@@ -28,6 +32,8 @@ interface Identity {
   /** Undefined for a new device. */
   readonly record: DeviceRecord | undefined;
   readonly earlier: Binding | undefined;
+  /** Whether the record has one of the source's addresses. Undefined if the source has none. */
+  readonly agrees: boolean | undefined;
 }
 
 interface Identities {
@@ -38,7 +44,7 @@ interface Identities {
 }
 
 export function identifyDevices(input: IdentityInput): Identities {
-  const { devices, records, foreign } = input;
+  const { devices, records, foreign, resolved } = input;
   const byId = new Map(records.map((record) => [record.id, record]));
   const byName = new Map(records.filter(({ state }) => state !== "removed").map((record) => [record.name, record]));
   const recordOf = (binding: Binding): DeviceRecord | undefined => {
@@ -58,12 +64,13 @@ export function identifyDevices(input: IdentityInput): Identities {
   const claims = devices.map((source): Identity => {
     const own = bound.get(source.id);
     const named = [source.name, ...(source.aliases ?? [])].flatMap((name) => byName.get(name) ?? []);
+    const addresses = addressesOf(source);
+    const hasAddress = ({ host }: DeviceRecord): boolean =>
+      (resolved.get(host) ?? [host]).some((each) => isAt(addresses, each));
     const record =
-      (own && recordOf(own)) ??
-      named.find(({ host }) => isAt(addressesOf(source), host)) ??
-      byName.get(source.name) ??
-      vanished.get(source.name)?.record;
-    return { source, record, earlier: own ?? (record && vanished.get(record.name)?.binding) };
+      (own && recordOf(own)) ?? named.find(hasAddress) ?? byName.get(source.name) ?? vanished.get(source.name)?.record;
+    const agrees = record && addresses.length > 0 ? hasAddress(record) : undefined;
+    return { source, record, agrees, earlier: own ?? (record && vanished.get(record.name)?.binding) };
   });
 
   const [byRecord, namesakes] = [grouped(claims, claimedName), grouped(claims, ({ source }) => source.name)];
@@ -110,10 +117,6 @@ function isBound({ source, record, earlier }: Identity): boolean {
   return record !== undefined && earlier?.id === source.id && earlier.device === record.id;
 }
 
-function agrees({ source, record }: Identity): boolean | undefined {
-  return record && isAt(addressesOf(source), record.host);
-}
-
 function described(source: SourceDevice): string {
   const addresses = addressesOf(source).join(", ") || "no address";
   return `NetBox device ${String(source.id)} (site ${source.labels["site"] ?? "unknown"}, ${addresses})`;
@@ -141,7 +144,7 @@ function refusal(claim: Identity, rivals: readonly Identity[], foreign: Identity
   const { source, record } = claim;
   if (record === undefined && !DEVICE_NAME.test(source.name))
     return "its name must have 1 to 63 letters, digits, dots, underscores and hyphens";
-  const agreeing = rivals.filter(agrees);
+  const agreeing = rivals.filter(({ agrees }) => agrees);
   const winner = rivals.find(isBound) ?? (agreeing.length === 1 ? agreeing[0] : undefined);
   if (rivals.length > 1 && winner !== claim) {
     const reason =
@@ -154,9 +157,21 @@ function refusal(claim: Identity, rivals: readonly Identity[], foreign: Identity
   return other === undefined ? undefined : `it belongs to source ${other}`;
 }
 
+/** Why a match needs an admin. */
+function doubt(claim: Identity, resolved: Resolved): string | undefined {
+  const { source, record, earlier, agrees } = claim;
+  if (record === undefined || record.state === "removed" || isBound(claim) || agrees) return undefined;
+  if (agrees === undefined) {
+    const isSuccessor = earlier?.device === record.id && Math.abs(earlier.id) !== source.id;
+    return isSuccessor ? "it was matched with another NetBox device before" : undefined;
+  }
+  const found = resolved.get(record.host)?.join(", ") ?? "not resolved by the server";
+  return `its address in Tenure is ${record.host}${isIP(record.host) === 0 ? ` (${found})` : ""}`;
+}
+
 /** Each has its own code, so that a wrong match need not be accepted with the right ones. */
 function heldMatches(
-  { settings: { name, url }, confirm }: IdentityInput,
+  { settings: { name, url }, confirm, resolved }: IdentityInput,
   claims: readonly Identity[],
 ): ReadonlyMap<Identity, SourceNote> {
   const codeOf = (some: readonly Identity[]): string =>
@@ -164,14 +179,12 @@ function heldMatches(
       name,
       some.map(({ source, record }) => ({ url, source: described(source), device: record?.id, host: record?.host })),
     );
-  const doubtful = claims.filter(
-    (claim) => !isBound(claim) && claim.record?.state !== "removed" && agrees(claim) === false,
-  );
+  const doubtful = claims.filter((claim) => doubt(claim, resolved));
   const held = confirm === codeOf(doubtful) ? [] : doubtful.filter((claim) => confirm !== codeOf([claim]));
   const all = held.length > 1 ? ` (for all ${String(held.length)} held matches: ${codeOf(held)})` : "";
   return new Map(
     held.map((claim) => {
-      const message = `its match with ${described(claim.source)} is held, because its address in Tenure is ${claim.record?.host ?? ""}. If they are different devices, set the source's deviceName or narrow its filters. If they are the same, an admin runs: tenure source sync ${name} --confirm ${codeOf([claim])}${all}`;
+      const message = `its match with ${described(claim.source)} is held, because ${doubt(claim, resolved) ?? ""}. If they are different devices, set the source's deviceName or narrow its filters. If they are the same, an admin runs: tenure source sync ${name} --confirm ${codeOf([claim])}${all}`;
       return [claim, { device: claimedName(claim), kind: "conflict", message }];
     }),
   );

@@ -45,7 +45,8 @@ export function matchDevices(input: MatchInput): Matches {
   const found = identifyDevices(input);
   const [matches, kept, notes]: [Match[], Binding[], SourceNote[]] = [[], [...found.kept], []];
   for (const { source, record, earlier } of found.identities) {
-    const { id, name, chassis, status, problem } = source;
+    const { id, name, status, problem } = source;
+    const chassis = problem === undefined ? source.chassis : earlier?.chassis;
     const note: Note = (kind, message) => notes.push({ device: record?.name ?? name, kind, message });
     const isInactive = !input.settings.statuses.includes(status) || undefined;
     const binding = { owned: NONE, dropped: NONE, ...earlier, id, name, chassis, device: record?.id, isInactive };

@@ -42,8 +42,8 @@ const sourceSchema = z
     token: secretReferenceSetting,
     filters: filters.default({}),
     deviceName: nameTemplate.default("{name}"),
-    /** False if the members of a virtual chassis are configured one by one. */
-    mergeChassis: z.boolean().default(true),
+    /** False if the members of a virtual chassis are configured one by one. Unset, a chassis with several addresses is refused. */
+    mergeChassis: z.boolean().optional(),
     /** Devices with another status are not contacted. */
     statuses: z.array(z.string().min(1)).min(1).default(["active"]),
     address: z.enum(["primary_ip", "primary_ip4", "primary_ip6", "oob_ip"]).default("primary_ip"),

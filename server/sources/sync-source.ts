@@ -12,6 +12,7 @@ import { readNetbox } from "./netbox/read-netbox.ts";
 import { toSnapshot } from "./netbox/to-snapshot.ts";
 import { dueServices } from "./plans/due-services.ts";
 import { planChanges } from "./plans/source-plan.ts";
+import { resolveHosts } from "./resolve-hosts.ts";
 import type { SourceSettings } from "./settings.ts";
 import { type Snapshot, confirmationCode, emptiedDevices, largeDrops, newlyHidden } from "./snapshot.ts";
 import { type Binding, type SourceState, readSnapshot, writeSnapshot } from "./source-files.ts";
@@ -53,8 +54,9 @@ export async function syncSource(context: SyncContext, request: SyncRequest): Pr
   const code = drops.length === 0 ? undefined : confirmationCode(source, drops);
   if (code !== undefined && !preview && request.confirm !== code) throw dropError(source, drops, code);
 
+  const resolved = await resolveHosts(devices, { bindings, records });
   const { matches, kept, notes } = confirmedMatches(
-    { settings, devices, bindings, records, foreign, isAttended, protectedLabels: protectedLabels(context) },
+    { settings, devices, bindings, records, resolved, foreign, isAttended, protectedLabels: protectedLabels(context) },
     request.confirm,
   );
   if (!preview) {

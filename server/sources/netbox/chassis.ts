@@ -9,7 +9,7 @@ import type { SourceSettings } from "../settings.ts";
 import type { SourceDevice } from "../snapshot.ts";
 import type { ChassisReference, DeviceRow, NetboxRows } from "./replies.ts";
 
-export type UnitSettings = Pick<SourceSettings, "address" | "deviceName">;
+export type UnitSettings = Pick<SourceSettings, "address" | "deviceName" | "mergeChassis">;
 
 /** One managed device. */
 export interface Unit {
@@ -18,6 +18,8 @@ export interface Unit {
   /** By position, with the lead. */
   readonly members: readonly DeviceRow[];
   readonly chassis?: ChassisReference;
+  /** Why it is unknown which members it has. */
+  readonly problem?: string;
 }
 
 export function unitsOf(
@@ -27,7 +29,8 @@ export function unitsOf(
 ): { readonly units: readonly Unit[]; readonly notes: readonly SourceNote[] } {
   const listed = new Set(rows.devices.map(({ id }) => id));
   const stacked = new Set(rows.members.map(({ id }) => id));
-  const knownAmong = knownMembers(inventory, settings);
+  const knownAmong = knownMembers(inventory, settings, [...listed, ...stacked]);
+  const stoodFor = new Map(inventory.bindings.map(({ id, chassis }) => [id, chassis]));
   const alone = (lead: DeviceRow): Unit => ({ lead, members: [lead] });
   const units = rows.devices.filter(({ id }) => !stacked.has(id)).map(alone);
   const notes: SourceNote[] = [];
@@ -36,11 +39,18 @@ export function unitsOf(
     const matched = members.filter(({ id }) => listed.has(id));
     const chassis = members[0]?.virtual_chassis;
     if (!chassis) continue;
+    const title = `virtual chassis ${JSON.stringify(chassis.name)}`;
     const note = (kind: SourceNote["kind"], text: string): void => {
-      const message = `virtual chassis ${JSON.stringify(chassis.name)} ${text}`;
-      notes.push(...matched.map((row) => ({ device: rowName(row), kind, message })));
+      notes.push(...matched.map((row) => ({ device: rowName(row), kind, message: `${title} ${text}` })));
     };
     const known = knownAmong(members);
+    const refuse = (text: string): void => {
+      for (const row of known.length > 0 ? known : matched) {
+        const unit = stoodFor.get(row.id) === chassis.id ? { lead: row, members, chassis } : alone(row);
+        units.push({ ...unit, problem: `${title} ${text}` });
+      }
+    };
+    const addresses = new Set(members.flatMap((row) => hostOf(row[settings.address]?.address) ?? []));
     const candidates = [
       ...known,
       ...members.filter(({ id }) => id === chassis.master?.id),
@@ -48,13 +58,19 @@ export function unitsOf(
     ];
     const [lead = members[0]] = candidates;
     if (known.length > 1) {
-      units.push(...matched.map(alone));
-      note(
-        "conflict",
-        `is not merged, because ${namesText(known.map(rowName))} are separate devices in Tenure. Remove all but one, or set mergeChassis: false for the source`,
-      );
+      const text = `is not merged, because ${namesText(known.map(rowName))} are separate devices in Tenure. Remove all but one, or set mergeChassis: false for the source`;
+      // Splitting a merged chassis would read as the deletion of its other members' ports.
+      if (known.some(({ id }) => stoodFor.get(id) !== undefined)) refuse(text);
+      else {
+        units.push(...matched.map(alone));
+        note("conflict", text);
+      }
     } else if (candidates.length > 0 && !candidates.some(({ id }) => listed.has(id)))
       note("skipped", "is skipped: the filters match neither its master nor a member with an address");
+    else if (addresses.size > 1 && settings.mergeChassis === undefined)
+      refuse(
+        `has several addresses (${namesText([...addresses])}). If it is one device, set mergeChassis: true for the source. Otherwise set it to false, or add each member with tenure device add`,
+      );
     else if (lead !== undefined) units.push({ lead, members, chassis });
   }
   return { units: units.sort((a, b) => a.lead.id - b.lead.id), notes };
@@ -64,19 +80,22 @@ export function unitsOf(
 function knownMembers(
   { bindings, records }: Inventory,
   settings: UnitSettings,
+  read: readonly number[],
 ): (members: readonly DeviceRow[]) => readonly DeviceRow[] {
   const present = new Map(records.filter(({ state }) => state !== "removed").map((record) => [record.id, record]));
   const devices = new Map(bindings.map(({ id, device }) => [id, device]));
-  const hosts = new Map([...present.values()].map(({ name, host }) => [name, host]));
+  const taken = new Set(read.map((id) => devices.get(id)));
+  const byName = new Map([...present.values()].map((record) => [record.name, record]));
   return (members) => {
+    const isBound = ({ id }: DeviceRow): boolean => present.has(devices.get(id) ?? "");
     const isNamed = (row: DeviceRow): boolean =>
       [nameOf(row, row.name, settings), row.name ?? ""].some((name) => {
-        const host = hosts.get(name);
-        return host !== undefined && (isAt(members.flatMap(hostsOf), host) ?? name === nameOf(row, row.name, settings));
+        const record = byName.get(name);
+        if (record === undefined || taken.has(record.id)) return false;
+        return isAt(members.flatMap(hostsOf), record.host) ?? name === nameOf(row, row.name, settings);
       });
-    const bound = members.filter(({ id }) => present.has(devices.get(id) ?? ""));
-    const removed = members.filter(({ id }) => devices.has(id)).slice(0, 1);
-    return [bound, members.filter(isNamed), removed].find((some) => some.length > 0) ?? [];
+    const known = members.filter((row) => isBound(row) || isNamed(row));
+    return known.length > 0 ? known : members.filter(({ id }) => devices.has(id)).slice(0, 1);
   };
 }
 

@@ -34,7 +34,7 @@ export async function readNetbox(settings: SourceSettings, signal?: AbortSignal)
   }
 }
 
-async function readOnce(lists: ListReader, { filters, mergeChassis }: SourceSettings): Promise<NetboxRows> {
+async function readOnce(lists: ListReader, { filters, mergeChassis = true }: SourceSettings): Promise<NetboxRows> {
   const query = Object.entries(filters).flatMap(([name, values]) => values.map((value) => [name, value] as const));
   const devices = await lists.read("dcim/devices", query, deviceRow);
   checkCustomFilters(filters, devices);

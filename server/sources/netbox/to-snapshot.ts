@@ -88,7 +88,7 @@ export async function toSnapshot(
       ...identityOf(unit, settings),
       status: row.status.value,
       hiddenRows: sum(members, (member) => hiddenRows(member, portsOf(member))) || undefined,
-      problem,
+      problem: unit.problem ?? problem,
       labels: labelsOf(row, leaveOut),
       variables: {
         ...withoutCopies(free),

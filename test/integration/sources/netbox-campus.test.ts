@@ -79,6 +79,24 @@ for (const [title, real] of [
       expect(await read(["s", "s-2"], {}, bound(first, second))).toMatchObject({ devices, notes });
     });
 
+    test("a chassis is neither split nor merged on a guess", async () => {
+      const { first, second } = await at.stack("s");
+      await at.manage(first, "192.0.2.1/24");
+      const problems = async (more: object, inventory: Inventory) =>
+        (await read(["s", "s-2"], more, inventory)).devices.map(({ problem }) => problem);
+      const { chassis } = (await read("s")).devices[0]!;
+      const { records, bindings } = bound(first, second);
+      const joined = { records, bindings: [{ ...bindings[0]!, chassis }, bindings[1]!] };
+      const separate = expect.stringContaining("separate devices");
+      expect(await problems({}, joined)).toEqual([separate, separate]);
+
+      await at.manage(second, "192.0.2.2/24");
+      expect(await problems({}, bound(first))).toEqual([expect.stringContaining("several addresses")]);
+      expect(await problems({ mergeChassis: true }, bound(first))).toEqual([undefined]);
+      const added = [records[0]!, { ...records[1]!, name: "s-2", host: "192.0.2.2" }];
+      expect(await problems({}, { ...bound(first), records: added })).toEqual([undefined, undefined]);
+    });
+
     test("a port name on two members is listed once, and its settings never go to the other port", async () => {
       const { first, second } = await at.stack("s");
       await at.port(first, "Gi1/0/1");

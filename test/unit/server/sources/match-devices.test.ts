@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { DeviceRecord } from "../../../../graph/journal/device-record.ts";
 import type { MatchInput } from "../../../../server/sources/match-devices.ts";
+import { resolveHosts } from "../../../../server/sources/resolve-hosts.ts";
 import { sourcesSchema } from "../../../../server/sources/settings.ts";
 import type { SourceDevice } from "../../../../server/sources/snapshot.ts";
 import type { Binding } from "../../../../server/sources/source-files.ts";
@@ -51,6 +52,7 @@ function match(input: Partial<MatchInput>, more: object = {}, confirm?: string) 
       devices: [source()],
       bindings: [binding()],
       records: [record()],
+      resolved: new Map([["r1.example", ["192.0.2.1"]]]),
       foreign: new Map(),
       isAttended: true,
       protectedLabels: new Map(),
@@ -187,7 +189,23 @@ test.each<[string, Partial<MatchInput>, number | undefined]>([
     { devices: [source({ address: "2001:db8::1" })], records: [record({ host: "2001:DB8:0::1" })] },
     7,
   ],
-  ["its name, if it has a host name", { records: [record({ host: "r1.example" })] }, 7],
+  [
+    "the namesake to which its host name resolves",
+    { devices: [source(FAR), source()], records: [record({ host: "r1.example" })] },
+    7,
+  ],
+  [
+    "nothing if its host name resolves elsewhere",
+    { devices: [source(FAR)], records: [record({ host: "r1.example" })] },
+    undefined,
+  ],
+  ["nothing if its host name does not resolve", { records: [record({ host: "r2.example" })] }, undefined],
+  ["its name, if NetBox has no address", { devices: [source({ address: undefined })] }, 7],
+  [
+    "no successor without an address",
+    { bindings: [binding()], devices: [source({ id: 8, address: undefined })] },
+    undefined,
+  ],
   [
     "its name before the template",
     { devices: [source({ ...FAR, name: "fra-r1", aliases: ["r1"] }), source({ name: "ams-r1", aliases: ["r1"] })] },
@@ -218,6 +236,12 @@ test.each<[string, Partial<MatchInput>, number | undefined]>([
 ])("case 332: a device matches %s", (_, input, id) => {
   const known = match({ bindings: [], ...input }).matches.filter((each) => each.record !== undefined);
   expect(known.map((each) => each.source.id)).toEqual(id === undefined ? [] : [id]);
+});
+
+test("a host name is resolved only until its device is matched", async () => {
+  const records = [record({ host: "localhost" })];
+  expect((await resolveHosts([source()], { records, bindings: [] })).get("localhost")).toContain("127.0.0.1");
+  expect((await resolveHosts([source()], { records, bindings: [binding()] })).size).toBe(0);
 });
 
 test("case 332: an admin confirms one held match or all, and only as they were shown", () => {
