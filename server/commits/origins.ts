@@ -91,6 +91,15 @@ export async function recordApplied(store: GraphStore, { link, origins }: PutCom
   });
 }
 
+/** After a loss, revision numbers are used again, and `recordApplied` would take the next commits for repeats. */
+export async function forgetLostRevisions(store: GraphStore): Promise<void> {
+  const revision = await store.currentRevision();
+  await store.origins.record((table) => {
+    const applied = table.filter((each) => each.revision > revision).map((each) => ({ ...each, revision }));
+    return applied.length === 0 ? undefined : { applied };
+  });
+}
+
 /** Desired state matches the commit already. It counts as applied, so that an earlier commit cannot follow it. */
 export async function recordUnchanged(store: GraphStore, commit: PutCommit): Promise<void> {
   const [reason] = await commitStaleness(store, commit);

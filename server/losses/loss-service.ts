@@ -7,6 +7,7 @@ import { ACCEPT_COMMAND, type Loss } from "../../graph/losses/loss-log.ts";
 import { createMutex } from "../../graph/mutex.ts";
 import { IN_SYNC } from "../devices/device-views.ts";
 import { recordCondition } from "../devices/record-condition.ts";
+import { forgetLostRevisions } from "../commits/origins.ts";
 import { inGroups } from "../in-groups.ts";
 import { isOpen } from "../plans/plan-views.ts";
 import { conflict } from "../request-error.ts";
@@ -85,6 +86,7 @@ export class LossService {
     const plans = [...new Set([...(loss.plans ?? []), ...open.map(({ plan }) => plan.plan)])];
     await store.losses.update({ plans });
     await this.#endWorkflows(plans);
+    await forgetLostRevisions(store);
     await inGroups(await this.#importedDevices(), (id) => recordCondition(store, { id, ...NOT_READ }));
     for (const view of open) await handOverPlan(this.#context, view, { actor, noticed });
     await inGroups(store.transactions.list(), (record) => store.transactions.replace(afterLoss(record, noticed)));
