@@ -3,7 +3,8 @@ import { revisionText } from "./revision-text.ts";
 import { counted } from "./value-text.ts";
 import type { RevisionFacts } from "../documents/revision-facts.ts";
 
-interface OriginStatus extends Readonly<Record<"unapplied" | "changedServices" | "unknown", readonly unknown[]>> {
+interface OriginStatus
+  extends Readonly<Record<"unapplied" | "changedServices" | "changedDefinitions" | "unknown", readonly unknown[]>> {
   readonly state: string;
   readonly applied?: { readonly notMerged?: true | undefined } | undefined;
 }
@@ -13,10 +14,18 @@ interface ChangedService {
   readonly cause?: RevisionFacts | undefined;
 }
 
-export function originStateText({ state, applied, unapplied, changedServices, unknown }: OriginStatus): string {
+export function originStateText({
+  state,
+  applied,
+  unapplied,
+  changedServices,
+  changedDefinitions,
+  unknown,
+}: OriginStatus): string {
   const parts = [
     unapplied.length > 0 && `${counted(unapplied.length, "commit")} not applied`,
     changedServices.length > 0 && `${counted(changedServices.length, "service")} changed from elsewhere`,
+    changedDefinitions.length > 0 && `${counted(changedDefinitions.length, "definition")} changed from elsewhere`,
     applied?.notMerged && "applied, not merged",
   ].filter(Boolean);
   if (parts.length === 0) return state.replaceAll("-", " ");

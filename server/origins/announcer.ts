@@ -29,11 +29,11 @@ export class Announcer {
 
   /** A status counts when two calls in a row have it, because a plan ends in several writes. Calls must not overlap. */
   async announce(status: OriginStatus): Promise<void> {
-    const { origin, applied, unapplied, changedServices, unknown } = status;
+    const { origin, applied, unapplied, changedServices, changedDefinitions, unknown } = status;
     const names = [
       applied?.commit.id,
       unapplied.map(({ commit }) => commit.id),
-      changedServices.map(({ name }) => name),
+      [...changedServices, ...changedDefinitions].map(({ name }) => name),
     ];
     const digest = digestOf(JSON.stringify([originStateText(status), names]));
     const isRunning = unapplied.some(({ state }) => state === PlanState.planning || state === PlanState.applying);
@@ -60,7 +60,7 @@ export class Announcer {
 }
 
 function auditEvent(status: OriginStatus): AuditEvent {
-  const { origin, state, applied, unapplied, changedServices } = status;
+  const { origin, state, applied, unapplied, changedServices, changedDefinitions } = status;
   const last = applied ? `last applied commit ${shortCommit(applied.commit.id)}` : "no commit was applied";
   return {
     action: "origin.changed",
@@ -74,6 +74,7 @@ function auditEvent(status: OriginStatus): AuditEvent {
       unapplied: unapplied.slice(0, MAX_NAMED).map(({ commit }) => commit.id),
       serviceCount: changedServices.length,
       services: changedServices.slice(0, MAX_NAMED).map(({ name }) => name),
+      definitions: changedDefinitions.slice(0, MAX_NAMED).map(({ name }) => name),
     },
   };
 }

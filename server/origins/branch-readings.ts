@@ -1,6 +1,6 @@
 /** What each repository's branch has beyond the commits of its origins. Kept in memory, so that `status` never waits for a forge. */
 import { posix } from "node:path";
-import { shortCommit } from "../../contract/commit.ts";
+import { type CommitLink, shortCommit } from "../../contract/commit.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import type { Repository } from "../commits/repositories.ts";
 import { isDefect } from "../defect.ts";
@@ -16,6 +16,8 @@ export interface BranchReading {
   readonly hasBase: boolean;
   /** Those after the base that change the directory, oldest first. A merge with a job stands for its pull request's commits. */
   readonly commits: readonly TitledCommit[];
+  /** Of the commits with a job or a plan. A force-push can remove them. */
+  readonly onBranch: ReadonlyMap<string, boolean>;
   /** The newest job that was known. */
   readonly job: string | undefined;
 }
@@ -24,6 +26,10 @@ export interface BranchReading {
 export interface BranchKnowledge {
   readonly reading?: BranchReading | undefined;
   readonly error?: string;
+}
+
+export interface TriedOrigin extends KnownOrigin {
+  readonly tried: readonly CommitLink[];
 }
 
 const MAX_MERGES = 20;
@@ -37,7 +43,7 @@ export class BranchReadings {
   }
 
   /** One request while nothing changes. Calls for one repository must not overlap. Rejects if the head cannot be read. */
-  async read(repository: Repository, origins: readonly KnownOrigin[]): Promise<void> {
+  async read(repository: Repository, origins: readonly TriedOrigin[]): Promise<void> {
     const time = new Date().toISOString();
     let branchHead: Promise<string> | undefined;
     for (const known of origins) {
@@ -52,9 +58,11 @@ export class BranchReadings {
             last?.head === head &&
             last.job === job &&
             (last.hasBase || last.commits.length === 0 || earlyPull(known, base) === undefined);
-          next.set(base, {
-            reading: { ...(isSame ? last : await compare(repository, known, base, head)), head, time, job },
-          });
+          const compared = isSame ? last : await compare(repository, known, base, head);
+          const onBranch = new Map(last?.head === head ? last.onBranch : []);
+          for (const { id } of known.tried.slice(-MAX_MERGES))
+            if (!onBranch.has(id)) onBranch.set(id, await includes(repository, head, id));
+          next.set(base, { reading: { ...compared, head, time, job, onBranch } });
         } catch (error) {
           if (isDefect(error)) throw error;
           const hint = isForgeError(error, "not-found")
@@ -74,6 +82,15 @@ function basesOf(known: KnownOrigin): ReadonlySet<string> {
   const planned = known.plans.filter(isOpen).map(({ commit }) => commit.link.id);
   const started = known.jobs.filter(({ result }, index, all) => result === undefined || index === all.length - 1);
   return new Set([baseCommit(known) ?? [], started.map(({ commit }) => commit.id), planned].flat());
+}
+
+async function includes({ forge }: Repository, head: string, commit: string): Promise<boolean> {
+  try {
+    return head === commit || (await forge.descendsFrom(head, commit));
+  } catch (error) {
+    if (isForgeError(error, "not-found")) return false;
+    throw error;
+  }
 }
 
 async function compare(

@@ -1,22 +1,61 @@
-/** The services of an origin that differ from their files in its last applied commit. */
-import type { ChangedService } from "../../contract/api/system/origins.ts";
+/** The services and definitions of an origin that differ from their files in its last applied commit. */
+import type { ChangedService, OriginStatus } from "../../contract/api/system/origins.ts";
 import type { OriginFiles } from "../../graph/access/origin-files-log.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
 import type { ServiceState } from "../../services/desired-state.ts";
 import { isSubmitted } from "../../services/documents/origins.ts";
 import { overridesOf } from "../../services/overrides/overrides.ts";
+import type { CacheContext, CacheKind } from "../caches.ts";
 import { revisionsFacts } from "../history/revision-facts.ts";
 import { matchesFile } from "./filed-service.ts";
 
 type Found = Omit<ChangedService, "cause"> & { readonly revision: number | undefined };
 
-/** Without `files`, only overrides are found. */
-export async function changedServices(
+type Changes = Pick<OriginStatus, "changedServices" | "changedDefinitions">;
+
+const CHANGES: CacheKind<{ readonly inputs: readonly unknown[]; readonly changes: Changes }> = {
+  name: "origin-changes",
+  bytes: ({ changes }) => 200 * (changes.changedServices.length + changes.changedDefinitions.length),
+};
+
+/** Cached, because the watch for `origin.changed` asks every second. */
+export async function changesFromElsewhere(
+  { store, caches }: CacheContext,
+  origin: string,
+  files: OriginFiles | undefined,
+): Promise<Changes> {
+  const devices = (await store.devices()).map(({ name }) => name).join();
+  const inputs = [files, store.origins.table, devices, await store.currentRevision()];
+  const known = caches.get(CHANGES, origin);
+  if (known?.inputs.every((each, index) => each === inputs[index])) return known.changes;
+  const changes = {
+    changedServices: await withCauses(store, await changedServices(store, origin, files)),
+    changedDefinitions: await withCauses(store, await changedDefinitions(store, origin, files)),
+  };
+  return caches.set(CHANGES, origin, { inputs, changes }).changes;
+}
+
+async function changedDefinitions(
   store: GraphStore,
   origin: string,
   files: OriginFiles | undefined,
-): Promise<readonly ChangedService[]> {
+): Promise<readonly Found[]> {
+  const isOwn = directoryTest(store, origin);
+  const stored = new Map((await store.definitions()).map((each) => [each.name, each]));
+  return (files?.definitions ?? []).flatMap(({ name, directory, document }): Found | [] => {
+    const present = stored.get(name);
+    if (!isOwn(directory) || present?.document === document) return [];
+    return { name, difference: present ? "changed" : "removed", revision: present?.revision };
+  });
+}
+
+/** Without `files`, only overrides are found. */
+async function changedServices(
+  store: GraphStore,
+  origin: string,
+  files: OriginFiles | undefined,
+): Promise<readonly Found[]> {
   const isOwn = directoryTest(store, origin);
   const filed = new Map(files?.services.filter(({ directory }) => isOwn(directory)).map((each) => [each.name, each]));
   const services = (await store.services()).filter(({ name, details }) => filed.has(name) || isOwn(details?.origin));
@@ -40,6 +79,10 @@ export async function changedServices(
   const removed = [...filed.keys()].filter((name) => !stored.has(name));
   const ends = removed.length === 0 ? undefined : await store.serviceEnds();
   for (const name of removed) found.push({ name, difference: "removed", revision: ends?.get(name) });
+  return found;
+}
+
+async function withCauses(store: GraphStore, found: readonly Found[]): Promise<readonly ChangedService[]> {
   const facts = await revisionsFacts(
     store,
     found.flatMap(({ revision }) => revision ?? []),

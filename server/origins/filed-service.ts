@@ -53,7 +53,7 @@ export function matchesFile(
   });
   return (
     contentDigest(definition.name, parameters, details?.inputs) === file.content &&
-    (!file.pinned || file.version === definition.version) &&
+    (file.pinned ? file.version === definition.version : details?.inputs?.pinned !== true) &&
     !hasOtherRules &&
     hasFiledTargets(service, file, devices)
   );

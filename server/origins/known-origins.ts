@@ -10,7 +10,10 @@ import { sortNaturally } from "../../model/natural-order.ts";
 import { isAtOrBelow } from "../../model/path.ts";
 import type { CiJob } from "../ci/ci-log.ts";
 import type { Repository } from "../commits/repositories.ts";
+import { revisionCommit } from "../history/revision-people.ts";
 import { planSubject } from "../plans/plan-subject.ts";
+import { committedRevision } from "../plans/stored-plan.ts";
+import { devicesLacking } from "../plans/unfinished-plans.ts";
 import type { RequestContext } from "../request-context.ts";
 import { filesOf } from "./record-files.ts";
 
@@ -27,6 +30,8 @@ export interface KnownOrigin {
   readonly jobs: readonly CiJob[];
   /** Those that are not applied, oldest first. */
   readonly plans: readonly CommitPlan[];
+  /** Partial plans of a commit whose origin cannot be read. */
+  readonly damaged: readonly string[];
 }
 
 const NOT_APPLIED = Object.values(PlanState).filter((state) => state !== PlanState.applied);
@@ -34,9 +39,11 @@ const NOT_APPLIED = Object.values(PlanState).filter((state) => state !== PlanSta
 export async function knownOrigins(context: RequestContext, all: readonly CiJob[]): Promise<readonly KnownOrigin[]> {
   const { store, repositories } = context;
   const plans: CommitPlan[] = [];
+  const damaged: string[] = [];
   for (const view of await store.plans(NOT_APPLIED)) {
     const { commit } = await planSubject(context, view.plan);
     if (commit !== undefined) plans.push({ ...view, commit });
+    else if (await hasUnsentCommit(context, view)) damaged.push(view.plan.plan);
   }
   plans.sort((a, b) => Date.parse(a.opened) - Date.parse(b.opened));
   const jobs = grouped(
@@ -51,17 +58,34 @@ export async function knownOrigins(context: RequestContext, all: readonly CiJob[
       directories.map((each) => posix.join(name, each)),
     ),
   ]);
-  return sortNaturally(names, String).map((origin) => {
+  const known = sortNaturally(names, String).map((origin) => {
     const applied = store.origins.table.find((each) => each.origin === origin);
     return {
       origin,
       repository: repositories.find(({ settings }) => isAtOrBelow(origin, settings.name)),
       applied,
+      damaged,
       files: applied && filesOf(store, applied),
       jobs: (jobs.get(origin) ?? []).filter(({ kind }) => kind === "apply"),
       plans: plans.filter(({ commit }) => commit.origins.includes(origin)),
     };
   });
+  const services = known.every(isAllowed) ? [] : await store.services();
+  return known.filter(
+    (each) => isAllowed(each) || services.some(({ details }) => isAtOrBelow(details?.origin ?? "", each.origin)),
+  );
+}
+
+async function hasUnsentCommit({ store }: RequestContext, view: PlanView): Promise<boolean> {
+  const revision = view.state === PlanState.partial ? await committedRevision(store, view) : undefined;
+  if (revision === undefined || revisionCommit(await store.revision(revision)) === undefined) return false;
+  return (await devicesLacking(store, view))?.length !== 0;
+}
+
+/** False for a directory that CI may no longer apply, such as one that was renamed. */
+function isAllowed({ origin, repository }: KnownOrigin): boolean {
+  const { name = "", directories } = repository?.settings ?? {};
+  return directories?.some((each) => isAtOrBelow(origin, posix.join(name, each))) ?? true;
 }
 
 export function mergedJobs({ jobs }: KnownOrigin): readonly CiJob[] {

@@ -38,6 +38,11 @@ const GAUGES: readonly OriginGauge[] = [
     help: "Services that differ from their files.",
     series: (status) => count(status, status.changedServices),
   },
+  {
+    name: "tenure_origin_changed_definitions",
+    help: "Definitions, pools, vendor documents and compliance rules that differ from their files.",
+    series: (status) => count(status, status.changedDefinitions),
+  },
 ];
 
 export function addOriginMetrics(metrics: Registry, store: GraphStore, origins: OriginService): void {

@@ -13,6 +13,7 @@ import { BranchReadings } from "./branch-readings.ts";
 import { knownOrigins } from "./known-origins.ts";
 import { originStatus } from "./origin-status.ts";
 import { filesOf, recoverFiles } from "./record-files.ts";
+import { triedCommits } from "./unapplied-commits.ts";
 
 const JOB_PATIENCE_MS = 5000;
 /** How often a server without origins looks for a first plan with a commit. */
@@ -63,10 +64,9 @@ export class OriginService {
   #read(repository: Repository): Promise<void> {
     return getOrCreate(this.#turns, repository, createMutex).run(async () => {
       const origins = await knownOrigins(this.#context, await this.#jobs());
-      await this.#readings.read(
-        repository,
-        origins.filter((each) => each.repository === repository),
-      );
+      const own = origins.filter((each) => each.repository === repository);
+      const tried = await inGroups(own, async (each) => ({ ...each, tried: await triedCommits(this.#context, each) }));
+      await this.#readings.read(repository, tried);
     });
   }
 

@@ -1,11 +1,12 @@
 import type { OriginStatus } from "../../contract/api/system/origins.ts";
 import type { CacheContext } from "../caches.ts";
 import type { BranchKnowledge } from "./branch-readings.ts";
-import { changedServices } from "./changed-services.ts";
+import { changesFromElsewhere } from "./changed-services.ts";
 import { type KnownOrigin, baseCommit, earlyPull } from "./known-origins.ts";
 import { unappliedCommits } from "./unapplied-commits.ts";
 
 export const NOT_READ = "the forge was not read yet";
+const OVERDUE_MS = 60_000;
 
 export async function originStatus(
   context: CacheContext,
@@ -22,9 +23,9 @@ export async function originStatus(
       notMerged: isUnmerged(known, branch) || undefined,
     },
     unapplied: await unappliedCommits(context, known, reading),
-    changedServices: applied === undefined ? [] : await changedServices(context.store, origin, files),
+    ...(applied ? await changesFromElsewhere(context, origin, files) : { changedServices: [], changedDefinitions: [] }),
     branch: repository && { name: repository.settings.branch, head: reading?.head, read: reading?.time },
-    unknown: [...unknowns(known, branch)],
+    unknown: [...unknowns(context, known, branch)],
   };
   return { ...facts, state: stateOf(facts) };
 }
@@ -33,23 +34,32 @@ function isUnmerged(known: KnownOrigin, { reading }: BranchKnowledge): boolean {
   return reading === undefined ? earlyPull(known, known.applied?.commit) !== undefined : !reading.hasBase;
 }
 
-function* unknowns(known: KnownOrigin, { reading, error }: BranchKnowledge): Generator<string> {
+function* unknowns(
+  { store }: CacheContext,
+  known: KnownOrigin,
+  { reading, error }: BranchKnowledge,
+): Generator<string> {
+  if (store.losses.unaccepted !== undefined) yield "stored data was lost";
+  for (const plan of known.damaged) yield `plan ${plan} is partial, and its documents cannot be read`;
   if (known.applied !== undefined && known.files === undefined)
     yield "the files of the last applied commit are not recorded; put its directory again, or repeat its job";
   if (known.repository === undefined) return;
   if (baseCommit(known) === undefined) yield "no merged commit has had a job; check that CI runs tenure ci apply";
   else if (error !== undefined) yield `the forge could not be read: ${error}`;
   else if (reading === undefined) yield NOT_READ;
+  else if (Date.now() - Date.parse(reading.time) > known.repository.settings.pollEvery * 1000 + OVERDUE_MS)
+    yield "the last reading of the branch is overdue; the forge may be slow";
 }
 
 function stateOf({
   applied,
   unapplied,
-  changedServices: services,
+  changedServices,
+  changedDefinitions,
   unknown,
 }: Omit<OriginStatus, "state">): OriginStatus["state"] {
   if (unapplied.length > 0) return "behind";
-  if (services.length > 0) return "changed";
+  if (changedServices.length + changedDefinitions.length > 0) return "changed";
   if (applied?.notMerged) return "not-merged";
   return unknown.length > 0 || applied === undefined ? "unknown" : "up-to-date";
 }

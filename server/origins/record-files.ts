@@ -49,12 +49,15 @@ export async function recordFiles(
     const kept = isSubmitted({ directories }, origin) ? { services: [], definitions: [] } : before;
     if (kept === undefined) continue;
     const own = filed.services.filter(({ directory }) => isSubmitted({ directories: [origin] }, directory));
+    // A single file has no directory within the origin, so its definitions stay in theirs.
+    const homes = new Map(kept.definitions.map(({ name, directory }) => [name, directory]));
+    const given = filed.definitions.map((each) => ({ ...each, directory: homes.get(each.name) ?? each.directory }));
     origins.push({
       origin,
       commit: commit.link,
       time: before?.commit.id === applied ? before.time : time,
       services: lastOfEachName([...kept.services, ...own]),
-      definitions: lastOfEachName([...kept.definitions, ...filed.definitions]),
+      definitions: lastOfEachName([...kept.definitions, ...given]),
       merged: commit.unmerged && (before?.merged ?? before),
       recorded: await stillUnsent(store, [
         ...(before?.recorded ?? []),

@@ -20,7 +20,7 @@ export async function unappliedCommits(
   known: KnownOrigin,
   reading: BranchReading | undefined,
 ): Promise<readonly UnappliedCommit[]> {
-  const tried = [...jobCommits(known), ...(await plannedCommits(context, known))];
+  const tried = (await triedCommits(context, known)).filter(({ id }) => reading?.onBranch.get(id) !== false);
   const titles = new Map(reading?.commits.map(({ commit, title }) => [commit, title]));
   const listed = [...titles.keys()].map((id) => ({ id, url: known.repository?.forge.commitUrl(id) }));
   const all = new Map((await onlyDesired(context.store, known)).map((each) => [each.commit.id, each]));
@@ -31,6 +31,11 @@ export async function unappliedCommits(
     ...each,
     title: each.commit.pullRequest?.title ?? titles.get(each.commit.id),
   }));
+}
+
+/** Those with a job or a plan since the applied one. */
+export async function triedCommits(context: CacheContext, known: KnownOrigin): Promise<readonly CommitLink[]> {
+  return [...jobCommits(known), ...(await plannedCommits(context, known))];
 }
 
 /** The merged commits whose first job came after that of the applied one. */

@@ -28,7 +28,7 @@ const UNDONE: ReadonlySet<string> = new Set(["not-applied", "rolled-back", "comp
 /** Which of these devices may be on the other side of the plan than desired state is. */
 export async function devicesBehind(
   store: GraphStore,
-  { view: { plan, latest }, revision }: UnfinishedPlan,
+  { view: { plan, latest }, revision }: Omit<UnfinishedPlan, "body">,
   devices: readonly DeviceId[],
 ): Promise<ReadonlySet<DeviceId>> {
   const behind = new Set<DeviceId>();
@@ -78,6 +78,8 @@ export async function devicesLackingChange(
 export async function devicesLacking(store: GraphStore, view: PlanView): Promise<readonly DeviceId[] | undefined> {
   if (view.state !== PlanState.partial && view.state !== PlanState.applying) return undefined;
   const revision = await committedRevision(store, view);
-  const body = revision === undefined ? undefined : await unlessPruned(revisionBody(store, view.plan.body));
-  return body && [...(await devicesBehind(store, { view, body, revision }, changedDevices(body)))];
+  if (revision === undefined) return undefined;
+  const body = await unlessPruned(revisionBody(store, view.plan.body));
+  const devices = body ? changedDevices(body) : (await store.outcomes(view.plan.plan)).map(({ device }) => device);
+  return [...(await devicesBehind(store, { view, revision }, devices))];
 }

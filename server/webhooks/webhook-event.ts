@@ -43,12 +43,12 @@ function violationEvent(
 
 function originEvent(
   { subject: origin = "", detail = "", time: timestamp }: AuditEntry,
-  { state, commit, unapplied, unappliedCount, services, serviceCount }: NonNullable<AuditEntry["origin"]>,
+  { state, commit, unapplied, unappliedCount, services, serviceCount, definitions }: NonNullable<AuditEntry["origin"]>,
   publicUrl: string | undefined,
 ): WebhookEvent {
   const url = publicUrl && `${publicUrl}/console/`;
   const text = `Origin ${origin}: ${detail}.${url === undefined ? "" : ` ${url}`}`;
-  const lists = { unapplied: unapplied.join(" "), services: services.join(" ") };
+  const lists = { unapplied: unapplied.join(" "), services: services.join(" "), definitions: definitions.join(" ") };
   const counts = { unappliedCount: String(unappliedCount), serviceCount: String(serviceCount) };
   return { type: "origin.changed", timestamp, text, data: { origin, state, commit, ...lists, ...counts, url } };
 }

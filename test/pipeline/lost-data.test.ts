@@ -44,12 +44,19 @@ test("case 321: a truncated journal is reported until its loss is accepted", asy
   const { site, put, tenure, syncs, snapshot, replace } = await lab();
   const waiting = await put(1400, ["r3"]);
   const rewind = await snapshot(["journal"]);
-  const { plan } = await site.apply(await put(9000, ["r1"]));
+  const [lost, next] = ["a".repeat(40), "b".repeat(40)];
+  const applyCommit = async (commit, mtu, device) => {
+    const text = mtuService({ name: `m${mtu}`, definition: "mtu", mtu, targets: [device] });
+    const body = { mode: "plan", files: [{ name: "a.yaml", directory: "net", text }], directories: ["net"], commit };
+    return site.apply(await site.planOf(await site.api.post("/services", body)));
+  };
+  const { plan } = await applyCommit({ id: lost, ancestors: [] }, 9000, "r1");
   await rewind(["locks"]);
   await replace([], () => undefined);
 
   const { out } = await tenure("status");
   expect(out).toMatch(/^Error: stored data was lost/u);
+  expect(out).toContain("unknown: stored data was lost");
   expect(out).toContain(`lost: revision 4, on r1\n  lost: plan ${plan} became applied\n`);
   expect(await syncs()).toEqual(["unchecked", "unchecked", "unchecked"]);
   expect(await site.refusal(site.approve(waiting))).toMatchObject({ code: "data-lost" });
@@ -61,7 +68,8 @@ test("case 321: a truncated journal is reported until its loss is accepted", asy
   const audit = (await tenure("audit")).out;
   for (const entry of [/store\.loss/u, /store\.accept-loss.*disk/u, /plan\.withdrawn/u]) expect(audit).toMatch(entry);
   expect((await tenure("store accept-loss")).err).toContain("no loss of data");
-  expect(await site.apply(await put(1400, ["r3"]))).toMatchObject({ state: "applied" });
+  expect(await applyCommit({ id: next, ancestors: [lost] }, 1400, "r3")).toMatchObject({ state: "applied" });
+  expect((await site.status()).origins).toMatchObject([{ state: "up-to-date", applied: { commit: { id: next } } }]);
 });
 
 test("case 375: a workflow shows the loss, and only a read gives a device its outcome", async () => {

@@ -3,16 +3,15 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { CiJobView } from "../../contract/api/ci/views.ts";
-import type { AuditEntry } from "../../contract/api/identity/views.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { openForge } from "../../server/forges/open-forge.ts";
-import { webhookEvent } from "../../server/webhooks/webhook-event.ts";
 import type { Fault } from "../../simulator/faults/faults.ts";
 import { DirectoryLab } from "../support/directory-lab.ts";
 import { eventually } from "../support/eventually.ts";
 import type { MergeStyle } from "../support/forge/forge-lab.ts";
 import { type MockForge, startMockForge } from "../support/forge/mock-forge.ts";
+import { type Receiver, startReceiver } from "../support/identity/webhook-receiver.ts";
 import { type Site, interfaceXml, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
 import { documents, pool } from "../support/pool-documents.ts";
 
@@ -23,6 +22,7 @@ const FULL: Fault = {
 };
 
 let site: Site;
+let receiver: Receiver;
 let cli: DirectoryLab;
 let forges: Record<"late" | "early" | "polled", MockForge>;
 
@@ -37,7 +37,10 @@ beforeAll(async () => {
     { ...forges.early.settings, name: "early", pollEvery: 1, apply: "before-merge" },
     { ...forges.polled.settings, name: "polled", pollEvery: 1, directories: ["net"] },
   ];
-  site = await startSite({ actor: "ci", config: { repositories } });
+  receiver = await startReceiver();
+  const webhooks = [{ ...receiver.settings, events: ["origin.changed"] }];
+  site = await startSite({ actor: "ci", config: { repositories, webhooks } });
+  site.atEnd(receiver.stop);
   for (const forge of Object.values(forges)) site.atEnd(() => forge.close());
   cli = new DirectoryLab(site, "plain");
 }, 60_000);
@@ -64,6 +67,18 @@ async function metrics(): Promise<string> {
   const { address = "", token = "" } = (await readApiAccess(site.folder)) ?? {};
   return (await fetch(`${address}/metrics`, { headers: { authorization: `Bearer ${token}` } })).text();
 }
+
+const ancestors: string[] = [];
+
+function putCommit(directory: string, text: string, more = {}): Promise<StartedSubmission> {
+  const commit = { id: String(ancestors.length).padStart(40, "0"), ancestors: [...ancestors] };
+  ancestors.push(commit.id);
+  const content = { files: [{ name: "a.yaml", directory, text }], directories: [directory] };
+  return site.api.post("/services", { mode: "plan", prune: true, repair: false, ...content, commit, ...more });
+}
+
+const applyCommit = async (...put: Parameters<typeof putCommit>) =>
+  site.apply(await site.planOf(await putCommit(...put)));
 
 /** A reviewed pull request that replaces the only file. */
 async function pullRequest(repository: keyof typeof forges, branch: string, text: string, options = {}) {
@@ -138,23 +153,25 @@ test("refused, aborted and partial commits count without a poll; history names t
   });
 });
 
-test("a commit without a job is found, and a forge that fails is unknown", async () => {
+test("a force-push and a commit without a job are found, and a forge that fails is unknown", async () => {
   await site.imported(["p1"]);
   const forge = forges.polled;
   expect(await origin("polled/net")).toMatchObject({ state: "unknown" });
   const { commit } = await (await pullRequest("polled", "first", service("p", 2000, "p1"))).land();
+  const bad = await (await pullRequest("polled", "bad", service("p", 1, "p1"))).land();
+  expect(await unapplied("polled/net")).toEqual([[bad.commit.id, "refused"]]);
+  forge.repository.branches.set("main", commit.id);
+  await becomes("polled/net", "up-to-date");
   forge.alter = () => ({ status: 403 });
   await becomes("polled/net", "unknown");
   expect(await metrics()).not.toContain('tenure_origin_unapplied_commits{origin="polled/net"}');
   await forge.push({ by: "alice", branch: "main", files: { "README.md": "Text" } });
   const skipped = await forge.push({ by: "alice", branch: "main", files: { "net/a.yaml": service("p", 2100, "p1") } });
   forge.alter = (_path, reply) => reply;
-  const entry = await eventually("the event", async () =>
-    (JSON.parse(await cli.tenure(0, "audit", "--json")) as AuditEntry[]).find((each) =>
-      each.origin?.unapplied.includes(skipped),
-    ),
+  const { event } = await eventually("the event", () =>
+    receiver.requests.find((each) => each.event.data.unapplied === skipped),
   );
-  expect(webhookEvent(entry, undefined)?.data).toMatchObject({
+  expect(event.data).toMatchObject({
     origin: "polled/net",
     state: "behind",
     commit: commit.id,
@@ -185,22 +202,8 @@ test("a head that is applied before its merge, then squashed or reverted", async
 
 test("without a forge: a service is listed exactly while it differs from its file", async () => {
   const [device] = await site.imported(["n1", "n2"]);
-  const ancestors: string[] = [];
-  function start(text: string, mode = "plan"): Promise<StartedSubmission> {
-    const commit = { id: String(ancestors.length).padStart(40, "0"), ancestors: [...ancestors] };
-    ancestors.push(commit.id);
-    const files = [{ name: "a.yaml", directory: "net", text }];
-    return site.api.post("/services", {
-      mode,
-      files,
-      directories: ["net"],
-      prune: true,
-      repair: mode === "record",
-      commit,
-    });
-  }
   async function commit(mtu: number) {
-    const plan = await site.planOf(await start(service("n", mtu, "n1")));
+    const plan = await site.planOf(await putCommit("net", service("n", mtu, "n1")));
     if (plan.state !== "waiting") return plan;
     expect(await unapplied("net")).toEqual([[ancestors.at(-1), "waiting"]]);
     return site.apply(plan);
@@ -220,7 +223,11 @@ test("without a forge: a service is listed exactly while it differs from its fil
   expect(await changed()).toBe("");
 
   const filed = service("n", 2000, "n1");
-  for (const text of [service("n", 2000, "n1", "n2"), filed.replace("params.mtu", "params.mtu + 1")]) {
+  for (const text of [
+    service("n", 2000, "n1", "n2"),
+    filed.replace("params.mtu", "params.mtu + 1"),
+    filed.replace("definition: n", 'definition: n\nversion: "1"'),
+  ]) {
     await put(text);
     expect(await changed()).toBe("changed put");
   }
@@ -243,7 +250,7 @@ test("without a forge: a service is listed exactly while it differs from its fil
   await cli.tenure(0, "history", "prune", "--before", new Date().toISOString());
   expect(await origin("net")).toMatchObject({ changedServices: [{ name: "n" }], unknown: [] });
 
-  await site.submitted(await start(service("n", 2500, "n1"), "record"));
+  await site.submitted(await putCommit("net", service("n", 2500, "n1"), { mode: "record", repair: true }));
   expect(await unapplied("net")).toEqual([[ancestors.at(-1), "recorded"]]);
   await cli.apply("plan", "create", "--device", "n1");
   expect(await origin("net")).toMatchObject({ state: "up-to-date" });
@@ -275,4 +282,34 @@ test("a service shows its values, a waiver its approvers, and a plan the files t
   expect((await cli.put()).text.match(/\S+ has lost its file/gu)).toEqual(["compliance.jumbo has lost its file"]);
   await cli.apply("definition", "remove", "compliance.jumbo");
   expect((await cli.put()).header.withoutFile).toBeUndefined();
+});
+
+test("a rule is listed while it differs from its file, and an origin ends when config.yaml omits it", async () => {
+  await site.imported(["r1"]);
+  const filed = documents(rule("limit", "r1"));
+  await applyCommit("rules", filed);
+  await site.apply(await site.put(filed.replace("9000", "9999")));
+  expect(await cli.tenure(0, "status")).toMatch(/compliance\.limit differs from its file; revision/u);
+  await cli.apply("definition", "remove", "compliance.limit");
+  expect(await origin("rules")).toMatchObject({ state: "changed", changedDefinitions: [{ difference: "removed" }] });
+  await site.apply(await site.put(filed));
+  expect(await origin("rules")).toMatchObject({ state: "up-to-date" });
+
+  await applyCommit("polled/old", service("r", 2000, "r1"));
+  expect(await origin("polled/old")).toBeDefined();
+  await applyCommit("moved", service("r", 2000, "r1"));
+  expect(await origin("polled/old")).toBeUndefined();
+});
+
+test("a partial commit with a damaged plan is unknown until its devices have it", async () => {
+  const [, second] = await site.imported(["h1", "h2"]);
+  second.setFaults([FULL]);
+  const { digest } = await applyCommit("half", service("h", 2000, "h1", "h2"), { policy: "per-device" });
+  second.setFaults([]);
+  await site.worker().shutDown();
+  await rm(join(site.folder, "documents", digest.slice(0, 2), digest.slice(2)));
+  await site.restart();
+  expect(await metrics()).toContain('tenure_origin_state{origin="half",state="unknown"} 1');
+  await cli.apply("plan", "create", "--device", "h2");
+  expect(await origin("half")).toMatchObject({ state: "up-to-date" });
 });

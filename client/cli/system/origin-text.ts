@@ -8,13 +8,14 @@ import { timeText } from "../output/value-text.ts";
 const SHOWN = 20;
 
 export function originText(status: OriginStatus): string {
-  const { origin, applied, unapplied, changedServices, branch, unknown } = status;
+  const { origin, applied, unapplied, changedServices, changedDefinitions, branch, unknown } = status;
   const details = [
     applied === undefined
       ? "no commit was applied"
       : `${applied.notMerged ? "applied, not merged" : "last applied"}: ${commitLabel(applied.commit)}, revision ${applied.revision}`,
     ...abridged(unapplied.map(unappliedText)),
     ...abridged(changedServices.map((each) => `service ${each.name} ${changedServiceText(each)}`)),
+    ...abridged(changedDefinitions.map((each) => `definition ${each.name} ${changedServiceText(each)}`)),
     ...unknown.map((reason) => `unknown: ${reason}`),
     ...(branch === undefined ? [NO_FORGE] : []),
     ...(branch?.read === undefined

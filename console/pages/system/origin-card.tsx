@@ -12,7 +12,7 @@ import { Table } from "../../components/table.tsx";
 import { Name, Sentence, Text, Time } from "../../components/text.tsx";
 
 export function OriginCard({ status }: { readonly status: OriginStatus }): ReactNode {
-  const { origin, state, applied, unapplied, changedServices, branch, unknown } = status;
+  const { origin, state, applied, unapplied, changedServices, changedDefinitions, branch, unknown } = status;
   return (
     <Card title={`Origin ${visibleText(origin)}`} tools={<Badge state={state} />}>
       <Facts
@@ -67,6 +67,16 @@ export function OriginCard({ status }: { readonly status: OriginStatus }): React
           columns={{
             "Changed from elsewhere": ({ name, difference }) =>
               difference === "removed" ? <Name>{name}</Name> : <Links to="services" names={[name]} />,
+            Difference: (row) => <Sentence>{changedServiceText(row)}</Sentence>,
+          }}
+        />
+      )}
+      {changedDefinitions.length > 0 && (
+        <Table
+          rows={changedDefinitions}
+          size={5}
+          columns={{
+            "Changed definition": ({ name }) => <Name>{name}</Name>,
             Difference: (row) => <Sentence>{changedServiceText(row)}</Sentence>,
           }}
         />

@@ -45,6 +45,9 @@ export const originStatus = z
       .describe("The last commit that desired state took. It is also in `unapplied` while devices lack it."),
     unapplied: z.array(unappliedCommit).describe("Oldest first."),
     changedServices: z.array(changedService).describe("They differ from their files in the last applied commit."),
+    changedDefinitions: z
+      .array(changedService)
+      .describe("The same for definitions, pools, vendor documents and compliance rules."),
     branch: z
       .object({
         name: z.string(),
@@ -66,4 +69,5 @@ export const originSummary = z.object({
   unapplied: strings.describe("The first 20 commits."),
   serviceCount: z.int(),
   services: strings.describe("The first 20."),
+  definitions: strings.describe("The first 20."),
 });

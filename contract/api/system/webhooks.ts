@@ -21,7 +21,10 @@ export interface WebhookEvent {
     Partial<Record<"plan" | "state" | "digest" | "author" | "device" | "url", string | undefined>> &
       Partial<Record<"rule" | "severity" | "count" | "devices" | "revision", string | undefined>> &
       Partial<
-        Record<"origin" | "commit" | "unapplied" | "unappliedCount" | "services" | "serviceCount", string | undefined>
+        Record<
+          "origin" | "commit" | "unapplied" | "unappliedCount" | "services" | "serviceCount" | "definitions",
+          string | undefined
+        >
       >
   >;
 }
