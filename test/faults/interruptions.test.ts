@@ -2,6 +2,7 @@
 import { Client, Connection, WorkflowNotFoundError } from "@temporalio/client";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { workflowId } from "../../contract/workflows.ts";
+import { PATIENCE_MS } from "../support/eventually.ts";
 import type { Site } from "../support/pipeline-site.ts";
 import { type Cell, WHOLE_MATRIX, cellName, cellsOf, sliceOf } from "./cell.ts";
 import { Lab } from "./lab.ts";
@@ -84,8 +85,8 @@ describe.each<[string, Interrupt]>([
     let trials: readonly Trial[];
     beforeAll(async () => {
       trials = await Promise.all(cells.map((cell) => lab.plan(cell)));
-      await interrupt(lab.site, trials);
-    });
+    }, cells.length * PATIENCE_MS);
+    beforeAll(() => interrupt(lab.site, trials));
 
     for (const [index, cell] of cells.entries()) {
       test.concurrent(cellName(cell), async () => {
