@@ -15,10 +15,10 @@ import { dayStart, fillAged, openAged, segmentsOf, testClock } from "../support/
 import { testFolder } from "../support/graph-bodies.ts";
 import { lacksPostgres, sql, startPostgres } from "../support/postgres/server.ts";
 
-/** 0.6.0, the last release of format version 4. */
-const PREVIOUS = "2574bc4d";
+/** 0.7.0, the last release of format version 5. */
+const PREVIOUS = "03dbeca3";
 const lacksHistory = spawnSync("git", ["cat-file", "-e", PREVIOUS], { cwd: packageRoot }).status !== 0;
-const MARK = `format version ${String(FORMAT_VERSION)}, written by Tenure ${packageVersion()}`;
+const MARK = `written by Tenure ${packageVersion()} and has format version ${String(FORMAT_VERSION)}`;
 
 const restoring = (from: string) => ({ from, dataFolder: testFolder(), files: realFiles, clock: () => new Date() });
 
