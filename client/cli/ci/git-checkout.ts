@@ -1,7 +1,8 @@
 /** Reads a commit's history from the local Git clone, and checks that the files are those of the commit. */
 import { execFile } from "node:child_process";
+import { existsSync } from "node:fs";
 import { realpath, stat } from "node:fs/promises";
-import { dirname, relative, sep } from "node:path";
+import { dirname, join, relative, sep } from "node:path";
 import { promisify } from "node:util";
 import type { Checkout } from "../../../contract/api/ci/commits.ts";
 import { shortCommit } from "../../../contract/commit.ts";
@@ -39,6 +40,12 @@ export async function openClone({ terminal }: Session, paths: readonly string[])
   const [first = "."] = real;
   const start = (await stat(first)).isDirectory() ? first : dirname(first);
   const root = await realpath(await run(start, ["rev-parse", "--show-toplevel"]));
+  // Committed files can form a repository, whose configuration would make Git run commands. They cannot be named .git.
+  if (!existsSync(join(root, ".git")) && terminal.environment["GIT_DIR"] === undefined)
+    throw gitError(
+      `${start} is in a Git repository without .git`,
+      "use an ordinary clone, and commit no Git repository into it",
+    );
   return { root, paths: real.map((path) => inClone(root, path)), git: (...args) => run(root, args) };
 }
 
