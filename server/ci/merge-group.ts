@@ -2,12 +2,13 @@
 import type { CiPlanRequest } from "../../contract/api/ci/requests.ts";
 import { shortCommit } from "../../contract/commit.ts";
 import type { PullRequest } from "../forges/forge.ts";
+import { previewBlockers } from "../plans/known-blockers.ts";
 import { reviewOf } from "../plans/plan-review.ts";
 import { unlessPruned } from "../plans/stored-plan.ts";
 import { conflict } from "../request-error.ts";
 import type { CiContext } from "./ci-context.ts";
 import type { CiJob } from "./ci-log.ts";
-import { readDraft, shownPreviews } from "./previews/draft.ts";
+import { type Draft, readDraft, shownPreviews } from "./previews/draft.ts";
 import { outdatedBecause } from "./previews/outdated.ts";
 import { type Status, publish } from "./publish.ts";
 import { reviewVerdict } from "./reviews/review-verdict.ts";
@@ -30,17 +31,31 @@ export async function groupCheckout(
 
 /** No status stays pending, because that would hold up the whole queue. */
 export async function reportMergeGroup(context: CiContext, job: CiJob): Promise<Partial<CiJob>> {
-  await publish(context, job, { statuses: await groupStatuses(context, job) });
-  return { reported: { state: job.result?.kind ?? "", details: "" }, isDone: true };
+  const { result } = job;
+  const draft = await readDraft(context, job);
+  const blockers = draft?.isEmpty === false ? await previewBlockers(context, { sections: draft.sections }) : [];
+  const statuses = draft
+    ? await groupStatuses(context, draft, blockers)
+    : [status("plan", false, `Refused: ${result?.kind === "refused" ? result.error.message : ""}`)];
+  await publish(context, job, { statuses });
+  return {
+    reported: { state: result?.kind ?? "", details: "" },
+    ...(blockers.length > 0 && { blockers }),
+    isDone: true,
+  };
 }
 
-async function groupStatuses(context: CiContext, job: CiJob): Promise<Status[]> {
-  const { result } = job;
+async function groupStatuses(
+  context: CiContext,
+  { job, isEmpty, headerDigest }: Draft,
+  blockers: readonly string[],
+): Promise<Status[]> {
   const { apply, reviewStatus } = context.settings;
-  if (result?.kind !== "planned") return [status("plan", false, `Refused: ${result?.error.message ?? ""}`)];
-  if (result.blockers !== undefined) return [status("plan", false, `Cannot be applied: ${result.blockers.join("; ")}`)];
-  const isEmpty = (await readDraft(context, job))?.isEmpty === true;
-  const statuses = [status("plan", true, (await reviewOf(context, result.header)).summary)];
+  const statuses = [
+    blockers.length > 0
+      ? status("plan", false, `Cannot be applied: ${blockers.join("; ")}`)
+      : status("plan", true, (await reviewOf(context, headerDigest)).summary),
+  ];
   if (reviewStatus)
     statuses.push(isEmpty ? status("review", true, "No changes to approve") : await ownReviews(context, job));
   if (apply === "before-merge")

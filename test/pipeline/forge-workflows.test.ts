@@ -99,21 +99,27 @@ test("case 319: a merge queue gets its statuses, and one push applies each pull 
     const { sha, ref } = hub.repository.enqueue(pull.number, "squash");
     const group = (at: string) =>
       actionsJob(hub, "github", { event_name: "merge_group", sha: at, event: { merge_group: { head_ref: ref } } });
+    const queued = group(sha);
     const shown = async () => (await hub.statuses(sha)).map(({ state }) => state);
     if (pull === pulls[0]) {
       expect((await run(hub, group(pull.head), 1)).err).toContain("is not the commit of pull request 1");
-      await run(hub, group(sha));
-      expect(await shown()).toEqual(["success", "failure"]);
+      const device = (verb: string) => runInProcess(["device", verb, "r1"], { TENURE_HOME: site.folder });
+      await device("pause");
+      expect((await run(hub, queued, 1)).out).toContain("paused");
+      expect(await shown()).toEqual(["failure", "failure"]);
+      await device("resume");
     }
     await hub.review("bob", pull.number, "approve");
-    await run(hub, group(sha));
+    await run(hub, queued);
     expect(await shown()).toEqual(["success", "success"]);
     expect(await commentOf(hub, pull)).toContain(`network at ${pull.head.slice(0, 12)}`);
   }
   const before = mainOf(hub);
   hub.repository.mergeQueue();
   const job = pushJob(before);
-  expect((await run(hub, job)).err).toMatch(/Earlier in this push.*is applied/u);
+  const applied = (number: number) => ({ commit: { pullRequest: { number } }, outcome: { state: "applied" } });
+  const { out } = await run(hub, { ...job, argv: [...job.argv, "--json"] });
+  expect(JSON.parse(out)).toMatchObject({ ...applied(2), earlier: [applied(1)] });
   expect([mtuOn(devices[0]), mtuOn(devices[0], "eth1")]).toEqual(["9000", "9000"]);
   for (const pull of pulls) expect(await commentOf(hub, pull)).toMatch(/is applied[^]*Approved by bob/u);
   expect((await run(hub, job)).err).not.toContain("Earlier");

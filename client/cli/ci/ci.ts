@@ -3,6 +3,7 @@ import { usageError } from "../../cli-error.ts";
 import { changeFlags, repairFlags } from "../changes/change.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
+import type { Session } from "../session.ts";
 import { applyEarlierMerges } from "./earlier-merges.ts";
 import { followApply, followPreview, showPreview } from "./follow-job.ts";
 import { type JobEvent, jobEvent } from "./job-environment.ts";
@@ -77,13 +78,16 @@ export function addCi(program: Command, cli: CliRun): void {
       if (pull === undefined && flags.head !== undefined) throw usageError(NO_PULL_REQUEST);
       const source = { folder: argument(args, 0), flags };
       const before = pull === undefined ? event.before : undefined;
-      const earlier = before === undefined ? ExitCode.ok : await applyEarlierMerges(session, source, before);
+      const earlier = before === undefined ? [] : await applyEarlierMerges(session, source, before);
       const more = { ...pull, pipeline: event.pipeline, allowDiverged: flags.allowDiverged };
       const { job } = await startJob(session, source, (request) =>
         session.api.call("POST /v1/ci/apply", { body: { ...request, ...more } }),
       );
-      const code = await followApply(session, job);
-      return earlier === ExitCode.ok ? code : earlier;
+      const result: Session["result"] = (value, text) => {
+        session.result(earlier.length === 0 ? value : { ...value, earlier: earlier.map((each) => each.result) }, text);
+      };
+      const code = await followApply({ ...session, result }, job);
+      return earlier.some((each) => each.code === ExitCode.failed) ? ExitCode.failed : code;
     },
   });
 

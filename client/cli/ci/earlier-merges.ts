@@ -14,21 +14,27 @@ import { type JobFlags, openDirectory, startJob } from "./start-job.ts";
 
 const MAX_COMMITS = 1000;
 
-/** `before` is the branch's head before the push. Returns `failed` if one of the pull requests failed. */
+interface EarlierMerge {
+  readonly code: ExitCode;
+  /** For `--json`. */
+  readonly result: object;
+}
+
+/** `before` is the branch's head before the push. */
 export async function applyEarlierMerges(
   session: Session,
   { folder, flags }: { readonly folder: string; readonly flags: JobFlags },
   before: string,
-): Promise<ExitCode> {
+): Promise<EarlierMerge[]> {
   const { git, paths } = await openDirectory(session, folder);
   const [directory = "."] = paths;
   const line = (await git("rev-list", "--first-parent", `-${String(MAX_COMMITS)}`, "HEAD", "--")).split("\n");
   // A new branch or a forced push lacks `before`.
   const count = line.indexOf(before);
-  if (count < 2) return ExitCode.ok;
+  if (count < 2) return [];
   const remote = remoteName(await git("remote", "get-url", "origin").catch(() => ""));
   const push = { repository: flags.repository, remote, directory, commits: line.slice(0, count) };
-  let exit: ExitCode = ExitCode.ok;
+  const merges: EarlierMerge[] = [];
   for (const commit of await session.api.call("POST /v1/ci/merges", { body: push })) {
     const root = await mkdtemp(join(tmpdir(), "tenure-ci-"));
     try {
@@ -37,26 +43,37 @@ export async function applyEarlierMerges(
       const job = await startJob(session, { folder: join(root, directory), flags }, (body) =>
         session.api.call("POST /v1/ci/apply", { body }),
       );
-      if ((await followBriefly(session, job)) === ExitCode.failed) exit = ExitCode.failed;
+      merges.push(await followBriefly(session, job));
     } finally {
       await git("worktree", "remove", "--force", root).catch(() => rm(root, { recursive: true, force: true }));
     }
   }
-  return exit;
+  return merges;
 }
 
 /** Standard output is left to the push's last commit. */
-async function followBriefly(session: Session, { job, commit }: CiJobView): Promise<ExitCode> {
+async function followBriefly(session: Session, { job, commit }: CiJobView): Promise<EarlierMerge> {
   const subject = `Earlier in this push, ${commitText(commit)}`;
+  const seen: Session["seen"] = {};
+  let result = {};
   try {
-    const code = await followApply({ ...session, result: () => undefined }, job);
-    session.remark(
-      `${subject}: plan ${session.seen.createdPlan ?? ""} is ${code === ExitCode.ok ? "applied" : "not applied"}.`,
+    const code = await followApply(
+      {
+        ...session,
+        seen,
+        result: (value) => {
+          result = value;
+        },
+      },
+      job,
     );
-    return code;
+    session.remark(
+      `${subject}: plan ${seen.createdPlan ?? ""} is ${code === ExitCode.ok ? "applied" : "not applied"}.`,
+    );
+    return { code, result };
   } catch (error) {
     if (!(error instanceof CliError)) throw error;
     session.remark(`${subject}: ${error.message}`);
-    return ExitCode.failed;
+    return { code: ExitCode.failed, result: { job, commit, error: error.body } };
   }
 }
