@@ -1,5 +1,6 @@
 /** `ci check`: tries each right that the server needs on the forge, and reads the branch's protection. */
 import type { CiCheckView } from "../../contract/api/ci/views.ts";
+import { matchesWildcard } from "../../model/wildcard.ts";
 import type { Repository } from "../commits/repositories.ts";
 import type { BranchProtection } from "../forges/forge.ts";
 import type { RepositorySettings } from "../forges/settings.ts";
@@ -52,10 +53,7 @@ function mergeGate(settings: RepositorySettings, { isProtected, required }: Bran
   const needed = ["plan", ...(reviewStatus ? ["review"] : []), ...(apply === "before-merge" ? ["apply"] : [])];
   const missing = (settings.directories ?? (named.length > 0 ? named : ["DIR"]))
     .flatMap((directory) => needed.map((check) => statusName(check, directory)))
-    .filter(
-      (status) =>
-        !required.some((each) => (each.endsWith("*") ? status.startsWith(each.slice(0, -1)) : each === status)),
-    );
+    .filter((status) => !required.some((each) => matchesWildcard(each, status)));
   if (missing.length === 0) return { name, result: "ok" };
   const remedy = kind === "gitlab" ? 'enable "Pipelines must succeed"' : `require them in the protection of ${branch}`;
   return { name, result: "warning", message: `a merge does not need ${missing.join(", ")}`, remedy };

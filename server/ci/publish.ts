@@ -1,11 +1,13 @@
 /** Writes a job's comment and commit statuses to the forge. */
 import type { ApiErrorBody } from "../../contract/api/common.ts";
+import { digestOf } from "../../graph/canonical-json.ts";
 import { markdownCode } from "../../plan/review/markdown.ts";
+import { isLasting } from "../forges/forge-error.ts";
 import type { CommitStatus, ForgeComment } from "../forges/forge.ts";
 import { RequestError } from "../request-error.ts";
 import { jsonDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
-import { type CiJob, pullKey } from "./ci-log.ts";
+import type { CiJob } from "./ci-log.ts";
 
 export interface Status extends Pick<CommitStatus, "state" | "description"> {
   readonly check: "plan" | "review" | "apply";
@@ -18,21 +20,44 @@ export interface Report {
 }
 
 const NOT_SET = "could not set the status";
+const MAX_PAUSE_MS = 6 * 3_600_000;
+
+/** By the job's `reportError`, so that an entry ends with it. */
+const refusals = new WeakMap<ApiErrorBody, { report: string; error: RequestError; since: number; until: number }>();
 
 export function statusName(check: string, directory: string): string {
   return `tenure/${check} (${directory})`;
 }
 
-/** Returns the comment's URL. Writes all that it can before it rejects; only a plan's success needs its comment. */
+/** Returns the comment's URL. A report that the forge keeps refusing is sent again after a quarter of that time. */
 export async function publish(
   context: CiContext,
+  job: CiJob,
+  report: Report,
+  onShown?: (comment: ForgeComment) => Promise<void>,
+): Promise<string | undefined> {
+  const [digest, now] = [digestOf(JSON.stringify(report)), Date.now()];
+  const last = job.reportError && refusals.get(job.reportError);
+  if (last?.report === digest && now < last.until) throw last.error;
+  try {
+    return await send(context, job, report, onShown);
+  } catch (error) {
+    const since = last?.since ?? now;
+    const until = now + Math.min((now - since) / 4, MAX_PAUSE_MS);
+    if (job.reportError && isLasting(error)) refusals.set(job.reportError, { report: digest, error, since, until });
+    throw error;
+  }
+}
+
+/** Writes all that it can before it rejects; only a plan's success needs its comment. */
+async function send(
+  { forge }: CiContext,
   job: CiJob,
   { text, statuses }: Report,
   onShown?: (comment: ForgeComment) => Promise<void>,
 ): Promise<string | undefined> {
-  const { forge } = context;
   const { id, pullRequest } = job.commit;
-  const place = { pipeline: pipelineOf(context, job), pullRequest: pullRequest?.number };
+  const place = { pipeline: job.pipeline, pullRequest: pullRequest?.number };
   const refused = new Map<string, RequestError>();
   const set = async ({ check, ...status }: Status, url = pullRequest?.url): Promise<void> => {
     const name = statusName(check, job.directory);
@@ -61,15 +86,6 @@ export async function publish(
   if (warningOf(failure?.body) !== shown) await write(warningOf(failure?.body));
   if (failure !== undefined) throw failure;
   return comment?.url;
-}
-
-/** Before the merge, the outcome must replace the pending status that the latest preview set. */
-function pipelineOf({ log }: CiContext, job: CiJob): number | undefined {
-  if (job.isBeforeMerge !== true) return job.pipeline;
-  const previews = log.table.jobs.filter(
-    (each) => each.kind === "plan" && each.commit.id === job.commit.id && pullKey(each) === pullKey(job),
-  );
-  return previews.at(-1)?.pipeline ?? job.pipeline;
 }
 
 function asFailure(error: unknown): RequestError {

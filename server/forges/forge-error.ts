@@ -23,6 +23,11 @@ export function isForgeError(error: unknown, kind: ForgeFailure, text = /^/u): e
   return error instanceof RequestError && error.body.code === `forge-${kind}` && text.test(error.message);
 }
 
+/** The same request will fail again, until someone changes a setting. */
+export function isLasting(error: unknown): error is RequestError {
+  return (["unauthorized", "not-found", "refused"] as const).some((kind) => isForgeError(error, kind));
+}
+
 export function unlessMissing<T>(request: Promise<T>): Promise<T | undefined> {
   return request.catch((error: unknown) => {
     if (isForgeError(error, "not-found")) return undefined;

@@ -66,7 +66,7 @@ export interface CommitStatus {
   readonly url?: string | undefined;
 }
 
-/** Selects the pipeline on GitLab: the given one, else the merge request's, else the commit's newest on `branch`. */
+/** Selects the pipeline on GitLab: the newer of this and the merge request's, else the commit's newest on `branch`. */
 export interface StatusPlace {
   readonly pipeline?: number | undefined;
   readonly pullRequest?: number | undefined;
@@ -75,7 +75,7 @@ export interface StatusPlace {
 
 export interface BranchProtection {
   readonly isProtected: boolean;
-  /** The names of the statuses that a merge needs. A final `*` stands for any text. */
+  /** The names of the statuses that a merge needs. A `*` stands for any text. */
   readonly required: readonly string[];
 }
 

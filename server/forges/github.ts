@@ -122,7 +122,7 @@ export function github(
         ...rules.flatMap(({ parameters }) => parameters?.required_status_checks ?? []).map(({ context }) => context),
       ];
       // GitHub has no patterns.
-      return { isProtected: true, required: required.filter((name) => !name.endsWith("*")) };
+      return { isProtected: true, required: required.filter((name) => !name.includes("*")) };
     },
     comments: (number) => api.list(`${repo}/issues/${String(number)}/comments`, issueCommentSchema),
   };

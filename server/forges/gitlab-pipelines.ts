@@ -3,43 +3,51 @@ import { setTimeout as pause } from "node:timers/promises";
 import { z } from "zod";
 import type { ForgeDriver } from "./driver.ts";
 import { type ForgeApi, commitField } from "./forge-api.ts";
-import { forgeError, isForgeError, unlessMissing } from "./forge-error.ts";
+import { forgeError, isForgeError, isLasting, unlessMissing } from "./forge-error.ts";
 import type { StatusPlace } from "./forge.ts";
 
 const BUSY = { attempts: 3, pauseMs: 250 };
 
 const pipelineSchema = z.object({
   id: z.int(),
-  project_id: z.int(),
+  project_id: z.int().optional(),
   sha: commitField,
   ref: z.string(),
-  source: z.string(),
+  source: z.string().optional(),
 });
 type Pipeline = z.infer<typeof pipelineSchema>;
 
 const requestSchema = z.object({
-  project_id: z.int(),
+  project_id: z.int().optional(),
   state: z.string(),
   sha: commitField,
   head_pipeline: pipelineSchema.nullish(),
 });
-const statusSchema = z.object({ status: z.string(), description: z.string().nullable() });
+const statusSchema = z.object({ status: z.string(), description: z.string().nullish() });
+
+/** Setting a status must not depend on the right to read pipelines. */
+function unreadable(error: unknown): undefined {
+  if (!isLasting(error)) throw error;
+}
 
 export function gitlabPipelines(api: ForgeApi, repo: string): Pick<ForgeDriver, "setStatus" | "queuedCommit"> {
   const read = async (id: number | undefined): Promise<Pipeline | undefined> =>
-    id === undefined ? undefined : unlessMissing(api.get(`${repo}/pipelines/${String(id)}`, pipelineSchema));
+    id === undefined ? undefined : api.get(`${repo}/pipelines/${String(id)}`, pipelineSchema);
 
   async function pipelineFor(commit: string, { pipeline, pullRequest }: StatusPlace): Promise<Pipeline | undefined> {
     const number = String(pullRequest);
     // A child pipeline takes no statuses.
     const fits = ({ sha, ref, source }: Pipeline): boolean =>
       source !== "parent_pipeline" && (sha === commit || ref === `refs/merge-requests/${number}/merge`);
-    const named = await read(pipeline);
-    if (named !== undefined && fits(named)) return named;
-    if (pullRequest === undefined) return undefined;
+    const own = await read(pipeline).catch(unreadable);
+    const named = own && fits(own) ? own : undefined;
+    if (pullRequest === undefined) return named;
     const { head_pipeline: head, ...request } = await api.get(`${repo}/merge_requests/${number}`, requestSchema);
-    if (!head || request.state === "merged" || request.sha !== commit || !fits(head)) return undefined;
-    if (head.project_id === request.project_id) return head;
+    if (!head || request.state === "merged" || request.sha !== commit || !fits(head)) return named;
+    const isInFork = new Set([head.project_id, request.project_id].filter(Boolean)).size > 1;
+    // Only the newest pipeline gates the merge, and GitLab names it with a delay.
+    if (named !== undefined && (isInFork || named.id > head.id)) return named;
+    if (!isInFork) return head;
     const remedy = "as a member of the parent project, select Run pipeline in the merge request";
     throw forgeError("refused", `the pipeline of merge request ${number} runs in a fork`, remedy);
   }
@@ -57,7 +65,7 @@ export function gitlabPipelines(api: ForgeApi, repo: string): Pick<ForgeDriver, 
 
   return {
     async queuedCommit(number, { pipeline }) {
-      const found = await read(pipeline);
+      const found = await unlessMissing(read(pipeline));
       return found?.ref === `refs/merge-requests/${String(number)}/train` ? found.sha : undefined;
     },
     async setStatus(commit, { state, context: name, description, url }, place = {}) {
@@ -75,8 +83,10 @@ export function gitlabPipelines(api: ForgeApi, repo: string): Pick<ForgeDriver, 
       } catch (error) {
         if (!isForgeError(error, "refused", /Cannot transition status via :enqueue/u)) throw error;
         const query = new URLSearchParams({ name, ...(id !== undefined && { pipeline_id: String(id) }) });
-        const shown = await api.list(`${repo}/repository/commits/${sha}/statuses?${query.toString()}`, statusSchema);
-        if (shown.every((each) => each.status !== "pending" || each.description === description)) return;
+        const shown = await api
+          .list(`${repo}/repository/commits/${sha}/statuses?${query.toString()}`, statusSchema)
+          .catch(unreadable);
+        if (!shown?.some((each) => each.status === "pending" && each.description !== description)) return;
         // The text changes only with the state. A cancelled job does not allow the merge meanwhile.
         await post(sha, { ...body, state: "canceled" });
         await post(sha, body);

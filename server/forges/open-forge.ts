@@ -68,7 +68,8 @@ async function putComment(driver: ForgeDriver, number: number, marker: string, t
     throw forgeError("refused", `a comment on ${driver.service} holds ${String(driver.maxCommentLength)} characters`);
   const account = await driver.account();
   const own = (await driver.comments(number)).find((each) => each.account === account && each.body.startsWith(tag));
-  const { id, time } = await driver.writeComment(number, own?.id, body);
+  // Forges drop trailing white space.
+  const { id, time } = own?.body.trimEnd() === body.trimEnd() ? own : await driver.writeComment(number, own?.id, body);
   return { id, time, url: `${driver.pullRequestUrl(number)}#${driver.commentAnchor(id)}` };
 }
 

@@ -57,6 +57,7 @@ export function createStatus(
   );
   const ref = sent["ref"] ?? found?.ref ?? branches.map(([branch]) => branch).sort()[0];
   if (ref === undefined) return refusal(404, "404 References for commit Not Found");
+  if (id !== undefined && !found) return refusal(404, "404 Pipeline for pipeline_id, sha and ref Not Found");
   const { jobs } = found ?? addPipeline(repository, { sha, ref, source: "external" });
   if (ref === "main" && repository.access.role !== "maintainer") return refusal(403, "403 Forbidden");
   const from = jobs[name]?.status;

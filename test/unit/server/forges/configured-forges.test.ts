@@ -1,7 +1,7 @@
 import { generateKeyPairSync } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { checkSetup } from "../../../../server/ci/check-setup.ts";
 import { publish } from "../../../../server/ci/publish.ts";
 import { openForge } from "../../../../server/forges/open-forge.ts";
@@ -47,6 +47,23 @@ test.each([
   expect(await lab.comments(1)).toMatchObject([{ body: expect.stringMatching(/-->\n\nThe plan$/u) }]);
 });
 
+test("a lasting refusal is retried ever more rarely, and only a new text rewrites the comment", async () => {
+  const { lab, repository, report } = await opened("github");
+  vi.useFakeTimers({ toFake: ["Date"] });
+  onTestFinished(() => vi.useRealTimers());
+  repository.access.permissions.statuses = "read";
+  const reportError = await report({ apply: "success" });
+  const paths: string[] = [];
+  lab.alter = (path, reply) => paths.push(path) && reply;
+  for (const minutes of [0, 60, 5, 5, 10]) {
+    vi.setSystemTime(Date.now() + minutes * 60_000);
+    expect(await report({ apply: "success" }, { reportError })).toEqual(reportError);
+  }
+  expect(paths.flatMap((path) => /statuses|issues\/comments/u.exec(path) ?? [])).toEqual(Array(3).fill("statuses"));
+  await report({ apply: "success" }, { reportError }, "Newer");
+  expect((await lab.comments(1))[0].body).toMatch(/could not set[^]*Newer$/u);
+});
+
 test("a refused comment holds back only the plan's success", async () => {
   const { lab, repository, head, report } = await opened("github");
   repository.access.permissions.pull_requests = "read";
@@ -59,17 +76,28 @@ test("case 316: a status joins the merge request's pipeline, also if the job nam
   const merged = { sha: repository.trialMerge(1), ref: "refs/merge-requests/1/merge" };
   const inFork = addPipeline(repository, { ...merged, project_id: 2 });
   expect(await report({ plan: "success" }, { pipeline: inFork.id })).toMatchObject(remedy("parent project"));
-  const own = addPipeline(repository, merged);
+  const [older, own] = [addPipeline(repository, merged), addPipeline(repository, merged)];
   const child = addPipeline(repository, { ...merged, source: "parent_pipeline" });
   const other = addPipeline(repository, { sha: repository.branches.get("main"), ref: "main" });
-  for (const pipeline of [own.id, child.id, other.id, undefined]) {
+  for (const pipeline of [own.id, older.id, child.id, other.id, undefined]) {
     await report({ plan: "pending" }, { pipeline }, `from ${pipeline}`);
     expect(own.jobs).toEqual({ "tenure/plan (net)": { status: "pending", description: `from ${pipeline}` } });
   }
-  expect(repository.pipelines).toHaveLength(4);
+  expect(repository.pipelines).toHaveLength(5);
   const busy = [refusal(409, "Another update to this commit status is in progress")];
   lab.alter = (path, reply) => (path.startsWith("/statuses") ? (busy.pop() ?? reply) : reply);
   expect(await report({ plan: "success" })).toBeUndefined();
+});
+
+test.each([403, 404])("a status is set although GitLab answers reads of pipelines with %d", async (code) => {
+  const { lab, repository, head, report } = await opened("gitlab");
+  const { id: pipeline, jobs } = addPipeline(repository, { sha: head, ref: "b" });
+  lab.alter = (path, reply) => {
+    if (path === "/merge_requests/1") return { body: { state: "opened", sha: head } };
+    return /^\/pipelines|statuses$/u.test(path) ? refusal(code, "No") : reply;
+  };
+  for (const text of ["first", "second"]) expect(await report({ plan: "pending" }, { pipeline }, text)).toBeUndefined();
+  expect(jobs).toMatchObject({ "tenure/plan (net)": { status: "pending" } });
 });
 
 test("case 318: pages of hidden notes do not end the list", async () => {
@@ -109,6 +137,16 @@ test.each([
   const { repository, problems } = await opened(kind);
   repository.requiredStatuses = [];
   expect(await problems()).toMatchObject([{ result: "warning", ...remedy(text) }]);
+});
+
+test.each([
+  ["tenure/* (net)", 0],
+  ["*", 0],
+  ["tenure/p*", 1],
+])("the check understands the status pattern %s", async (pattern, warnings) => {
+  const { forge, problems } = await opened("github");
+  const protection = async () => ({ isProtected: true, required: [pattern] });
+  expect(await problems({ forge: { ...forge, protection } })).toHaveLength(warnings);
 });
 
 test("a GitHub App keeps its token until it is refused, and finds its own comment", async () => {
