@@ -272,7 +272,7 @@ async function copyDurably(from: string, to: string, files: FileOperations): Pro
   await syncFile(files, to);
 }
 
-async function dropAside(file: string, files: FileOperations): Promise<void> {
+export async function dropAside(file: string, files: FileOperations): Promise<void> {
   const kept = aside(file);
   await files.remove(kept.main);
   await files.remove(kept.log);

@@ -12,6 +12,7 @@ import { type AheadOptions, setAsideIfAhead } from "../losses/graph-ahead.ts";
 import {
   type Ladybug,
   type Run,
+  dropAside,
   isInterrupted,
   openLadybug,
   removeDatabase,
@@ -260,7 +261,11 @@ async function inspectFile(file: string, { files, report, bufferPoolBytes }: Gra
     }
   }
   const probe = await probeDatabase(file, bufferPoolBytes);
-  if (probe.kind === "usable") return probe;
+  if (probe.kind === "usable") {
+    // A crash just before or after a checkpoint leaves its copy, which is as large as the graph.
+    await dropAside(file, files);
+    return probe;
+  }
   if ((await restoreAside(file, files)) === "restored") {
     report({ kind: "restored", why: probe.how });
     const again = await probeDatabase(file, bufferPoolBytes);
