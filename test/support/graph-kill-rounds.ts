@@ -138,7 +138,6 @@ const MIDDLE_MS: Partial<Record<Phase, number>> = {
   "start: journal": 20,
   "start: probe": 400,
   "start: catch-up": 20,
-  "start: rebuild replay": 30,
   "start: rebuild copy": 120,
   "graph: apply": 6,
   close: 10,
@@ -164,7 +163,6 @@ async function prepare(site: Site, phase: Phase): Promise<void> {
       await kill(site, { phase: "graph: apply", moment: "begin", delayMs: 1 });
       putBackCopy(site);
       return;
-    case "start: rebuild replay":
     case "start: rebuild copy":
     case "start: rebuild rename":
       if (site.random(2) === 0) await kill(site, { phase: "rebuild: rename", moment: "begin", delayMs: 1 });

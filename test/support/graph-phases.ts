@@ -40,7 +40,7 @@ export const PHASES = [
   "start: probe",
   "start: restore",
   "start: catch-up",
-  "start: rebuild replay",
+  // It reads the journal, too.
   "start: rebuild copy",
   "start: rebuild rename",
   "start: finish prune",
@@ -141,13 +141,11 @@ function documentPhase(step: WatchedStep, when: "before" | "after", { work }: No
   }
 }
 
-function journalPhase(step: WatchedStep, when: "before" | "after", { work, phase, paths }: Now): Phase | undefined {
+function journalPhase(step: WatchedStep, when: "before" | "after", { work, phase }: Now): Phase | undefined {
   const { what } = step;
   if (work === "opening") {
     if (what === "remove" && when === "before") return "start: finish prune";
-    if (phase === "start: probe" && what === "read") {
-      return existsSync(join(paths.graph, "graph.lbug")) ? "start: catch-up" : "start: rebuild replay";
-    }
+    if (phase === "start: probe" && what === "read") return "start: catch-up";
     return phase === undefined && when === "before" ? "start: journal" : undefined;
   }
   if (work === "pruning") {
