@@ -10,6 +10,8 @@ import { ancestorsAmong, appliedCommits, applyJobs } from "./branch-history.ts";
 import { type CiContext, originOf } from "./ci-context.ts";
 import { type CiJob, pullKey } from "./ci-log.ts";
 import { planChain } from "./plan-chain.ts";
+import { changedOutsideGit } from "./previews/changed-state.ts";
+import { servicesAt } from "./previews/outdated.ts";
 
 export const ORIGIN_HELD = "ci-origin-held";
 
@@ -60,6 +62,16 @@ export async function replacedHeads(
   return isCurrent ? { heads: [last.commit.id], reverts } : { heads: [] };
 }
 
+/** The apply jobs of a head, without those that another commit replaced before it came back by a forced push or a reopening. */
+export function headAttempts(context: CiContext, job: CiJob): readonly CiJob[] {
+  const [jobs, applied] = [applyJobs(context, job.directory), appliedCommits(context, job.directory)];
+  const replaces = (each: CiJob): boolean =>
+    each.commit.id !== job.commit.id &&
+    each.result?.kind === "planned" &&
+    (applied.includes(each.commit.id) || pullKey(each) === pullKey(job));
+  return jobs.slice(jobs.map(replaces).lastIndexOf(true) + 1).filter(({ commit }) => commit.id === job.commit.id);
+}
+
 /** The plans of the job's pull request that changed desired state or devices before the merge. */
 export async function writtenPlans(context: CiContext, job: CiJob): Promise<readonly PlanView[]> {
   const plans = new Map<string, PlanView>();
@@ -88,8 +100,12 @@ export async function isReverted(context: CiContext, job: CiJob): Promise<boolea
   return plans.length > 0 && (await revertedAmong(context, plans)).length === plans.length;
 }
 
-/** Why the pull request must not be merged, although the job's own plan is applied. */
-export async function mergeBlockers(context: CiContext, job: CiJob): Promise<readonly string[]> {
+/** Why the pull request must not be merged, although the job's own plan is applied, as `revision` unless it was empty. */
+export async function mergeBlockers(
+  context: CiContext,
+  job: CiJob,
+  revision = job.revision,
+): Promise<readonly string[]> {
   const { store } = context;
   const plans = await writtenPlans(context, job);
   const [reverted] = await revertedAmong(context, plans.slice(-1));
@@ -110,7 +126,10 @@ export async function mergeBlockers(context: CiContext, job: CiJob): Promise<rea
         `plan ${plan.plan} has not reached ${namesText([...lacking].map((id) => names.get(id) ?? id))}. Run: tenure plan retry ${plan.plan}`,
       ];
   }
-  return [];
+  if (plans.length === 0 || revision === undefined || revision >= (await store.currentRevision())) return [];
+  const then = await servicesAt(store, Math.max(revision, (await store.prunedAt())?.revision ?? 0));
+  const [changed] = changedOutsideGit(originOf(context, job.directory), then, await servicesAt(store));
+  return changed === undefined ? [] : [`${changed} after the apply. Push a new commit and apply it`];
 }
 
 /** Once the pull request is reverted, the commit before it is the last applied one again. */

@@ -23,8 +23,10 @@ export interface CiJob {
   /** Digest of the options that a plan's header lacks, and their description. */
   readonly permissions?: { readonly digest: string; readonly terms: readonly string[] } | undefined;
   readonly actor?: string | undefined;
-  /** Of a preview: the revision when it began. */
+  /** The revision when it began. */
   readonly revision?: number | undefined;
+  /** Of a preview: the `inventoryDigest` when it began. */
+  readonly inventory?: string | undefined;
   /** Some of the commits that it includes, among them those with unapplied jobs. */
   readonly ancestors?: readonly string[] | undefined;
   /** The last applied commit of its origin when it began. */

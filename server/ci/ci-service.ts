@@ -20,6 +20,8 @@ import type { BackgroundTask, TaskWork } from "../background/background-task.ts"
 
 /** How often the plan of a reported job is looked at: after an entry in the audit log, and without one. */
 const WATCH_MS = { active: 1000, idle: 60_000 };
+/** With a large inventory and many pull requests, one look at all of them is slow. */
+const REST = { factor: 4, longestMs: 10_000 };
 
 interface Wanted {
   readonly repository?: string | undefined;
@@ -129,6 +131,7 @@ export class CiService {
         if (isDue)
           await attempt(id, () => this.#inTurn(repository, (context) => this.#advance(context, id, id === polled)));
       }
+      if (watches) watched += Math.min(REST.factor * (performance.now() - watched), REST.longestMs);
     };
   }
 

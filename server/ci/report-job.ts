@@ -52,7 +52,8 @@ async function reportOutcome(
   if (view === undefined) return { isDone: true };
   const mayBeMerged = job.isBeforeMerge === true && pull?.state !== "merged";
   if (mayBeMerged) await releaseIfReverted(context, job);
-  const found = mayBeMerged && view.state === PlanState.applied ? await mergeBlockers(context, job) : [];
+  const found =
+    mayBeMerged && view.state === PlanState.applied ? await mergeBlockers(context, job, view.latest.revision) : [];
   const blockers = found.length === 0 ? undefined : found;
   const facts = { ...(await planFacts(store, view, chain.slice(0, -1))), blockers };
   const reported = { state: facts.state, details: jsonDigest(facts) };

@@ -7,14 +7,14 @@ import { laterCommitText } from "../commits/superseded.ts";
 import type { PullRequest } from "../forges/forge.ts";
 import { unlessPruned } from "../plans/stored-plan.ts";
 import { conflict } from "../request-error.ts";
-import { replacedHeads } from "./applied-pulls.ts";
+import { headAttempts, replacedHeads } from "./applied-pulls.ts";
 import { openPull, requireReviewed } from "./before-merge.ts";
 import { ancestorsAmong, appliedCommits, applyJobs, unappliedJobs } from "./branch-history.ts";
 import { type CiContext, originOf } from "./ci-context.ts";
 import { type CiJob, pullRecord } from "./ci-log.ts";
 import { planChain } from "./plan-chain.ts";
 import { readDraft, shownPreviews } from "./previews/draft.ts";
-import { authorshipOf } from "./reviews/authorship.ts";
+import { authorshipOf, unreviewedAuthors } from "./reviews/authorship.ts";
 import { reviewVerdict } from "./reviews/review-verdict.ts";
 import { commitLink, newJob, submitJob } from "./submit-job.ts";
 
@@ -29,7 +29,7 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
     isBeforeMerge: open && true,
     pipeline: request.pipeline,
   };
-  const earlier = applyJobs(context, directory)
+  const earlier = (open ? headAttempts(context, job) : applyJobs(context, directory))
     .filter((each) => each.commit.id === id && each.submission !== undefined && each.result?.kind !== "refused")
     .at(-1);
   const chain = earlier === undefined ? [] : await planChain(store, earlier);
@@ -52,6 +52,7 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
     context,
     { ...job, ...(await authorshipOf(context, pull, checkout, carried)) },
     pull,
+    carried,
   );
   // The job outlives its plan's record, which may have been pruned.
   const isRepeat = wasApplied || earlier?.reported?.state === PlanState.applied || earlier?.isRepeat;
@@ -67,6 +68,7 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
   const started: CiJob = {
     ...authored,
     ancestors,
+    revision: await store.currentRevision(),
     appliedBefore: store.origins.table.find(({ origin }) => origin === originOf(context, directory))?.commit,
     isOffBranch: !isMerged || (isDiverged && allowDiverged !== true) || undefined,
     notes: obstacle === undefined ? authored.notes : [`No review counts: ${obstacle}.`],
@@ -102,7 +104,12 @@ async function checkOvertaken(
 }
 
 /** Commits that had their reviews need no other, whatever becomes of this job. */
-async function withReviews(context: CiContext, job: CiJob, pull: PullRequest | undefined): Promise<CiJob> {
+async function withReviews(
+  context: CiContext,
+  job: CiJob,
+  pull: PullRequest | undefined,
+  carried: CiJob | undefined,
+): Promise<CiJob> {
   const preview = shownPreviews(context, job)
     .filter(({ commit, commitAuthors }) => commit.id === pull?.headCommit && commitAuthors !== undefined)
     .at(-1);
@@ -110,8 +117,11 @@ async function withReviews(context: CiContext, job: CiJob, pull: PullRequest | u
   const verdict = pull && draft && (await reviewVerdict(context, draft, pull));
   if (job.isBeforeMerge) await requireReviewed(context, draft, verdict);
   if (preview === undefined || verdict?.mutual === undefined) return job;
+  // The reviewers did not see a commit that was merged after the preview.
+  const isUnseen = carried !== undefined && preview.ancestors?.includes(carried.commit.id) !== true;
+  const unseen = isUnseen ? await unreviewedAuthors(context, carried) : [];
   const without = (people: readonly string[]): readonly string[] =>
-    job.authors.filter((each) => !people.includes(each));
+    job.authors.filter((each) => !people.includes(each) || unseen.includes(each));
   return { ...job, authors: without(verdict.mutual), unreviewed: without(preview.authors) };
 }
 

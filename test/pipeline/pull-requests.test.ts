@@ -25,7 +25,7 @@ async function lab(apply = "after-merge") {
   onTestFinished(() => site.stop());
   const [r1, r2] = await site.imported(["r1", "r2"]);
   const both = ["operator", "approver"];
-  const { call, json } = await addUsers(site, { ci: ["operator"], alice: both, bob: both, carol: both });
+  const { call, json } = await addUsers(site, { ci: ["operator"], alice: both, bob: both, carol: [...both, "admin"] });
   const main = { files: {}, commits: [await openForge(forge.settings).branchHead("main")] };
   async function job(verb, id, changed = {}, more = {}, options = {}) {
     const files = Object.entries({ ...main.files, ...changed }).map(([name, text]) => ({ name, text }));
@@ -42,11 +42,19 @@ async function lab(apply = "after-merge") {
   async function open(by, files, { reviewer = by === "bob" ? "alice" : "bob", writers = [by], options = {} } = {}) {
     const branch = `b${(branches += 1)}`;
     let head;
-    const push = async (writer = by) => (head = await forge.push({ by: writer, branch, files }));
+    const push = async (writer = by, changed = files) =>
+      (head = await forge.push({ by: writer, branch, files: (files = changed) }));
     for (const writer of writers) await push(writer);
     const pullRequest = await forge.openPullRequest(by, branch);
+    const stored = forge.repository.pulls[pullRequest - 1];
     const pull = {
       push,
+      stored,
+      forceBack() {
+        [head] = forge.repository.commits.get(head).parents;
+        ({ files } = forge.repository.commits.get(head));
+        forge.repository.branches.set(branch, (stored.head = head));
+      },
       close: () => forge.closePullRequest(pullRequest),
       review: (who, verdict = "approve") => forge.review(who, pullRequest, verdict),
       plan: () => job("plan", head, files, { pullRequest }, options),
@@ -69,18 +77,28 @@ async function lab(apply = "after-merge") {
     return { ...pull, preview };
   }
   const byHand = ({ plan, digest }) => json("carol", "plan", "approve", plan, "--digest", digest);
-  return { r1, r2, open, json, byHand, repeat: (back = 0) => job("apply", main.commits[back]) };
+  const label = (device, text) => json("carol", "device", "set", device, "--label", text);
+  return { r1, r2, open, json, byHand, label, repeat: (back = 0, sent = {}) => job("apply", main.commits[back], sent) };
 }
 const ends = (state) => ({ outcome: { state } });
 
 test("case 365: the statuses follow consent, pauses, drift and revisions, but no unrelated change", async () => {
-  const { r1, open, json, byHand } = await lab();
+  const { r1, open, json, byHand, label } = await lab();
+  await label("r2", "site=ams");
   await (
     await open("alice", { ...file("phones", 2000, ["r1"], "team: voice"), ...file("other", 2000, ["r2"]) })
   ).merge();
   const pull = await open("alice", file("phones", 3000, ["r1"], "team: voice"));
   await pull.shows("review", "pending", "still needed: 1 of team voice. Can approve: carol");
-  expect(await (await open("bob", file("other", 2500, ["r2"]))).merge()).toMatchObject(ends("applied"));
+  expect(await (await open("bob", file("other", 3000, ["site=ams"]))).merge()).toMatchObject(ends("applied"));
+  await pull.plan();
+  await label("r1", "site=ams");
+  await pull.shows("plan", "pending", "service other: targeted but not covered: r1");
+  expect(await pull.plan()).toMatchObject({ state: "planned" });
+  expect(pull.stored.comments[0].body).not.toContain("another plan");
+  await label("r1", "site=fra");
+  await pull.shows("plan", "pending", "no longer targeted: r1");
+  await pull.plan();
   await byHand(await json("alice", "set", "r1", mtuPath("eth1"), "1700"));
   await pull.review("carol");
   await pull.shows("review", "success");
@@ -105,6 +123,8 @@ test("case 365: the statuses follow consent, pauses, drift and revisions, but no
   await bystander.shows("review", "success", "No changes");
   await byHand(await json("alice", "service", "remove", "other"));
   await bystander.shows("plan", "pending", "service other was changed outside Git");
+  await bystander.close();
+  await bystander.shows("review", "pending", "was closed");
 });
 
 test("cases 363 and 364: later commits supersede a plan, and each commit needs a reviewer of its own", async () => {
@@ -115,13 +135,19 @@ test("cases 363 and 364: later commits supersede a plan, and each commit needs a
   r1.setFaults([]);
   await bystander.shows("plan", "pending", "was merged and is not applied");
   // Reviewed, but its job gets no plan.
-  expect(await (await open("bob", file("core", 3000))).merge(file("core", 1))).toMatchObject({ state: "refused" });
+  const refused = await open("bob", file("core", 3000));
+  expect(await refused.merge(file("core", 1))).toMatchObject({ state: "refused" });
+  refused.stored.merge.time = "2020-01-01T00:00:00.000Z";
+  await repeat(0, file("core", 1));
   expect(await repeat(1)).toMatchObject({ code: "superseded" });
   for (const verb of ["retry", "refresh"])
     expect(await json("alice", "plan", verb, failed.plan)).toMatchObject({ code: "superseded" });
 
+  const earlier = await open("alice", {});
   const unreviewed = await (await open("alice", file("core", 4000), { reviewer: null })).merge();
   expect(unreviewed.outcome).toMatchObject({ state: "waiting", commitAuthors: ["alice"] });
+  // Its review does not cover the commit that was merged meanwhile.
+  await earlier.merge();
   const shared = await open("carol", file("core", 5000), { writers: ["bob"], reviewer: "alice" });
   await shared.shows("review", "pending", "Can approve: bob");
   await shared.review("bob");
@@ -140,6 +166,17 @@ test("a pull request that was applied holds its origin until it is reverted, and
   expect(await first.apply()).toMatchObject(ends("aborted"));
   r1.setFaults([]);
   expect(await first.apply()).toMatchObject(ends("applied"));
+  await first.push("alice", file("core", 2500, ["r1", "r2"]));
+  await first.plan();
+  await first.review("bob");
+  await first.apply();
+  await byHand(await json("alice", "service", "remove", "core"));
+  await first.shows("apply", "failure", "service core was changed outside Git");
+  first.forceBack();
+  await first.plan();
+  await first.shows("apply", "pending");
+  await first.review("bob");
+  await first.apply();
   await first.plan();
   await first.shows("apply", "success");
   await first.merge();

@@ -1,7 +1,9 @@
 /** Which changes of desired state alter the plan of a pull request. Another pull request's unrelated files do not. */
 import { isAtOrBelow } from "../../../model/path.ts";
 import type { DesiredState, RevisionBasis, RevisionBody, ServiceState } from "../../../services/desired-state.ts";
+import { type PresentInputs, outdatedReasons } from "../../../services/inputs/outdated.ts";
 import { instanceDifferences, instancesEqual } from "../../../services/ownership/instance-differences.ts";
+import { POOL_PREFIX } from "../../../services/pools/extent.ts";
 import { holdingsOf, valueId } from "../../../services/pools/holdings.ts";
 import { changesDevice, effectiveWrites } from "../../plans/plan-scope.ts";
 
@@ -28,9 +30,10 @@ export function writtenBasis({ basis, devices }: RevisionBody): RevisionBasis {
 /** The services that the body writes or redefines, and the pool values that it could now get instead. */
 export function changedInputs(body: RevisionBody, then: Services, now: Services): readonly string[] {
   const written = new Set(effectiveWrites(body, then).services.map(({ name }) => name));
-  const redefined = new Set(body.definitions.map(({ name }) => name));
+  const redefined = new Set(body.definitions.map(({ name }) => name).filter((name) => !name.startsWith(POOL_PREFIX)));
   const services = changedServices(then, now, instancesEqual).filter(
-    ({ name, definition }) => written.has(name) || redefined.has(definition.name),
+    ({ name, definition, details }) =>
+      written.has(name) || [definition, ...(details?.documents ?? [])].some((used) => redefined.has(used.name)),
   );
   const pools = new Set(body.basis.pools?.moves.flatMap(({ takes }) => takes.map(({ pool }) => pool)));
   const held = new Set(holdingsOf(now.values()).map(valueId));
@@ -43,11 +46,33 @@ export function changedInputs(body: RevisionBody, then: Services, now: Services)
 
 /** The merge would change these services back to their files. */
 export function changedOutsideGit(origin: string, then: Services, now: Services): readonly string[] {
-  const own = (all: Services): Services =>
-    new Map([...all].filter(([, { details }]) => details?.origin !== undefined && isAtOrBelow(details.origin, origin)));
+  const own = (all: Services): Services => new Map([...all].filter(([, each]) => isFrom(origin, each)));
   return changedServices(own(then), own(now), (a, b) => instanceDifferences(a, b).length === 0).map(
     ({ name }) => `service ${name} was changed outside Git`,
   );
+}
+
+/** A put compiles each service of its origin again if its targets, or the labels and variables that it read, have changed. */
+export function changedInventory(
+  origin: string,
+  body: RevisionBody | undefined,
+  now: Services,
+  present: PresentInputs,
+): readonly string[] {
+  const writes = body?.services ?? [];
+  const written = new Set(writes.map(({ name }) => name));
+  const kept = [...now.values()].filter((each) => isFrom(origin, each) && !written.has(each.name));
+  return [...writes.filter((each) => each.kind === "put"), ...kept]
+    .filter(({ name }) => now.get(name)?.paused !== true)
+    .flatMap((service) =>
+      outdatedReasons(service, present)
+        .filter(({ kind, devices }) => devices !== undefined && kind !== "family")
+        .map(({ message }) => `service ${service.name}: ${message}`),
+    );
+}
+
+function isFrom(origin: string, { details }: ServiceState): boolean {
+  return details?.origin !== undefined && isAtOrBelow(details.origin, origin);
 }
 
 function changedServices(

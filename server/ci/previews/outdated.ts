@@ -1,24 +1,33 @@
 /** Why the plan after the merge may differ from a preview. Neither a device nor the forge is contacted. */
 import { shortCommit } from "../../../contract/commit.ts";
+import { digestOf } from "../../../graph/canonical-json.ts";
 import { readObservation } from "../../../graph/documents/typed-documents.ts";
+import type { GraphStore } from "../../../graph/store.ts";
 import type { DesiredState } from "../../../services/desired-state.ts";
 import { checkBasis } from "../../../services/ownership/basis.ts";
 import type { CacheKind } from "../../caches.ts";
 import { appliedTo } from "../../commits/origins.ts";
+import { unversionedInputs } from "../../compliance/plan-gate.ts";
 import { IN_SYNC } from "../../devices/device-views.ts";
 import { planRequirement } from "../../plans/consent/plan-requirement.ts";
-import { requirementInputs } from "../../plans/consent/raised-requirement.ts";
 import { staleBecause } from "../../plans/guards.ts";
 import { readSection } from "../../plans/plan-document.ts";
 import { effectiveWrites } from "../../plans/plan-scope.ts";
 import { fewReasons } from "../../plans/staleness/device-changes.ts";
 import { unlessPruned } from "../../plans/stored-plan.ts";
 import { RefusedError } from "../../refused-error.ts";
+import { readPresentInputs } from "../../services/lifecycle/outdated-services.ts";
 import { unappliedJobs } from "../branch-history.ts";
 import { isIdle, jsonDigest } from "../change-digest.ts";
 import { type CiContext, originOf } from "../ci-context.ts";
 import { type CiJob, pullKey } from "../ci-log.ts";
-import { changedAllocations, changedInputs, changedOutsideGit, writtenBasis } from "./changed-state.ts";
+import {
+  changedAllocations,
+  changedInputs,
+  changedInventory,
+  changedOutsideGit,
+  writtenBasis,
+} from "./changed-state.ts";
 import { type Draft, readDraft, shownPreviews } from "./draft.ts";
 
 type Reasons = Promise<readonly string[]>;
@@ -31,8 +40,9 @@ export async function outdatedBecause(context: CiContext, draft: Draft): Reasons
   const cached = (key: readonly unknown[], compute: () => Reasons): Reasons =>
     caches.load(REASONS, JSON.stringify([job.id, ...key]), async () => fewReasons(await compute()));
   const put = Math.max(0, ...appliedTo(store, [originOf(context, job.directory)]).map(({ revision }) => revision));
-  const inputs = [await store.currentRevision(), put, await requirementInputs(context)];
-  const reasons = [...(await cached(inputs, () => changedDesiredState(context, draft, put)))];
+  const inventory = await inventoryDigest(store);
+  const inputs = [await store.currentRevision(), put, inventory, await unversionedInputs(context)];
+  const reasons = [...(await cached(inputs, () => changedDesiredState(context, draft, put, inventory)))];
   for (const { device: id, section } of draft.sections) {
     const { status, observation, time = "" } = (await store.condition({ kind: "device", id }, IN_SYNC)) ?? {};
     if (observation === undefined || Date.parse(time) <= job.created) continue;
@@ -55,22 +65,38 @@ export async function changesSincePreview(context: CiContext, job: CiJob): Reaso
   return (await unlessPruned(compare())) ?? [];
 }
 
+export async function servicesAt(store: GraphStore, revision?: number): Promise<DesiredState["services"]> {
+  const services = await store.services(revision === undefined ? undefined : { revision });
+  return new Map(services.map((each) => [each.name, each]));
+}
+
+/** Covers what services and approval rules read of the devices. That changes without a revision. */
+export async function inventoryDigest(store: GraphStore): Promise<string> {
+  const devices = await store.devices();
+  return digestOf(
+    JSON.stringify(devices.map((each) => [each.name, each.labels, each.variables, each.providerConfigRef])),
+  );
+}
+
 /** `put` is the revision of the origin's last applied commit. */
-async function changedDesiredState(context: CiContext, draft: Draft, put: number): Reasons {
+async function changedDesiredState(context: CiContext, draft: Draft, put: number, inventory: string): Reasons {
   const { store } = context;
   const { job, body } = draft;
   const { revision = await store.currentRevision() } = job;
   if (revision < ((await store.prunedAt())?.revision ?? 0) || revision > (await store.currentRevision()))
     return ["the desired state that it was made from is no longer stored"];
-  const servicesAt = async (at: number): Promise<DesiredState["services"]> =>
-    (await store.desiredState({ devices: [], services: "all" }, { revision: at })).services;
-  const then = await servicesAt(revision);
+  const origin = originOf(context, job.directory);
+  const then = await servicesAt(store, revision);
   const basis = body && writtenBasis(body);
   const now = await store.desiredState({ devices: basis?.devices.map(({ device }) => device) ?? [], services: "all" });
   const reasons = [
     ...(basis ? checkBasis(now, basis) : []),
     ...(body ? changedInputs(body, then, now.services) : []),
-    ...changedOutsideGit(originOf(context, job.directory), await servicesAt(Math.max(revision, put)), now.services),
+    ...changedOutsideGit(origin, await servicesAt(store, Math.max(revision, put)), now.services),
+    // A put can leave a service outdated, and repeating the job must still help.
+    ...(inventory === job.inventory
+      ? []
+      : changedInventory(origin, body, now.services, await readPresentInputs(store))),
   ];
   // A body cannot be judged against a state that it no longer fits.
   if (reasons.length > 0 || draft.isEmpty) return reasons;

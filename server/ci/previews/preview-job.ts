@@ -5,6 +5,7 @@ import { unappliedJobs } from "../branch-history.ts";
 import type { CiContext } from "../ci-context.ts";
 import type { CiJob } from "../ci-log.ts";
 import { authorshipOf } from "../reviews/authorship.ts";
+import { inventoryDigest } from "./outdated.ts";
 
 /** Their jobs may still be waiting for a runner. */
 const RECENT_COMMITS = 20;
@@ -22,5 +23,6 @@ export async function previewJob(
     ...(await authorshipOf(context, pull, checkout, earlier)),
     ancestors: [...checkout.ancestors.slice(0, RECENT_COMMITS), ...unapplied.map(({ commit }) => commit.id)],
     revision: await context.store.currentRevision(),
+    inventory: await inventoryDigest(context.store),
   };
 }

@@ -3,8 +3,7 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { previewBlockers } from "../../plans/known-blockers.ts";
 import { reviewOf } from "../../plans/plan-review.ts";
 import { unlessPruned } from "../../plans/stored-plan.ts";
-import { heldError, holderOf } from "../applied-pulls.ts";
-import { applyJobs } from "../branch-history.ts";
+import { headAttempts, heldError, holderOf } from "../applied-pulls.ts";
 import { jsonDigest } from "../change-digest.ts";
 import type { CiContext } from "../ci-context.ts";
 import { type CiJob, KEEP_MS, laterJobs, pullRecord, savePull } from "../ci-log.ts";
@@ -35,9 +34,7 @@ export async function reportPreview(context: CiContext, job: CiJob, polls: boole
 
 async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
   const { forge, log } = context;
-  const attempt = applyJobs(context, job.directory)
-    .filter(({ commit }) => commit.id === job.commit.id)
-    .at(-1);
+  const attempt = headAttempts(context, job).at(-1);
   if (attempt?.isBeforeMerge && attempt.reported?.state === PlanState.applied && attempt.blockers === undefined)
     return conclude(context, job, "success", "Applied before the merge");
   const draft = await readDraft(context, job);
@@ -45,6 +42,9 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
   const local = jsonDigest([cautions]);
   if (!polls && job.reportError === undefined && job.reported?.details.startsWith(local) === true) return undefined;
   const pull = await forge.pullRequest(job.commit.pullRequest?.number ?? 0);
+  // Nothing watches it from here on, and reopening need not start a job.
+  if (pull.state === "closed" && job.reported !== undefined && ownsStatuses(context, job))
+    return conclude(context, job, "pending", "The pull request was closed. Repeat the plan job if you reopen it");
   if (pull.state !== "open" || pull.headCommit !== job.commit.id) return ended(job);
   if (job.result?.kind === "refused") {
     const comment = await show(context, job, refusalReport(job, job.result.error));
@@ -94,6 +94,13 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
   };
 }
 
+/** Statuses belong to the commit, which another pull request may have too. */
+function ownsStatuses({ log }: CiContext, job: CiJob): boolean {
+  return log.table.jobs.every(
+    (each) => each.commit.id !== job.commit.id || each.commit.pullRequest?.url === job.commit.pullRequest?.url,
+  );
+}
+
 async function cautionsOf(context: CiContext, draft: Draft): Promise<Cautions> {
   const { job, sections, isEmpty, headerDigest } = draft;
   const holder = await holderOf(context, job);
@@ -114,7 +121,7 @@ async function markOutdated(context: CiContext, job: CiJob): Promise<void> {
   if (((await unlessPruned(outdatedBecause(context, earlier))) ?? []).length === 0) return;
   const record = pullRecord(context.log, job);
   const shown = record.shown.map((each) =>
-    each.input === earlier.job.input ? { ...each, isOutdated: true as const } : each,
+    each.input === earlier.job.input || each.digest === earlier.digest ? { ...each, isOutdated: true as const } : each,
   );
   await savePull(context.log, { ...record, shown });
 }

@@ -5,7 +5,7 @@ import { authorNames } from "../../commits/repositories.ts";
 import type { ForgeCommit, PullRequest } from "../../forges/forge.ts";
 import { userOf } from "../../forges/settings.ts";
 import { lacksApprovals } from "../../transactions/fence.ts";
-import { ancestorsAmong } from "../branch-history.ts";
+import { ancestorsAmong, applyJobs } from "../branch-history.ts";
 import type { CiContext } from "../ci-context.ts";
 import type { CiJob } from "../ci-log.ts";
 import { planChain } from "../plan-chain.ts";
@@ -70,10 +70,16 @@ async function statedAddresses(
   ];
 }
 
-async function unreviewedAuthors({ store }: CiContext, job: CiJob): Promise<readonly string[]> {
-  for (const view of [...(await planChain(store, job))].reverse()) {
-    if (view.state === PlanState.rejected) return job.authors;
-    if (!lacksApprovals(view, await store.approvals(view.plan.plan))) return [];
-  }
-  return job.unreviewed ?? job.authors;
+/** Any job of the commit can show that it was reviewed: a repeat may be too late to count the reviews. */
+export async function unreviewedAuthors(context: CiContext, job: CiJob): Promise<readonly string[]> {
+  const { store } = context;
+  const attempts = applyJobs(context, job.directory)
+    .filter(({ commit }) => commit.id === job.commit.id)
+    .reverse();
+  for (const attempt of attempts)
+    for (const view of [...(await planChain(store, attempt))].reverse()) {
+      if (view.state === PlanState.rejected) return job.authors;
+      if (!lacksApprovals(view, await store.approvals(view.plan.plan))) return [];
+    }
+  return attempts.find(({ unreviewed }) => unreviewed !== undefined)?.unreviewed ?? job.authors;
 }

@@ -1,6 +1,7 @@
 /** Whether the reviews of a pull request will approve the plan that it shows. */
 import { scopeFor } from "../../../model/scoped-roles.ts";
 import { reviewCoverage } from "../../../plan/approval/commit-reviews.ts";
+import { teamsNeedingAuthor } from "../../../plan/approval/team-consent.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { CommitStatus, PullRequest } from "../../forges/forge.ts";
 import { userOf } from "../../forges/settings.ts";
@@ -35,9 +36,8 @@ export async function reviewVerdict(context: CiContext, draft: Draft, pull: Pull
     ),
   );
   // Forges do not let the author of a pull request approve it.
-  const approvers = [...refusals.keys()].filter(
-    (user) => mayApprove(user) && user !== userOf(settings, pull.author ?? ""),
-  );
+  const opener = userOf(settings, pull.author ?? "") ?? "";
+  const approvers = [...refusals.keys()].filter((user) => mayApprove(user) && user !== opener);
   const commits = job.commitAuthors ?? [job.authors];
   const coverage = reviewCoverage({ policy, needs, submitter: job.actor ?? "", commits, reviewers, approvers });
   if (coverage.kind === "approved")
@@ -51,9 +51,20 @@ export async function reviewVerdict(context: CiContext, draft: Draft, pull: Pull
       description: `Waiting for reviews: ${progress}. Can approve: ${namesText(candidates)}`,
       notes,
     };
-  const remedy =
-    "Give each author's commits their own pull request, or map another approver under repositories in config.yaml.";
-  return { state: "failure", description: `Nobody can complete the reviews: ${progress}`, notes: [...notes, remedy] };
+  const teams = teamsNeedingAuthor(policy, needs.teams ?? {}, [opener]);
+  notes.push(
+    ...teams.map(
+      (team) =>
+        `Team ${team} cannot consent without ${opener}, who opened this pull request. Let another person make the change, or add a member to the team.`,
+    ),
+  );
+  if (job.authors.length > 1)
+    notes.push(
+      "If a reviewer updated this branch, rebase it yourself without their commit. Give their changes a pull request of their own.",
+      `If an author's commit on ${settings.branch} is not applied, run its job or approve its plan, then repeat the plan job.`,
+    );
+  notes.push("Only approvers who are mapped under repositories in config.yaml can review.");
+  return { state: "failure", description: `Nobody can complete the reviews: ${progress}`, notes };
 }
 
 async function roleRefusal({ store, access }: CiContext, actor: string, reach: Reach): Promise<string | undefined> {
