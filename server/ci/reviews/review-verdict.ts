@@ -22,7 +22,7 @@ export async function reviewVerdict(context: CiContext, draft: Draft, pull: Pull
   const { settings, approvalPolicy: policy } = context;
   const { job, header, digest, headerDigest } = draft;
   if (draft.isEmpty) return { state: "success", description: "No changes to approve", notes: [] };
-  const needs = header.approval ?? { approvals: 1, author: policy.author };
+  const needs = header.approval;
   const counted = await readReviews(context, job, { header: headerDigest, digest }, pull);
   const reach = await changeReach(context.store, draft);
   const refusals = new Map<string, string | undefined>();
