@@ -31,7 +31,11 @@ export function reviewCoverage(question: CommitReviews): ReviewCoverage {
     stillNeeded(needs, given(people, authors)).approvals === 0;
   const all = commits.flat();
   if (suffice(reviewers, all)) return { kind: "approved", mutual: [] };
-  const open = commits.filter((authors) => !suffice(reviewers, authors));
+  const lacking = commits.filter((authors) => !suffice(reviewers, authors));
+  // Whoever reviews a commit with further authors covers this one too.
+  const open = lacking.filter(
+    (authors) => !lacking.some((more) => more.length > authors.length && authors.every((each) => more.includes(each))),
+  );
   const [first] = open;
   if (first === undefined) return { kind: "approved", mutual: reviewers.filter((each) => all.includes(each)) };
   const others = approvers.filter((each) => !reviewers.includes(each));

@@ -4,18 +4,15 @@ import { shortCommit } from "../../contract/commit.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import { laterCommitText } from "../commits/superseded.ts";
-import type { PullRequest } from "../forges/forge.ts";
-import { unlessPruned } from "../plans/stored-plan.ts";
 import { conflict } from "../request-error.ts";
 import { headAttempts, replacedHeads } from "./applied-pulls.ts";
-import { openPull, requireReviewed } from "./before-merge.ts";
+import { openPull } from "./before-merge.ts";
 import { ancestorsAmong, appliedCommits, applyJobs, unappliedJobs } from "./branch-history.ts";
 import { type CiContext, originOf } from "./ci-context.ts";
 import { type CiJob, pullRecord } from "./ci-log.ts";
 import { planChain } from "./plan-chain.ts";
-import { readDraft, shownPreviews } from "./previews/draft.ts";
-import { authorshipOf, unreviewedAuthors } from "./reviews/authorship.ts";
-import { reviewVerdict } from "./reviews/review-verdict.ts";
+import { authorshipOf } from "./reviews/authorship.ts";
+import { withReviews } from "./reviews/reviewed-commits.ts";
 import { commitLink, newJob, submitJob } from "./submit-job.ts";
 
 export async function startApply(context: CiContext, request: CiApplyRequest, actor: string): Promise<CiJob> {
@@ -51,8 +48,8 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
   const authored = await withReviews(
     context,
     { ...job, ...(await authorshipOf(context, pull, checkout, carried)) },
-    pull,
-    carried,
+    request,
+    { pull, carried },
   );
   // The job outlives its plan's record, which may have been pruned.
   const isRepeat = wasApplied || earlier?.reported?.state === PlanState.applied || earlier?.isRepeat;
@@ -101,28 +98,6 @@ async function checkOvertaken(
   if (!isOvertaken || isAllowed) return isOvertaken;
   const reason = laterCommitText(newest.commit.id, newest.result?.kind === "planned" ? newest.result.plan : undefined);
   throw conflict("superseded", `commit ${shortCommit(id)} is superseded: ${reason}`, "repeat the job of that commit");
-}
-
-/** Commits that had their reviews need no other, whatever becomes of this job. */
-async function withReviews(
-  context: CiContext,
-  job: CiJob,
-  pull: PullRequest | undefined,
-  carried: CiJob | undefined,
-): Promise<CiJob> {
-  const preview = shownPreviews(context, job)
-    .filter(({ commit, commitAuthors }) => commit.id === pull?.headCommit && commitAuthors !== undefined)
-    .at(-1);
-  const draft = await unlessPruned(readDraft(context, preview));
-  const verdict = pull && draft && (await reviewVerdict(context, draft, pull));
-  if (job.isBeforeMerge) await requireReviewed(context, draft, verdict);
-  if (preview === undefined || verdict?.mutual === undefined) return job;
-  // The reviewers did not see a commit that was merged after the preview.
-  const isUnseen = carried !== undefined && preview.ancestors?.includes(carried.commit.id) !== true;
-  const unseen = isUnseen ? await unreviewedAuthors(context, carried) : [];
-  const without = (people: readonly string[]): readonly string[] =>
-    job.authors.filter((each) => !people.includes(each) || unseen.includes(each));
-  return { ...job, authors: without(verdict.mutual), unreviewed: without(preview.authors) };
 }
 
 /** Such a job is joined. A new plan would lose its approvals, or find no change and hide that it was partial. */

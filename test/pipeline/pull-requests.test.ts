@@ -59,11 +59,12 @@ async function lab(apply = "after-merge") {
       review: (who, verdict = "approve") => forge.review(who, pullRequest, verdict),
       plan: () => job("plan", head, files, { pullRequest }, options),
       apply: () => job("apply", head, files, { pullRequest }, options),
-      async merge(sent = files) {
+      async merge(sent = files, skipped = []) {
         const commit = await forge.merge(by, pullRequest, "squash");
         main.commits.unshift(commit);
         Object.assign(main.files, files);
-        return job("apply", commit, sent, {}, options);
+        const commits = skipped.map((id) => ({ id, authors: [`${by}@example.net`] }));
+        return job("apply", commit, sent, { checkout: { id: commit, ancestors: main.commits, commits } }, options);
       },
       shows: (check, state, text = "") =>
         eventually("the status", async () => {
@@ -78,7 +79,16 @@ async function lab(apply = "after-merge") {
   }
   const byHand = ({ plan, digest }) => json("carol", "plan", "approve", plan, "--digest", digest);
   const label = (device, text) => json("carol", "device", "set", device, "--label", text);
-  return { r1, r2, open, json, byHand, label, repeat: (back = 0, sent = {}) => job("apply", main.commits[back], sent) };
+  return {
+    forge,
+    r1,
+    r2,
+    open,
+    json,
+    byHand,
+    label,
+    repeat: (back = 0, sent = {}) => job("apply", main.commits[back], sent),
+  };
 }
 const ends = (state) => ({ outcome: { state } });
 
@@ -205,4 +215,13 @@ test("a pull request that was applied holds its origin until it is reverted, and
   await byHand(undo.outcome);
   expect([mtuOn(r1), mtuOn(r2)]).toEqual(["2000", "2000"]);
   expect((await open("bob", file("core", 5000))).preview.state).toBe("planned");
+});
+
+test("a review does not cover a later commit whose job was skipped", async () => {
+  const { open, forge } = await lab();
+  const reviewed = await open("alice", file("core", 2000));
+  const direct = await forge.push({ by: "alice", branch: "main", files: file("other", 2000, ["r2"]) });
+  expect(await reviewed.merge(file("other", 2000, ["r2"]), [direct])).toMatchObject(ends("waiting"));
+  const { preview } = await open("bob", file("core", 3000));
+  expect(preview.review.description).toMatch(/Can approve: carol$/u);
 });

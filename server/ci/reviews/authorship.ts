@@ -59,15 +59,25 @@ function addressesOf({ author, committer, coAuthors = [] }: ForgeCommit): readon
 
 async function statedAddresses(
   context: CiContext,
-  { authors = [], commits = [] }: Checkout,
+  checkout: Checkout,
   earlier: CiJob | undefined,
 ): Promise<readonly (readonly string[])[]> {
-  const asked = commits.slice(-MAX_ASKED).map(({ id }) => id);
-  const covered = earlier === undefined ? [] : await ancestorsAmong(context, earlier.commit.id, asked);
+  const { authors = [], commits = [] } = checkout;
   return [
     authors.filter((email) => !commits.some((each) => each.authors.includes(email))),
-    ...commits.filter(({ id }) => !covered.includes(id)).map((each) => each.authors),
+    ...(await commitsAfter(context, checkout, earlier)).map((each) => each.authors),
   ];
+}
+
+/** The unapplied commits of the checkout that the earlier job did not have. */
+export async function commitsAfter(
+  context: CiContext,
+  { commits = [] }: Checkout,
+  earlier: CiJob | undefined,
+): Promise<NonNullable<Checkout["commits"]>> {
+  const asked = commits.slice(-MAX_ASKED).map(({ id }) => id);
+  const covered = earlier === undefined ? [] : await ancestorsAmong(context, earlier.commit.id, asked);
+  return commits.filter(({ id }) => !covered.includes(id));
 }
 
 /** Any job of the commit can show that it was reviewed: a repeat may be too late to count the reviews. */

@@ -40,7 +40,7 @@ export async function readReviews(
     shown: pullRecord(log, job).shown,
     digest,
     userOf: (login) => userOf(settings, login),
-    unknownAuthors: approval?.author === "may-approve" ? [] : job.unknownAuthors,
+    unknownAuthors: approval.author === "may-approve" ? [] : job.unknownAuthors,
     now: Date.now(),
     expiresAfterMs: context.approvalPolicy.expiresAfterMs,
   });
