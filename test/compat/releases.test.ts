@@ -9,6 +9,8 @@ import { commandLines, fieldsOf, missingFrom, routeLines } from "./surface.ts";
 import { type UpgradeResults, runUpgrade } from "./upgrade.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
+/** These two lie between format versions, and later fixtures hold the same kinds of data. `--long` opens them too. */
+const INTERMEDIATE = process.env["TENURE_TEST_LONG"] === undefined ? ["17381fe", "99205e8"] : [];
 
 interface Recorded {
   readonly index: number;
@@ -47,6 +49,8 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
   test("every /v1 route still exists", () => {
     expect(missingFrom(routes, lines("routes.txt"))).toEqual([]);
   });
+
+  if (INTERMEDIATE.includes(release)) return;
 
   describe("after an upgrade", () => {
     let results: UpgradeResults;
