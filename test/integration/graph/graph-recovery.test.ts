@@ -70,15 +70,24 @@ describe("the graph file is only a form of the journal", () => {
 
   test("the state kept aside before a checkpoint that was cut short comes back, and is caught up", async () => {
     const { folder, graph } = await filledFolder();
-    copyFileSync(graph, `${graph}.before`);
-    copyFileSync(`${graph}.wal`, `${graph}.before.wal`);
+    const earlier = { main: readFileSync(graph), log: readFileSync(`${graph}.wal`) };
     const { store } = await open(folder);
     await store.commitRevision(commit(importBody("d1", { eth0: "1" }), "later"));
     const told = await wholeState(store);
     await store.close();
+    writeFileSync(`${graph}.before`, earlier.main);
+    writeFileSync(`${graph}.before.wal`, earlier.log);
     writeFileSync(`${graph}.wal.checkpoint`, "");
     writeFileSync(graph, Buffer.alloc(4096, 7));
     expect(await tellsTheSame(folder, told)).toEqual(["restored", "caught-up"]);
+  });
+
+  test("a checkpoint's copy is removed when the graph file is intact", async () => {
+    const { folder, graph, told } = await filledFolder();
+    copyFileSync(graph, `${graph}.before`);
+    copyFileSync(`${graph}.wal`, `${graph}.before.wal`);
+    expect(await tellsTheSame(folder, told)).toEqual([]);
+    expect(readdirSync(join(graph, "..")).filter((name) => name.includes(".before"))).toEqual([]);
   });
 
   test("a graph that is ahead of its journal is refused with the record, and nothing is changed", async () => {
