@@ -40,6 +40,12 @@ export default {
       "plan/ compares and orders; services, files and devices are not its matter.",
     ),
     row("goal", folders(["model", "codec"]), "goal/ is canonical documents over model and codec."),
+    row("hosts", folders(["model", "codec"]), "hosts/ compiles the goal files of hosts from a site model."),
+    row(
+      "analysis",
+      folders(["model", "codec", "plan", "resources", "services"]),
+      "analysis/ answers questions about configuration and state; it changes neither.",
+    ),
     row("resources", folders(["model"]), "resources/ is vendor-neutral kinds over model."),
     {
       name: "families-through-registry",
@@ -65,7 +71,7 @@ export default {
     ),
     row(
       "contract",
-      folders(["model", "plan", "services", "resources", "goal"]),
+      folders(["model", "plan", "services", "analysis", "resources", "goal"]),
       "contract/ is what workflows, activities and clients agree on; it names types of the pure folders below it.",
     ),
     {
@@ -106,7 +112,7 @@ export default {
       severity: "error",
       from: { path: "^graph/" },
       to: {
-        path: "^(plan|services|resources|goal)/",
+        path: "^(plan|services|analysis|resources|goal|hosts)/",
         pathNot: "^plan/approval/approvals\\.ts$",
         dependencyTypesNot: ["type-only"],
       },
@@ -173,7 +179,7 @@ export default {
       comment: "Rules about plans and services belong in server/.",
       severity: "error",
       from: { path: "^worker/", pathNot: "^worker/settings/" },
-      to: { path: "^(plan|services|resources|codec)/", dependencyTypesNot: ["type-only"] },
+      to: { path: "^(plan|services|analysis|resources|codec)/", dependencyTypesNot: ["type-only"] },
     },
     row(
       "activities",

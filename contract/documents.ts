@@ -1,6 +1,6 @@
 /** Documents that pass between the graph's owner and device workers by digest. All are canonical JSON (RFC 8785). */
 import type { UnchangedServices } from "../plan/documents/plan-document.ts";
-import type { AssignedCheck } from "../services/health/plan-checks.ts";
+import type { AssignedCheck } from "../analysis/health/plan-checks.ts";
 import type { DiagnosticSeverity } from "../model/diagnostic.ts";
 import type { Item } from "../model/item.ts";
 import type { ScopeReport } from "../plan/device/scope/scope-report.ts";

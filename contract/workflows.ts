@@ -1,5 +1,5 @@
 /** Inputs and results of the workflows. Configuration never travels here: only ids, digests and counts. */
-import type { CheckOptions } from "../services/health/assign-checks.ts";
+import type { CheckOptions } from "../analysis/health/assign-checks.ts";
 import type { ScopedRole } from "../model/scoped-roles.ts";
 import type { DeviceOutcome, PlanDirection, PlanState, TransactionPolicy } from "./plan-state.ts";
 import type { TransactionTiming } from "./workflows/transaction.ts";

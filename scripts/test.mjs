@@ -28,8 +28,8 @@ const kinds = {
     projects: ["unit", "site"],
     files: [
       "test/golden/site.",
-      "test/property/goal/site-",
-      "test/unit/goal/site-",
+      "test/property/hosts/site-",
+      "test/unit/hosts/site-",
       "test/unit/client/cli-site.",
       "test/site/",
     ],

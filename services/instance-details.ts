@@ -1,5 +1,5 @@
 /** What a put records of an instance besides its definition, parameters and targets. A stored format: add optional fields only. */
-import type { CheckSpec } from "./health/check-spec.ts";
+import type { CheckSpec } from "./documents/checks/check-spec.ts";
 import type { SourcePosition } from "../model/diagnostic.ts";
 import type { Spellings } from "./documents/parameter-spellings.ts";
 

@@ -1,7 +1,18 @@
 // The import table of the architecture as data, so that dependency-cruiser and scripts read one list.
 
 /** Folders whose code depends on its arguments alone: no files, network, clocks or randomness. */
-export const pureFolders = ["model", "codec", "plan", "goal", "resources", "services", "contract", "workflows"];
+export const pureFolders = [
+  "model",
+  "codec",
+  "plan",
+  "goal",
+  "hosts",
+  "resources",
+  "services",
+  "analysis",
+  "contract",
+  "workflows",
+];
 
 /** Every source folder at the top of the tree. */
 export const sourceFolders = [

@@ -6,7 +6,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
 import { errorsOf, prepareSubmission } from "../../services/compile/submission-stages.ts";
-import { ruleErrors } from "../../services/compliance/rule-errors.ts";
+import { ruleErrors } from "../../analysis/compliance/rule-errors.ts";
 import type { DefinitionWrite, ServiceState } from "../../services/desired-state.ts";
 import type { DefinitionDocument } from "../../services/documents/document-types.ts";
 import { type Submission, readSubmissionInSteps } from "../../services/documents/documents.ts";

@@ -1,8 +1,8 @@
 /** The results of rules on devices at one revision. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { ComplianceCounts } from "../../contract/api/compliance/views.ts";
-import { appliesTo, evaluateInSteps } from "../../services/compliance/evaluate-rule.ts";
-import type { DeviceResult, Violation } from "../../services/compliance/rule-types.ts";
+import { appliesTo, evaluateInSteps } from "../../analysis/compliance/evaluate-rule.ts";
+import type { DeviceResult, Violation } from "../../services/documents/rules/rule-types.ts";
 import type { Fleet } from "../queries/fleet-at.ts";
 import type { Judged, JudgedCache } from "./judged-cache.ts";
 import type { StoredRule } from "./stored-rules.ts";

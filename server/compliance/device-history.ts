@@ -1,9 +1,9 @@
 /** The models that devices have had, and when a rule's nodes were written. For one request. */
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { getOrCreate } from "../../model/grouped.ts";
-import { readerOf } from "../../services/compliance/rule-answer.ts";
-import { unionOf } from "../../services/query/schema-paths.ts";
-import type { QueryModel } from "../../services/query/subject.ts";
+import { readerOf } from "../../analysis/compliance/rule-answer.ts";
+import { unionOf } from "../../analysis/query/schema-paths.ts";
+import type { QueryModel } from "../../analysis/query/subject.ts";
 import { CONFIG_PREFIX } from "../../services/resources/resource-documents.ts";
 import type { Fleet, FleetContext, FleetDevice } from "../queries/fleet-at.ts";
 import { modelOf } from "./rule-readers.ts";

@@ -1,9 +1,9 @@
 /** What a rule says of each state of a device. After a change, only the devices that it wrote are read again. */
 import { isDeepStrictEqual } from "node:util";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import { type JudgedDevice, appliesTo, judgeDevice } from "../../services/compliance/evaluate-rule.ts";
-import { readerOf, ruleAnswer, withoutAnswer } from "../../services/compliance/rule-answer.ts";
-import type { SchemaPaths } from "../../services/query/subject.ts";
+import { type JudgedDevice, appliesTo, judgeDevice } from "../../analysis/compliance/evaluate-rule.ts";
+import { readerOf, ruleAnswer, withoutAnswer } from "../../analysis/compliance/rule-answer.ts";
+import type { SchemaPaths } from "../../analysis/query/subject.ts";
 import { CONFIG_PREFIX } from "../../services/resources/resource-documents.ts";
 import { scopeDigest } from "../devices/import/device-scope.ts";
 import type { Fleet, FleetDevice } from "../queries/fleet-at.ts";
@@ -12,7 +12,7 @@ import type { StoredRule } from "./stored-rules.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Steps } from "../../model/steps.ts";
-import { FleetBudget } from "../../services/compliance/rule-budget.ts";
+import { FleetBudget } from "../../services/documents/rules/rule-budget.ts";
 
 export interface Judged extends JudgedDevice {
   readonly device: DeviceRecord;

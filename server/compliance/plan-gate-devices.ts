@@ -4,9 +4,9 @@ import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { appendTo } from "../../model/grouped.ts";
 import { sharedTurns } from "../../runtime/in-turns.ts";
-import { type JudgedChange, judgeChange } from "../../services/compliance/added-violations.ts";
-import { DeviceChange, type Sides } from "../../services/compliance/device-change.ts";
-import { appliesTo } from "../../services/compliance/evaluate-rule.ts";
+import { type JudgedChange, judgeChange } from "../../analysis/compliance/added-violations.ts";
+import { DeviceChange, type Sides } from "../../analysis/compliance/device-change.ts";
+import { appliesTo } from "../../analysis/compliance/evaluate-rule.ts";
 import type { DefinitionWrite, DesiredState, DeviceWrites } from "../../services/desired-state.ts";
 import type { ProviderConfig } from "../../services/documents/document-types.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
@@ -15,7 +15,7 @@ import { JudgedCache, judgedBytes } from "./judged-cache.ts";
 import { type RuleContext, modelOf } from "./rule-readers.ts";
 import type { StoredRule } from "./stored-rules.ts";
 import type { CacheKind } from "../caches.ts";
-import { FleetBudget } from "../../services/compliance/rule-budget.ts";
+import { FleetBudget } from "../../services/documents/rules/rule-budget.ts";
 
 export interface GatedChange {
   readonly state: DesiredState;

@@ -1,9 +1,9 @@
 /** What each rule says of a revision body. */
 import type { ComplianceFinding } from "../../plan/documents/compliance-findings.ts";
 import { compareNatural } from "../../model/natural-order.ts";
-import { addedViolations, newDoubt } from "../../services/compliance/added-violations.ts";
-import { noWrites } from "../../services/compliance/device-change.ts";
-import { appliesTo } from "../../services/compliance/evaluate-rule.ts";
+import { addedViolations, newDoubt } from "../../analysis/compliance/added-violations.ts";
+import { noWrites } from "../../analysis/compliance/device-change.ts";
+import { appliesTo } from "../../analysis/compliance/evaluate-rule.ts";
 import type { DesiredState, RevisionBody } from "../../services/desired-state.ts";
 import { definitionsAfter } from "../../services/ownership/basis.ts";
 import { CONFIG_PREFIX } from "../../services/resources/resource-documents.ts";

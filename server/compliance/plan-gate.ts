@@ -7,7 +7,7 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import type { ComplianceFinding } from "../../plan/documents/compliance-findings.ts";
 import { verdictText } from "../../plan/review/services/compliance-warnings.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
-import { RULE_PREFIX } from "../../services/compliance/rule-types.ts";
+import { RULE_PREFIX } from "../../services/documents/rules/rule-types.ts";
 import type { ComplianceBasis, RevisionBody } from "../../services/desired-state.ts";
 import { withAssumptions } from "../../services/ownership/basis.ts";
 import type { Proposal } from "../../services/ownership/propose.ts";

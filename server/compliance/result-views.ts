@@ -2,7 +2,7 @@
 import type { DeviceResultView, ViolationView } from "../../contract/api/compliance/views.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { compareNatural, sortNaturally } from "../../model/natural-order.ts";
-import { RULE_PREFIX, type Violation } from "../../services/compliance/rule-types.ts";
+import { RULE_PREFIX, type Violation } from "../../services/documents/rules/rule-types.ts";
 import { ownersOf } from "../queries/query-rows.ts";
 import { type DeviceCheck, type FleetCheck, type RuleCheck, violationId } from "./check-fleet.ts";
 import type { ComplianceChecks } from "./compliance-checks.ts";

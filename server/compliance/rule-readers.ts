@@ -2,8 +2,8 @@
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Schema } from "../../model/schema.ts";
-import type { JudgedDevice } from "../../services/compliance/evaluate-rule.ts";
-import type { QueryModel } from "../../services/query/subject.ts";
+import type { JudgedDevice } from "../../analysis/compliance/evaluate-rule.ts";
+import type { QueryModel } from "../../analysis/query/subject.ts";
 import type { CompileContext } from "../changes/compile-context.ts";
 import type { Fleet, FleetDevice } from "../queries/fleet-at.ts";
 import { JudgedCache } from "./judged-cache.ts";

@@ -1,6 +1,6 @@
 /** Reads the compliance rules. */
 import { compareText } from "../../model/compare-text.ts";
-import { type ComplianceRule, RULE_PREFIX } from "../../services/compliance/rule-types.ts";
+import { type ComplianceRule, RULE_PREFIX } from "../../services/documents/rules/rule-types.ts";
 import type { DefinitionWrite } from "../../services/desired-state.ts";
 import { storedDefinition } from "../services/definitions.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";

@@ -2,11 +2,11 @@
 import type { GraphStore } from "../../graph/store.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { mapInSteps } from "../../model/steps.ts";
-import { appliesTo } from "../../services/compliance/evaluate-rule.ts";
-import { FleetBudget } from "../../services/compliance/rule-budget.ts";
-import { costError } from "../../services/compliance/rule-errors.ts";
-import { EXPRESSION_FIELDS } from "../../services/compliance/rule-expression.ts";
-import type { ComplianceRule } from "../../services/compliance/rule-types.ts";
+import { appliesTo } from "../../analysis/compliance/evaluate-rule.ts";
+import { FleetBudget } from "../../services/documents/rules/rule-budget.ts";
+import { costError } from "../../analysis/compliance/rule-errors.ts";
+import { EXPRESSION_FIELDS } from "../../services/documents/rules/rule-expression.ts";
+import type { ComplianceRule } from "../../services/documents/rules/rule-types.ts";
 import type { Fleet } from "../queries/fleet-at.ts";
 import { queryTurns, scanFleet } from "../queries/scan-fleet.ts";
 

@@ -1,8 +1,8 @@
 /** Finds the origins of the violations of one report, within one time limit. */
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
-import { claimsOf } from "../../services/compliance/added-violations.ts";
-import { appliesTo, evaluateRule } from "../../services/compliance/evaluate-rule.ts";
-import type { Violation } from "../../services/compliance/rule-types.ts";
+import { claimsOf } from "../../analysis/compliance/added-violations.ts";
+import { appliesTo, evaluateRule } from "../../analysis/compliance/evaluate-rule.ts";
+import type { Violation } from "../../services/documents/rules/rule-types.ts";
 import { type DeviceCheck, isComplete, violationId } from "./check-fleet.ts";
 import type { ComplianceChecks } from "./compliance-checks.ts";
 import { DeviceHistory } from "./device-history.ts";

@@ -1,6 +1,6 @@
 /** Finds who approved each waiver. A later change to another part of its rule does not approve it again. */
 import type { RuleView } from "../../contract/api/compliance/views.ts";
-import { RULE_PREFIX, type Waiver } from "../../services/compliance/rule-types.ts";
+import { RULE_PREFIX, type Waiver } from "../../services/documents/rules/rule-types.ts";
 import type { CacheContext } from "../caches.ts";
 import { revisionFacts } from "../history/revision-facts.ts";
 import { type StoredRule, rulesAmong } from "./stored-rules.ts";

@@ -6,8 +6,8 @@ import { readFormat } from "../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
 import type { ServiceState } from "../../services/desired-state.ts";
-import { type MonitoredResource, monitoredResources } from "../../services/health/assign-checks.ts";
-import { reportedIds, subjectId } from "../../services/health/device-state.ts";
+import { type MonitoredResource, monitoredResources } from "../../analysis/health/assign-checks.ts";
+import { reportedIds, subjectId } from "../../analysis/health/device-state.ts";
 
 export async function stateReport(store: GraphStore, { query, outcomes }: ReadStateResult): Promise<StateReport> {
   const services = query.path === undefined ? await store.services() : [];

@@ -6,7 +6,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import { grouped } from "../../model/grouped.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
-import type { QueryModel } from "../../services/query/subject.ts";
+import type { QueryModel } from "../../analysis/query/subject.ts";
 import { findDevice, findDeviceAt, selected } from "../devices/find-device.ts";
 import { revisionOf } from "../history/revision-query.ts";
 import { badRequest } from "../request-error.ts";

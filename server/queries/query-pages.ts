@@ -2,8 +2,8 @@
 import { LRUCache } from "lru-cache";
 import type { FleetQuery } from "../../contract/api/queries/requests.ts";
 import type { QueryPage } from "../../contract/api/queries/views.ts";
-import type { QueryLimits } from "../../services/query/limits.ts";
-import { jsonValue } from "../../services/query/value-text.ts";
+import type { QueryLimits } from "../../analysis/query/limits.ts";
+import { jsonValue } from "../../analysis/query/value-text.ts";
 import { badRequest, conflict } from "../request-error.ts";
 import type { FleetContext } from "./fleet-at.ts";
 import { queryKey, readCursor, shortDigest, writeCursor } from "./query-cursor.ts";

@@ -5,10 +5,10 @@ import type { GraphStore } from "../../graph/store.ts";
 import { appendTo, getOrCreate } from "../../model/grouped.ts";
 import { parentPathText } from "../../model/path.ts";
 import { compareNatural } from "../../model/natural-order.ts";
-import type { Match } from "../../services/query/matches.ts";
-import { unionOf } from "../../services/query/schema-paths.ts";
-import type { SchemaPaths } from "../../services/query/subject.ts";
-import { jsonValue, valueText } from "../../services/query/value-text.ts";
+import type { Match } from "../../analysis/query/matches.ts";
+import { unionOf } from "../../analysis/query/schema-paths.ts";
+import type { SchemaPaths } from "../../analysis/query/subject.ts";
+import { jsonValue, valueText } from "../../analysis/query/value-text.ts";
 import { revisionCommit, revisionPeople } from "../history/revision-people.ts";
 import type { CacheContext } from "../caches.ts";
 

@@ -4,9 +4,9 @@ import { appendTo, getOrCreate } from "../../model/grouped.ts";
 import type { UnmanagedNode } from "../../model/unmanaged.ts";
 import { type RunSteps, sharedTurns } from "../../runtime/in-turns.ts";
 import type { ProviderConfig } from "../../services/documents/document-types.ts";
-import type { StateValue } from "../../services/health/condition.ts";
-import { nodeReader } from "../../services/query/node-reader.ts";
-import { covers, unionOf } from "../../services/query/schema-paths.ts";
+import type { StateValue } from "../../services/compile/condition.ts";
+import { nodeReader } from "../../analysis/query/node-reader.ts";
+import { covers, unionOf } from "../../analysis/query/schema-paths.ts";
 import type {
   Answer,
   DeviceData,
@@ -16,7 +16,7 @@ import type {
   SchemaPaths,
   Subject,
   Unanswerable,
-} from "../../services/query/subject.ts";
+} from "../../analysis/query/subject.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
 import type { Fleet, FleetDevice } from "./fleet-at.ts";

@@ -6,7 +6,7 @@ import { type Diagnostic, type Result, failure, ok } from "../../model/diagnosti
 import type { KnownNames } from "./cel.ts";
 import { type Template, readTemplate } from "./expression.ts";
 import { parameterNames, parameterSchema } from "../documents/parameters.ts";
-import { compileCheckRules } from "../health/compile-checks.ts";
+import { compileCheckRules } from "./compile-checks.ts";
 import { type DataTemplate, readDataTemplate } from "./data-template.ts";
 import { type Rounds, compileRounds } from "./rounds.ts";
 import { ruleProblem } from "./rule-problem.ts";

@@ -6,7 +6,7 @@ import { compileInstance } from "./compile-instance.ts";
 import type { Yield } from "./yield.ts";
 import type { DeviceId } from "../desired-state.ts";
 import { spellingEntries } from "../documents/parameter-spellings.ts";
-import { withChecks } from "../health/compile-checks.ts";
+import { withChecks } from "./compile-checks.ts";
 import type { PutInstance } from "../ownership/propose.ts";
 import { sealYields } from "./secret-values.ts";
 import { addResources } from "../resources/add-resources.ts";

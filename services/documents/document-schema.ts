@@ -3,7 +3,7 @@
  * (`docs/schemas/service-definition.schema.json`, `service-instance.schema.json`).
  */
 import { z } from "zod";
-import { checkRuleShape } from "../health/check-rule.ts";
+import { checkRuleShape } from "./checks/check-rule.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { devicesSchema, selectorSchema, targetsSchema } from "./targets.ts";
 import { FAMILIES, KINDS } from "../../resources/families.ts";

@@ -1,7 +1,7 @@
 /** Service documents after parsing. */
 import type { PositionedEntry, PositionedValue } from "../../codec/yaml/read-yaml.ts";
 import type { SourcePosition } from "../../model/diagnostic.ts";
-import type { ComplianceRule } from "../compliance/rule-types.ts";
+import type { ComplianceRule } from "./rules/rule-types.ts";
 import type { LinkRelation, LinkScope, OnRemove } from "../desired-state.ts";
 import type { Removal } from "../instance-details.ts";
 import type { Pool } from "../pools/pool-types.ts";

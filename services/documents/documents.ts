@@ -42,7 +42,7 @@ import {
   unknownKind,
 } from "../resources/resource-documents.ts";
 import { poolDefinition } from "../pools/pool-document.ts";
-import { ruleDefinition } from "../compliance/rule-document.ts";
+import { ruleDefinition } from "./rules/rule-document.ts";
 import { roundsOf } from "./round-fields.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
 import type { DefinitionDocument, InstanceDocument, ServiceDocument } from "./document-types.ts";

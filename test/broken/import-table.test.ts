@@ -9,7 +9,7 @@ import { createTemporaryTree, type TemporaryTree } from "./temporary-tree.ts";
  * that is too strict goes unnoticed. The table here is written out on its own, not derived from the rules.
  */
 
-const pure = ["model", "codec", "plan", "goal", "resources", "services", "contract"];
+const pure = ["model", "codec", "plan", "goal", "hosts", "resources", "services", "analysis", "contract"];
 const sharedProvider = [
   "providers/capability.ts",
   "providers/error.ts",
@@ -28,9 +28,11 @@ const table: Readonly<Record<string, readonly string[]>> = {
   codec: ["model"],
   plan: ["model", "codec"],
   goal: ["model", "codec"],
+  hosts: ["model", "codec"],
+  analysis: ["model", "codec", "plan", "resources", "services"],
   resources: ["model"],
   services: ["model", "codec", "plan", "resources"],
-  contract: ["model", "plan", "services", "resources", "goal"],
+  contract: ["model", "plan", "services", "analysis", "resources", "goal"],
   workflows: ["contract", "plan", "model"],
   proto: [],
   runtime: ["contract", "model"],

@@ -28,7 +28,10 @@ const accepted = {
 };
 
 const projects = [
-  { config: "tsconfig.pure.json", folders: ["model", "codec", "plan", "goal", "resources", "services", "contract"] },
+  {
+    config: "tsconfig.pure.json",
+    folders: ["model", "codec", "plan", "goal", "hosts", "resources", "services", "analysis", "contract"],
+  },
   { config: "tsconfig.workflows.json", folders: ["workflows"] },
 ];
 

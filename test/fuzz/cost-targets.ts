@@ -8,12 +8,12 @@ import { type KnownDefinition, prepareInSteps } from "../../services/compile/pre
 import { WorkBudget } from "../../services/cost/work-budget.ts";
 import { readSubmissionInSteps } from "../../services/documents/documents.ts";
 import { resolveTargets } from "../../services/documents/targets.ts";
-import { instanceChecks } from "../../services/health/compile-checks.ts";
+import { instanceChecks } from "../../services/compile/compile-checks.ts";
 import { SERVICE_LIMITS } from "../../services/limits.ts";
 import { overParts } from "../../services/nested/parts.ts";
-import { conditionMistake } from "../../services/query/check-condition.ts";
-import { nodeReader } from "../../services/query/node-reader.ts";
-import { ANY_SHAPE } from "../../services/query/value-shape.ts";
+import { conditionMistake } from "../../analysis/query/check-condition.ts";
+import { nodeReader } from "../../analysis/query/node-reader.ts";
+import { ANY_SHAPE } from "../../analysis/query/value-shape.ts";
 import { expandResources } from "../../services/resources/expand-resources.ts";
 import { network } from "../support/ownership-network.ts";
 import { costlyDocuments, costlyExpression, costlySelectors } from "./costly-inputs.ts";

@@ -7,7 +7,7 @@ import { existsSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import serialize from "canonicalize";
 import { describe, expect, it } from "vitest";
-import { compileSite } from "../../goal/site/compile-site.ts";
+import { compileSite } from "../../hosts/compile-site.ts";
 import { formatDiagnostic } from "../../model/diagnostic.ts";
 import { SITES, siteRequests } from "../support/site-fixtures.ts";
 

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from "vitest";
 import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import type { StateReport } from "../../contract/api/devices/run-results.ts";
-import type { CheckSpec } from "../../services/health/check-spec.ts";
+import type { CheckSpec } from "../../services/documents/checks/check-spec.ts";
 import { SimulatedNetwork } from "../../simulator/operational/network.ts";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { DEVICE_KINDS, type DeviceKind, TWO_PHASE } from "../faults/device-kinds.ts";

@@ -1,8 +1,8 @@
 /** The sites of `test/golden/site`, as the compiler is asked about them. */
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import type { SiteRequest } from "../../goal/site/compile-site.ts";
-import type { SiteText } from "../../goal/site/read-site-model.ts";
+import type { SiteRequest } from "../../hosts/compile-site.ts";
+import type { SiteText } from "../../hosts/read-site-model.ts";
 
 const folder = join(import.meta.dirname, "..", "golden", "site");
 

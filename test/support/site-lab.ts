@@ -1,7 +1,7 @@
 /** A small site that compiles, to be changed by tests, and what its errors point at. */
-import { type SiteRequest, compileSite } from "../../goal/site/compile-site.ts";
-import type { DeviceTrust, RolesFile, ServicesFile, WritersFile } from "../../goal/site/input-forms.ts";
-import type { SiteText } from "../../goal/site/read-site-model.ts";
+import { type SiteRequest, compileSite } from "../../hosts/compile-site.ts";
+import type { DeviceTrust, RolesFile, ServicesFile, WritersFile } from "../../hosts/input-forms.ts";
+import type { SiteText } from "../../hosts/read-site-model.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { valueOf } from "./results.ts";
 

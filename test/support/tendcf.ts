@@ -4,7 +4,7 @@ import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, it } from "vitest";
 import { parse } from "yaml";
-import { type ContractSchemas, readContractSchemas } from "../../goal/site/contract-schemas.ts";
+import { type ContractSchemas, readContractSchemas } from "../../hosts/contract-schemas.ts";
 import { packageRoot } from "../../runtime/package-root.ts";
 import type { Json } from "./changed-json.ts";
 import { valueOf } from "./results.ts";

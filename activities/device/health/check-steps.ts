@@ -2,8 +2,8 @@
 import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import { type HealthCheck, longestTiming } from "../../../plan/documents/health-check.ts";
 import { visibleText } from "../../../model/visible-text.ts";
-import type { DeviceState } from "../../../services/health/device-state.ts";
-import { type Baseline, checkFailures, holdSecondsOf, readBaseline } from "../../../services/health/run-checks.ts";
+import type { DeviceState } from "../../../analysis/health/device-state.ts";
+import { type Baseline, checkFailures, holdSecondsOf, readBaseline } from "../../../analysis/health/run-checks.ts";
 import { readFormat } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceAttempt } from "../write/device-attempt.ts";
 import { StepError, failureKind } from "../write/step-error.ts";

@@ -2,7 +2,7 @@ import type { ChecksDocument } from "../../../contract/documents.ts";
 import { timingRefusal } from "../../../plan/documents/health-check.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { Operation } from "../../../plan/operation.ts";
-import { type PlannedChange, planChecks } from "../../../services/health/plan-checks.ts";
+import { type PlannedChange, planChecks } from "../../../analysis/health/plan-checks.ts";
 import { RefusedError } from "../../../server/refused-error.ts";
 
 interface SectionChange extends PlannedChange {

@@ -1,6 +1,6 @@
 import { type DeviceConnection, capabilityMissing } from "../../../providers/capability.ts";
 import { canReadState } from "../../../providers/read-state.ts";
-import { type DeviceModel, DeviceState } from "../../../services/health/device-state.ts";
+import { type DeviceModel, DeviceState } from "../../../analysis/health/device-state.ts";
 
 /** Throws CapabilityMissing if the provider cannot read operational state. */
 export function stateOf(connection: DeviceConnection, model: DeviceModel): DeviceState {

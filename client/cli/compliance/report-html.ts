@@ -1,6 +1,6 @@
 /** One printable page without scripts or external resources. */
 import type { ComplianceReport, RuleView, ViolationView } from "../../../contract/api/compliance/views.ts";
-import { waiverEnd } from "../../../services/compliance/rule-types.ts";
+import { waiverEnd } from "../../../services/documents/rules/rule-types.ts";
 import { timeText } from "../output/value-text.ts";
 import { type Html, html } from "./html.ts";
 import * as words from "./wording.ts";

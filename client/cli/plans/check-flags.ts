@@ -1,7 +1,7 @@
 /** The health check options of every command that makes a plan. */
 import { InvalidArgumentError, type Option } from "commander";
-import type { CheckOptions } from "../../../services/health/assign-checks.ts";
-import type { CheckSpec } from "../../../services/health/check-spec.ts";
+import type { CheckOptions } from "../../../analysis/health/assign-checks.ts";
+import type { CheckSpec } from "../../../services/documents/checks/check-spec.ts";
 import { parseDuration } from "../../../model/duration.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFileSync } from "../../text-file.ts";
@@ -54,7 +54,7 @@ export async function checkOptions(flags: CheckFlags): Promise<CheckOptions> {
 }
 
 async function namedCheck(text: string): Promise<CheckSpec> {
-  const { checkSpecSchema } = await import("../../../services/health/check-spec.ts");
+  const { checkSpecSchema } = await import("../../../services/documents/checks/check-spec.ts");
   const [, check, name] = /^([^=]*)(?:=(.*))?$/su.exec(text.trim()) ?? [];
   const fields = Object.entries({ check, ...argumentFields(check, name) });
   const parsed = checkSpecSchema.safeParse(Object.fromEntries(fields.filter(([, value]) => value !== undefined)));
@@ -71,7 +71,7 @@ function argumentFields(check: string | undefined, text: string | undefined): Re
 }
 
 async function fileChecks(path: string): Promise<readonly CheckSpec[]> {
-  const { readCheckFile } = await import("../../../services/health/check-file.ts");
+  const { readCheckFile } = await import("../../../services/documents/checks/check-file.ts");
   const { name, text } = readTextFileSync(path);
   const read = readCheckFile(name, text);
   if (read.kind === "ok") return read.value;

@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { SitePlatform } from "../../../goal/site/compile-site.ts";
+import type { SitePlatform } from "../../../hosts/compile-site.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, choice, option } from "../command.ts";
 import { orUnreadable } from "./unreadable.ts";

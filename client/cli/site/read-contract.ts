@@ -1,6 +1,6 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { type ContractSchemas, readContractSchemas } from "../../../goal/site/contract-schemas.ts";
+import { type ContractSchemas, readContractSchemas } from "../../../hosts/contract-schemas.ts";
 import { CliError } from "../../cli-error.ts";
 import { readTextFile, unreadable } from "../../text-file.ts";
 

@@ -1,4 +1,4 @@
-import { type SitePlatform, compileSite } from "../../../goal/site/compile-site.ts";
+import { type SitePlatform, compileSite } from "../../../hosts/compile-site.ts";
 import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { readTextFile, writeTextFile } from "../../text-file.ts";

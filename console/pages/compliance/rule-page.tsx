@@ -3,7 +3,7 @@ import { Link, useParams } from "react-router";
 import type { DeviceResultView, RuleView } from "../../../contract/api/compliance/views.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { counted } from "../../../plan/text/value-text.ts";
-import { waiverEnd } from "../../../services/compliance/rule-types.ts";
+import { waiverEnd } from "../../../services/documents/rules/rule-types.ts";
 import { useRoute } from "../../api/queries.ts";
 import { Facts } from "../../components/facts.tsx";
 import { Badge, Loaded } from "../../components/feedback.tsx";

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { DURATION_FORM, parseDuration } from "../../../model/duration.ts";
 import { amountForm, isAmount } from "../../../plan/rollout/rollout.ts";
-import { checkListSchema } from "../../../services/health/check-spec.ts";
+import { checkListSchema } from "../../../services/documents/checks/check-spec.ts";
 import type { Output } from "../schema.ts";
 
 const text = z.string().min(1);

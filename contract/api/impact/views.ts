@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { STEP_REASONS } from "../../../services/impact/impact-step.ts";
+import { STEP_REASONS } from "../../../analysis/impact/impact-step.ts";
 import { strings } from "../common.ts";
 import type { Output } from "../schema.ts";
 

@@ -7,7 +7,7 @@ import { planContents } from "../../plans/stored-plan.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { type ChangedDevice, matchingDevices } from "../../../plan/rollout/plan-rollout.ts";
 import type { ServiceState } from "../../../services/desired-state.ts";
-import { monitoredResources } from "../../../services/health/assign-checks.ts";
+import { monitoredResources } from "../../../analysis/health/assign-checks.ts";
 
 /** Permissions, such as that to change management access, were given for one plan and are not kept. */
 type KeptOptions = Partial<Pick<PlanOptions, "policy" | "checks" | "serviceChecks" | "rollout">>;

@@ -4,7 +4,7 @@ import { type SelectableDevice, selectorLabels } from "../../../model/device-sel
 import type { ScopedRole } from "../../../model/scoped-roles.ts";
 import type { ApprovalPolicy } from "../../../plan/approval/approval-policy.ts";
 import { policyLabelKeys } from "../../../plan/approval/policy-labels.ts";
-import { appliesTo } from "../../../services/compliance/evaluate-rule.ts";
+import { appliesTo } from "../../../analysis/compliance/evaluate-rule.ts";
 import { storedRules } from "../../compliance/stored-rules.ts";
 import { findDevices } from "../../devices/find-device.ts";
 import { type Caller, forbidden } from "../caller.ts";

@@ -9,7 +9,7 @@ import { hideSecrets } from "../../../services/review/document-secrets.ts";
 import { type DocumentUse, type User, documentUses, userNames } from "../../../services/review/document-users.ts";
 import { replacedDocuments } from "../../../services/review/instance-fields.ts";
 import { nestedNames } from "../../../services/review/stored-json.ts";
-import { weakenings } from "../../../services/compliance/weakening.ts";
+import { weakenings } from "../../../analysis/compliance/weakening.ts";
 import { rulesAmong } from "../../compliance/stored-rules.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { secretTest } from "./secret-test.ts";

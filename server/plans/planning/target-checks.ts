@@ -12,7 +12,7 @@ import {
   assignChecks,
   monitoredResources,
   selects,
-} from "../../../services/health/assign-checks.ts";
+} from "../../../analysis/health/assign-checks.ts";
 import { canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { orRefuse } from "../../changes/compile-context.ts";

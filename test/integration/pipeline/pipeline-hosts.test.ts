@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { PlanSummary } from "../../../contract/api/plans/views.ts";
-import { compileSite } from "../../../goal/site/compile-site.ts";
+import { compileSite } from "../../../hosts/compile-site.ts";
 import { type Site, startSite } from "../../support/pipeline-site.ts";
 import { valueOf } from "../../support/results.ts";
 import { type CliOutcome, runInProcess } from "../../support/run-cli.ts";

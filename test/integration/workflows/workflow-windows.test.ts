@@ -11,7 +11,7 @@ import { createGraphActivities, createLockActivities } from "../../../activities
 import { type ApproveArgs, Message, type MessageAnswer, type PlanProgress } from "../../../contract/messages.ts";
 import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import { DEFAULT_TIMING } from "../../../contract/workflows/transaction.ts";
-import { compileSite } from "../../../goal/site/compile-site.ts";
+import { compileSite } from "../../../hosts/compile-site.ts";
 import { exportedGoal } from "../../../server/hosts/exported-goals.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { ProviderRegistry } from "../../../providers/registry.ts";

@@ -1,9 +1,9 @@
 /** What a compliance rule on a kind says of a lab's device. */
 import { withoutPauses } from "../../../model/steps.ts";
-import { evaluateRule, judgeDevice } from "../../../services/compliance/evaluate-rule.ts";
-import { ruleAnswer, withoutAnswer } from "../../../services/compliance/rule-answer.ts";
+import { evaluateRule, judgeDevice } from "../../../analysis/compliance/evaluate-rule.ts";
+import { ruleAnswer, withoutAnswer } from "../../../analysis/compliance/rule-answer.ts";
 import { readServiceDocuments } from "../../../services/documents/documents.ts";
-import { nodeReader } from "../../../services/query/node-reader.ts";
+import { nodeReader } from "../../../analysis/query/node-reader.ts";
 import { valueOf } from "../results.ts";
 import type { ResourceLab } from "./lab.ts";
 

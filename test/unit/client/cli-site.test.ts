@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { compileSite } from "../../../goal/site/compile-site.ts";
+import { compileSite } from "../../../hosts/compile-site.ts";
 import { offlineLab } from "../../support/offline-lab.ts";
 import { valueOf } from "../../support/results.ts";
 import { HOST_KEY, changed } from "../../support/site-lab.ts";

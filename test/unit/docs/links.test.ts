@@ -5,7 +5,7 @@ import { PAGES, ROOT, captures, problemsOf } from "./pages.ts";
 
 /** `plan/p-...` is a workflow id. */
 const SOURCE_PATH =
-  /`((?:activities|api|bench|client|codec|console|contract|docs|examples|goal|graph|model|plan|providers|resources|runtime|scripts|server|services|simulator|test|worker|workflows)\/(?!p-)[a-z0-9./-]+)`/gu;
+  /`((?:activities|analysis|hosts|api|bench|client|codec|console|contract|docs|examples|goal|graph|model|plan|providers|resources|runtime|scripts|server|services|simulator|test|worker|workflows)\/(?!p-)[a-z0-9./-]+)`/gu;
 
 const prose = (text: string): string => text.replace(/^```.*?^```/gmsu, "");
 

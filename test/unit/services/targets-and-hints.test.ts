@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { readSubmission } from "../../../services/documents/documents.ts";
 import { resolveTargets } from "../../../services/documents/targets.ts";
-import { selects } from "../../../services/health/assign-checks.ts";
+import { selects } from "../../../analysis/health/assign-checks.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 import { valueOf } from "../../support/results.ts";
 

@@ -1,7 +1,7 @@
 /** The text of an expected file. It has no positions and no fingerprints, so only a change of behaviour changes it. */
 import serialize from "canonicalize";
 import { compareText } from "../../../../model/compare-text.ts";
-import type { DeviceResult } from "../../../../services/compliance/rule-types.ts";
+import type { DeviceResult } from "../../../../services/documents/rules/rule-types.ts";
 import type { Explanation } from "../../../../services/ownership/explanation.ts";
 import type { PutInstance } from "../../../../services/ownership/propose.ts";
 import { linesText } from "../../output/terminal-text.ts";

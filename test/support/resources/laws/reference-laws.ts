@@ -15,7 +15,7 @@ import { pathWords } from "../../../../plan/review/path-words.ts";
 import { changeTarget } from "../../../../plan/target.ts";
 import { subjectKey } from "../../../../resources/read-resources.ts";
 import { ownerLookup, servicesAfter } from "../../../../server/plans/planning/missing-owners.ts";
-import { findImpact } from "../../../../services/impact/find-impact.ts";
+import { findImpact } from "../../../../analysis/impact/find-impact.ts";
 import { changeReader, familyFor } from "../../../../services/resources/read-change.ts";
 import type { FamilyCase } from "../family-suite.ts";
 import { ResourceLab, resource } from "../lab.ts";

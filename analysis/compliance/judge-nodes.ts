@@ -1,0 +1,143 @@
+/** What a rule says of single nodes. Waivers, `required` and `unique` need more than one node, and come later. */
+import { getOrCreate } from "../../model/grouped.ts";
+import { namesIn } from "../../services/compile/expression-names.ts";
+import { type Selection, WHOLE_VALUE, selectionOf } from "../query/selection.ts";
+import type { UnreadFields } from "../query/subject.ts";
+import { unlessUnread, unreadFieldGaps } from "../query/unread-fields.ts";
+import {
+  type Expression,
+  type Outcome,
+  namedPart,
+  readExpression,
+  shownPart,
+  valueLine,
+} from "../../services/documents/rules/rule-expression.ts";
+import type { ComplianceRule, FoundNodes, Violation } from "../../services/documents/rules/rule-types.ts";
+import type { Steps } from "../../model/steps.ts";
+import type { WorkBudget } from "../../services/cost/work-budget.ts";
+
+/** A node's use of a value that must be unique. */
+export interface Claim {
+  readonly path: string;
+  readonly key: string;
+}
+
+export interface JudgedNodes {
+  /** The number of nodes that the rule applies to. */
+  readonly matched: number;
+  readonly violations: readonly Violation[];
+  readonly claims: readonly Claim[];
+  /** The first node that reached a cost limit. Each such node is an `unknown` violation. */
+  readonly limit?: { readonly field: string; readonly path: string; readonly problem: string };
+}
+
+interface Program {
+  readonly evaluate: Expression;
+  readonly selection: Selection;
+}
+
+interface Programs {
+  readonly where: Program | undefined;
+  readonly condition: Program | undefined;
+  readonly uniqueBy: Program | undefined;
+  readonly names: ReadonlySet<string>;
+  readonly selection: Selection;
+}
+
+const MAX_TEXT = 200;
+const CLAIM_STEPS = 100;
+const IDENTITY: Program = { evaluate: (value) => ({ value }), selection: WHOLE_VALUE };
+const compiled = new WeakMap<ComplianceRule, Programs>();
+
+/** A node for which the answer depends on an unread field is no violation. The caller must not let its device pass. */
+export function* judgeNodes(
+  rule: ComplianceRule,
+  { nodes, unreadFields: unread }: Pick<FoundNodes, "nodes" | "unreadFields">,
+  work: WorkBudget,
+): Steps<JudgedNodes> {
+  const { where, condition, uniqueBy, names } = programsOf(rule);
+  const violations: Violation[] = [];
+  const claims: Claim[] = [];
+  let matched = 0;
+  let limit: JudgedNodes["limit"];
+  for (const { path, value, unreadFields: own } of nodes) {
+    yield;
+    work.startStretch();
+    const report = (kind: Violation["kind"], message: (text: string) => string): void => {
+      const line = valueLine(namedPart(value, names));
+      const text = shortened(valueLine(shownPart(value, names)));
+      violations.push({ kind, path, text, message: message(text), identity: JSON.stringify([kind, path, line]) });
+    };
+    const outcomeOf = (field: string, expression: Program): Outcome | undefined => {
+      const outcome = unlessUnread(
+        value,
+        own ? { ...unread, ...own } : unread,
+        { evaluate: (each) => expression.evaluate(each, work), selection: expression.selection },
+        (each) => "problem" in each && each.isLimit !== true,
+      );
+      if (outcome !== undefined && "isLimit" in outcome) limit ??= { field, path, problem: outcome.problem };
+      const problem = outcome === undefined ? unreadFieldGaps(own, expression.selection)[0]?.message : undefined;
+      return problem === undefined ? outcome : { problem };
+    };
+    const holds = (field: string, expression: Program | undefined): boolean | undefined => {
+      const outcome = expression === undefined ? { value: true } : outcomeOf(field, expression);
+      if (outcome === undefined) return undefined;
+      if ("value" in outcome && typeof outcome.value === "boolean") return outcome.value;
+      report("unknown", () => `cannot evaluate ${field}: ${problemOf(outcome)}`);
+      return undefined;
+    };
+    if (holds("where", where) !== true) continue;
+    matched += 1;
+    if (holds("condition", condition) === false)
+      report("condition", (text) => `${text === "{}" ? "the node" : text} does not satisfy ${conditionText(rule)}`);
+    if (!rule.unique) continue;
+    const outcome = outcomeOf("uniqueBy", uniqueBy ?? IDENTITY);
+    if (outcome === undefined) continue;
+    if ("problem" in outcome) report("unknown", () => `cannot evaluate uniqueBy: ${outcome.problem}`);
+    else {
+      const keys: readonly unknown[] = Array.isArray(outcome.value) ? outcome.value : [outcome.value];
+      work.trySpend(CLAIM_STEPS * keys.length);
+      for (const key of new Set(keys.map(valueLine))) claims.push({ path, key });
+    }
+  }
+  return { matched, violations, claims, ...(limit && { limit }) };
+}
+
+/** One for each unread field that the rule reads. */
+export function unreadFieldReasons(rule: ComplianceRule, unread: UnreadFields | undefined): readonly string[] {
+  return unreadFieldGaps(unread, programsOf(rule).selection).map(({ message }) => message);
+}
+
+function programsOf(rule: ComplianceRule): Programs {
+  return getOrCreate(compiled, rule, () => {
+    const texts = [rule.where, rule.condition, rule.uniqueBy].filter((text) => text !== undefined);
+    return {
+      where: programOf(rule.where),
+      condition: programOf(rule.condition),
+      uniqueBy: programOf(rule.uniqueBy),
+      names: namesIn(texts),
+      selection: rule.unique && rule.uniqueBy === undefined ? WHOLE_VALUE : selectionOf(texts),
+    };
+  });
+}
+
+function programOf(text: string | undefined): Program | undefined {
+  if (text === undefined) return undefined;
+  const read = readExpression(text);
+  return {
+    evaluate: typeof read === "object" ? () => ({ problem: read.message }) : read,
+    selection: selectionOf([text]),
+  };
+}
+
+function problemOf(outcome: Outcome): string {
+  return "problem" in outcome ? outcome.problem : `it gives ${shortened(valueLine(outcome.value))}, not true or false`;
+}
+
+function conditionText({ condition = "" }: ComplianceRule): string {
+  return shortened(condition.trim().replaceAll(/\s*\n\s*/gu, " "));
+}
+
+export function shortened(text: string): string {
+  return text.length <= MAX_TEXT ? text : `${Array.from(text.slice(0, MAX_TEXT)).slice(0, -3).join("")}...`;
+}

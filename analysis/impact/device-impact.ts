@@ -1,0 +1,101 @@
+/** The questions that an impact analysis asks of one device. */
+import { isAtOrBelow, isWithin, parentPathText } from "../../model/path.ts";
+import type { Schema } from "../../model/schema.ts";
+import type { DesiredDevice, ServiceLink } from "../../services/desired-state.ts";
+import { Referrers } from "../../services/ownership/checks/referrers.ts";
+import { requiresDefault } from "../../services/ownership/draft/default-in-effect.ts";
+import { DeviceDraft } from "../../services/ownership/draft/device-draft.ts";
+import { release } from "../../services/ownership/draft/release.ts";
+import type { Explanation } from "../../services/ownership/explanation.ts";
+import { type BrokenReference, type ImpactModel, ShrinkingTree } from "./shrinking-tree.ts";
+
+export interface ImpactDevice extends ImpactModel {
+  readonly desired: DesiredDevice;
+  readonly schema: Schema;
+}
+
+interface ServiceNode {
+  readonly service: string;
+  readonly path: string;
+}
+
+/** A node that stays only because others need it. */
+interface NeededNode extends ServiceNode {
+  readonly dependants: readonly ServiceNode[];
+  readonly referrers: readonly string[];
+}
+
+export interface Released {
+  readonly deleted: readonly ServiceNode[];
+  readonly kept: readonly ServiceNode[];
+  readonly needed: readonly NeededNode[];
+}
+
+export class DeviceImpact {
+  readonly name: string;
+  readonly #model: ImpactModel;
+  readonly #base: DeviceDraft;
+  readonly #referrers: Referrers;
+  /** Without the services released so far. */
+  #released: DeviceDraft | undefined;
+  #tree: ShrinkingTree | undefined;
+
+  constructor({ desired, schema, ...model }: ImpactDevice) {
+    this.name = desired.name;
+    this.#model = model;
+    this.#base = new DeviceDraft(desired, schema);
+    this.#referrers = new Referrers(this.#base);
+  }
+
+  get notEvaluated(): readonly string[] {
+    return [...(this.#tree?.notEvaluated ?? [])];
+  }
+
+  /** The links that need the node or a descendant, outermost first. A deleted leaf still has its default. */
+  linksIn(path: string): readonly ServiceLink[] {
+    return [...this.#base.linksAtOrBelow(path), ...this.#base.linksInEntries(path)].filter(
+      (link) => link.path !== path || !requiresDefault(this.#base.schema, link),
+    );
+  }
+
+  linksAt(path: string): readonly ServiceLink[] {
+    return this.#base.linksAt(path).filter(({ absent }) => absent !== true);
+  }
+
+  /** Adds to the earlier losses. */
+  lose(paths: readonly string[]): readonly BrokenReference[] {
+    this.#tree ??= new ShrinkingTree(this.#base, this.#referrers, this.#model);
+    return this.#tree.remove(paths);
+  }
+
+  /** Applies the rules of `service remove`, in addition to the earlier calls. */
+  release(services: readonly string[]): Released {
+    const draft = (this.#released ??= new DeviceDraft(this.#base.base, this.#base.schema));
+    const links = services.flatMap((service) => draft.linksOf(service));
+    for (const link of links) draft.removeLink(link);
+    const explanations: Explanation[] = [];
+    release(draft, links, explanations);
+    const kept = explanations.filter((each) => each.kind === "kept").filter(({ path }) => draft.item(path));
+    const own = new Set(links.filter(({ relation }) => relation === "owns").map(({ path }) => path));
+    const permanent = new Set(links.filter((link) => link.onRemove === "keep" || link.kept).map(({ path }) => path));
+    const needed = kept
+      .filter(({ path, reason }) => !permanent.has(path) && reason !== "holds-unowned")
+      .filter(({ keepers }) => keepers.every(({ relation }) => relation === "depends"))
+      .map(({ service, path, keepers }) => ({
+        service,
+        path,
+        dependants: keepers,
+        referrers: this.#referrers
+          .of(path)
+          .filter((from) => draft.item(from) !== undefined && !isAtOrBelow(path, from))
+          .filter((from) => !own.has(from) || draft.linksAt(from).length > 0),
+      }));
+    const deleted = explanations.filter((each) => each.kind === "removed");
+    return { deleted: outermost(deleted), kept: outermost(kept), needed };
+  }
+}
+
+function outermost(nodes: readonly ServiceNode[]): readonly ServiceNode[] {
+  const paths = new Set(nodes.map(({ path }) => path));
+  return nodes.filter(({ path }) => !isWithin(parentPathText(path), paths));
+}

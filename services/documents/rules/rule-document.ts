@@ -1,0 +1,82 @@
+/** Reads `kind: compliance`. */
+import type { z } from "zod";
+import { type PositionedValue, positionAt } from "../../../codec/yaml/read-yaml.ts";
+import { type Diagnostic, type Result, failure, ok, sourceError } from "../../../model/diagnostic.ts";
+import { formatLabels } from "../../../model/device-metadata.ts";
+import { KINDS } from "../../../resources/families.ts";
+import type { complianceSchema } from "../document-schema.ts";
+import type { DefinitionDocument } from "../document-types.ts";
+import { splitSelectors } from "../targets.ts";
+import { emptyDefinition, unknownKind } from "../../resources/resource-documents.ts";
+import { EXPRESSION_FIELDS, readExpression } from "./rule-expression.ts";
+import { type ComplianceRule, RULE_PREFIX, type Waiver, waiverEnd } from "./rule-types.ts";
+
+type RuleData = z.output<typeof complianceSchema>;
+
+export function ruleDefinition(value: PositionedValue, data: RuleData): Result<DefinitionDocument> {
+  const { name, description, severity, path, resource, where, condition, uniqueBy } = data;
+  const rule: ComplianceRule = {
+    name,
+    ...(description !== undefined && { description }),
+    severity,
+    devices: deviceList(data.devices),
+    subject: path === undefined ? { kind: resource ?? "" } : { path },
+    ...(where !== undefined && { where }),
+    ...(condition !== undefined && { condition }),
+    required: data.required === true,
+    unique: data.unique === true,
+    ...(uniqueBy !== undefined && { uniqueBy }),
+    waivers: (data.waivers ?? []).map(waiverOf),
+    positionOf: (field) => positionAt(value, field),
+  };
+  const errors = [...formErrors(data, rule), ...expressionErrors(rule), ...splitErrors(rule)];
+  if (errors.length > 0) return failure(errors);
+  return ok({ ...emptyDefinition(value), name: RULE_PREFIX + name, version: severity, compliance: rule });
+}
+
+function deviceList(devices: RuleData["devices"]): readonly string[] {
+  if (typeof devices === "string") return [devices];
+  if (Array.isArray(devices)) return devices;
+  return [typeof devices.selector === "string" ? devices.selector : formatLabels(devices.selector)];
+}
+
+function waiverOf({ devices, path, reason, expires }: NonNullable<RuleData["waivers"]>[number]): Waiver {
+  const until = waiverEnd(expires);
+  return { devices: deviceList(devices), ...(path !== undefined && { path }), reason, expires, until };
+}
+
+function formErrors({ path, resource }: RuleData, rule: ComplianceRule): readonly Diagnostic[] {
+  const errors: Diagnostic[] = [];
+  const wrong = (field: readonly string[], message: string, expected: string): void => {
+    errors.push(sourceError("document-field", message, rule.positionOf(field), expected));
+  };
+  if (path === undefined && resource === undefined)
+    wrong([], "a compliance rule needs a path or a resource kind", "path: PATH or resource: KIND");
+  if (path !== undefined && resource !== undefined)
+    wrong(["resource"], "a rule with a path has no resource kind", "one of them");
+  if (resource !== undefined && !KINDS.has(resource)) errors.push(unknownKind(resource, rule.positionOf(["resource"])));
+  if (rule.condition === undefined && !rule.unique && !rule.required)
+    wrong([], "the rule checks nothing", "condition, unique: true or required: true");
+  if (rule.condition !== undefined && rule.unique)
+    wrong(["unique"], "a rule with a condition cannot be unique", "two rules, or `where` to limit the unique nodes");
+  if (rule.uniqueBy !== undefined && !rule.unique) wrong(["uniqueBy"], "uniqueBy has no effect", "unique: true");
+  return errors;
+}
+
+function expressionErrors(rule: ComplianceRule): readonly Diagnostic[] {
+  return EXPRESSION_FIELDS.flatMap((field) => {
+    const text = rule[field];
+    const read = text === undefined ? undefined : readExpression(text);
+    if (read === undefined || typeof read === "function") return [];
+    return sourceError("compliance-expression", `${field}: ${read.message}`, rule.positionOf([field]), read.expected);
+  });
+}
+
+function splitErrors({ devices, waivers, positionOf }: ComplianceRule): readonly Diagnostic[] {
+  const split = (names: readonly string[], field: readonly (string | number)[]): readonly Diagnostic[] =>
+    splitSelectors(names.map((name, index) => ({ name, position: positionOf([...field, index]) })));
+  return [
+    ...split(devices, ["devices"]),
+    ...waivers.flatMap((waiver, index) => split(waiver.devices, ["waivers", index, "devices"])),
+  ];
+}
