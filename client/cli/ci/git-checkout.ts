@@ -21,9 +21,9 @@ export interface Clone {
   readonly git: (...args: string[]) => Promise<string>;
 }
 
-export async function openClone({ terminal }: Session, paths: readonly string[]): Promise<Clone> {
+export function gitRunner({ terminal }: Session): (folder: string, args: readonly string[]) => Promise<string> {
   const env = { PATH: process.env["PATH"], ...terminal.environment, GIT_LITERAL_PATHSPECS: "1" };
-  const run = async (folder: string, args: readonly string[]): Promise<string> => {
+  return async (folder, args) => {
     try {
       const options = { env, maxBuffer: 2 ** 29 };
       return (await promisify(execFile)("git", ["-C", folder, ...args], options)).stdout.replace(/\n$/u, "");
@@ -34,6 +34,10 @@ export async function openClone({ terminal }: Session, paths: readonly string[])
       );
     }
   };
+}
+
+export async function openClone(session: Session, paths: readonly string[]): Promise<Clone> {
+  const run = gitRunner(session);
   const real = await Promise.all(
     paths.map((path) => realpath(path).catch(() => Promise.reject(gitError(`${path} does not exist`)))),
   );
@@ -41,7 +45,7 @@ export async function openClone({ terminal }: Session, paths: readonly string[])
   const start = (await stat(first)).isDirectory() ? first : dirname(first);
   const root = await realpath(await run(start, ["rev-parse", "--show-toplevel"]));
   // Committed files can form a repository, whose configuration would make Git run commands. They cannot be named .git.
-  if (!existsSync(join(root, ".git")) && terminal.environment["GIT_DIR"] === undefined)
+  if (!existsSync(join(root, ".git")) && session.terminal.environment["GIT_DIR"] === undefined)
     throw gitError(
       `${start} is in a Git repository without .git`,
       "use an ordinary clone, and commit no Git repository into it",
