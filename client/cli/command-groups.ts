@@ -4,8 +4,39 @@ import type { CliRun } from "./command.ts";
 
 interface CommandGroup {
   readonly words: Readonly<Record<string, string>>;
-  readonly load: () => Promise<(program: Command, cli: CliRun) => void>;
+  readonly load: () => Promise<(program: Command, cli: CliRun) => void | Promise<void>>;
 }
+
+const ADMIN: readonly CommandGroup[] = [
+  {
+    words: { backup: "Back up the data directory", restore: "Restore a backup into a new data directory" },
+    load: async () => (await import("./history/maintenance.ts")).addBackup,
+  },
+  {
+    words: { check: "Check the integrity of stored data" },
+    load: async () => (await import("./history/maintenance.ts")).addCheck,
+  },
+  {
+    words: {
+      journal: "Verify the journal",
+      graph: "Rebuild the graph",
+      store: "Move the data into PostgreSQL, or accept a loss",
+    },
+    load: async () => (await import("./system/programs.ts")).addStorePrograms,
+  },
+  {
+    words: { policy: "Accept changed policies after a takeover" },
+    load: async () => (await import("./system/policy.ts")).addPolicy,
+  },
+  {
+    words: { secrets: "Rotate or export the key that encrypts secrets" },
+    load: async () => (await import("./system/secrets.ts")).addSecrets,
+  },
+  {
+    words: { temporal: "Set up and check a Temporal server" },
+    load: async () => (await import("./system/temporal.ts")).addTemporal,
+  },
+];
 
 /** By their heading in help. */
 const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
@@ -13,6 +44,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
     {
       words: { demo: "Run a guided tour on simulated devices" },
       load: async () => (await import("./system/demo.ts")).addDemo,
+    },
+    {
+      words: { init: "Create a Git repository for your network" },
+      load: async () => (await import("./init/init.ts")).addInit,
     },
     {
       words: { up: "Start Temporal, the workers, the API and the console" },
@@ -101,7 +136,6 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
         history: "List revisions, or the versions of a data node",
         blame: "Show the author, owners and dependants of each node",
         diff: "Compare two revisions",
-        check: "Check the integrity of stored data",
       },
       load: async () => (await import("./history/read.ts")).addRead,
     },
@@ -147,31 +181,8 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
     },
   ],
   Administration: [
-    {
-      words: { backup: "Back up the data directory", restore: "Restore a backup into a new data directory" },
-      load: async () => (await import("./history/maintenance.ts")).addBackup,
-    },
-    {
-      words: {
-        worker: "Run one worker",
-        journal: "Verify the journal",
-        graph: "Rebuild the graph",
-        store: "Move the data into PostgreSQL, or accept a loss",
-      },
-      load: async () => (await import("./system/programs.ts")).addPrograms,
-    },
-    {
-      words: { policy: "Accept changed policies after a takeover" },
-      load: async () => (await import("./system/policy.ts")).addPolicy,
-    },
-    {
-      words: { secrets: "Rotate or export the key that encrypts secrets" },
-      load: async () => (await import("./system/secrets.ts")).addSecrets,
-    },
-    {
-      words: { temporal: "Set up and check a Temporal server" },
-      load: async () => (await import("./system/temporal.ts")).addTemporal,
-    },
+    { words: { admin: "Back up, restore, check and maintain the store" }, load: () => Promise.resolve(addAdmin) },
+    { words: { worker: "Run one worker" }, load: async () => (await import("./system/programs.ts")).addWorker },
   ],
   "Files (no server needed)": [
     {
@@ -201,14 +212,43 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./site/site.ts")).addSite,
     },
   ],
+  "Short forms of admin commands": ADMIN,
 };
+
+/** The commands of the short help. */
+const EVERYDAY: Readonly<Record<string, readonly string[]>> = {
+  Start: ["demo", "init", "simulate", "up"],
+  "Adopt a network": ["device", "inventory", "import", "discover"],
+  "Change it": ["service", "set", "plan", "rollback"],
+  "Inspect it": ["status", "show", "search", "drift", "compliance", "history"],
+};
+
+export function addEverydaySummaries(program: Command): void {
+  program.configureHelp({ visibleCommands: ({ commands }) => [...commands] });
+  const summaries = new Map(
+    Object.values(GROUPS)
+      .flat()
+      .flatMap(({ words }) => Object.entries(words)),
+  );
+  for (const [heading, names] of Object.entries(EVERYDAY))
+    for (const name of names)
+      program
+        .command(name)
+        .description(summaries.get(name) ?? "")
+        .helpGroup(`${heading}:`);
+}
+
+async function addAdmin(program: Command, cli: CliRun): Promise<void> {
+  const admin = program.command("admin").description('Maintain the store. These commands also work without "admin".');
+  for (const group of ADMIN) await (await group.load())(admin, cli);
+}
 
 /** Loads the group of the typed command; the others get only their summaries. */
 export async function addGroups(program: Command, cli: CliRun, word: string | undefined): Promise<void> {
   for (const [heading, groups] of Object.entries(GROUPS)) {
     program.commandsGroup(`${heading}:`);
     for (const group of groups) {
-      if (word !== undefined && Object.hasOwn(group.words, word)) (await group.load())(program, cli);
+      if (word !== undefined && Object.hasOwn(group.words, word)) await (await group.load())(program, cli);
       else for (const [name, summary] of Object.entries(group.words)) program.command(name).description(summary);
     }
   }

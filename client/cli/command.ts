@@ -28,11 +28,20 @@ export interface CommandSpec<Options> {
   readonly run: (call: CommandCall<Options>) => Promise<ExitCode>;
 }
 
+/** In the order of help, which shows the common options before them. */
+const OPTION_GROUPS = ["Health check", "Rollout", "Repair", "Override", "SSH", "TLS", "YANG", "Session"] as const;
+
+export function optionGroup(name: (typeof OPTION_GROUPS)[number], options: readonly Option[]): readonly Option[] {
+  return options.map((each) => each.helpGroup(`${name} options:`));
+}
+
 /** Adds a command with `--json`, examples and structured errors. */
 export function addCommand<Options extends object>(parent: Command, cli: CliRun, spec: CommandSpec<Options>): void {
   const command = parent.command(spec.usage).description(spec.summary).allowExcessArguments(false);
-  for (const option of spec.options ?? []) command.addOption(option);
-  command.option("--json", "print the result as one JSON object");
+  const flags = [...(spec.options ?? []), option("--json", "print the result as one JSON object")];
+  const rank = ({ helpGroupHeading }: Option): number =>
+    OPTION_GROUPS.findIndex((name) => helpGroupHeading === `${name} options:`);
+  for (const each of flags.sort((a, b) => rank(a) - rank(b))) command.addOption(each);
   command.addHelpText("after", `\nExamples:\n${spec.examples.map((line) => `  ${line}\n`).join("")}`);
   command.action(async () => {
     const options = command.opts<Options & { readonly json?: true; readonly apply?: true }>();

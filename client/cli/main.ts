@@ -4,10 +4,18 @@ import { packageVersion } from "../../runtime/package-version.ts";
 import { ExitCode } from "./exit-code.ts";
 import { type RawTerminal, escapedTerminal, processTerminal } from "./output/terminal.ts";
 import type { CliRun } from "./command.ts";
-import { addGroups } from "./command-groups.ts";
+import { addEverydaySummaries, addGroups } from "./command-groups.ts";
 
 /** The hidden command that completion scripts call. */
 const COMPLETE = "__complete";
+
+const SHORT_HELP_END = `
+All commands and exit codes: tenure --help --all
+Options and examples:        tenure COMMAND --help`;
+
+const FULL_HELP_END = `
+Results go to standard output, everything else to standard error.
+Exit codes: 0 ok, 1 refused or failed, 2 usage, 3 drift found, 4 stale, 5 waiting (ci apply).`;
 
 /**
  * Runs one command line, `argv` without the program's own name, and returns its exit code. Never rejects for a wrong
@@ -32,14 +40,13 @@ export async function runCli(argv: readonly string[], raw: RawTerminal = process
       writeErr: (text) => {
         if (!json) terminal.err(text);
       },
-    })
-    .addHelpText(
-      "after",
-      "\nResults go to standard output, everything else to standard error.\nExit codes: 0 ok, 1 refused or failed, 2 usage, 3 drift found, 4 stale, 5 waiting (ci apply).\n",
-    );
+    });
   // Commander would take the `--version` of `definition show` for the program's own.
   if (argv[0] !== "definition" || argv[1] !== "show") program.version(packageVersion());
-  await addGroups(program, cli, firstWord(argv));
+  const word = firstWord(argv);
+  if (word === undefined && argv[0] !== COMPLETE && !argv.includes("--all"))
+    addEverydaySummaries(program.addHelpText("after", SHORT_HELP_END));
+  else await addGroups(program.addHelpText("after", FULL_HELP_END), cli, word);
   if (argv[0] === COMPLETE) {
     await (await import("./system/completion.ts")).complete(program, argv.slice(1), terminal);
     return ExitCode.ok;

@@ -5,13 +5,14 @@ import type { Installation } from "./installation.ts";
 
 /** Every command, flag and flag choice that `--help` lists. */
 export async function commandLines(tenure: Installation, words: readonly string[] = []): Promise<string[]> {
-  const { text } = await tenure.cli([...words, "--help"]);
+  const { text } = await tenure.cli([...words, "--help", ...(words.length === 0 ? ["--all"] : [])]);
   const entries = (title: string): string[] =>
     (text.split(`\n${title}:`)[1]?.split("\n\n")[0] ?? "").split(/\n {2}(?=\S)/u).slice(1);
   const command = ["tenure", ...words].join(" ");
   const lines = [
     command,
-    ...entries("Options")
+    ...(text.match(/^(?:Options|\S.* options)(?=:$)/gmu) ?? [])
+      .flatMap(entries)
       .flatMap(flagLines)
       .map((flag) => `${command} ${flag}`),
   ];

@@ -5,7 +5,7 @@ import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { ProposalDocument } from "../../../contract/documents.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
-import { choice, noWait, option } from "../command.ts";
+import { choice, noWait, option, optionGroup } from "../command.ts";
 import { waitForSubmission } from "../wait.ts";
 import { type PermissionFlags, permissionFlags, permissions } from "../plans/plan-options.ts";
 import { presentPlan, printStarted } from "../plans/new-plan.ts";
@@ -27,10 +27,8 @@ export interface RepairFlags {
 export const repairOption = (): Option =>
   option("--repair [services...]", "also undo the overrides and known drift of all services, or of these");
 
-export const repairFlags = (): readonly Option[] => [
-  repairOption(),
-  option("--all-targets", "repair, and read every target to find its drift"),
-];
+export const repairFlags = (): readonly Option[] =>
+  optionGroup("Repair", [repairOption(), option("--all-targets", "repair, and read every target to find its drift")]);
 
 /** A request that names its services, by file or by name, repairs them. */
 export function repairOf({ repair, allTargets }: RepairFlags, namesServices: boolean): boolean | string[] | undefined {
@@ -40,9 +38,9 @@ export function repairOf({ repair, allTargets }: RepairFlags, namesServices: boo
 
 export const changeFlags = (defaultPolicy = "all-or-nothing"): readonly Option[] => [
   option("--preview", "show the change to desired state without creating a plan").conflicts("record"),
-  option("--record", "change desired state now; a later plan updates the devices"),
+  ...optionGroup("Override", [option("--record", "change desired state now; a later plan updates the devices")]),
   choice("--policy <policy>", `transaction policy (default: ${defaultPolicy})`, ["all-or-nothing", "per-device"]),
-  option("--include-drift", "also correct drift on these devices"),
+  ...optionGroup("Repair", [option("--include-drift", "also correct drift on these devices")]),
   ...permissionFlags(),
   noWait(),
 ];

@@ -1,7 +1,7 @@
 import type { Command, Option } from "commander";
 import { usageError } from "../../cli-error.ts";
 import { changeFlags, repairFlags } from "../changes/change.ts";
-import { type CliRun, addCommand, argument, option } from "../command.ts";
+import { type CliRun, addCommand, argument, option, optionGroup } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { applyEarlierMerges } from "./earlier-merges.ts";
@@ -65,7 +65,9 @@ export function addCi(program: Command, cli: CliRun): void {
       "Plan a merged commit or a pull request's head, and apply it if its reviews approved the same change. Exit code 5 if it waits.",
     examples: ["tenure ci apply network", "tenure ci apply network --pull-request 42"],
     options: [
-      option("--allow-diverged", "accept a commit that does not descend from the last applied one; no review counts"),
+      ...optionGroup("Override", [
+        option("--allow-diverged", "accept a commit that does not descend from the last applied one; no review counts"),
+      ]),
       ...pullFlags(),
       ...jobFlags(),
     ],

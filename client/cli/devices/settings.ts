@@ -6,7 +6,7 @@ import type { ModuleSelection } from "../../../contract/module-documents.ts";
 import { usageError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
 import { readYangFolder } from "../../yang-folder.ts";
-import { option, repeated } from "../command.ts";
+import { option, optionGroup, repeated } from "../command.ts";
 
 export interface SettingOptions {
   readonly address?: string;
@@ -49,50 +49,62 @@ export function settingOptions(login: "required" | "optional"): readonly Option[
       "env:PREFIX, file:PATH, command:PATH or agent:[USER], resolved by the worker",
     ).makeOptionMandatory(login === "required"),
     option("--provider <name>", "netconf, gnmi or restconf (default: the protocol that answers)"),
-    repeated("--provider-option <key=value>", "override an option of the profile, such as the gNMI target"),
     option("--profile <name>", "device profile (default: chosen by what the device advertises)"),
-    repeated("--timeout <[kind=]seconds>", "reply time-out; kind is request, read or commit (default: all three)"),
-    option("--save", "save the configuration after each change (default for a new device)"),
-    option("--no-save", "do not save; changes may be lost at a reboot"),
-    option("--site <name>", "connect only from the device workers of this site"),
-    option("--no-site", "connect from the workers without a site (default for a new device)"),
-    option("--yang <dir>", "directory with the YANG modules that the device does not serve"),
-    option("--prefer-yang", "use a module from --yang even if the device serves it"),
-    repeated("--module <name>", "implement a module that the device does not advertise; repeatable"),
-    repeated("--features <list>", "MODULE:FEATURE,.. for a module without advertised features; repeatable"),
     option("--host-key <sha256>", "pin the SSH host key: SHA256:.. (default: look in known_hosts)").conflicts(
       "acceptNewHostKey",
     ),
     option("--accept-new-host-key", "trust the host key of the first contact and pin it"),
-    repeated("--jump-host <[user@]host:port>", "connect through this SSH jump host; repeat for a chain"),
-    option("--no-jump-host", "connect directly"),
-    repeated("--jump-credentials <ref>", "credentials for all jump hosts, or one for each (default: the agent)"),
-    repeated("--jump-host-key <sha256>", "host key of each jump host (default: look in known_hosts)"),
-    option("--ssh-legacy-algorithms", "also offer SHA-1 key exchange, CBC ciphers and DSA host keys"),
-    option("--no-ssh-legacy-algorithms", "stop offering them"),
-    option("--ssh-config", "use the worker's ~/.ssh/config and known_hosts (default for a new device)"),
-    option("--no-ssh-config", "ignore both files"),
-    option("--tls", "use TLS with only the TLS options of this command"),
-    option("--tls-ca <file>", "PEM certificates to trust instead of the default CAs"),
-    option("--tls-cert <file>", "PEM client certificate; its key comes from the credentials"),
-    option("--tls-server-name <name>", "name to verify instead of the host"),
-    option("--tls-pin <sha256>", "pin the server certificate: SHA256:.."),
-    option("--tls-insecure", "do not verify the server").conflicts(["tlsCa", "tlsPin"]),
-    option("--plaintext", "use gNMI or RESTCONF without TLS").conflicts([
-      "tls",
-      "tlsCa",
-      "tlsCert",
-      "tlsServerName",
-      "tlsPin",
-      "tlsInsecure",
+    ...optionGroup("Session", [
+      repeated("--provider-option <key=value>", "override an option of the profile, such as the gNMI target"),
+      repeated("--timeout <[kind=]seconds>", "reply time-out; kind is request, read or commit (default: all three)"),
+      option("--save", "save the configuration after each change (default for a new device)"),
+      option("--no-save", "do not save; changes may be lost at a reboot"),
+      option("--site <name>", "connect only from the device workers of this site"),
+      option("--no-site", "connect from the workers without a site (default for a new device)"),
+    ]),
+    ...optionGroup("YANG", [
+      option("--yang <dir>", "directory with the YANG modules that the device does not serve"),
+      option("--prefer-yang", "use a module from --yang even if the device serves it"),
+      repeated("--module <name>", "implement a module that the device does not advertise; repeatable"),
+      repeated("--features <list>", "MODULE:FEATURE,.. for a module without advertised features; repeatable"),
+    ]),
+    ...optionGroup("SSH", [
+      repeated("--jump-host <[user@]host:port>", "connect through this SSH jump host; repeat for a chain"),
+      option("--no-jump-host", "connect directly"),
+      repeated("--jump-credentials <ref>", "credentials for all jump hosts, or one for each (default: the agent)"),
+      repeated("--jump-host-key <sha256>", "host key of each jump host (default: look in known_hosts)"),
+      option("--ssh-legacy-algorithms", "also offer SHA-1 key exchange, CBC ciphers and DSA host keys"),
+      option("--no-ssh-legacy-algorithms", "stop offering them"),
+      option("--ssh-config", "use the worker's ~/.ssh/config and known_hosts (default for a new device)"),
+      option("--no-ssh-config", "ignore both files"),
+    ]),
+    ...optionGroup("TLS", [
+      option("--tls", "use TLS with only the TLS options of this command"),
+      option("--tls-ca <file>", "PEM certificates to trust instead of the default CAs"),
+      option("--tls-cert <file>", "PEM client certificate; its key comes from the credentials"),
+      option("--tls-server-name <name>", "name to verify instead of the host"),
+      option("--tls-pin <sha256>", "pin the server certificate: SHA256:.."),
+      option("--tls-insecure", "do not verify the server").conflicts(["tlsCa", "tlsPin"]),
+      option("--plaintext", "use gNMI or RESTCONF without TLS").conflicts([
+        "tls",
+        "tlsCa",
+        "tlsCert",
+        "tlsServerName",
+        "tlsPin",
+        "tlsInsecure",
+      ]),
     ]),
   ];
 }
 
 export function settingRemovalOptions(): readonly Option[] {
   return [
-    repeated("--remove-provider-option <key>", "use the profile's value of this option again; repeatable"),
-    repeated("--remove-module <name>", "remove the --module and --features settings of a module; repeatable"),
+    ...optionGroup("Session", [
+      repeated("--remove-provider-option <key>", "use the profile's value of this option again; repeatable"),
+    ]),
+    ...optionGroup("YANG", [
+      repeated("--remove-module <name>", "remove the --module and --features settings of a module; repeatable"),
+    ]),
   ];
 }
 

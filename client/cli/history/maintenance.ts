@@ -1,4 +1,4 @@
-/** Prune, backup and restore. */
+/** Prune, check, backup and restore. */
 import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
 import type { Command } from "commander";
@@ -9,6 +9,7 @@ import { ExitCode } from "../exit-code.ts";
 import { jsonFlag, runOnJournal, runProgram } from "../system/programs.ts";
 import { type CliRun, addCommand, argument, option, time } from "../command.ts";
 import { waitForRun } from "../wait.ts";
+import { table } from "../output/table.ts";
 import { timeText } from "../output/value-text.ts";
 
 interface PruneOptions {
@@ -70,6 +71,27 @@ function pruneText({ alreadyThere, dropped, prunedAt, oldestKept, documents }: P
   if (prunedAt !== undefined)
     lines.push(`history begins with revision ${prunedAt.revision} (${timeText(prunedAt.time)})`);
   return lines.join("\n");
+}
+
+export function addCheck(program: Command, cli: CliRun): void {
+  addCommand(program, cli, {
+    usage: "check",
+    summary: "Check the graph's invariants and compare it with the journal.",
+    examples: ["tenure check"],
+    run: async ({ session }) => {
+      const { findings } = await session.api.call("GET /v1/check");
+      const rows = findings.map(({ code, place }) => [code, place]);
+      session.result({ findings }, () => table(["finding", "place"], rows, "all invariants hold"));
+      if (findings.length === 0) return ExitCode.ok;
+      throw new CliError({
+        code: "check-failed",
+        message: `integrity checks failed: ${findings.length}`,
+        remedy: findings.some(({ code }) => code.startsWith("document-"))
+          ? "copy the named documents from a backup's documents directory first; the graph cannot be rebuilt without them"
+          : "stop Tenure and run: tenure graph rebuild",
+      });
+    },
+  });
 }
 
 export function addBackup(program: Command, cli: CliRun): void {

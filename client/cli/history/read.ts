@@ -1,7 +1,7 @@
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { Command } from "commander";
 import type { HistoryLine } from "../../../contract/api/history/views.ts";
-import { CliError, usageError } from "../../cli-error.ts";
+import { usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { addHistoryPrune } from "./maintenance.ts";
 import { table } from "../output/table.ts";
@@ -131,25 +131,6 @@ export function addRead(program: Command, cli: CliRun): void {
         return blocks.length === 0 ? ["no difference"] : reviewText({ blocks });
       });
       return ExitCode.ok;
-    },
-  });
-
-  addCommand(program, cli, {
-    usage: "check",
-    summary: "Check the graph's invariants and compare it with the journal.",
-    examples: ["tenure check"],
-    run: async ({ session }) => {
-      const { findings } = await session.api.call("GET /v1/check");
-      const rows = findings.map(({ code, place }) => [code, place]);
-      session.result({ findings }, () => table(["finding", "place"], rows, "all invariants hold"));
-      if (findings.length === 0) return ExitCode.ok;
-      throw new CliError({
-        code: "check-failed",
-        message: `integrity checks failed: ${findings.length}`,
-        remedy: findings.some(({ code }) => code.startsWith("document-"))
-          ? "copy the named documents from a backup's documents directory first; the graph cannot be rebuilt without them"
-          : "stop Tenure and run: tenure graph rebuild",
-      });
     },
   });
 }

@@ -4,7 +4,7 @@ import type { PlanPermissions } from "../../../contract/api/changes/requests.ts"
 import { type CheckFlags, checkFlags, checkOptions } from "./check-flags.ts";
 import type { PlanLabel } from "../../../contract/workflows.ts";
 import type { NewPlanFlags } from "./new-plan.ts";
-import { choice, option, repeated, time, duration } from "../command.ts";
+import { choice, option, optionGroup, repeated, time, duration } from "../command.ts";
 import { rolloutFlags, rolloutOf } from "./rollout-flags.ts";
 import type { RolloutRequest } from "../../../plan/rollout/rollout.ts";
 
@@ -23,11 +23,13 @@ export const reviewFlags = (): readonly Option[] => [
 
 export const permissionFlags = (): readonly Option[] => [
   ...reviewFlags(),
-  option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
-  option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
-  repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),
-  ...checkFlags(),
-  ...rolloutFlags(),
+  ...optionGroup("Override", [
+    option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
+    option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
+    repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),
+  ]),
+  ...optionGroup("Health check", checkFlags()),
+  ...optionGroup("Rollout", rolloutFlags()),
 ];
 
 /** Only what was given: a refresh keeps the other permissions of its plan. */

@@ -15,7 +15,15 @@ import { serviceStates } from "../../../services/service-states.ts";
 import { addServiceCompile } from "../offline/service-compile.ts";
 import { addServiceTest } from "../offline/service-tests/service-test.ts";
 import { table } from "../output/table.ts";
-import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, option } from "../command.ts";
+import {
+  type AtRevisionOptions,
+  type CliRun,
+  addCommand,
+  argument,
+  atRevision,
+  option,
+  optionGroup,
+} from "../command.ts";
 import { conditionsText, valueText } from "../output/value-text.ts";
 import { type DirectoryOptions, hasDirectory, readServiceFiles } from "./service-files.ts";
 import { reportWarnings } from "../offline/findings.ts";
@@ -65,7 +73,9 @@ export function addService(program: Command, cli: CliRun): void {
         "--commit <revision>",
         "the Git commit of the files, e.g. HEAD; it must descend from the last applied one",
       ),
-      option("--allow-diverged", "accept a commit that does not descend from the last applied one"),
+      ...optionGroup("Override", [
+        option("--allow-diverged", "accept a commit that does not descend from the last applied one"),
+      ]),
       ...changeFlags(),
     ],
     run: async ({ session, args, options }) => {

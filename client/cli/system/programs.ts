@@ -23,7 +23,7 @@ export function addUp(program: Command, cli: CliRun): void {
   });
 }
 
-export function addPrograms(program: Command, cli: CliRun): void {
+export function addWorker(program: Command, cli: CliRun): void {
   addCommand<{ readonly role: string; readonly site?: readonly string[] }>(program, cli, {
     usage: "worker",
     summary: "Run one worker against a Temporal server that runs elsewhere.",
@@ -43,7 +43,9 @@ export function addPrograms(program: Command, cli: CliRun): void {
       return runProgram("main", ["--role", role, ...site.map((name) => `--site=${name}`)]);
     },
   });
+}
 
+export function addStorePrograms(program: Command, cli: CliRun): void {
   const journal = program.command("journal").description("Verify the journal");
   addCommand<{ readonly json?: true }>(journal, cli, {
     usage: "verify",

@@ -71,8 +71,35 @@ test.each(VERBS)("%s --help explains itself with examples, on stdout", async (ve
   expect(out).toContain("--json");
 });
 
-test("--help lists every group of verbs and the exit codes", async () => {
-  const { code, out } = await tenure("--help");
+test("--help has the everyday commands in 40 lines, and leads to the others", async () => {
+  const { out } = await tenure("--help");
+  expect(out.split("\n").length).toBeLessThanOrEqual(40);
+  expect(out).toMatch(/^ {2}service +Put.*tenure --help --all/msu);
+  expect(out).not.toMatch(/^ {2}(backup |\w+ *$)/mu);
+  expect((await tenure("help")).out).toBe(out);
+  expect((await tenure("bakup")).err).toContain("Did you mean backup?");
+});
+
+test.each(["backup x", "check", "journal verify", "graph rebuild", "store move", "secrets rotate", "policy accept x"])(
+  "admin %s is the released command",
+  async (line) => {
+    const words = [...line.split(" "), "--json"];
+    const result = await tenure("admin", ...words);
+    expect(result).toEqual(await tenure(...words));
+    expect(result.code).toBe(1);
+  },
+);
+
+test.each([
+  ["service put", ["Health check", "Rollout", "Repair", "Override"]],
+  ["device set", ["SSH", "TLS", "YANG", "Session"]],
+])("%s lists its common options before the groups", async (verb, groups) => {
+  const { out } = await tenure(...verb.split(" "), "--help");
+  expect(out.match(/^\S.*ptions(?=:$)/gmu)).toEqual(["Options", ...groups.map((name) => `${name} options`)]);
+});
+
+test("--help --all lists every group of verbs and the exit codes", async () => {
+  const { code, out } = await tenure("--help", "--all");
   expect(code).toBe(0);
   for (const word of new Set(VERBS.map((verb) => verb.split(" ")[0])))
     expect(out).toMatch(new RegExp(`^  ${String(word)}\\b`, "m"));

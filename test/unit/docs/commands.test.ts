@@ -1,4 +1,4 @@
-/** docs/commands.md is the CLI's help. UPDATE_GOLDEN=1 writes it. */
+/** docs/reference/commands.md is the CLI's help. UPDATE_GOLDEN=1 writes it. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -8,7 +8,7 @@ import { ROOT, captures, problemsOf } from "./pages.ts";
 const INTRODUCTION = `# Commands
 
 This page is generated from \`--help\`, which also shows examples. \`--json\` and \`--help\` are left out here. See also the
-[exit codes](operations.md#exit-codes).
+[exit codes](../operations.md#exit-codes).
 `;
 
 /** The rows of the help's tables, each as a term and its description. */
@@ -30,7 +30,7 @@ function subcommandsOf(help: string): readonly string[] {
 }
 
 async function helpBelow(words: readonly string[]): Promise<(readonly [string, string])[]> {
-  const { out } = await runInProcess([...words, "--help"], {});
+  const { out } = await runInProcess([...words, "--help", ...(words.length === 0 ? ["--all"] : [])], {});
   const command = ["tenure", ...words].join(" ");
   if (!out.startsWith(`Usage: ${command}`)) throw new Error(`${command} has no help`);
   const below = await Promise.all(subcommandsOf(out).map((name) => helpBelow([...words, name])));
@@ -59,7 +59,7 @@ function sectionOf([command, help]: readonly [string, string]): string {
 
 /** An unknown command or option in a command line of the docs. */
 function mistakesIn(line: string): readonly string[] {
-  const [, group = "", name = ""] = line.split(/[ |]+/u);
+  const [, group = "", name = ""] = line.replace(/^tenure admin (?=[a-z])/u, "tenure ").split(/[ |]+/u);
   const own = HELP.get(`tenure ${group} ${name}`);
   const help = own ?? HELP.get(`tenure ${group}`);
   const lacksSubcommand =
@@ -71,9 +71,15 @@ function mistakesIn(line: string): readonly string[] {
     .map((option) => `${option} in ${line}`);
 }
 
-test("docs/commands.md matches the help; UPDATE_GOLDEN=1 rewrites it", () => {
-  const file = join(ROOT, "docs", "commands.md");
-  const page = INTRODUCTION + [...HELP].slice(1).map(sectionOf).join("");
+test("docs/reference/commands.md matches the help; UPDATE_GOLDEN=1 rewrites it", () => {
+  const file = join(ROOT, "docs", "reference", "commands.md");
+  const page =
+    INTRODUCTION +
+    [...HELP]
+      .slice(1)
+      .filter(([command]) => !HELP.has(command.replace("tenure", "tenure admin")))
+      .map(sectionOf)
+      .join("");
   if (process.env["UPDATE_GOLDEN"] === "1") writeFileSync(file, page);
   expect(readFileSync(file, "utf8")).toBe(page);
 });
