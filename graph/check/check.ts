@@ -8,7 +8,6 @@ import type { PlanRecord } from "../journal/plan-record.ts";
 import { FINAL_PLAN_STATES, type PlanState } from "../../contract/plan-state.ts";
 import { confirmSuspects, findSuspects } from "./compare-rows.ts";
 import { type CheckFinding, MAX_FINDINGS } from "./finding.ts";
-import { valuesHeldTwice } from "./held-values.ts";
 import { INVARIANTS, type Invariant, type RevisionBounds } from "./invariants.ts";
 import { type WatchedDocuments, watchDocuments } from "./watched-documents.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
@@ -16,9 +15,11 @@ import { type JournalImage, imageOfJournal, replayed } from "../history/journal-
 import type { Journal } from "../journal/journal.ts";
 import type { Run } from "../database/ladybug.ts";
 import type { Mutex } from "../mutex.ts";
-import { CONDITIONS, CURRENT_REVISION, META, PLANS } from "../statements/reads.ts";
+import { CONDITIONS, CURRENT_REVISION, META, PLANS, SERVICES_AT } from "../statements/reads.ts";
 import { isLostDocument } from "../store-error.ts";
 import { loadText } from "../database/stored-text.ts";
+import { shared } from "../../model/grouped.ts";
+import type { ServiceForm } from "../apply/forms.ts";
 
 export { type CheckCode, type CheckFinding, MAX_FINDINGS } from "./finding.ts";
 
@@ -138,4 +139,29 @@ async function proveExportedGoals(read: Run, watched: WatchedDocuments): Promise
 /** The part of a plan's contents document that names documents. */
 interface PlanContents {
   readonly sections: readonly { readonly section: string }[];
+}
+
+/** Values of pools that have several holders at this revision. */
+async function valuesHeldTwice(
+  read: Run,
+  documents: DocumentStore,
+  revision: number,
+): Promise<readonly CheckFinding[]> {
+  const held: { readonly value: string; readonly service: string }[] = [];
+  for (const row of await read(SERVICES_AT, { revision })) {
+    try {
+      const form = JSON.parse(await loadText(String(row["form"]), documents)) as ServiceForm;
+      for (const { pool, value } of form.details?.allocations ?? [])
+        held.push({ value: `${pool} ${value}`, service: String(row["service"]) });
+    } catch (error) {
+      // A damaged row or document is a finding of its own.
+      if (!(error instanceof SyntaxError) && !isLostDocument(error)) throw error;
+    }
+  }
+  return shared(held, ({ value }) => value)
+    .slice(0, MAX_FINDINGS)
+    .map(([value, all]) => ({
+      code: "held-twice",
+      place: `${value}: ${all.map(({ service }) => service).join(", ")}`,
+    }));
 }

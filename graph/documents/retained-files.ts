@@ -2,8 +2,7 @@
  * How long a stored file stays that nothing names any more. Whoever puts content hands its digest to someone who will
  * name it in the journal a little later, so a young file is never taken; content that is put again counts as young.
  */
-import { type FileOperations } from "../disk/files.ts";
-import { createKeyedMutex } from "./keyed-mutex.ts";
+import type { FileOperations } from "../disk/files.ts";
 
 /** Days for which a file stays though nothing names it. */
 export const RETENTION_DAYS = 45;
@@ -41,5 +40,29 @@ export function retainedFiles(files: FileOperations): RetainedFiles {
         await files.remove(path);
         return "removed";
       }),
+  };
+}
+
+/** Runs one thing at a time for each key; things under different keys do not wait for one another. */
+interface KeyedMutex {
+  run<T>(key: string, work: () => Promise<T>): Promise<T>;
+}
+
+function createKeyedMutex(): KeyedMutex {
+  const tails = new Map<string, Promise<unknown>>();
+  return {
+    async run(key, work) {
+      const before = tails.get(key);
+      const mine = (async () => {
+        await before?.catch(() => undefined);
+        return work();
+      })();
+      tails.set(key, mine);
+      try {
+        return await mine;
+      } finally {
+        if (tails.get(key) === mine) tails.delete(key);
+      }
+    },
   };
 }

@@ -1,6 +1,5 @@
 import type { LeafListSchema, ListSchema } from "../../model/schema.ts";
 import { type Children, type DataNode, instancesOf } from "../../model/tree.ts";
-import { longestIncreasing } from "./longest-increasing.ts";
 
 /** An entry that comes or moves: right behind another one, or to the front. */
 export interface PlacedEntry {
@@ -34,4 +33,29 @@ function keysOf(schema: ListSchema | LeafListSchema, children: Children): readon
   const keys: string[] = [];
   for (const [key, node] of children) if (node.schema === schema) keys.push(key);
   return keys;
+}
+
+/**
+ * A longest strictly increasing subsequence of distinct values. n log n.
+ * The entries of a user-ordered list that may stay where they are form one; all others are moved, so it is the smallest set of moves.
+ */
+function longestIncreasing(values: readonly number[]): readonly number[] {
+  // ends[k]: the smallest value that ends an increasing run of length k + 1.
+  const ends: number[] = [];
+  const previous = new Map<number, number>();
+  for (const value of values) {
+    let low = 0;
+    let high = ends.length;
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if ((ends[middle] ?? value) < value) low = middle + 1;
+      else high = middle;
+    }
+    const before = ends[low - 1];
+    if (before !== undefined) previous.set(value, before);
+    ends[low] = value;
+  }
+  const run: number[] = [];
+  for (let value = ends.at(-1); value !== undefined; value = previous.get(value)) run.push(value);
+  return run.reverse();
 }

@@ -13,7 +13,6 @@ import { type RefusedNode, settleRefused } from "../../model/validation/refused-
 import { applyOperations } from "./apply-operations.ts";
 import type { Finding } from "../finding.ts";
 import { nodeToJson } from "../documents/node-json.ts";
-import { NearestOperation } from "./nearest-operation.ts";
 import { type ImpliedDelete, type Operation, impliedDeletes, withImplied } from "../operation.ts";
 import { PathIndex } from "../../model/paths/path-index.ts";
 import { isSet, setSubtree } from "./set-content.ts";
@@ -129,4 +128,33 @@ function isEnforced({ path, node }: RefusedNode, policy: ValidationPolicy | unde
 function isSameContent(a: DataNode, b: DataNode): boolean {
   const textOf = (node: DataNode): string => (isSet(node) ? JSON.stringify(nodeToJson(setSubtree(node))) : "");
   return textOf(a) === textOf(b);
+}
+
+/** Tells which of some operations a condition on a node most likely looks at: the nearest one about a node that the condition names. */
+class NearestOperation {
+  /** By the path that both stand below, and a name; the empty name stands for all. */
+  readonly #first = new Map<string, number>();
+
+  add(path: InstancePath, operation: number): void {
+    const name = path.at(-1)?.name ?? "";
+    for (const around of above(path)) {
+      for (const key of [`${around} ${name}`, `${around} `]) if (!this.#first.has(key)) this.#first.set(key, operation);
+    }
+  }
+
+  /** Undefined where there is no operation at all. `any`: the condition may look at nodes of every name. */
+  find(path: InstancePath, names: ReadonlySet<string> | "any"): number | undefined {
+    for (const wanted of names === "any" ? [[""]] : [[...names], [""]]) {
+      for (const around of above(path)) {
+        const found = wanted.flatMap((name) => this.#first.get(`${around} ${name}`) ?? []);
+        if (found.length > 0) return Math.min(...found);
+      }
+    }
+    return undefined;
+  }
+}
+
+/** Texts of the paths above one, nearest first. */
+function above(path: InstancePath): readonly string[] {
+  return path.map((_segment, depth) => formatInstancePath(path.slice(0, depth))).reverse();
 }

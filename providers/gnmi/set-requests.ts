@@ -11,7 +11,6 @@ import type { SetRequest, Update } from "../../proto/gnmi.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
 import type { Change } from "../write.ts";
 import { type GnmiSession, pathStyle, requestPath, writeEncoding } from "./gnmi-session.ts";
-import { packSteps, pathCount } from "./set-limit.ts";
 
 export interface SetRequests {
   /** One, unless the profile has `setFirst`, `deleteFirst` or `maxSetPaths`. They hold secrets in clear text. */
@@ -157,4 +156,25 @@ function withoutModules(json: JsonValue): JsonValue {
   if (json.kind === "array") return { kind: "array", items: json.items.map(withoutModules) };
   if (json.kind !== "object") return json;
   return jsonObject(json.members.map(({ name, value }) => ({ name: localName(name), value: withoutModules(value) })));
+}
+
+/** Fits a change to a device that limits the number of paths in one Set. */
+function pathCount(changes: GnmiChanges): number {
+  return changes.delete.length + changes.replace.length + changes.update.length;
+}
+
+/** Keeps the order of the steps and divides none, so a step with more than `limit` paths exceeds it. */
+function packSteps(steps: readonly GnmiChanges[], limit: number): readonly GnmiChanges[] {
+  const sets: GnmiChanges[] = [];
+  for (const step of steps) {
+    const last = sets.at(-1);
+    if (last === undefined || pathCount(last) + pathCount(step) > limit) sets.push(step);
+    else
+      sets[sets.length - 1] = {
+        delete: [...last.delete, ...step.delete],
+        replace: [...last.replace, ...step.replace],
+        update: [...last.update, ...step.update],
+      };
+  }
+  return sets;
 }

@@ -6,8 +6,12 @@ import type { Assignment } from "../../../contract/api/workers/views.ts";
 import type { ProviderRegistry } from "../../../providers/registry.ts";
 import type { SubscriptionClient } from "../../../runtime/api/server-client.ts";
 import type { DeviceDocuments } from "../device-documents.ts";
-import { configEvents } from "./config-events.ts";
 import { DeviceSubscription, type Subscribe } from "./device-subscription.ts";
+import type { DeviceReference } from "../../../contract/device-reference.ts";
+import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
+import { type ConfigEvent, canWatchConfig } from "../../../providers/subscribe.ts";
+import { resolveEndpoint } from "../contact/resolve-endpoint.ts";
+import { withOverrides } from "../device-session.ts";
 
 interface HolderOptions {
   readonly registry: ProviderRegistry;
@@ -58,4 +62,27 @@ function follow(assignment: Assignment, held: Map<string, DeviceSubscription>, s
   }
   for (const [device, version] of Object.entries(assignment))
     if (!held.has(device)) held.set(device, new DeviceSubscription(device, version, subscribe));
+}
+
+/** Opens a session that outlasts activities, and yields the device's notifications. Throws when the session ends. */
+async function* configEvents(
+  { registry, documents }: { readonly registry: ProviderRegistry; readonly documents: DeviceDocuments },
+  device: DeviceReference,
+  signal: AbortSignal,
+): AsyncGenerator<ConfigEvent> {
+  const profile = withOverrides((await documents.knowledgeOf(device)).profile, device);
+  const login = await resolveEndpoint(device, (digest) => documents.get(digest));
+  const connection = await registry
+    .getEnabled(device.provider)
+    .connect({ ...login, profile, signal, deadline: Infinity });
+  try {
+    if (!canWatchConfig(connection))
+      throw new ProviderError({
+        code: ProviderErrorCode.CapabilityMissing,
+        message: `no change notifications over ${device.provider}`,
+      });
+    yield* connection.watchConfig(await documents.schemaOf(device));
+  } finally {
+    await connection.close();
+  }
 }

@@ -1,12 +1,12 @@
 /** Options that several plan commands share. */
-import type { Option } from "commander";
+import { type Option, InvalidArgumentError } from "commander";
 import type { PlanPermissions } from "../../../contract/api/changes/requests.ts";
 import { type CheckFlags, checkFlags, checkOptions } from "./check-flags.ts";
 import type { PlanLabel } from "../../../contract/workflows.ts";
 import type { NewPlanFlags } from "./new-plan.ts";
 import { choice, option, optionGroup, repeated, time, duration } from "../command.ts";
-import { rolloutFlags, rolloutOf } from "./rollout-flags.ts";
-import type { RolloutRequest } from "../../../plan/rollout/rollout.ts";
+import { type RolloutRequest, amountForm, isAmount } from "../../../plan/rollout/rollout.ts";
+import { isSelector } from "../../../model/device-selector.ts";
 
 export interface PermissionFlags extends PlanLabel, NewPlanFlags, CheckFlags, RolloutRequest {
   readonly allowUnrelated?: true;
@@ -64,4 +64,41 @@ export const windowFlags = (): readonly Option[] => [
 
 function windowTime(text: string): string {
   return text.startsWith("+") ? `+${duration(text.slice(1))}` : time(text);
+}
+
+type Canary = RolloutRequest["canary"];
+
+function rolloutFlags(): readonly Option[] {
+  return [
+    option("--canary <devices>", "roll out to these first: names, a selector, a number or N%; repeatable").argParser(
+      addCanary,
+    ),
+    option("--batch-size <n>", "roll out to this many devices at a time, e.g. 50 or 10%").argParser(amount(1)),
+    option("--batch-wait <duration>", "wait this long between batches, e.g. 5m").argParser(duration),
+    option("--max-failures <n>", "stop the rollout when more devices fail, e.g. 3 or 5% (default 0)").argParser(
+      amount(0),
+    ),
+  ];
+}
+
+function rolloutOf({ canary, batchSize, batchWait, maxFailures }: RolloutRequest): RolloutRequest | undefined {
+  return (canary ?? batchSize ?? batchWait ?? maxFailures) === undefined
+    ? undefined
+    : { canary, batchSize, batchWait, maxFailures };
+}
+
+function amount(least: number): (text: string) => string {
+  return (text) => {
+    if (isAmount(text, least)) return text;
+    throw new InvalidArgumentError(`Expected ${amountForm(least)}.`);
+  };
+}
+
+function addCanary(text: string, previous: Canary = []): Canary {
+  const isCount = /^-?\d+$|%$/u.test(text);
+  if (typeof previous !== "object" || (isCount && previous.length > 0))
+    throw new InvalidArgumentError("Give either one number, or names and selectors.");
+  return isCount
+    ? amount(1)(text)
+    : [...previous, ...(isSelector(text) ? [text] : text.split(",").map((name) => name.trim()))];
 }

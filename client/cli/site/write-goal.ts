@@ -1,12 +1,14 @@
 import { type SitePlatform, compileSite } from "../../../hosts/compile-site.ts";
 import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts";
 import { CliError, usageError } from "../../cli-error.ts";
-import { readTextFile, writeTextFile } from "../../text-file.ts";
+import { readTextFile, writeTextFile, unreadable } from "../../text-file.ts";
 import type { Session } from "../session.ts";
-import { readContract } from "./read-contract.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { projectGoal } from "./projector.ts";
 import { counted } from "../../../plan/text/value-text.ts";
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { type ContractSchemas, readContractSchemas } from "../../../hosts/contract-schemas.ts";
 
 export interface CompileOptions {
   readonly services: string;
@@ -59,4 +61,17 @@ function contractDirectory({ terminal }: Session, { tendcf }: CompileOptions): s
 function refusal(host: string, diagnostics: readonly Diagnostic[]): CliError {
   const message = `no goal for host ${host}: ${counted(diagnostics.length, "error")}`;
   return new CliError({ code: "refused", message, diagnostics });
+}
+
+/** Reads the schemas from a checkout of the tendcf contract. */
+async function readContract(directory: string): Promise<ContractSchemas> {
+  const schemas = join(directory, "schema");
+  const names = await readdir(schemas).catch((error: unknown) => {
+    throw unreadable(schemas, error);
+  });
+  const files = names.filter((name) => name.endsWith(".schema.json")).sort();
+  const read = readContractSchemas(await Promise.all(files.map((name) => readTextFile(join(schemas, name)))));
+  if (read.kind === "ok") return read.value;
+  const message = `${directory} is not a usable checkout of the tendcf contract`;
+  throw new CliError({ code: "site-contract", message, diagnostics: read.diagnostics });
 }

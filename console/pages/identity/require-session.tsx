@@ -1,9 +1,11 @@
-import { type ReactNode, useEffect } from "react";
+import { type ReactNode, useEffect, useState } from "react";
 import { useLocation, useNavigate } from "react-router";
 import { Failure, Loaded } from "../../components/feedback.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
 import { useSession, useSessionChange } from "./session.ts";
-import { SignInForm } from "./sign-in-form.tsx";
+import type { SignInRequest } from "../../../contract/api/identity/requests.ts";
+import type { SessionView } from "../../../contract/api/identity/views.ts";
+import { url } from "../../api/request.ts";
 
 /** Redeems the code of a sign-in link, and shows the sign-in page until there is a user. */
 export function RequireSession({ children }: { readonly children: ReactNode }): ReactNode {
@@ -27,5 +29,44 @@ export function RequireSession({ children }: { readonly children: ReactNode }): 
         <Loaded query={session}>{({ methods }) => <SignInForm methods={methods} onSubmit={change.mutate} />}</Loaded>
       </div>
     </main>
+  );
+}
+
+interface SignInProps extends Pick<SessionView, "methods"> {
+  readonly onSubmit: (credential: SignInRequest) => void;
+}
+
+function SignInForm({ methods, onSubmit }: SignInProps): ReactNode {
+  const [token, setToken] = useState("");
+  const { pathname, search } = useLocation();
+  // The server takes at most 500 characters.
+  const page = (pathname + search).length <= 500 ? pathname + search : pathname;
+  return (
+    <>
+      {methods.includes("oidc") && (
+        <a className="button primary" href={url`/v1/oidc/login?page=${page}`}>
+          Sign in with single sign-on
+        </a>
+      )}
+      {methods.includes("token") && (
+        <form className="stack" action={() => onSubmit({ token })}>
+          <label>
+            Personal token
+            <input
+              type="password"
+              autoComplete="off"
+              required
+              onChange={({ target }) => setToken(target.value.trim())}
+            />
+          </label>
+          <button type="submit" className="primary">
+            Sign in
+          </button>
+        </form>
+      )}
+      <p className="muted">
+        For a sign-in link, run <code>tenure console</code>.
+      </p>
+    </>
   );
 }

@@ -1,6 +1,6 @@
 /** `tenure inventory load`. */
 import type { Command } from "commander";
-import { type Entry, failedRow } from "../../../../contract/inventory-batches.ts";
+import { type Entry, failedRow, applyInBatches } from "../../../../contract/inventory-batches.ts";
 import type { InventoryDevice, InventoryRequest } from "../../../../contract/api/devices/requests.ts";
 import type { InventoryRow } from "../../../../contract/api/devices/views.ts";
 import { selectDevices } from "../../../../model/device-selector.ts";
@@ -14,8 +14,10 @@ import { type MetadataOptions, metadataOf, metadataOptions } from "../metadata.t
 import { type SettingOptions, pair, settingOptions, settingsOf } from "../settings.ts";
 import { ExitCode } from "../../exit-code.ts";
 import { type CliRun, type CommandCall, addCommand, argument, choice, option, repeated } from "../../command.ts";
-import { applyInventory } from "./apply-inventory.ts";
 import { type InventoryReport, inventoryText } from "./inventory-text.ts";
+import { INVENTORY_BATCH } from "../../../../contract/api/protocol.ts";
+import type { Session } from "../../session.ts";
+import { waitForRun } from "../../wait.ts";
 
 interface LoadOptions extends SettingOptions, MetadataOptions {
   readonly preview?: true;
@@ -112,4 +114,27 @@ function entriesOf(hosts: readonly Host[], defaults: Omit<InventoryDevice, "name
       ? { host, device, row: { action: "unchanged", changes: [] } }
       : { host, row: failedRow("name-taken", `also listed at ${other.source}`) };
   });
+}
+
+type Options = Pick<InventoryRequest, "replace" | "moduleFolder">;
+
+/** Replaces the previewed row of each entry by its result. */
+function applyInventory(session: Session, entries: readonly Entry[], options: Options): Promise<void> {
+  return applyInBatches(entries, INVENTORY_BATCH, (batch, progress) => applyBatch(session, batch, options, progress));
+}
+
+async function applyBatch(
+  session: Session,
+  batch: readonly Entry[],
+  options: Options,
+  progress: string,
+): Promise<void> {
+  const body = { ...options, devices: batch.map(({ device }) => device) };
+  const { rows, run } = await session.api.call("POST /v1/inventory", { body });
+  const failures = run === undefined ? [] : (await waitForRun(session, "inventory", run, progress)).failures;
+  for (const [index, entry] of batch.entries()) {
+    const row = rows[index] ?? entry.row;
+    const failure = failures.find(({ device }) => device === row.contact);
+    entry.row = failure === undefined ? row : failedRow(failure.code, failure.message);
+  }
 }

@@ -10,9 +10,9 @@ import type { Session } from "../../session.ts";
 import { deviceLoader } from "./case-devices.ts";
 import { type CaseProblem, type CaseResult, invalidTest, problemLines } from "./case-result.ts";
 import { isMeantAsTest } from "./find-tests.ts";
-import { junitReport } from "./junit.ts";
 import { runCase } from "./run-case.ts";
 import { type TestCase, readTestFile } from "./test-file.ts";
+import { type JunitCase, junitXml } from "../../output/junit.ts";
 
 export interface ServiceTestOptions {
   readonly update?: true;
@@ -91,4 +91,16 @@ function detailLine(line: string): TextLine {
   const text = `  ${line}`;
   if (line.startsWith("  +")) return { style: "create", text };
   return line.startsWith("  -") ? { style: "delete", text } : text;
+}
+
+/** Test results as JUnit XML, with one suite for each test file. */
+function junitReport(results: readonly CaseResult[]): string {
+  return junitXml("tenure service test", results.map(testCase));
+}
+
+function testCase({ file, name = file, status, seconds, problems }: CaseResult): JunitCase {
+  const [first] = problems;
+  const kind = status === "error" ? "error" : "failure";
+  const outcome: JunitCase["outcome"] = first && { kind, type: first.kind, message: first.message };
+  return { suite: file, name, file, seconds, outcome, lines: problems.flatMap(problemLines) };
 }
