@@ -1,4 +1,4 @@
-/** The `options` of a gNMI profile. docs/gnmi.md describes each. */
+/** The `options` of a gNMI profile. docs/reference/profiles.md describes each. */
 import { z } from "zod";
 import { parseGnmiPath } from "../../codec/path/gnmi-path-text.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";

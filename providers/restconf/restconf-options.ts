@@ -1,4 +1,4 @@
-/** The `options` of a RESTCONF profile. docs/restconf.md describes each. */
+/** The `options` of a RESTCONF profile. docs/reference/profiles.md describes each. */
 import { z } from "zod";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 

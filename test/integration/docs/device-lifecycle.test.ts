@@ -1,4 +1,4 @@
-/** Runs the commands of docs/device-lifecycle.md, and checks the rules that it states. */
+/** Runs the life-cycle commands of docs/devices.md, and checks the rules that it states. */
 import { readFileSync } from "node:fs";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -31,7 +31,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.stop());
 
-const PAGE = readFileSync(join(packageRoot, "docs", "device-lifecycle.md"), "utf8");
+const PAGE = readFileSync(join(packageRoot, "docs", "devices.md"), "utf8");
 const system = (content: string): string => `<system xmlns="urn:tenure:demo:system">${content}</system>`;
 const UNOWNED =
   "<hostname>old</hostname><dns-server>b</dns-server><dns-server>a</dns-server><management><shared-secret>not a real one</shared-secret></management>";

@@ -1,11 +1,11 @@
-/** docs/diagnostics.md has every code of model, codec, plan, services, goal, graph and server, and no other. */
+/** docs/reference/diagnostics.md has every code of the pure code, the graph and the server, and no other. */
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { VALIDATION_RULES } from "../../../model/validation/finding.ts";
 
 const root = join(import.meta.dirname, "..", "..", "..");
-const text = readFileSync(join(root, "docs", "diagnostics.md"), "utf8");
+const text = readFileSync(join(root, "docs", "reference", "diagnostics.md"), "utf8");
 
 /** The members of every union of codes: `type XCode = "a" | "b";`. */
 function codesIn(commented: string): readonly string[] {
@@ -22,9 +22,9 @@ function sourcesBelow(folder: string): readonly string[] {
     .map((name) => readFileSync(join(root, folder, name), "utf8"));
 }
 
-test("docs/diagnostics.md names every code that the pure code, the graph and the server report, and no other", () => {
+test("diagnostics.md names every code that the pure code, the graph and the server report, and no other", () => {
   const codes = [
-    ...["model", "codec", "plan", "services", "goal", "graph", "server"].flatMap(sourcesBelow).flatMap(codesIn),
+    ...["model", "codec", "plan", "services", "analysis", "hosts", "goal", "graph", "server"].flatMap(sourcesBelow).flatMap(codesIn),
     ...Object.keys(VALIDATION_RULES),
   ];
   const documented = [...text.matchAll(/`([a-z0-9]+(?:-[a-z0-9]+)+)`/g)].map(([, code = ""]) => code);
