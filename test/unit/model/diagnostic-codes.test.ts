@@ -24,7 +24,9 @@ function sourcesBelow(folder: string): readonly string[] {
 
 test("diagnostics.md names every code that the pure code, the graph and the server report, and no other", () => {
   const codes = [
-    ...["model", "codec", "plan", "services", "analysis", "hosts", "goal", "graph", "server"].flatMap(sourcesBelow).flatMap(codesIn),
+    ...["model", "codec", "plan", "services", "analysis", "hosts", "goal", "graph", "server"]
+      .flatMap(sourcesBelow)
+      .flatMap(codesIn),
     ...Object.keys(VALIDATION_RULES),
   ];
   const documented = [...text.matchAll(/`([a-z0-9]+(?:-[a-z0-9]+)+)`/g)].map(([, code = ""]) => code);
