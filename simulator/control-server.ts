@@ -10,7 +10,7 @@ export interface ControlServer {
 }
 
 /**
- * Controls a simulator that runs as a process of its own, on a free loopback port. docs/simulator.md lists the routes.
+ * Controls a simulator that runs as a process of its own, on a free loopback port. docs/development/simulator.md lists the routes.
  *
  * Answers JSON but for the datastores; 400 with `message` for what the simulator cannot do, 409 with `message` and `errors` for what the device
  * refuses, 404 for other paths.

@@ -1,4 +1,4 @@
-/** Listed in docs/queries.md. */
+/** Listed in docs/reference/queries.md. */
 export const QUERY_LIMITS = {
   rows: 100_000,
   groups: 10_000,

@@ -63,7 +63,8 @@ async function runDemo(
   const stage = createStage({ narrator, devices, signal });
   if (by === "story") return play(story, stage);
   await play([by === "hand" ? opening(lab) : brownfieldOpening], stage);
-  const guide = by === "hand" ? { page: "tutorial.md" } : { page: "adopting.md", workFolder: folder };
+  const guide =
+    by === "hand" ? { page: "tutorial.md" } : { page: "resources.md#adopting-a-running-network", workFolder: folder };
   process.stdout.write(handedOver(devices, tenure.dataFolder, guide));
   if (!signal.aborted) await once(signal, "abort");
 }

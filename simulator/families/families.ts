@@ -1,5 +1,5 @@
 /**
- * NETCONF behaviour by device family, from recorded sessions and vendor documents (docs/simulator.md). Never derive it
+ * NETCONF behaviour by device family, from recorded sessions and vendor documents (docs/development/simulator.md). Never derive it
  * from Tenure's profiles: it exists to test them.
  */
 import type { Quirk } from "../datastore/quirks.ts";

@@ -14,7 +14,7 @@ for (const [release, folder] of [
   const path = vendorPath(`YangModels/yang/vendor/cisco/xe/${folder}`);
   describe(`existing configuration on IOS-XE ${release}`, () => {
     if (existsSync(path)) iosxeSuite(release, [path]);
-    else test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/simulator.md)", () => undefined);
+    else test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/development/simulator.md)", () => undefined);
   });
 }
 

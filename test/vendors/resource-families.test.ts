@@ -189,6 +189,6 @@ for (const each of cases) {
         describe("effects", () => {
           effectSuite(set);
         });
-    } else test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/simulator.md)", () => undefined);
+    } else test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/development/simulator.md)", () => undefined);
   });
 }

@@ -30,7 +30,7 @@ function on(system: keyof typeof OPENCONFIG_SETS, tests: (schema: () => Schema) 
   const paths = OPENCONFIG_SETS[system].paths.map(vendorPath);
   describe(system, () => {
     if (!paths.every((path) => existsSync(path))) {
-      test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/simulator.md)", () => undefined);
+      test.skip("its modules are not in TENURE_VENDOR_DIR (see docs/development/simulator.md)", () => undefined);
       return;
     }
     let schema: Schema;

@@ -42,7 +42,7 @@ export async function simulatedDevice(vendor: VendorDevice, initialConfigXml: st
 }
 
 export function missingInput({ modules, hello, configuration }: VendorDevice): string | undefined {
-  if (vendorDirectory === "") return "TENURE_VENDOR_DIR is not set (see docs/simulator.md)";
+  if (vendorDirectory === "") return "TENURE_VENDOR_DIR is not set (see docs/development/simulator.md)";
   const paths = [...modules, hello, ...("file" in configuration ? [configuration.file] : [])];
   const absent = paths.map(vendorPath).find((path) => !existsSync(path));
   return absent === undefined ? undefined : `${absent} is missing`;

@@ -1,4 +1,4 @@
-/** The real inputs of each family. Paths are relative to TENURE_VENDOR_DIR; docs/simulator.md names their sources. */
+/** The real inputs of each family. Paths are relative to TENURE_VENDOR_DIR; docs/development/simulator.md names their sources. */
 import { type FamilyName, families } from "../../simulator/families/families.ts";
 import type { SimulatorOptions } from "../../simulator/simulator.ts";
 import { SAMPLE_SECRET, samples } from "../support/families/samples.ts";

@@ -1,4 +1,4 @@
-/** What rules may cost. Listed in docs/compliance.md. */
+/** What rules may cost. Listed in docs/reference/queries.md. */
 import { WorkBudget } from "../../cost/work-budget.ts";
 import type { StateValue } from "../../compile/condition.ts";
 

@@ -33,10 +33,11 @@ async function shell(script: string): Promise<{ readonly code: number | null; re
 
 test.each([
   ["tutorial.md", "--by-hand"],
-  ["adopting.md", "--brownfield"],
+  ["resources.md", "--brownfield"],
 ])("every command of docs/%s works in the lab", async (name, flag) => {
   const page = readFileSync(join(packageRoot, "docs", name), "utf8");
-  const commands = [...page.matchAll(/```sh\n(.*?)\n```/gsu)].flatMap(([, block = ""]) => block.split("\n"));
+  const guide = /^## Adopting a running network$.*?^## /msu.exec(page)?.[0] ?? page;
+  const commands = [...guide.matchAll(/```sh\n(.*?)\n```/gsu)].flatMap(([, block = ""]) => block.split("\n"));
   expect(commands.length).toBeGreaterThan(10);
   const setup = await startLab(flag, name);
   let last = "";

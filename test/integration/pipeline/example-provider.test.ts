@@ -1,4 +1,4 @@
-/** The example of docs/providers.md, registered in a worker and driven from the command line. */
+/** The example of docs/development/providers.md, registered in a worker and driven from the command line. */
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -61,9 +61,9 @@ async function startTenure(): Promise<string> {
   return dataFolder;
 }
 
-it("shows in docs/providers.md the code that runs here", async () => {
+it("shows in docs/development/providers.md the code that runs here", async () => {
   const code = await readFile("test/support/json-lines-provider.ts", "utf8");
-  expect(await readFile("docs/providers.md", "utf8")).toContain(`\`\`\`ts\n${code}\`\`\``);
+  expect(await readFile("docs/development/providers.md", "utf8")).toContain(`\`\`\`ts\n${code}\`\`\``);
 });
 
 it("adds, imports, changes and checks a device with the example provider", async () => {

@@ -55,10 +55,10 @@ function tables(): string {
   return [...kinds, section("providerConfig", ["Family", "Field", "Meaning"], settings)].join("\n");
 }
 
-test("the field tables in docs/resources.md are those of the code", () => {
-  const page = read("docs/resources.md").replace(/^### VRF\n.*/msu, tables);
-  if (update) writeFileSync(file("docs/resources.md"), page);
-  expect(read("docs/resources.md")).toContain(tables());
+test("the field tables in docs/reference/resources.md are those of the code", () => {
+  const page = read("docs/reference/resources.md").replace(/^### VRF\n.*/msu, tables);
+  if (update) writeFileSync(file("docs/reference/resources.md"), page);
+  expect(read("docs/reference/resources.md")).toContain(tables());
 });
 
 test("the published schema is that of the code, and accepts exactly the valid documents", () => {

@@ -244,8 +244,8 @@ describe("patterns of definitions run in linear time", () => {
   });
 });
 
-test("docs/services.md has the limits as they are, and every function there is", () => {
-  const text = readFileSync(new URL("../../../docs/services.md", import.meta.url), "utf8");
+test("docs/reference/services.md has the limits as they are, and every function there is", () => {
+  const text = readFileSync(new URL("../../../docs/reference/services.md", import.meta.url), "utf8");
   const limits = [...text.matchAll(/^\| [^|]+ \| ([0-9,]+) \|/gmu)].map(([, number = ""]) =>
     Number(number.replaceAll(",", "")),
   );

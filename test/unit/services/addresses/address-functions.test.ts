@@ -12,8 +12,8 @@ function evaluated(expression: string): string {
   return outcome.kind === "value" ? String(outcome.value) : `${outcome.problem.kind}: ${outcome.problem.message}`;
 }
 
-test("docs/services.md has a true example of every address function", () => {
-  const text = readFileSync(new URL("../../../../docs/services.md", import.meta.url), "utf8");
+test("docs/reference/services.md has a true example of every address function", () => {
+  const text = readFileSync(new URL("../../../../docs/reference/services.md", import.meta.url), "utf8");
   const rows = [...text.matchAll(/^\| `((cidr\w+|ip[A-Z]\w+)\([^`]+)` \| `([^`]+)`/gmu)];
   expect(rows.map((row) => row[2])).toEqual([...ADDRESS_FUNCTIONS.keys()]);
   for (const [, call = "", , result] of rows) expect(evaluated(call)).toBe(result);
