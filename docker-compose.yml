@@ -1,4 +1,4 @@
-# Tenure with Temporal on PostgreSQL. See docs/compose.md.
+# Tenure with Temporal on PostgreSQL. See docs/operations.md.
 #
 #   deploy/create-env.sh
 #   docker compose up --detach --build

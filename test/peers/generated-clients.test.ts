@@ -49,9 +49,9 @@ describePeer("clients generated from the OpenAPI document", missing, () => {
     expect(world.device("r1").configXml("running")).toContain("<mtu>4000</mtu>");
   });
 
-  it("Python: generates every route, runs the example of docs/api.md, and tells kinds of runs apart", async () => {
+  it("Python: generates every route, runs the example of the manual, and tells kinds of runs apart", async () => {
     await run("openapi-python-client", "generate", "--path", "openapi.json", "--meta", "none", "--fail-on-warning");
-    const page = await readFile(new URL("../../docs/api.md", import.meta.url), "utf8");
+    const page = await readFile(new URL("../../docs/integrations.md", import.meta.url), "utf8");
     const example = /```python\n(.*?)```/su.exec(page)![1]!;
     const readRuns = await readFile(join(import.meta.dirname, "api-clients", "read_runs.py"), "utf8");
     await writeFile(join(world.folder, "example.py"), example + readRuns);
