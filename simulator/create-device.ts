@@ -53,7 +53,7 @@ export interface DeviceSettings {
 }
 
 export function createDevice(settings: DeviceSettings, onEdit: (edit: ReceivedEdit) => void): Device {
-  const schema = settings.schema ?? compile(settings);
+  const schema = settings.schema ?? compileModules(settings);
   const offer = offerOf(settings);
   const library = moduleLibrary(settings.modules, schema, settings.implement);
   const config = parsedConfig(settings.initialConfigXml ?? "", "the initial configuration");
@@ -85,7 +85,7 @@ export function compileOptions(settings: DeviceSettings): CompileOptions {
   };
 }
 
-function compile(settings: DeviceSettings): Schema {
+export function compileModules(settings: DeviceSettings): Schema {
   const { name, modules } = settings;
   const compiled = compileYang(modules, compileOptions(settings));
   if (compiled.kind === "ok") return compiled.value;

@@ -2,26 +2,47 @@
  * Simulated devices in one network, as a process: `main CONFIG.json..`. Prints a line of JSON for each when it listens, with `name`, `host`, `port`,
  * `ports`, `ca`, `fingerprint`, `hostPublicKey` and the `control` address; problems go to standard error, exit code 1. It ends at SIGTERM and SIGINT, and
  * when its standard input is a pipe that ends, so that it never outlives whoever holds the other end.
+ * With `--state DIR`, devices survive a restart and the line has their `credentials`. `--no-control` leaves out the control port.
  */
 import { fstatSync } from "node:fs";
+import { isDeepStrictEqual, parseArgs } from "node:util";
 import { startControlServer } from "./control-server.ts";
+import { compileModules, compileOptions } from "./create-device.ts";
+import { startKeptSimulator } from "./kept-simulator.ts";
 import { SimulatedNetwork } from "./operational/network.ts";
-import { startSimulator } from "./simulator.ts";
+import { type SimulatorOptions, startSimulator } from "./simulator.ts";
 import { readSimulatorConfig } from "./simulator-config.ts";
 
-async function main(files: readonly string[]): Promise<void> {
+async function main(args: string[]): Promise<void> {
+  const options = { state: { type: "string" }, "no-control": { type: "boolean" } } as const;
+  const { values, positionals: files } = parseArgs({ args, options, allowPositionals: true });
   if (files.length === 0) throw new Error("usage: main CONFIG.json..");
-  const network = new SimulatedNetwork();
   const servers: { readonly stop: () => Promise<void> }[] = [];
   const stopped = stopRequested();
   try {
-    for (const file of files) {
-      const simulator = await startSimulator({ ...(await readSimulatorConfig(file)), network });
+    const devices = await readDevices(files);
+    const twice = devices.find(({ name }, index) => devices.findIndex((each) => each.name === name) < index);
+    if (values.state !== undefined && twice !== undefined) throw new Error(`two devices are named ${twice.name}`);
+    for (const device of devices) {
+      const simulator =
+        values.state === undefined
+          ? { ...(await startSimulator(device)), credentials: undefined }
+          : await startKeptSimulator(device, values.state);
       servers.unshift(simulator);
-      const control = await startControlServer(simulator);
-      servers.unshift(control);
-      const { name, host, port, ports, fingerprint, hostPublicKey, tls } = simulator;
-      const ready = { name, host, port, ports, fingerprint, hostPublicKey, ca: tls.ca, control: control.url };
+      const control = values["no-control"] === true ? undefined : await startControlServer(simulator);
+      if (control !== undefined) servers.unshift(control);
+      const { name, host, port, ports, fingerprint, hostPublicKey, tls, credentials } = simulator;
+      const ready = {
+        name,
+        host,
+        port,
+        ports,
+        fingerprint,
+        hostPublicKey,
+        ca: tls.ca,
+        control: control?.url,
+        credentials,
+      };
       process.stdout.write(`${JSON.stringify(ready)}\n`);
     }
     await stopped;
@@ -29,6 +50,20 @@ async function main(files: readonly string[]): Promise<void> {
     process.stdin.destroy();
     for (const server of servers) await server.stop();
   }
+}
+
+/** Devices with equal modules share one schema. */
+async function readDevices(files: readonly string[]): Promise<readonly SimulatorOptions[]> {
+  const network = new SimulatedNetwork();
+  const devices: SimulatorOptions[] = [];
+  const inputOf = (device: SimulatorOptions): unknown => [device.modules, compileOptions(device)];
+  for (const file of files) {
+    const device = await readSimulatorConfig(file);
+    const { modules, schema = compileModules(device) } =
+      devices.find((each) => isDeepStrictEqual(inputOf(each), inputOf(device))) ?? device;
+    devices.push({ ...device, modules, schema, network });
+  }
+  return devices;
 }
 
 function stopRequested(): Promise<void> {

@@ -18,6 +18,8 @@ const configSchema = frontEndOptionsSchema.extend({
   implement: z.array(z.string()).exactOptional(),
   features: z.record(z.string(), z.array(z.string())).exactOptional(),
   family: z.enum(familyNames).exactOptional(),
+  /** The name of a built-in profile. Its family, if it has one, is the default of `family`. */
+  profile: z.string().optional(),
   recorded: z.boolean().exactOptional(),
   hello: z.array(z.string()).exactOptional(),
   mirrors: z.array(z.array(z.string()).min(2)).exactOptional(),
@@ -109,7 +111,7 @@ export async function readSimulatorConfig(file: string): Promise<SimulatorOption
   const { recording: played, ...given } = checked(playerSchema, parseJson(await readFile(file, "utf8"), file), file);
   const recording =
     played === undefined ? undefined : checked(recordingSchema, parseJson(await read(played), played), played);
-  const { modules, hostKeyFile, initialConfigFile, ...rest } = checked(
+  const { modules, hostKeyFile, initialConfigFile, profile, ...rest } = checked(
     configSchema,
     { ...recording?.simulator, ...given },
     file,
@@ -117,7 +119,9 @@ export async function readSimulatorConfig(file: string): Promise<SimulatorOption
   const sources =
     modules === undefined ? recording?.modules : await readModules(modules.map((name) => resolve(dirname(file), name)));
   if (sources === undefined) throw new SimulatorError(`${file}: give modules or a recording`);
+  const family = familyNames.find((name) => profile?.startsWith(name));
   return {
+    ...(family && { family }),
     ...rest,
     modules: sources,
     ...(recording === undefined ? {} : { initialConfigXml: recording.configXml }),

@@ -10,6 +10,7 @@ import { type DeviceSettings, createDevice, parsedConfig } from "./create-device
 import { SimulatorError } from "./simulator-error.ts";
 import type { Device, OutsideEditOptions, ReceivedEdit } from "./device.ts";
 import type { DeviceEvent } from "./device-event.ts";
+import type { RecordedConfig } from "./families/recorded-config.ts";
 import { RequestGate } from "./faults/request-gate.ts";
 import type { FrontEndContext } from "./protocols/front-end.ts";
 import { type FrontEndName, type FrontEndOptions, createFrontEnds } from "./protocols/front-ends.ts";
@@ -37,6 +38,8 @@ export interface SimulatorOptions extends DeviceSettings, FrontEndOptions {
   readonly maxChunkBytes?: number;
   /** Epoch milliseconds for the request log. Default: the system clock. */
   readonly logClock?: () => number;
+  /** Called with running after each event, unless a confirmed commit could still undo it. */
+  readonly onSettled?: (configXml: string) => void;
 }
 
 export { SimulatorError };
@@ -103,7 +106,10 @@ export async function startSimulator(options: SimulatorOptions): Promise<Simulat
   const edits: ReceivedEdit[] = [];
   const events: DeviceEvent[] = [];
   const device = createDevice(options, (edit) => edits.push(edit));
-  device.subscribe((event) => events.push(event));
+  device.subscribe((event) => {
+    events.push(event);
+    if (device.datastores.pending === undefined) options.onSettled?.(configXml(event.running, device.recording));
+  });
   const faults = new FaultTable();
   const log = new RpcLog(options.logClock ?? Date.now);
   const setFaults = (next: readonly Fault[]): void => {
@@ -190,8 +196,8 @@ function stateOf({ datastores, offer }: Device): SimulatorState {
   };
 }
 
-export function configXml(tree: DataTree | undefined): string {
-  const children = tree === undefined ? [] : reportXml(tree, "explicit");
+export function configXml(tree: DataTree | undefined, recording?: RecordedConfig): string {
+  const children = tree === undefined ? [] : (recording?.report(tree, "explicit") ?? reportXml(tree, "explicit"));
   const text = formatXml(xmlElement({ namespace: baseNamespace, name: "data", children }));
   if (text.kind === "failed") throw new SimulatorError(text.error.message);
   return text.value;

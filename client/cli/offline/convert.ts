@@ -98,21 +98,24 @@ function written(tree: DataTree, options: ConvertOptions, name: string): string 
       return renderGoal(tree);
     case "json":
       return layOutJson(needed(dataToJson(tree, { defaults: "tag" }), `${name} has no JSON form`));
-    case "xml": {
-      const elements = needed(dataToXml(tree, { defaults: "tag" }), `${name} has no XML form`);
-      const envelope = options.envelope ?? (elements.length === 1 ? "none" : "data");
-      return layOut(tree.schema, elements, envelope)
-        .map((element) => {
-          const text = formatXml(element);
-          if (text.kind === "ok") return `${text.value}\n`;
-          throw new CliError({
-            code: "not-writable",
-            message: `${name} has no XML form: ${describeXmlError(text.error)}`,
-          });
-        })
-        .join("");
-    }
+    case "xml":
+      return xmlText(tree, name, options.envelope);
   }
+}
+
+export function xmlText(tree: DataTree, name: string, chosen: Envelope | undefined): string {
+  const elements = needed(dataToXml(tree, { defaults: "tag" }), `${name} has no XML form`);
+  const envelope = chosen ?? (elements.length === 1 ? "none" : "data");
+  return layOut(tree.schema, elements, envelope)
+    .map((element) => {
+      const text = formatXml(element);
+      if (text.kind === "ok") return `${text.value}\n`;
+      throw new CliError({
+        code: "not-writable",
+        message: `${name} has no XML form: ${describeXmlError(text.error)}`,
+      });
+    })
+    .join("");
 }
 
 const layOutJson = (json: JsonValue): string => formatJson(json, { layout: "indented" });

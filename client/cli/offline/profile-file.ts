@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import type { Result } from "../../../model/diagnostic.ts";
+import type { Schema } from "../../../model/schema.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { profileCatalog } from "../../../plan/device/profile/profile-catalog.ts";
 import { type ProfileFile, readProfileFile } from "../../../plan/device/profile/profile-file.ts";
@@ -19,6 +20,18 @@ export async function loadProfile(nameOrFile: string): Promise<DeviceProfile> {
   const [resolved] = valid(nameOrFile, resolveProfiles([await loadProfileFile(nameOrFile)], bases));
   if (resolved === undefined) throw new RangeError("one file resolves to one profile");
   return resolved.profile;
+}
+
+/** The built-in NETCONF profile for a device with these modules. Undefined if there is none, or several. */
+export async function vendorProfile({ modules }: Schema): Promise<DeviceProfile | undefined> {
+  const capabilities = [...modules.values()].map(({ name, namespace }) => `${namespace}?module=${name}`).join("\n");
+  const [only, other] = (await readBuiltInProfiles())
+    .map(({ name, text }) => valid(name, readProfileFile(name, text)))
+    .filter(({ provider }) => provider === "netconf")
+    .filter(({ announces, modulePrefixes }) =>
+      [...announces, ...modulePrefixes.map((each) => `module=${each}`)].some((text) => capabilities.includes(text)),
+    );
+  return only === undefined || other !== undefined ? undefined : loadProfile(only.name);
 }
 
 /** The fields that one profile file sets. Throws `invalid-profile` with the location of every invalid field. */

@@ -69,6 +69,6 @@ function differenceLine({ change, path, before, after }: Difference): TextLine {
   };
 }
 
-function shellWord(text: string): string {
+export function shellWord(text: string): string {
   return /^[\w./-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

@@ -1,0 +1,89 @@
+/** `--yang DIR --from FILE..`: saved configurations that stand for devices. */
+import { parse, resolve, sep } from "node:path";
+import type { Option } from "commander";
+import type { ReadTree } from "../../../codec/data-scope.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
+import { readData } from "../../../plan/device/read-data-file.ts";
+import { CliError, usageError } from "../../cli-error.ts";
+import { DEVICE_NAME } from "../../inventory/device-request.ts";
+import { option } from "../command.ts";
+import type { Session } from "../session.ts";
+import { fitting, formatOfFile } from "./data-file.ts";
+import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
+import { reportWarnings } from "./findings.ts";
+import { vendorProfile } from "./profile-file.ts";
+import {
+  type SchemaOptions,
+  capabilitiesOption,
+  featuresOption,
+  moduleOption,
+  profileOption,
+  yangOption,
+} from "./schema-options.ts";
+import { loadSchema } from "./schema.ts";
+
+export interface SavedOptions extends Partial<SchemaOptions>, ProfileOptions {
+  readonly from?: readonly string[];
+}
+
+export interface SavedDevice {
+  readonly name: string;
+  /** With secrets in clear text. */
+  readonly tree: ReadTree;
+  readonly profile: DeviceProfile;
+}
+
+export function savedOptions(): readonly Option[] {
+  return [
+    option("--from <files...>", "XML or JSON, one file for each device; NAME=FILE names the device"),
+    yangOption().makeOptionMandatory(false),
+    profileOption("default: that of the modules' vendor"),
+    moduleOption(),
+    featuresOption(),
+    capabilitiesOption(),
+  ].map((each) => each.helpGroup("Saved configurations:"));
+}
+
+/** Reads as an import does, and warns of what it leaves out. Yields nothing without `--from`. */
+export async function* readSavedDevices(session: Session, options: SavedOptions): AsyncGenerator<SavedDevice> {
+  const { from, yang } = options;
+  if (from === undefined) {
+    const stray = savedOptions().find((each) => each.attributeName() in options);
+    if (stray !== undefined) throw usageError(`--${stray.name()} requires --from FILE`);
+    return;
+  }
+  if (yang === undefined) throw usageError("--from requires --yang DIR, the directory of the devices' YANG modules");
+  const chosen = await chosenProfile(options);
+  for (const [name, path] of namedFiles(from)) {
+    const file = await readDeviceFile(path, chosen);
+    const schema = await loadSchema(session, { ...options, yang });
+    const profile = chosen ?? (await vendorProfile(schema)) ?? standardProfile("netconf");
+    const tree = await fitting(readData(schema, file, { format: formatOfFile(file), nodes: "config", profile }), file);
+    const diagnostics = scopeWarnings(tree).map((each) => ({ ...each, message: `${name}: ${each.message}` }));
+    if (tree.roots.size === 0 && diagnostics.length > 0) {
+      const message = `nothing in ${file.name} fits the modules in ${yang} and the profile ${profile.name}`;
+      throw new CliError({ code: "invalid-data", message, diagnostics, remedy: "check --yang and --profile" });
+    }
+    reportWarnings(session, diagnostics);
+    yield { name, tree, profile };
+  }
+}
+
+/** Labs save a device as `leaf1/config/config.json`, which is named `leaf1`. */
+function namedFiles(given: readonly string[]): ReadonlyMap<string, string> {
+  const paths = new Map<string, string>();
+  for (const text of given) {
+    const [, stated, path = text] = /^([\w.-]+)=(.+)$/u.exec(text) ?? [];
+    const { dir, name: stem } = parse(resolve(path));
+    const telling = [...dir.split(sep), stem]
+      .reverse()
+      .find((each) => !/^(?:(?:running|startup)[-_])?config$/u.test(each));
+    const name = stated ?? (telling ?? "").replace(/[^\w.-]+/gu, "-").replace(/^[_.-]+/u, "");
+    const other = paths.get(name);
+    if (other !== undefined) throw usageError(`${other} and ${path} are both device ${name}. Write --from NAME=FILE`);
+    if (!DEVICE_NAME.test(name)) throw usageError(`${text} gives no valid device name. Write --from NAME=FILE`);
+    paths.set(name, path);
+  }
+  return paths;
+}
