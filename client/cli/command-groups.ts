@@ -15,6 +15,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./system/demo.ts")).addDemo,
     },
     {
+      words: { simulate: "Start simulated devices and write their inventory" },
+      load: async () => (await import("./simulate/simulate.ts")).addSimulate,
+    },
+    {
       words: { up: "Start Temporal, the workers, the API and the console" },
       load: async () => (await import("./system/programs.ts")).addUp,
     },
