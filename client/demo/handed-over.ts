@@ -19,7 +19,7 @@ export function handedOver(
     ...(workFolder === undefined ? [] : [`  export LAB=${quoted(workFolder)}`]),
     ...devices.map(({ name, editUrl }) => `  export ${name.toUpperCase()}_EDIT=${editUrl}`),
     "",
-    `Then run tenure status, or follow docs/${page}.`,
+    `Then run tenure status, or follow ${page}.`,
   ];
   return lines.map((line) => `${line}\n`).join("");
 }
