@@ -53,7 +53,7 @@ export async function previewBlockers(context: Context, parts: PlanParts, kind?:
   for (const { device: id } of contacted(parts)) {
     if ((await context.store.condition({ kind: "device", id }, IMPORTED))?.status !== "false") continue;
     const name = (await context.store.device(id))?.name ?? id;
-    reasons.push(`the last import of ${name} failed. Run: tenure import ${name}`);
+    reasons.push(`the last import of ${name} failed. Run: tenure import ${name} --keep-desired`);
   }
   return fewReasons(reasons);
 }

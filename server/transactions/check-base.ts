@@ -44,7 +44,7 @@ async function reasonText(context: ServerContext, cause: StaleCause): Promise<st
   if ("text" in cause) return cause.text;
   const { name } = await context.device(cause.device);
   if (cause.kind === "import-failed")
-    return `${name}: the last import failed, so the desired configuration may be out of date. Run: tenure import ${name}`;
+    return `${name}: the last import failed, so the desired configuration may be out of date. Run: tenure import ${name} --keep-desired`;
   return cause.path === undefined
     ? `the desired configuration of ${name} has changed since the plan was made`
     : `the desired configuration of ${name} changed at ${cause.path}. Nothing was sent. Run: tenure plan create --device ${name}`;

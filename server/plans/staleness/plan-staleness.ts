@@ -65,7 +65,7 @@ function briefText(cause: StaleCause, name: string): string {
   if ("text" in cause) return cause.text;
   return cause.kind === "goal"
     ? `the desired configuration of ${name} changed`
-    : `the last import of ${name} failed (run: tenure import ${name})`;
+    : `the last import of ${name} failed (run: tenure import ${name} --keep-desired)`;
 }
 
 interface PlannedDevice {

@@ -201,7 +201,7 @@ test("an enforcing plan is stale only on the devices whose goal changed or whose
     kind: "stale",
     reasons: [
       "the desired configuration of r2 has changed since the plan was made",
-      "r1: the last import failed, so the desired configuration may be out of date. Run: tenure import r1",
+      "r1: the last import failed, so the desired configuration may be out of date. Run: tenure import r1 --keep-desired",
     ],
   });
 });
