@@ -64,7 +64,9 @@ async function runDemo(
   if (by === "story") return play(story, stage);
   await play([by === "hand" ? opening(lab) : brownfieldOpening], stage);
   const guide =
-    by === "hand" ? { page: "examples/demo/README.md" } : { page: "docs/resources.md#adopting-a-running-network", workFolder: folder };
+    by === "hand"
+      ? { page: "examples/demo/README.md" }
+      : { page: "docs/resources.md#adopting-a-running-network", workFolder: folder };
   process.stdout.write(handedOver(devices, tenure.dataFolder, guide));
   if (!signal.aborted) await once(signal, "abort");
 }

@@ -4,6 +4,7 @@ import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { ConditionView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { grouped } from "../../model/grouped.ts";
+import { failedReads } from "./reach.ts";
 
 export const IN_SYNC = "InSync";
 export const NEEDS_ATTENTION: readonly string[] = ["Quarantined", "NotSaved"];
@@ -26,8 +27,9 @@ export async function deviceViews(store: GraphStore, devices: readonly DeviceRec
     all.filter(({ type, status }) => status === "true" && NEEDS_ATTENTION.includes(type)),
     ({ subject }) => (subject.kind === "device" ? subject.id : ""),
   );
+  const failed = failedReads(all);
   return devices.map((device) => ({
-    ...viewOf(device, syncState(newest.get(device.id), conditions.get(device.id))),
+    ...viewOf(device, syncState(newest.get(device.id), conditions.get(device.id), failed.has(device.id))),
     attention: attention.get(device.id)?.map(({ type }) => type),
   }));
 }
@@ -60,8 +62,8 @@ function viewOf(device: DeviceRecord, sync: SyncState): DeviceView {
   };
 }
 
-/** A check of an older revision is reported as `last`, never as the present status. */
-function syncState(newest: number | undefined, condition: ConditionView | undefined): SyncState {
+/** A check of an older revision, or a match before a failed read, is reported as `last`, never as the present status. */
+function syncState(newest: number | undefined, condition: ConditionView | undefined, readFailed: boolean): SyncState {
   if (newest === undefined) return { kind: "not-imported" };
   if (condition === undefined || condition.status === "unknown")
     return { kind: "unchecked", desired: newest, last: undefined };
@@ -71,6 +73,8 @@ function syncState(newest: number | undefined, condition: ConditionView | undefi
     return { kind: "unchecked", desired: newest, last };
   }
   const revision = condition.revision ?? newest;
+  if (status === "true" && readFailed)
+    return { kind: "unchecked", desired: newest, last: { kind: "in-sync", revision, since }, readFailed };
   return status === "true" ? { kind: "in-sync", revision, since } : { kind: "drift", revision, since, message };
 }
 

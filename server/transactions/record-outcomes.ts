@@ -5,6 +5,7 @@ import type { ServerContext } from "../server-context.ts";
 import { recordCondition, recordMatch } from "../devices/record-condition.ts";
 import { syncAfterPlan } from "./sync-after-plan.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
+import { recordReach } from "../devices/reach.ts";
 import { inGroups } from "../in-groups.ts";
 
 export interface PlanEnd {
@@ -44,7 +45,9 @@ export async function recordOutcomes(
       ...sync,
       ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation },
     });
-    if (sync.status === "true") await recordMatch(store, device, verified);
+    if (sync.status !== "true") return;
+    await recordMatch(store, device, verified);
+    if (outcome.observation !== undefined) await recordReach(store, device);
   });
 }
 

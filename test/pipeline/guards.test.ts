@@ -101,6 +101,19 @@ test("case 362: a preview and a plan name each pause that stops them, and no oth
   expect(await preview("service", "put", changed)).toContain("the last import of p2 failed. Run: tenure import p2");
 });
 
+test("after a failed read a device is not in sync, until a check or an apply has read it", async () => {
+  const [device] = await site.imported(["u1"]);
+  const apply = async () => site.apply(await site.put(mtu("back", 9000, "u1")));
+  for (const read of [() => site.drift(["u1"]), apply]) {
+    device.setFaults([DOWN]);
+    await site.drift(["u1"]);
+    expect(await tenure("status")).toMatch(/^u1 .*not known \(the last read failed\)/mu);
+    device.setFaults([]);
+    await read();
+    expect(await tenure("status")).toMatch(/^u1 +\w+ +in sync/mu);
+  }
+});
+
 test("case 383: shutting down a port needs the team that owns a node in it, by an edit or by enforcing", async () => {
   await site.imported(["s1"]);
   await site.apply(await site.put(`${mtu("san", 9000, "s1")}team: storage\n`));

@@ -79,7 +79,8 @@ export function syncText(sync: SyncState): string {
 }
 
 /** A finding about an earlier revision is written in the past tense. */
-function uncheckedText({ desired, last }: Extract<SyncState, { readonly kind: "unchecked" }>): string {
+function uncheckedText({ desired, last, readFailed }: Extract<SyncState, { readonly kind: "unchecked" }>): string {
+  if (readFailed === true) return "not known (the last read failed)";
   if (last === undefined) return `not known for revision ${desired}`;
   const was = last.kind === "in-sync" ? "was in sync" : "had drift";
   return `not known for revision ${desired} (${was} at revision ${last.revision})`;

@@ -70,7 +70,7 @@ function statusText(status: StatusView): string {
   if (upkeep.length > 0) parts.push(upkeep.map(upkeepLine).join(""));
   const names = new Map(status.devices.map(({ id, name }) => [`device/${id}`, `device/${name}`]));
   const locks = [
-    ...status.holders.map((each) => lockRow("holds", each, names)),
+    ...status.holders.filter(({ request }) => request.keys.length > 0).map((each) => lockRow("holds", each, names)),
     ...status.waiters.map((each) => lockRow("waits for", each, names)),
   ];
   if (locks.length > 0) parts.push(table(["who", "", "keys", "since"], locks, ""));

@@ -104,8 +104,9 @@ export const syncState = z
     z.object({ kind: z.literal("not-imported") }),
     z.object({
       kind: z.literal("unchecked"),
-      desired: z.int().describe("The newest revision of the device. No check has compared the device with it."),
+      desired: z.int().describe("The newest revision of the device. Whether the device matches it is not known."),
       last: lastCheck.optional(),
+      readFailed: z.boolean().optional().describe("The device matched this revision, but a later read failed."),
     }),
     z.object({ kind: z.literal("in-sync"), ...checkShape }),
     z.object({ kind: z.literal("drift"), ...checkShape, message: z.string() }),

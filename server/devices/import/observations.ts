@@ -27,6 +27,7 @@ import {
 } from "./imported-changes.ts";
 import { noteImportedGoal } from "./imported-goal.ts";
 import { IMPORTED, recordCondition, recordMatch, seenRevision } from "../record-condition.ts";
+import { recordReach } from "../reach.ts";
 import { SizeGate } from "./size-gate.ts";
 import { inGroups } from "../../in-groups.ts";
 import { RefusedError } from "../../refused-error.ts";
@@ -89,15 +90,7 @@ export function observationSteps(
       });
     },
 
-    async recordReach({ device, failure }) {
-      await recordCondition(context.store, {
-        id: device,
-        type: "Reachable",
-        status: failure === undefined ? "true" : "false",
-        reason: failure?.code ?? "Answered",
-        message: failure?.message ?? "the last read succeeded",
-      });
-    },
+    recordReach: ({ device, failure }) => recordReach(context.store, device, failure),
 
     async recordSyncState({ device, inSync, revision, observation, scopeReport }) {
       await recordScope(context.store, device, scopeReport);

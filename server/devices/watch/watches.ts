@@ -5,6 +5,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { isSelector } from "../../../model/device-selector.ts";
 import { badRequest, notFound } from "../../request-error.ts";
 import { deviceNames, deviceViews } from "../device-views.ts";
+import { failedReads } from "../reach.ts";
 import { findDevice, findDevices } from "../find-device.ts";
 import type { WatchService } from "./watch-service.ts";
 import { devicesBeingChanged, watchedDevices } from "./watched-devices.ts";
@@ -64,11 +65,7 @@ async function deviceLines(store: GraphStore, service: WatchService): Promise<Dr
   const records = [...(await watchedDevices(store, service.registry.watches)).values()].map(({ record }) => record);
   const subscribable = await service.subscribable();
   const reports = service.leases.reports(performance.now());
-  const failedReads = new Map(
-    (await store.conditions()).flatMap(({ subject, type, status, message }) =>
-      subject.kind === "device" && type === "Reachable" && status !== "true" ? [[subject.id, message] as const] : [],
-    ),
-  );
+  const failed = failedReads(await store.conditions());
   const deferred = new Map(
     [...(await devicesBeingChanged(store))].map(([id, plan]) => [id, `not checked while plan ${plan} is applying`]),
   );
@@ -76,6 +73,6 @@ async function deviceLines(store: GraphStore, service: WatchService): Promise<Dr
     name,
     sync,
     notifications: subscribable.has(id) ? (reports.get(id)?.state ?? "unassigned") : "off",
-    problem: deferred.get(id) ?? failedReads.get(id) ?? reports.get(id)?.error,
+    problem: deferred.get(id) ?? failed.get(id) ?? reports.get(id)?.error,
   }));
 }

@@ -1,0 +1,27 @@
+/** The condition `Reachable`: whether the last read of a device succeeded. */
+import type { ConditionView } from "../../graph/reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { recordCondition } from "./record-condition.ts";
+
+export async function recordReach(
+  store: GraphStore,
+  id: string,
+  failure?: { readonly code: string; readonly message: string },
+): Promise<void> {
+  await recordCondition(store, {
+    id,
+    type: "Reachable",
+    status: failure === undefined ? "true" : "false",
+    reason: failure?.code ?? "Answered",
+    message: failure?.message ?? "the last read succeeded",
+  });
+}
+
+/** The error of each device whose last read failed. */
+export function failedReads(conditions: readonly ConditionView[]): ReadonlyMap<string, string> {
+  return new Map(
+    conditions.flatMap(({ subject, type, status, message }) =>
+      subject.kind === "device" && type === "Reachable" && status !== "true" ? [[subject.id, message] as const] : [],
+    ),
+  );
+}
