@@ -1,9 +1,11 @@
 import type { FastifyInstance } from "fastify";
 import { queryPages } from "../../server/queries/query-pages.ts";
+import { search } from "../../server/queries/search.ts";
 import type { ServerContext } from "../../server/server-context.ts";
 import { route } from "../http/route.ts";
 
 export function addQueryRoutes(app: FastifyInstance, context: ServerContext): void {
   const pageOf = queryPages(context);
   route(app, "GET /v1/query", ({ query }) => pageOf(query));
+  route(app, "GET /v1/search", ({ query }) => search(context, query));
 }

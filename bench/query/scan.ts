@@ -1,10 +1,11 @@
-/** Part `scan`: the few interfaces with an unusual MTU, and how long a query holds the event loop. */
+/** Part `scan`: the few interfaces with an unusual MTU, searches, and how long a query holds the event loop. */
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { setTimeout } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
-import { fleetQuery } from "../../contract/api/queries/requests.ts";
+import { fleetQuery, searchQuery } from "../../contract/api/queries/requests.ts";
 import { openStore } from "../../graph/store.ts";
 import { queryPages } from "../../server/queries/query-pages.ts";
+import { search } from "../../server/queries/search.ts";
 import { serverContext } from "../../server/server-context.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { startClock } from "../clock.ts";
@@ -18,6 +19,9 @@ const UNUSUAL_MTU = { selector: "*", path: "/interfaces/interface/mtu", where: "
 /** Builds every entry of the selected devices. */
 const WHOLE_ENTRIES = { path: "/interfaces/interface", where: "value.mtu != value.ipv4.mtu" };
 
+/** An address, a prefix and a word that every device has. */
+const SEARCHES = ["10.0.0.7", "10.0.0.8/30", "customer 49"];
+
 const MAX_STALL_SECONDS = 0.1;
 
 export function scanFigures({ devices = 1000, leafs, runs }: BenchOptions): Promise<readonly Figure[]> {
@@ -30,9 +34,8 @@ export function scanFigures({ devices = 1000, leafs, runs }: BenchOptions): Prom
 async function measure(folders: FleetFolders, size: string, runs: number): Promise<readonly Figure[]> {
   const store = await openStore({ dataFolder: folders.store });
   try {
-    const pageOf = queryPages(
-      serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } }),
-    );
+    const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+    const pageOf = queryPages(context);
     const answers = new Set<unknown>();
     const ours = async (): Promise<Sample> => {
       const elapsed = startClock();
@@ -54,12 +57,24 @@ async function measure(folders: FleetFolders, size: string, runs: number): Promi
     const selector = (await store.devices()).length < 200 ? "router-1*" : "router-1*0";
     const heavy = await watched(() => pageOf(fleetQuery.parse({ ...WHOLE_ENTRIES, selector })));
     const stall = { unit: "s", atMost: MAX_STALL_SECONDS } as const;
+    const searches: Figure[] = [];
+    for (const text of SEARCHES) {
+      const sample = await watched(async () => {
+        const { total, devices } = await search(context, searchQuery.parse({ text }));
+        if (total < devices) throw new Error(`the search for ${text} missed devices`);
+      });
+      searches.push(
+        comparedFigure({ name: `search for ${text}`, ours: sample, peer: sides.peer, atMost: 1 }),
+        boundedFigure({ name: `longest event loop delay in the search for ${text}`, ...stall, ours: sample.stall }),
+      );
+    }
     return [
       comparedFigure({ name: `unusual MTUs on ${size}`, ...sides, atMost: 0.2, note: "peer: Python's json module" }),
       comparedFigure({ name: "the first such query after a start", ours: first, peer: sides.peer }),
       boundedFigure({ name: "longest event loop delay in that query", ...stall, ours: light.stall }),
       boundedFigure({ name: `whole entries on ${selector}`, unit: "s", ours: heavy.cpu, wall: heavy.wall }),
       boundedFigure({ name: "longest event loop delay in that query of entries", ...stall, ours: heavy.stall }),
+      ...searches,
     ];
   } finally {
     await store.close();

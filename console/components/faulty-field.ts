@@ -1,11 +1,11 @@
 import { ApiError } from "../api/request.ts";
 
 const FIELDS: Readonly<Record<string, readonly string[]>> = {
-  "unknown-device": ["selector"],
-  "ambiguous-device": ["selector"],
-  "selector-syntax": ["selector"],
-  "selector-label": ["selector"],
-  "selector-empty": ["selector"],
+  "unknown-device": ["selector", "devices"],
+  "ambiguous-device": ["selector", "devices"],
+  "selector-syntax": ["selector", "devices"],
+  "selector-label": ["selector", "devices"],
+  "selector-empty": ["selector", "devices"],
   "query-path": ["kind", "path"],
   "query-condition": ["where"],
   "unknown-revision": ["at"],

@@ -10,7 +10,7 @@ import type { Change, NodeRow } from "../apply/change.ts";
 import { schemaHash, schemaPathOf, versionId } from "../apply/forms.ts";
 import { canonicalJson } from "../canonical-json.ts";
 import { MAX_INLINE_BYTES } from "../database/stored-text.ts";
-import { type AcceptValue, type NodeVersion, decodeColumn, encodeColumn } from "./column.ts";
+import { type ColumnFilter, type NodeVersion, decodeColumn, encodeColumn } from "./column.ts";
 
 /** The form of a `Baseline` row. */
 export interface Baseline {
@@ -28,8 +28,11 @@ export type ReadParts = (ids: readonly string[]) => Promise<Parts>;
 /** Without `schemaPaths`, the whole device. */
 export interface Selection {
   readonly schemaPaths?: ReadonlySet<string> | undefined;
-  readonly accept?: AcceptValue | undefined;
+  readonly filterOf?: FilterOf;
 }
+
+/** Undefined skips all nodes of the schema path. */
+export type FilterOf = (schemaPath: string) => ColumnFilter | undefined;
 
 /** Their lengths still fit into one property. */
 const MAX_BUCKETS = 151;
@@ -84,8 +87,10 @@ export async function decodeBaseline(baseline: Baseline, parts: Parts, selection
       .slice(offset, offset + length - 1)
       .split("\n")) {
       const tab = line.indexOf("\t");
-      if (selection.schemaPaths?.has(JSON.parse(line.slice(0, tab)) as string) === false) continue;
-      const column = decodeColumn(line.slice(tab + 1), selection.accept);
+      const schemaPath = JSON.parse(line.slice(0, tab)) as string;
+      const filter = selection.filterOf === undefined ? {} : selection.filterOf(schemaPath);
+      if (filter === undefined || selection.schemaPaths?.has(schemaPath) === false) continue;
+      const column = decodeColumn(line.slice(tab + 1), filter);
       for (const version of column) versions.push(version);
       await pause(column.length);
     }

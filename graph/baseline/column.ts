@@ -23,6 +23,14 @@ export interface NodeVersion {
 /** Gets undefined for a node that has no value. */
 export type AcceptValue = (value: Value | undefined) => boolean;
 
+/** Selects among the nodes of one schema path. Both tests must be pure. */
+export interface ColumnFilter {
+  /** Asked once for each distinct value. Excludes deleted nodes. */
+  readonly value?: AcceptValue | undefined;
+  /** Asked for each node, which costs more. */
+  readonly node?: (value: Value | undefined, path: string) => boolean;
+}
+
 type Shape = Omit<NodeVersion, "path">;
 type Dictionary = readonly [shapes: readonly Shape[], values: readonly (readonly [shape: number, text: string])[]];
 
@@ -51,15 +59,17 @@ export function encodeColumn(unsorted: readonly NodeVersion[]): string {
   return [dictionary, JSON.stringify(codes), encodePaths(versions)].join("\t");
 }
 
-/** Sorted by path. `accept` is asked once for each entry of the dictionary, and excludes deleted nodes. */
-export function decodeColumn(column: string, accept?: AcceptValue): NodeVersion[] {
+/** Sorted by path. */
+export function decodeColumn(column: string, { value: accept, node }: ColumnFilter = {}): NodeVersion[] {
   const [dictionary = "", codes = "", keys = ""] = column.split("\t");
   const [shapes, values] = JSON.parse(dictionary) as Dictionary;
   const templates = values.map(([index, text]): Shape | undefined => {
     const shape = shapes[index];
     if (shape?.form === undefined) return accept === undefined ? shape : undefined;
-    const item = withText(shape.form.item, text);
-    return accept?.(valueOf(item)) === false ? undefined : { from: shape.from, form: { ...shape.form, item } };
+    const value = valueOf(shape.form.item);
+    if (accept?.(value?.kind === "plain" ? { kind: "plain", type: value.type, text } : value) === false)
+      return undefined;
+    return { from: shape.from, form: { ...shape.form, item: withText(shape.form.item, text) } };
   });
   if (templates.every((template) => template === undefined)) return [];
   const paths = decodePaths(keys);
@@ -68,6 +78,7 @@ export function decodeColumn(column: string, accept?: AcceptValue): NodeVersion[
     const [template, path] = [templates[code], paths[index]];
     if (template === undefined || path === undefined) return;
     const { from, form } = template;
+    if (node?.(form && valueOf(form.item), path) === false) return;
     versions.push({ path, from, form: form && { ...form, item: { ...form.item, path } } });
   });
   return versions;

@@ -1,9 +1,10 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { compareText } from "../../model/compare-text.ts";
 import { grouped } from "../../model/grouped.ts";
+import type { Item } from "../../model/item.ts";
 import type { DesiredItem, ServiceLink } from "../../services/desired-state.ts";
 import { WHOLE_DEVICE, type WholeDeviceForm, schemaHash, schemaPathOf } from "../apply/forms.ts";
-import { decodeBaseline, overlaid, partIds, readBaseline } from "../baseline/baseline.ts";
+import { type FilterOf, decodeBaseline, overlaid, partIds, readBaseline } from "../baseline/baseline.ts";
 import { type AcceptValue, type NodeVersion, valueOf } from "../baseline/column.ts";
 import { graphParts } from "../baseline/graph-nodes.ts";
 import { nodeVersions } from "../baseline/node-store.ts";
@@ -28,6 +29,8 @@ export interface ColumnReads {
    * Devices without a match are left out. Ask for many devices at once: each call scans the changed nodes of all.
    */
   itemsAt(query: ColumnQuery, at?: AtRevision): Promise<ReadonlyMap<string, readonly DesiredItem[]>>;
+  /** The items of one device that pass the filter of their schema path, in no order. The others are not built. */
+  itemsWhere(device: string, filterOf: FilterOf, at?: AtRevision): Promise<readonly Item[]>;
   /** Calls `visit` with the newest version of each node, deleted ones included. Without `schemaPaths`, of all nodes. */
   visitVersions(
     query: { readonly devices: readonly string[]; readonly schemaPaths: readonly string[] | undefined },
@@ -60,7 +63,7 @@ export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader,
     visit: Visit,
   ): Promise<void> {
     if (schemaPaths.length === 0) return;
-    const selection = { schemaPaths: new Set(schemaPaths), accept };
+    const selection = { schemaPaths: new Set(schemaPaths), filterOf: () => ({ value: accept }) };
     const changed = await rows(VERSIONS_OF_COLUMNS, { hashes: schemaPaths.map(schemaHash), revision });
     const changedByDevice = grouped(changed, (row) => String(row["device"]));
     let decoded = 0;
@@ -73,9 +76,7 @@ export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader,
         const baseline = baselines.at(device, revision);
         const later = (await nodeVersions(changedByDevice.get(device) ?? [], parseAll))
           .filter(({ from, path }) => from > (baseline?.revision ?? 0) && selection.schemaPaths.has(schemaPathOf(path)))
-          .map((each) =>
-            each.form && accept?.(valueOf(each.form.item)) === false ? { ...each, form: undefined } : each,
-          );
+          .map((each) => filtered(each, selection.filterOf));
         const base = baseline === undefined ? [] : await decodeBaseline(baseline, parts, selection);
         visit(device, overlaid(base, later));
         decoded += base.length + later.length;
@@ -86,18 +87,28 @@ export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader,
     }
   }
 
-  async function visitDevices(
+  async function versionsOf(
     { baselines }: Catalog,
+    device: string,
+    revision: number,
+    filterOf: FilterOf = () => ({}),
+  ): Promise<readonly NodeVersion[]> {
+    const baseline = baselines.at(device, revision);
+    const changed = await rows(VERSIONS_AT, { device, revision, after: baseline?.revision ?? 0 });
+    const base = baseline === undefined ? [] : await readBaseline(baseline, graphParts(rows), { filterOf });
+    return overlaid(
+      base,
+      (await nodeVersions(changed, parseAll)).map((each) => filtered(each, filterOf)),
+    );
+  }
+
+  async function visitDevices(
+    catalog: Catalog,
     devices: readonly string[],
     revision: number,
     visit: Visit,
   ): Promise<void> {
-    for (const device of devices) {
-      const baseline = baselines.at(device, revision);
-      const changed = await rows(VERSIONS_AT, { device, revision, after: baseline?.revision ?? 0 });
-      const base = baseline === undefined ? [] : await readBaseline(baseline, graphParts(rows));
-      visit(device, overlaid(base, await nodeVersions(changed, parseAll)));
-    }
+    for (const device of devices) visit(device, await versionsOf(catalog, device, revision));
   }
 
   async function itemsIn(
@@ -127,6 +138,11 @@ export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader,
 
   return {
     itemsAt: (query, at) => lookAt(at, (revision) => inOneGraph((catalog) => itemsIn(catalog, query, revision))),
+    itemsWhere: (device, filterOf, at) =>
+      lookAt(at, async (revision) => {
+        const versions = await inOneGraph((catalog) => versionsOf(catalog, device, revision, filterOf));
+        return versions.flatMap(({ form }) => form?.item ?? []);
+      }),
     visitVersions: ({ devices, schemaPaths }, at, visit) =>
       lookAt(at, (revision) =>
         inOneGraph((catalog) =>
@@ -141,4 +157,13 @@ export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader,
         devices.length === 0 ? [] : forms<ServiceLink>(OWNS_INTO_DEVICES, { devices: [...devices], revision }),
       ),
   };
+}
+
+/** A version that fails its filter counts as a deletion, since it still replaces the one in the baseline. */
+function filtered(version: NodeVersion, filterOf: FilterOf): NodeVersion {
+  const { path, form } = version;
+  if (form === undefined) return version;
+  const [filter, value] = [filterOf(schemaPathOf(path)), valueOf(form.item)];
+  const passes = filter !== undefined && filter.value?.(value) !== false && filter.node?.(value, path) !== false;
+  return passes ? version : { ...version, form: undefined };
 }

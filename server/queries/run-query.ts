@@ -152,7 +152,10 @@ function refuseUnreadable(subject: Subject, readers: Readers): void {
 }
 
 /** By device id. Only the latest drift check is stored, whatever revision is queried. */
-async function driftNotes(store: GraphStore, { devices, revision }: Fleet): Promise<ReadonlyMap<string, string>> {
+export async function driftNotes(
+  store: GraphStore,
+  { devices, revision }: Fleet,
+): Promise<ReadonlyMap<string, string>> {
   const present = devices.map(({ record }) => record).filter(({ state }) => state !== "removed");
   const notes = new Map<string, string>();
   for (const { id, sync } of await deviceViews(store, present)) {

@@ -135,6 +135,6 @@ function configsAt(store: GraphStore, revision: number): Promise<ReadonlyMap<str
   return providerConfigs({ documents: store.documents, definitions: () => store.definitions({ revision }) }, []);
 }
 
-function notImported(revision: number): Gap {
+export function notImported(revision: number): Gap {
   return { reason: "not-imported", message: `no desired configuration at revision ${String(revision)}: not imported` };
 }

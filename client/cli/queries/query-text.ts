@@ -39,7 +39,14 @@ export function resultCsv({ rows, groups }: QueryPage): string {
   );
 }
 
-/** For standard error. Devices with the same note share a line. */
+/** Devices with the same note share a line. */
+export function warningLines(notes: QueryPage["notes"]): string[] {
+  return [...grouped(notes, ({ message }) => message)].map(
+    ([message, same]) => `Warning: ${deviceRanges(same.map(({ device }) => device))}: ${message}`,
+  );
+}
+
+/** For standard error. */
 export function noteLines({
   notes,
   removed,
@@ -49,9 +56,7 @@ export function noteLines({
   devices,
   revision,
 }: QueryPage): readonly string[] {
-  const lines = [...grouped(notes, ({ message }) => message)].map(
-    ([message, same]) => `Warning: ${deviceRanges(same.map(({ device }) => device))}: ${message}`,
-  );
+  const lines = warningLines(notes);
   if (removed.length > 0) lines.push(`Note: ${deviceRanges(removed)}: no longer in the inventory`);
   const found = counted(total, groups === undefined ? "row" : "value");
   const searched = `${answered === devices ? "" : `${String(answered)} of `}${counted(devices, "device")}`;

@@ -9,6 +9,7 @@ import { PageHeader } from "../../components/page-header.tsx";
 import { orUndefined, revisionQuery, useUrlForm } from "../../components/url-state.ts";
 import { SearchExamples } from "./search-examples.tsx";
 import { SearchResults } from "./search-results.tsx";
+import { TextSearch } from "./text-search.tsx";
 
 const PAGE = 50;
 
@@ -35,6 +36,16 @@ const KINDS: Readonly<Record<keyof typeof CORE_KINDS, string>> = {
 };
 
 export function SearchPage(): ReactNode {
+  return (
+    <>
+      <PageHeader title="Search" about="Find values in the desired configuration of all devices." />
+      <TextSearch />
+      <Query />
+    </>
+  );
+}
+
+function Query(): ReactNode {
   const { values, draft, bind, submit } = useUrlForm(["selector", "kind", "path", "where", "at", "groupBy"]);
   const cursor = useSearchParams()[0].get("cursor") ?? undefined;
   const enabled = values.kind + values.path !== "";
@@ -59,7 +70,7 @@ export function SearchPage(): ReactNode {
   };
   return (
     <>
-      <PageHeader title="Search" about="Find values in the desired configuration of all devices." />
+      <h2>Query by path or kind</h2>
       <FilterForm label="Query" action="Search" onSubmit={search}>
         <FilterField label="Devices" placeholder="e.g. role=leaf" {...bind("selector", query.error)} />
         <FilterField label="Look for" options={{ "": "A YANG path", ...KINDS }} {...bind("kind", query.error)} />

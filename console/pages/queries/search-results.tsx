@@ -12,16 +12,15 @@ import { People } from "../../components/people.tsx";
 
 export function SearchResults({ page }: { readonly page: QueryPage }): ReactNode {
   const { revision, devices, answered, total, rows, groups, notes, next } = page;
-  const unanswered = notes.filter(({ reason }) => reason !== "drifted");
-  const drifted = notes.filter(({ reason }) => reason === "drifted");
-  const empty = unanswered.length > 0 ? "No matches among the devices that could answer." : "No matches.";
+  const empty = notes.some(({ reason }) => reason !== "drifted")
+    ? "No matches among the devices that could answer."
+    : "No matches.";
   const found =
     groups === undefined ? `${total.toLocaleString("en")} match${total === 1 ? "" : "es"}` : counted(total, "value");
   const scope = `${found}; ${shownOf(answered, devices, "device")} searched at revision ${revision}`;
   return (
     <>
-      <Notes notes={unanswered} about="could not answer in full, so matches may be missing" />
-      <Notes notes={drifted} about="with drift: the running configuration may differ" />
+      <DeviceNotes notes={notes} />
       <Card
         title="Results"
         tools={
@@ -100,6 +99,17 @@ function GroupDevices({ names }: { readonly names: readonly string[] }): ReactNo
       <summary>{counted(names.length, "device")}</summary>
       <Links to="devices" names={names} most={names.length} />
     </details>
+  );
+}
+
+export function DeviceNotes({ notes }: { readonly notes: readonly DeviceNote[] }): ReactNode {
+  const unanswered = notes.filter(({ reason }) => reason !== "drifted");
+  const drifted = notes.filter(({ reason }) => reason === "drifted");
+  return (
+    <>
+      <Notes notes={unanswered} about="could not answer in full, so matches may be missing" />
+      <Notes notes={drifted} about="with drift: the running configuration may differ" />
+    </>
   );
 }
 

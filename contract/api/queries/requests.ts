@@ -12,3 +12,10 @@ export const fleetQuery = revisionQuery.extend({
   cursor: z.string().optional().describe("The `next` of the previous page. It pins the revision of the first page."),
 });
 export type FleetQuery = Output<typeof fleetQuery>;
+
+export const searchQuery = z.object({
+  text: z.string().trim().min(1).max(200).describe("A word, an IP address or an IP prefix."),
+  devices: z.string().min(1).optional().describe("A device name or a selector. Default: all devices."),
+  limit: z.coerce.number<number>().int().min(1).max(5000).default(100).describe("For `rows`, and for `parameters`."),
+});
+export type SearchQuery = Output<typeof searchQuery>;

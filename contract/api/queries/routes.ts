@@ -1,6 +1,6 @@
 import type { RouteTable } from "../route.ts";
-import { fleetQuery } from "./requests.ts";
-import { queryPage } from "./views.ts";
+import { fleetQuery, searchQuery } from "./requests.ts";
+import { queryPage, searchResult } from "./views.ts";
 
 export const queryRoutes = {
   "GET /v1/query": {
@@ -8,5 +8,11 @@ export const queryRoutes = {
     summary: "Find data nodes or resources in the desired configuration of many devices",
     query: fleetQuery,
     reply: queryPage,
+  },
+  "GET /v1/search": {
+    role: "viewer",
+    summary: "Find a word, address or prefix in desired configuration and service parameters, except in secrets",
+    query: searchQuery,
+    reply: searchResult,
   },
 } as const satisfies RouteTable;

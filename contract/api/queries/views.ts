@@ -55,3 +55,25 @@ export const queryPage = z
   })
   .meta({ id: "QueryPage" });
 export type QueryPage = Output<typeof queryPage>;
+
+const found = {
+  text: z.string().describe("The value, or the keys of a list entry. Cut after 1,000 characters."),
+  match: z
+    .enum(["exact", "text", "inside", "covers"])
+    .describe(
+      "`text`: a part of the value. `inside` the given prefix. `covers`: a prefix that contains what was given.",
+    ),
+};
+
+export const searchResult = queryPage
+  .pick({ revision: true, devices: true, answered: true })
+  .extend({
+    kind: z.enum(["text", "address", "prefix"]).describe("How the text was read."),
+    total: z.int().describe("The number of matching nodes, including those beyond the limit."),
+    rows: z.array(queryRow.pick({ device: true, path: true, owners: true }).extend(found)).describe("Closest first."),
+    totalParameters: z.int(),
+    parameters: z.array(z.object({ service: z.string(), parameter: z.string(), ...found })).describe("Closest first."),
+    notes: z.array(deviceNote).describe("Devices that were not searched, were searched in part, or have drift."),
+  })
+  .meta({ id: "SearchResult" });
+export type SearchResult = Output<typeof searchResult>;

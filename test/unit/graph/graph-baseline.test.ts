@@ -88,7 +88,7 @@ test("a baseline gives back its nodes, whole or by column and value, and does no
         const matching = versions.filter(
           (each) => schemaPaths.has(schemaPathOf(each.path)) && each.form && accept(valueOf(each.form.item)),
         );
-        expect(textOf(await read({ schemaPaths, accept }))).toBe(textOf(matching));
+        expect(textOf(await read({ schemaPaths, filterOf: () => ({ value: accept }) }))).toBe(textOf(matching));
       },
     ),
     { seed: testSeed("TENURE_BASELINE_SEED"), numRuns: 60 },
@@ -111,7 +111,7 @@ test("a large device takes few bytes, and one column is read and filtered withou
   let calls = 0;
   const found = await read({
     schemaPaths: new Set(["/test-net:interfaces/interface/mtu0"]),
-    accept: (each) => (calls += 1) > 0 && each?.kind === "plain" && each.text === "9000",
+    filterOf: () => ({ value: (each) => (calls += 1) > 0 && each?.kind === "plain" && each.text === "9000" }),
   });
   expect(found).toEqual([versions[7]]);
   expect(calls).toBe(2);

@@ -1,0 +1,43 @@
+import type { Command } from "commander";
+import { matchRemark, searchSummary } from "../../../contract/api/queries/search-text.ts";
+import type { SearchResult } from "../../../contract/api/queries/views.ts";
+import { pathWords } from "../../../plan/review/path-words.ts";
+import { type CliRun, addCommand, argument, option } from "../command.ts";
+import { ExitCode } from "../exit-code.ts";
+import { table } from "../output/table.ts";
+import { warningLines } from "./query-text.ts";
+
+export function addSearch(program: Command, cli: CliRun): void {
+  addCommand<{ readonly devices?: string; readonly limit: string }>(program, cli, {
+    usage: "search <text>",
+    summary: "Find a word, address or prefix in desired configuration and service parameters, except in secrets.",
+    examples: ["tenure search 192.0.2.1", "tenure search 2001:db8::/32", "tenure search 'desk 12' --devices site=ams"],
+    options: [
+      option("--devices <selector>", "only these devices and their services (default: all)"),
+      option("--limit <n>", "show this many matches, at most 5000").default("100"),
+    ],
+    run: async ({ session, args, options: { devices, limit } }) => {
+      const result = await session.api.call("GET /v1/search", {
+        query: { text: argument(args, 0), devices, limit: Number(limit) },
+      });
+      session.result(result, () => resultText(result));
+      for (const line of warningLines(result.notes)) session.remark(line);
+      if (result.rows.length < result.total || result.parameters.length < result.totalParameters)
+        session.remark("Only the closest matches are shown. Raise --limit, or select --devices.");
+      return result.answered === 0 ? ExitCode.failed : ExitCode.ok;
+    },
+  });
+}
+
+function resultText(result: SearchResult): string {
+  const value = (row: SearchResult["rows" | "parameters"][number]): string => row.text + matchRemark(row.match);
+  const nodes = result.rows.map((row) => [row.device, pathWords(row.path), value(row), row.owners.join(", ") || "-"]);
+  const parameters = result.parameters.map((row) => [row.service, row.parameter, value(row)]);
+  return [
+    `${searchSummary(result)}.`,
+    table(["device", "path", "value", "owners"], nodes, ""),
+    table(["service", "parameter", "value"], parameters, ""),
+  ]
+    .filter((part) => part !== "")
+    .join("\n\n");
+}

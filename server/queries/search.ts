@@ -1,0 +1,177 @@
+/** `GET /v1/search`. It counts every match and keeps the closest. */
+import { QUERY_LIMITS } from "../../analysis/query/limits.ts";
+import { type Gap, type QueryModel, unmanagedGaps } from "../../analysis/query/subject.ts";
+import { type Found, type NodeSearch, nodeSearches } from "../../analysis/search/node-search.ts";
+import { type FoundParameter, searchParameters } from "../../analysis/search/parameter-search.ts";
+import { type TextMatcher, textMatcher } from "../../analysis/search/text-matcher.ts";
+import type { SearchQuery } from "../../contract/api/queries/requests.ts";
+import type { DeviceNote, SearchResult } from "../../contract/api/queries/views.ts";
+import { type ColumnFilter, valueOf } from "../../graph/baseline/column.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import type { Item } from "../../model/item.ts";
+import { compareNatural, sortNaturally } from "../../model/natural-order.ts";
+import { schemaPathOf } from "../../model/path.ts";
+import type { Steps } from "../../model/steps.ts";
+import { breather } from "../../runtime/in-turns.ts";
+import { documentsOf } from "../../services/instance-details.ts";
+import { deviceScope } from "../devices/import/device-scope.ts";
+import { RequestError } from "../request-error.ts";
+import type { ServerContext } from "../server-context.ts";
+import { hiddenParameters } from "../services/hidden-parameters.ts";
+import { type Fleet, fleetAt } from "./fleet-at.ts";
+import { ownersOf } from "./query-rows.ts";
+import { driftNotes } from "./run-query.ts";
+import { notImported, queryTurns } from "./scan-fleet.ts";
+
+const MAX_TEXT = 1000;
+const NODES_A_STEP = 1000;
+
+type Searches = (schemaPath: string) => NodeSearch;
+type FoundNode = Found & { readonly path: string };
+
+interface Run {
+  readonly fleet: Fleet;
+  readonly matcher: TextMatcher;
+  readonly limit: number;
+  readonly checkTime: () => void;
+}
+
+export async function search(
+  context: ServerContext,
+  { text, devices, limit }: SearchQuery,
+  seconds: number = QUERY_LIMITS.seconds,
+): Promise<SearchResult> {
+  const deadline = performance.now() + seconds * 1000;
+  const checkTime = (): void => {
+    if (performance.now() < deadline) return;
+    const message = `the search took more than ${String(seconds)} s`;
+    throw new RequestError(400, {
+      code: "query-limit",
+      message,
+      remedy: "select fewer devices, or give a longer text",
+    });
+  };
+  const fleet = await fleetAt(context, devices, {}, { isPast: false });
+  const run = { fleet, matcher: textMatcher(text), limit, checkTime };
+  const selected = devices === undefined ? undefined : new Set(fleet.devices.map(({ record }) => record.id));
+  return {
+    revision: fleet.revision,
+    kind: run.matcher.kind,
+    devices: fleet.devices.length,
+    answered: fleet.devices.filter(({ model }) => model !== undefined).length,
+    ...(await searchDevices(context.store, run)),
+    ...(await searchServices(context, run, selected)),
+  };
+}
+
+async function searchDevices(
+  store: GraphStore,
+  { fleet, matcher, limit, checkTime }: Run,
+): Promise<Pick<SearchResult, "total" | "rows" | "notes">> {
+  const { revision } = fleet;
+  const closest = new Closest<FoundNode & { readonly device: DeviceRecord }>(limit);
+  const byModel = new Map<QueryModel, Searches>();
+  const drift = await driftNotes(store, fleet);
+  const turns = queryTurns(checkTime);
+  const notes: DeviceNote[] = [];
+  for (const { record: device, model } of fleet.devices) {
+    checkTime();
+    if (model === undefined) {
+      notes.push({ device: device.name, ...notImported(revision) });
+      continue;
+    }
+    const searches = getOrCreate(byModel, model, () => nodeSearches(model, matcher));
+    const items = await store.itemsWhere(device.id, (schemaPath) => filterOf(searches(schemaPath)), { revision });
+    const { found, gaps } = await turns(foundIn(items, searches));
+    closest.add(found, (kept) => sortNaturally(kept, ({ path }) => path).map((each) => ({ ...each, device })));
+    const unmanaged = unmanagedGaps((await deviceScope(store, device.id))?.unmanaged ?? []);
+    for (const gap of [...gaps, ...unmanaged]) notes.push({ device: device.name, ...gap });
+    const message = drift.get(device.id);
+    if (message !== undefined) notes.push({ device: device.name, reason: "drifted", message });
+  }
+  const placed = closest.rows.map((each) => ({ ...each, node: { subtrees: [each.path] } }));
+  const owners = await ownersOf(store, revision, placed);
+  const rows = placed.map((each) => ({
+    device: each.device.name,
+    path: each.path,
+    ...shown(each),
+    owners: [...(owners.get(each) ?? [])].sort(compareNatural),
+  }));
+  return { total: closest.total, rows, notes };
+}
+
+function filterOf(search: NodeSearch): ColumnFilter | undefined {
+  switch (search.kind) {
+    case "skipped":
+      return undefined;
+    case "opaque":
+      return {};
+    case "value":
+      return { value: (value) => search.find(value) !== undefined };
+    case "keys":
+      return { node: (value, path) => search.find(value, path) !== undefined };
+  }
+}
+
+function* foundIn(items: readonly Item[], searches: Searches): Steps<{ found: FoundNode[]; gaps: Gap[] }> {
+  const found: FoundNode[] = [];
+  const opaque = new Set<string>();
+  for (const [index, item] of items.entries()) {
+    if (index % NODES_A_STEP === 0) yield;
+    const schemaPath = schemaPathOf(item.path);
+    const search = searches(schemaPath);
+    if (search.kind === "opaque") opaque.add(schemaPath);
+    const hit = "find" in search ? search.find(valueOf(item), item.path) : undefined;
+    if (hit !== undefined) found.push({ match: hit.match, rank: hit.rank, text: hit.text, path: item.path });
+  }
+  const gaps = [...opaque].map(
+    (path): Gap => ({ reason: "not-evaluated", message: `${path} has no schema, and was not searched` }),
+  );
+  return { found, gaps };
+}
+
+async function searchServices(
+  context: ServerContext,
+  { fleet: { revision }, matcher, limit, checkTime }: Run,
+  selected: ReadonlySet<string> | undefined,
+): Promise<Pick<SearchResult, "totalParameters" | "parameters">> {
+  const closest = new Closest<FoundParameter & { readonly service: string }>(limit);
+  const hidden = await hiddenParameters(context);
+  const breathe = breather();
+  for (const service of sortNaturally(await context.store.services({ revision }), ({ name }) => name)) {
+    if (selected !== undefined && !service.targets.some((id) => selected.has(id))) continue;
+    await breathe();
+    checkTime();
+    const secretNames = await hidden(documentsOf(service), service.targets);
+    const found = searchParameters(JSON.parse(service.parameters), secretNames, matcher);
+    closest.add(found, (kept) => kept.map((each) => ({ ...each, service: service.name })));
+  }
+  const parameters = closest.rows.map((each) => ({ service: each.service, parameter: each.parameter, ...shown(each) }));
+  return { totalParameters: closest.total, parameters };
+}
+
+function shown({ match, text }: Found): Pick<Found, "match" | "text"> {
+  return { match, text: text.length > MAX_TEXT ? `${text.slice(0, MAX_TEXT)}..` : text };
+}
+
+/** The rows of the lowest ranks, within a rank in the order of their arrival. */
+class Closest<Row extends Found> {
+  total = 0;
+  rows: readonly Row[] = [];
+  readonly #limit: number;
+
+  constructor(limit: number) {
+    this.#limit = limit;
+  }
+
+  /** `rowsOf` gets only the matches that can still be among the closest. */
+  add<Match extends Found>(found: readonly Match[], rowsOf: (kept: readonly Match[]) => readonly Row[]): void {
+    this.total += found.length;
+    const worst = this.rows[this.#limit - 1]?.rank ?? Infinity;
+    const kept = found.filter(({ rank }) => rank < worst);
+    if (kept.length > 0)
+      this.rows = [...this.rows, ...rowsOf(kept)].sort((a, b) => a.rank - b.rank).slice(0, this.#limit);
+  }
+}
