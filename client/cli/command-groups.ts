@@ -106,6 +106,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./history/read.ts")).addRead,
     },
     {
+      words: { search: "Find a word, address or prefix anywhere" },
+      load: async () => (await import("./queries/search.ts")).addSearch,
+    },
+    {
       words: { query: "Find values or resources across devices" },
       load: async () => (await import("./queries/query.ts")).addQuery,
     },
