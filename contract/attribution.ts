@@ -3,6 +3,7 @@ import type { CommitLink } from "./commit.ts";
 
 interface People {
   readonly requestedBy?: string | undefined;
+  readonly agent?: string | undefined;
   readonly approvers?: readonly string[] | undefined;
 }
 
@@ -11,8 +12,8 @@ export function requester(commit: CommitLink | undefined, authors: readonly stri
 }
 
 /** `anna via ci, approved by ben`. */
-export function peopleText(actor: string | undefined, { requestedBy, approvers = [] }: People): string {
-  const person = [...new Set([requestedBy, actor])].filter(Boolean).join(" via ");
+export function peopleText(actor: string | undefined, { requestedBy, agent, approvers = [] }: People): string {
+  const person = [...new Set([requestedBy, actor])].filter(Boolean).join(" via ") + (agent ? ` (agent ${agent})` : "");
   return approvers.length === 0 ? person : `${person}, approved by ${approvers.join(", ")}`;
 }
 

@@ -91,6 +91,8 @@ export interface PlanOptions extends CheckOptions, PlanLabel {
   readonly rollout?: RolloutRequest | undefined;
   /** Digest of the proposal that a refreshed plan completes. The checks of its services still run. */
   readonly completes?: string | undefined;
+  /** The agent that proposed the change. */
+  readonly agent?: string | undefined;
   /** Set: the plan is a device test. */
   readonly test?: TestTerms | undefined;
 }

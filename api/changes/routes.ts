@@ -5,11 +5,16 @@ import { waitForSubmission } from "../../server/changes/submission-state.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { route } from "../http/route.ts";
 import { submitDecommission } from "../../server/devices/lifecycle/decommission.ts";
+import { submitAgentPlan } from "../../server/changes/agent-plan.ts";
+import { callerOf } from "../identity/caller.ts";
 
 export function addChangeRoutes(app: FastifyInstance, context: RequestContext): void {
   route(app, "POST /v1/edits", ({ body, actor }) => submitEdit(context, body, actor));
   route(app, "POST /v1/rollbacks", ({ body, actor }) => submitRollback(context, body, actor));
   route(app, "POST /v1/decommissions", ({ body, actor }) => submitDecommission(context, body, actor));
+  route(app, "POST /v1/agent-plans", ({ body, actor, request }) =>
+    submitAgentPlan(context, body, actor, callerOf(request).agent),
+  );
   route(app, "GET /v1/submissions/:submission", ({ params, query }) =>
     waitForSubmission(context, params.submission, query.wait),
   );

@@ -11,6 +11,7 @@ import { readsLiterals } from "../../server/identity/scopes/literal-access.ts";
 import { callerOf } from "../identity/caller.ts";
 import { route } from "../http/route.ts";
 import { shownDocument } from "../../server/history/shown-document.ts";
+import { redactedBlame, redactedHistory } from "../../server/history/agent-redaction.ts";
 
 export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, logger: Logger): void {
   const { store } = context;
@@ -20,8 +21,14 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
     if (query.as === "xml") reply.type("application/xml; charset=utf-8");
     return configurationText(context, params.device, query);
   });
-  route(app, "GET /v1/devices/:device/blame", ({ params, query }) => blame(context, params.device, query));
-  route(app, "GET /v1/devices/:device/history", ({ params, query }) => nodeHistory(context, params.device, query.path));
+  route(app, "GET /v1/devices/:device/blame", async ({ params, query, request }) => {
+    const lines = await blame(context, params.device, query);
+    return callerOf(request).agent === undefined ? lines : redactedBlame(context, params.device, lines);
+  });
+  route(app, "GET /v1/devices/:device/history", async ({ params, query, request }) => {
+    const lines = await nodeHistory(context, params.device, query.path);
+    return callerOf(request).agent === undefined ? lines : redactedHistory(context, params.device, lines);
+  });
   route(app, "GET /v1/devices/:device/tree", async ({ params, query }) =>
     pageOf(await childNodes(context, params.device, query.path), query),
   );

@@ -68,6 +68,7 @@ function requestEvent(request: FastifyRequest, status: number, error: unknown): 
     action: actionOf(request),
     result: status < 400 ? "ok" : status < 500 ? "refused" : "failed",
     actor: error instanceof AuthenticationError ? error.user : knownActor(request),
+    agent: request.caller?.agent,
     subject: Object.values(request.params as Readonly<Record<string, string>>)[0] ?? subjectOf(request.body),
     detail: optionsText(request.body),
     address: request.ip,

@@ -6,6 +6,7 @@ import {
   AuthenticationError,
   type Caller,
   type Credential,
+  forbidden,
   hasScopedRole,
   requireRole,
 } from "../../server/identity/caller.ts";
@@ -13,6 +14,8 @@ import { checkRestrictedFields } from "../../server/identity/restricted-fields.t
 import { refuseCrossSite, refuseUnknownHost } from "./browser-origin.ts";
 import { bearerToken, callerOf } from "./caller.ts";
 import type { CookieStore } from "./cookie-store.ts";
+import { AGENT_HEADER, AGENT_NAME, AGENT_NAME_FORM } from "../../contract/api/protocol.ts";
+import { badRequest } from "../../server/request-error.ts";
 
 export interface IdentityContext {
   readonly settings: AuthSettings;
@@ -43,6 +46,7 @@ function guardRequest(request: FastifyRequest, context: IdentityContext): void {
   if (!url.startsWith("/v1/oidc/")) refuseCrossSite(request, context.settings);
   request.caller =
     token === undefined ? sessionCaller(request, context, role === "public") : context.authenticator.byToken(token);
+  restrictAgent(request);
   if (role === "public") return;
   const caller = callerOf(request);
   // Only the handler for unknown routes has no role.
@@ -50,6 +54,16 @@ function guardRequest(request: FastifyRequest, context: IdentityContext): void {
   // guard-scopes.ts checks the devices.
   if (config.declaration?.scope !== undefined && hasScopedRole(caller, [role].flat())) return;
   requireRole(caller, [role].flat());
+}
+
+/** An agent only reads and proposes, whatever the roles of its credential. */
+function restrictAgent(request: FastifyRequest): void {
+  const agent = request.headers[AGENT_HEADER]?.toString();
+  if (agent === undefined) return;
+  if (!AGENT_NAME.test(agent)) throw badRequest(`${AGENT_HEADER} must be ${AGENT_NAME_FORM}`);
+  request.caller &&= { ...request.caller, agent };
+  if (request.method !== "GET" && request.routeOptions.config.declaration?.forAgents !== true)
+    throw forbidden("an agent can only read and propose plans", "ask a person to do this");
 }
 
 function sessionCaller(

@@ -12,6 +12,8 @@ export interface ProposalRequest {
   readonly submissionId: string;
   readonly submission: Submission;
   readonly actor: string;
+  /** The agent that proposed the change. */
+  readonly agent?: string | undefined;
   /** The submitter's roles, if they are limited to selectors. */
   readonly scope?: readonly ScopedRole[] | undefined;
   /** Devices that could not be read. They get no repair. */

@@ -3,6 +3,11 @@
 /** Names the caller, percent-encoded, while the server has no users. */
 export const ACTOR_HEADER = "x-tenure-actor";
 
+/** Names the agent that sends a request for the caller. Such a request can only read and propose. */
+export const AGENT_HEADER = "x-tenure-agent";
+export const AGENT_NAME = /^[A-Za-z0-9][\w.-]{0,39}$/u;
+export const AGENT_NAME_FORM = "1 to 40 letters, digits, dots, hyphens or underscores, starting with a letter or digit";
+
 /** The longest that one request waits. To wait longer, repeat the request. */
 export const MAX_WAIT_SECONDS = 25;
 

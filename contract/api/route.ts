@@ -28,6 +28,8 @@ export interface RouteDeclaration {
   readonly role: Role | readonly Role[] | "worker" | "public";
   /** Absent: a role that is limited to a selector is not enough. */
   readonly scope?: RouteScope;
+  /** An agent may call it. Other routes refuse agents unless their method is GET. */
+  readonly forAgents?: true;
   readonly summary: string;
   readonly description?: string;
   readonly query?: z.ZodType;

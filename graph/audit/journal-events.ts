@@ -71,8 +71,8 @@ function planEvent(entry: PlanEntry): AuditEvent {
       detail: entry.reason ?? entry.comment,
       ...sourceOf(entry),
     };
-  const { author: actor, plan: subject, digest } = entry.plan;
-  return { action: entry.state === PlanState.applied ? "plan.empty" : action, result, actor, subject, digest };
+  const { author: actor, agent, plan: subject, digest } = entry.plan;
+  return { action: entry.state === PlanState.applied ? "plan.empty" : action, result, actor, agent, subject, digest };
 }
 
 /** The device that a revision without a plan changes, if it is only one, as in an import. */

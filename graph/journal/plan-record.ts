@@ -12,6 +12,8 @@ export interface PlanRecord {
   readonly direction: PlanDirection;
   readonly policy: TransactionPolicy;
   readonly author: string;
+  /** The agent that proposed the change. */
+  readonly agent?: string | undefined;
   /** Digest of the proposal document, or of the goal file that a host may fetch; undefined for drift plans. */
   readonly proposal: Digest | undefined;
   /** Digest of the revision body; undefined where desired state stays as it is. */

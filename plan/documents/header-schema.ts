@@ -144,6 +144,7 @@ export const headerSchema = z.strictObject({
   allowUnrelated: described(flag, "Configuration elsewhere may change between plan and apply."),
   includeDrift: described(flag, "The plan also corrects other drift on its devices."),
   approval: approvalRequirement,
+  agent: optional(text, "The agent that proposed the change."),
   sections: described(byName(digest), "Digests of the sections, by the names of the devices."),
   proposal: optional(digest, "The compiled proposal of a change, or the new goal file of a host."),
   /** Export plans. */

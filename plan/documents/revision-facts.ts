@@ -16,6 +16,7 @@ export const revisionFacts = z.strictObject({
   kind: z.optional(z.enum(REVISION_KINDS)),
   plan: z.optional(text),
   author: z.optional(text),
+  agent: z.optional(described(text, "The agent that proposed the change.")),
   requestedBy: z.optional(described(text, "The author of its pull request.")),
   title: z.optional(described(text, "The title of its pull request.")),
   approvers: z.optional(texts),

@@ -19,6 +19,8 @@ export interface CompileContext extends CacheContext {
   readonly quirksOf?: (device: DeviceRecord) => DeviceQuirks;
   readonly profileOf?: (device: DeviceRecord) => DeviceProfile;
   readonly access?: AccessControl | undefined;
+  /** Set: an agent asks, so no secret reference is read. */
+  readonly agent?: string | undefined;
   readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
 }
 

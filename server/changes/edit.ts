@@ -21,6 +21,7 @@ import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { findDevices } from "../devices/find-device.ts";
 import { type ChangeContext, startChange } from "./start-change.ts";
+import type { ProposalRequest } from "../../contract/activities/plan.ts";
 
 export async function submitEdit(
   context: ChangeContext,
@@ -39,12 +40,12 @@ export async function storeEdit(store: GraphStore, devices: readonly string[], e
 export async function compileStoredEdit(
   context: ServerContext,
   digest: string,
-  actor: string,
+  { actor, agent }: Pick<ProposalRequest, "actor" | "agent">,
 ): Promise<CompiledSubmission> {
   const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
   const edit = JSON.parse(await context.store.documents.decrypt(document.edit)) as Edit;
   const state = await stateFor(await desiredNow(context.store), document.devices, []);
-  const keeperOf = secretKeepers(context);
+  const keeperOf = secretKeepers({ ...context, agent });
   const results = [];
   for (const id of document.devices) {
     await setImmediate();

@@ -57,12 +57,14 @@ export function proposalSteps(context: ServerContext): Pick<GraphActivities, "co
 }
 
 async function compile(context: ServerContext, request: ProposalRequest): Promise<CompiledSubmission> {
-  const { submission, actor, scope: roles } = request;
+  const { submission, scope: roles } = request;
   switch (submission.kind) {
     case "put": {
       const document = await decryptedSubmission(context.store, submission.document);
       const unread = await loadList(context.store, request.unread ?? []);
-      const compiled = await compilePut(context, document, {
+      // A retry compiles only documents that a person has approved.
+      const agent = document.retry === undefined ? request.agent : undefined;
+      const compiled = await compilePut({ ...context, agent }, document, {
         driftOf: (id) => knownDrift(context, id),
         roles,
         unread,
@@ -83,7 +85,7 @@ async function compile(context: ServerContext, request: ProposalRequest): Promis
     case "decommission":
       return compileDecommission(context.store, submission.devices);
     case "edit":
-      return compileStoredEdit(context, submission.document, actor);
+      return compileStoredEdit(context, submission.document, request);
     case "rollback":
       return compileRollback(context, submission);
     case "revert":

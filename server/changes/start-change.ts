@@ -4,7 +4,6 @@ import type { ChangeOptions, PlanPermissions } from "../../contract/api/changes/
 import { submitterScope } from "../identity/scopes/proposal-scope.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import { type PlanLink, type PlanOptions, type Submission, workflowId } from "../../contract/workflows.ts";
-import type { TestTerms } from "../../plan/device-test/terms.ts";
 import { badRequest } from "../request-error.ts";
 import type { RequestContext } from "../request-context.ts";
 import { newSubmission } from "../new-id.ts";
@@ -22,8 +21,8 @@ export type ChangeContext = Pick<RequestContext, "store" | "caches" | "temporal"
 export interface ChangeRequest {
   /** Tenure continues an approved change in its author's name, so their present roles do not count. */
   readonly isAutomatic?: true;
-  /** Only the server sets `test`, for a device test. */
-  readonly change: ChangeOptions & { readonly test?: TestTerms | undefined };
+  /** Only the server sets `test` and `agent`. */
+  readonly change: ChangeOptions & Pick<PlanOptions, "test" | "agent">;
   readonly actor: string;
   readonly follows?: PlanLink | undefined;
   readonly draft?: true | undefined;
@@ -52,6 +51,7 @@ export async function startChange(
     ...permissionsOf(change),
     title: change.title ?? (change.mode === "record" ? recordTitle(submission) : undefined),
     ...(change.test === undefined ? {} : { test: change.test }),
+    ...(change.agent === undefined ? {} : { agent: change.agent }),
   };
   await checkRollout(store, options);
   const run = workflowId.changeService(ids.submission);

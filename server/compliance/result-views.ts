@@ -100,13 +100,14 @@ function listed(check: DeviceCheck, most: number): ListedResult {
 type Introduced = NonNullable<ViolationView["introduced"]>;
 
 async function introduced(store: GraphStore, revision: number): Promise<Introduced> {
-  const { time, plan, author, requestedBy, title, approvers = [] } = await revisionFacts(store, revision);
+  const { time, plan, author, agent, requestedBy, title, approvers = [] } = await revisionFacts(store, revision);
   return {
     revision,
     time,
     cause: (await store.revision(revision))?.cause.kind,
     plan,
     author,
+    agent,
     requestedBy,
     title,
     approvers,

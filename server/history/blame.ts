@@ -30,7 +30,10 @@ export async function childNodes(
 }
 
 async function attributed(context: RequestContext, lines: readonly BlameLine[]): Promise<readonly BlameLine[]> {
-  const known = new Map<number | undefined, Pick<BlameLine, "commit" | "actor" | "requestedBy" | "approvers">>();
+  const known = new Map<
+    number | undefined,
+    Pick<BlameLine, "commit" | "actor" | "requestedBy" | "agent" | "approvers">
+  >();
   for (const since of new Set(lines.flatMap((line) => line.since ?? []))) {
     const view = await context.store.revision(since);
     known.set(since, { commit: revisionCommit(view), actor: view?.actor, ...(await revisionPeople(context, view)) });

@@ -30,6 +30,7 @@ export async function revisionFacts(store: GraphStore, revision: number): Promis
     kind: known.kind === "change" ? (request ?? "change") : known.kind,
     plan,
     author: record.author,
+    ...(record.agent && { agent: record.agent }),
     approvers: approverNames(approvals),
     comment: options?.comment ?? options?.title ?? remarks[0],
   };

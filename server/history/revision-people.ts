@@ -12,11 +12,12 @@ export function revisionCommit(view: RevisionView | undefined): BlameLine["commi
 export async function revisionPeople(
   context: CacheContext,
   view: RevisionView | undefined,
-): Promise<Pick<BlameLine, "requestedBy" | "approvers">> {
+): Promise<Pick<BlameLine, "requestedBy" | "agent" | "approvers">> {
   const { store } = context;
   const plan = view !== undefined && "plan" in view.cause ? (await store.plan(view.cause.plan))?.plan : undefined;
   return {
     requestedBy: requester(revisionCommit(view), plan && (await planSubject(context, plan)).commit?.authors),
+    agent: plan?.agent,
     approvers: plan && approverNames(await store.approvals(plan.plan)),
   };
 }

@@ -18,6 +18,8 @@ export interface Caller {
   readonly credential: Credential;
   /** Undefined for the local token while there are no users: the request then states a name. */
   readonly name: string | undefined;
+  /** The agent that sends the request with this credential. */
+  readonly agent?: string;
   readonly roles: readonly (Role | "worker")[];
   readonly scopedRoles?: readonly ScopedRole[] | undefined;
 }

@@ -24,6 +24,7 @@ export async function planSummary(context: CacheContext, view: PlanView): Promis
     direction: plan.direction,
     policy: plan.policy,
     author: plan.author,
+    agent: plan.agent,
     requestedBy: requester(commit?.link, commit?.authors),
     approvers: approverNames(await store.approvals(plan.plan)),
     commit: commit?.link,

@@ -8,19 +8,26 @@ import type { PutInstance } from "../../services/ownership/propose.ts";
 import type { SecretKeeper } from "../../services/compile/secret-values.ts";
 import { isAllowedReference } from "../../runtime/secrets/allowed-reference.ts";
 import type { AccessControl } from "../identity/access-control.ts";
+import { RefusedError } from "../refused-error.ts";
 
 interface SecretSources {
   readonly store: GraphStore;
   readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
   readonly access?: AccessControl | undefined;
+  readonly agent?: string | undefined;
 }
 
+export const NO_REFERENCES =
+  "the change needs a secretRef, and Tenure reads no file, variable or program for an agent; a person must submit it";
+
 /** Keepers by device id for one submission, in which each reference is read once. */
-export function secretKeepers({ store, openSecrets, access }: SecretSources): (device: string) => SecretKeeper {
+export function secretKeepers({ store, openSecrets, access, agent }: SecretSources): (device: string) => SecretKeeper {
   const resolved = new Map<string, ResolvedSecret>();
   let box: SecretBox | undefined;
   return (device) => ({
     async resolve(reference) {
+      // Thrown, because a trial compilation would ignore a problem and plan something else.
+      if (agent !== undefined) throw new RefusedError(NO_REFERENCES, []);
       if (access?.hasUsers() && !isAllowedReference(access.secretRefs, reference))
         return { problem: "not allowed by auth.secretRefs in the server's config.yaml" };
       const secret = resolved.get(reference) ?? (await resolveSecret(reference));

@@ -22,6 +22,12 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     put("file", "s1", leaf("a", "2"), { ...APPROVED, fate: { down: "e1" } }),
     { kind: "refresh-plan", pick: 0, ...OPEN },
   ],
+  "an agent's plan records no drift, and keeps its mark through a retry and a refresh": [
+    { kind: "out-of-band", place: "e1 n", value: "3", isChecked: false },
+    put("file", "s1", leaf("a", "2"), { ...APPROVED, byAgent: true, fate: { down: "e1" } }),
+    { kind: "refresh-plan", pick: 0, ...OPEN },
+    { kind: "retry", pick: 0 },
+  ],
   "case 301: an open plan does not get a reserved value": [
     put("file", "s3", NONE, OPEN),
     put("file", "s4", NONE),

@@ -62,6 +62,7 @@ export interface Plan {
   readonly devices: readonly string[];
   readonly unread: readonly string[];
   readonly approvers: readonly string[];
+  readonly agent: string | undefined;
   state: string;
   readonly applied: Set<string>;
   /** Desired state around its revision. */

@@ -97,6 +97,16 @@ export function requestFor(ask: Ask): readonly [string, object] {
   }
 }
 
+/** Undefined if an agent cannot ask for it. */
+export function agentChangeFor(ask: Ask): object | undefined {
+  const [, body] = requestFor(ask);
+  if (ask.kind === "edit") return { kind: "edit", ...body };
+  if (ask.kind === "remove" && !ask.keep) return { kind: "remove", service: ask.service };
+  if (ask.kind !== "put" || ask.directory !== undefined) return undefined;
+  const { files } = body as { files: readonly { text: string }[] };
+  return { kind: "put", documents: files.map(({ text }) => text).join("\n---\n") };
+}
+
 export class Product {
   readonly devices: Table<Simulator>;
   readonly #netbox: Netbox;

@@ -10,7 +10,7 @@ import { deviceRecords } from "../faults/invariants.ts";
 import { nodesIn, placeOf } from "./documents.ts";
 import { attemptFaults, invariantFaults, planFaults, serviceFaults, tableFaults } from "./laws.ts";
 import { type Ask, Network, type Plan } from "./network.ts";
-import { type Answer, KINDS, type Product, refusalOf, requestFor } from "./product.ts";
+import { type Answer, KINDS, type Product, agentChangeFor, refusalOf, requestFor } from "./product.ts";
 import { DEVICES, type Place, SYNCED, type Table, deviceOf, differing, same, taking } from "./reference.ts";
 import type { Planning, Policy, Request, Step } from "./steps.ts";
 
@@ -246,13 +246,18 @@ export class Sequence {
   async #request(step: Request & Planning): Promise<void> {
     const { network } = this;
     const old = step.kind === "refresh-plan" ? this.#plan(step) : undefined;
-    const ask = this.#ask(step);
+    const asked = this.#ask(step);
+    const change = step.byAgent && old === undefined ? agentChangeFor(asked) : undefined;
+    const ask = change && asked.kind === "put" ? { ...asked, repair: false } : asked;
+    const agent = change ? "unnamed" : old?.agent;
     const policy = old?.policy ?? POLICIES[ask.kind] ?? step.policy;
     const [route, body] = requestFor(ask);
     const shown = JSON.stringify(ask, (key, value) =>
       key === "plan" || key === "completes" ? this.#name(value) : key === "kind" ? undefined : value,
     );
-    this.#note(`${old ? `refresh ${this.#name(old)}: ` : ""}${ask.kind} ${shown.replaceAll('"', "")} ${policy}`);
+    this.#note(
+      `${old ? `refresh ${this.#name(old)}: ` : ""}${ask.kind} ${shown.replaceAll('"', "")} ${policy}${agent ? ", by an agent" : ""}`,
+    );
     this.#clearLogs();
     const product = this.#product;
     const hasMode = !["enforce", "accept", "decommission", "sync"].includes(ask.kind);
@@ -262,12 +267,14 @@ export class Sequence {
       ? product.submit(`/plans/${old.id}/refresh`, {})
       : step.kind === "sync"
         ? this.#sync(step.value)
-        : product.submit(route, { ...body, ...options }));
+        : change
+          ? this.#propose(change, policy)
+          : product.submit(route, { ...body, ...options }));
     const withdrawn = network.plans.filter(
       (each) => each.state === "waiting" && (each === old || (step.kind === "sync" && each.ask.kind === "sync")),
     );
     for (const each of withdrawn) each.state = (await product.api.get<PlanDetail>(`/plans/${each.id}`)).state;
-    const plan = answer && (await this.#judge(ask, policy, answer));
+    const plan = answer && (await this.#judge(ask, policy, answer, agent));
     if (plan?.state !== "waiting" || step.fate === "open") return this.#compare(network.running);
     this.#expect(
       Object.values(this.#product.devices).flatMap((device) =>
@@ -278,6 +285,22 @@ export class Sequence {
     if (cut !== undefined) this.#setDown(cut, true);
     await this.#apply(plan);
     if (cut !== undefined) this.#setDown(cut, false);
+  }
+
+  /** An agent's request changes neither a sync state nor another plan, and is never applied by itself. */
+  async #propose(change: object, policy: Policy): Promise<Answer> {
+    const { api } = this.#product;
+    const states = async (): Promise<Table<string>> =>
+      Object.fromEntries([
+        ...(await api.get<DeviceView[]>("/devices")).map(({ name, sync }) => [name, sync.kind]),
+        ...(await api.get<PlanDetail[]>("/plans")).map(({ plan, state }) => [plan, state]),
+      ]);
+    const before = await states();
+    const view = await this.#product.submit("/agent-plans", { change, policy });
+    const opened = view.kind === "planned" && { [view.plan.plan]: "waiting" };
+    this.#expect(tableFaults("state", await states(), { ...before, ...opened }));
+    const isEmpty = view.kind === "failed" && view.error.message.includes("no plan was made");
+    return isEmpty ? { kind: "compiled", submission: "", proposal: "" } : view;
   }
 
   /** Law 5. A preview reads no device. */
@@ -304,7 +327,7 @@ export class Sequence {
     return undefined;
   }
 
-  async #judge(ask: Ask, policy: Policy, view: Answer): Promise<Plan | undefined> {
+  async #judge(ask: Ask, policy: Policy, view: Answer, agent: string | undefined): Promise<Plan | undefined> {
     const { network } = this;
     const { api } = this.#product;
     const predicted = network.predict(ask, policy);
@@ -336,11 +359,13 @@ export class Sequence {
     const plan: Plan = {
       ...{ id: detail.plan, digest: detail.digest, state: detail.state, ask, policy: detail.policy, next, unread },
       ...{ base: network.desired, seen: network.running, time: network.time, applied: new Set() },
+      agent,
       writes: sections.flatMap(({ name, operations }) => operations.map(({ path }) => placeOf(name, path))),
       devices: [...Object.keys(header.sections), ...unread, ...decommissioned],
       approvers: Object.keys({ ...approval.groups, ...approval.teams }),
     };
     network.plans.push(plan);
+    this.#expect((detail.agent !== agent || header.agent !== agent) && [`the agent of the plan is not ${agent}`]);
     this.#note(
       `  ${this.#name(plan)}: devices [${plan.devices.join()}], writes [${plan.writes.join()}], approvers [${plan.approvers.join()}]`,
     );
@@ -370,6 +395,7 @@ export class Sequence {
       return this.#compare(before);
     }
     const detail = await this.#product.ended(plan.id);
+    this.#expect(detail.agent !== plan.agent && ["the agent of the plan has changed"]);
     const outcomes = detail.outcomes.filter(({ name }) => tried.includes(name as never));
     const applied = outcomes.flatMap(({ name, kind }) => (kind === "applied" ? [name] : []));
     const revision =

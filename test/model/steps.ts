@@ -11,6 +11,8 @@ export interface Planning {
   /** What happens to the plan: it stays open, or is approved, perhaps while a device is down. */
   readonly fate: "open" | "approved" | { readonly down: string };
   readonly isPreviewed: boolean;
+  /** An agent makes the request, if it is one that an agent can make. */
+  readonly byAgent?: boolean;
 }
 
 export type FileEdit =
@@ -297,6 +299,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
       [fates[2], record({ down: device })],
     ),
     isPreviewed: sometimes(1),
+    byAgent: sometimes(3),
   };
   const repair = weighted<boolean | string[]>(
     [5, constant(false)],

@@ -134,3 +134,11 @@ test("case 232: resources become outdated, are refreshed in one plan and are exp
   await site.submit(bgp("overlay"), { mode: "record" });
   expect(await reasons("bgp")).toEqual(["providerConfig site changed"]);
 });
+
+test("an agent's waiting resource continues in a marked plan, not in the put that meets its precondition", async () => {
+  const documents = yaml(resource("Interface", "proposed", { name: "eth9", vrf: "green" }));
+  await site.apply(await site.planOf(await site.api.post("/agent-plans", { change: { kind: "put", documents } })));
+  await site.apply(await site.put(yaml(resource("VRF", "green", { name: "green" }))));
+  expect(await site.plan(await approveWaitingPlan())).toMatchObject({ agent: "unnamed", devices: ["r1"] });
+  expect(await desired("r1")).toContain("eth9");
+});

@@ -33,6 +33,7 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     submissionId: input.submissionId,
     submission: input.submission,
     actor: input.actor,
+    agent: input.options.agent,
     scope: input.scope,
   });
   upsertSearchAttributes({

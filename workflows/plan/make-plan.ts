@@ -86,7 +86,13 @@ async function readPlan(run: PlanRun, source: Source): Promise<ReadPlan> {
   const read = isStored(planned) ? await graph.groupPlanned({ planned, paths }) : groupPlanned(planned, paths);
   if (recompile === undefined || submission === undefined || read.unreachable.length === 0)
     return { ...read, source, direction, paths, proposal };
-  const compiled = await graph.compileProposal({ ...recompile, submission, actor, unread: read.unreachable });
+  const compiled = await graph.compileProposal({
+    ...recompile,
+    submission,
+    actor,
+    agent: options.agent,
+    unread: read.unreachable,
+  });
   return readPlan(run, changeSource(compiled, submission, options));
 }
 

@@ -95,3 +95,15 @@ const edit = z.discriminatedUnion("kind", [
 
 export const editRequest = z.strictObject({ devices: z.array(text).min(1), edit, ...changeOptionsShape });
 export type EditRequest = Output<typeof editRequest>;
+
+/** It has no field that records a change, names a commit, prunes or lifts a safeguard. */
+export const agentPlanRequest = z.strictObject({
+  change: z.discriminatedUnion("kind", [
+    z.strictObject({ kind: z.literal("put"), documents: text.describe("YAML, as in the files of a put.") }),
+    z.strictObject({ kind: z.literal("remove"), service: text }),
+    editRequest.pick({ devices: true, edit: true }).extend({ kind: z.literal("edit") }),
+  ]),
+  comment: permissionsShape.comment,
+  policy: changeOptionsShape.policy,
+});
+export type AgentPlanRequest = Output<typeof agentPlanRequest>;

@@ -1,6 +1,6 @@
 import { startedSubmission, waitQuery } from "../common.ts";
 import type { RouteTable } from "../route.ts";
-import { decommissionRequest, editRequest, rollbackRequest } from "./requests.ts";
+import { agentPlanRequest, decommissionRequest, editRequest, rollbackRequest } from "./requests.ts";
 import { submissionView } from "./views.ts";
 
 export const changeRoutes = {
@@ -25,6 +25,16 @@ export const changeRoutes = {
     scope: "devices",
     summary: "Plan to take devices out of their services and remove them",
     body: decommissionRequest,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "POST /v1/agent-plans": {
+    role: "operator",
+    scope: "compiled",
+    forAgents: true,
+    summary: "Propose a change as an agent",
+    description: "The plan is marked with the name in the header `x-tenure-agent`, or else with `unnamed`.",
+    body: agentPlanRequest,
     status: 202,
     reply: startedSubmission,
   },

@@ -22,6 +22,7 @@ export const commitLink = z
 /** The people behind a revision, besides its actor. */
 export const attribution = {
   requestedBy: z.string().optional().describe("The author of the pull request, or else the authors of the commits."),
+  agent: z.string().optional().describe("The agent that proposed the change."),
   approvers: z.array(z.string()).optional().describe("Absent if there is no plan, or it was pruned."),
 };
 

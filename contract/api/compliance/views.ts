@@ -24,6 +24,7 @@ const violation = z
         cause: z.string().optional().describe("The kind of the revision's cause, such as `import`."),
         plan: z.string().optional(),
         author: z.string().optional(),
+        agent: z.string().optional().describe("The agent that proposed the change."),
         requestedBy: z.string().optional().describe("The author of the pull request."),
         title: z.string().optional().describe("The title of the pull request."),
         approvers: strings,

@@ -91,6 +91,7 @@ export const auditEntry = z
     action: z.string().describe("Such as `plan.approve` for a request, or `plan.applied` for a change of state."),
     result: z.enum(["ok", "refused", "failed"]),
     actor: z.string().optional().describe("Absent if Tenure acted, or the caller is unknown."),
+    agent: z.string().optional().describe("The agent that sent the request or proposed the plan."),
     subject: z.string().optional().describe("A plan id, or the name of a device, service or user."),
     code: z.string().optional(),
     detail: z.string().optional(),

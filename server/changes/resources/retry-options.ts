@@ -1,4 +1,4 @@
-/** The retry of a waiting service keeps the health checks and the rollout of the request that put it. */
+/** The retry of a waiting service keeps the health checks, the rollout and the agent of the request that put it. */
 import type { ScopedRole } from "../../../model/scoped-roles.ts";
 import { serviceReach } from "../../identity/scopes/reach.ts";
 import { coversReach } from "../../identity/scopes/scope-refusal.ts";
@@ -10,15 +10,15 @@ import type { ServiceState } from "../../../services/desired-state.ts";
 import { monitoredResources } from "../../../analysis/health/assign-checks.ts";
 
 /** Permissions, such as that to change management access, were given for one plan and are not kept. */
-type KeptOptions = Partial<Pick<PlanOptions, "policy" | "checks" | "serviceChecks" | "rollout">>;
+type KeptOptions = Partial<Pick<PlanOptions, "policy" | "checks" | "serviceChecks" | "rollout" | "agent">>;
 
 /** None if the revision was only recorded, or has been pruned. */
 export async function originalOptions(store: GraphStore, revision: number): Promise<KeptOptions> {
   const cause = (await store.revision(revision))?.cause;
   const view = cause?.kind === "change" ? await store.plan(cause.plan) : undefined;
   if (view === undefined) return {};
-  const { policy, checks, serviceChecks, rollout } = (await planContents(store, view.plan)).options;
-  return { policy, checks, serviceChecks, rollout };
+  const { policy, checks, serviceChecks, rollout, agent } = (await planContents(store, view.plan)).options;
+  return { policy, checks, serviceChecks, rollout, ...(agent && { agent }) };
 }
 
 /** The services that another request's plan may include. The others get a plan of their own. */
@@ -32,8 +32,8 @@ export async function includableServices(
     const { name, revision } = service;
     // It would get the whole request refused.
     if (roles !== undefined && !(await coversReach(store, roles, serviceReach(service)))) continue;
-    const { checks = [], rollout } = await originalOptions(store, revision);
-    if (checks.length === 0 && rollout === undefined) names.push(name);
+    const { checks = [], rollout, agent } = await originalOptions(store, revision);
+    if (checks.length === 0 && rollout === undefined && agent === undefined) names.push(name);
   }
   return names;
 }

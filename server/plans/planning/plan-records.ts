@@ -60,9 +60,9 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       );
       await refuseRetiredKeys(context, request, (sections[0] ?? request.unreachable[0])?.device);
       await refuseUnusedChecks(context, request);
-      const { test } = request.options;
+      const { test, agent } = request.options;
       if (test !== undefined) await refuseUnsafeTest(context, named);
-      const risks = await reviewSections(context, request.direction, named);
+      const risks = await reviewSections(context, request, named);
       await refuseOperations(context, request, named, unread);
       const ownershipOnly = ownershipMode(request.submission);
       const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
@@ -90,6 +90,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         ...(request.body === undefined ? {} : { revisionBody: request.body }),
         ...requirement,
         ...(test === undefined ? {} : { test }),
+        ...(agent === undefined ? {} : { agent }),
         ...(ownershipOnly === undefined ? {} : { ownershipOnly }),
         ...(leaving.length === 0 ? {} : { decommissioned: leaving.map(({ name }) => name).sort() }),
         ...effects,
@@ -115,6 +116,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         direction: request.direction,
         policy: request.options.policy,
         author: request.actor,
+        agent,
         proposal: request.proposal,
         body: request.body,
         contents,
@@ -125,9 +127,15 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       };
       const stored = storedPlan(plan, { unreachable: request.unreachable.length });
       if (request.draft === true) return stored;
+      // An empty plan ends as applied without an approval. Only a person can refresh a plan.
+      if (agent !== undefined && stored.nothingToDo && request.follows === undefined)
+        throw new RefusedError(
+          "the request changes nothing, so no plan was made; only a person can repair overrides and drift",
+          [],
+        );
       const commit = commitOf(request.submission);
-      // Nobody approves these effects, and a scoped role must not have them on another team's origin.
-      if (submitterScope(context.store, request.actor) === undefined) {
+      // Nobody approves these effects. An agent must not have them, nor a scoped role on another team's origin.
+      if (agent === undefined && submitterScope(context.store, request.actor) === undefined) {
         const isUnchanged = request.body === undefined;
         if (isUnchanged && commit !== undefined) await recordUnchanged(context.store, commit);
         if (isUnchanged && commit?.unmerged !== true) await recordFiles(context, request.submission);
@@ -184,13 +192,13 @@ async function refuseUnsafeTest(
 /** Records the drift that each section shows and returns its risks. One pass, because sections can be large. */
 async function reviewSections(
   context: ServerContext,
-  direction: PlanHeader["direction"],
+  { direction, options }: Pick<StorePlanRequest, "direction" | "options">,
   sections: readonly { readonly name: string; readonly section: string }[],
 ): Promise<readonly SectionRisk[]> {
   const risks: SectionRisk[] = [];
   for (const { name, section } of sections) {
     const document = await readFormat<PlanSection>(context.read, section, sectionFormat);
-    await recordDriftAtPlanning(context, direction, document);
+    if (options.agent === undefined) await recordDriftAtPlanning(context, direction, document);
     risks.push({ name, impact: document.impact, write: document.write });
   }
   return risks;

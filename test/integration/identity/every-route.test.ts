@@ -55,6 +55,17 @@ test("every route admits exactly its roles", async () => {
   }
 });
 
+test("an agent with an admin's token can call no writing route but its own", async () => {
+  const { api, app, routes } = await openRoutes();
+  const headers = { authorization: `Bearer ${api.tokens.admin}`, "x-tenure-agent": "helper" };
+  const admitted = [];
+  for (const route of routes.filter(({ method }) => method !== "GET")) {
+    const [method, url] = route.with("x").split(" ");
+    if ((await app.inject({ method, url, headers })).statusCode !== 403) admitted.push(route.name);
+  }
+  expect(admitted).toEqual(["POST /v1/agent-plans"]);
+});
+
 type Request = readonly [path: string, body?: object];
 
 const EDIT = { kind: "set", path: "/lab:system/hostname", value: "new" };
@@ -85,6 +96,7 @@ const AT_SITE: Readonly<Record<string, (site: string, lab: ScopedLab) => Request
   "POST /v1/drift-watches": (site) => naming("/v1/drift-watches", { name: site })(site),
   "DELETE /v1/drift-watches/:name": (site) => [`/v1/drift-watches/${site}`],
   "POST /v1/edits": naming("/v1/edits", { edit: EDIT, mode: "plan" }),
+  "POST /v1/agent-plans": (site) => ["/v1/agent-plans", { change: { kind: "remove", service: site } }],
   "POST /v1/rollbacks": (site, { imported }) => naming("/v1/rollbacks", { to: imported, mode: "plan" })(site),
   "POST /v1/decommissions": naming("/v1/decommissions"),
   "POST /v1/plans": naming("/v1/plans", { direction: "enforce" }),
