@@ -4,11 +4,11 @@ import { Name } from "./text.tsx";
 
 interface PeopleProps {
   readonly actor: string | undefined;
-  readonly of: Pick<RevisionLine, "requestedBy" | "approvers">;
+  readonly of: Pick<RevisionLine, "requestedBy" | "agent" | "approvers">;
 }
 
 /** The person behind a change, above its approvers. */
-export function People({ actor, of: { requestedBy = actor, approvers = [] } }: PeopleProps): ReactNode {
+export function People({ actor, of: { requestedBy = actor, agent, approvers = [] } }: PeopleProps): ReactNode {
   return (
     <>
       <Name>{requestedBy}</Name>
@@ -18,11 +18,22 @@ export function People({ actor, of: { requestedBy = actor, approvers = [] } }: P
           via <Name>{actor}</Name>
         </span>
       )}
+      <AgentMark agent={agent} />
       {approvers.map((name) => (
         <div key={name} className="muted">
           approved by <Name>{name}</Name>
         </div>
       ))}
+    </>
+  );
+}
+
+export function AgentMark({ agent }: { readonly agent: string | undefined }): ReactNode {
+  if (agent === undefined) return null;
+  return (
+    <>
+      {" "}
+      <span className="badge warn">agent {agent}</span>
     </>
   );
 }

@@ -26,6 +26,7 @@ export function planTerms(header: PlanHeader): readonly string[] {
     ...(scope.kind === "devices" ? scope.paths.map((path) => `Limited to ${path}.`) : []),
     ...(header.includeDrift ? ["Also corrects all other drift on these devices."] : []),
     ...(header.allowUnrelated ? ["Applies even if unrelated configuration changes first."] : []),
+    ...(header.agent === undefined ? [] : [`Proposed by agent ${header.agent}. Only a person can approve it.`]),
     `Needs ${describeNeeds(approval)}${author} (policy ${approval.policy}).`,
     ...consentTerms(header.consent),
   ];

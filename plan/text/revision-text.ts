@@ -17,12 +17,12 @@ const KIND_WORDS: Readonly<Partial<Record<RevisionKind, string>>> = {
 
 /** `revision 12 (accepted drift) by anna: "leaked routes"`. One line without control characters; Markdown needs `markdownText`. */
 export function revisionText(facts: RevisionFacts): string {
-  const { revision, kind } = facts;
+  const { revision, kind, agent } = facts;
   const [author, comment] = [facts.requestedBy ?? facts.author, facts.title ?? facts.comment];
   const words = kind && KIND_WORDS[kind];
   const characters = Array.from(comment ?? "");
   const shown = characters.slice(0, LONGEST_COMMENT).join("") + (characters.length > LONGEST_COMMENT ? "..." : "");
   return visibleText(
-    `revision ${revision}${words ? ` (${words})` : ""}${author ? ` by ${author}` : ""}${shown && `: ${JSON.stringify(shown)}`}`,
+    `revision ${revision}${words ? ` (${words})` : ""}${author ? ` by ${author}` : ""}${agent ? ` (agent ${agent})` : ""}${shown && `: ${JSON.stringify(shown)}`}`,
   );
 }

@@ -61,12 +61,12 @@ export function originText({ introduced, untraced }: ViolationView): string {
     if (untraced === undefined) return "origin unknown";
     return `present since revision ${String(untraced.since)} or earlier; ${UNTRACED[untraced.reason]}`;
   }
-  const { revision, time, cause, plan, author, requestedBy, title, approvers, beforeRule } = introduced;
+  const { revision, time, cause, plan, author, agent, requestedBy, title, approvers, beforeRule } = introduced;
   return [
     `introduced in revision ${String(revision)}${time === undefined ? "" : ` (${timeText(time)})`}`,
     plan === undefined ? cause : `plan ${plan}`,
     title && JSON.stringify(title),
-    author && `author ${peopleText(author, { requestedBy })}`,
+    author && `author ${peopleText(author, { requestedBy, agent })}`,
     approvalText(approvers),
     beforeRule && "before the rule had its present form",
   ]

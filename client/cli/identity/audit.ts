@@ -8,6 +8,7 @@ import { table } from "../output/table.ts";
 import { type CliRun, addCommand, choice, option } from "../command.ts";
 import { commitText, timeText } from "../output/value-text.ts";
 import { sourceText } from "../../../contract/decision-source.ts";
+import { peopleText } from "../../../contract/attribution.ts";
 
 type Filter = Omit<AuditQuery, "before" | "limit">;
 
@@ -69,5 +70,5 @@ function row({ time, actor = "-", action, subject = "-", result, detail, ...rest
   const source = sourceText(rest);
   const details = [...(source === undefined ? [] : [`[${source}]`]), ...(detail === undefined ? [] : [detail])];
   if (rest.commit !== undefined) details.push(`from commit ${commitText(rest.commit)}`);
-  return [timeText(time), actor, action, subject, result, details.join(" ")];
+  return [timeText(time), peopleText(actor, rest), action, subject, result, details.join(" ")];
 }

@@ -53,9 +53,10 @@ export function decisionText({ plan, state, waitsFor }: DecisionAnswer): string 
 export function createdText({
   author,
   requestedBy,
+  agent,
   opened,
-}: Pick<PlanSummary, "author" | "requestedBy" | "opened">): string {
-  return `Created by ${peopleText(author, { requestedBy })}, ${timeText(opened)}.`;
+}: Pick<PlanSummary, "author" | "requestedBy" | "agent" | "opened">): string {
+  return `Created by ${peopleText(author, { requestedBy, agent })}, ${timeText(opened)}.`;
 }
 
 /** The facts outside the digest. Comments are quoted, so that none reads as a fact. */

@@ -13,6 +13,7 @@ import { Name, Sentence, Time } from "../../components/text.tsx";
 import { orUndefined, queryString, useUrlForm } from "../../components/url-state.ts";
 import { sourceText } from "../../../contract/decision-source.ts";
 import { Commit } from "../../components/commit-link.tsx";
+import { AgentMark } from "../../components/people.tsx";
 
 const PAGE = 50;
 const RESULTS = { "": "Any", ok: "ok", refused: "refused", failed: "failed" };
@@ -90,6 +91,7 @@ function actorOf(entry: AuditEntry): ReactNode {
   return (
     <>
       {entry.actor !== undefined && <Name>{entry.actor}</Name>}
+      <AgentMark agent={entry.agent} />
       {source !== undefined && (
         <div className="muted">
           <Sentence>{source}</Sentence>

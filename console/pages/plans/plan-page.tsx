@@ -76,7 +76,8 @@ function Header({ plan, children }: { readonly plan: PlanDetail; readonly childr
   const reason = state === "stale" ? plan.reason : distinctReason(plan);
   const about = (
     <>
-      Plan {plan.plan}, created by <People actor={plan.author} of={{ requestedBy: plan.requestedBy }} /> on{" "}
+      Plan {plan.plan}, created by{" "}
+      <People actor={plan.author} of={{ requestedBy: plan.requestedBy, agent: plan.agent }} /> on{" "}
       <Time at={plan.opened} />
     </>
   );

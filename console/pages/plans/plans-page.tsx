@@ -45,6 +45,7 @@ export function PlansPage(): ReactNode {
       shownTitle(plan),
       plan.author,
       plan.requestedBy,
+      plan.agent && `agent ${plan.agent}`,
       shownState(plan),
       ...plan.devices,
       ...plan.services,
