@@ -1,5 +1,5 @@
 /** The client of the HTTP API. */
-import { ACTOR_HEADER, EPOCH_HEADER, NO_EPOCH, VERSION_HEADER } from "../contract/api/protocol.ts";
+import { ACTOR_HEADER, AGENT_HEADER, EPOCH_HEADER, NO_EPOCH, VERSION_HEADER } from "../contract/api/protocol.ts";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import { type ApiClient, type Transport, apiClient } from "../contract/api/client.ts";
 import { ServerGroup } from "../runtime/api/server-group.ts";
@@ -13,6 +13,7 @@ export interface SeenReply {
 
 export interface ApiClientOptions extends ServerChoice {
   readonly actor: string;
+  readonly agent?: string;
   /** Each reply is noted here. */
   readonly seen?: SeenReply;
 }
@@ -27,7 +28,7 @@ export function createApiClient(options: ApiClientOptions): ApiClient {
   return apiClient(httpTransport(options));
 }
 
-export function httpTransport({ actor, seen = {}, ...server }: ApiClientOptions): Transport {
+export function httpTransport({ actor, agent, seen = {}, ...server }: ApiClientOptions): Transport {
   let group: ServerGroup | undefined;
   return async ({ method, path, body }) => {
     // Read for each request: after a restart, the server has another port and token.
@@ -36,6 +37,7 @@ export function httpTransport({ actor, seen = {}, ...server }: ApiClientOptions)
     const headers = {
       ...(access.token === "" ? {} : { authorization: `Bearer ${access.token}` }),
       [ACTOR_HEADER]: encodeURIComponent(actor),
+      ...(agent === undefined ? {} : { [AGENT_HEADER]: agent }),
       ...(body === undefined ? {} : { "content-type": "application/json" }),
     };
     let response: HttpResponse;

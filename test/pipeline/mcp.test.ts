@@ -1,0 +1,157 @@
+/** `tenure mcp` with the SDK's client, and the server's rules for agents. */
+import { existsSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { Client, InMemoryTransport } from "@modelcontextprotocol/client";
+import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { createApiClient } from "../../client/api-client.ts";
+import { serveAgent } from "../../client/mcp/server.ts";
+import {
+  type Site,
+  exampleModules,
+  mtuOn,
+  mtuPath,
+  mtuService,
+  startSite,
+  writesTo,
+} from "../support/pipeline-site.ts";
+import { runInProcess } from "../support/run-cli.ts";
+
+let site: Site;
+let api;
+const client = new Client({ name: "test", version: "1" });
+beforeAll(async () => {
+  site = await startSite({ skipsPauses: true });
+  api = createApiClient({ dataFolder: site.folder, actor: "anna", agent: "helper", environment: {} });
+  const [near, far] = InMemoryTransport.createLinkedPair();
+  serveAgent(api, { transport: far });
+  await client.connect(near);
+});
+afterAll(() => client.close().finally(() => site.stop()));
+
+const call = async (name, input) => (await client.callTool({ name, arguments: input })).structuredContent;
+const propose = (change, more?) => call("propose", { change, comment: "ticket 7", ...more });
+const put = (document) => propose({ kind: "put", documents: JSON.stringify(document) });
+const revision = async () => (await site.api.get("/health")).revision;
+const cli = async (...words) => (await runInProcess(words, { TENURE_HOME: site.folder, TENURE_ACTOR: "ben" })).out;
+
+test("a proposal waits for a person, and is marked wherever it appears", async () => {
+  const [device] = await site.imported(["a1"]);
+  const documents = mtuService({ name: "jumbo", definition: "mtu", mtu: 9000, targets: ["a1"] });
+  const { data } = await propose({ kind: "put", documents });
+  expect(data).toMatchObject({ state: "waiting", author: "anna", agent: "helper" });
+  const { plan, digest } = await site.plan(data.plan);
+  expect(JSON.stringify([data, await call("list", { kind: "open-plans" })])).not.toContain(digest);
+  const approval = api.call("POST /v1/plans/:plan/approve", { params: { plan }, body: { digest } });
+  expect(await site.refusal(approval)).toMatchObject({ code: "forbidden" });
+  expect(writesTo(device)).toEqual([]);
+  for (const words of [
+    ["plan", "show", plan],
+    ["plan", "list"],
+    ["audit", "--action", "plan.waiting"],
+  ])
+    expect(await cli(...words)).toContain("anna (agent helper)");
+
+  const refreshed = JSON.parse(await cli("plan", "refresh", plan, "--json"));
+  expect(await site.apply(refreshed)).toMatchObject({ state: "applied", agent: "helper" });
+  expect(mtuOn(device)).toBe("9000");
+  expect(await cli("history")).toContain("(agent helper), approved by");
+  expect((await call("explain", { device: "a1", path: mtuPath() })).data).toMatchObject({
+    rows: [{ owners: ["jumbo"], agent: "helper" }],
+    history: [{ agent: "helper", item: { value: { text: "9000" } } }],
+  });
+  expect((await call("impact", { device: "a1", path: mtuPath() })).data.breaks).toEqual(["jumbo"]);
+  expect((await call("show", { kind: "service", name: "jumbo" })).data.parameters.mtu).toBe(9000);
+  expect((await propose({ kind: "put", documents })).error.message).toContain("no plan was made");
+});
+
+test.each([
+  { kind: "pool", name: "ids", range: { from: 1, to: 9 } },
+  { kind: "definition", name: "contact", version: "1", rules: [{ path: "/system/contact", value: "noc" }] },
+  { kind: "compliance", name: "large", devices: "*", path: "/interfaces/interface/mtu", condition: "value > 1" },
+])("a $kind document changes no device and still waits", async (document) => {
+  const before = await revision();
+  expect(await put(document)).toMatchObject({ data: { state: "waiting", operations: 0, agent: "helper" } });
+  expect(await revision()).toBe(before);
+});
+
+test("the server takes no option from an agent that avoids a safeguard", async () => {
+  for (const option of [{ mode: "record" }, { managementPath: "allow" }, { commit: { id: "0".repeat(40) } }]) {
+    const body = { change: { kind: "remove", service: "jumbo" }, ...option };
+    expect(await site.refusal(api.call("POST /v1/agent-plans", { body }))).toMatchObject({ code: "bad-request" });
+  }
+});
+
+test("no secret reference is read for an agent", async () => {
+  await site.imported(["b1"]);
+  const program = join(site.folder, "print-secret");
+  writeFileSync(program, '#!/bin/sh\n: > "$0.ran"\necho long-enough\n', { mode: 0o700 });
+  const [path, value] = ["/system/management/shared-secret", { secretRef: `command:${program}` }];
+  const definition = { kind: "definition", name: "key", version: "1", rules: [{ path, value }] };
+  await site.submit(JSON.stringify(definition), { mode: "record" });
+  const documents = JSON.stringify({ kind: "service", name: "key", definition: "key", targets: ["b1"] });
+  const change = { kind: "edit", devices: ["b1"], edit: { kind: "set", path, ...value } };
+  for (const { error } of [
+    await put({ ...definition, name: "unused" }),
+    await propose({ kind: "put", documents }),
+    await site.submitted(await api.call("POST /v1/agent-plans", { body: { change } })),
+  ])
+    expect(error.message).toContain("a person must submit it");
+  expect(existsSync(`${program}.ran`)).toBe(false);
+  await site.put(documents);
+  expect(existsSync(`${program}.ran`)).toBe(true);
+});
+
+test("device text is data, and secrets are left out even if they are stored in clear text", async () => {
+  const contact = 'call "noc"\nat night\u202e';
+  const text = 'module box { namespace "urn:box"; prefix b; container box { leaf api-password { type string; } } }';
+  await site.imported(["c1"], {
+    modules: [...exampleModules(), { name: "box.yang", text }],
+    initialConfigXml: `<system xmlns="urn:tenure:demo:system"><contact>${contact}</contact>
+      <management><shared-secret>night-sesame</shared-secret></management></system>
+      <box xmlns="urn:box"><api-password>night-sesame</api-password></box>`,
+  });
+  const rules = [{ path: "/box/api-password", value: "sesame" }];
+  await site.submit(JSON.stringify({ kind: "definition", name: "literal", version: "1", rules }), { mode: "record" });
+  expect(await cli("blame", "c1")).toContain("sesame");
+  expect((await call("search", { text: "night" })).data.rows).toMatchObject([{ device: "c1", text: contact }]);
+  for (const result of [
+    await call("explain", { device: "c1" }),
+    await call("explain", { device: "c1", path: "/box/api-password" }),
+    await call("query", { devices: "c1", path: "/system" }),
+    await call("show", { kind: "definition", name: "literal" }),
+    await call("show", { kind: "device", name: "c1" }),
+  ])
+    expect(JSON.stringify(result.data)).not.toMatch(/sesame|device-login/u);
+});
+
+test("results say what was not read, checked or shown", async () => {
+  const [, dead] = await site.imported(["d1", "d2"]);
+  await site.add({ name: "d3", address: `127.0.0.1:${(await site.start("d3")).port}` });
+  const query = { devices: "d*", path: "/interfaces/interface/name", limit: 3 };
+  const first = await call("query", query);
+  expect(first.cut).toEqual([{ at: "/rows", shown: 3, total: 4 }]);
+  expect(first.unknown.join()).toContain("Rows may be missing");
+  expect((await call("query", { ...query, cursor: first.next })).data.rows).toHaveLength(1);
+  expect((await call("compliance", {})).unknown).toContain("No rule was evaluated on any device.");
+
+  await site.api.post("/devices/d1/metadata", { labels: { row: "d" } });
+  await site.api.post("/devices/d2/metadata", { labels: { row: "d" } });
+  await dead.stop();
+  const change = { kind: "set", devices: "row=d", path: mtuPath(), value: "1600" };
+  expect((await propose(change, { policy: "per-device" })).unknown.join()).toContain("were not read");
+});
+
+test("the command serves the tools on standard input and output", async () => {
+  const own = new Client({ name: "test", version: "1" }, { versionNegotiation: { mode: "auto" } });
+  const args = [join(import.meta.dirname, "../../bin/tenure"), "mcp"];
+  onTestFinished(() => own.close());
+  await own.connect(new StdioClientTransport({ command: process.execPath, args, env: { TENURE_HOME: site.folder } }));
+  const { tools } = await own.listTools();
+  expect(tools).toHaveLength(8);
+  expect(tools.filter(({ annotations }) => !annotations.readOnlyHint)).toMatchObject([{ name: "propose" }]);
+  const change = { kind: "put", documents: "{kind: pool, name: more, range: {from: 11, to: 19}}" };
+  expect(await own.callTool({ name: "propose", arguments: { change, comment: "why" } })).toMatchObject({
+    structuredContent: { data: { state: "waiting", agent: "mcp" } },
+  });
+});
