@@ -122,6 +122,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./impact/impact.ts")).addImpact,
     },
     {
+      words: { mcp: "Let an AI agent search, explain and propose changes" },
+      load: async () => (await import("./system/mcp.ts")).addMcp,
+    },
+    {
       words: { compliance: "Check desired state against the compliance rules" },
       load: async () => (await import("./compliance/compliance.ts")).addCompliance,
     },
