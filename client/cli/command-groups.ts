@@ -144,6 +144,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./history/read.ts")).addRead,
     },
     {
+      words: { search: "Find a word, address or prefix anywhere" },
+      load: async () => (await import("./queries/search.ts")).addSearch,
+    },
+    {
       words: { query: "Find values or resources across devices" },
       load: async () => (await import("./queries/query.ts")).addQuery,
     },
@@ -154,6 +158,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
     {
       words: { impact: "Show what breaks without a data node or a service" },
       load: async () => (await import("./impact/impact.ts")).addImpact,
+    },
+    {
+      words: { mcp: "Let an AI agent search, explain and propose changes" },
+      load: async () => (await import("./system/mcp.ts")).addMcp,
     },
     {
       words: { compliance: "Check desired state against the compliance rules" },
