@@ -34,10 +34,11 @@ export function exampleNetwork(count: number): readonly LabDevice[] {
 
 function system(hostname: string): string {
   const server = ["192.0.2.123", "192.0.2.124"].map((address) => entry({ address }));
+  const selectors = { selector: entry({ facility: "ALL", severity: "WARNING" }) };
   return root("system", "system", {
     config: { hostname },
     ntp: { config: { enabled: true }, servers: { server } },
-    logging: { "remote-servers": { "remote-server": entry({ host: "192.0.2.14" }) } },
+    logging: { "remote-servers": { "remote-server": entry({ host: "192.0.2.14" }, {}, { selectors }) } },
   });
 }
 
@@ -65,12 +66,16 @@ function router(site: string, siteNumber: number, number: number): string {
     port(1, { description: `to ${site}-pe${other}` }, routed(0, 30)),
     port(2, { description: "office" }, routed(10, 24)),
   ];
+  const families = { "afi-safis": { "afi-safi": entry({ "afi-safi-name": "IPV4_UNICAST" }, { enabled: true }) } };
   const neighbor = entry(
     { "neighbor-address": ip(0, other) },
     { "peer-as": AS_NUMBER, description: `${site}-pe${other}` },
-    { "afi-safis": { "afi-safi": entry({ "afi-safi-name": "IPV4_UNICAST" }, { enabled: true }) } },
+    families,
   );
-  const bgp = { global: { config: { as: AS_NUMBER, "router-id": ip(0, number) } }, neighbors: { neighbor } };
+  const bgp = {
+    global: { config: { as: AS_NUMBER, "router-id": ip(0, number) }, ...families },
+    neighbors: { neighbor },
+  };
   const protocol = entry({ identifier: "BGP", name: "BGP" }, {}, { bgp });
   const instance = entry({ name: "DEFAULT" }, { type: "DEFAULT_INSTANCE" }, { protocols: { protocol } });
   return (

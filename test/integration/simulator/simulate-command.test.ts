@@ -1,0 +1,53 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { createInterface } from "node:readline";
+import { expect, onTestFinished, test } from "vitest";
+import type { ListeningDevice } from "../../../client/cli/simulate/run-simulator.ts";
+import { readInventory } from "../../../client/inventory/read-inventory.ts";
+import { testFolder } from "../../support/graph-bodies.ts";
+import { runInProcess } from "../../support/run-cli.ts";
+
+async function simulate(inventory: string, count: string) {
+  const args = ["bin/tenure", "simulate", "--devices", count, "--inventory", inventory, "--control", "--json"];
+  const child = spawn(process.execPath, args);
+  const closed = once(child, "close");
+  const stop = async (): Promise<void> => {
+    child.kill("SIGINT");
+    expect(await closed).toEqual([0, null]);
+  };
+  onTestFinished(stop);
+  const [line] = await Promise.race([once(createInterface(child.stdout), "line"), closed]);
+  return { ...(JSON.parse(line).devices[0] as Required<ListeningDevice>), stop };
+}
+
+test("a restart keeps the port, host key, password and configuration, and an edited inventory", async () => {
+  const inventory = join(testFolder(), "lab.csv");
+  const first = await simulate(inventory, "1");
+  const { port, fingerprint, credentials } = first;
+  const { hosts } = await readInventory(inventory, { columns: new Map() });
+  expect(hosts).toMatchObject([
+    { labels: { site: "ams", role: "access" }, settings: { host_key: fingerprint, credentials } },
+  ]);
+  const loginFile = credentials.slice("file:".length);
+  const login = readFileSync(loginFile, "utf8");
+  expect(statSync(loginFile).mode & 0o777).toBe(0o600);
+  const body =
+    '<system xmlns="urn:tenure:lab:openconfig-system"><config><hostname>renamed</hostname></config></system>';
+  await fetch(`${first.control}/edit`, { method: "POST", body });
+  await first.stop();
+
+  writeFileSync(inventory, "edited");
+  const second = await simulate(inventory, "3");
+  expect(second).toMatchObject({ port, fingerprint, credentials });
+  expect(await (await fetch(`${second.control}/running`)).text()).toContain("renamed");
+  expect([readFileSync(loginFile, "utf8"), readFileSync(inventory, "utf8")]).toEqual([login, "edited"]);
+});
+
+test("refuses an inventory that it did not write", async () => {
+  const inventory = join(testFolder(), "lab.csv");
+  writeFileSync(inventory, "mine");
+  const { err } = await runInProcess(["simulate", "--inventory", inventory, "--json"], {});
+  expect([JSON.parse(err).code, readFileSync(inventory, "utf8")]).toEqual(["file-exists", "mine"]);
+});
