@@ -38,3 +38,8 @@ export function deviceErrorProblem(
 export function severalNsoDevices(source: string, count: number): Result<never> {
   return inputProblem("several-devices", source, `the NSO export has ${String(count)} devices`, "export one device");
 }
+
+/** EOS and IOS can print their commands as JSON or XML. */
+export function commandsProblem(source: string, remedy: string): Result<never> {
+  return inputProblem("no-data", source, "the file holds CLI commands, not YANG-modelled data", remedy);
+}

@@ -1,6 +1,7 @@
 /** XML as it is saved from a NETCONF session: with framing (RFC 6242, 4), and perhaps with other messages. */
 import { type Result, ok } from "../../model/diagnostic.ts";
 import { inputProblem } from "./input-problem.ts";
+import { withoutTerminalLines } from "./terminal-capture.ts";
 
 const END_OF_MESSAGE = "]]>]]>";
 const CHUNKED = /^\s*#\d+\r?\n\s*</u;
@@ -11,7 +12,8 @@ const DECODED = /encoding\s*=\s*["'](?:utf-?8|utf-16(?:le|be)?|us-ascii|iso-8859
 const NOT_DATA = /<\/(?:[\w.-]+:)?(?:hello|rpc)>$|<(?:[\w.-]+:)?ok\s*\/>\s*<\/(?:[\w.-]+:)?rpc-reply>$/u;
 
 /** A session may start with a login banner. */
-export function looksLikeXml(text: string): boolean {
+export function looksLikeXml(saved: string): boolean {
+  const text = withoutTerminalLines(saved);
   return /^\s*</u.test(text) || CHUNKED.test(text) || (!/^\s*[{[]/u.test(text) && /hello>\s*\]\]>\]\]>/u.test(text));
 }
 

@@ -4,7 +4,7 @@ import type { Schema } from "../../model/schema.ts";
 import { netconfBaseNamespace as base } from "../netconf/namespaces.ts";
 import type { XmlDataReader } from "../xml/data-from-xml.ts";
 import type { XmlElementStart, XmlHandler } from "../xml/read-xml.ts";
-import { deviceErrorProblem, inputProblem, severalNsoDevices } from "./input-problem.ts";
+import { commandsProblem, deviceErrorProblem, inputProblem, severalNsoDevices } from "./input-problem.ts";
 
 export const NSO = "http://tail-f.com/ns/ncs";
 const RESTCONF = "urn:ietf:params:xml:ns:yang:ietf-restconf";
@@ -39,6 +39,7 @@ export class EnvelopeReader implements XmlHandler {
   #devices = 0;
   #isOk = false;
   #isRequest = false;
+  #isCommands = false;
 
   constructor(data: XmlDataReader, schema: Schema, dialectNamespaces: readonly string[]) {
     this.#data = data;
@@ -73,6 +74,7 @@ export class EnvelopeReader implements XmlHandler {
     const code = unknown === "error" ? "unknown-node" : "no-data";
     const error = this.#errors.find((each) => each.get("error-severity") !== "warning");
     if (error !== undefined) return deviceErrorProblem(code, source, (field) => error.get(field));
+    if (this.#isCommands) return commandsProblem(source, "save show running-config | format netconf-xml");
     if (this.#isRequest)
       return inputProblem(code, source, "the file is an <rpc> request", "keep only its <config>, or save the reply");
     if (this.#isOk && !this.hasData)
@@ -88,6 +90,7 @@ export class EnvelopeReader implements XmlHandler {
     const isError = id === `${base} rpc-error` || id === `${RESTCONF} error`;
     if (isError) this.#errors.push(new Map());
     if (id === `${base} rpc`) this.#isRequest = true;
+    if (id === "urn:cisco:xml-pi Device-Configuration") this.#isCommands = true;
     if (id === `${base} ok`) this.#isOk = true;
     if (id === `${NSO} device`) this.#devices += 1;
     if (DATA_ENVELOPES.has(id) || OUTER_ENVELOPES.has(id)) {

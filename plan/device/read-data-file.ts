@@ -1,6 +1,8 @@
 /** Data from a file, whatever of the usual shapes it has. */
 import { gnmicDocument, isGnmicOutput } from "../../codec/input/gnmic-output.ts";
 import { savedXml } from "../../codec/input/saved-session.ts";
+import { withoutTerminalLines } from "../../codec/input/terminal-capture.ts";
+import { VendorJson, isVendorJson } from "../../codec/input/vendor-json.ts";
 import { dataFromJson, dataFromJsonText } from "../../codec/json/data-from-json.ts";
 import { hasJsonEnvelope, unwrappedJson } from "../../codec/input/json-envelope.ts";
 import { dataFromXmlText } from "../../codec/xml/data-from-xml-text.ts";
@@ -21,9 +23,10 @@ interface TextFile {
  * content.
  */
 export function readDataOrGoal(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
-  if (options.format !== "json" || hasJsonEnvelope(file.text) || isGnmicOutput(file.text))
+  const text = withoutTerminalLines(file.text);
+  if (options.format !== "json" || hasJsonEnvelope(text) || isGnmicOutput(text) || isVendorJson(schema, text))
     return readData(schema, file, options);
-  const goal = dataFromJsonText(schema, file.text, { ...readingOf(file, options), dialect: "tenure" });
+  const goal = dataFromJsonText(schema, text, { ...readingOf(file, options), dialect: "tenure" });
   const unread = ({ unmanaged = [] }: ReadTree): number => unmanaged.length;
   if (goal.kind === "ok" && unread(goal.value) === 0) return goal;
   const plain = readData(schema, file, options);
@@ -36,12 +39,12 @@ export function readDataOrGoal(schema: Schema, file: TextFile, options: FileRead
  * Reads a file. A leaf without a tag that makes it a default is one that was set, unless `defaultsMode` says otherwise.
  * - XML: one top-level node, or several one after another as `yanglint` writes them, or what NETCONF and RESTCONF put
  *   around data.
- * - JSON: RFC 7951, also in the envelope of RESTCONF or NSO, or the output of `gnmic get`.
+ * - JSON: RFC 7951, also in the envelope of RESTCONF or NSO; the output of `gnmic get`; a vendor's own form.
  * An empty configuration is `<data/>` or `<config/>` of NETCONF, or `{}`, never an empty file.
  * Errors: those of the readers, each with its place in the file.
  */
 export function readData(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
-  const { text } = file;
+  const text = withoutTerminalLines(file.text);
   const reading = readingOf(file, options);
   if (options.format === "xml") {
     const xml = savedXml(text, file.name);
@@ -56,9 +59,12 @@ export function readData(schema: Schema, file: TextFile, options: FileReading): 
       ? dataFromJson(schema, json.value, { ...reading, quirks: ["stringly", "loose-identity"] })
       : json;
   }
-  if (!hasJsonEnvelope(text)) return dataFromJsonText(schema, text, reading);
+  const isVendor = isVendorJson(schema, text);
+  if (!isVendor && !hasJsonEnvelope(text)) return dataFromJsonText(schema, text, reading);
   const data = unwrappedJson(schema, text, file.name);
-  return data.kind === "ok" ? dataFromJson(schema, data.value, reading) : data;
+  if (data.kind === "error") return data;
+  const json = isVendor ? new VendorJson(schema, reading.encoding?.xmlDialect).standard(data.value) : data.value;
+  return dataFromJson(schema, json, reading);
 }
 
 function readXmlNodes(schema: Schema, text: string, reading: Reading): Result<ReadTree> {
@@ -72,7 +78,7 @@ function readXmlNodes(schema: Schema, text: string, reading: Reading): Result<Re
   return several.diagnostics[0]?.code === "xml-syntax" ? document : unshifted(several.diagnostics);
 }
 
-export type FileReading = Pick<ReadDataOptions, "nodes"> &
+export type FileReading = Pick<ReadDataOptions, "nodes" | "encoding"> &
   Partial<Pick<ReadDataOptions, "defaultsMode">> & {
     readonly format: "xml" | "json";
     readonly profile?: DeviceProfile | undefined;
@@ -89,9 +95,9 @@ const DEACTIVATED_ONLY: ReadScope = {
 
 function readingOf(
   { name }: TextFile,
-  { nodes, defaultsMode = "report-all-tagged", profile, role }: FileReading,
+  { nodes, defaultsMode = "report-all-tagged", profile, role, encoding }: FileReading,
 ): Reading {
-  const strict: Reading = { unknown: "error", nodes, defaultsMode, source: name };
+  const strict: Reading = { unknown: "error", nodes, defaultsMode, source: name, ...(encoding && { encoding }) };
   if (profile === undefined) return role === "observed" ? { ...strict, scope: DEACTIVATED_ONLY } : strict;
   return role === "desired"
     ? { ...strict, encoding: profile }

@@ -1,5 +1,6 @@
 /** Reads the configuration file of `tenure load`. */
 import { looksLikeXml } from "../../codec/input/saved-session.ts";
+import { withoutTerminalLines } from "../../codec/input/terminal-capture.ts";
 import { itemsOf } from "../../codec/items.ts";
 import { readYamlDocument, type PositionedEntry } from "../../codec/yaml/read-yaml.ts";
 import { type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
@@ -34,7 +35,8 @@ interface FileYields {
 const FINGERPRINT = /^secret [^\s:]+:[0-9a-f]{12}$/u;
 
 export function fileYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Result<FileYields> {
-  const isYaml = /\.ya?ml$/iu.test(file.name) || !(looksLikeXml(file.text) || /^\s*[{[]/u.test(file.text));
+  const isYaml =
+    /\.ya?ml$/iu.test(file.name) || !(looksLikeXml(file.text) || /^\s*[{[]/u.test(withoutTerminalLines(file.text)));
   const read = isYaml
     ? mapOk(yamlYields(file, base, target), (yields) => ({ yields }))
     : treeYields(file, base, target);

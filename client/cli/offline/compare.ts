@@ -29,7 +29,7 @@ import { ExitCode } from "../exit-code.ts";
 import { PROTOCOL_NAMES, wholeListLines } from "../plans/request-text.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand, argument, choice, repeated } from "../command.ts";
-import { TOLERANT_READ, fitting, formatOfFile } from "./data-file.ts";
+import { TOLERANT_READ, fitting, formatOfFile, readSaved } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { secretConcealer } from "./marked-secrets.ts";
 import {
@@ -41,7 +41,7 @@ import {
   yangOption,
 } from "./schema-options.ts";
 import { type ProfileOptions, chosenProfile, readDeviceFile } from "./device-profile.ts";
-import { loadSchema } from "./schema.ts";
+import { featuresIn, loadSchema } from "./schema.ts";
 import { type FileReading, readDataOrGoal } from "../../../plan/device/read-data-file.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
 
@@ -85,7 +85,7 @@ export function addCompare(program: Command, cli: CliRun): void {
       if (names[0] === "-" && names[1] === "-") throw usageError("only one of the files can be standard input");
       const profile = await chosenProfile(options);
       const files = [await readTextFile(names[0]), await readDeviceFile(names[1], profile)] as const;
-      const schema = await loadSchema(session, options);
+      const schema = await loadSchema(session, options, featuresIn(...files));
       const desired = await readConfiguration(session, schema, files[0], {
         role: "desired",
         defaultsMode: "explicit",
@@ -124,7 +124,12 @@ async function readConfiguration(
   file: TextFile,
   reading: Omit<FileReading, "format" | "nodes">,
 ): Promise<ReadTree> {
-  const read = readDataOrGoal(schema, file, { ...reading, format: formatOfFile(file), nodes: "config" });
+  const read = await readSaved(
+    schema,
+    file,
+    { ...reading, format: formatOfFile(file), nodes: "config" },
+    readDataOrGoal,
+  );
   if (read.kind === "ok") reportWarnings(session, read.warnings);
   return fitting(read, file, reading.role === "observed" ? TOLERANT_READ : undefined);
 }

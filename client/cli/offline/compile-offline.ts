@@ -154,7 +154,7 @@ function importedState(devices: OfflineDevices): DesiredState {
   return { revision: 1, devices: new Map(imported), services: new Map(), definitions: new Map() };
 }
 
-function importedItems(base: DataTree): DesiredDevice["items"] {
+export function importedItems(base: DataTree): DesiredDevice["items"] {
   return new Map(
     itemsOf(base).map((item) => [item.path, { item, setBy: { kind: "import" }, since: 1, retained: false } as const]),
   );

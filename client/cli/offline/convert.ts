@@ -11,7 +11,7 @@ import type { DataTree } from "../../../model/tree.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, argument, choice } from "../command.ts";
-import { DATA_FORMATS, type DataFormat, TOLERANT_READ, fitting, formatOfFile } from "./data-file.ts";
+import { DATA_FORMATS, type DataFormat, TOLERANT_READ, fitting, formatOfFile, readSaved } from "./data-file.ts";
 import { reportWarnings } from "./findings.ts";
 import { countSecrets } from "./marked-secrets.ts";
 import {
@@ -23,8 +23,7 @@ import {
   yangOption,
 } from "./schema-options.ts";
 import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
-import { loadSchema } from "./schema.ts";
-import { readData } from "../../../plan/device/read-data-file.ts";
+import { featuresIn, loadSchema } from "./schema.ts";
 import { printDocument } from "../output/terminal-text.ts";
 
 interface ConvertOptions extends SchemaOptions, ProfileOptions {
@@ -65,9 +64,9 @@ export function addConvert(program: Command, cli: CliRun): void {
       if (options.envelope !== undefined && options.to !== "xml") throw usageError("--envelope requires --to xml");
       const profile = await chosenProfile(options);
       const file = await readDeviceFile(argument(args, 0), profile);
-      const schema = await loadSchema(session, options);
+      const schema = await loadSchema(session, options, featuresIn(file));
       const nodes = options.to === "goal" ? "config" : "all";
-      const read = readData(schema, file, { format: options.from ?? formatOfFile(file), nodes, profile });
+      const read = await readSaved(schema, file, { format: options.from ?? formatOfFile(file), nodes, profile });
       const tree = await fitting(read, file, TOLERANT_READ);
       const text = written(tree, options, file.name);
       if (read.kind === "ok") reportWarnings(session, [...read.warnings, ...scopeWarnings(tree)]);

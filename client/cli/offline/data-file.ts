@@ -1,7 +1,11 @@
 /** The format and the errors of a data file on the command line. */
 import { looksLikeXml } from "../../../codec/input/saved-session.ts";
+import { withoutTerminalLines } from "../../../codec/input/terminal-capture.ts";
 import type { ReadTree } from "../../../codec/data-scope.ts";
 import type { Result } from "../../../model/diagnostic.ts";
+import type { Schema } from "../../../model/schema.ts";
+import { type FileReading, readData } from "../../../plan/device/read-data-file.ts";
+import { vendorProfile } from "./profile-file.ts";
 import { withProfileHints } from "./device-profile.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import type { TextFile } from "../../text-file.ts";
@@ -11,13 +15,25 @@ export type DataFormat = (typeof DATA_FORMATS)[number];
 
 /** By the first character, which settles it for both; by the name of an empty file. */
 export function formatOfFile({ name, text }: TextFile): DataFormat {
-  const first = /[^ \t\r\n]/.exec(text)?.[0];
+  const first = /[^ \t\r\n]/.exec(withoutTerminalLines(text))?.[0];
   if (looksLikeXml(text)) return "xml";
   if (first === "{" || first === "[") return "json";
   if (name.endsWith(".xml")) return "xml";
   if (name.endsWith(".json")) return "json";
   const found = first === undefined ? "it is empty" : `it begins with ${JSON.stringify(first)}`;
   throw usageError(`${name} is neither XML nor JSON: ${found}`);
+}
+
+/** Without a profile the read stays strict, but the file may have the encoding of the modules' vendor. */
+export async function readSaved(
+  schema: Schema,
+  file: TextFile,
+  options: FileReading,
+  read = readData,
+): Promise<Result<ReadTree>> {
+  const standard = read(schema, file, options);
+  const encoding = standard.kind === "error" && options.profile === undefined ? await vendorProfile(schema) : undefined;
+  return encoding?.xmlDialect === undefined ? standard : read(schema, file, { ...options, encoding });
 }
 
 export const TOLERANT_READ =

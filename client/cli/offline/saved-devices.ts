@@ -2,6 +2,8 @@
 import { parse, resolve, sep } from "node:path";
 import type { Option } from "commander";
 import type { ReadTree } from "../../../codec/data-scope.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
+import type { Schema } from "../../../model/schema.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
 import { readData } from "../../../plan/device/read-data-file.ts";
@@ -11,7 +13,6 @@ import { option } from "../command.ts";
 import type { Session } from "../session.ts";
 import { fitting, formatOfFile } from "./data-file.ts";
 import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
-import { reportWarnings } from "./findings.ts";
 import { vendorProfile } from "./profile-file.ts";
 import {
   type SchemaOptions,
@@ -21,7 +22,7 @@ import {
   profileOption,
   yangOption,
 } from "./schema-options.ts";
-import { loadSchema } from "./schema.ts";
+import { featuresIn, loadSchema } from "./schema.ts";
 
 export interface SavedOptions extends Partial<SchemaOptions>, ProfileOptions {
   readonly from?: readonly string[];
@@ -45,27 +46,31 @@ export function savedOptions(): readonly Option[] {
   ].map((each) => each.helpGroup("Saved configurations:"));
 }
 
-/** Reads as an import does, and warns of what it leaves out. Yields nothing without `--from`. */
+export function checkSavedOptions(options: SavedOptions): void {
+  const given = savedOptions().find((each) => each.attributeName() in options);
+  if (given !== undefined && options.from === undefined) throw usageError(`--${given.name()} requires --from FILE`);
+}
+
+/** Reads as an import does. Yields nothing without `--from`. */
 export async function* readSavedDevices(session: Session, options: SavedOptions): AsyncGenerator<SavedDevice> {
   const { from, yang } = options;
-  if (from === undefined) {
-    const stray = savedOptions().find((each) => each.attributeName() in options);
-    if (stray !== undefined) throw usageError(`--${stray.name()} requires --from FILE`);
-    return;
-  }
+  if (from === undefined) return;
   if (yang === undefined) throw usageError("--from requires --yang DIR, the directory of the devices' YANG modules");
   const chosen = await chosenProfile(options);
+  const models = new Map<string, Promise<readonly [Schema, DeviceProfile]>>();
   for (const [name, path] of namedFiles(from)) {
     const file = await readDeviceFile(path, chosen);
-    const schema = await loadSchema(session, { ...options, yang });
-    const profile = chosen ?? (await vendorProfile(schema)) ?? standardProfile("netconf");
+    const features = featuresIn(file);
+    const [schema, profile] = await getOrCreate(models, JSON.stringify(features), async () => {
+      const loaded = await loadSchema(session, { ...options, yang }, features);
+      return [loaded, chosen ?? (await vendorProfile(loaded)) ?? standardProfile("netconf")] as const;
+    });
     const tree = await fitting(readData(schema, file, { format: formatOfFile(file), nodes: "config", profile }), file);
-    const diagnostics = scopeWarnings(tree).map((each) => ({ ...each, message: `${name}: ${each.message}` }));
+    const diagnostics = scopeWarnings(tree);
     if (tree.roots.size === 0 && diagnostics.length > 0) {
       const message = `nothing in ${file.name} fits the modules in ${yang} and the profile ${profile.name}`;
       throw new CliError({ code: "invalid-data", message, diagnostics, remedy: "check --yang and --profile" });
     }
-    reportWarnings(session, diagnostics);
     yield { name, tree, profile };
   }
 }

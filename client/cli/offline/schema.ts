@@ -1,5 +1,6 @@
 /** The schema that the options of an offline verb ask for. */
 import { createHash } from "node:crypto";
+import { savedFeatures } from "../../../codec/input/vendor-json.ts";
 import { type Diagnostic, formatDiagnostic } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
 import {
@@ -13,6 +14,7 @@ import { argumentOf, findChildren } from "../../../model/yang/statement.ts";
 import { schemaLoader } from "../../../runtime/schema/schema-loader.ts";
 import { maxSchemaNodes } from "../../../runtime/schema/settings.ts";
 import { CliError, usageError } from "../../cli-error.ts";
+import type { TextFile } from "../../text-file.ts";
 import { readYangFolder } from "../../yang-folder.ts";
 import type { Session } from "../session.ts";
 import { reportWarnings } from "./findings.ts";
@@ -25,10 +27,25 @@ export interface LoadedYang {
   readonly options: CompileOptions;
 }
 
+/** By module. `--capabilities` and `--features` override them. */
+export type SavedFeatures = readonly (readonly [string, readonly string[]])[];
+
 const MAX_SET_ASIDE_SHOWN = 10;
 
+/** The features that saved configurations name. For a module that several name, the last one counts. */
+export function featuresIn(...files: readonly (TextFile | undefined)[]): SavedFeatures {
+  return files.flatMap((file) =>
+    Array.from(savedFeatures(file?.text ?? ""), ([module, names]) => [module, [...names]] as const),
+  );
+}
+
 /** The texts of a folder, and the modules and features that the command line selects. */
-export async function loadYang(folder: string, given: ModuleOptions, mode: "strict" | "tolerant"): Promise<LoadedYang> {
+export async function loadYang(
+  folder: string,
+  given: ModuleOptions,
+  mode: "strict" | "tolerant",
+  saved: SavedFeatures = [],
+): Promise<LoadedYang> {
   const limit = maxSchemaNodes();
   if (limit.kind === "error") throw usageError(limit.diagnostics.map(formatDiagnostic).join("\n"));
   const sources = (await readYangFolder(folder, mode)).map((file) => file.source);
@@ -36,7 +53,11 @@ export async function loadYang(folder: string, given: ModuleOptions, mode: "stri
   const named = given.module?.map(moduleSelector) ?? [];
   const others = advertised?.implement.filter(({ name }) => !named.some((each) => each.name === name)) ?? [];
   const implement = [...others, ...named];
-  const allExcept = new Map([...(advertised?.features ?? []), ...selectFeatures(given.features ?? [], sources)]);
+  const allExcept = new Map([
+    ...saved.map(([module, names]) => [module, new Set(names)] as const),
+    ...(advertised?.features ?? []),
+    ...selectFeatures(given.features ?? [], sources),
+  ]);
   return {
     sources,
     options: {
@@ -59,8 +80,8 @@ export function moduleSelector(text: string): ModuleSelector {
  * Compiles tolerantly, or loads the cached schema. Reports set-aside modules and the number of warnings. Throws
  * `invalid-yang` if no module is usable or one named by `--module` is not.
  */
-export async function loadSchema(session: Session, options: SchemaOptions): Promise<Schema> {
-  const job = await loadYang(options.yang, options, "tolerant");
+export async function loadSchema(session: Session, options: SchemaOptions, saved?: SavedFeatures): Promise<Schema> {
+  const job = await loadYang(options.yang, options, "tolerant", saved);
   const loaded = await schemaLoader.load(cacheKey(job), () => job);
   if (loaded.kind === "error") throw invalidYang(options.yang, loaded.diagnostics);
   const { value: schema, warnings } = loaded;

@@ -13,7 +13,7 @@ import {
 import { validateTree } from "../../../model/validation/validate-tree.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, argument, choice, option } from "../command.ts";
-import { DATA_FORMATS, type DataFormat, formatOfFile } from "./data-file.ts";
+import { DATA_FORMATS, type DataFormat, formatOfFile, readSaved } from "./data-file.ts";
 import { findingLine } from "./findings.ts";
 import { readPolicyFile } from "./policy-file.ts";
 import {
@@ -31,8 +31,7 @@ import {
   scopeWarnings,
   withProfileHints,
 } from "./device-profile.ts";
-import { loadSchema } from "./schema.ts";
-import { readData } from "../../../plan/device/read-data-file.ts";
+import { featuresIn, loadSchema } from "./schema.ts";
 import { linesText } from "../output/terminal-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 
@@ -69,9 +68,9 @@ export function addValidate(program: Command, cli: CliRun): void {
       const profile = await chosenProfile(options);
       const file = await readDeviceFile(argument(args, 0), profile);
       const policy = options.policy === undefined ? defaultValidationPolicy : await readPolicyFile(options.policy);
-      const schema = await loadSchema(session, options);
+      const schema = await loadSchema(session, options, featuresIn(file));
       const { nodes, from: format = formatOfFile(file) } = options;
-      const read = await withProfileHints(readData(schema, file, { format, nodes, profile }));
+      const read = await withProfileHints(await readSaved(schema, file, { format, nodes, profile }));
       const all = judgedBy(withExemptions(policy, profile?.quirks.exemptions) ?? policy, read, nodes);
       const judged = { ...all, unused: all.unused.filter((each) => policy.exemptions.includes(each)) };
       const { findings } = judged;

@@ -6,7 +6,9 @@ import { usageError } from "../../cli-error.ts";
 import { type CliRun, type CommandCall, addCommand, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { xmlText } from "../offline/convert.ts";
-import { type SavedOptions, readSavedDevices, savedOptions } from "../offline/saved-devices.ts";
+import { scopeWarnings } from "../offline/device-profile.ts";
+import { reportWarnings } from "../offline/findings.ts";
+import { type SavedOptions, checkSavedOptions, readSavedDevices, savedOptions } from "../offline/saved-devices.ts";
 import { csv } from "../output/csv.ts";
 import { table } from "../output/table.ts";
 import { shellWord } from "../services/discovery-text.ts";
@@ -52,6 +54,7 @@ export function addSimulate(program: Command, cli: CliRun): void {
 async function simulate({ session, args, options }: CommandCall<SimulateOptions>): Promise<ExitCode> {
   const { inventory } = options;
   if (!/\.csv$/iu.test(inventory)) throw usageError("--inventory needs a file name that ends in .csv");
+  checkSavedOptions(options);
   const saved = await savedDevices(session, options);
   const made = [...exampleNetwork(options.devices ?? (saved.length + args.length > 0 ? 0 : DEFAULT_DEVICES)), ...saved];
   const lab = new LabFolder(inventory);
@@ -70,6 +73,10 @@ async function simulate({ session, args, options }: CommandCall<SimulateOptions>
 async function savedDevices(session: Session, options: SavedOptions): Promise<readonly LabDevice[]> {
   const devices: LabDevice[] = [];
   for await (const { name, tree, profile } of readSavedDevices(session, options)) {
+    reportWarnings(
+      session,
+      scopeWarnings(tree).map((each) => ({ ...each, message: `${name}: ${each.message}` })),
+    );
     const modules = [...tree.schema.modules.values()];
     const settings = {
       modules: [resolve(options.yang ?? "")],

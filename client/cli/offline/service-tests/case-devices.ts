@@ -4,7 +4,7 @@ import type { Session } from "../../session.ts";
 import type { OfflineDevice } from "../compile-offline.ts";
 import { loadProfile } from "../profile-file.ts";
 import type { SchemaOptions } from "../schema-options.ts";
-import { loadSchema } from "../schema.ts";
+import { type SavedFeatures, loadSchema } from "../schema.ts";
 import { readBase } from "../services/read-base.ts";
 import type { TestDevice } from "./test-file.ts";
 
@@ -17,11 +17,11 @@ export interface LoadedDevice extends OfflineDevice {
 export type DeviceLoader = (device: TestDevice) => Promise<LoadedDevice>;
 
 export function deviceLoader(session: Session): DeviceLoader {
-  const schemaOf = cached((options: SchemaOptions) => loadSchema(session, options));
+  const schemaOf = cached((given: readonly [SchemaOptions, SavedFeatures]) => loadSchema(session, ...given));
   const profileOf = cached(loadProfile);
   const baseOf = cached(async ({ schema, base, profile: name }: Pick<TestDevice, "schema" | "base" | "profile">) => {
     const profile = name === undefined ? undefined : await profileOf(name);
-    return { profile, ...(await readBase(await schemaOf(schema), { base }, profile)) };
+    return { profile, ...(await readBase((features) => schemaOf([schema, features]), { base }, profile)) };
   });
   return async ({ name, metadata, ...files }) => ({ name, metadata, ...(await baseOf(files)) });
 }

@@ -39,9 +39,8 @@ export async function compileFiles(
   if (documents.kind === "ok") warn(documents.warnings);
   const submission = accepted(documents);
   const policy = options.policy === undefined ? undefined : await readPolicyFile(options.policy);
-  const schema = await loadSchema(session, options);
   const profile = await chosenProfile(options);
-  const read = await readBase(schema, options, profile);
+  const read = await readBase((features) => loadSchema(session, options, features), options, profile);
   warn(read.warnings);
   const device = { base: read.base, unmanaged: read.unmanaged, profile, metadata: (await metadataOf(options)) ?? {} };
   const devices = new Map(submission.instances.flatMap(({ targets }) => targets.map(({ name }) => [name, device])));

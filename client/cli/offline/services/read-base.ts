@@ -5,11 +5,11 @@ import { parseGoal } from "../../../../goal/device-goal.ts";
 import type { Diagnostic } from "../../../../model/diagnostic.ts";
 import type { Schema } from "../../../../model/schema.ts";
 import type { DeviceProfile } from "../../../../plan/device/device-profile.ts";
-import { readData } from "../../../../plan/device/read-data-file.ts";
 import { type OfflineDevice, accepted } from "../compile-offline.ts";
-import { fitting, formatOfFile } from "../data-file.ts";
+import { fitting, formatOfFile, readSaved } from "../data-file.ts";
 import { readDeviceFile, scopeWarnings } from "../device-profile.ts";
 import { secretConcealer } from "../marked-secrets.ts";
+import { type SavedFeatures, featuresIn } from "../schema.ts";
 
 export type BaseFormat = "xml" | "json" | "goal";
 
@@ -21,16 +21,17 @@ export interface BaseOptions {
 }
 
 export async function readBase(
-  schema: Schema,
+  schemaFor: (features: SavedFeatures) => Promise<Schema>,
   { base, from }: BaseOptions,
   profile: DeviceProfile | undefined,
 ): Promise<Pick<OfflineDevice, "base" | "unmanaged"> & { readonly warnings: readonly Diagnostic[] }> {
-  if (base === undefined) return { base: accepted(treeFromItems(schema, [])), warnings: [] };
-  const file = await readDeviceFile(base, profile);
+  const file = base === undefined ? undefined : await readDeviceFile(base, profile);
+  const schema = await schemaFor(featuresIn(file));
+  if (file === undefined) return { base: accepted(treeFromItems(schema, [])), warnings: [] };
   const read: ReadTree = await fitting(
     from === "goal"
       ? parseGoal(schema, file.text, { source: file.name })
-      : readData(schema, file, { format: from ?? formatOfFile(file), nodes: "config", profile }),
+      : await readSaved(schema, file, { format: from ?? formatOfFile(file), nodes: "config", profile }),
     file,
   );
   return { base: secretConcealer([], profile)(read), unmanaged: read.unmanaged, warnings: scopeWarnings(read) };
