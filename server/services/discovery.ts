@@ -7,7 +7,7 @@ import { withExemptions } from "../../model/validation/policy.ts";
 import { acceptsLiteral } from "../../plan/device/secrets/secret-rule.ts";
 import { KINDS } from "../../resources/families.ts";
 import { notInvertible } from "../../services/discovery/definition/definition-candidates.ts";
-import { discoverDevice } from "../../services/discovery/discover-device.ts";
+import { discoverDevice, knownKinds } from "../../services/discovery/discover-device.ts";
 import type { PresentService } from "../../services/discovery/owners.ts";
 import type { DefinitionDocument, ProviderConfig } from "../../services/documents/document-types.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
@@ -34,7 +34,7 @@ export function discoverer(
   const { store } = context;
   let last: Snapshot | undefined;
   return async (name, query) => {
-    const kinds = query.kinds?.split(",").map(knownKind);
+    const kinds = knownKinds(query.kinds, badRequest);
     if (kinds !== undefined && query.definition !== undefined) throw badRequest("give either kinds or a definition");
     const record = await findDevice(store, name);
     const revision = await store.currentRevision();
@@ -86,12 +86,6 @@ async function invertible(
     );
   definitions.set(name, definition);
   return definition;
-}
-
-function knownKind(given: string): string {
-  const kind = [...KINDS.keys()].find((each) => each.toLowerCase() === given.toLowerCase());
-  if (kind === undefined) throw badRequest(`unknown kind ${given}; expected ${[...KINDS.keys()].join(", ")}`);
-  return kind;
 }
 
 async function readSnapshot(store: GraphStore, revision: number): Promise<Snapshot> {

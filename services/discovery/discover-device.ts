@@ -33,6 +33,15 @@ interface Search {
   readonly subtrees?: readonly string[];
 }
 
+/** The kinds of a comma-separated list, in which case does not matter. */
+export function knownKinds(list: string | undefined, refusal: (message: string) => Error): string[] | undefined {
+  return list?.split(",").map((given) => {
+    const kind = [...KINDS.keys()].find((each) => each.toLowerCase() === given.toLowerCase());
+    if (kind === undefined) throw refusal(`unknown kind ${given}; expected ${[...KINDS.keys()].join(", ")}`);
+    return kind;
+  });
+}
+
 export async function discoverDevice(target: DiscoveryTarget, options: DiscoveryOptions): Promise<Findings> {
   const { schema, desired, isSecret, device, metadata } = target;
   const { definition, breathe } = options;

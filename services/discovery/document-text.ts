@@ -11,8 +11,16 @@ export class Verbatim {
   }
 }
 
-export function documentText({ head, body }: Draft, name: string, targets: readonly string[]): string {
-  return `${head}name: ${scalarText(name)}\n${fieldText("targets", targets)}${body}`;
+/** `offered` is a selector to suggest in the place of the targets. */
+export function documentText(
+  { head, body }: Draft,
+  name: string,
+  targets: readonly string[],
+  offered?: string,
+): string {
+  const offer =
+    offered === undefined ? "" : `# The same devices, and any that match later: targets: ${flowText([offered])}\n`;
+  return `${head}name: ${scalarText(name)}\n${offer}${fieldText("targets", targets)}${body}`;
 }
 
 /** One top-level field, with a final newline. */

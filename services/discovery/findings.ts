@@ -56,7 +56,7 @@ export interface Objection {
   readonly differences?: readonly Difference[] | undefined;
 }
 
-/** The kind is empty if the whole device is skipped. */
+/** The kind is empty if the whole device is skipped, or a data node, whose path is then the name. */
 export interface Skipped extends Subject, Objection {}
 
 export interface Findings {

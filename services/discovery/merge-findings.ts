@@ -1,8 +1,10 @@
 /** Merges the findings of many devices into named documents, and these into files that one `service put` accepts. */
 import { compareText } from "../../model/compare-text.ts";
+import type { SelectableDevice } from "../../model/device-selector.ts";
 import { appendTo, getOrCreate, grouped } from "../../model/grouped.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { documentText } from "./document-text.ts";
+import { type ExactSelector, exactSelector } from "./exact-selector.ts";
 import type { Findings, Proved, Skipped, Subject, UnreadField } from "./findings.ts";
 import { type OmittedNode, omittedComment } from "./omitted-comment.ts";
 
@@ -13,6 +15,8 @@ export interface DeviceFindings extends Findings {
 export interface DiscoveredService extends Subject {
   readonly service: string;
   readonly targets: readonly string[];
+  /** Selects exactly the targets of a shared service. */
+  readonly selector?: string;
   /** The configuration in the object that no document states. Absent if there is none. */
   readonly omitted?: readonly OmittedNode[];
 }
@@ -41,6 +45,20 @@ export interface SubmissionLimits {
   readonly fileCharacters: number;
 }
 
+export interface Layout {
+  /** All devices, also those that were not searched. Without it no selector is found. */
+  readonly inventory?: readonly SelectableDevice[] | undefined;
+  /** Use the selectors as targets. By default they are offered in comments. */
+  readonly selectors?: boolean | undefined;
+  readonly sharePorts?: boolean | undefined;
+  /** A device gets a file for each kind, so that a search for other kinds can write to the same directory. */
+  readonly byKind?: boolean;
+  readonly limits?: SubmissionLimits;
+}
+
+/** Ports are changed one at a time, however alike they are today. */
+const PORT_KINDS: ReadonlySet<string> = new Set(["Interface", "LAG"]);
+
 /** The compiler also counts nodes that a resource yields twice. A file has fewer YAML tokens than characters. */
 const LIMITS: SubmissionLimits = {
   characters: SERVICE_LIMITS.characters,
@@ -59,7 +77,15 @@ interface Merged {
   nodes: number;
 }
 
-interface Written extends Required<DiscoveredService> {
+interface Named extends Merged {
+  readonly service: string;
+  readonly selector: ExactSelector | undefined;
+}
+
+interface Written {
+  readonly summary: DiscoveredService;
+  /** The path of its file, without the extension. */
+  readonly stem: string;
   readonly text: string;
   readonly nodes: number;
 }
@@ -68,10 +94,13 @@ interface Written extends Required<DiscoveredService> {
 export function mergeFindings(
   devices: readonly DeviceFindings[],
   taken: Iterable<string>,
-  limits: SubmissionLimits = LIMITS,
+  layout: Layout = {},
 ): Discovery {
+  const { limits = LIMITS, inventory = [] } = layout;
   const sorted = [...devices].sort((a, b) => compareText(a.device, b.device));
-  const documents = named(merged(sorted, limits), taken);
+  const documents = named(merged(sorted, layout), taken, inventory)
+    .map((each) => written(each, layout))
+    .sort((a, b) => compareText(a.stem, b.stem));
   const parts = chunks(documents, [
     [() => 1, limits.documents],
     [sizeOf, limits.characters],
@@ -101,7 +130,10 @@ function onDevices<T extends object>(
   return [...all.values()];
 }
 
-function merged(devices: readonly DeviceFindings[], limits: SubmissionLimits): readonly Merged[] {
+function merged(
+  devices: readonly DeviceFindings[],
+  { limits = LIMITS, sharePorts = false }: Layout,
+): readonly Merged[] {
   const all: Merged[] = [];
   const open = new Map<string, Merged>();
   for (const { device, proved } of devices)
@@ -110,7 +142,7 @@ function merged(devices: readonly DeviceFindings[], limits: SubmissionLimits): r
       let group = open.get(key);
       if (!group || group.nodes + draft.nodes > limits.nodes || group.targets.length === SERVICE_LIMITS.targets) {
         group = { draft, targets: [], omitted: new Map(), nodes: 0 };
-        open.set(key, group);
+        if (sharePorts || !PORT_KINDS.has(draft.kind)) open.set(key, group);
         all.push(group);
       }
       group.targets.push(device);
@@ -120,40 +152,74 @@ function merged(devices: readonly DeviceFindings[], limits: SubmissionLimits): r
   return all;
 }
 
-/** `KIND-OBJECT`, with the first target if it is the only one or the object has variants, then with a number. */
-function named(groups: readonly Merged[], taken: Iterable<string>): readonly Written[] {
+/**
+ * `KIND-OBJECT`, then the device if there is only one. A shared object with variants gets its selector's label values instead.
+ * A number follows if the name is still taken; the service with the most devices chooses first.
+ */
+function named(
+  groups: readonly Merged[],
+  taken: Iterable<string>,
+  inventory: readonly SelectableDevice[],
+): readonly Named[] {
   const used = new Set(taken);
   const numbers = new Map<string, number>();
-  const byBase = grouped(groups, ({ draft }) => slug(`${draft.kind} ${draft.name}`));
-  return [...byBase].flatMap(([base, variants]) =>
-    variants.map(({ draft, targets, nodes, omitted: byPath }) => {
-      const device = variants.length > 1 || targets.length === 1 ? `-${slug(targets[0] ?? "").slice(0, 30)}` : "";
+  const selectors = new Map<string, { readonly selector: ExactSelector | undefined }>();
+  const baseOf = ({ draft }: Merged): string => slug(`${draft.kind} ${draft.name}`);
+  const byBase = grouped(groups, baseOf);
+  return [...groups]
+    .sort((a, b) => b.targets.length - a.targets.length)
+    .map((group) => {
+      const { targets } = group;
+      const base = baseOf(group);
+      const { selector } = getOrCreate(selectors, targets.join(" "), () => ({
+        selector: targets.length > 1 ? exactSelector(targets, inventory) : undefined,
+      }));
+      const hasVariants = byBase.get(base)?.length !== 1 || used.has(base);
+      const labels = hasVariants ? (selector?.values ?? []).filter((value) => !targets.includes(value)) : [];
+      const scope = slug((targets.length === 1 ? targets : labels).join(" ")).slice(0, 30);
       const withEnd = (end: string): string => slug(base.slice(0, NAME_LENGTH - end.length) + end);
-      const first = withEnd(device);
+      const first = withEnd(`-${scope}`);
       let [service, number] = [first, numbers.get(first) ?? 1];
-      while (used.has(service)) service = withEnd(`${device}-${String(++number)}`);
+      while (used.has(service)) service = withEnd(`-${scope}-${String(++number)}`);
       numbers.set(first, number);
       used.add(service);
-      const { kind, name } = draft;
-      const omitted = [...byPath].map(([path, devices]) => ({ path, devices }));
-      const text = omittedComment(omitted, targets) + documentText(draft, service, targets);
-      return { kind, name, service, targets, omitted, nodes, text };
-    }),
-  );
+      return { ...group, service, selector };
+    });
+}
+
+function written({ draft, service, targets, selector, nodes, omitted: byPath }: Named, layout: Layout): Written {
+  const { kind, name } = draft;
+  const omitted = [...byPath].map(([path, devices]) => ({ path, devices }));
+  const document =
+    selector !== undefined && layout.selectors === true
+      ? documentText(draft, service, [selector.text])
+      : documentText(draft, service, targets, selector?.text);
+  // Some file systems ignore case, and a dot could make it the continuation of another file.
+  const device = (targets[0] ?? "").toLowerCase().replace(/[^\w-]/gu, "_");
+  return {
+    summary: {
+      service,
+      kind,
+      name,
+      targets,
+      ...(selector && { selector: selector.text }),
+      ...(omitted.length > 0 && { omitted }),
+    },
+    stem:
+      targets.length > 1
+        ? `shared/${slug(kind)}`
+        : `devices/${device}${layout.byKind === true ? `-${slug(kind)}` : ""}`,
+    text: omittedComment(omitted, targets) + document,
+    nodes,
+  };
 }
 
 function filesOf(part: readonly Written[], folder: string | undefined, limits: SubmissionLimits): DiscoveredFile[] {
-  return [...grouped(part, ({ kind }) => slug(kind))].flatMap(([stem, documents]) =>
+  return [...grouped(part, ({ stem }) => stem)].flatMap(([stem, documents]) =>
     chunks(documents, [[sizeOf, limits.fileCharacters]]).map((chunk, index) => ({
       path: `${folder === undefined ? "" : `${folder}/`}${stem}${index === 0 ? "" : `.${String(index + 1)}`}.yaml`,
       text: chunk.map(({ text }) => text).join(SEPARATOR),
-      services: chunk.map(({ kind, name, service, targets, omitted }) => ({
-        service,
-        kind,
-        name,
-        targets,
-        ...(omitted.length > 0 && { omitted }),
-      })),
+      services: chunk.map(({ summary }) => summary),
     })),
   );
 }

@@ -1,65 +1,117 @@
-/** `tenure discover`: asks the server device by device, merges the replies and writes the documents. */
+/** `tenure discover`: searches device by device, merges the findings and writes the documents. */
 import { join } from "node:path";
 import type { Command } from "commander";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import type { DeviceDiscovery } from "../../../contract/api/services/views.ts";
-import { mergeFindings } from "../../../services/discovery/merge-findings.ts";
+import { type DeviceFindings, mergeFindings } from "../../../services/discovery/merge-findings.ts";
 import { usageError } from "../../cli-error.ts";
 import { type CliRun, type CommandCall, addCommand, option, repeated } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
+import { type SavedOptions, checkSavedOptions, savedOptions } from "../offline/saved-devices.ts";
 import type { Session } from "../session.ts";
 import { type DiscoveryReport, discoveryLines } from "./discovery-text.ts";
 import { writeNewFiles } from "./write-new-files.ts";
 
-interface DiscoverOptions {
+interface DiscoverOptions extends SavedOptions {
   readonly kind?: readonly string[];
   readonly definition?: string;
-  readonly out: string;
+  readonly out?: string;
+  readonly selectors?: true;
+  readonly sharePorts?: true;
+}
+
+interface Search {
+  readonly findings: readonly DeviceFindings[];
+  /** The names of existing services. */
+  readonly taken?: readonly string[];
+  readonly inventory?: readonly DeviceView[];
+  readonly drifted?: readonly string[];
 }
 
 export function addDiscover(program: Command, cli: CliRun): void {
   addCommand<DiscoverOptions>(program, cli, {
-    usage: "discover <devices...>",
+    usage: "discover [devices...]",
     summary:
-      "Write service documents for the desired configuration of devices, given by name or selector. " +
+      "Write service documents for the desired configuration of devices, given by name or selector, or for saved configurations. " +
       "Each document is verified to change nothing; other objects are listed with the reason.",
     examples: [
       "tenure discover '*' --out services",
       "tenure discover role=leaf --kind VLAN --kind Interface --out services",
       "tenure discover sw1 sw2 --definition access-port --out ports",
+      "tenure discover --yang ./models --from leaf1.json leaf2.json",
     ],
     options: [
-      option("--out <dir>", "write the documents here; existing files are never replaced").makeOptionMandatory(),
+      option("--out <dir>", "write the documents here; existing files are never replaced (default: only list them)"),
       repeated("--kind <kind>", "only resources of this kind (repeatable)"),
-      option("--definition <name>", "find instances of this stored definition instead of resources").conflicts("kind"),
+      option("--definition <name>", "find instances of this stored definition instead of resources").conflicts([
+        "kind",
+        "from",
+      ]),
+      option("--selectors", "target a selector where it matches exactly (default: offer it in a comment)").conflicts(
+        "from",
+      ),
+      option("--share-ports", "let devices share the document of an equal Interface or LAG"),
+      ...savedOptions(),
     ],
     run: discover,
   });
 }
 
-async function discover({ session, args, options }: CommandCall<DiscoverOptions>): Promise<ExitCode> {
-  if (options.out === "") throw usageError("--out needs a directory");
-  const devices = await selected(session, args);
-  const query = { kinds: options.kind?.join(","), definition: options.definition };
-  const replies: DeviceDiscovery[] = [];
-  for (const { id } of devices) {
-    if (session.terminal.errIsTerminal) session.progress.show(`Discovering: ${replies.length} of ${devices.length}`);
-    replies.push(await session.api.call("GET /v1/devices/:device/discovery", { params: { device: id }, query }));
-  }
-  const taken = (await session.api.call("GET /v1/services")).map(({ name }) => name);
-  const { files, parts, skipped, unreadFields } = mergeFindings(replies, taken);
-  await writeNewFiles(options.out, files);
+async function discover(call: CommandCall<DiscoverOptions>): Promise<ExitCode> {
+  const { session, args, options } = call;
+  const { out, from, selectors, sharePorts } = options;
+  if (out === "") throw usageError("--out needs a directory");
+  checkSavedOptions(options);
+  if ((from === undefined) === (args.length === 0))
+    throw usageError("give either devices, such as '*', or --yang DIR --from FILE");
+  const {
+    findings,
+    taken = [],
+    inventory,
+    drifted = [],
+  } = await (from === undefined ? askServer(call) : readFiles(call));
+  const byKind = (options.kind ?? options.definition) !== undefined;
+  const { files, parts, skipped, unreadFields } = mergeFindings(findings, taken, {
+    inventory,
+    selectors,
+    sharePorts,
+    byKind,
+  });
+  if (out !== undefined) await writeNewFiles(out, files);
   const report: DiscoveryReport = {
-    devices: devices.map(({ name }) => name),
-    files: files.map(({ path, services }) => ({ path: join(options.out, path), services })),
+    devices: findings.map(({ device }) => device),
+    files: files.map(({ path, services }) => ({ path: join(out ?? "", path), services })),
     submissions:
-      files.length === 0 ? [] : parts.length === 0 ? [options.out] : parts.map((part) => join(options.out, part)),
+      out === undefined || files.length === 0 ? [] : parts.length === 0 ? [out] : parts.map((part) => join(out, part)),
     skipped,
     unreadFields,
+    drifted,
+  };
+  session.result(report, () =>
+    discoveryLines(report, { usesSelectors: selectors === true, isOffline: from !== undefined }),
+  );
+  return ExitCode.ok;
+}
+
+async function readFiles({ session, options }: CommandCall<DiscoverOptions>): Promise<Search> {
+  const { discoverSaved } = await import("../offline/discover-saved.ts");
+  return { findings: await discoverSaved(session, options, options.kind?.join(",")) };
+}
+
+async function askServer({ session, args, options }: CommandCall<DiscoverOptions>): Promise<Search> {
+  const devices = await selected(session, args);
+  const query = { kinds: options.kind?.join(","), definition: options.definition };
+  const findings: DeviceDiscovery[] = [];
+  for (const { id } of devices) {
+    if (session.terminal.errIsTerminal) session.progress.show(`Discovering: ${findings.length} of ${devices.length}`);
+    findings.push(await session.api.call("GET /v1/devices/:device/discovery", { params: { device: id }, query }));
+  }
+  return {
+    findings,
+    taken: (await session.api.call("GET /v1/services")).map(({ name }) => name),
+    inventory: await selected(session, ["*"]),
     drifted: devices.filter(hasDrift).map(({ name }) => name),
   };
-  session.result(report, () => discoveryLines(report));
-  return ExitCode.ok;
 }
 
 async function selected({ api }: Session, selectors: readonly string[]): Promise<readonly DeviceView[]> {

@@ -2,44 +2,82 @@ import type { TextLine } from "../../../plan/review/review-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { namesOf } from "../../../services/compile/device-results.ts";
 import type { Difference } from "../../../services/discovery/findings.ts";
-import type { DiscoveredFile, Discovery } from "../../../services/discovery/merge-findings.ts";
+import type { DiscoveredFile, DiscoveredService, Discovery } from "../../../services/discovery/merge-findings.ts";
 
 /** The `--json` output of `tenure discover`. */
 export interface DiscoveryReport extends Pick<Discovery, "skipped" | "unreadFields"> {
   readonly devices: readonly string[];
   readonly files: readonly Omit<DiscoveredFile, "text">[];
-  /** The directories to put, one at a time. */
+  /** The directories to put, one at a time. Empty if nothing was written. */
   readonly submissions: readonly string[];
   /** Devices whose last check found drift. */
   readonly drifted: readonly string[];
 }
 
-export function discoveryLines(report: DiscoveryReport): TextLine[] {
+interface Mode {
+  readonly usesSelectors: boolean;
+  readonly isOffline: boolean;
+}
+
+const MAX_OWNED_LISTED = 10;
+
+export function discoveryLines(report: DiscoveryReport, mode: Mode): TextLine[] {
   const { devices, files, submissions, skipped, unreadFields, drifted } = report;
   const services = files.flatMap((file) => file.services);
   const objects = services.reduce((sum, { targets }) => sum + targets.length, 0);
-  const left = skipped.reduce((sum, each) => sum + each.devices.length, 0);
-  const partial = services.filter(({ omitted }) => omitted !== undefined).length;
   const found = `${counted(objects, "object")} on ${counted(devices.length, "device")}`;
   const sections: TextLine[][] = [
-    files.map((file) => `Wrote ${file.path} (${counted(file.services.length, "service")})`),
-    skipped.length === 0 ? [] : [{ style: "heading", text: "Skipped:" }, ...skipped.flatMap(skippedLines)],
+    [`Discovered ${found} as ${counted(services.length, "service")}; ${objectCount(skipped)} skipped.`],
+    submissions.length === 0
+      ? services.map(foundLine)
+      : files.map((file) => `Wrote ${file.path} (${counted(file.services.length, "service")})`),
+    skipped.length === 0 ? [] : [{ style: "heading", text: "Skipped:" }, ...skippedSection(skipped)],
     unreadFields.length === 0 ? [] : [{ style: "heading", text: "Fields not read:" }, ...unreadFields.map(unreadLine)],
     drifted.length === 0 ? [] : [{ style: "warning", text: driftWarning(drifted) }],
-    [
-      `Discovered ${found} as ${counted(services.length, "service")}; ${left} skipped.`,
-      ...(partial === 0
-        ? []
-        : [`Settings without a field are named in a comment above ${counted(partial, "document")}.`]),
-    ],
-    submissions.length === 0
-      ? []
-      : [
-          submissions.length === 1 ? "To adopt:" : "To adopt, in parts that stay within the limits of a submission:",
-          ...submissions.map((path) => `  tenure service put --adopt ${shellWord(path)}`),
-        ],
+    submissions.length === 0 ? [] : commentNotes(services, mode),
+    services.length === 0 ? [] : nextStep(submissions, mode),
   ];
   return sections.filter((lines) => lines.length > 0).flatMap((lines, index) => (index === 0 ? lines : ["", ...lines]));
+}
+
+function foundLine({ targets, kind, name, omitted }: DiscoveredService): TextLine {
+  const rest = omitted === undefined ? "" : ` (${counted(omitted.length, "setting")} without a field)`;
+  return `  ${namesOf(targets)}: ${`${kind} ${name}`.trim()}${rest}`;
+}
+
+function commentNotes(services: readonly DiscoveredService[], { usesSelectors }: Mode): TextLine[] {
+  const partial = services.filter(({ omitted }) => omitted !== undefined).length;
+  const offers = usesSelectors ? 0 : services.filter(({ selector }) => selector !== undefined).length;
+  return [
+    ...(partial === 0
+      ? []
+      : [`Settings without a field are named in a comment above ${counted(partial, "document")}.`]),
+    ...(offers === 0
+      ? []
+      : [`A comment offers a selector in ${counted(offers, "document")}; --selectors writes it as the target.`]),
+  ];
+}
+
+function nextStep(submissions: readonly string[], { isOffline }: Mode): TextLine[] {
+  if (submissions.length === 0) return ["Nothing was written. To write the documents, add --out DIR."];
+  const when = isOffline ? " once the devices are added under these names and imported" : "";
+  return [
+    `To adopt${when}${submissions.length === 1 ? "" : ", in parts that stay within the limits of a submission"}:`,
+    ...submissions.map((path) => `  tenure service put --adopt ${shellWord(path)}`),
+  ];
+}
+
+function objectCount(skipped: Discovery["skipped"]): number {
+  return skipped.reduce((sum, { devices }) => sum + devices.length, 0);
+}
+
+function skippedSection(skipped: Discovery["skipped"]): TextLine[] {
+  const owned = skipped.filter(({ reason }) => reason === "owned");
+  if (owned.length <= MAX_OWNED_LISTED) return skipped.flatMap(skippedLines);
+  return [
+    `  ${counted(objectCount(owned), "object")} that services already own; --json lists them`,
+    ...skipped.filter(({ reason }) => reason !== "owned").flatMap(skippedLines),
+  ];
 }
 
 function driftWarning(devices: readonly string[]): string {

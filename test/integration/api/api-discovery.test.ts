@@ -47,20 +47,20 @@ test("writes merged documents, lists the other devices, warns of drift and repla
     ...{ subject: { kind: "device", id: "id-r2" }, type: "InSync", status: "false", revision: 2 },
     ...{ reason: "Compared", message: "differs", path: undefined, observation: undefined },
   });
-  const first = await api.cli("discover", "*", "--kind", "interface", "--out", out);
+  const first = await api.cli("discover", "*", "--kind", "interface", "--share-ports", "--out", out);
   expect(first.code, first.err).toBe(0);
   expect(first.out).toMatch(/new: not imported yet[^]*other: the device's managed modules are of no model family/u);
   expect(first.out).toContain("Warning: drift on r2.");
   expect(first.out).toContain("Discovered 2 objects on 4 devices as 1 service; 2 skipped.");
-  expect(await readFile(join(out, "interface.yaml"), "utf8")).toBe(
+  expect(await readFile(join(out, "shared/interface.yaml"), "utf8")).toBe(
     "kind: Interface\nname: interface-eth0\ntargets: [r1, r2]\nspec:\n  name: eth0\n  enabled: true\n  mtu: 9000\n",
   );
 
-  await writeFile(join(out, "interface.yaml"), "edited");
-  const second = await api.cli("discover", "r1", "--out", out, "--json");
+  await writeFile(join(out, "shared/interface.yaml"), "edited");
+  const second = await api.cli("discover", "r*", "--share-ports", "--out", out, "--json");
   expect([second.code, JSON.parse(second.err)]).toMatchObject([1, { code: "file-exists" }]);
-  expect(await readdir(out)).toEqual(["interface.yaml"]);
-  expect(await readFile(join(out, "interface.yaml"), "utf8")).toBe("edited");
+  expect(await readdir(join(out, "shared"))).toEqual(["interface.yaml"]);
+  expect(await readFile(join(out, "shared/interface.yaml"), "utf8")).toBe("edited");
 });
 
 test("finds instances of a stored definition, and refuses what it cannot look for", async () => {
@@ -73,14 +73,17 @@ test("finds instances of a stored definition, and refuses what it cannot look fo
   expect(JSON.parse(found.out)).toEqual({
     devices: ["r1"],
     files: [
-      { path: join(out, "mtu.yaml"), services: [{ service: "mtu-a-1-r1", kind: "mtu", name: "a/1", targets: ["r1"] }] },
+      {
+        path: join(out, "devices/r1-mtu.yaml"),
+        services: [{ service: "mtu-a-1-r1", kind: "mtu", name: "a/1", targets: ["r1"] }],
+      },
     ],
     submissions: [out],
     skipped: [],
     unreadFields: [],
     drifted: [],
   } satisfies DiscoveryReport);
-  expect(await readFile(join(out, "mtu.yaml"), "utf8")).toContain("parameters:\n  port: a/1\n  mtu: 9000\n");
+  expect(await readFile(join(out, "devices/r1-mtu.yaml"), "utf8")).toContain("parameters:\n  port: a/1\n  mtu: 9000\n");
   for (const [code, ...args] of [
     ["not-invertible", "r1", "--definition", "computed"],
     ["unknown-definition", "r1", "--definition", "none"],

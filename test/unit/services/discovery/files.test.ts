@@ -29,34 +29,70 @@ const fleet = [
 ];
 
 test("equal specs and equal reasons are merged, in whatever order the devices come", () => {
-  const merged = mergeFindings(fleet, ["interface-eth0"]);
+  const merged = mergeFindings(fleet, ["interface-eth0"], { sharePorts: true });
   expect(merged.files.flatMap(({ services }) => services.map(({ service, targets }) => [service, ...targets]))).toEqual(
     [
-      ["interface-eth0-2", "10", "r1", "r2"],
-      ["interface-eth1-10", "10", "r2"],
       ["interface-eth1-r1", "r1"],
+      ["interface-eth0-2", "10", "r1", "r2"],
+      ["interface-eth1", "10", "r2"],
     ],
   );
   expect(merged.skipped).toMatchObject([{ name: "edge", devices: ["10", "r1", "r2"] }]);
-  expect(mergeFindings(fleet.toReversed(), ["interface-eth0"])).toEqual(merged);
+  expect(mergeFindings(fleet.toReversed(), ["interface-eth0"], { sharePorts: true })).toEqual(merged);
+});
+
+test("ports stay in the file of their device (case 372)", () => {
+  const { files } = mergeFindings([...fleet, device("a.test", { name: "eth0" })], []);
+  expect(files.map(({ path }) => path)).toEqual(["10", "a_test", "r1", "r2"].map((name) => `devices/${name}.yaml`));
+  expect(files[2]?.services.map(({ service }) => service)).toEqual(["interface-eth0-r1", "interface-eth1-r1"]);
+});
+
+test.each([
+  [{ role: "edge", site: "fra" }, "role=access", "interface-eth1-access"],
+  [{ role: "access", site: "fra" }, "role=access,site=Den Haag", "interface-eth1-access-den-haag"],
+  [{ role: "access", site: "Den Haag" }, undefined, "interface-eth1"],
+])("beside a device with %j that was not searched, the selector is %s", (other, selector, service) => {
+  const labels = { site: "Den Haag", role: "access" };
+  const inventory = [
+    { name: "r1", labels: { ...labels, role: "edge" } },
+    { name: "r2", labels },
+    { name: "10", labels },
+    { name: "new", labels: other },
+  ];
+  for (const selectors of [false, true]) {
+    const { text = "", services = [] } =
+      mergeFindings(fleet, [], { inventory, selectors, sharePorts: true }).files[1] ?? {};
+    expect([services[1]?.service, services[1]?.selector]).toEqual([service, selector]);
+    expect(text).toContain(selector ?? "r2");
+    const targets = valueOf(readSubmission([{ name: "shared", text }])).instances[1]?.targets.map(({ name }) => name);
+    expect(targets).toEqual(selectors && selector ? [selector] : ["10", "r2"]);
+  }
 });
 
 test("names are valid and distinct whatever devices and objects are called", () => {
   const names = ["a/1", "a.1", "A-1", "../..", "x".repeat(200), `${"x".repeat(200)}y`, `${"x".repeat(21)}/z`];
   const specs = names.map((name) => ({ name }));
   const { files } = mergeFindings([device("R_".repeat(30), ...specs)], []);
-  expect(files.map(({ path }) => path)).toEqual(["interface.yaml"]);
+  expect(files.map(({ path }) => path)).toEqual([`devices/${"r_".repeat(30)}.yaml`]);
   expect(valueOf(readSubmission(files.map(({ path, text }) => ({ name: path, text })))).instances).toHaveLength(7);
 });
 
 test.each([
-  [{ documents: 2 }, ["part-1/interface.yaml", "part-2/interface.yaml"]],
-  [{ characters: 200 }, ["part-1/interface.yaml", "part-2/interface.yaml"]],
-  [{ nodes: 20 }, ["part-1/interface.yaml", "part-2/interface.yaml", "part-3/interface.yaml", "part-4/interface.yaml"]],
-  [{ fileCharacters: 200 }, ["interface.yaml", "interface.2.yaml"]],
+  [{ documents: 2 }, ["part-1/devices/r1.yaml", "part-1/shared/interface.yaml", "part-2/shared/interface.yaml"]],
+  [{ characters: 200 }, ["part-1/devices/r1.yaml", "part-1/shared/interface.yaml", "part-2/shared/interface.yaml"]],
+  [
+    { nodes: 20 },
+    [
+      "part-1/devices/r1.yaml",
+      "part-1/devices/r2.yaml",
+      "part-2/shared/interface.yaml",
+      "part-3/shared/interface.yaml",
+    ],
+  ],
+  [{ fileCharacters: 100 }, ["devices/r1.yaml", "shared/interface.yaml", "shared/interface.2.yaml"]],
 ])("the limit %j splits the output", (limit, paths) => {
   const limits = { documents: 99, characters: 9999, nodes: 999, fileCharacters: 9999, ...limit };
-  const { files } = mergeFindings(fleet, [], limits);
+  const { files } = mergeFindings(fleet, [], { limits, sharePorts: true });
   expect(files.map(({ path }) => path)).toEqual(paths);
   expect(files.flatMap(({ services }) => services.flatMap(({ targets }) => targets))).toHaveLength(6);
 });
