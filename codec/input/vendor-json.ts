@@ -11,7 +11,8 @@ import { type XmlDialect, keywordKeysOf } from "../xml/xml-dialect.ts";
 import { entries, member } from "./json-envelope.ts";
 import { withoutTerminalLines } from "./terminal-capture.ts";
 
-const VENDOR_MODULE = /^(?:junos-|srl_nokia-|nokia-conf$|configuration$)/u;
+/** The tools modules of SR Linux repeat the top-level names for another datastore. */
+const VENDOR_MODULE = /^(?:junos-|srl_nokia-(?!tools-)|nokia-conf$|configuration$)/u;
 const PREAMBLE = /"_preamble"\s*:/u;
 const UNQUALIFIED_OR_ANNOTATED = /^\s*\{\s*"[\w.-]+"|"_annotate[\w.:-]*"\s*:/u;
 const COMMIT_METADATA = /^(?:xmlns(?::|$)|junos:(?:commit|changed)-)/u;

@@ -2,7 +2,7 @@
 import { looksLikeXml } from "../../../codec/input/saved-session.ts";
 import { withoutTerminalLines } from "../../../codec/input/terminal-capture.ts";
 import type { ReadTree } from "../../../codec/data-scope.ts";
-import type { Result } from "../../../model/diagnostic.ts";
+import { type Result, failure } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
 import { type FileReading, readData } from "../../../plan/device/read-data-file.ts";
 import { vendorProfile } from "./profile-file.ts";
@@ -33,11 +33,15 @@ export async function readSaved(
 ): Promise<Result<ReadTree>> {
   const standard = read(schema, file, options);
   const encoding = standard.kind === "error" && options.profile === undefined ? await vendorProfile(schema) : undefined;
-  return encoding?.xmlDialect === undefined ? standard : read(schema, file, { ...options, encoding });
+  if (encoding?.xmlDialect === undefined) return standard;
+  const result = read(schema, file, { ...options, encoding });
+  if (result.kind === "ok" || options.role === "desired") return result;
+  const remedy = `correct the name, or leave unknown nodes out with --profile ${encoding.name}`;
+  return failure(result.diagnostics.map((each) => (each.code === "unknown-node" ? { ...each, remedy } : each)));
 }
 
 export const TOLERANT_READ =
-  "for a device's output, use a profile with unknownNodes: warn and invalidValues: warn, such as --profile netconf-generic";
+  "for a device's output, use a profile with unknownNodes: warn and invalidValues: warn, such as its vendor's or --profile netconf-generic";
 
 /** The tree that was read. Throws `invalid-data` with everything that does not fit. */
 export async function fitting(result: Result<ReadTree>, { name }: TextFile, remedy?: string): Promise<ReadTree> {

@@ -28,6 +28,7 @@ const BOX = dirname(
   container box { leaf size { type uint64; } leaf fan { if-feature "not large"; type string; } } }`,
   ),
 );
+saved("box/tools.yang", 'module srl_nokia-tools-box { namespace "urn:tools"; prefix t; container box; }');
 const DATA = { "srl_nokia-box:box": { size: "7" } };
 const XML = '<box xmlns="urn:box"><size>7</size></box>';
 
@@ -37,7 +38,7 @@ test("the header of an SR Linux file selects the features, unless the command do
   const file = saved("config.json", content);
   const service = saved(
     "service.yaml",
-    "kind: definition\nname: d\nversion: '1'\nrules: [{ path: /box/fan, value: b }]\n",
+    "kind: definition\nname: d\nversion: '1'\nrules: [{ path: '/srl_nokia-box:box/fan', value: b }]\n",
   );
   for (const args of [
     ["convert", "--to", "xml"],
