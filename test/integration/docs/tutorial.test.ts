@@ -1,28 +1,29 @@
-/** Runs each command of the tutorial and of the adoption guide in a shell. The comments `# shows TEXT` and `# exits with N` are assertions. */
+/** Runs each command of the guides in a shell. The comments `# shows TEXT` and `# exits with N` are assertions. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { createInterface } from "node:readline";
+import { readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
 import { text } from "node:stream/consumers";
 import { expect, onTestFinished, test } from "vitest";
 import { packageRoot } from "../../../runtime/package-root.ts";
+import { testFolder } from "../../support/graph-bodies.ts";
 
-/** Returns the lines that the lab asks the user to paste. */
-async function startLab(flag: string, name: string): Promise<string> {
-  const main = join(packageRoot, "dist", "client", "demo", "main.js");
-  const lab = spawn(process.execPath, [main, flag], { stdio: ["ignore", "pipe", "inherit"] });
-  const exited = once(lab, "exit");
+/** Runs until the test ends. Returns the output up to the text `ready`. */
+function start(script: string, ready: string): Promise<string> {
+  const child = spawn("sh", ["-c", `exec 2>&1\n${script}`], { stdio: ["ignore", "pipe", "inherit"] });
+  const exited = once(child, "exit");
   onTestFinished(async () => {
-    lab.kill("SIGINT");
+    child.kill("SIGINT");
     await exited;
   });
-  let setup = "";
-  for await (const line of createInterface(lab.stdout)) {
-    if (/^ {2}(cd|export) /u.test(line)) setup += `${line}\n`;
-    if (line.includes(name)) return setup;
-  }
-  throw new Error("the lab did not start");
+  let output = "";
+  return new Promise((resolve, reject) => {
+    child.stdout.setEncoding("utf8").on("data", (chunk) => {
+      output += chunk;
+      if (output.includes(ready)) resolve(output);
+    });
+    child.once("close", () => reject(new Error(`${script} ended:\n${output}`)));
+  });
 }
 
 async function shell(script: string): Promise<{ readonly code: number | null; readonly output: string }> {
@@ -31,21 +32,52 @@ async function shell(script: string): Promise<{ readonly code: number | null; re
   return { code: child.exitCode, output };
 }
 
-test.each([
-  ["tutorial.md", "--by-hand"],
-  ["resources.md", "--brownfield"],
-])("every command of docs/%s works in the lab", async (name, flag) => {
-  const page = readFileSync(join(packageRoot, "docs", name), "utf8");
-  const guide = /^## Adopting a running network$.*?^## /msu.exec(page)?.[0] ?? page;
-  const commands = [...guide.matchAll(/```sh\n(.*?)\n```/gsu)].flatMap(([, block = ""]) => block.split("\n"));
-  expect(commands.length).toBeGreaterThan(10);
-  const setup = await startLab(flag, name);
+/** A `diff` block edits the file that the text before it names. */
+async function follow(guide: string, setup: string, folder = ""): Promise<void> {
+  const blocks = [...guide.matchAll(/(?:`(\S+)`:\n\n```diff|```sh)\n(.*?)\n```/gsu)];
+  expect(blocks.length).toBeGreaterThan(4);
   let last = "";
-  for (const command of commands) {
-    const [, plan = "", digest = ""] = /plan approve (\S+) --digest (\w+)/u.exec(last) ?? [];
-    const { code, output } = await shell(setup + command.replace("PLAN", plan).replace("DIGEST", digest));
-    expect(code, `${command}\n${output}`).toBe(Number(/# exits with (\d)/u.exec(command)?.[1] ?? 0));
-    expect(output, command).toContain(/# shows (.*)/u.exec(command)?.[1] ?? "");
-    last = output;
+  for (const [, file, block] of blocks) {
+    if (file !== undefined) {
+      const [before, after] = block.split("\n").map((line) => line.slice(1));
+      writeFileSync(join(folder, file), readFileSync(join(folder, file), "utf8").replace(before, after));
+      continue;
+    }
+    for (const command of block.split("\n")) {
+      const shown = /[#;] shows (.*)/u.exec(command)?.[1] ?? "";
+      if (command.includes("# keeps running")) {
+        await start(`${setup}exec ${command}`, shown);
+        continue;
+      }
+      const [, plan = "", digest = ""] = /plan approve (\S+) --digest (\w+)/u.exec(last) ?? [];
+      const { code, output } = await shell(setup + command.replace("PLAN", plan).replace("DIGEST", digest));
+      expect(code, `${command}\n${output}`).toBe(Number(/# exits with (\d)/u.exec(command)?.[1] ?? 0));
+      expect(output, command).toContain(shown);
+      last = output;
+    }
   }
+}
+
+const WITH_TENURE = `export PATH='${join(packageRoot, "bin")}:${dirname(process.execPath)}':"$PATH"\n`;
+
+test("getting started reaches an applied commit within 15 commands, and undoes it", async () => {
+  const page = readFileSync(join(packageRoot, "docs/getting-started.md"), "utf8");
+  expect(page.split("## Check it")[0].match(/^ *(npm|tenure|git) /gmu).length).toBeLessThanOrEqual(15);
+  const [folder, home] = [testFolder(), testFolder()];
+  writeFileSync(join(home, "gitconfig"), "[user]\nname = engineer\nemail = engineer@example.net\n");
+  const setup = `cd '${folder}'\nunset TEMPORAL_ADDRESS\nexport TENURE_HOME='${home}/data' GIT_CONFIG_GLOBAL='${home}/gitconfig'\n`;
+  await follow(page, WITH_TENURE + setup, folder);
+});
+
+test.each([
+  ["examples/demo/README.md", "--by-hand"],
+  ["docs/resources.md", "--brownfield"],
+])("every command of %s works in the lab", async (name, flag) => {
+  const page = readFileSync(join(packageRoot, name), "utf8");
+  const output = await start(
+    `${WITH_TENURE}exec node '${join(packageRoot, "dist/client/demo/main.js")}' ${flag}`,
+    name,
+  );
+  const guide = /^## Adopting a running network$.*?^## /msu.exec(page)?.[0] ?? page;
+  await follow(guide, output.match(/^ {2}(cd|export) .*\n/gmu).join(""));
 });
