@@ -99,13 +99,16 @@ export class NodeReader {
   /** A map's own keys override merged ones, and an earlier merged map overrides a later one. */
   #entries(pairs: readonly Pair[], start: SourcePosition, level: number): readonly PositionedEntry[] {
     const entries = new Map<string, PositionedEntry>();
-    const written = new Set<string>();
+    const written = new Map<string, { readonly pair: Pair; readonly line: number }>();
     for (const pair of pairs) {
       const position = isNode(pair.key) ? this.#at(pair.key) : start;
       const key = this.#key(pair.key, position);
-      if (key !== undefined && written.has(key))
-        this.#reading.report("yaml-duplicate-key", "Map keys must be unique", position);
-      if (key !== undefined && !this.#reading.foreign) written.add(key);
+      const first = key === undefined ? undefined : written.get(key);
+      if (first !== undefined) {
+        const message = `the key ${JSON.stringify(key)} is already in this map, in line ${String(first.line)}`;
+        const expected = key === "<<" ? oneMerge(first.pair, pair) : "each key once; --- between documents";
+        this.#reading.report("yaml-duplicate-key", message, position, expected);
+      } else if (key !== undefined && !this.#reading.foreign) written.set(key, { pair, line: position.line });
       const value = isNode(pair.value)
         ? this.#read(pair.value, level)
         : ({ kind: "scalar", position, value: null } as const);
@@ -158,4 +161,10 @@ export class NodeReader {
   #at(node: Node): SourcePosition {
     return this.#reading.position(node.range?.[0] ?? 0);
   }
+}
+
+/** PyYAML lets the later of two merge keys win, so the order matters where the maps share a key. */
+function oneMerge(...pairs: readonly Pair[]): string {
+  const names = pairs.map(({ value }) => (isAlias(value) ? `*${value.source}` : ".."));
+  return `one merge key, <<: [${names.join(", ")}], in which the first map with a key wins`;
 }

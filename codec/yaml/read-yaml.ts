@@ -7,7 +7,7 @@ import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "
 import { tooMuchAt } from "./nesting.ts";
 import { NodeReader } from "./node-reader.ts";
 import { type PositionedEntry, type PositionedValue, entryOf } from "./positioned-value.ts";
-import { syntaxMistake } from "./syntax-mistake.ts";
+import { EXPECTED_INSTEAD, syntaxMistake } from "./syntax-mistake.ts";
 import { type Steps, withoutPauses } from "../../model/steps.ts";
 
 export type { PositionedEntry, PositionedValue };
@@ -105,7 +105,7 @@ export function* readYamlInSteps(
     }
     for (const error of [...document.errors, ...(foreign ? [] : document.warnings)]) {
       const message = foreign ? `invalid YAML: ${error.code.toLowerCase().replaceAll("_", " ")}` : withoutValue(error);
-      errors.push(problem("yaml-syntax", message, position(error.pos[0])));
+      errors.push(problem("yaml-syntax", message, position(error.pos[0]), EXPECTED_INSTEAD[error.code]));
     }
     // Nothing between two separators, or behind the last, is no document.
     const { contents } = document;
