@@ -32,6 +32,11 @@ export interface CommandSpec<Options> {
 export function addCommand<Options extends object>(parent: Command, cli: CliRun, spec: CommandSpec<Options>): void {
   const command = parent.command(spec.usage).description(spec.summary).allowExcessArguments(false);
   for (const option of spec.options ?? []) command.addOption(option);
+  command.configureOutput({
+    outputError: (text, write) => {
+      write(text.includes("too many arguments") ? `${text}try: quotes around a path or text with spaces\n` : text);
+    },
+  });
   command.option("--json", "print the result as one JSON object");
   command.addHelpText("after", `\nExamples:\n${spec.examples.map((line) => `  ${line}\n`).join("")}`);
   command.action(async () => {
