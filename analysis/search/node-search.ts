@@ -2,7 +2,7 @@
 import { getOrCreate } from "../../model/grouped.ts";
 import { patternSteps } from "../../model/paths/path-pattern.ts";
 import { pathSegments, segmentsOf, stepOf } from "../../model/paths/path-text.ts";
-import type { DataSchemaNode, ListSchema } from "../../model/schema.ts";
+import type { DataSchemaNode } from "../../model/schema.ts";
 import type { Value } from "../../model/value.ts";
 import { hasSecretValue } from "../../plan/device/secrets/possible-secrets.ts";
 import { type HiddenTest, hiddenTest } from "../query/query-model.ts";
@@ -32,18 +32,24 @@ export function nodeSearches(model: QueryModel, matcher: TextMatcher): (schemaPa
     });
 }
 
-function searchOf(nodes: readonly DataSchemaNode[], isHidden: HiddenTest, { kind, test }: TextMatcher): NodeSearch {
+function searchOf(
+  nodes: readonly DataSchemaNode[],
+  isHidden: HiddenTest,
+  { test, testSubnet }: TextMatcher,
+): NodeSearch {
   const node = nodes.at(-1);
   if (node?.kind === "anydata" || node?.kind === "anyxml") return { kind: "opaque" };
   if (node === undefined || node.kind === "container" || nodes.some(isHidden)) return { kind: "skipped" };
   const found = (text: string, hit = test(text)): Found | undefined =>
-    hit === undefined || hasSecretValue(text) ? undefined : { ...hit, text };
+    hit === undefined || hasSecretValue(text) ? undefined : { match: hit.match, rank: hit.rank, text };
   if (node.kind === "list")
     return {
       kind: "keys",
       find: (_, path) => {
-        const keys = path.endsWith("]") ? lastKeys(node, path) : [];
-        if (keys.length < 2) return found(keys[0] ?? "");
+        // The order of a list has the same schema path as its entries.
+        if (path.charCodeAt(path.length - 1) !== BRACKET) return undefined;
+        if (node.keys.length === 1) return found(lastKey(path));
+        const keys = lastKeys(path);
         // Together, two keys may be an address and its netmask.
         const text = keys.join(" ");
         return keys.some(hasSecretValue) ? undefined : found(text, [...keys, text].map(test).reduce(closer));
@@ -55,23 +61,35 @@ function searchOf(nodes: readonly DataSchemaNode[], isHidden: HiddenTest, { kind
   if (list?.kind !== "list") return { kind: "value", find: inValue };
   // OpenConfig repeats each key in the entry's `config`.
   if (list.keys.some(({ name, type }) => name === node.name && type.kind === "leafref")) return { kind: "skipped" };
-  if (kind === "text" || list.keys.length !== 1 || !LENGTH_LEAFS.has(node.name))
+  if (testSubnet === undefined || list.keys.length !== 1 || !LENGTH_LEAFS.has(node.name))
     return { kind: "value", find: inValue };
   return {
     kind: "keys",
     find: (value, path) => {
-      const [address = ""] = lastKeys(list, path);
-      const prefix = value?.kind === "plain" ? found(`${address}/${value.text}`) : undefined;
+      if (value?.kind !== "plain") return undefined;
+      const address = lastKey(path);
+      const hit = testSubnet(address, value.text);
       // If the key matches, the entry is the result.
-      return prefix !== undefined && test(address) === undefined ? prefix : inValue(value);
+      return hit !== undefined && test(address) === undefined
+        ? { match: hit.match, rank: hit.rank, text: `${address}/${value.text}` }
+        : inValue(value);
     },
   };
 }
 
-/** The key values of the last entry in the path, which belongs to `list`. */
-function lastKeys(list: ListSchema, path: string): readonly string[] {
-  const end = path.lastIndexOf("]");
-  // No key has a quote in it, so the path need not be split.
-  if (list.keys.length === 1 && !path.includes('"')) return [path.slice(path.lastIndexOf("'", end - 2) + 1, end - 1)];
-  return stepOf(pathSegments(path.slice(0, end + 1)).at(-1) ?? "").keys.map(([, value]) => value);
+/** The key values of the last entry in the path. */
+function lastKeys(path: string): readonly string[] {
+  return stepOf(pathSegments(path.slice(0, path.lastIndexOf("]") + 1)).at(-1) ?? "").keys.map(([, value]) => value);
+}
+
+const [QUOTE, EQUALS, BRACKET] = [39, 61, 93];
+
+/** The same for a list with one key. It runs for every entry of a fleet, so it splits only paths with quotes in that key. */
+function lastKey(path: string): string {
+  let end = path.length - 1;
+  while (end > 0 && path.charCodeAt(end) !== BRACKET) end -= 1;
+  let start = end - 2;
+  while (start > 0 && path.charCodeAt(start) !== QUOTE) start -= 1;
+  const isPlain = path.charCodeAt(end - 1) === QUOTE && path.charCodeAt(start - 1) === EQUALS;
+  return isPlain ? path.slice(start + 1, end - 1) : (lastKeys(path)[0] ?? "");
 }

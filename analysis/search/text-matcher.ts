@@ -2,7 +2,6 @@
 import {
   type Prefix,
   bitsOf,
-  contains,
   formatAddress,
   parseAddress,
   parseAddressOrPrefix,
@@ -16,7 +15,11 @@ export interface Hit {
 
 export interface TextMatcher {
   readonly kind: "text" | "address" | "prefix";
+  /** A character that every matching value has. */
+  readonly sign?: "." | undefined;
   readonly test: (value: string) => Hit | undefined;
+  /** For an address whose length or netmask is another value. Absent for a text. */
+  readonly testSubnet?: (address: string, lengthOrMask: string) => Hit | undefined;
 }
 
 const EXACT: Hit = { match: "exact", rank: 0 };
@@ -25,14 +28,20 @@ const INSIDE: Hit = { match: "inside", rank: 2 };
 
 /** An address in any text, with its length or netmask. */
 const ADDRESSES = {
-  4: /(?<!\d|\d\.)(\d{1,3}(?:\.\d{1,3}){3})(?!\.?\d)(?:\/(\d{1,2})(?![.]?\d)|(?=[ /](255(?:\.\d{1,3}){3}))|)/g,
+  4: /(?<!\d|\d\.)(\d{1,3}(?:\.\d{1,3}){3})(?!\.?\d)(?:\/(\d{1,2})(?![.]?\d)|(?=[ /](255(?:\.\d{1,3}){3}|(?<=(?<!\d)0\.0\.0\.0.)0\.0\.0\.0))|)/g,
   6: /(?<![a-z\d]|(?<![a-z\d])[a-f\d]{0,4}:)((?:[a-f\d]{0,4}:){2,8}(?:\d{1,3}(?:\.\d{1,3}){3}|[a-f\d]{1,4}|(?<=::)))(?![a-z\d]|:[a-f\d])(?:\/(\d{1,3}))?/gi,
 } as const;
 
+const NETMASKS = new Map(
+  Array.from({ length: 33 }, (_, length) => [
+    formatAddress({ version: 4, value: BigInt(2 ** 32 - 2 ** (32 - length)) }),
+    length,
+  ]),
+);
+
 export function textMatcher(text: string): TextMatcher {
   const wanted = parseAddressOrPrefix(text.replace(/%[\w.-]+$/u, ""));
-  if (wanted === undefined) return { kind: "text", test: wordTest(text) };
-  return { kind: wanted.length === bitsOf(wanted.version) ? "address" : "prefix", test: addressTest(wanted) };
+  return wanted === undefined ? { kind: "text", test: wordTest(text) } : addressMatcher(wanted);
 }
 
 export function closer(a: Hit | undefined, b: Hit | undefined): Hit | undefined {
@@ -49,34 +58,69 @@ function wordTest(text: string): TextMatcher["test"] {
   return (value) => (!pattern.test(value) ? undefined : value.length === text.length ? EXACT : TEXT);
 }
 
-function addressTest(wanted: Prefix): TextMatcher["test"] {
-  const { version } = wanted;
+function addressMatcher(wanted: Prefix): TextMatcher {
+  const { version, value: number } = wanted;
   const [pattern, bits] = [ADDRESSES[version], bitsOf(version)];
-  const octets = version === 4 ? formatAddress(wanted).split(".") : [];
-  const starts = [0, 1, 2, 3, 4].map((count) => octets.slice(0, count).join("."));
-  return (value) => {
+  const sharedBits = version === 4 ? sharedIpv4Bits(Number(number)) : sharedIpv6Bits(number);
+  const relation = (address: string, lengthOrMask: string | undefined): Hit | undefined => {
+    const shared = sharedBits(address);
+    const length = lengthOrMask === undefined ? bits : Math.min(bits, lengthOf(lengthOrMask) ?? bits);
+    if (shared < Math.min(length, wanted.length)) return undefined;
+    if (shared === bits && (length === wanted.length || wanted.length === bits)) return EXACT;
+    return length >= wanted.length ? INSIDE : { match: "covers", rank: INSIDE.rank + bits - length };
+  };
+  const test = (value: string): Hit | undefined => {
     if (!value.includes(version === 4 ? "." : ":")) return undefined;
+    if (version === 4 && sharedBits(value) >= 0) return relation(value, undefined);
     let best: Hit | undefined;
-    for (let found = pattern.exec(value); found !== null; found = pattern.exec(value)) {
-      const [, written = "", digits, mask] = found;
-      const length = Math.min(bits, digits === undefined ? (maskLength(mask) ?? bits) : Number(digits));
-      // IPv4 has one spelling, and comparing text is much faster than parsing.
-      if (!written.startsWith(starts[Math.min(length, wanted.length) >> 3] ?? "")) continue;
-      const address = parseAddress(written);
-      if (address !== undefined) best = closer(best, relation({ ...address, length }, wanted));
-    }
+    for (let found = pattern.exec(value); found !== null; found = pattern.exec(value))
+      best = closer(best, relation(found[1] ?? "", found[2] ?? found[3]));
     return best;
+  };
+  return {
+    kind: wanted.length === bits ? "address" : "prefix",
+    sign: version === 4 ? "." : undefined,
+    test,
+    testSubnet: relation,
   };
 }
 
-function relation(found: Prefix, wanted: Prefix): Hit | undefined {
-  const bits = bitsOf(wanted.version);
-  if (found.value === wanted.value && (found.length === wanted.length || wanted.length === bits)) return EXACT;
-  if (contains(wanted, found)) return INSIDE;
-  return contains(found, wanted) ? { match: "covers", rank: INSIDE.rank + bits - found.length } : undefined;
+/** How many leading bits an address shares with the wanted one; -1 if the text is no address. */
+type SharedBits = (text: string) => number;
+
+const [ZERO, DOT] = [48, 46];
+
+/** A fleet has millions of addresses, for which `parseAddress` is too slow. */
+function sharedIpv4Bits(wanted: number): SharedBits {
+  return (text) => {
+    let address = 0;
+    let octet = -1;
+    let dots = 0;
+    for (let at = 0; at < text.length; at += 1) {
+      const code = text.charCodeAt(at);
+      if (code === DOT && octet >= 0) {
+        address = (address | octet) << 8;
+        octet = -1;
+        dots += 1;
+      } else {
+        octet = Math.max(octet, 0) * 10 + code - ZERO;
+        if (code < ZERO || code > ZERO + 9 || octet > 255) return -1;
+      }
+    }
+    return dots === 3 && octet >= 0 ? Math.clz32((address | octet) ^ wanted) : -1;
+  };
 }
 
-function maskLength(mask: string | undefined): number | undefined {
-  if (mask === undefined) return undefined;
-  return /^(1+)0*$/u.exec(parseAddress(mask)?.value.toString(2) ?? "")?.[1]?.length;
+function sharedIpv6Bits(wanted: bigint): SharedBits {
+  return (text) => {
+    const address = text.includes(":") ? parseAddress(text) : undefined;
+    if (address === undefined) return -1;
+    return address.value === wanted ? 128 : 128 - (address.value ^ wanted).toString(2).length;
+  };
+}
+
+/** Of `24` or `255.255.255.0`. */
+function lengthOf(text: string): number | undefined {
+  const length = Number(text);
+  return text !== "" && length >= 0 ? length : NETMASKS.get(text);
 }

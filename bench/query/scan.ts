@@ -59,13 +59,17 @@ async function measure(folders: FleetFolders, size: string, runs: number): Promi
     const stall = { unit: "s", atMost: MAX_STALL_SECONDS } as const;
     const searches: Figure[] = [];
     for (const text of SEARCHES) {
-      const sample = await watched(async () => {
-        const { total, devices } = await search(context, searchQuery.parse({ text }));
-        if (total < devices) throw new Error(`the search for ${text} missed devices`);
-      });
+      const find = () =>
+        watched(async () => {
+          const { total, devices } = await search(context, searchQuery.parse({ text }));
+          if (total < devices) throw new Error(`the search for ${text} missed devices`);
+        });
+      const cold = await find();
+      const pair = await inTurn({ ours: find, peer }, { runs });
       searches.push(
-        comparedFigure({ name: `search for ${text}`, ours: sample, peer: sides.peer, atMost: 1 }),
-        boundedFigure({ name: `longest event loop delay in the search for ${text}`, ...stall, ours: sample.stall }),
+        comparedFigure({ name: `search for ${text}`, ...pair, atMost: 1 }),
+        comparedFigure({ name: `the first search for ${text}`, ours: cold, peer: pair.peer }),
+        boundedFigure({ name: `longest event loop delay in the search for ${text}`, ...stall, ours: cold.stall }),
       );
     }
     return [

@@ -25,6 +25,8 @@ export type AcceptValue = (value: Value | undefined) => boolean;
 
 /** Selects among the nodes of one schema path. Both tests must be pure. */
 export interface ColumnFilter {
+  /** A character that every wanted node has in its value or path. A column without it is not decoded. */
+  readonly sign?: "." | undefined;
   /** Asked once for each distinct value. Excludes deleted nodes. */
   readonly value?: AcceptValue | undefined;
   /** Asked for each node, which costs more. */
@@ -60,25 +62,29 @@ export function encodeColumn(unsorted: readonly NodeVersion[]): string {
 }
 
 /** Sorted by path. */
-export function decodeColumn(column: string, { value: accept, node }: ColumnFilter = {}): NodeVersion[] {
+export function decodeColumn(column: string, { sign, value: accept, node }: ColumnFilter = {}): NodeVersion[] {
+  if (sign !== undefined && !column.includes(sign)) return [];
   const [dictionary = "", codes = "", keys = ""] = column.split("\t");
   const [shapes, values] = JSON.parse(dictionary) as Dictionary;
-  const templates = values.map(([index, text]): Shape | undefined => {
+  const shapeValues = shapes.map(({ form }) => form && valueOf(form.item));
+  const templates = values.map(([index, text]) => {
     const shape = shapes[index];
-    if (shape?.form === undefined) return accept === undefined ? shape : undefined;
-    const value = valueOf(shape.form.item);
-    if (accept?.(value?.kind === "plain" ? { kind: "plain", type: value.type, text } : value) === false)
-      return undefined;
-    return { from: shape.from, form: { ...shape.form, item: withText(shape.form.item, text) } };
+    if (shape?.form === undefined)
+      return accept === undefined && shape !== undefined ? { ...shape, value: undefined } : undefined;
+    const blank = shapeValues[index];
+    const value = blank?.kind === "plain" ? { kind: blank.kind, text, type: blank.type } : blank;
+    if (accept?.(value) === false) return undefined;
+    return { from: shape.from, form: { ...shape.form, item: withText(shape.form.item, text) }, value };
   });
   if (templates.every((template) => template === undefined)) return [];
   const paths = decodePaths(keys);
   const versions: NodeVersion[] = [];
   (JSON.parse(codes) as readonly number[]).forEach((code, index) => {
-    const [template, path] = [templates[code], paths[index]];
+    const template = templates[code];
+    const path = paths[index];
     if (template === undefined || path === undefined) return;
-    const { from, form } = template;
-    if (node?.(form && valueOf(form.item), path) === false) return;
+    const { from, form, value } = template;
+    if (node?.(value, path) === false) return;
     versions.push({ path, from, form: form && { ...form, item: { ...form.item, path } } });
   });
   return versions;

@@ -4,13 +4,20 @@ import { grouped } from "../../model/grouped.ts";
 import type { Item } from "../../model/item.ts";
 import type { DesiredItem, ServiceLink } from "../../services/desired-state.ts";
 import { WHOLE_DEVICE, type WholeDeviceForm, schemaHash, schemaPathOf } from "../apply/forms.ts";
-import { type FilterOf, decodeBaseline, overlaid, partIds, readBaseline } from "../baseline/baseline.ts";
+import {
+  type FilterOf,
+  type Selection,
+  decodeBaseline,
+  overlaid,
+  partIds,
+  readBaseline,
+} from "../baseline/baseline.ts";
 import { type AcceptValue, type NodeVersion, valueOf } from "../baseline/column.ts";
 import { graphParts } from "../baseline/graph-nodes.ts";
 import { nodeVersions } from "../baseline/node-store.ts";
 import type { Catalog } from "../catalog/catalog.ts";
-import { batches } from "../database/ladybug.ts";
-import { OWNS_INTO_DEVICES, VERSIONS_AT, VERSIONS_OF_COLUMNS } from "../statements/reads.ts";
+import { type ResultRow, batches } from "../database/ladybug.ts";
+import { OWNS_INTO_DEVICES, VERSIONS_AT, VERSIONS_OF_COLUMNS, VERSIONS_OF_DEVICES } from "../statements/reads.ts";
 import type { Reader } from "./reader.ts";
 import type { AtRevision, Timeline } from "./revision-reads.ts";
 
@@ -29,8 +36,8 @@ export interface ColumnReads {
    * Devices without a match are left out. Ask for many devices at once: each call scans the changed nodes of all.
    */
   itemsAt(query: ColumnQuery, at?: AtRevision): Promise<ReadonlyMap<string, readonly DesiredItem[]>>;
-  /** The items of one device that pass the filter of their schema path, in no order. The others are not built. */
-  itemsWhere(device: string, filterOf: FilterOf, at?: AtRevision): Promise<readonly Item[]>;
+  /** By device id, the items that pass the filter of their schema path, in no order. The others are not built. */
+  itemsWhere(filters: ReadonlyMap<string, FilterOf>, at?: AtRevision): Promise<ReadonlyMap<string, readonly Item[]>>;
   /** Calls `visit` with the newest version of each node, deleted ones included. Without `schemaPaths`, of all nodes. */
   visitVersions(
     query: { readonly devices: readonly string[]; readonly schemaPaths: readonly string[] | undefined },
@@ -51,64 +58,95 @@ export interface ModuleSetVersion {
 /** May be called again for a device if history is pruned meanwhile. */
 type Visit = (device: string, versions: readonly NodeVersion[]) => void;
 
+interface Selected {
+  /** By device id. */
+  readonly selections: ReadonlyMap<string, Selection & { readonly filterOf: FilterOf }>;
+  /** At least the selected versions that are newer than each baseline. */
+  readonly changed: readonly ResultRow[];
+}
+
 const DEVICES_A_BATCH = 50;
-/** About 5 ms. */
-const NODES_A_TURN = 5000;
+const TURN_MS = 5;
 
 export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader, { lookAt }: Timeline): ColumnReads {
   async function visitColumns(
-    { baselines }: Catalog,
-    { devices, schemaPaths, acceptValue: accept }: ColumnQuery,
+    catalog: Catalog,
+    { devices, schemaPaths, acceptValue: value }: ColumnQuery,
     revision: number,
     visit: Visit,
   ): Promise<void> {
     if (schemaPaths.length === 0) return;
-    const selection = { schemaPaths: new Set(schemaPaths), filterOf: () => ({ value: accept }) };
     const changed = await rows(VERSIONS_OF_COLUMNS, { hashes: schemaPaths.map(schemaHash), revision });
+    const selection = { schemaPaths: new Set(schemaPaths), filterOf: () => ({ value }) };
+    await visitSelected(
+      catalog,
+      { selections: new Map(devices.map((device) => [device, selection])), changed },
+      revision,
+      visit,
+    );
+  }
+
+  async function visitSelected(
+    { baselines }: Catalog,
+    { selections, changed }: Selected,
+    revision: number,
+    visit: Visit,
+  ): Promise<void> {
     const changedByDevice = grouped(changed, (row) => String(row["device"]));
-    let decoded = 0;
-    for (const batch of batches(devices, DEVICES_A_BATCH)) {
-      const ids = batch
-        .flatMap((device) => baselines.at(device, revision) ?? [])
-        .flatMap((each) => partIds(each, selection));
+    let began = performance.now();
+    for (const batch of batches([...selections], DEVICES_A_BATCH)) {
+      const ids = batch.flatMap(([device, selection]) => {
+        const baseline = baselines.at(device, revision);
+        return baseline === undefined ? [] : partIds(baseline, selection);
+      });
       const parts = await graphParts(rows)(ids);
-      for (const device of batch) {
+      for (const [device, selection] of batch) {
         const baseline = baselines.at(device, revision);
         const later = (await nodeVersions(changedByDevice.get(device) ?? [], parseAll))
-          .filter(({ from, path }) => from > (baseline?.revision ?? 0) && selection.schemaPaths.has(schemaPathOf(path)))
+          .filter(
+            ({ from, path }) =>
+              from > (baseline?.revision ?? 0) && selection.schemaPaths?.has(schemaPathOf(path)) !== false,
+          )
           .map((each) => filtered(each, selection.filterOf));
         const base = baseline === undefined ? [] : await decodeBaseline(baseline, parts, selection);
         visit(device, overlaid(base, later));
-        decoded += base.length + later.length;
-        if (decoded < NODES_A_TURN) continue;
-        decoded = 0;
+        if (performance.now() - began < TURN_MS) continue;
         await nextTurn();
+        began = performance.now();
       }
     }
   }
 
-  async function versionsOf(
-    { baselines }: Catalog,
-    device: string,
-    revision: number,
-    filterOf: FilterOf = () => ({}),
-  ): Promise<readonly NodeVersion[]> {
-    const baseline = baselines.at(device, revision);
-    const changed = await rows(VERSIONS_AT, { device, revision, after: baseline?.revision ?? 0 });
-    const base = baseline === undefined ? [] : await readBaseline(baseline, graphParts(rows), { filterOf });
-    return overlaid(
-      base,
-      (await nodeVersions(changed, parseAll)).map((each) => filtered(each, filterOf)),
-    );
-  }
-
   async function visitDevices(
-    catalog: Catalog,
+    { baselines }: Catalog,
     devices: readonly string[],
     revision: number,
     visit: Visit,
   ): Promise<void> {
-    for (const device of devices) visit(device, await versionsOf(catalog, device, revision));
+    for (const device of devices) {
+      const baseline = baselines.at(device, revision);
+      const changed = await rows(VERSIONS_AT, { device, revision, after: baseline?.revision ?? 0 });
+      const base = baseline === undefined ? [] : await readBaseline(baseline, graphParts(rows));
+      visit(device, overlaid(base, await nodeVersions(changed, parseAll)));
+    }
+  }
+
+  async function filteredItems(
+    catalog: Catalog,
+    filters: ReadonlyMap<string, FilterOf>,
+    revision: number,
+  ): Promise<ReadonlyMap<string, readonly Item[]>> {
+    const found = new Map<string, readonly Item[]>();
+    if (filters.size === 0) return found;
+    const changed = await rows(VERSIONS_OF_DEVICES, { devices: [...filters.keys()], revision });
+    const selections = new Map([...filters].map(([device, filterOf]) => [device, { filterOf }]));
+    await visitSelected(catalog, { selections, changed }, revision, (device, versions) => {
+      found.set(
+        device,
+        versions.map(({ form }) => form?.item).filter((item) => item !== undefined),
+      );
+    });
+    return found;
   }
 
   async function itemsIn(
@@ -138,11 +176,8 @@ export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader,
 
   return {
     itemsAt: (query, at) => lookAt(at, (revision) => inOneGraph((catalog) => itemsIn(catalog, query, revision))),
-    itemsWhere: (device, filterOf, at) =>
-      lookAt(at, async (revision) => {
-        const versions = await inOneGraph((catalog) => versionsOf(catalog, device, revision, filterOf));
-        return versions.flatMap(({ form }) => form?.item ?? []);
-      }),
+    itemsWhere: (filters, at) =>
+      lookAt(at, (revision) => inOneGraph((catalog) => filteredItems(catalog, filters, revision))),
     visitVersions: ({ devices, schemaPaths }, at, visit) =>
       lookAt(at, (revision) =>
         inOneGraph((catalog) =>

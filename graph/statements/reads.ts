@@ -29,6 +29,8 @@ export const BASELINE_PARTS = "UNWIND $ids AS id MATCH (n:BaselinePart {id: id})
 /** A device at a revision: its module set, and the changes after its baseline. It costs the device's own versions. */
 export const VERSIONS_AT =
   "MATCH (d:Device {id: $device})-[h:HAS_VERSION]->(v:Version) WHERE v.valid_from <= $revision AND v.valid_to > $revision AND (v.valid_from > $after OR v.state = 'device') HINT (d JOIN h) JOIN v RETURN v.form AS form, v.valid_from AS valid_from";
+export const VERSIONS_OF_DEVICES =
+  "MATCH (d:Device)-[h:HAS_VERSION]->(v:Version) WHERE d.id IN $devices AND v.valid_from <= $revision AND v.valid_to > $revision HINT (d JOIN h) JOIN v RETURN d.id AS device, v.form AS form, v.valid_from AS valid_from";
 /** Some schema paths of all devices. One scan of integers costs less than a statement for each device. */
 export const VERSIONS_OF_COLUMNS =
   "MATCH (v:Version)<-[h:HAS_VERSION]-(d:Device) WHERE v.schema_hash IN $hashes AND v.valid_from <= $revision AND v.valid_to > $revision HINT (v JOIN h) JOIN d RETURN d.id AS device, v.form AS form, v.valid_from AS valid_from";

@@ -26,6 +26,7 @@ import { driftNotes } from "./run-query.ts";
 import { notImported, queryTurns } from "./scan-fleet.ts";
 
 const MAX_TEXT = 1000;
+const DEVICES_A_READ = 20;
 const NODES_A_STEP = 1000;
 
 type Searches = (schemaPath: string) => NodeSearch;
@@ -72,18 +73,15 @@ async function searchDevices(
 ): Promise<Pick<SearchResult, "total" | "rows" | "notes">> {
   const { revision } = fleet;
   const closest = new Closest<FoundNode & { readonly device: DeviceRecord }>(limit);
-  const byModel = new Map<QueryModel, Searches>();
   const drift = await driftNotes(store, fleet);
   const turns = queryTurns(checkTime);
   const notes: DeviceNote[] = [];
-  for (const { record: device, model } of fleet.devices) {
+  for await (const { device, searches, items } of candidates(store, fleet, matcher)) {
     checkTime();
-    if (model === undefined) {
+    if (searches === undefined) {
       notes.push({ device: device.name, ...notImported(revision) });
       continue;
     }
-    const searches = getOrCreate(byModel, model, () => nodeSearches(model, matcher));
-    const items = await store.itemsWhere(device.id, (schemaPath) => filterOf(searches(schemaPath)), { revision });
     const { found, gaps } = await turns(foundIn(items, searches));
     closest.add(found, (kept) => sortNaturally(kept, ({ path }) => path).map((each) => ({ ...each, device })));
     const unmanaged = unmanagedGaps((await deviceScope(store, device.id))?.unmanaged ?? []);
@@ -102,16 +100,38 @@ async function searchDevices(
   return { total: closest.total, rows, notes };
 }
 
-function filterOf(search: NodeSearch): ColumnFilter | undefined {
+/** Each device with the items that match or are opaque. One that is not imported has no `searches`. */
+async function* candidates(
+  store: GraphStore,
+  { devices, revision }: Fleet,
+  matcher: TextMatcher,
+): AsyncGenerator<{ device: DeviceRecord; searches: Searches | undefined; items: readonly Item[] }> {
+  const byModel = new Map<QueryModel, Searches>();
+  for (let start = 0; start < devices.length; start += DEVICES_A_READ) {
+    const batch = devices.slice(start, start + DEVICES_A_READ).map(({ record, model }) => ({
+      device: record,
+      searches: model && getOrCreate(byModel, model, () => nodeSearches(model, matcher)),
+    }));
+    const filters = batch.flatMap(({ device, searches }) =>
+      searches === undefined
+        ? []
+        : [[device.id, (schemaPath: string) => filterOf(searches(schemaPath), matcher)] as const],
+    );
+    const items = await store.itemsWhere(new Map(filters), { revision });
+    for (const each of batch) yield { ...each, items: items.get(each.device.id) ?? [] };
+  }
+}
+
+function filterOf(search: NodeSearch, { sign }: TextMatcher): ColumnFilter | undefined {
   switch (search.kind) {
     case "skipped":
       return undefined;
     case "opaque":
       return {};
     case "value":
-      return { value: (value) => search.find(value) !== undefined };
+      return { sign, value: (value) => search.find(value) !== undefined };
     case "keys":
-      return { node: (value, path) => search.find(value, path) !== undefined };
+      return { sign, node: (value, path) => search.find(value, path) !== undefined };
   }
 }
 

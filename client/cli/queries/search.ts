@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import { matchRemark, searchSummary } from "../../../contract/api/queries/search-text.ts";
+import { matchRemark, searchSummary } from "../../../plan/text/search-text.ts";
 import type { SearchResult } from "../../../contract/api/queries/views.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
@@ -38,6 +38,7 @@ function resultText(result: SearchResult): string {
     table(["device", "path", "value", "owners"], nodes, ""),
     table(["service", "parameter", "value"], parameters, ""),
   ]
+    .map((part) => part.trimEnd())
     .filter((part) => part !== "")
     .join("\n\n");
 }

@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { matchRemark, searchSummary } from "../../../contract/api/queries/search-text.ts";
+import { matchRemark, searchSummary } from "../../../plan/text/search-text.ts";
 import type { SearchResult } from "../../../contract/api/queries/views.ts";
 import { useRoute } from "../../api/queries.ts";
 import { faultyField } from "../../components/faulty-field.ts";

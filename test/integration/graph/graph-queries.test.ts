@@ -49,6 +49,7 @@ const READS: Readonly<Record<keyof typeof reads, Access>> = {
   BASELINES: scan("Baseline"),
   BASELINE_PARTS: "key",
   VERSIONS_AT: "walk",
+  VERSIONS_OF_DEVICES: scan("Device"),
   VERSIONS_OF_COLUMNS: scan("Version"),
   WRITES_OF_COLUMNS: { scan: ["Version"], mayScan: "Device" },
   WRITES_OF_DEVICES: { scan: ["Version"], mayScan: "Device" },

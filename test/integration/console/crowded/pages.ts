@@ -147,6 +147,14 @@ export function pageTests(world) {
     await expectLayout("definition");
   });
 
+  test("the search box finds a word without a path", async () => {
+    await page.goto("search");
+    await page.getByLabel("Word, address or prefix").fill("eth1");
+    await button("Find").click();
+    await expectText(card("In configuration"), "interfaces interface eth1");
+    await expectLayout("search-text");
+  });
+
   test("a search starts from an example, names devices that cannot answer, and pages", async () => {
     await page.goto("search");
     await card("Examples").waitFor();

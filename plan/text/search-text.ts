@@ -1,8 +1,9 @@
 /** The wording that the CLI and the console share. */
-import { counted } from "../../../plan/text/value-text.ts";
-import type { SearchResult } from "./views.ts";
+import { counted } from "./value-text.ts";
 
-export function searchSummary({ total, totalParameters, answered, devices, revision }: SearchResult): string {
+type SearchCounts = Readonly<Record<"total" | "totalParameters" | "answered" | "devices" | "revision", number>>;
+
+export function searchSummary({ total, totalParameters, answered, devices, revision }: SearchCounts): string {
   const found = [
     ...(total > 0 ? [counted(total, "node")] : []),
     ...(totalParameters > 0 ? [counted(totalParameters, "service parameter")] : []),
@@ -11,6 +12,6 @@ export function searchSummary({ total, totalParameters, answered, devices, revis
   return `${found.length === 0 ? "No matches" : `Found ${found.join(" and ")}`}; searched ${searched} at revision ${String(revision)}`;
 }
 
-export function matchRemark(match: SearchResult["rows"][number]["match"]): string {
+export function matchRemark(match: string): string {
   return match === "covers" ? " (contains it)" : "";
 }
