@@ -1,6 +1,7 @@
 /** Resolves the path of a query in one model. */
-import { parseShortPath } from "../../codec/path/short-path.ts";
-import { formatInstancePath } from "../../model/path.ts";
+import { ambiguity, pathMeanings } from "../../codec/path/short-path.ts";
+import { formatInstancePath, schemaPathOf } from "../../model/path.ts";
+import type { PathDiagnostic } from "../../model/paths/path-diagnostic.ts";
 import { type PathPattern, type PatternStep, overlapTest, patternSteps } from "../../model/paths/path-pattern.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema } from "../../model/schema.ts";
 import type { Steps } from "../../model/steps.ts";
@@ -16,19 +17,23 @@ import { eitherShape, schemaShape } from "./value-shape.ts";
 /** A path without module names that several managed models have is read in each of them. */
 export function pathReader(text: string, model: QueryModel): NodeReader | Unanswerable {
   const roots = rootsOf(model).map(({ id }) => `/${id}`);
-  const parse = (among: readonly string[]): ReturnType<typeof parseShortPath> =>
-    parseShortPath(model.schema, text, { hasData: (root) => among.includes(root), whole: "pattern" });
-  const parsed = parse(roots);
-  if (parsed.kind === "ok") return patternReader(parsed.value.path, model);
-  const { diagnostics } = parsed;
-  const isAmbiguous = diagnostics[0]?.code === "path-ambiguous-node";
-  const readers = (isAmbiguous ? roots : [])
-    .map((root) => parse([root]))
-    .flatMap((each) => (each.kind === "ok" ? [patternReader(each.value.path, model)] : []));
+  const meanings = pathMeanings(model.schema, text, { hasData: (root) => roots.includes(root), whole: "pattern" });
+  if (meanings.kind === "error") return unanswerable("not-in-model", meanings.diagnostics);
+  const byRoot = new Map(meanings.value.map(({ path }) => [schemaPathOf(formatInstancePath(path.slice(0, 1))), path]));
+  const paths =
+    byRoot.size === 1
+      ? [...byRoot.values()]
+      : roots.map((root) => byRoot.get(root)).filter((path) => path !== undefined);
+  const readers = paths.map((path) => patternReader(path, model));
+  const [first] = readers;
+  if (first === undefined || byRoot.size < meanings.value.length)
+    return unanswerable("not-evaluated", [ambiguity(text, meanings.value)]);
   const usable = readers.filter((each) => "read" in each);
-  if (usable.length > 0) return combined(usable);
-  const message = diagnostics[0]?.message ?? "invalid path";
-  return readers[0] ?? { reason: isAmbiguous ? "not-evaluated" : "not-in-model", message, diagnostics };
+  return readers.length > 1 && usable.length > 0 ? combined(usable) : first;
+}
+
+function unanswerable(reason: Unanswerable["reason"], diagnostics: readonly PathDiagnostic[]): Unanswerable {
+  return { reason, message: diagnostics[0]?.message ?? "invalid path", diagnostics };
 }
 
 function patternReader(pattern: PathPattern, model: QueryModel): NodeReader | Unanswerable {

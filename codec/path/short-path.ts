@@ -1,55 +1,99 @@
-/** Paths as users type them: module names, quotes around keys and the first slash are optional. */
+/**
+ * The parser for paths that users type, in any notation that Tenure prints. With slashes, module names, quotes around
+ * keys and the first slash are optional.
+ */
+import { failure } from "../../model/diagnostic.ts";
 import { formatInstancePath } from "../../model/path.ts";
-import { type PathResult, pathOk, readProblem } from "../../model/paths/path-diagnostic.ts";
+import { type PathDiagnostic, type PathResult, pathOk } from "../../model/paths/path-diagnostic.ts";
 import { type ResolveOptions, type ResolvedPath, resolvePath } from "../../model/paths/resolve-path.ts";
 import { type SpelledSegment, scanPath } from "../../model/paths/spelled-path.ts";
 import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../../model/schema.ts";
+import { parseGnmiPath } from "./gnmi-path-text.ts";
+import { readGnmiPath } from "./gnmi-path.ts";
+import { parseAnyInstanceIdentifier } from "./instance-identifier.ts";
 import { keyReader } from "./key-text.ts";
+import { parseRestconfPath } from "./restconf-path.ts";
+import { type Spelling, isWordPath, wordSpellings } from "./word-path.ts";
 
 export interface ShortPathOptions {
   /** Whether the device has data below a top-level node. Decides between models that both have the path. */
   readonly hasData?: (root: string) => boolean;
   /** `pattern` lets every list omit keys. */
   readonly whole?: "take" | "pattern";
-  /** Default: canonical. */
+  /** For templates, which need the notation with brackets. Default: canonical. */
   readonly keys?: "as-written";
 }
 
 /** A full instance path keeps its meaning. A list without a predicate is accepted at the end. */
-export function parseShortPath(
+export function parseShortPath(schema: Schema, text: string, options: ShortPathOptions = {}): PathResult<ResolvedPath> {
+  const meanings = pathMeanings(schema, text, options);
+  if (meanings.kind === "error") return meanings;
+  const [only, second] = meanings.value;
+  return only !== undefined && second === undefined ? pathOk(only) : failure([ambiguity(text, meanings.value)]);
+}
+
+export function ambiguity(text: string, meanings: readonly ResolvedPath[]): PathDiagnostic {
+  const depths = new Set(meanings.map(({ path }) => path.length));
+  return {
+    severity: "error",
+    code: "path-ambiguous-node",
+    message: depths.size > 1 ? "a word of the path may be a key or a node name" : "the path exists in several modules",
+    expected: meanings.map(({ path }) => formatInstancePath(path)).join(" or "),
+    places: [{ kind: "instance", path: text }],
+    offset: 0,
+  };
+}
+
+/** At least one. If some are in models with data, only those. */
+export function pathMeanings(
   schema: Schema,
   given: string,
-  { hasData, keys, whole = "take" }: ShortPathOptions = {},
-): PathResult<ResolvedPath> {
-  const text = given.replace(/^(?=[A-Za-z_])/u, "/").replace(/(?<=[^/])\/$/u, "");
-  const spelled = scanPath(text, "short");
-  if (spelled.kind === "error") return spelled;
+  { hasData, keys, whole = "take" }: ShortPathOptions,
+): PathResult<readonly ResolvedPath[]> {
+  const trimmed = given.trim();
+  const isWords = keys !== "as-written" && isWordPath(trimmed);
+  const text = isWords ? trimmed : withSlashes(trimmed);
   const options: ResolveOptions = {
     moduleOf: (name) => name,
     unqualified: "only-candidate",
     whole,
     ...(keys === "as-written" ? {} : { read: keyReader(schema, { kind: "modules-or-alone" }) }),
   };
-  const readings = qualified(schema, undefined, spelled.value.segments);
+  const isUsed = (module: string | undefined, name = ""): boolean =>
+    module !== undefined && hasData?.(`/${module}:${name}`) === true;
   // Of equally good errors, the one about the device's own model is reported.
-  const rank = ([root]: readonly SpelledSegment[]): number =>
-    root?.qualifier !== undefined && hasData?.(`/${root.qualifier}:${root.name}`) === true ? 0 : 1;
-  const results = [...readings]
+  const rank = (each: Spelling): number =>
+    each.kind === "ok" && isUsed(each.value[0]?.qualifier, each.value[0]?.name) ? 0 : 1;
+  const results = [...(isWords ? wordSpellings(schema, text, whole) : slashSpellings(schema, text))]
     .sort((a, b) => rank(a) - rank(b))
-    .map((segments) => resolvePath(schema, { text, segments }, options));
+    .map((each) => (each.kind === "ok" ? resolvePath(schema, { text, segments: each.value }, options) : each));
   const found = results.flatMap((each) => (each.kind === "ok" ? [each.value] : []));
-  if (found.length === 0) return results.reduce((a, b) => (errorOffset(b) > errorOffset(a) ? b : a));
-  const used =
-    found.length === 1
-      ? found
-      : found.filter(({ path: [root] }) => root !== undefined && hasData?.(`/${root.module}:${root.name}`) === true);
-  const [only, second] = used;
-  if (only !== undefined && second === undefined) return pathOk(only);
-  return readProblem(text, 0, {
-    code: "path-ambiguous-node",
-    message: "the path exists in several modules",
-    expected: found.map(({ path }) => formatInstancePath(path)).join(" or "),
-  });
+  const used = found.length > 1 ? found.filter(({ path: [root] }) => isUsed(root?.module, root?.name)) : [];
+  if (found.length > 0) return pathOk(used.length > 0 ? used : found);
+  const other = isWords || keys === "as-written" ? undefined : protocolPath(schema, trimmed);
+  if (other?.kind === "ok") return pathOk([other.value]);
+  return [...results, other]
+    .filter((each) => each?.kind === "error")
+    .reduce((a, b) => (errorOffset(b) > errorOffset(a) ? b : a));
+}
+
+/** Adds the first slash and drops a last one. */
+export function withSlashes(text: string): string {
+  return text.replace(/^(?=[A-Za-z_])/u, "/").replace(/(?<=[^/])\/$/u, "");
+}
+
+function slashSpellings(schema: Schema, text: string): readonly Spelling[] {
+  const spelled = scanPath(text, "short");
+  return spelled.kind === "error" ? [spelled] : qualified(schema, undefined, spelled.value.segments).map(pathOk);
+}
+
+/** The notations of requests and of `tenure path`: RESTCONF, gNMI with an origin, and XPath with prefixes. */
+function protocolPath(schema: Schema, text: string): PathResult<ResolvedPath> | undefined {
+  if (/^[^[]*(?:=|\/restconf\/(?:data|ds)\/.)/u.test(text)) return parseRestconfPath(schema, text);
+  if (/^\/[\w.-]+:/u.test(text)) return parseAnyInstanceIdentifier(schema, text);
+  if (!/^[\w.-]+:\/./u.test(text)) return undefined;
+  const path = parseGnmiPath(text);
+  return path.kind === "error" ? path : readGnmiPath(schema, path.value);
 }
 
 /** The children that a name can mean. Without a module, the parent's own module wins (RFC 7951 section 4). */

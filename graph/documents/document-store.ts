@@ -23,8 +23,8 @@ export interface DocumentStore {
   /** The same as UTF-8 text. */
   getText(digest: Digest): Promise<string>;
   has(digest: Digest): Promise<boolean>;
-  /** Everything that is stored, named by digest, in no order. */
-  list(): AsyncGenerator<StoredFile>;
+  /** Everything that is stored, named by digest, in no order. A `prefix` has at least two hexadecimal digits. */
+  list(prefix?: string): AsyncGenerator<StoredFile>;
   /** For what nothing names: removes it unless it was put at or after `than` (epoch milliseconds). */
   removeIfOlder(digest: Digest, than: number): Promise<"removed" | "kept">;
 }
@@ -137,20 +137,22 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
     async has(digest) {
       return (await files.size(pathOf(digest))) !== undefined;
     },
-    async *list() {
-      const stored = files.inDatabase?.(folder);
+    async *list(prefix = "") {
+      const only = prefix.slice(0, 2);
+      const isListed = (name: string): boolean => DIGEST.test(name) && name.startsWith(prefix);
+      const stored = files.inDatabase?.(join(folder, only));
       if (stored !== undefined) {
         for await (const entry of stored.entries()) {
-          const name = entry.name.replace("/", "");
-          if (DIGEST.test(name)) yield { ...entry, name };
+          const name = only + entry.name.replace("/", "");
+          if (isListed(name)) yield { ...entry, name };
         }
         return;
       }
       for (const start of await files.list(folder)) {
-        if (!START.test(start)) continue;
+        if (!START.test(start) || !start.startsWith(only)) continue;
         for (const rest of await files.list(join(folder, start))) {
           const name = `${start}${rest}`;
-          if (!DIGEST.test(name)) continue;
+          if (!isListed(name)) continue;
           const [bytes, modified] = await Promise.all([files.size(pathOf(name)), files.modified(pathOf(name))]);
           // Undefined: it went while the list was made.
           if (bytes !== undefined && modified !== undefined) yield { name, bytes, modified };

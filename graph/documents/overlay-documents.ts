@@ -25,7 +25,7 @@ export function overlayDocuments(stored: DocumentStore): DocumentStore {
     get,
     getText: async (digest) => Buffer.from(await get(digest)).toString("utf8"),
     has: async (digest) => added.has(digest) || (await stored.has(digest)),
-    list: () => stored.list(),
+    list: (prefix) => stored.list(prefix),
     removeIfOlder: () => Promise.resolve("kept"),
   };
 }

@@ -5,6 +5,7 @@ export type PathDiagnosticCode =
   | "path-syntax"
   | "path-unknown-node"
   | "path-ambiguous-node"
+  | "path-unused-model"
   | "path-unknown-prefix"
   | "path-needs-module"
   | "path-missing-key"

@@ -11,6 +11,7 @@ import { shellWord } from "../device/scope/scope-text.ts";
 import type { Finding } from "../finding.ts";
 import type { PlanningInput } from "./planning-input.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
+import { pathWords } from "../review/path-words.ts";
 import type { Schema } from "../../model/schema.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import { schemaAlong } from "../schema-along.ts";
@@ -78,7 +79,12 @@ export function unmanagedDeletes(
   given: readonly string[],
   schema: Schema,
 ): readonly Diagnostic<ScopeDiagnosticCode>[] {
-  const allowed = given.flatMap((text) => [text, expandedPath(schema, text)]);
+  // The schema may lack an unmanaged node, so its words are compared as they are printed.
+  const printedAs = (text: string): readonly string[] => {
+    const paths = [...endangered.keys()].map(({ path }) => path).filter((path) => pathWords(path) === text);
+    return paths.length === 1 ? paths : [];
+  };
+  const allowed = given.flatMap((text) => [text, expandedPath(schema, text), ...printedAs(text)]);
   return [...endangered]
     .filter(([{ path }]) => !allowed.some((name) => name.length > 1 && isAtOrBelow(path, name)))
     .map(([{ path }, cause]) => ({
@@ -95,6 +101,7 @@ function expandedPath(schema: Schema, text: string): string {
   const whole = parseShortPath(schema, text);
   if (whole.kind === "ok") return formatInstancePath(whole.value.path);
   const above = parentPathText(text);
+  if (above === "/") return text;
   const parent = parseShortPath(schema, above);
   return parent.kind === "ok" ? formatInstancePath(parent.value.path) + text.slice(above.length) : text;
 }

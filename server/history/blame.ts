@@ -24,9 +24,15 @@ export async function blame(
 export async function childNodes(
   context: RequestContext,
   device: string,
-  path: string,
+  text: string,
 ): Promise<readonly ConfigurationNode[]> {
-  return configurationLevel(await attributed(context, blameLines(await desiredOf(context, device, {}), path)), path);
+  const desired = await desiredOf(context, device, {});
+  const parsed = parseDevicePath(await context.schemas.get(desired.moduleSet), desired, text);
+  // A link may name a node of an earlier module set, which has no children now.
+  const isGone =
+    parsed.kind === "error" && text.startsWith("/") && parsed.diagnostics[0]?.code !== "path-ambiguous-node";
+  const path = isGone ? text : formatInstancePath(validPath(parsed).path);
+  return configurationLevel(await attributed(context, blameLines(desired, path)), path);
 }
 
 async function attributed(context: RequestContext, lines: readonly BlameLine[]): Promise<readonly BlameLine[]> {

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import { items, member, nestedNames } from "../../services/review/stored-json.ts";
 import { forbidden } from "../identity/caller.ts";
+import { badRequest, notFound } from "../request-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { withoutLiterals } from "../services/hidden-literals.ts";
 import { redactedParameters, shownParameters } from "../services/hidden-parameters.ts";
@@ -10,14 +11,25 @@ import { redactedParameters, shownParameters } from "../services/hidden-paramete
 /** Each document with files, parameters or rules has such a member. Large configurations are not parsed without need. */
 const SUSPECT = /"(?:files|parameters|kind)":/u;
 
-export async function shownDocument(context: ServerContext, digest: string): Promise<string> {
+export async function shownDocument(context: ServerContext, given: string): Promise<string> {
   const { store } = context;
+  const digest = await wholeDigest(context, given.toLowerCase());
   const text = await store.documents.getText(digest);
   if (!SUSPECT.test(text) || !(await mayHoldSecret(context, digest, parsed(text)))) return text;
   throw forbidden(
     `document ${digest} may hold a literal secret, and is not shown`,
     "tenure plan show, tenure service show or tenure definition show",
   );
+}
+
+async function wholeDigest({ store }: ServerContext, given: string): Promise<string> {
+  if (!/^[0-9a-f]{12,63}$/u.test(given)) return given;
+  const found: string[] = [];
+  for await (const { name } of store.documents.list(given)) found.push(name);
+  const [only, second] = found;
+  if (only === undefined) throw notFound("unknown-document", `no document's digest starts with ${given}`);
+  if (second !== undefined) throw badRequest(`several digests start with ${given}; give more digits`);
+  return only;
 }
 
 async function mayHoldSecret(context: ServerContext, digest: string, json: unknown): Promise<boolean> {

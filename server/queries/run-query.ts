@@ -148,7 +148,9 @@ function refuseUnreadable(subject: Subject, readers: Readers): void {
   const failure = best.reason === "not-in-model" ? `no selected device has the ${name}` : `cannot query the ${name}`;
   const expected = best.diagnostics?.[0]?.expected;
   const message = `${failure}: ${best.message}${expected === undefined ? "" : `; expected ${expected}`}`;
-  throw new RequestError(400, { code: "query-path", message });
+  const isValue = "path" in subject && !subject.path.startsWith("/") && best.reason === "not-in-model";
+  const remedy = isValue ? "to find a value without its path: tenure search TEXT" : undefined;
+  throw new RequestError(400, { code: "query-path", message, remedy });
 }
 
 /** By device id. Only the latest drift check is stored, whatever revision is queried. */

@@ -16,7 +16,7 @@ import { withPlacement } from "../compile/entry-keys.ts";
 import { type NodePlace, type YieldContext, absentYield, nodeYields } from "../compile/node-yields.ts";
 import type { Yield } from "../compile/yield.ts";
 import { MANUAL_EDIT } from "../desired-state.ts";
-import { parseDevicePath } from "./device-path.ts";
+import { parseDevicePath, parseEditedPath } from "./device-path.ts";
 import type { CompiledEdit, Edit, LoadEdit, SetEdit } from "./edit.ts";
 import { type EditTarget, fileYields } from "./file-yields.ts";
 import { deletedWith, withKeyTargets } from "./key-target-edits.ts";
@@ -30,7 +30,7 @@ export function compileEdit(edit: Edit, target: EditTarget): Result<CompiledEdit
     base: { service: MANUAL_EDIT, relation: "owns", scope: undefined, onRemove: "delete", writer },
   } as const;
   if (edit.kind === "load") return compileLoad(edit, context);
-  const parsed = parseDevicePath(target.schema, target.desired, edit.path);
+  const parsed = parseEditedPath(target.schema, target.desired, edit.path);
   if (parsed.kind === "error") return parsed;
   const { path, schema } = parsed.value;
   if (schema === undefined)

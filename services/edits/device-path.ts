@@ -1,6 +1,6 @@
-import { parseShortPath } from "../../codec/path/short-path.ts";
-import { isInSubtree } from "../../model/path.ts";
-import type { PathResult } from "../../model/paths/path-diagnostic.ts";
+import { childrenNamed, parseShortPath } from "../../codec/path/short-path.ts";
+import { type InstancePath, formatInstancePath, formatSegment, isInSubtree } from "../../model/path.ts";
+import { type PathResult, readProblem } from "../../model/paths/path-diagnostic.ts";
 import type { ResolvedPath } from "../../model/paths/resolve-path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DesiredDevice } from "../desired-state.ts";
@@ -11,6 +11,42 @@ export function parseDevicePath(
   desired: DesiredDevice | undefined,
   text: string,
 ): PathResult<ResolvedPath> {
-  const hasData = (root: string): boolean => [...(desired?.items.keys() ?? [])].some((path) => isInSubtree(path, root));
-  return parseShortPath(schema, text, { hasData });
+  return parseShortPath(schema, text, { hasData: (root) => hasData(desired, root) });
+}
+
+/** Also refuses a short path that fits only an unused model, while a model with the same top-level name is in use. */
+export function parseEditedPath(
+  schema: Schema,
+  desired: DesiredDevice | undefined,
+  text: string,
+): PathResult<ResolvedPath> {
+  const parsed = parseDevicePath(schema, desired, text);
+  if (parsed.kind === "error") return parsed;
+  const { path } = parsed.value;
+  const [root] = path;
+  if (root === undefined || /[\w.:-]+/u.exec(text)?.[0] !== root.name) return parsed;
+  const used = childrenNamed(schema, undefined, { qualifier: undefined, name: root.name }).find(
+    ({ id, module }) => module !== root.module && hasData(desired, `/${id}`),
+  );
+  if (used === undefined || hasData(desired, `/${root.module}:${root.name}`)) return parsed;
+  const likely = inConfigContainer(schema, path, used.module);
+  if (likely === undefined && path.every(({ kind }) => kind !== "entry")) return parsed;
+  return readProblem(text, 0, {
+    code: "path-unused-model",
+    message: `the path is in ${root.module}, but the device's configuration is in ${used.module}`,
+    expected: likely ?? `a path below /${used.id}`,
+    remedy: `to use ${root.module} anyway, write ${formatInstancePath(path)}`,
+  });
+}
+
+/** The same leaf in a module that follows OpenConfig's style. */
+function inConfigContainer(schema: Schema, path: InstancePath, module: string): string | undefined {
+  const steps = path.map((segment) => formatSegment(segment, segment.module));
+  steps.splice(-1, 0, "config");
+  const parsed = parseShortPath(schema, `/${module}:${steps.join("/")}`);
+  return parsed.kind === "ok" ? formatInstancePath(parsed.value.path) : undefined;
+}
+
+function hasData(desired: DesiredDevice | undefined, root: string): boolean {
+  return [...(desired?.items.keys() ?? [])].some((path) => isInSubtree(path, root));
 }

@@ -1,4 +1,5 @@
 /** The values that devices have at the `inUse` paths of a pool. Matching needs no schema, so the commit guard can repeat it. */
+import { withSlashes } from "../../codec/path/short-path.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { type Diagnostic, type SourcePosition, sourceError } from "../../model/diagnostic.ts";
 import { type Item, isConfigured } from "../../model/item.ts";
@@ -32,7 +33,7 @@ export interface Use {
 }
 
 function scanPattern(path: string): ReturnType<typeof scanPath> {
-  return scanPath(path.replace(/^(?=[A-Za-z_])/u, "/").replace(/(?<=[^/])\/$/u, ""), "short");
+  return scanPath(withSlashes(path), "short");
 }
 
 export function patternOf(path: string): PathPattern {

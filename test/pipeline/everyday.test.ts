@@ -39,6 +39,23 @@ async function file(name: string, text: string): Promise<string> {
 }
 
 describe.concurrent("everyday changes", () => {
+  test("case 374: commands take paths and digests as plans print them", async () => {
+    const [device] = await site.imported(["copied"]);
+    const words = "interfaces interface eth0 mtu";
+    const { plan, digest } = await json<PlanSummary>("set", "copied", words, "9000");
+    const approve = (given: string) => tenure("plan", "approve", plan, "--digest", given);
+    expect((await approve(digest.slice(0, 11))).err).toContain("first 12");
+    expect((await approve(digest.slice(1, 13))).err).toContain("the approval is for");
+    expect((await approve(digest.slice(0, 12))).code).toBe(0);
+    expect(mtuOn(device)).toBe("9000");
+    const entries = await site.api.get(`/audit?subject=${plan}`);
+    expect(entries).toContainEqual(expect.objectContaining({ action: "plan.approve", result: "ok", digest }));
+    for (const command of ["show", "blame", "history"])
+      expect(await json(command, "copied", words)).toEqual(await json(command, "copied", MTU));
+    await json("state", "copied", words);
+    await json("plan", "create", "--device", "copied", "--direction", "enforce", "--path", words);
+  });
+
   test("case 161: set and delete are ordinary plans that leave no service", async () => {
     const [device] = await site.imported(["desk"]);
     const overtaken = await json<PlanSummary>("set", "desk", MTU, "9000");

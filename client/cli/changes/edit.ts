@@ -21,7 +21,7 @@ export function addEdit(program: Command, cli: CliRun): void {
     usage: "set <device> <path> [value]",
     summary: "Plan setting a leaf, entry or subtree. DEVICE is a name or a selector.",
     examples: [
-      "tenure set r1 '/interfaces/interface[name=eth1]/description' 'desk 12'",
+      "tenure set r1 'interfaces interface eth1 config description' 'desk 12'",
       "tenure set role=leaf '/system/syslog/server[host=192.0.2.9]' '{port: 1514, severity: info}'",
       "tenure set r1 /system/dns-server 192.0.2.53 --first",
     ],

@@ -52,7 +52,7 @@ export function addPlan(program: Command, cli: CliRun): void {
         "enforce",
         "accept",
       ]).default("enforce"),
-      repeated("--path <path>", "only at and below this instance path, may be repeated"),
+      repeated("--path <path>", "only at and below this path, may be repeated"),
       choice("--policy <policy>", "transaction policy (default: per-device)", ["all-or-nothing", "per-device"]),
       ...permissionFlags(),
       option("--out <file>", "save the plan to a file"),
@@ -80,7 +80,10 @@ export function addPlan(program: Command, cli: CliRun): void {
       "tenure plan approve p-abcdefgh --digest 3f0c.. --at 2030-01-31T22:00Z --until 2030-01-31T23:30Z",
     ],
     options: [
-      option("--digest <sha256>", "the digest shown with the plan").makeOptionMandatory(),
+      option(
+        "--digest <sha256>",
+        "the digest shown with the plan, or its first 12 or more digits",
+      ).makeOptionMandatory(),
       option("--comment <text>", "comment recorded with the approval"),
       option("--hold", "approve without applying; start it later with `plan apply`"),
       ...windowFlags(),

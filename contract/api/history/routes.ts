@@ -29,7 +29,7 @@ export const historyRoutes = {
     role: "viewer",
     summary: "List the children of a node of the desired configuration, with their owners",
     query: pageQuery.extend({
-      path: z.string().startsWith("/").default("/").describe("A path that this route returned"),
+      path: z.string().min(1).default("/"),
     }),
     reply: z.object({ ...pageShape, rows: z.array(configurationNode) }).meta({ id: "ConfigurationPage" }),
   },

@@ -26,7 +26,7 @@ export type ReviewQuery = Output<typeof reviewQuery>;
 export const createRequest = z.strictObject({
   devices: deviceSelection,
   direction: z.enum(["enforce", "accept"]),
-  paths: z.array(z.string().startsWith("/", "an instance path")).optional(),
+  paths: z.array(z.string().min(1)).optional(),
   policy: z.enum(["all-or-nothing", "per-device"]).optional(),
   ...permissionsShape,
 });
@@ -40,7 +40,7 @@ export const approveRequest = z.strictObject({
   digest: z
     .string()
     .toLowerCase()
-    .regex(/^[0-9a-f]{64}$/, "all 64 hexadecimal digits of the plan's digest"),
+    .regex(/^[0-9a-f]{12,64}$/, "the plan's digest, or at least its first 12 hexadecimal digits"),
   comment,
   hold: z.enum(["hold", "start"]).default("start"),
   at: windowTime,

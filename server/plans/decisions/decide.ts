@@ -30,8 +30,10 @@ export async function approvePlan(
   by: DecisionSource & { readonly approver: string },
 ): Promise<DecisionAnswer> {
   const window = { at: windowTime(at), until: windowTime(until) };
+  const { plan: record } = await findPlan(context.store, plan);
   const args = {
-    digest,
+    // The workflow refuses and records any other digest.
+    digest: record.digest.startsWith(digest) ? record.digest : digest,
     approver: by.approver,
     comment,
     hold,
@@ -39,7 +41,7 @@ export async function approvePlan(
     waitForDevicesMs: waitForDevices,
     ...sourceOf(by),
   };
-  const { removing } = await moveWarnings(context.store, (await findPlan(context.store, plan)).plan.body);
+  const { removing } = await moveWarnings(context.store, record.body);
   const reply = await decide(context, plan, { name: Message.approve, args });
   // A repeated approval gets the first reply, so the current state comes from the journal.
   const view = await findPlan(context.store, plan);

@@ -65,3 +65,11 @@ test("secrets give no sign; services, unsearched devices and the time limit are 
   const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   await expect(search(context, { text: "x", limit: 1 }, 0)).rejects.toThrow("took more than 0 s");
 });
+
+test("a document is found by the first 12 digits of its digest", async () => {
+  const api = await openTestApi();
+  const [digest = ""] = await api.store.documents.putAll(["[1]", "[2]"]);
+  expect(await api.get(`/v1/documents/${digest.slice(0, 12)}`)).toMatchObject({ status: 200, body: "[1]" });
+  for (const wrong of [digest.slice(0, 11), digest.slice(1, 13)])
+    expect((await api.get(`/v1/documents/${wrong}`)).status).toBe(404);
+});
