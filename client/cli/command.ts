@@ -42,6 +42,11 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
   const rank = ({ helpGroupHeading }: Option): number =>
     OPTION_GROUPS.findIndex((name) => helpGroupHeading === `${name} options:`);
   for (const each of flags.sort((a, b) => rank(a) - rank(b))) command.addOption(each);
+  command.configureOutput({
+    outputError: (text, write) => {
+      write(text.includes("too many arguments") ? `${text}try: quotes around a path or text with spaces\n` : text);
+    },
+  });
   command.addHelpText("after", `\nExamples:\n${spec.examples.map((line) => `  ${line}\n`).join("")}`);
   command.action(async () => {
     const options = command.opts<Options & { readonly json?: true; readonly apply?: true }>();
