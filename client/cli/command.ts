@@ -25,6 +25,8 @@ export interface CommandSpec<Options> {
   /** Whole command lines. */
   readonly examples: readonly string[];
   readonly options?: readonly Option[];
+  /** Accepts more arguments than `usage` has, and reduces them to those. */
+  readonly join?: (args: readonly string[], options: Options) => readonly string[];
   readonly run: (call: CommandCall<Options>) => Promise<ExitCode>;
 }
 
@@ -37,7 +39,10 @@ export function optionGroup(name: (typeof OPTION_GROUPS)[number], options: reado
 
 /** Adds a command with `--json`, examples and structured errors. */
 export function addCommand<Options extends object>(parent: Command, cli: CliRun, spec: CommandSpec<Options>): void {
-  const command = parent.command(spec.usage).description(spec.summary).allowExcessArguments(false);
+  const command = parent
+    .command(spec.usage)
+    .description(spec.summary)
+    .allowExcessArguments(spec.join !== undefined);
   const flags = [...(spec.options ?? []), option("--json", "print the result as one JSON object")];
   const rank = ({ helpGroupHeading }: Option): number =>
     OPTION_GROUPS.findIndex((name) => helpGroupHeading === `${name} options:`);
@@ -56,7 +61,7 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
       // Checked before the command creates a plan.
       if (options.apply === true && cli.terminal.ask === undefined)
         throw usageError("--apply needs a terminal. In a script, run: tenure plan approve PLAN --digest SHA256");
-      cli.finish(await spec.run({ session, args: command.args, options }));
+      cli.finish(await spec.run({ session, args: spec.join?.(command.args, options) ?? command.args, options }));
     } catch (error) {
       session.progress.clear();
       cli.finish(await reportFailure(session, error));
