@@ -1,25 +1,34 @@
 /** How the nodes of each schema path are searched. Secret nodes are never compared with the text. */
 import { getOrCreate } from "../../model/grouped.ts";
+import { parentPathText } from "../../model/path.ts";
 import { patternSteps } from "../../model/paths/path-pattern.ts";
 import { pathSegments, segmentsOf, stepOf } from "../../model/paths/path-text.ts";
-import type { DataSchemaNode } from "../../model/schema.ts";
+import type { DataSchemaNode, LeafSchema, Schema } from "../../model/schema.ts";
 import type { Value } from "../../model/value.ts";
 import { hasSecretValue } from "../../plan/device/secrets/possible-secrets.ts";
 import { type HiddenTest, hiddenTest } from "../query/query-model.ts";
 import type { QueryModel } from "../query/subject.ts";
+import { addressLeafOf, hasMaskLeaf } from "./subnet-leafs.ts";
 import { type Hit, type TextMatcher, closer } from "./text-matcher.ts";
 
 export interface Found extends Hit {
   readonly text: string;
 }
 
-export type NodeSearch =
-  | { readonly kind: "skipped" | "opaque" }
-  | { readonly kind: "value"; readonly find: (value: Value | undefined) => Found | undefined }
-  | { readonly kind: "keys"; readonly find: (value: Value | undefined, path: string) => Found | undefined };
+type ValueAt = (path: string) => Value | undefined;
 
-/** Leafs that make a prefix of the address in their entry's key. */
-const LENGTH_LEAFS = new Set(["prefix-length", "netmask", "mask"]);
+export type NodeSearch =
+  | { readonly kind: "skipped" }
+  | { readonly kind: "unread"; readonly why: string }
+  | { readonly kind: "value"; readonly find: (value: Value | undefined) => Found | undefined }
+  | { readonly kind: "keys"; readonly find: (value: Value | undefined, path: string) => Found | undefined }
+  /** An address or its mask. `valueAt` must know all such nodes of the device. */
+  | {
+      readonly kind: "paired";
+      readonly find: (value: Value | undefined, path: string, valueAt: ValueAt) => Found | undefined;
+    };
+
+const NO_SCHEMA: NodeSearch = { kind: "unread", why: "has no schema" };
 
 export function nodeSearches(model: QueryModel, matcher: TextMatcher): (schemaPath: string) => NodeSearch {
   const isHidden = hiddenTest(model);
@@ -28,20 +37,27 @@ export function nodeSearches(model: QueryModel, matcher: TextMatcher): (schemaPa
     getOrCreate(known, schemaPath, () => {
       const segments = segmentsOf(schemaPath);
       const nodes = patternSteps(model.schema, segments).map(({ node }) => node);
-      return nodes.length < segments.length ? { kind: "opaque" } : searchOf(nodes, isHidden, matcher);
+      return nodes.length < segments.length ? NO_SCHEMA : searchOf(model.schema, nodes, isHidden, matcher);
     });
 }
 
 function searchOf(
+  schema: Schema,
   nodes: readonly DataSchemaNode[],
   isHidden: HiddenTest,
   { test, testSubnet }: TextMatcher,
 ): NodeSearch {
   const node = nodes.at(-1);
-  if (node?.kind === "anydata" || node?.kind === "anyxml") return { kind: "opaque" };
-  if (node === undefined || node.kind === "container" || nodes.some(isHidden)) return { kind: "skipped" };
+  if (node?.kind === "anydata" || node?.kind === "anyxml") return NO_SCHEMA;
+  if (node?.kind === "list" && isHidden(node)) return { kind: "unread", why: "has a secret key" };
+  if (node === undefined || nodes.some(isHidden) || keyIndex(node) >= 0) return { kind: "skipped" };
   const found = (text: string, hit = test(text)): Found | undefined =>
     hit === undefined || hasSecretValue(text) ? undefined : { match: hit.match, rank: hit.rank, text };
+  // Such a node has no value: `shutdown` says everything by its name.
+  if (node.kind === "container" || (node.kind === "leaf" && node.type.kind === "empty")) {
+    const named = found(node.name);
+    return named === undefined ? { kind: "skipped" } : { kind: "value", find: () => named };
+  }
   if (node.kind === "list")
     return {
       kind: "keys",
@@ -57,24 +73,41 @@ function searchOf(
     };
   const inValue = (value: Value | undefined): Found | undefined =>
     value?.kind === "plain" ? found(value.text) : undefined;
-  const list = node.parent?.name === "config" && node.parent.kind === "container" ? node.parent.parent : node.parent;
-  if (list?.kind !== "list") return { kind: "value", find: inValue };
-  // OpenConfig repeats each key in the entry's `config`.
-  if (list.keys.some(({ name, type }) => name === node.name && type.kind === "leafref")) return { kind: "skipped" };
-  if (testSubnet === undefined || list.keys.length !== 1 || !LENGTH_LEAFS.has(node.name))
-    return { kind: "value", find: inValue };
+  if (testSubnet === undefined) return { kind: "value", find: inValue };
+  const leaf = addressLeafOf(schema, node);
+  if (leaf === undefined || isHidden(leaf))
+    return { kind: hasMaskLeaf(schema, node) ? "paired" : "value", find: inValue };
+  const inSubnet = (address: string, mask: Value | undefined): Found | undefined => {
+    if (mask?.kind !== "plain") return undefined;
+    const hit = testSubnet(address, mask.text);
+    // An address that matches alone is already a result.
+    return hit !== undefined && test(address) === undefined
+      ? { match: hit.match, rank: hit.rank, text: `${address}/${mask.text}` }
+      : inValue(mask);
+  };
+  const index = keyIndex(leaf);
+  if (index >= 0) {
+    const keyOf = keysBeside(leaf).length === 1 ? lastKey : (path: string) => lastKeys(path)[index] ?? "";
+    return { kind: "keys", find: (mask, path) => inSubnet(keyOf(path), mask) };
+  }
+  const step = leaf.module === leaf.parent?.module ? leaf.name : leaf.id;
   return {
-    kind: "keys",
-    find: (value, path) => {
-      if (value?.kind !== "plain") return undefined;
-      const address = lastKey(path);
-      const hit = testSubnet(address, value.text);
-      // If the key matches, the entry is the result.
-      return hit !== undefined && test(address) === undefined
-        ? { match: hit.match, rank: hit.rank, text: `${address}/${value.text}` }
-        : inValue(value);
+    kind: "paired",
+    find: (mask, path, valueAt) => {
+      const address = valueAt(`${parentPathText(path)}/${step}`);
+      return address?.kind === "plain" ? inSubnet(address.text, mask) : inValue(mask);
     },
   };
+}
+
+function keysBeside({ parent }: DataSchemaNode): readonly LeafSchema[] {
+  const list = parent?.name === "config" && parent.kind === "container" ? parent.parent : parent;
+  return list?.kind === "list" ? list.keys : [];
+}
+
+/** Of a key, or of the leaf in `config` that repeats it in OpenConfig. Otherwise -1. */
+function keyIndex(node: DataSchemaNode): number {
+  return keysBeside(node).findIndex((key) => key === node || (key.name === node.name && key.type.kind === "leafref"));
 }
 
 /** The key values of the last entry in the path. */

@@ -28,19 +28,27 @@ const INSIDE: Hit = { match: "inside", rank: 2 };
 
 /** An address in any text, with its length or netmask. */
 const ADDRESSES = {
-  4: /(?<!\d|\d\.)(\d{1,3}(?:\.\d{1,3}){3})(?!\.?\d)(?:\/(\d{1,2})(?![.]?\d)|(?=[ /](255(?:\.\d{1,3}){3}|(?<=(?<!\d)0\.0\.0\.0.)0\.0\.0\.0))|)/g,
+  4: /(?<!\d|\d\.)(\d{1,3}(?:\.\d{1,3}){3})(?!\.?\d)(?:\/(\d{1,2})(?![.]?\d)|(?=[ /](\d{1,3}(?:\.\d{1,3}){3}))|)/g,
   6: /(?<![a-z\d]|(?<![a-z\d])[a-f\d]{0,4}:)((?:[a-f\d]{0,4}:){2,8}(?:\d{1,3}(?:\.\d{1,3}){3}|[a-f\d]{1,4}|(?<=::)))(?![a-z\d]|:[a-f\d])(?:\/(\d{1,3}))?/gi,
 } as const;
 
-const NETMASKS = new Map(
-  Array.from({ length: 33 }, (_, length) => [
-    formatAddress({ version: 4, value: BigInt(2 ** 32 - 2 ** (32 - length)) }),
-    length,
-  ]),
+/** Netmasks and wildcard masks, except the two that are both. */
+const MASKS = new Map(
+  Array.from({ length: 31 }, (_, at) => at + 1).flatMap((length) => {
+    const size = 2 ** (32 - length);
+    return [2 ** 32 - size, size - 1].map(
+      (mask) => [formatAddress({ version: 4, value: BigInt(mask) }), length] as const,
+    );
+  }),
 );
+const HOST_OR_ANY = new Set(["0.0.0.0", "255.255.255.255"]);
 
 export function textMatcher(text: string): TextMatcher {
-  const wanted = parseAddressOrPrefix(text.replace(/%[\w.-]+$/u, ""));
+  const [, address = "", mask = ""] = /^([\d.]+)(?: +|\/)(\d+\.[\d.]+)$/u.exec(text) ?? [];
+  const length = lengthOf(address, mask);
+  const wanted = parseAddressOrPrefix(
+    length === undefined ? text.replace(/%[\w.-]+$/u, "") : `${address}/${String(length)}`,
+  );
   return wanted === undefined ? { kind: "text", test: wordTest(text) } : addressMatcher(wanted);
 }
 
@@ -64,7 +72,7 @@ function addressMatcher(wanted: Prefix): TextMatcher {
   const sharedBits = version === 4 ? sharedIpv4Bits(Number(number)) : sharedIpv6Bits(number);
   const relation = (address: string, lengthOrMask: string | undefined): Hit | undefined => {
     const shared = sharedBits(address);
-    const length = lengthOrMask === undefined ? bits : Math.min(bits, lengthOf(lengthOrMask) ?? bits);
+    const length = lengthOrMask === undefined ? bits : Math.min(bits, lengthOf(address, lengthOrMask) ?? bits);
     if (shared < Math.min(length, wanted.length)) return undefined;
     if (shared === bits && (length === wanted.length || wanted.length === bits)) return EXACT;
     return length >= wanted.length ? INSIDE : { match: "covers", rank: INSIDE.rank + bits - length };
@@ -119,8 +127,10 @@ function sharedIpv6Bits(wanted: bigint): SharedBits {
   };
 }
 
-/** Of `24` or `255.255.255.0`. */
-function lengthOf(text: string): number | undefined {
+/** Of `24`, `255.255.255.0` or `0.0.0.255`. */
+function lengthOf(address: string, text: string): number | undefined {
   const length = Number(text);
-  return text !== "" && length >= 0 ? length : NETMASKS.get(text);
+  if (text !== "" && length >= 0) return length;
+  if (HOST_OR_ANY.has(text)) return address === "0.0.0.0" ? 0 : 32;
+  return MASKS.get(text);
 }

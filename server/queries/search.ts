@@ -14,6 +14,8 @@ import type { Item } from "../../model/item.ts";
 import { compareNatural, sortNaturally } from "../../model/natural-order.ts";
 import { schemaPathOf } from "../../model/path.ts";
 import type { Steps } from "../../model/steps.ts";
+import type { ScopeReport } from "../../plan/device/scope/scope-report.ts";
+import { namesText } from "../../plan/text/value-text.ts";
 import { breather } from "../../runtime/in-turns.ts";
 import { documentsOf } from "../../services/instance-details.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
@@ -84,8 +86,8 @@ async function searchDevices(
     }
     const { found, gaps } = await turns(foundIn(items, searches));
     closest.add(found, (kept) => sortNaturally(kept, ({ path }) => path).map((each) => ({ ...each, device })));
-    const unmanaged = unmanagedGaps((await deviceScope(store, device.id))?.unmanaged ?? []);
-    for (const gap of [...gaps, ...unmanaged]) notes.push({ device: device.name, ...gap });
+    const unread = scopeGaps(await deviceScope(store, device.id));
+    for (const gap of [...gaps, ...unread]) notes.push({ device: device.name, ...gap });
     const message = drift.get(device.id);
     if (message !== undefined) notes.push({ device: device.name, reason: "drifted", message });
   }
@@ -100,7 +102,15 @@ async function searchDevices(
   return { total: closest.total, rows, notes };
 }
 
-/** Each device with the items that match or are opaque. One that is not imported has no `searches`. */
+function scopeGaps(report: ScopeReport | undefined): readonly Gap[] {
+  const { unmanaged = [], excludedModules = [], warnings = [] } = report ?? {};
+  const messages = warnings.filter(({ code }) => code === "module-set-aside").map(({ message }) => message);
+  if (excludedModules.length > 0)
+    messages.push(`modules outside the managed model family are not searched: ${namesText(excludedModules, 3)}`);
+  return [...unmanagedGaps(unmanaged), ...messages.map((message): Gap => ({ reason: "unmanaged", message }))];
+}
+
+/** Each device with the items that may match or cannot be read. One that is not imported has no `searches`. */
 async function* candidates(
   store: GraphStore,
   { devices, revision }: Fleet,
@@ -126,7 +136,8 @@ function filterOf(search: NodeSearch, { sign }: TextMatcher): ColumnFilter | und
   switch (search.kind) {
     case "skipped":
       return undefined;
-    case "opaque":
+    case "unread":
+    case "paired":
       return {};
     case "value":
       return { sign, value: (value) => search.find(value) !== undefined };
@@ -137,19 +148,17 @@ function filterOf(search: NodeSearch, { sign }: TextMatcher): ColumnFilter | und
 
 function* foundIn(items: readonly Item[], searches: Searches): Steps<{ found: FoundNode[]; gaps: Gap[] }> {
   const found: FoundNode[] = [];
-  const opaque = new Set<string>();
+  const unread = new Set<string>();
+  const values = new Map(items.map((item) => [item.path, valueOf(item)]));
   for (const [index, item] of items.entries()) {
     if (index % NODES_A_STEP === 0) yield;
     const schemaPath = schemaPathOf(item.path);
     const search = searches(schemaPath);
-    if (search.kind === "opaque") opaque.add(schemaPath);
-    const hit = "find" in search ? search.find(valueOf(item), item.path) : undefined;
+    if (search.kind === "unread") unread.add(`${schemaPath} ${search.why}, and was not searched`);
+    const hit = "find" in search ? search.find(valueOf(item), item.path, (path) => values.get(path)) : undefined;
     if (hit !== undefined) found.push({ match: hit.match, rank: hit.rank, text: hit.text, path: item.path });
   }
-  const gaps = [...opaque].map(
-    (path): Gap => ({ reason: "not-evaluated", message: `${path} has no schema, and was not searched` }),
-  );
-  return { found, gaps };
+  return { found, gaps: [...unread].map((message) => ({ reason: "not-evaluated", message })) };
 }
 
 async function searchServices(

@@ -548,3 +548,12 @@ test("a rebuild tells what the graph told, at every revision", async () => {
   await store.commitRevision(commit(putService("b", "7000"), "r6"));
   expect(await valueAt(store, mtuPath("eth0"))).toBe("7000");
 });
+
+test("documents are listed by a prefix of their digest", async () => {
+  const { documents } = await storeWithDevices([]);
+  const [digest = ""] = await documents.putAll(["[1]", "[2]"]);
+  const names = [];
+  for (const prefix of [digest.slice(0, 12), `${digest.slice(0, 2)}0000000000`])
+    for await (const { name } of documents.list(prefix)) names.push(name);
+  expect(names).toEqual([digest]);
+});

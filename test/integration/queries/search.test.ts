@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { SearchResult } from "../../../contract/api/queries/views.ts";
+import { recordScope } from "../../../server/devices/import/device-scope.ts";
 import { search } from "../../../server/queries/search.ts";
 import { serverContext } from "../../../server/server-context.ts";
 import { createRegistry } from "../../../worker/providers.ts";
@@ -11,6 +12,8 @@ import { importConfig } from "../../support/query-lab.ts";
 const ip = `module ip { yang-version 1.1; namespace "urn:ip"; prefix i;
   list address { key ip; leaf ip { type string; } leaf prefix-length { type uint8; } leaf note { type string; } }
   list route { key "to mask"; ordered-by user; leaf to { type string; } leaf mask { type string; } }
+  container rule { leaf address { type string; } leaf mask { type string; }
+    leaf dest-address { type string; } leaf dest-mask { type string; } leaf log { type empty; } }
   anydata extra;
 }`;
 
@@ -41,6 +44,19 @@ test("case 374: an address is found in keys, values and prefixes, closest first,
   expect(notes).toMatchObject([{ device: "r2", reason: "not-evaluated" }]);
   expect(await find(api, "10.0.0.1", { limit: "1" })).toMatchObject({ total: 4, rows: [rows[0]] });
   expect(await find(api, "2001:DB8::/32", { devices: "r1" })).toMatchObject({ devices: 1, total: 100 });
+
+  const rule = {
+    address: "192.0.2.1",
+    mask: "255.255.255.0",
+    "dest-address": "172.16.0.0",
+    "dest-mask": "0.0.255.255",
+  };
+  await put("r3", { "ip:address": many, "ip:rule": { ...rule, log: [null] } });
+  const texts = async (text: string) => (await find(api, text)).rows.map((row) => row.text);
+  expect(await texts("192.0.2.9")).toEqual(["192.0.2.1/255.255.255.0"]);
+  expect(await texts("172.16.9.9")).toEqual(["172.16.0.0/0.0.255.255"]);
+  expect(await texts("192.0.9.9")).toEqual([]);
+  expect(await texts("log")).toEqual(["log"]);
 });
 
 test("secrets give no sign; services, unsearched devices and the time limit are reported", async () => {
@@ -56,11 +72,18 @@ test("secrets give no sign; services, unsearched devices and the time limit are 
   expect(await find(api, "9000")).toMatchObject({
     rows: [{ device: "r1", owners: ["mtu"] }],
     parameters: [{ service: "mtu", parameter: "mtu" }],
-    notes: [{ device: "r3", reason: "not-imported" }],
+    notes: [
+      { device: "r2", reason: "not-evaluated" },
+      { device: "r3", reason: "not-imported" },
+    ],
   });
   expect(await find(api, "9000", { devices: "r2" })).toMatchObject({ total: 0, totalParameters: 0 });
+  const report = { unmanaged: [], warnings: [], excludedModules: ["other"], possibleSecrets: [] };
+  await recordScope(store, "d1", await store.documents.put(JSON.stringify({ report })));
   const { out, err } = await api.cli("search", "9000");
   expect(out).toContain("Found 1 node and 1 service parameter; searched 2 of 3 devices");
+  expect(out).toMatch(/, 2 only in part\..*\S\n$/su);
+  expect(err).toContain("r1: modules outside the managed model family are not searched: other");
   expect(err).toContain("Warning: r3:");
   const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   await expect(search(context, { text: "x", limit: 1 }, 0)).rejects.toThrow("took more than 0 s");
