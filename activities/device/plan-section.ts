@@ -31,6 +31,7 @@ import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
 import { sectionChecks } from "./health/section-checks.ts";
 import { attributions, causeOfAll, secretLiterals, servicesOf } from "./proposal-causes.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
+import { isWordPath } from "../../codec/path/word-path.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import type { PlannedSection } from "../../contract/planned-devices.ts";
 
@@ -66,7 +67,8 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
   }
   const undecided = plan.findings.filter(isUndecided).length;
   const emptyPaths = request.paths.filter(
-    (path) => instancesAt(pathOf(input.goalBefore, path), [input.goalBefore, observed.tree]).length === 0,
+    (path) =>
+      instancesAt(pathOf(path, input.goalBefore, observed.tree), [input.goalBefore, observed.tree]).length === 0,
   );
   const taken: WishDocument | undefined = plan.accepted && {
     format: "tenure-wish/1",
@@ -116,7 +118,7 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
   return {
     direction,
     includeDrift,
-    paths: request.paths.map((path) => pathOf(goalBefore, path)),
+    paths: request.paths.map((path) => pathOf(path, goalBefore, observed.tree)),
     allowDeleteUnmanaged: options.allowDeleteUnmanaged ?? [],
     protocol: target.device.provider,
     profile,
@@ -206,9 +208,11 @@ async function optional<T extends { readonly format: string }>(
   return digest === undefined ? undefined : readFormat<T>((each) => documents.get(each), digest, format);
 }
 
-function pathOf({ schema, roots }: DataTree, text: string): InstancePath {
-  const parsed = parseShortPath(schema, text, {
-    hasData: (root) => [...roots.keys()].some((key) => isInSubtree(`/${key}`, root)),
+/** Words may be copied from drift in a model that only the device uses. */
+function pathOf(text: string, goal: DataTree, observed: DataTree): InstancePath {
+  const used = [...goal.roots.keys(), ...(isWordPath(text.trim()) ? observed.roots.keys() : [])];
+  const parsed = parseShortPath(goal.schema, text, {
+    hasData: (root) => used.some((key) => isInSubtree(`/${key}`, root)),
   });
   if (parsed.kind === "ok") return parsed.value.path;
   throw new RefusedError(parsed.diagnostics.map((each) => each.message).join("; "), parsed.diagnostics);

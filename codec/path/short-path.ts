@@ -20,7 +20,9 @@ export interface ShortPathOptions {
   readonly hasData?: (root: string) => boolean;
   /** `pattern` lets every list omit keys. */
   readonly whole?: "take" | "pattern";
-  /** For templates, which need the notation with brackets. Default: canonical. */
+  /** For a text that is also read without a schema. Default: any notation, unless keys stay as written. */
+  readonly onlySlashes?: boolean;
+  /** For templates. Default: canonical. */
   readonly keys?: "as-written";
 }
 
@@ -48,10 +50,10 @@ export function ambiguity(text: string, meanings: readonly ResolvedPath[]): Path
 export function pathMeanings(
   schema: Schema,
   given: string,
-  { hasData, keys, whole = "take" }: ShortPathOptions,
+  { hasData, keys, whole = "take", onlySlashes = keys === "as-written" }: ShortPathOptions,
 ): PathResult<readonly ResolvedPath[]> {
   const trimmed = given.trim();
-  const isWords = keys !== "as-written" && isWordPath(trimmed);
+  const isWords = !onlySlashes && isWordPath(trimmed);
   const text = isWords ? trimmed : withSlashes(trimmed);
   const options: ResolveOptions = {
     moduleOf: (name) => name,
@@ -70,7 +72,7 @@ export function pathMeanings(
   const found = results.flatMap((each) => (each.kind === "ok" ? [each.value] : []));
   const used = found.length > 1 ? found.filter(({ path: [root] }) => isUsed(root?.module, root?.name)) : [];
   if (found.length > 0) return pathOk(used.length > 0 ? used : found);
-  const other = isWords || keys === "as-written" ? undefined : protocolPath(schema, trimmed);
+  const other = isWords || onlySlashes ? undefined : protocolPath(schema, trimmed);
   if (other?.kind === "ok") return pathOk([other.value]);
   return [...results, other]
     .filter((each) => each?.kind === "error")

@@ -35,7 +35,7 @@ export function wordSpellings(schema: Schema, text: string, whole: "take" | "pat
     const name = scanName(written, 0);
     if (parent !== undefined && !isParentSchema(parent))
       return [syntaxProblem(text, at, `the end of the path after the ${parent.kind} ${parent.name}`)];
-    if (name?.end !== written.length) return [syntaxProblem(text, at, "a node name")];
+    if (name?.end !== written.length) return [syntaxProblem(text, at, expectedBelow(parent, above.at(-1)))];
     const bare = { at, qualifier: name.qualifier, name: name.name, predicate: undefined };
     const nodes = [...childSchemas(schema, parent).values()].filter((each) => [each.id, each.name].includes(written));
     // The resolver reports an unknown name.
@@ -51,12 +51,20 @@ export function wordSpellings(schema: Schema, text: string, whole: "take" | "pat
   return read(undefined, 0, []);
 }
 
-/** The only key of a list needs no name. */
+function expectedBelow(parent: DataSchemaNode | undefined, segment: SpelledSegment | undefined): string {
+  if (parent?.kind !== "list" || parent.keys.length === 0 || segment?.predicate !== undefined) return "a node name";
+  return parent.keys.length === 1
+    ? 'only the value of the key, in double quotes if it has a "="'
+    : parent.keys.map(({ name }) => `${name}=VALUE`).join(" ");
+}
+
+/** Only several keys have names. A shell turns the single key `"name=a"` into `name=a`, which must not mean `a`. */
 function predicateOf(node: DataSchemaNode, words: readonly Word[], index: number): SpelledSegment["predicate"] {
   const first = words[index];
   if (first === undefined || (node.kind !== "list" && node.kind !== "leaf-list")) return undefined;
   const count = node.kind === "list" ? node.keys.length : 1;
   if (first.key === undefined) return count === 1 ? { kind: "positional", at: first.at, values: [first] } : undefined;
+  if (count === 1) return undefined;
   const keys: SpelledKey[] = [];
   for (const { at, key, value } of words.slice(index)) {
     if (key === undefined) break;

@@ -23,3 +23,10 @@ export function pathWords(path: string): string {
 export function keyWord(value: string): string {
   return /^[\w./:@+-]+$/u.test(value) ? value : JSON.stringify(value);
 }
+
+/** A word of a printed path, with the quotes that a shell removed from it. A wildcard stays one. */
+export function requotedWord(argument: string): string {
+  const key = /^[A-Za-z_][\w.-]*=/u.exec(argument)?.[0] ?? "";
+  const value = argument.slice(key.length);
+  return key + (value === "*" ? value : keyWord(value));
+}

@@ -1,4 +1,6 @@
 /** Types an edit against the schema of one device. */
+import { pathMeanings } from "../../codec/path/short-path.ts";
+import { isWordPath } from "../../codec/path/word-path.ts";
 import { type PositionedValue, readYamlDocument } from "../../codec/yaml/read-yaml.ts";
 import {
   type Diagnostic,
@@ -11,6 +13,7 @@ import {
 } from "../../model/diagnostic.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import { type DataSchemaNode, isParentSchema } from "../../model/schema.ts";
+import { requotedWord } from "../../plan/review/path-words.ts";
 import { scalarAt } from "../compile/data-template.ts";
 import { withPlacement } from "../compile/entry-keys.ts";
 import { type NodePlace, type YieldContext, absentYield, nodeYields } from "../compile/node-yields.ts";
@@ -23,7 +26,8 @@ import { deletedWith, withKeyTargets } from "./key-target-edits.ts";
 
 export type EditDiagnosticCode = "edit-path" | "not-set";
 
-export function compileEdit(edit: Edit, target: EditTarget): Result<CompiledEdit> {
+export function compileEdit(given: Edit, target: EditTarget): Result<CompiledEdit> {
+  const edit = given.kind === "set" ? withLastWord(given, target) : given;
   const writer = startOf(edit.kind === "load" ? edit.file.name : "PATH");
   const context = {
     target,
@@ -46,6 +50,18 @@ export function compileEdit(edit: Edit, target: EditTarget): Result<CompiledEdit
     yields: [],
     clear: [formatInstancePath(deletedWith(target.schema, path))],
   }));
+}
+
+/** In `set r1 vlans vlan 20`, what looks like the value ends the path. A YAML map or list is always a value. */
+function withLastWord(edit: SetEdit, { schema, desired }: EditTarget): SetEdit {
+  const { path, value = "" } = edit;
+  if (!isWordPath(`${path} `) || /^\s*(?:[[{]|- |$)|:(?:\s|$)|[\n\\]/u.test(value)) return edit;
+  const shorter = parseDevicePath(schema, desired, path);
+  const node = shorter.kind === "ok" ? shorter.value.schema : undefined;
+  if (node !== undefined && !isParentSchema(node)) return edit;
+  if (shorter.kind === "error" && shorter.diagnostics[0]?.code !== "path-missing-key") return edit;
+  const longer = `${path} ${requotedWord(value)}`;
+  return pathMeanings(schema, longer, {}).kind === "ok" ? { ...edit, path: longer, value: undefined } : edit;
 }
 
 function setYields(edit: SetEdit, place: NodePlace, context: YieldContext): Result<readonly Yield[]> {

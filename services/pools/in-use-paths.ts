@@ -29,7 +29,7 @@ export function inUseErrors({ name, inUse }: Pool, schemas: readonly Schema[]): 
 }
 
 function problemOf(schema: Schema, path: string): PathProblem | undefined {
-  const resolved = parseShortPath(schema, path, { whole: "pattern" });
+  const resolved = parseShortPath(schema, path, { whole: "pattern", onlySlashes: true });
   if (resolved.kind === "error") {
     const [first] = resolved.diagnostics;
     // The path then stands for all of these modules.

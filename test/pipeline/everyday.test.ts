@@ -42,7 +42,7 @@ describe.concurrent("everyday changes", () => {
   test("case 374: commands take paths and digests as plans print them", async () => {
     const [device] = await site.imported(["copied"]);
     const words = "interfaces interface eth0 mtu";
-    const { plan, digest } = await json<PlanSummary>("set", "copied", words, "9000");
+    const { plan, digest } = await json<PlanSummary>("set", "copied", ...words.split(" "), "9000");
     const approve = (given: string) => tenure("plan", "approve", plan, "--digest", given);
     expect((await approve(digest.slice(0, 11))).err).toContain("first 12");
     expect((await approve(digest.slice(1, 13))).err).toContain("the approval is for");
@@ -51,7 +51,8 @@ describe.concurrent("everyday changes", () => {
     const entries = await site.api.get(`/audit?subject=${plan}`);
     expect(entries).toContainEqual(expect.objectContaining({ action: "plan.approve", result: "ok", digest }));
     for (const command of ["show", "blame", "history"])
-      expect(await json(command, "copied", words)).toEqual(await json(command, "copied", MTU));
+      expect(await json(command, "copied", ...words.split(" "))).toEqual(await json(command, "copied", MTU));
+    expect((await tenure("set", "copied", "interfaces", "interface", "eth7", "--preview")).out).toContain("eth7");
     await json("state", "copied", words);
     await json("plan", "create", "--device", "copied", "--direction", "enforce", "--path", words);
   });

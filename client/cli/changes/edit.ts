@@ -5,6 +5,7 @@ import { readTextFile } from "../../text-file.ts";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "./change.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { type CliRun, type CommandCall, addCommand, argument, option, repeated } from "../command.ts";
+import { joinPath } from "../path-arguments.ts";
 
 type Edit = EditRequest["edit"];
 
@@ -19,6 +20,7 @@ interface SetFlags extends ChangeFlags {
 export function addEdit(program: Command, cli: CliRun): void {
   addCommand<SetFlags>(program, cli, {
     usage: "set <device> <path> [value]",
+    join: (args, { secretRef }) => joinPath(args, 1, secretRef === undefined ? 1 : 0),
     summary: "Plan setting a leaf, entry or subtree. DEVICE is a name or a selector.",
     examples: [
       "tenure set r1 'interfaces interface eth1 config description' 'desk 12'",
@@ -47,6 +49,7 @@ export function addEdit(program: Command, cli: CliRun): void {
 
   addCommand<ChangeFlags>(program, cli, {
     usage: "delete <device> <path>",
+    join: (args) => joinPath(args),
     summary: "Plan deleting a node and everything below it. DEVICE is a name or a selector.",
     examples: ["tenure delete r1 '/vlans/vlan[id=20]'", "tenure delete site=ams '/system/dns-server[.=198.51.100.53]'"],
     options: changeFlags(),

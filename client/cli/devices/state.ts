@@ -8,6 +8,7 @@ import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
 import { type CliRun, addCommand, argument, choice, deviceSelection, option } from "../command.ts";
+import { joinPath } from "../path-arguments.ts";
 import { waitForRun } from "../wait.ts";
 
 export function addState(program: Command, cli: CliRun): void {
@@ -34,6 +35,7 @@ export function addState(program: Command, cli: CliRun): void {
 
   addCommand(program, cli, {
     usage: "state <device> <path>",
+    join: (args) => joinPath(args),
     summary: "Read operational data as a health check sees it. A list without keys means all its entries.",
     examples: ["tenure state leaf1 /interfaces/interface/state/oper-status"],
     run: ({ session, args }) => show(session, { devices: [argument(args, 0)], path: argument(args, 1) }, valuesText),

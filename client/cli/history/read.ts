@@ -6,6 +6,7 @@ import { ExitCode } from "../exit-code.ts";
 import { addHistoryPrune } from "./maintenance.ts";
 import { table } from "../output/table.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, choice } from "../command.ts";
+import { joinPath } from "../path-arguments.ts";
 import { causeText, commitText, instantText, itemText, setByText } from "../output/value-text.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
@@ -26,6 +27,7 @@ const FINGERPRINT = /[">]secret [^\s:]+:[0-9a-f]{12}["<]/;
 export function addRead(program: Command, cli: CliRun): void {
   addCommand<ShowOptions>(program, cli, {
     usage: "show <device> [path]",
+    join: (args) => joinPath(args),
     summary: "Show a device's desired configuration, or the subtree at a path.",
     examples: ["tenure show r1", "tenure show r1 /ietf-interfaces:interfaces --as xml", "tenure show r1 --revision 7"],
     options: [
@@ -55,6 +57,7 @@ export function addRead(program: Command, cli: CliRun): void {
 
   addCommand(program, cli, {
     usage: "history [device] [path]",
+    join: (args) => joinPath(args),
     summary: "List the versions of a data node, newest first. Without arguments, list recent revisions.",
     examples: ["tenure history r1 \"/ietf-interfaces:interfaces/interface[name='eth0']/mtu\"", "tenure history"],
     run: async ({ session, args }) => {
@@ -88,6 +91,7 @@ export function addRead(program: Command, cli: CliRun): void {
 
   addCommand<AtRevisionOptions>(program, cli, {
     usage: "blame <device> [path]",
+    join: (args) => joinPath(args),
     summary: "Show the author, owners and dependants of each data node.",
     examples: ["tenure blame r1", "tenure blame r1 /ietf-interfaces:interfaces --revision 7"],
     options: atRevision(),

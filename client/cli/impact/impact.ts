@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import { usageError } from "../../cli-error.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, atRevision, option } from "../command.ts";
+import { joinPath } from "../path-arguments.ts";
 import { ExitCode } from "../exit-code.ts";
 import { impactText } from "./impact-text.ts";
 
@@ -12,6 +13,7 @@ interface ImpactOptions extends AtRevisionOptions {
 export function addImpact(program: Command, cli: CliRun): void {
   addCommand<ImpactOptions>(program, cli, {
     usage: "impact [device] [path]",
+    join: (args) => joinPath(args),
     summary: "Show the services and data nodes that break without a data node or a service. Reads desired state only.",
     examples: [
       'tenure impact r1 "/network-instances/network-instance[name=RED]"',

@@ -9,6 +9,7 @@ import type { Schema } from "../../../model/schema.ts";
 import { CliError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, argument, choice } from "../command.ts";
+import { joinPath } from "../path-arguments.ts";
 import { isSecretLeaf } from "../../../plan/device/device-profile.ts";
 import { exclusionsOf } from "../../../plan/device/scope/managed-scope.ts";
 import { schemaAlong } from "../../../plan/schema-along.ts";
@@ -34,6 +35,7 @@ const RESTCONF_DATA = "/restconf/data";
 export function addPath(program: Command, cli: CliRun): void {
   addCommand<PathOptions>(program, cli, {
     usage: "path <path>",
+    join: (args) => joinPath(args, 0),
     summary:
       "Convert an instance path between XPath, RESTCONF and gNMI. The path must have " +
       "all list keys and no wildcards.",

@@ -2,6 +2,7 @@ import type { Command } from "commander";
 import type { QueryPage } from "../../../contract/api/queries/views.ts";
 import { usageError } from "../../cli-error.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, choice, option } from "../command.ts";
+import { joinPath } from "../path-arguments.ts";
 import { ExitCode } from "../exit-code.ts";
 import { noteLines, resultCsv, resultTable } from "./query-text.ts";
 
@@ -17,6 +18,7 @@ const PAGE_ROWS = 5000;
 export function addQuery(program: Command, cli: CliRun): void {
   addCommand<QueryOptions>(program, cli, {
     usage: "query <selector> [path]",
+    join: (args) => joinPath(args),
     summary: "Find data nodes or resources in the desired configuration of many devices.",
     examples: [
       "tenure query '*' /vlans/vlan --where 'value.id == 20'",

@@ -10,6 +10,7 @@ import { warningLines } from "./query-text.ts";
 export function addSearch(program: Command, cli: CliRun): void {
   addCommand<{ readonly devices?: string; readonly limit: string }>(program, cli, {
     usage: "search <text>",
+    join: (args) => [args.join(" ")],
     summary: "Find a word, address or prefix in desired configuration and service parameters, except in secrets.",
     examples: ["tenure search 192.0.2.1", "tenure search 2001:db8::/32", "tenure search 'desk 12' --devices site=ams"],
     options: [

@@ -1,11 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { joinPath } from "../../../client/cli/path-arguments.ts";
 import { formatPath } from "../../../codec/path/path-codec.ts";
 import { type ShortPathOptions, parseShortPath } from "../../../codec/path/short-path.ts";
 import { type InstancePath, formatInstancePath } from "../../../model/path.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import { parseEditedPath } from "../../../services/edits/device-path.ts";
+import { inUseErrors } from "../../../services/pools/in-use-paths.ts";
 import { pathReader } from "../../../analysis/query/path-reader.ts";
 import { schemaOf } from "../../support/gnmi/lab.ts";
 
@@ -75,6 +77,7 @@ test.each([
   ["rfc7951:/base:ports/port[name=e1/1]/note", "/base:ports/port[name='e1/1']/note"],
   ["ports port e1 route to=a", "path-missing-key"],
   ["ports port e1 route a b", "path-missing-key"],
+  ["ports port name=e1", "path-syntax"],
   ["ports port e1 note hello", "path-syntax"],
   ["ports port 'e1'", "path-syntax"],
   ['ports port "e1', "path-syntax"],
@@ -82,6 +85,16 @@ test.each([
   [" ", "path-syntax"],
 ])("%j is %s", (given, expected) => {
   expect(read(given)).toBe(expected);
+});
+
+test("words that a shell has unquoted keep their meaning, or are refused", () => {
+  const pasted = (...words: string[]) => read(joinPath(["ports", "port", ...words], 0)[0]!);
+  expect(pasted("e1 note")).toBe("/base:ports/port[name='e1 note']");
+  expect(pasted("")).toBe("/base:ports/port[name='']");
+  expect(pasted("e1", "route", "to=a b", "via=c=d")).toBe("/base:ports/port[name='e1']/route[to='a b'][via='c=d']");
+  expect(pasted("*")).toBe("path-wildcard");
+  expect(() => pasted("a\\n")).toThrow("single quotes");
+  expect(() => joinPath(["r1", "/ports/port", "e1"])).toThrow("single quotes");
 });
 
 test("a pattern may omit keys, unless a word could be either", () => {
@@ -99,4 +112,10 @@ test("case 374: an edit starts an unused model only if it names the module", () 
     });
   expect(parseEditedPath(schema, desired, "base:ports port e1 note").kind).toBe("ok");
   expect(parseEditedPath(schema, undefined, "ports port e1 note").kind).toBe("ok");
+});
+
+test("a pool refuses an inUse path with YANG prefixes, which would match nothing", () => {
+  const errors = (path: string) => inUseErrors({ name: "p", inUse: [{ path }] } as never, [schema]);
+  expect(errors("/base:ports/port[name='e1']/note")).toEqual([]);
+  expect(errors("/b:ports/b:port[b:name='e1']/b:note")).toMatchObject([{ code: "pool-path" }]);
 });

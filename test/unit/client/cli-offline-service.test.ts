@@ -125,6 +125,7 @@ describe("what would be refused", () => {
       "error: the submission is refused: 2 errors",
       expect.stringMatching(/^text\.yaml:5:16: .*\[document-field\]$/),
       expect.stringMatching(/^more\.yaml:3:1: .*\[yaml-duplicate-key\]$/),
+      "  expected: each key once; --- between documents",
     ]);
     lab.write(
       "stage.yaml",

@@ -54,12 +54,21 @@ test("deleting an ancestor is drift, and is planned only when allowed by name", 
   await open(sys("<host>r1</host>"));
   lab.show(reply(sys(`<host>r1</host>${rule("a", "<extra/>")}`)));
   expect(await lab.drift()).toMatchObject({ kind: "drift", operations: 1 });
-  for (const allowDeleteUnmanaged of [[], ["/"], [""], ["/box:sys/rule[name='b']"]]) {
+  for (const allowDeleteUnmanaged of [
+    [],
+    ["/"],
+    [""],
+    ["sys rule b"],
+    ["sys rule a ex"],
+    ["/box:sys/rule[name='b']"],
+  ]) {
     await expect(lab.plan({ kind: "enforce" }, { allowDeleteUnmanaged })).rejects.toThrow("would delete the unmanaged");
   }
   const path = "/box:sys/rule[name='a']/extra";
-  const { section } = await lab.plan({ kind: "enforce" }, { allowDeleteUnmanaged: [path] });
-  expect(section.findings).toContainEqual(expect.objectContaining({ path, effect: "deleted" }));
+  for (const given of [path, "sys rule a extra", "sys rule a"]) {
+    const { section } = await lab.plan({ kind: "enforce" }, { allowDeleteUnmanaged: [given] });
+    expect(section.findings).toContainEqual(expect.objectContaining({ path, effect: "deleted" }));
+  }
 });
 
 test("case 136: deactivation is drift that no plan activates or deletes", async () => {
@@ -159,4 +168,13 @@ test("returned: clear makes a list with a secret key managed", async () => {
   await open(sys(COMMUNITY), { quirks: { ...noQuirks, secrets } });
   expect(await desired()).toContain("quince");
   expect(await deviceScope(lab.store, DEVICE)).toBeUndefined();
+});
+
+test("words copied from drift in another model do not select the desired one", async () => {
+  const text = `module twin { namespace "urn:t:twin"; prefix t; container sys { leaf host { type string; } } }`;
+  const modules = [...scopeModules, { name: "twin.yang", text }];
+  lab = await PlanningLab.open({ modules, profile: tolerant }, reply(sys("<host>r1</host>")));
+  lab.show(reply(`${sys("<host>r2</host>")}<sys xmlns="urn:t:twin"><host>r3</host></sys>`));
+  await expect(lab.plan({ kind: "enforce", paths: ["sys host"] })).rejects.toThrow("several modules");
+  await lab.plan({ kind: "enforce", paths: ["/sys/host"] });
 });
