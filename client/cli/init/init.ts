@@ -1,15 +1,24 @@
 /** `tenure init`: writes the files of a repository that do not exist yet. */
 import { lstatSync } from "node:fs";
-import { mkdir, readdir } from "node:fs/promises";
+import { mkdir, readFile, readdir } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { type Command, InvalidArgumentError } from "commander";
+import { errorMessage } from "../../../runtime/error-message.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { gitRunner } from "../ci/git-checkout.ts";
 import { type CliRun, addCommand, choice, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { writeNewFiles } from "../services/write-new-files.ts";
 import type { Session } from "../session.ts";
-import { type Forge, WORKFLOW_PATHS, exampleFiles, settingsFiles, workflowFile } from "./starter-files.ts";
+import {
+  EDITOR_SETTINGS,
+  type Forge,
+  WORKFLOW_PATHS,
+  editorSettings,
+  exampleFiles,
+  settingsFiles,
+  workflowFile,
+} from "./starter-files.ts";
 
 interface InitOptions {
   readonly forge?: Forge;
@@ -56,7 +65,7 @@ function plainPath(text: string): string {
 
 async function init(session: Session, folder: string, options: InitOptions): Promise<InitResult> {
   await mkdir(folder, { recursive: true }).catch((error: unknown) => {
-    throw new CliError({ code: "unwritable", message: `cannot create directory ${folder}: ${String(error)}` });
+    throw new CliError({ code: "unwritable", message: `cannot create directory ${folder}: ${errorMessage(error)}` });
   });
   const git = (...args: string[]): Promise<string> => gitRunner(session)(folder, args);
   const prefix = await git("rev-parse", "--show-prefix").catch(() => undefined);
@@ -80,14 +89,19 @@ async function init(session: Session, folder: string, options: InitOptions): Pro
 
   const notes: string[] = [];
   if (prefix === undefined)
-    await git("init", `--initial-branch=${branch}`).catch((error: CliError) =>
-      notes.push(`No Git repository was created: ${error.message}`),
+    await git("init", `--initial-branch=${branch}`).catch((error: unknown) =>
+      notes.push(`No Git repository was created: ${errorMessage(error)}`),
     );
   if (hasServices) notes.push(`${directory}/ has files, so it got no examples.`);
-  if (workflow === undefined) notes.push("For pull requests, repeat this with --forge github, gitlab or gitea.");
-  else if (kept.includes(workflow))
+  const settings = await readFile(join(folder, EDITOR_SETTINGS), "utf8").catch(() => "");
+  if (!settings.includes(`${directory}/**/*.yaml`))
+    notes.push(`${EDITOR_SETTINGS} needs this setting: ${JSON.stringify(editorSettings(directory)).slice(1, -1)}`);
+  const hasWorkflow = Object.values(WORKFLOW_PATHS).some((path) => exists(join(folder, path)));
+  if (!hasWorkflow) notes.push("For pull requests, repeat this with --forge github, gitlab or gitea.");
+  else if (workflow && kept.includes(workflow))
     notes.push(`If ${workflow.path} lacks Tenure's jobs, run this in an empty directory and copy them.`);
-  else if (inRepository !== directory) notes.push(`Move ${workflow.path} to the root of the Git repository.`);
+  else if (workflow && inRepository !== directory)
+    notes.push(`Move ${workflow.path} to the root of the Git repository.`);
   return { directory: folder, written: missing.map(({ path }) => path), kept: kept.map(({ path }) => path), notes };
 }
 

@@ -1,6 +1,7 @@
 /** The files of a new repository, made from the package's examples and schemas. */
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
+import { KINDS } from "../../../resources/families.ts";
 import { packageRoot } from "../../../runtime/package-root.ts";
 import { listFiles } from "../../list-files.ts";
 
@@ -42,34 +43,42 @@ export function workflowFile(forge: Forge, directory: string, branch: string): N
 
 const SCHEMAS = ".vscode/schemas";
 
-/** Any other kind is a resource. */
-const SCHEMA_OF_KIND = {
-  definition: "service-definition",
-  service: "service-instance",
-  test: "service-test",
-  compliance: "compliance",
-  pool: "pool",
+const KINDS_OF_SCHEMA = {
+  "service-definition": ["definition"],
+  "service-instance": ["service"],
+  "service-test": ["test"],
+  compliance: ["compliance"],
+  pool: ["pool"],
+  resource: [...KINDS.keys(), "providerConfig"],
 };
 
-/** One file can hold documents of several kinds, so the editor gets one schema that selects by `kind`. */
+/** One file can hold documents of several kinds, and empty ones, so the editor gets one schema that selects by `kind`. */
+const DOCUMENT_SCHEMA = {
+  $schema: "https://json-schema.org/draft/2020-12/schema",
+  required: ["kind"],
+  properties: { kind: { enum: Object.values(KINDS_OF_SCHEMA).flat() } },
+  allOf: Object.entries(KINDS_OF_SCHEMA).map(([name, kinds]) => ({
+    if: { type: "object", required: ["kind"], properties: { kind: { type: "string", enum: kinds } } },
+    // oxlint-disable-next-line unicorn/no-thenable -- a keyword of JSON Schema
+    then: { $ref: `${name}.schema.json` },
+  })),
+};
+
+export const EDITOR_SETTINGS = ".vscode/settings.json";
+
+export function editorSettings(directory: string): object {
+  return {
+    "yaml.schemas": { [`./${SCHEMAS}/document.schema.json`]: [`${directory}/**/*.yaml`, `${directory}/**/*.yml`] },
+  };
+}
+
 export function settingsFiles(directory: string): readonly NewFile[] {
   const json = (path: string, value: object): NewFile => ({ path, text: `${JSON.stringify(value, undefined, 2)}\n` });
-  const byKind = Object.entries(SCHEMA_OF_KIND).reduce<object>(
-    (otherwise, [kind, name]) => ({
-      if: { type: "object", required: ["kind"], properties: { kind: { const: kind } } },
-      // oxlint-disable-next-line unicorn/no-thenable -- a keyword of JSON Schema
-      then: { $ref: `${name}.schema.json` },
-      else: otherwise,
-    }),
-    { $ref: "resource.schema.json" },
-  );
   return [
     json(".vscode/extensions.json", { recommendations: ["redhat.vscode-yaml"] }),
-    json(".vscode/settings.json", {
-      "yaml.schemas": { [`./${SCHEMAS}/document.schema.json`]: [`${directory}/**/*.yaml`, `${directory}/**/*.yml`] },
-    }),
-    json(`${SCHEMAS}/document.schema.json`, { $schema: "https://json-schema.org/draft/2020-12/schema", ...byKind }),
-    ...[...Object.values(SCHEMA_OF_KIND), "resource"].map((name) => ({
+    json(EDITOR_SETTINGS, editorSettings(directory)),
+    json(`${SCHEMAS}/document.schema.json`, DOCUMENT_SCHEMA),
+    ...Object.keys(KINDS_OF_SCHEMA).map((name) => ({
       path: `${SCHEMAS}/${name}.schema.json`,
       text: packaged("docs", "schemas", `${name}.schema.json`),
     })),

@@ -63,6 +63,8 @@ test("it keeps existing files and links, and does not bring back a deleted rule"
   expect([read(folder, "README.md"), existsSync(join(folder, "elsewhere"))]).toEqual(["ours", false]);
   rmSync(join(folder, "network/compliance/ntp.yaml"));
   expect((await init(folder, "--forge", "gitlab")).written).toEqual([".gitlab-ci.yml"]);
+  writeFileSync(join(folder, ".vscode/settings.json"), "{}");
+  expect((await init(folder)).notes.at(-1)).toContain('needs this setting: "yaml.schemas"');
 });
 
 test.each(["../up", "/etc", "a b", "a;b", "$(x)", "true", "1.0", "."])("the name %s is refused", async (name) => {
@@ -80,6 +82,8 @@ test("the editor's schema accepts each kind of document, and finds a misspelt fi
     ajv.addSchema(JSON.parse(read(folder, ".vscode/schemas", name)), `file:///.vscode/schemas/${name}`);
   const [path] = Object.keys(JSON.parse(read(folder, ".vscode/settings.json"))["yaml.schemas"]);
   const isValid = ajv.getSchema(new URL(path, "file:///").href);
+  expect(isValid.schema.properties.kind.enum).toEqual(expect.arrayContaining(["service", "VLAN", "iosxe/CDP"]));
+  expect([null, { kind: "servce" }].map((document) => isValid(document))).toEqual([true, false]);
   for (const name of [
     "services/jumbo",
     "customer/pools",
