@@ -53,7 +53,9 @@ export async function runCli(argv: readonly string[], raw: RawTerminal = process
   }
   try {
     if (argv.length === 0) program.help({ error: true });
-    await program.parseAsync([...argv], { from: "user" });
+    // Commander's own help command takes only one word.
+    const isNestedHelp = argv[0] === "help" && argv.length > 2 && !argv.some((each) => each.startsWith("-"));
+    await program.parseAsync(isNestedHelp ? [...argv.slice(1), "--help"] : [...argv], { from: "user" });
     return code;
   } catch (error) {
     // Commander reports help and version as errors too, with its own exit code 0.
@@ -66,6 +68,5 @@ export async function runCli(argv: readonly string[], raw: RawTerminal = process
 
 /** `tenure help WORD` is about that word. */
 function firstWord(argv: readonly string[]): string | undefined {
-  const [first, second] = argv.filter((each) => !each.startsWith("-"));
-  return first === "help" || first === COMPLETE ? second : first;
+  return argv.find((each) => !each.startsWith("-") && each !== "help" && each !== COMPLETE);
 }

@@ -44,7 +44,9 @@ export function addCompletion(program: Command, cli: CliRun): void {
 /** The last word is the one being typed. Only words that are safe for a shell without quotes are offered. */
 export async function complete(program: Command, words: readonly string[], terminal: Terminal): Promise<void> {
   const typed = words.at(-1) ?? "";
-  const found = await candidates(program, words, (kind) => namesOf(kind, terminal));
+  const found = await candidates(program, words[0] === "help" && words.length > 1 ? words.slice(1) : words, (kind) =>
+    namesOf(kind, terminal),
+  );
   for (const word of found) if (word.startsWith(typed) && /^[\w.@+-]+$/u.test(word)) terminal.out(`${word}\n`);
 }
 

@@ -98,6 +98,11 @@ test.each([
   expect(out.match(/^\S.*ptions(?=:$)/gmu)).toEqual(["Options", ...groups.map((name) => `${name} options`)]);
 });
 
+test("help takes a nested command", async () => {
+  expect((await tenure("help", "admin", "backup")).out).toMatch(/^Usage: tenure admin backup/u);
+  expect((await tenure("__complete", "help", "adm")).out).toBe("admin\n");
+});
+
 test("--help --all lists every group of verbs and the exit codes", async () => {
   const { code, out } = await tenure("--help", "--all");
   expect(code).toBe(0);
