@@ -1,6 +1,7 @@
 /** The condition `Reachable`: whether the last read of a device succeeded. */
 import type { ConditionView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import { recordUncompared } from "./lifecycle/replacement.ts";
 import { recordCondition } from "./record-condition.ts";
 
 export async function recordReach(
@@ -8,6 +9,10 @@ export async function recordReach(
   id: string,
   failure?: { readonly code: string; readonly message: string },
 ): Promise<void> {
+  const status = async (type: string) => (await store.condition({ kind: "device", id }, type))?.status;
+  // The device may have come back with another configuration, and not every read is compared.
+  if (failure === undefined && (await status("Reachable")) === "false" && (await status("InSync")) === "true")
+    await recordUncompared(store, id, "not compared since a read failed");
   await recordCondition(store, {
     id,
     type: "Reachable",

@@ -41,13 +41,12 @@ export async function recordOutcomes(
       unrelated: isAfterLoss ? "allow" : stored.options.unrelated,
     });
     if (sync === undefined) return;
+    if (sync.status === "true" && outcome.observation !== undefined) await recordReach(store, device);
     await recordCondition(store, {
       ...sync,
       ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation },
     });
-    if (sync.status !== "true") return;
-    await recordMatch(store, device, verified);
-    if (outcome.observation !== undefined) await recordReach(store, device);
+    if (sync.status === "true") await recordMatch(store, device, verified);
   });
 }
 

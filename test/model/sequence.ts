@@ -287,12 +287,15 @@ export class Sequence {
     if (cut !== undefined) this.#setDown(cut, false);
   }
 
-  /** An agent's request changes neither a sync state nor another plan, and is never applied by itself. */
+  /** An agent's request changes neither the result of a drift check nor another plan, and is never applied by itself. */
   async #propose(change: object, policy: Policy): Promise<Answer> {
     const { api } = this.#product;
     const states = async (): Promise<Table<string>> =>
       Object.fromEntries([
-        ...(await api.get<DeviceView[]>("/devices")).map(({ name, sync }) => [name, sync.kind]),
+        ...(await api.get<DeviceView[]>("/devices")).map(({ name, sync }) => [
+          name,
+          sync.kind === "unchecked" && sync.readFailed ? "in-sync" : sync.kind,
+        ]),
         ...(await api.get<PlanDetail[]>("/plans")).map(({ plan, state }) => [plan, state]),
       ]);
     const before = await states();

@@ -102,17 +102,30 @@ test("case 362: a preview and a plan name each pause that stops them, and no oth
 });
 
 test("after a failed read a device is not in sync, until a check or an apply has read it", async () => {
-  const [device] = await site.imported(["u1"]);
-  const apply = async () => site.apply(await site.put(mtu("back", 9000, "u1")));
-  for (const read of [() => site.drift(["u1"]), apply]) {
+  const [device] = await site.imported(["down1"]);
+  const apply = async () => site.apply(await site.put(mtu("back", 9000, "down1")));
+  for (const read of [() => site.drift(["down1"]), apply]) {
     device.setFaults([DOWN]);
-    await site.drift(["u1"]);
-    expect(await tenure("status")).toMatch(/^u1 .*not known \(the last read failed\)/mu);
+    await site.drift(["down1"]);
+    expect(await tenure("status")).toMatch(/^down1 .*not known \(the last read failed\)/mu);
     device.setFaults([]);
     await read();
-    expect(await tenure("status")).toMatch(/^u1 +\w+ +in sync/mu);
+    expect(await tenure("status")).toMatch(/^down1 +\w+ +in sync/mu);
   }
 });
+
+test.each(["--keep-desired", "--preview"])(
+  "import %s compares nothing, so it does not bring back in sync",
+  async (flag) => {
+    const name = `u${flag}`;
+    const [device] = await site.imported([name]);
+    device.setFaults([DOWN]);
+    await site.importOf(name);
+    device.setFaults([]);
+    await tenure("import", name, flag);
+    expect((await site.show(name)).sync).toMatchObject({ kind: "unchecked" });
+  },
+);
 
 test("case 383: shutting down a port needs the team that owns a node in it, by an edit or by enforcing", async () => {
   await site.imported(["s1"]);
