@@ -30,6 +30,7 @@ import { checkReplies } from "./http/check-replies.ts";
 import { requireDeclarations, route } from "./http/route.ts";
 import { variable } from "../runtime/environment.ts";
 import { addIdentity } from "./identity/routes.ts";
+import { type Subject, redactedReply } from "../server/agents/redact-reply.ts";
 import { addChangeRoutes } from "./changes/routes.ts";
 
 export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions {
@@ -108,6 +109,11 @@ export function createApi(options: ApiOptions): FastifyInstance {
   gateOnGraph(app, store);
   gateOnLoss(app, store);
   guardScopes(app, context, options);
+  app.addHook("preSerialization", async ({ caller, params }, { statusCode }, payload) =>
+    caller?.agent === undefined || statusCode >= 400
+      ? payload
+      : await redactedReply(context, payload, params as Subject),
+  );
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
   addPolicyRoutes(app, context.policies);

@@ -5,7 +5,7 @@ import { waitForSubmission } from "../../server/changes/submission-state.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { route } from "../http/route.ts";
 import { submitDecommission } from "../../server/devices/lifecycle/decommission.ts";
-import { submitAgentPlan } from "../../server/changes/agent-plan.ts";
+import { submitAgentPlan } from "../../server/agents/agent-plan.ts";
 import { callerOf } from "../identity/caller.ts";
 
 export function addChangeRoutes(app: FastifyInstance, context: RequestContext): void {

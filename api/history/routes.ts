@@ -11,7 +11,7 @@ import { readsLiterals } from "../../server/identity/scopes/literal-access.ts";
 import { callerOf } from "../identity/caller.ts";
 import { route } from "../http/route.ts";
 import { shownDocument } from "../../server/history/shown-document.ts";
-import { redactedBlame, redactedHistory } from "../../server/history/agent-redaction.ts";
+import { redactedBlame, redactedHistory } from "../../server/agents/redact-nodes.ts";
 
 export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, logger: Logger): void {
   const { store } = context;

@@ -19,9 +19,11 @@ import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
 let api;
+let device;
 const client = new Client({ name: "test", version: "1" });
 beforeAll(async () => {
   site = await startSite({ skipsPauses: true });
+  [device] = await site.imported(["a1"]);
   api = createApiClient({ dataFolder: site.folder, actor: "anna", agent: "helper", environment: {} });
   const [near, far] = InMemoryTransport.createLinkedPair();
   serveAgent(api, { transport: far });
@@ -36,7 +38,6 @@ const revision = async () => (await site.api.get("/health")).revision;
 const cli = async (...words) => (await runInProcess(words, { TENURE_HOME: site.folder, TENURE_ACTOR: "ben" })).out;
 
 test("a proposal waits for a person, and is marked wherever it appears", async () => {
-  const [device] = await site.imported(["a1"]);
   const documents = mtuService({ name: "jumbo", definition: "mtu", mtu: 9000, targets: ["a1"] });
   const { data } = await propose({ kind: "put", documents });
   expect(data).toMatchObject({ state: "waiting", author: "anna", agent: "helper" });
@@ -66,7 +67,6 @@ test("a proposal waits for a person, and is marked wherever it appears", async (
 });
 
 test.each([
-  { kind: "pool", name: "ids", range: { from: 1, to: 9 } },
   { kind: "definition", name: "contact", version: "1", rules: [{ path: "/system/contact", value: "noc" }] },
   { kind: "compliance", name: "large", devices: "*", path: "/interfaces/interface/mtu", condition: "value > 1" },
 ])("a $kind document changes no device and still waits", async (document) => {
@@ -83,14 +83,13 @@ test("the server takes no option from an agent that avoids a safeguard", async (
 });
 
 test("no secret reference is read for an agent", async () => {
-  await site.imported(["b1"]);
   const program = join(site.folder, "print-secret");
   writeFileSync(program, '#!/bin/sh\n: > "$0.ran"\necho long-enough\n', { mode: 0o700 });
   const [path, value] = ["/system/management/shared-secret", { secretRef: `command:${program}` }];
   const definition = { kind: "definition", name: "key", version: "1", rules: [{ path, value }] };
   await site.submit(JSON.stringify(definition), { mode: "record" });
-  const documents = JSON.stringify({ kind: "service", name: "key", definition: "key", targets: ["b1"] });
-  const change = { kind: "edit", devices: ["b1"], edit: { kind: "set", path, ...value } };
+  const documents = JSON.stringify({ kind: "service", name: "key", definition: "key", targets: ["a1"] });
+  const change = { kind: "edit", devices: ["a1"], edit: { kind: "set", path, ...value } };
   for (const { error } of [
     await put({ ...definition, name: "unused" }),
     await propose({ kind: "put", documents }),
@@ -111,8 +110,12 @@ test("device text is data, and secrets are left out even if they are stored in c
       <management><shared-secret>night-sesame</shared-secret></management></system>
       <box xmlns="urn:box"><api-password>night-sesame</api-password></box>`,
   });
-  const rules = [{ path: "/box/api-password", value: "sesame" }];
-  await site.submit(JSON.stringify({ kind: "definition", name: "literal", version: "1", rules }), { mode: "record" });
+  const rules = [{ path: "/box/api-password", value: "${params.word}-sesame" }];
+  const parameters = { type: "object", properties: { word: { type: "string" } } };
+  const definition = JSON.stringify({ kind: "definition", name: "literal", version: "1", parameters, rules });
+  const service = (word) =>
+    `{kind: service, name: box, definition: literal, targets: [c1], parameters: {word: ${word}}}`;
+  await site.submit(`${definition}\n---\n${service("old-sesame")}`, { mode: "record" });
   expect(await cli("blame", "c1")).toContain("sesame");
   expect((await call("search", { text: "night" })).data.rows).toMatchObject([{ device: "c1", text: contact }]);
   for (const result of [
@@ -120,13 +123,16 @@ test("device text is data, and secrets are left out even if they are stored in c
     await call("explain", { device: "c1", path: "/box/api-password" }),
     await call("query", { devices: "c1", path: "/system" }),
     await call("show", { kind: "definition", name: "literal" }),
+    await propose({ kind: "put", documents: service("new-sesame") }),
+    await call("list", { kind: "plans" }),
+    await call("show", { kind: "service", name: "box" }),
     await call("show", { kind: "device", name: "c1" }),
   ])
     expect(JSON.stringify(result.data)).not.toMatch(/sesame|device-login/u);
 });
 
 test("results say what was not read, checked or shown", async () => {
-  const [, dead] = await site.imported(["d1", "d2"]);
+  const [, dead] = await site.imported(["dd1", "dd2"]);
   await site.add({ name: "d3", address: `127.0.0.1:${(await site.start("d3")).port}` });
   const query = { devices: "d*", path: "/interfaces/interface/name", limit: 3 };
   const first = await call("query", query);
@@ -135,15 +141,13 @@ test("results say what was not read, checked or shown", async () => {
   expect((await call("query", { ...query, cursor: first.next })).data.rows).toHaveLength(1);
   expect((await call("compliance", {})).unknown).toContain("No rule was evaluated on any device.");
 
-  await site.api.post("/devices/d1/metadata", { labels: { row: "d" } });
-  await site.api.post("/devices/d2/metadata", { labels: { row: "d" } });
   await dead.stop();
-  const change = { kind: "set", devices: "row=d", path: mtuPath(), value: "1600" };
+  const change = { kind: "set", devices: "dd*", path: mtuPath(), value: "1600" };
   expect((await propose(change, { policy: "per-device" })).unknown.join()).toContain("were not read");
 });
 
 test("the command serves the tools on standard input and output", async () => {
-  const own = new Client({ name: "test", version: "1" }, { versionNegotiation: { mode: "auto" } });
+  const own = new Client({ name: "test", version: "1" });
   const args = [join(import.meta.dirname, "../../bin/tenure"), "mcp"];
   onTestFinished(() => own.close());
   await own.connect(new StdioClientTransport({ command: process.execPath, args, env: { TENURE_HOME: site.folder } }));

@@ -7,7 +7,7 @@ import { redactRecord } from "../../plan/device/secrets/redact-stored.ts";
 import { REDACTED } from "../../services/compile/secret-parameters.ts";
 import { findDevice } from "../devices/find-device.ts";
 import type { RequestContext } from "../request-context.ts";
-import { desiredOf } from "./desired-configuration.ts";
+import { desiredOf } from "../history/desired-configuration.ts";
 
 export async function redactedBlame(
   context: RequestContext,

@@ -5,8 +5,8 @@ import type { StartedSubmission } from "../../contract/api/common.ts";
 import { putServices, removeService } from "../services/service-changes.ts";
 import { NO_REFERENCES } from "../services/service-secrets.ts";
 import { badRequest } from "../request-error.ts";
-import { submitEdit } from "./edit.ts";
-import type { ChangeContext, ChangeRequest } from "./start-change.ts";
+import { submitEdit } from "../changes/edit.ts";
+import type { ChangeContext, ChangeRequest } from "../changes/start-change.ts";
 
 export function submitAgentPlan(
   context: ChangeContext,

@@ -1,0 +1,67 @@
+/** Finds the clear-text secrets in JSON about data nodes, and hides them in the sentences that quote them. */
+import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
+import { hasSecretValue } from "../../plan/device/secrets/possible-secrets.ts";
+import { REDACTED } from "../compile/secret-parameters.ts";
+import { entriesOf } from "../discovery/document-text.ts";
+import type { SecretTest } from "./document-secrets.ts";
+import { member } from "./stored-json.ts";
+
+/** Beside `path`, these hold a value of that node. */
+const VALUES: ReadonlySet<string> = new Set([
+  "value",
+  "before",
+  "after",
+  "expected",
+  "found",
+  "required",
+  "existedValue",
+]);
+/** Programs read these, and a weak password could equal one. */
+const FIXED: ReadonlySet<string> = new Set(["kind", "state", "code", "result", "plan", "submission", "next"]);
+
+export function clearSecrets(json: unknown, isSecret: SecretTest): readonly string[] {
+  const found = new Set<string>();
+  function visitValue(value: unknown, steps: readonly string[]): void {
+    if (typeof value === "string") {
+      if (hasSecretValue(value) || isSecret(steps)) found.add(value);
+    } else if (member(value, "kind") === "plain" && member(value, "text") !== undefined) {
+      if (["string", "binary"].includes(String(member(value, "type")))) visitValue(member(value, "text"), steps);
+    } else
+      for (const [name, each] of entriesOf(value)) visitValue(each, Array.isArray(value) ? steps : [...steps, name]);
+  }
+  function visitPath(path: string): readonly string[] {
+    const steps: string[] = [];
+    for (const { name, keys } of pathSegments(path).map(stepOf)) {
+      steps.push(name);
+      for (const [key, value] of keys) visitValue(value, key === "." ? steps : [...steps, key]);
+    }
+    return steps;
+  }
+  function visit(value: unknown): void {
+    if (isPath(value)) visitPath(value);
+    if (typeof value === "string") for (const quoted of value.split('"')) if (hasSecretValue(quoted)) found.add(quoted);
+    const path = member(value, "path");
+    for (const [name, each] of entriesOf(value))
+      if (VALUES.has(name)) visitValue(each, isPath(path) ? visitPath(path) : []);
+      else visit(each);
+  }
+  visit(json);
+  return [...found];
+}
+
+function isPath(value: unknown): value is string {
+  return typeof value === "string" && /^\/[\w.-]+:/u.test(value) && !value.includes("${");
+}
+
+/** Replaces whole words only. A review shows a value quoted, or line by line. */
+export function withoutSecrets(json: unknown, secrets: readonly string[]): unknown {
+  const lines = secrets.flatMap((secret) => [secret, ...secret.split(/\r?\n/u)]).filter((line) => line.trim() !== "");
+  if (lines.length === 0) return json;
+  const spellings = [...new Set(lines.flatMap((line) => [line, JSON.stringify(line).slice(1, -1)]))]
+    .sort((a, b) => b.length - a.length)
+    .map((text) => text.replace(/[\\^$.*+?()[\]{}|]/gu, "\\$&"));
+  const pattern = new RegExp(`(?<![\\w-])(?:${spellings.join("|")})(?![\\w-])`, "gu");
+  const hide = (name: string, value: unknown): unknown =>
+    typeof value === "string" && !FIXED.has(name) ? value.replace(pattern, REDACTED) : value;
+  return JSON.parse(JSON.stringify(json, hide));
+}
