@@ -11,7 +11,7 @@ const TERMINAL_LINES: readonly RegExp[] = [
   // Headers and footers of IOS XE, IOS XR and SR OS.
   /^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) \w{3} +\d+ [\d:.]+ [\w+:-]+$/u,
   /^(?:!! )?Building configuration\.\.\.$|^Current configuration ?: \d+ bytes$|^end$/u,
-  /^(?:##?|!!?) [^<>{}]*$/u,
+  /^(?:##?|!!?) [^<>{}]*$|^!$/u,
 ];
 const MAX_LINE = 500;
 

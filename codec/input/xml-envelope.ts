@@ -37,6 +37,8 @@ export class EnvelopeReader implements XmlHandler {
   readonly #skipped: string[] = [];
   readonly #errors: Map<string, string>[] = [];
   #devices = 0;
+  #hasReplyEnded = false;
+  #isSeveral = false;
   #isOk = false;
   #isRequest = false;
   #isCommands = false;
@@ -64,8 +66,10 @@ export class EnvelopeReader implements XmlHandler {
 
   close(): void {
     if (this.#skipped.pop() !== undefined) return;
-    if (this.#data.isAtTop) this.#envelopes.pop();
-    else this.#data.close();
+    if (this.#data.isAtTop) {
+      this.#envelopes.pop();
+      this.#hasReplyEnded ||= this.hasData;
+    } else this.#data.close();
   }
 
   /** Why the document is not the configuration of one device, whatever data it has. */
@@ -79,7 +83,10 @@ export class EnvelopeReader implements XmlHandler {
       return inputProblem(code, source, "the file is an <rpc> request", "keep only its <config>, or save the reply");
     if (this.#isOk && !this.hasData)
       return inputProblem(code, source, "the reply is <ok> and contains no data", "save the reply to <get-config>");
-    return this.#devices > 1 ? severalNsoDevices(source, this.#devices) : undefined;
+    if (this.#devices > 1) return severalNsoDevices(source, this.#devices);
+    return this.#isSeveral
+      ? inputProblem("saved-session", source, "the file has several replies", "keep exactly one configuration in it")
+      : undefined;
   }
 
   /** Otherwise the element is entered as an envelope, or skipped. */
@@ -94,6 +101,7 @@ export class EnvelopeReader implements XmlHandler {
     if (id === `${base} ok`) this.#isOk = true;
     if (id === `${NSO} device`) this.#devices += 1;
     if (DATA_ENVELOPES.has(id) || OUTER_ENVELOPES.has(id)) {
+      this.#isSeveral ||= this.#hasReplyEnded;
       this.hasData = DATA_ENVELOPES.has(id);
       this.#envelopes.push(name);
     } else if (inNso || isError || id === `${base} rpc` || id === `${base} ok`) this.#skipped.push(name);

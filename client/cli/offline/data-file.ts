@@ -21,7 +21,9 @@ export function formatOfFile({ name, text }: TextFile): DataFormat {
   if (name.endsWith(".xml")) return "xml";
   if (name.endsWith(".json")) return "json";
   const found = first === undefined ? "it is empty" : `it begins with ${JSON.stringify(first)}`;
-  throw usageError(`${name} is neither XML nor JSON: ${found}`);
+  throw usageError(
+    `${name} is neither XML nor JSON: ${found}. Save the configuration in one of these formats, not as CLI commands`,
+  );
 }
 
 /** Without a profile the read stays strict, but the file may have the encoding of the modules' vendor. */

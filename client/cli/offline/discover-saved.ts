@@ -7,7 +7,7 @@ import { usageError } from "../../cli-error.ts";
 import type { Session } from "../session.ts";
 import { importedItems } from "./compile-offline.ts";
 import { offlineSecrets, secretConcealer } from "./marked-secrets.ts";
-import { type SavedOptions, readSavedDevices } from "./saved-devices.ts";
+import { type SavedOptions, readSavedDevices, reportUnread } from "./saved-devices.ts";
 
 export async function discoverSaved(
   session: Session,
@@ -17,6 +17,8 @@ export async function discoverSaved(
   const kinds = knownKinds(kindList, usageError);
   const all: DeviceFindings[] = [];
   for await (const { name, tree, profile } of readSavedDevices(session, options)) {
+    // Unmanaged nodes are listed as skipped.
+    reportUnread(session, name, { ...tree, unmanaged: [] });
     const { secrets: _, ...secretRules } = offlineSecrets(profile);
     const items = importedItems(secretConcealer([], profile)(tree));
     const findings = await discoverDevice(

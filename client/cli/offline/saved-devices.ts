@@ -13,6 +13,7 @@ import { option } from "../command.ts";
 import type { Session } from "../session.ts";
 import { fitting, formatOfFile } from "./data-file.ts";
 import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
+import { reportWarnings } from "./findings.ts";
 import { vendorProfile } from "./profile-file.ts";
 import {
   type SchemaOptions,
@@ -73,6 +74,13 @@ export async function* readSavedDevices(session: Session, options: SavedOptions)
     }
     yield { name, tree, profile };
   }
+}
+
+export function reportUnread(session: Session, device: string, tree: ReadTree): void {
+  reportWarnings(
+    session,
+    scopeWarnings(tree).map((each) => ({ ...each, message: `${device}: ${each.message}` })),
+  );
 }
 
 /** Labs save a device as `leaf1/config/config.json`, which is named `leaf1`. */

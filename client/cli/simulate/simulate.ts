@@ -6,9 +6,13 @@ import { usageError } from "../../cli-error.ts";
 import { type CliRun, type CommandCall, addCommand, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { xmlText } from "../offline/convert.ts";
-import { scopeWarnings } from "../offline/device-profile.ts";
-import { reportWarnings } from "../offline/findings.ts";
-import { type SavedOptions, checkSavedOptions, readSavedDevices, savedOptions } from "../offline/saved-devices.ts";
+import {
+  type SavedOptions,
+  checkSavedOptions,
+  readSavedDevices,
+  reportUnread,
+  savedOptions,
+} from "../offline/saved-devices.ts";
 import { csv } from "../output/csv.ts";
 import { table } from "../output/table.ts";
 import { shellWord } from "../services/discovery-text.ts";
@@ -73,10 +77,7 @@ async function simulate({ session, args, options }: CommandCall<SimulateOptions>
 async function savedDevices(session: Session, options: SavedOptions): Promise<readonly LabDevice[]> {
   const devices: LabDevice[] = [];
   for await (const { name, tree, profile } of readSavedDevices(session, options)) {
-    reportWarnings(
-      session,
-      scopeWarnings(tree).map((each) => ({ ...each, message: `${name}: ${each.message}` })),
-    );
+    reportUnread(session, name, tree);
     const modules = [...tree.schema.modules.values()];
     const settings = {
       modules: [resolve(options.yang ?? "")],

@@ -59,6 +59,7 @@ test.each([
   `[/]\nA:admin@pe1# admin show configuration xml\n# TiMOS\n${XML}\n\n# Finished\n*(gl)[/]\nA:admin@pe1#`,
   `RP/0/RP0/CPU0:r1#show run | xml\r\nMon Jan  5 04:05:12.617 UTC\r\nBuilding configuration...\r\n<data>${XML}</data>\r\nRP/0/RP0/CPU0:r1#`,
   `r1#show run | format restconf-json\n${JSON.stringify({ data: DATA })}\nr1#\n`,
+  `!! IOS XR Configuration\n!\n${XML}\n!\nend\n`,
   `${XML}<!--\nend-->\n`,
 ])("reads %j", async (content) => {
   const { out, err } = await convert(BOX, content);
@@ -70,6 +71,8 @@ test.each([
   [{ header: [], cmds: { "hostname a": null } }, "CLI commands"],
   ['<Device-Configuration xmlns="urn:cisco:xml-pi"/>', "CLI commands"],
   [{ jsonrpc: "2.0", result: [DATA, DATA] }, "one result"],
+  [`<data>${XML}</data>\n<data/>`, "several replies"],
+  [`<rpc-reply>${XML}</rpc-reply>\n`.repeat(2), "several replies"],
   [{ box: { colour: 1 } }, "colour"],
   [`r1#show\n${XML}\n% Error: timed out\nr1#`, "error"],
   [`r1#show\n${XML}\n --More--`, "error"],
@@ -102,6 +105,11 @@ test("the JSON and the XML of Junos give the same data, and an inactive node is 
     { interfaces, "@interfaces": { inactive: true } },
   ])
     expect((await convert(JUNOS, { configuration: inactive })).err).toContain("deactivated");
+});
+
+test("discovery warns of an attribute that it ignores", async () => {
+  const file = saved("r1.xml", XML.replace("<size>", '<size state="off">'));
+  expect((await tenure("discover", "--yang", BOX, "--from", file)).err).toMatch(/r1: .*state is ignored/u);
 });
 
 test("discovers the example network from files, without a server", async () => {
