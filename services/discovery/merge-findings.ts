@@ -53,6 +53,8 @@ export interface Layout {
   readonly sharePorts?: boolean | undefined;
   /** A device gets a file for each kind, so that a search for other kinds can write to the same directory. */
   readonly byKind?: boolean;
+  /** Such a file is continued in the next one. Its objects are owned, so they are not found again. */
+  readonly isAdopted?: (path: string) => boolean;
   readonly limits?: SubmissionLimits;
 }
 
@@ -107,7 +109,7 @@ export function mergeFindings(
     [({ nodes }) => nodes, limits.nodes],
   ]);
   const folders = parts.length > 1 ? parts.map((_, index) => `part-${String(index + 1)}`) : [];
-  const files = parts.flatMap((part, index) => filesOf(part, folders[index], limits));
+  const files = parts.flatMap((part, index) => filesOf(part, folders[index], layout));
   return {
     files,
     parts: folders,
@@ -214,14 +216,24 @@ function written({ draft, service, targets, selector, nodes, omitted: byPath }: 
   };
 }
 
-function filesOf(part: readonly Written[], folder: string | undefined, limits: SubmissionLimits): DiscoveredFile[] {
-  return [...grouped(part, ({ stem }) => stem)].flatMap(([stem, documents]) =>
-    chunks(documents, [[sizeOf, limits.fileCharacters]]).map((chunk, index) => ({
-      path: `${folder === undefined ? "" : `${folder}/`}${stem}${index === 0 ? "" : `.${String(index + 1)}`}.yaml`,
+function filesOf(
+  part: readonly Written[],
+  folder: string | undefined,
+  { limits = LIMITS, isAdopted }: Layout,
+): DiscoveredFile[] {
+  return [...grouped(part, ({ stem }) => stem)].flatMap(([stem, documents]) => {
+    let number = 0;
+    const nextPath = (): string => {
+      number += 1;
+      const path = `${folder === undefined ? "" : `${folder}/`}${stem}${number === 1 ? "" : `.${String(number)}`}.yaml`;
+      return isAdopted?.(path) === true ? nextPath() : path;
+    };
+    return chunks(documents, [[sizeOf, limits.fileCharacters]]).map((chunk) => ({
+      path: nextPath(),
       text: chunk.map(({ text }) => text).join(SEPARATOR),
       services: chunk.map(({ summary }) => summary),
-    })),
-  );
+    }));
+  });
 }
 
 function sizeOf({ text }: Written): number {

@@ -4,11 +4,13 @@ import type { Command } from "commander";
 import type { DeviceView } from "../../../contract/api/devices/views.ts";
 import type { DeviceDiscovery } from "../../../contract/api/services/views.ts";
 import { type DeviceFindings, mergeFindings } from "../../../services/discovery/merge-findings.ts";
+import { withoutShared } from "../../../services/discovery/shared-services.ts";
 import { usageError } from "../../cli-error.ts";
 import { type CliRun, type CommandCall, addCommand, option, repeated } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { type SavedOptions, checkSavedOptions, savedOptions } from "../offline/saved-devices.ts";
 import type { Session } from "../session.ts";
+import { adoptedFiles } from "./adopted-files.ts";
 import { type DiscoveryReport, discoveryLines } from "./discovery-text.ts";
 import { writeNewFiles } from "./write-new-files.ts";
 
@@ -65,24 +67,32 @@ async function discover(call: CommandCall<DiscoverOptions>): Promise<ExitCode> {
   if ((from === undefined) === (args.length === 0))
     throw usageError("give either devices, such as '*', or --yang DIR --from FILE");
   const {
-    findings,
+    findings: all,
     taken = [],
-    inventory,
+    inventory = [],
     drifted = [],
   } = await (from === undefined ? askServer(call) : readFiles(call));
+  const { shared, isAdopted } = await adoptedFiles(out, taken);
+  const { findings, matches } = withoutShared(all, shared, inventory);
   const byKind = (options.kind ?? options.definition) !== undefined;
   const { files, parts, skipped, unreadFields } = mergeFindings(findings, taken, {
     inventory,
     selectors,
     sharePorts,
     byKind,
+    isAdopted,
   });
   if (out !== undefined) await writeNewFiles(out, files);
   const report: DiscoveryReport = {
     devices: findings.map(({ device }) => device),
     files: files.map(({ path, services }) => ({ path: join(out ?? "", path), services })),
     submissions:
-      out === undefined || files.length === 0 ? [] : parts.length === 0 ? [out] : parts.map((part) => join(out, part)),
+      out === undefined || files.length + matches.length === 0
+        ? []
+        : parts.length === 0
+          ? [out]
+          : parts.map((part) => join(out, part)),
+    matches,
     skipped,
     unreadFields,
     drifted,

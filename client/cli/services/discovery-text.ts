@@ -3,13 +3,16 @@ import { counted } from "../../../plan/text/value-text.ts";
 import { namesOf } from "../../../services/compile/device-results.ts";
 import type { Difference } from "../../../services/discovery/findings.ts";
 import type { DiscoveredFile, DiscoveredService, Discovery } from "../../../services/discovery/merge-findings.ts";
+import type { SharedMatch } from "../../../services/discovery/shared-services.ts";
 
 /** The `--json` output of `tenure discover`. */
 export interface DiscoveryReport extends Pick<Discovery, "skipped" | "unreadFields"> {
   readonly devices: readonly string[];
   readonly files: readonly Omit<DiscoveredFile, "text">[];
-  /** The directories to put, one at a time. Empty if nothing was written. */
+  /** The directories to put, one at a time. Empty without `--out`, or if nothing was found. */
   readonly submissions: readonly string[];
+  /** Existing services that describe objects, for which no document was written. */
+  readonly matches: readonly SharedMatch[];
   /** Devices whose last check found drift. */
   readonly drifted: readonly string[];
 }
@@ -22,7 +25,7 @@ interface Mode {
 const MAX_OWNED_LISTED = 10;
 
 export function discoveryLines(report: DiscoveryReport, mode: Mode): TextLine[] {
-  const { devices, files, submissions, skipped, unreadFields, drifted } = report;
+  const { devices, files, submissions, matches, skipped, unreadFields, drifted } = report;
   const services = files.flatMap((file) => file.services);
   const objects = services.reduce((sum, { targets }) => sum + targets.length, 0);
   const found = `${counted(objects, "object")} on ${counted(devices.length, "device")}`;
@@ -31,11 +34,14 @@ export function discoveryLines(report: DiscoveryReport, mode: Mode): TextLine[] 
     submissions.length === 0
       ? services.map(foundLine)
       : files.map((file) => `Wrote ${file.path} (${counted(file.services.length, "service")})`),
+    matches.length === 0
+      ? []
+      : [{ style: "heading", text: "Equal to an existing service:" }, ...matches.map(matchLine)],
     skipped.length === 0 ? [] : [{ style: "heading", text: "Skipped:" }, ...skippedSection(skipped)],
     unreadFields.length === 0 ? [] : [{ style: "heading", text: "Fields not read:" }, ...unreadFields.map(unreadLine)],
     drifted.length === 0 ? [] : [{ style: "warning", text: driftWarning(drifted) }],
     submissions.length === 0 ? [] : commentNotes(services, mode),
-    services.length === 0 ? [] : nextStep(submissions, mode),
+    services.length + matches.length === 0 ? [] : nextStep(submissions, mode),
   ];
   return sections.filter((lines) => lines.length > 0).flatMap((lines, index) => (index === 0 ? lines : ["", ...lines]));
 }
@@ -45,16 +51,22 @@ function foundLine({ targets, kind, name, omitted }: DiscoveredService): TextLin
   return `  ${namesOf(targets)}: ${`${kind} ${name}`.trim()}${rest}`;
 }
 
+function matchLine({ devices, service, path, untargeted }: SharedMatch): TextLine {
+  const step = untargeted.length === 0 ? "already targeted" : `add ${untargeted.join(", ")} to its targets in ${path}`;
+  return `  ${namesOf(devices)}: ${service}: ${step}`;
+}
+
 function commentNotes(services: readonly DiscoveredService[], { usesSelectors }: Mode): TextLine[] {
   const partial = services.filter(({ omitted }) => omitted !== undefined).length;
-  const offers = usesSelectors ? 0 : services.filter(({ selector }) => selector !== undefined).length;
+  const selectors = services.flatMap(({ selector }) => selector ?? []);
+  const selectorNote = usesSelectors
+    ? `These targets also cover devices that you add or relabel later: ${[...new Set(selectors)].join("; ")}`
+    : `A comment offers a selector in ${counted(selectors.length, "document")}; --selectors writes it as the target.`;
   return [
     ...(partial === 0
       ? []
       : [`Settings without a field are named in a comment above ${counted(partial, "document")}.`]),
-    ...(offers === 0
-      ? []
-      : [`A comment offers a selector in ${counted(offers, "document")}; --selectors writes it as the target.`]),
+    ...(selectors.length === 0 ? [] : [selectorNote]),
   ];
 }
 

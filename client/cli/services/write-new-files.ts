@@ -10,7 +10,7 @@ export async function writeNewFiles(
 ): Promise<void> {
   for (const path of files.map((file) => join(directory, file.path))) {
     if ((await lstat(path).catch(() => undefined)) === undefined) continue;
-    const remedy = "give another directory with --out, or remove the file";
+    const remedy = "give another directory with --out";
     throw new CliError({ code: "file-exists", message: `${path} exists. No file was written.`, remedy });
   }
   try {

@@ -79,6 +79,7 @@ test("finds instances of a stored definition, and refuses what it cannot look fo
       },
     ],
     submissions: [out],
+    matches: [],
     skipped: [],
     unreadFields: [],
     drifted: [],

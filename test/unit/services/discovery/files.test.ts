@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { readYaml, roundedData } from "../../../../codec/yaml/read-yaml.ts";
 import { fieldText } from "../../../../services/discovery/document-text.ts";
 import { type DeviceFindings, mergeFindings } from "../../../../services/discovery/merge-findings.ts";
+import { servicesIn, withoutShared } from "../../../../services/discovery/shared-services.ts";
 import { readSubmission } from "../../../../services/documents/documents.ts";
 import { valueOf } from "../../../support/results.ts";
 
@@ -67,6 +68,24 @@ test.each([
     const targets = valueOf(readSubmission([{ name: "shared", text }])).instances[1]?.targets.map(({ name }) => name);
     expect(targets).toEqual(selectors && selector ? [selector] : ["10", "r2"]);
   }
+});
+
+test("a later discovery refers to equal shared services, and continues adopted files", () => {
+  const text = `{ kind: Interface, name: a, targets: [old], spec: { name: eth0 } }
+---
+{ kind: Interface, name: b, targets: ["r*"], spec: { name: eth0 } }
+---
+{ spec: { mtu: 1500, name: eth1 }, kind: Interface, name: c, targets: { selector: { role: leaf } } }`;
+  const inventory = [{ name: "r2", labels: { role: "leaf" } }];
+  const { findings, matches } = withoutShared(fleet, servicesIn("ports.yaml", text), inventory);
+  expect(matches).toMatchObject([
+    { service: "b", devices: ["r1", "r2"], untargeted: [] },
+    { service: "c", devices: ["r2", "10"], untargeted: ["10"] },
+    { service: "a", devices: ["10"], untargeted: ["10"] },
+  ]);
+  expect(mergeFindings(findings, [], { isAdopted: (path) => path === "devices/r1.yaml" }).files).toMatchObject([
+    { path: "devices/r1.2.yaml", services: [{ service: "interface-eth1-r1" }] },
+  ]);
 });
 
 test("names are valid and distinct whatever devices and objects are called", () => {
