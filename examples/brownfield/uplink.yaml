@@ -1,7 +1,7 @@
-# The service that `tenure discover` writes for the uplinks, without VLAN 30.
+# The service that `tenure discover` writes for the uplink of sw1, without VLAN 30.
 kind: Interface
-name: interface-ethernet1
-targets: [sw1, sw2]
+name: interface-ethernet1-sw1
+targets: [sw1]
 exclusive: true
 spec:
   name: Ethernet1
