@@ -18,6 +18,7 @@ export const reviewFlags = (): readonly Option[] => [
   option("--apply", "show the plan, then ask for approval").conflicts(["preview", "record", "wait", "json"]),
   option("--title <text>", "title of the plan (default: a summary of the change)"),
   option("--comment <text>", "reason for the change, shown in the plan and in history"),
+  option("--full", "list every service, node and warning that is otherwise counted"),
   choice("--as <form>", "how to show the plan", ["text", "markdown"]).conflicts(["preview", "record"]),
 ];
 
