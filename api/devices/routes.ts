@@ -15,6 +15,7 @@ import type { RequestContext } from "../../server/request-context.ts";
 import { RequestError } from "../../server/request-error.ts";
 import { route } from "../http/route.ts";
 import { changesText } from "../../model/metadata-changes.ts";
+import { withDeviceWarnings } from "../../server/devices/device-warnings.ts";
 
 export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, watches?: WatchService): void {
   const { store } = context;
@@ -22,7 +23,9 @@ export function addDeviceRoutes(app: FastifyInstance, context: RequestContext, w
   const updateMetadata = metadataUpdater(store);
 
   route(app, "GET /v1/devices", async ({ query }) => deviceViews(store, await listDevices(store, query)));
-  route(app, "GET /v1/devices/:device", ({ params }) => deviceDetail(store, params.device));
+  route(app, "GET /v1/devices/:device", async ({ params }) =>
+    withDeviceWarnings(context, await deviceDetail(store, params.device)),
+  );
   route(app, "POST /v1/devices", ({ body, actor }) => addDevice(context, body, actor), upload);
   route(
     app,

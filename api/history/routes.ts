@@ -18,6 +18,7 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
 
   route(app, "GET /v1/devices/:device/config", ({ params, query, reply }) => {
     if (query.as === "xml") reply.type("application/xml; charset=utf-8");
+    if (query.as === "tree") reply.type("text/plain; charset=utf-8");
     return configurationText(context, params.device, query);
   });
   route(app, "GET /v1/devices/:device/blame", ({ params, query }) => blame(context, params.device, query));

@@ -12,10 +12,11 @@ import { valueText } from "../text/value-text.ts";
 import { warningsOf } from "../text/write-text.ts";
 import type { ListOrders } from "./list-orders.ts";
 import { type Change, changeKind, nestedDiff, withImpliedDeletes } from "./nested-diff.ts";
-import { type Note, findingNote, note, ownershipNote, risk, warning } from "./notes.ts";
+import { type Note, findingNote, note, ownershipNote, risk, warning, topicNote } from "./notes.ts";
 import { type NamedObject, objectsBehind, objectText, sourceNotes } from "./services/source-remarks.ts";
 import { pathWords } from "./path-words.ts";
 import type { ChangeKind, ReviewBlock } from "./review.ts";
+import { NOT_SAVED, NO_ROLLBACK } from "../text/device-limits.ts";
 
 export interface DeviceChanges extends Pick<ReviewBlock, "cause" | "lines"> {
   readonly name: string;
@@ -55,6 +56,8 @@ export function reviewDevice(
   const repairs = written({ ...section, operations: section.operations.filter(isRepair) });
   const { cause, changes } = direction === "accept" ? accepted(section) : written(requested);
   const all = [...changes, ...repairs.changes];
+  // A device's limits matter to a change that may disrupt it, and remain warnings then.
+  const isRisky = all.some((change) => change.risk !== undefined);
   const objects = objectsBehind(requested, sources);
   const linesWith = (text: (object: NamedObject) => string): ReviewBlock["lines"] =>
     nestedDiff(
@@ -87,7 +90,7 @@ export function reviewDevice(
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
       ...(section.checks ?? []).map((check) => note(checkText(check))),
       ...writeNotes(section),
-    ],
+    ].map((each) => (isRisky && each.limit !== undefined ? risk(each.text) : each)),
   };
 }
 
@@ -115,8 +118,8 @@ function findingNotes(
       return findingNote(finding);
     const path = pathWords(finding.path);
     return finding.found === undefined
-      ? note(`Already absent from the device: ${path}`)
-      : note(`Already on the device: ${path} ${valueText(finding.found)}`);
+      ? topicNote("Already absent from the device", finding, path)
+      : topicNote("Already on the device", finding, `${path} ${valueText(finding.found)}`);
   });
 }
 
@@ -173,6 +176,9 @@ function writeNotes({ operations, impact, write }: PlanSection): readonly Note[]
   return [
     note(`Protocol ${write.protocol}, commit class ${write.commitClass}`),
     ...risks,
-    ...warningsOf(write).map((text) => risk(`${text}.`)),
+    ...warningsOf(write).map((text) => ({
+      ...risk(`${text}.`),
+      limit: [NO_ROLLBACK, NOT_SAVED].find((each) => each.text === text)?.label,
+    })),
   ];
 }

@@ -55,6 +55,8 @@ function serviceDetails(affected: AffectedService, notes: readonly SharedNote[])
 function foldTopic(group: readonly SharedNote[]): readonly FoldedWarning[] {
   const details = sortNaturally(group.map(warningText), String);
   const topic = group[0]?.topic;
+  if (group.every(({ limit }) => limit !== undefined))
+    return details.map((text) => ({ text, details: [], isDeviceLimit: true }));
   if (topic === undefined || details.length <= MAX_REPEATS) return details.map((text) => ({ text, details: [] }));
   const names = [...new Set(group.flatMap((note) => note.names))].sort(compareNatural);
   const ranges = deviceRanges(names);

@@ -2,7 +2,13 @@
 import { sortNaturally } from "../../model/natural-order.ts";
 import { describeNeeds } from "../approval/approvals.ts";
 import type { GoalChange } from "../compare/goal-changes.ts";
-import type { AffectedService, PlanHeader, PlannedAllocation, PlannedInstance } from "../documents/plan-document.ts";
+import type {
+  AffectedService,
+  PlanHeader,
+  PlannedAllocation,
+  PlannedDefinition,
+  PlannedInstance,
+} from "../documents/plan-document.ts";
 import { counted, valueText } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
 import type { SharedNote } from "./notes.ts";
@@ -16,6 +22,8 @@ import { testTermsText } from "../device-test/terms.ts";
 import { putWarnings } from "./services/difference-text.ts";
 import { fieldLines, parameterLines } from "./services/parameter-lines.ts";
 import { consentTerms } from "./services/consent-terms.ts";
+import { type Writes, adoptedInstances, adoptedLines } from "./brief/adopted-services.ts";
+import type { PlainJson } from "../documents/plain-json.ts";
 
 export function planTerms(header: PlanHeader): readonly string[] {
   const { scope, approval } = header;
@@ -45,31 +53,59 @@ function policyText({ scope, direction, policy, ownershipOnly, decommissioned }:
     : "Per-device: if one device fails, the others keep the change.";
 }
 
-export function headerBlocks(header: PlanHeader, cut?: Abridged): readonly ReviewBlock[] {
+export function headerBlocks(header: PlanHeader, writes: Writes, cut?: Abridged): readonly ReviewBlock[] {
   const { scope, instances = [], affected = [], changes = [] } = header;
   if (scope.kind === "host")
     return [{ title: `Host ${scope.host}`, devices: [], lines: changes.flatMap(goalLines), notes: [] }];
-  const created = new Set(instances.flatMap(({ service, before }) => (before === undefined ? service : [])));
-  const waiting = waitingInstances(instances);
-  const notes = sortNaturally(affected, ({ service }) => service).flatMap(({ service, status }) =>
-    status === "consistent" && !created.has(service) && !waiting.has(service)
-      ? [`Service ${service} becomes consistent`]
-      : [],
-  );
-  return [{ title: "Services", devices: [], lines: documentLines(header, cut), notes }];
+  // The others are warnings.
+  const repaired = affected.filter(({ status }) => status === "consistent");
+  return [{ ...servicesBlock(header, writes, cut), notes: statusNotes(repaired, instances) }];
 }
 
-export function documentLines(
-  documents: Pick<PlanHeader, "definitions" | "upgrades" | "instances">,
-  cut?: Abridged,
-): readonly DiffLine[] {
+interface StatusChange {
+  readonly service: string;
+  readonly status: string;
+  readonly file?: string | undefined;
+}
+
+export function statusNote({ service, status, file }: StatusChange): string {
+  return `Service ${service} becomes ${status}${file === undefined ? "" : ` (${file})`}`;
+}
+
+/** A new or waiting service needs no note that it is consistent. */
+export function statusNotes(
+  changes: readonly StatusChange[],
+  instances: readonly PlannedInstance[],
+): readonly string[] {
+  const plain = new Set(instances.flatMap(({ service, before, waiting }) => (!before || waiting ? service : [])));
+  return sortNaturally(changes, ({ service }) => service)
+    .filter(({ service, status }) => status !== "consistent" || !plain.has(service))
+    .map(statusNote);
+}
+
+type Documents = Pick<PlanHeader, "definitions" | "upgrades" | "instances">;
+
+export function servicesBlock(documents: Documents, writes: Writes, cut?: Abridged): ReviewBlock {
+  const { instances = [], definitions = [] } = documents;
+  const block = { title: "Services", devices: [], lines: documentLines(documents, cut), notes: [] };
+  const adopted = new Set(adoptedInstances(instances, writes));
+  if (adopted.size === 0) return block;
+  const others = instances.filter((each) => !adopted.has(each));
+  const shown = others.length === 0 ? definitions.map(withoutNewText) : definitions;
+  const rest = documentLines({ ...documents, definitions: shown, instances: others }, cut);
+  return { ...block, brief: { lines: [...rest, ...adoptedLines([...adopted])] } };
+}
+
+/** A pure adoption only names its new documents. A waiver stays in view, because reports name its approvers. */
+function withoutNewText(document: PlannedDefinition): PlannedDefinition {
+  const { effect, replaces, diff = [] } = document;
+  const isShown = effect !== "put" || replaces !== undefined || diff.some((text) => text.includes("waivers:"));
+  return isShown ? document : { ...document, diff: [] };
+}
+
+function documentLines(documents: Documents, cut?: Abridged): readonly DiffLine[] {
   const instances = sortNaturally(documents.instances ?? [], ({ service }) => service);
   return [...definitionLines(documents, cut), ...instances.flatMap(instanceLines)];
-}
-
-/** Their stored status is `consistent`, because they require nothing while they wait. */
-export function waitingInstances(instances: PlanHeader["instances"] = []): ReadonlySet<string> {
-  return new Set(instances.filter(({ waiting }) => waiting !== undefined).map(({ service }) => service));
 }
 
 /** All but those about services that become inconsistent. */
@@ -126,8 +162,7 @@ export function inconsistencyText({ service, because, more }: AffectedService): 
   const unmet = sortNaturally(because, ({ device, path }) => `${device} ${path}`).map(
     ({ device, path, required, found, exclusive }) => {
       if (exclusive) return { device, text: `its exclusive list has the foreign entry ${pathWords(path)}` };
-      const value = required === undefined ? "" : ` ${valueText(required)}`;
-      return { device, text: `requires ${pathWords(path)}${value}, finds ${valueText(found)}` };
+      return { device, text: requiresText(path, required, found) };
     },
   );
   const reasons = groupBy(unmet, ({ text }) => text).map(
@@ -135,6 +170,10 @@ export function inconsistencyText({ service, because, more }: AffectedService): 
   );
   const rest = more === undefined ? [] : [`and ${String(more)} more`];
   return `service ${service} becomes inconsistent (${[...reasons, ...rest].join("; ")}).`;
+}
+
+export function requiresText(path: string, required: PlainJson | undefined, found: PlainJson | undefined): string {
+  return `requires ${pathWords(path)}${required === undefined ? "" : ` ${valueText(required)}`}, finds ${valueText(found)}`;
 }
 
 function line(kind: DiffLine["kind"], depth: number, text: string): DiffLine {

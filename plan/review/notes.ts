@@ -2,8 +2,9 @@
 import { warningText } from "../device/scope/scope-text.ts";
 import type { ServiceLine } from "../documents/plan-document.ts";
 import type { Finding, LeftAlone } from "../finding.ts";
-import { counted, valueText } from "../text/value-text.ts";
+import { counted, valueText, namesText } from "../text/value-text.ts";
 import { pathWords } from "./path-words.ts";
+import { unknownManagement } from "../text/device-limits.ts";
 
 export interface Note {
   /** A `risk` is a warning about the device as a whole. */
@@ -13,6 +14,18 @@ export interface Note {
   readonly topic?: string;
   /** The requirement of a service that it reports as broken. */
   readonly unmet?: { readonly service: string; readonly path: string };
+  /** Present: a brief review may count the note. */
+  readonly node?: NodeFact;
+  /** Present: the risk is true of every plan for the device, and a brief review has these words for it. */
+  readonly limit?: string | undefined;
+}
+
+export interface NodeFact {
+  readonly path: string;
+  /** The label of a count of such notes. */
+  readonly topic: string;
+  /** A narrower label, which names the service or the reason. */
+  readonly subject?: string;
 }
 
 /** A note with all the devices that have it, if it concerns any. */
@@ -23,6 +36,12 @@ export interface SharedNote extends Omit<Note, "level"> {
 export const note = (text: string): Note => ({ level: "note", text });
 export const warning = (text: string, topic?: string): Note => ({ level: "warning", text, ...(topic && { topic }) });
 export const risk = (text: string): Note => ({ level: "risk", text });
+export const nodeNote = (text: string, node: NodeFact): Note => ({ level: "note", text, node });
+
+/** `TOPIC: DETAIL`. */
+export function topicNote(topic: string, { path }: Pick<NodeFact, "path">, detail: string): Note {
+  return nodeNote(`${topic}: ${detail}`, { path, topic });
+}
 
 type FindingOf<Kind> = Extract<Finding, { readonly kind: Kind }>;
 
@@ -40,11 +59,12 @@ export function findingNote(finding: Finding, pathText: (path: string) => string
   switch (finding.kind) {
     case "explicitness": {
       const side = finding.desired === "set" ? "in the desired configuration" : "on the device";
-      return note(`Default value, set explicitly only ${side}: ${path} ${valueText(finding.value)}`);
+      return topicNote(`Default value, set explicitly only ${side}`, finding, `${path} ${valueText(finding.value)}`);
     }
     case "server-default":
-      return note(
+      return nodeNote(
         `Default of ${path}: the device reports ${valueText(finding.found)}, its model says ${valueText(finding.schemaDefault)}`,
+        { path: finding.path, topic: "The device reports other defaults than its model" },
       );
     case "when-false":
       return warning(
@@ -56,11 +76,9 @@ export function findingNote(finding: Finding, pathText: (path: string) => string
         `Defaults of ${path} ${finding.use === "begins" ? "take effect" : "no longer apply"}: ${valueText(finding.value)}`,
       );
     case "unverifiable":
-      return note(`Not compared: ${path} (${UNVERIFIABLE[finding.reason]})`);
+      return topicNote("Not compared", finding, `${path} (${UNVERIFIABLE[finding.reason]})`);
     case "left-alone":
-      return note(
-        `Not changed: ${path}${finding.found === undefined ? "" : ` ${valueText(finding.found)}`} (${unchangedReason(finding)})`,
-      );
+      return unchangedNote(finding, path);
     case "unmanaged":
       return unmanagedNote(finding, path);
     case "read-warning":
@@ -81,24 +99,26 @@ export function findingNote(finding: Finding, pathText: (path: string) => string
         `violations of YANG constraints${policy}`,
       );
     }
-    case "management-path-unknown":
-      return risk(
-        `cannot identify the management ${finding.missing.join(" and ")}. Check that this plan keeps management access.`,
-      );
+    case "management-path-unknown": {
+      const { label, text } = unknownManagement(finding.missing);
+      return { ...risk(`${text}. Check that this plan keeps management access.`), limit: label };
+    }
     case "validation-standing":
       return note(`The running configuration already violates ${counted(finding.count, "YANG constraint")}`);
   }
 }
 
-function driftNote({ op, scope, expected, found }: FindingOf<"drift">, path: string): Note {
+function driftNote(finding: FindingOf<"drift">, path: string): Note {
+  const { op, scope, expected, found } = finding;
   const difference = op === "move" ? "moved" : `desired ${valueText(expected)}, running ${valueText(found)}`;
   return scope === "unrelated"
-    ? note(`Out-of-band change, not corrected by this plan: ${path}: ${difference}`)
+    ? topicNote("Out-of-band change, not corrected by this plan", finding, `${path}: ${difference}`)
     : warning(`overwrites an out-of-band change: ${path}: ${difference}`, "out-of-band changes are overwritten");
 }
 
-function unmanagedNote({ effect, message }: FindingOf<"unmanaged">, path: string): Note {
-  if (effect === undefined) return note(`Unmanaged, not changed: ${path}: ${message}`);
+function unmanagedNote(finding: FindingOf<"unmanaged">, path: string): Note {
+  const { effect, message } = finding;
+  if (effect === undefined) return topicNote("Unmanaged, not changed", finding, `${path}: ${message}`);
   switch (effect) {
     case "differs":
       return note(`Desired, but not active on the device: ${path}: ${message}`);
@@ -110,6 +130,12 @@ function unmanagedNote({ effect, message }: FindingOf<"unmanaged">, path: string
         "unmanaged nodes are deleted, which Tenure cannot restore",
       );
   }
+}
+
+function unchangedNote(finding: LeftAlone, path: string): Note {
+  const value = finding.found === undefined ? "" : ` ${valueText(finding.found)}`;
+  const reason = unchangedReason(finding);
+  return nodeNote(`Not changed: ${path}${value} (${reason})`, { path: finding.path, topic: `Not changed (${reason})` });
 }
 
 function unchangedReason({ reason, message = "", by = "" }: LeftAlone): string {
@@ -156,8 +182,10 @@ export function ownershipNote(service: string, line: ServiceLine): Note | undefi
             "nodes that existed before their service are deleted",
           );
     }
-    case "kept":
-      return note(`Kept: ${path}${line.value === undefined ? "" : ` ${valueText(line.value)}`} (${keptReason(line)})`);
+    case "kept": {
+      const text = `Kept: ${path}${line.value === undefined ? "" : ` ${valueText(line.value)}`} (${keptReason(line)})`;
+      return nodeNote(text, { path: line.path, ...keptLabels(line) });
+    }
     case "overrides": {
       const text =
         line.requirement === undefined
@@ -169,7 +197,11 @@ export function ownershipNote(service: string, line: ServiceLine): Note | undefi
       };
     }
     case "taken":
-      return note(`Service ${service} takes ownership of the existing ${path}`);
+      return nodeNote(`Service ${service} takes ownership of the existing ${path}`, {
+        path: line.path,
+        topic: "Services take ownership",
+        subject: `Service ${service} takes ownership`,
+      });
     case "missing": {
       const text =
         line.found === undefined
@@ -180,7 +212,17 @@ export function ownershipNote(service: string, line: ServiceLine): Note | undefi
   }
 }
 
-function keptReason({ reason, keptBy, heldBy = [] }: Extract<ServiceLine, { readonly kind: "kept" }>): string {
+type KeptLine = Extract<ServiceLine, { readonly kind: "kept" }>;
+
+function keptLabels(line: KeptLine): Omit<NodeFact, "path"> {
+  if (line.reason === "on-remove-keep" || line.reason === "released") return { topic: `Kept (${keptReason(line)})` };
+  const services = [...new Set(line.keptBy.map(({ service }) => service))];
+  return services.length === 0
+    ? { topic: "Kept for other configuration" }
+    : { topic: "Kept for other services", subject: `Kept for service ${namesText(services)}` };
+}
+
+function keptReason({ reason, keptBy, heldBy = [] }: KeptLine): string {
   const holders = heldBy.map(pathWords).join(", ");
   if (reason === "on-remove-keep") return "onRemove: keep";
   if (reason === "released") return "released by service remove --keep";

@@ -19,6 +19,13 @@ export function pathWords(path: string): string {
   return words.length === 0 ? "/" : words.join(" ");
 }
 
+/** The list entries around a node, outermost first. A node outside any list counts as its top-level container. */
+export function objectSteps(path: string): readonly string[] {
+  const steps = pathSegments(path).map(stepOf);
+  const keyed = steps.filter(({ keys }) => keys.some(([key]) => key !== "."));
+  return (keyed.length > 0 ? keyed : steps.slice(0, 1)).map((step) => stepWords(step));
+}
+
 /** Quoted unless it is one word, so that a key cannot imitate the rest of a line. */
 export function keyWord(value: string): string {
   return /^[\w./:@+-]+$/u.test(value) ? value : JSON.stringify(value);

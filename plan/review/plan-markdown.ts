@@ -1,14 +1,17 @@
 /** A whole plan as Markdown, within a length limit such as that of a pull request comment. */
-import { counted } from "../text/value-text.ts";
+import { counted, clipped } from "../text/value-text.ts";
 import { markdownCode, markdownText } from "./markdown.ts";
-import { diffLineText, paragraphs } from "./review-text.ts";
+import { diffLineText, paragraphs, verdictText } from "./review-text.ts";
 import { CHANGE_MARKS, type FoldedWarning, type PlanReview, type ReviewBlock } from "./review.ts";
 
 export interface PlanDisplay {
   readonly plan: string;
   readonly digest: string;
+  /** Default: `Plan digest`. */
+  readonly digestLabel?: string;
   readonly title: string;
   readonly review: PlanReview;
+  /** What became of the plan. They come before its terms. */
   readonly outcomes: readonly string[];
   /** Commands. */
   readonly next: readonly string[];
@@ -43,14 +46,14 @@ const LEAST: Extent = { details: 0, entries: 0, width: 60 };
 export function planMarkdown(display: PlanDisplay, maxLength = Infinity): readonly string[] {
   if (!(maxLength >= MIN_MARKDOWN_LENGTH))
     throw new RangeError(`a plan needs at least ${String(MIN_MARKDOWN_LENGTH)} characters`);
-  const { title, review, outcomes, next } = display;
+  const { review, next } = display;
   const fits = (lines: readonly string[]): boolean =>
     lines.reduce((sum, line) => sum + line.length + 1, 0) <= maxLength;
   // Escaping is slow and never shortens a text, so warnings that are too long as they are need none.
   const mayFit = (warnings: readonly FoldedWarning[]): boolean =>
     fits(warnings.flatMap(({ text, details }) => [text, ...details]).map((text) => text.trim()));
   if (mayFit(review.foldedWarnings)) {
-    const whole = paragraphs([reviewMarkdown(title, review), bullets(outcomes), markdownCode("text", next)]);
+    const whole = paragraphs([reviewMarkdown(display), markdownCode("text", next)]);
     if (fits(whole)) return whole;
   }
   const extent =
@@ -65,7 +68,7 @@ export function planMarkdown(display: PlanDisplay, maxLength = Infinity): readon
 }
 
 function shortened(display: PlanDisplay, extent: Extent, rows: number): readonly string[] {
-  const { plan, digest, title, review, outcomes, next } = display;
+  const { plan, digest, digestLabel = "Plan digest", title, review, outcomes, next } = display;
   const clip = (text: string): string => clipped(text, extent.width);
   const list = (lines: readonly string[]): readonly string[] => {
     const more = lines.length - extent.entries;
@@ -78,14 +81,14 @@ function shortened(display: PlanDisplay, extent: Extent, rows: number): readonly
   const impact = Object.entries(review.impact).map(([name, count]) => `${name} (${String(count)})`);
   return paragraphs([
     [`## ${markdownText(clip(title))}`],
-    list(review.terms.filter((term) => term !== `Digest: ${digest}`)),
+    [`**${markdownText(verdictText(review))}**`],
+    list(outcomes),
+    list(review.terms.filter((term) => term !== `${digestLabel}: ${digest}`)),
     ...blocks.flatMap(blockMarkdown),
     [`**Shortened.** ${leftOutText(review, blocks)}To see all of the plan:`],
     markdownCode("text", [display.showAll ?? `tenure plan show ${plan} --full`]),
     warningsMarkdown(fewerWarnings(review, extent)),
-    [`**${markdownText(review.summary)}**`],
-    bullets([`Impact classes: ${impact.length === 0 ? "none" : impact.join(", ")}`, `Digest: ${digest}`]),
-    list(outcomes),
+    bullets([`Impact classes: ${impact.length === 0 ? "none" : impact.join(", ")}`, `${digestLabel}: ${digest}`]),
     extent === LEAST ? [] : markdownCode("text", next),
   ]);
 }
@@ -108,10 +111,6 @@ function fewerWarnings(
     ...(count === 0 ? [] : [{ text: `${counted(count, "warning")} left out`, details: [] }]),
     ...foldedWarnings.slice(first + omitted.length).map(shorten),
   ];
-}
-
-function clipped(text: string, width: number): string {
-  return text.length <= width ? text : `${text.slice(0, width).replace(/[\ud800-\udbff]$/u, "")} ...`;
 }
 
 function rowCount(blocks: readonly ReviewBlock[]): number {
@@ -159,13 +158,13 @@ function wholeChanges(block: ReviewBlock, part: ReviewBlock): number {
 /** Diff highlighters colour `!`, but not `~`. */
 const MARKS = { ...CHANGE_MARKS, update: "!" };
 
-function reviewMarkdown(title: string, { terms, blocks, foldedWarnings, summary }: PlanReview): readonly string[] {
+function reviewMarkdown({ title, review, outcomes }: PlanDisplay): readonly string[] {
   return paragraphs([
     [`## ${markdownText(title)}`],
-    bullets(terms),
-    ...blocks.flatMap(blockMarkdown),
-    warningsMarkdown(foldedWarnings),
-    [`**${markdownText(summary)}**`],
+    [`**${markdownText(verdictText(review))}**`],
+    bullets([...outcomes, ...review.terms]),
+    ...review.blocks.flatMap(blockMarkdown),
+    warningsMarkdown(review.foldedWarnings),
   ]);
 }
 

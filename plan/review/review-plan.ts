@@ -14,6 +14,8 @@ import type { PlanReview, ReviewBlock, ReviewTotals } from "./review.ts";
 import type { Abridged } from "./services/definition-lines.ts";
 import { notCorrectedBlocks } from "./services/difference-text.ts";
 import { fileLines } from "../text/override-text.ts";
+import { planWrites } from "./brief/adopted-services.ts";
+import { countedNotes } from "./brief/counted-notes.ts";
 
 export function reviewPlan(
   header: PlanHeader,
@@ -31,7 +33,7 @@ export function reviewPlan(
   );
   const totals = totalsOf(header, devices);
   const blocks = [
-    ...headerBlocks(header, cut),
+    ...headerBlocks(header, planWrites(header, sections), cut),
     ...deviceBlocks(requested),
     ...deviceBlocks(repairs),
     ...notCorrectedBlocks(header),
@@ -43,6 +45,7 @@ export function reviewPlan(
     .sort((a, b) => compareNames(a.service, b.service));
   return {
     terms: planTerms(header),
+    limits: limitsOf(devices),
     // Unchanged devices are named only beside changed ones.
     blocks: blocks.filter(
       (block) => block.lines.length + block.notes.length > 0 || (block.devices.length > 0 && totals.devices > 0),
@@ -69,7 +72,7 @@ export function sharedNotes(devices: readonly DeviceChanges[], level: Note["leve
     notes.filter((note) => note.level === level).map((note) => ({ name, note })),
   );
   return groupBy(all, ({ note }) => note.text).map((group) => ({
-    ...group[0].note,
+    ...(group.find(({ note }) => note.limit === undefined) ?? group[0]).note,
     names: [...new Set(group.map(({ name }) => name))],
   }));
 }
@@ -82,15 +85,28 @@ function deviceBlock(group: Group<DeviceChanges>): ReviewBlock {
   const [{ cause, lines, linkedLines = lines }] = group;
   const devices = group.map(({ name }) => name);
   const shared = devices.length > 1 ? ` (${counted(devices.length, "device")}, same changes)` : "";
+  const notes = sharedNotes(group, "note");
+  const counts = countedNotes(notes);
+  const noteText = ({ names, text }: SharedNote): string =>
+    names.length === devices.length ? text : `${deviceRanges(names)}: ${text}`;
   return {
     title: deviceRanges(devices) + (lines.length === 0 ? " (no changes)" : shared),
     devices,
     cause,
     lines: group.length === 1 ? linkedLines : lines,
-    notes: sharedNotes(group, "note").map(({ names, text }) =>
-      names.length === devices.length ? text : `${deviceRanges(names)}: ${text}`,
-    ),
+    notes: notes.map(noteText),
+    ...(counts.length < notes.length && { brief: { notes: counts.map(noteText) } }),
   };
+}
+
+function limitsOf(devices: readonly DeviceChanges[]): readonly string[] {
+  const all = devices.map(({ name, notes }) => ({
+    name,
+    limits: notes.flatMap(({ limit }) => limit ?? []).join("; "),
+  }));
+  return groupBy(all, ({ limits }) => limits)
+    .filter(([{ limits }]) => limits !== "")
+    .map((same) => `Limits of ${deviceRanges(same.map(({ name }) => name))}: ${same[0].limits}.`);
 }
 
 function totalsOf({ changes = [] }: PlanHeader, devices: readonly DeviceReview[]): ReviewTotals {

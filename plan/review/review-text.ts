@@ -8,6 +8,7 @@ import {
   type ReviewBlock,
 } from "./review.ts";
 import type { Abridged } from "./services/definition-lines.ts";
+import { counted } from "../text/value-text.ts";
 
 export type LineStyle = ChangeKind | "heading" | "warning";
 export type TextLine = string | { readonly text: string; readonly style: LineStyle };
@@ -16,6 +17,9 @@ const REMARK_COLUMN = 52;
 
 const SHOWN_DETAILS = 3;
 
+/** A longer review has scrolled its totals away, and repeats them at its end. */
+const SCREEN_LINES = 40;
+
 /** With `cut`, only the first details of a folded warning are shown. A preview or a diff has only some of the parts. */
 export function reviewText(
   { terms = [], blocks = [], foldedWarnings = [], summary }: Partial<PlanReview>,
@@ -23,13 +27,18 @@ export function reviewText(
 ): readonly TextLine[] {
   const kinds = new Set(blocks.flatMap(({ lines }) => lines.map(({ kind }) => kind)));
   const legend = `  + create   ~ update   - delete${kinds.has("move") ? "   > move" : ""}`;
-  return paragraphs([
-    terms,
+  const heading = (text: string): TextLine => ({ text, style: "heading" });
+  const lines = paragraphs([
+    [...(summary === undefined ? [] : [heading(verdictText({ summary, foldedWarnings }))]), ...terms],
     kinds.size > 0 ? [legend] : [],
     ...blocks.map(blockText),
     foldedWarnings.flatMap((warning) => warningLines(warning, cut)),
-    summary === undefined ? [] : [{ text: summary, style: "heading" }],
   ]);
+  return summary !== undefined && lines.length > SCREEN_LINES ? [...lines, "", heading(summary)] : lines;
+}
+
+export function verdictText({ summary, foldedWarnings }: Pick<PlanReview, "summary" | "foldedWarnings">): string {
+  return foldedWarnings.length === 0 ? summary : `${summary} ${counted(foldedWarnings.length, "warning")} below.`;
 }
 
 function warningLines({ text, details }: FoldedWarning, cut: Abridged | undefined): readonly TextLine[] {
@@ -46,7 +55,7 @@ export function paragraphs<Line>(parts: readonly (readonly Line[])[]): readonly 
   return parts.flatMap((part) => (part.length === 0 ? [] : ["" as const, ...part])).slice(1);
 }
 
-function blockText({ title, cause, lines, notes }: ReviewBlock): readonly TextLine[] {
+export function blockText({ title, cause, lines, notes }: ReviewBlock): readonly TextLine[] {
   return [
     { text: withRemark(title, cause), style: "heading" },
     ...paragraphs([diffText(lines), notes.map((note) => `  ${note}`)]),

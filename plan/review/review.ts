@@ -21,6 +21,8 @@ export interface ReviewBlock {
   readonly cause?: string | undefined;
   readonly lines: readonly DiffLine[];
   readonly notes: readonly string[];
+  /** What a brief review shows instead: counts in place of long lists. */
+  readonly brief?: Partial<Pick<ReviewBlock, "lines" | "notes">> | undefined;
 }
 
 export type ReviewTotals = Readonly<Record<ChangeKind | "devices", number>>;
@@ -29,11 +31,15 @@ export type ReviewTotals = Readonly<Record<ChangeKind | "devices", number>>;
 export interface FoldedWarning {
   readonly text: string;
   readonly details: readonly string[];
+  /** `limits` says the same. */
+  readonly isDeviceLimit?: true;
 }
 
 export interface PlanReview {
   /** Policy, scope and other terms that the approval covers. */
   readonly terms: readonly string[];
+  /** The warnings that are true of every plan for these devices, in a few words. */
+  readonly limits: readonly string[];
   readonly blocks: readonly ReviewBlock[];
   readonly warnings: readonly string[];
   /** The services that become inconsistent. */

@@ -6,6 +6,10 @@ export function counted(count: number, noun: string): string {
   return `${String(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
+export function clipped(text: string, width: number): string {
+  return text.length <= width ? text : `${text.slice(0, width).replace(/[\ud800-\udbff]$/u, "")} ...`;
+}
+
 const MOST_NAMES = 5;
 
 /** The first few names, and how many more there are: of a thousand devices nobody reads a line. */

@@ -2,16 +2,17 @@
 import type { PlanSection } from "../documents/plan-document.ts";
 import type { SectionWrite } from "../documents/section-write.ts";
 import { namesText } from "./value-text.ts";
+import { NOT_SAVED, NO_ROLLBACK } from "./device-limits.ts";
 
 export interface SectionRisk extends Pick<PlanSection, "name" | "impact"> {
   readonly write?: SectionWrite | undefined;
 }
 
 const WRITE_WARNINGS = {
-  direct: "no automatic rollback; Tenure can undo the change only while it can reach the device",
+  direct: NO_ROLLBACK.text,
   ordered: "the change may be sent as several requests and is then not atomic",
   "delete-first": "deleted and replaced nodes are removed before the rest is sent, which can interrupt traffic",
-  "not-saved": "the change is not saved and will not survive a reboot",
+  "not-saved": NOT_SAVED.text,
 } as const;
 
 export function warningsOf({ commitClass, sequence, saving }: SectionWrite): readonly string[] {

@@ -18,6 +18,7 @@ import { planChain } from "./plan-chain.ts";
 import { reportPreview } from "./previews/report-preview.ts";
 import { publish } from "./publish.ts";
 import { type PlanFacts, outcomeReport, refusalReport } from "./report-text.ts";
+import { staleSummary } from "../plans/staleness/stale-summary.ts";
 
 /** With `polls`, an open pull request is read again. */
 export async function reportJob(context: CiContext, job: CiJob, polls: boolean): Promise<void> {
@@ -116,6 +117,7 @@ async function planFacts(store: GraphStore, view: PlanView, earlier: readonly Pl
     state: view.state,
     superseded: supersededText(store, view),
     reason: view.latest.reason,
+    staleSummary: await staleSummary(store, view, { outcomes }),
     revision: view.latest.revision,
     waitsFor: await waitsFor(store, view),
     approvers: givenApprovals(await store.approvals(plan)).map(({ approver }) => approver),

@@ -14,6 +14,9 @@ import { ORIGIN_HELD } from "./applied-pulls.ts";
 import type { CiJob } from "./ci-log.ts";
 import type { Report, Status } from "./publish.ts";
 import type { ReviewVerdict } from "./reviews/review-verdict.ts";
+import { briefReview } from "../../plan/review/brief/brief-review.ts";
+import { reasonsByCause } from "../../plan/review/brief/stale-reasons.ts";
+import { distinctReasons } from "../../plan/review/redundant-status.ts";
 
 function subject({ directory, commit }: CiJob): string {
   return `${directory} at ${shortCommit(commit.id)}`;
@@ -70,34 +73,33 @@ interface PreviewFacts extends Cautions {
 }
 
 export function changesText(changes: readonly string[]): readonly string[] {
-  return changes.length === 0 ? [] : [`Changed since the last plan: ${changes.join("; ")}.`];
+  return changes.length === 0 ? [] : [`Changed since the last plan: ${reasonsByCause(changes).join("; ")}.`];
 }
 
 export function previewReport(job: CiJob, { review, digest, limit }: Planned, facts: PreviewFacts): Report {
   const { waitsFor, outdated, blockers, moves, verdict, isAmbiguous } = facts;
+  const [showAll, digestLabel] = [`tenure ci show ${job.id}`, "Change digest"];
+  const brief = briefReview(review, showAll);
   const waits = [
     ...(waitsFor === undefined ? [] : [`Waiting: ${waitsFor}.`]),
-    ...(outdated.length === 0 ? [] : [`Outdated: ${outdated.join("; ")}. Repeat the plan job.`]),
+    ...(outdated.length === 0 ? [] : [`Outdated: ${reasonsByCause(outdated).join("; ")}. Repeat the plan job.`]),
   ];
-  const terms = [
-    ...(waits.length > 0 ? waits : [`${verdict.description}.`, ...verdict.notes]),
-    ...changesText(facts.changes),
-    ...review.terms,
-    ...(job.permissions?.terms ?? []),
-    `Digest: ${digest}`,
-  ];
+  const terms = [...brief.terms, ...(job.permissions?.terms ?? []), `${digestLabel}: ${digest}`];
   const warning =
     "another plan, from other files or options, was shown for this commit. Further reviews will not count until a new commit is pushed.";
   const display: PlanDisplay = {
     plan: job.id,
-    showAll: `tenure ci show ${job.id}`,
+    showAll,
+    digestLabel,
     digest,
     title: `${outdated.length > 0 ? "Outdated plan" : "Plan"} for ${subject(job)}`,
-    review: withWarnings({ ...review, terms }, [...blockers, ...moves, ...(isAmbiguous ? [warning] : [])]),
+    review: withWarnings({ ...brief, terms }, [...blockers, ...moves, ...(isAmbiguous ? [warning] : [])]),
     outcomes: [
+      ...(waits.length > 0 ? waits : [`${verdict.description}.`, ...verdict.notes]),
+      ...changesText(facts.changes),
       facts.isBeforeMerge
         ? "This plan is not applied yet. After the review, run the apply job, and merge once it has succeeded."
-        : "Nothing is applied yet. After the merge, a review counts as an approval if the digest is still the same.",
+        : "Nothing is applied yet. After the merge, a review counts as an approval if the change digest is still the same.",
     ],
     next: [],
   };
@@ -116,6 +118,7 @@ export function previewReport(job: CiJob, { review, digest, limit }: Planned, fa
 export interface PlanFacts extends Pick<PlanSummary, "plan" | "digest" | "state" | "reason" | "waitsFor" | "revision"> {
   readonly approvers: readonly string[];
   readonly outcomes: readonly Pick<PlanOutcome, "name" | "kind" | "message">[];
+  readonly staleSummary?: readonly string[] | undefined;
   readonly superseded?: string | undefined;
   /** Why the pull request must not be merged, although the plan is applied. */
   readonly blockers?: readonly string[] | undefined;
@@ -124,30 +127,31 @@ export interface PlanFacts extends Pick<PlanSummary, "plan" | "digest" | "state"
 }
 
 export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit }: Omit<Planned, "digest">): Report {
-  const { plan, digest, state, reason, waitsFor, revision, approvers, earlier, superseded, blockers } = facts;
+  const { plan, digest, state, waitsFor, revision, approvers, earlier, superseded, blockers } = facts;
   const wait = waitsFor === undefined ? "" : `${state === PlanState.waiting ? "" : ", waiting"} for ${waitsFor}`;
+  const brief = briefReview(review, `tenure plan show ${plan} --full`);
   const headline = blockers
     ? `Do not merge: ${blockers.join("; ")}`
     : `Plan ${plan} is ${state}${superseded ? " and superseded" : wait}`;
   const terms = [
     ...(superseded === undefined ? [] : [`It cannot be retried: ${superseded}.`]),
-    ...(reason === undefined ? [] : [`Reason: ${reason}`]),
     ...(approvers.length === 0 ? [] : [`Approved by ${approvers.join(", ")}.`]),
     ...(revision === undefined ? [] : [`Desired state is at revision ${String(revision)}.`]),
     ...earlier.map((each) => `Replaces plan ${each.plan} (${each.state}).`),
     ...job.notes,
-    ...review.terms,
-    `Digest: ${digest}`,
+    ...brief.terms,
+    `Plan digest: ${digest}`,
   ];
-  const outcomes = [...grouped(facts.outcomes, ({ kind, message = "" }) => `${kind}${message && `: ${message}`}`)].map(
+  const ending = distinctReasons(facts);
+  const outcomes = [...grouped(ending.outcomes, ({ kind, message = "" }) => `${kind}${message && `: ${message}`}`)].map(
     ([text, devices]) => `${deviceRanges(devices.map(({ name }) => name))}: ${text}`,
   );
   const display: PlanDisplay = {
     plan,
     digest,
     title: `${headline}: ${subject(job)}`,
-    review: { ...review, terms },
-    outcomes,
+    review: { ...brief, terms },
+    outcomes: [...ending.reasons.map((reason) => `Reason: ${reason}`), ...outcomes],
     next: [`tenure plan show ${plan}`],
   };
   return {

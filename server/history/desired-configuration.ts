@@ -17,6 +17,7 @@ import { RequestError, badRequest, conflict, notFound } from "../request-error.t
 import { pruneTree } from "./prune-tree.ts";
 import { revisionOf } from "./revision-query.ts";
 import { configXml } from "./xml-text.ts";
+import { configurationTree } from "../../plan/review/configuration-text.ts";
 
 export async function desiredOf(
   { store }: RequestContext,
@@ -65,6 +66,8 @@ function render(tree: DataTree, form: ConfigurationQuery["as"]): string {
   switch (form) {
     case "goal":
       return renderGoal(tree);
+    case "tree":
+      return configurationTree(tree);
     case "json":
       return formatJson(encoded(dataToJson(withFingerprints(tree), { defaults: "omit", order: "canonical" })), {
         layout: "indented",

@@ -19,6 +19,8 @@ import { namesText } from "../../plan/text/value-text.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import { shortCommit } from "../../contract/commit.ts";
 import { temporalWait } from "../system/temporal-outage.ts";
+import { WEAK_TRANSPORTS } from "../../plan/text/device-limits.ts";
+import { staleSummary } from "./staleness/stale-summary.ts";
 
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
@@ -62,6 +64,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
       ...risks,
       ...cautions,
     ],
+    staleSummary: await staleSummary(store, view, { ...line, outcomes }),
     cautions,
     compliance,
     consent,
@@ -119,11 +122,6 @@ async function remarksOn(
     ],
   };
 }
-
-const WEAK_TRANSPORTS = [
-  ["insecure", "the TLS certificate is not verified"],
-  ["plaintext", "credentials and configuration are sent unencrypted"],
-] as const;
 
 async function transportRemarks(store: GraphStore, written: readonly SectionCounts[]): Promise<readonly string[]> {
   const ids = new Set(written.map(({ device }) => device));

@@ -16,7 +16,10 @@ export async function readSection(store: GraphStore, digest: string): Promise<Pl
   return must("plan section", parseSectionDocument(text, { expected: digest, actual: digest }));
 }
 
-export type SectionFacts = SectionCounts & Pick<PlanSection, "moduleSet">;
+export interface SectionFacts extends SectionCounts, Pick<PlanSection, "moduleSet"> {
+  /** The parts of management access that planning did not find in the configuration. */
+  readonly unidentified: readonly string[];
+}
 
 const FACTS: CacheKind<SectionFacts> = { name: "section-facts", bytes: () => 1000 };
 
@@ -24,6 +27,9 @@ const FACTS: CacheKind<SectionFacts> = { name: "section-facts", bytes: () => 100
 export function sectionFacts({ store, caches }: CacheContext, digest: string): Promise<SectionFacts> {
   return caches.load(FACTS, digest, async () => {
     const section = await readSection(store, digest);
-    return { ...countSection(section), moduleSet: section.moduleSet };
+    const unidentified = section.findings.flatMap((each) =>
+      each.kind === "management-path-unknown" ? each.missing : [],
+    );
+    return { ...countSection(section), moduleSet: section.moduleSet, unidentified };
   });
 }

@@ -13,42 +13,41 @@ import { findPlan } from "./find-plan.ts";
 import { readHeader, readSection } from "./plan-document.ts";
 import type { ServerContext } from "../server-context.ts";
 import type { CacheKind } from "../caches.ts";
+import { briefReview } from "../../plan/review/brief/brief-review.ts";
+
+interface Form extends Pick<PlanReview, "terms" | "blocks" | "foldedWarnings"> {
+  readonly rows: readonly ReviewRow[];
+}
 
 interface PreparedReview extends PlanReview {
-  readonly rows: readonly ReviewRow[];
+  readonly forms: Readonly<Record<ReviewQuery["form"], Form>>;
   readonly orders: PlanListOrders;
-  readonly moreWarnings: number;
 }
 
 const MAX_WARNINGS = 20;
 const MAX_DETAILS = 200;
 
-const REVIEWS: CacheKind<PreparedReview> = { name: "reviews", bytes: ({ rows }) => 5000 + 300 * rows.length };
+const REVIEWS: CacheKind<PreparedReview> = {
+  name: "reviews",
+  bytes: ({ forms }) => 5000 + 300 * forms.full.rows.length,
+};
 
 export async function reviewPage(context: ServerContext, plan: string, query: ReviewQuery): Promise<PlanReviewPage> {
   const { digest } = (await findPlan(context.store, plan)).plan;
-  const {
-    blocks,
-    rows: all,
-    terms,
-    warnings,
-    moreWarnings,
-    breaks,
-    totals,
-    summary,
-    ...review
-  } = await reviewOf(context, digest);
-  const rows = query.find === "" ? all : findRows(blocks, query.find);
-  const foldedWarnings = review.foldedWarnings.map(({ text, details }) => ({
+  const { forms, warnings, breaks, totals, summary, ...review } = await reviewOf(context, digest);
+  const form = forms[query.form];
+  const rows = query.find === "" ? form.rows : findRows(forms.full.blocks, query.find);
+  const foldedWarnings = form.foldedWarnings.map(({ text, details }) => ({
     text,
     details: details.slice(0, MAX_DETAILS),
     moreDetails: Math.max(0, details.length - MAX_DETAILS),
   }));
   const page = { ...pageOf(rows, query), digest, above: parentsOf(rows, query.offset) };
   return {
-    terms,
-    warnings,
-    moreWarnings,
+    terms: form.terms,
+    warnings: warnings.slice(-MAX_WARNINGS),
+    moreWarnings: Math.max(0, warnings.length - MAX_WARNINGS),
+    isCounted: query.form === "brief" ? review.blocks.some(({ brief }) => brief !== undefined) : undefined,
     breaks,
     foldedWarnings,
     compliance: review.compliance,
@@ -86,9 +85,13 @@ async function prepare(context: ServerContext, digest: string): Promise<Prepared
   for (const section of Object.values(header.sections)) sections.push(await readSection(context.store, section));
   const orders = await ordersOf(context, sections);
   const review = reviewPlan(header, sections, undefined, orders);
-  const [warnings, notes] = [review.warnings.slice(-MAX_WARNINGS), review.warnings.slice(0, -MAX_WARNINGS)];
+  return { ...review, orders, forms: { full: formOf(review), brief: formOf(briefReview(review)) } };
+}
+
+function formOf(review: PlanReview): Form {
+  const notes = review.warnings.slice(0, -MAX_WARNINGS);
   const blocks = review.blocks.concat(
     notes.length === 0 ? [] : { title: "More warnings", devices: [], lines: [], notes },
   );
-  return { ...review, orders, blocks, warnings, moreWarnings: notes.length, rows: reviewRows(blocks) };
+  return { terms: review.terms, blocks, foldedWarnings: review.foldedWarnings, rows: reviewRows(blocks) };
 }

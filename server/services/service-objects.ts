@@ -2,8 +2,7 @@
 import type { ServiceDetail } from "../../contract/api/services/views.ts";
 import { grouped } from "../../model/grouped.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
-import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
-import { stepWords } from "../../plan/review/path-words.ts";
+import { objectSteps } from "../../plan/review/path-words.ts";
 import type { ServiceLink, ServiceState } from "../../services/desired-state.ts";
 
 export function serviceObjects(
@@ -35,13 +34,10 @@ export function serviceObjects(
   }));
 }
 
-/** A node outside any list counts as its top-level container. */
 function innermostEntries(links: readonly ServiceLink[]): readonly string[] {
   const outer = new Set<string>();
   const entries = links.map(({ path }) => {
-    const steps = pathSegments(path).map(stepOf);
-    const keyed = steps.filter(({ keys }) => keys.some(([key]) => key !== "."));
-    const words = (keyed.length > 0 ? keyed : steps.slice(0, 1)).map((step) => stepWords(step));
+    const words = objectSteps(path);
     for (const index of words.keys()) outer.add(words.slice(0, index).join(" "));
     return words.join(" ");
   });

@@ -4,9 +4,9 @@ import { causeText } from "../../plan/attribute.ts";
 import { valueToJson } from "../../plan/documents/node-json.ts";
 import type { DeviceChanges } from "../../plan/review/device-review.ts";
 import { bothSides } from "../../plan/review/item-change.ts";
-import { LINK_CHANGES, linkVerb } from "../../plan/review/link-verb.ts";
+import { linkNote } from "../../plan/review/link-verb.ts";
 import { type Change, nestedDiff } from "../../plan/review/nested-diff.ts";
-import { type Note, note, ownershipNote } from "../../plan/review/notes.ts";
+import { type Note, topicNote, ownershipNote } from "../../plan/review/notes.ts";
 import { pathWords } from "../../plan/review/path-words.ts";
 import { placementText } from "../ownership/draft/list-order.ts";
 import type { Explanation } from "../ownership/explanation.ts";
@@ -69,11 +69,8 @@ export function changeOf(each: Explanation): Change | undefined {
 /** A plan's note, and the details that a plan omits so that devices can share the note. */
 function noteOf(each: Explanation, cause: string): Note | undefined {
   if (each.kind === "restored" && each.change === "flag")
-    return note(`Retained flag as at revision ${each.revision}: ${pathWords(each.path)}`);
-  if (each.kind === "relinked") {
-    const change = LINK_CHANGES[each.change === "ended" ? "removed" : each.change];
-    return note(`Service ${each.service} ${change} ${linkVerb(each.relation, undefined)} ${pathWords(each.path)}`);
-  }
+    return topicNote(`Retained flag as at revision ${each.revision}`, each, pathWords(each.path));
+  if (each.kind === "relinked") return linkNote({ ...each, change: each.change === "ended" ? "removed" : each.change });
   const [line] = serviceLines([each], Infinity);
   const planned = line && "service" in each ? ownershipNote(each.service, line) : undefined;
   const details = [

@@ -82,7 +82,7 @@ export async function followChange(
       revision === undefined
         ? ["nothing was recorded"]
         : [`recorded as revision ${revision}`, ...followLines(proposal)];
-    return [...proposalLines(proposal), ...(blockers ?? []).map((each) => `Warning: ${each}`), ...end];
+    return [...proposalLines(proposal, flags), ...(blockers ?? []).map((each) => `Warning: ${each}`), ...end];
   });
   return ExitCode.ok;
 }

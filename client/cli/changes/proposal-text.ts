@@ -4,14 +4,13 @@ import { compareText } from "../../../model/compare-text.ts";
 import type { Explanation } from "../../../services/ownership/explanation.ts";
 import { findingText } from "../output/value-text.ts";
 import {
-  documentLines,
   importedLaterText,
   notRestoredText,
   unchangedText,
-  waitingInstances,
+  servicesBlock,
+  statusNotes,
 } from "../../../plan/review/header-review.ts";
 import { type TextLine, reviewText } from "../../../plan/review/review-text.ts";
-import type { ReviewBlock } from "../../../plan/review/review.ts";
 import { type Abridged, definitionWarnings } from "../../../plan/review/services/definition-lines.ts";
 import { notCorrectedBlocks, putWarnings } from "../../../plan/review/services/difference-text.ts";
 import { grouped } from "../../../model/grouped.ts";
@@ -19,49 +18,60 @@ import type { DeviceChanges } from "../../../plan/review/device-review.ts";
 import { foldWarnings } from "../../../plan/review/fold-warnings.ts";
 import { deviceBlocks, sharedNotes } from "../../../plan/review/review-plan.ts";
 import { changeOf, reviewExplanations } from "../../../services/review/explanation-review.ts";
+import type { Writes } from "../../../plan/review/brief/adopted-services.ts";
+import { briefBlocks } from "../../../plan/review/brief/brief-review.ts";
+import { counted } from "../../../plan/text/value-text.ts";
 
-const ABRIDGED: Abridged = { showAll: "--json shows all" };
+const ABRIDGED: Abridged = { showAll: "--full shows all" };
 
 /** A change of desired state, shown as its plan would be. */
-export function proposalLines(proposal: ProposalDocument): readonly TextLine[] {
+export function proposalLines(
+  proposal: ProposalDocument,
+  { full }: { readonly full?: true } = {},
+): readonly TextLine[] {
   const { to, findings = [], moreFindings, unchanged } = proposal;
+  const cut = full ? undefined : ABRIDGED;
   const devices = deviceChanges(proposal);
-  const blocks = [servicesBlock(proposal), ...deviceBlocks(devices), ...notCorrectedBlocks(proposal)];
-  const warnings = [...leftAloneTexts(proposal), ...definitionWarnings(proposal, ABRIDGED), ...putWarnings(proposal)];
+  const changed = devices.filter(({ lines }) => lines.length > 0);
+  const services = { ...servicesBlock(proposal, writesOf(proposal, changed), cut), notes: serviceNotes(proposal) };
+  const blocks = [services, ...deviceBlocks(devices), ...notCorrectedBlocks(proposal)].filter(
+    ({ lines, notes }) => lines.length + notes.length > 0,
+  );
+  const warnings = [...leftAloneTexts(proposal), ...definitionWarnings(proposal, cut), ...putWarnings(proposal)];
   const review = reviewText({
-    terms: to === undefined ? [] : [`Back to revision ${to}.`],
-    blocks: blocks.filter(({ lines, notes }) => lines.length + notes.length > 0),
+    summary:
+      changed.length === 0
+        ? "No configuration changes."
+        : `Changes the desired configuration of ${counted(changed.length, "device")}.`,
+    terms: [...(to === undefined ? [] : [`Back to revision ${to}.`]), ...(unchanged ? [unchangedText(unchanged)] : [])],
+    blocks: full ? blocks : briefBlocks(blocks, "add --full"),
     foldedWarnings: foldWarnings(
       [...sharedNotes(devices, "warning"), ...warnings.map((text) => ({ names: [], text }))],
       [],
     ),
   });
   return [
-    ...(review.length === 0 ? [] : [...review, ""]),
+    ...review,
+    "",
     ...findings.map(findingText),
     ...(moreFindings === undefined ? [] : [`and ${String(moreFindings)} more violated YANG constraints`]),
-    ...(devices.length === 0 ? ["no configuration changes"] : []),
-    ...(unchanged === undefined ? [] : [unchangedText(unchanged)]),
   ];
 }
 
-function servicesBlock(proposal: ProposalDocument): ReviewBlock {
-  const { instances = [], services, statuses } = proposal;
+function writesOf({ explanations }: ProposalDocument, changed: readonly DeviceChanges[]): Writes {
+  const adopting = new Set(explanations.flatMap((each) => (each.kind === "taken" ? each.service : [])));
+  for (const each of explanations.filter(changeOf)) if ("service" in each) adopting.delete(each.service);
+  return { devices: new Set(changed.map(({ name }) => name)), adopting };
+}
+
+function serviceNotes({ instances = [], services, statuses }: ProposalDocument): readonly string[] {
   const shown = new Set(instances.flatMap(({ service, renamedFrom }) => [service, renamedFrom]));
-  const waiting = waitingInstances(instances);
   const notes = [
     ...services.filter(({ name }) => !shown.has(name)).map(({ name, effect }) => `Service ${name} is ${effect}`),
-    ...statuses.map(({ service, status, file }) => {
-      const state = status === "consistent" && waiting.has(service) ? "is waiting" : `becomes ${status}`;
-      return `Service ${service} ${state}${file === undefined ? "" : ` (${file})`}`;
-    }),
+    ...instances.flatMap(({ service, waiting }) => (waiting ? `Service ${service} is waiting` : [])),
+    ...statusNotes(statuses, instances),
   ];
-  return {
-    title: "Services",
-    devices: [],
-    lines: documentLines(proposal, ABRIDGED),
-    notes: sortNaturally(notes, String),
-  };
+  return sortNaturally(notes, String);
 }
 
 function deviceChanges({ explanations, services, wishes }: ProposalDocument): readonly DeviceChanges[] {

@@ -11,6 +11,8 @@ import { displayLines, planDisplay, reviewDocuments } from "../plans/plan-displa
 import { exitCodeOfState } from "../plans/plan-text.ts";
 import type { Session } from "../session.ts";
 import { patiently } from "../wait.ts";
+import { briefReview } from "../../../plan/review/brief/brief-review.ts";
+import { reasonsByCause } from "../../../plan/review/brief/stale-reasons.ts";
 
 const WAIT_SECONDS = 20;
 const REPORT_POLLS = 120;
@@ -41,18 +43,18 @@ function warnIfUnreported(session: Session, { reportError }: CiJobView): void {
   if (reportError !== undefined) session.remark(`Warning: the forge does not show this yet: ${reportError.message}`);
 }
 
-export async function showPreview(session: Session, job: string): Promise<CiJobView> {
+export async function showPreview(session: Session, job: string, form: "full" | "brief" = "full"): Promise<CiJobView> {
   const view = await plannedJob(session, job);
   const { fetchPlan } = await import("../plans/plan-file.ts");
-  const documents = await fetchPlan(session, job, view.header ?? "");
+  const review = reviewDocuments(await fetchPlan(session, job, view.header ?? ""));
   session.result(view, () =>
     paragraphs<TextLine>([
       [{ text: `Plan for ${view.directory} at ${commitText(view.commit)}`, style: "heading" }],
       reviewText(
-        withWarnings(reviewDocuments(documents), [
+        withWarnings(form === "full" ? review : briefReview(review, `tenure ci show ${job}`), [
           ...(view.blockers ?? []),
           ...(view.warnings ?? []),
-          ...(view.outdated ?? []).map((each) => `outdated: ${each}`),
+          ...reasonsByCause(view.outdated ?? []).map((each) => `outdated: ${each}`),
         ]),
       ),
       view.review === undefined ? [] : [`${view.review.description}.`],
@@ -63,7 +65,7 @@ export async function showPreview(session: Session, job: string): Promise<CiJobV
 }
 
 export async function followPreview(session: Session, job: string): Promise<ExitCode> {
-  const { reported, reportError, blockers } = await showPreview(session, job);
+  const { reported, reportError, blockers } = await showPreview(session, job, "brief");
   if (reported !== undefined) return blockers === undefined ? ExitCode.ok : ExitCode.failed;
   throw new CliError(reportError ?? { code: "forge-timeout", message: "the forge does not show the plan yet" });
 }

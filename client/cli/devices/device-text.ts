@@ -4,11 +4,13 @@ import type { ContactView, DeviceDetail, ProbeReport, DeviceView } from "../../.
 import { type TlsReference, formatAddress } from "../../../contract/device-reference.ts";
 import type { Discovery } from "../../../contract/module-documents.ts";
 import { scopeLines } from "../../../plan/device/scope/scope-text.ts";
-import { counted } from "../../../plan/text/value-text.ts";
+import { counted, namesText } from "../../../plan/text/value-text.ts";
 import { table } from "../output/table.ts";
 import { conditionsText, hostKeyText, syncText } from "../output/value-text.ts";
 import { formatLabels } from "../../../model/device-metadata.ts";
 import { linesText } from "../output/terminal-text.ts";
+
+const SHOWN_SERVICES = 8;
 
 /** A label and its value; left out if the value is undefined or empty. */
 type Fact = readonly [string, string | undefined];
@@ -40,11 +42,15 @@ export function deviceText(detail: DeviceDetail): string {
     ...writeFacts(detail),
     ["state", detail.state],
     ["sync", syncText(detail.sync)],
-    ["services", sortNaturally(detail.services, String).join(", ") || "none"],
+    ["services", namesText(sortNaturally(detail.services, String), SHOWN_SERVICES) || "none"],
     ["open plans", detail.openPlans.join(", ") || "none"],
   ]);
   const scope = detail.scope === undefined ? [] : scopeLines(detail.scope, Infinity);
-  return linesText([...facts, ...discoveryLines(detail.discovery), ...scope]) + conditionsText(detail.conditions);
+  const warnings = section("Warnings for every change", detail.warnings ?? [], Infinity);
+  return (
+    linesText([...facts, ...warnings, ...discoveryLines(detail.discovery), ...scope]) +
+    conditionsText(detail.conditions)
+  );
 }
 
 export function metadataTable(devices: readonly DeviceView[]): string {

@@ -1,12 +1,19 @@
-/** Terminal text of an import report. */
+/** An import report in the form of a plan's review. */
+import { valueToJson } from "../../../plan/documents/node-json.ts";
+import { requiresText, statusNote } from "../../../plan/review/header-review.ts";
+import { itemChange } from "../../../plan/review/item-change.ts";
+import { type Change, nestedDiff } from "../../../plan/review/nested-diff.ts";
+import { pathWords } from "../../../plan/review/path-words.ts";
+import { type TextLine, blockText } from "../../../plan/review/review-text.ts";
 import type { Evidence } from "../../../services/desired-state.ts";
 import type { ImportChange, ImportReport } from "../../../services/ownership/import-report.ts";
-import { valueText } from "../output/value-text.ts";
-import { itemChange } from "../../../plan/review/item-change.ts";
-import { nestedDiff } from "../../../plan/review/nested-diff.ts";
-import { type TextLine, diffText } from "../../../plan/review/review-text.ts";
 
-const SHOWN_LINES = 40;
+const SHOWN = 40;
+
+const REMARKS: Readonly<Partial<Record<ImportChange["kind"], string>>> = {
+  retyped: "type changed",
+  unfit: "invalid under the new modules",
+};
 
 /** A preview shows `every-change`. A recorded import shows only deleted, contradicted and invalid nodes. */
 export function importReportLines(
@@ -14,60 +21,41 @@ export function importReportLines(
   report: ImportReport,
   shown: "every-change" | "unfit",
 ): readonly TextLine[] {
-  const changes = shown === "every-change" ? report.changes : report.changes.filter(({ kind }) => kind === "unfit");
-  const total =
-    shown === "every-change" ? Object.values(report.totals).reduce((sum, each) => sum + each, 0) : report.totals.unfit;
+  const isEvery = shown === "every-change";
+  const changes = report.changes
+    .filter(({ kind }) => isEvery || kind === "unfit")
+    .map((each) => ({ ...itemChange(each), ...(each.kind in REMARKS && { remark: REMARKS[each.kind] }) }));
+  const total = isEvery ? Object.values(report.totals).reduce((sum, each) => sum + each, 0) : report.totals.unfit;
+  const title = isEvery ? "changes to desired state" : "nodes that are invalid under the new modules";
+  const unmet = report.evidence.filter(({ services }) => services.length > 0);
+  const unused = report.evidence.filter(({ services }) => services.length === 0);
   return [
-    ...part(
-      `${name}: ${shown === "every-change" ? "changes to desired state" : "nodes that are invalid under the new modules"}`,
-      changeLines(changes.slice(0, SHOWN_LINES)),
-      total,
-      Math.min(changes.length, SHOWN_LINES),
-    ),
-    ...evidencePart(
-      `${name}: unmet service requirements`,
-      report.evidence.filter(({ services }) => services.length > 0),
-    ),
-    ...evidencePart(
-      `${name}: deleted nodes that no service requires`,
-      report.evidence.filter(({ services }) => services.length === 0),
-    ),
-    ...part(
-      `${name}: services`,
-      report.services
-        .slice(0, SHOWN_LINES)
-        .map(({ service, status, file }) => `  ${service} becomes ${status}${file === undefined ? "" : ` (${file})`}`),
-      report.services.length,
-    ),
+    ...part(`${name}: ${title}`, changes, total),
+    ...part(`${name}: deleted nodes that no service requires`, unused.map(deletion)),
+    ...part(`${name}: unmet service requirements`, unmet.map(unmetNote)),
+    ...part(`${name}: services`, report.services.map(statusNote)),
   ];
 }
 
-function evidencePart(title: string, evidence: readonly Evidence[]): readonly TextLine[] {
-  return part(title, evidence.slice(0, SHOWN_LINES).map(evidenceText), evidence.length);
+function part(title: string, entries: readonly (Change | string)[], total = entries.length): readonly TextLine[] {
+  if (entries.length === 0) return [];
+  const shown = entries.slice(0, SHOWN);
+  const more = total - shown.length;
+  const notes = shown.filter((each) => typeof each === "string");
+  if (more > 0) notes.push(`and ${String(more)} more; --json gives the digest of the full report`);
+  return blockText({ title, devices: [], lines: nestedDiff(shown.filter((each) => typeof each !== "string")), notes });
 }
 
-/** `lines` show the first `shown` of `total` entries. */
-function part(title: string, lines: readonly TextLine[], total: number, shown = lines.length): readonly TextLine[] {
-  const more = total > shown ? [`  and ${String(total - shown)} more; --json gives the digest of the full report`] : [];
-  return lines.length === 0 ? [] : [title, ...lines, ...more];
+function deletion({ kind, path, expected }: Evidence): Change {
+  return { op: "delete", path, remark: kind, ...(expected && { before: valueToJson(expected) }) };
 }
 
-const REMARKS: Readonly<Partial<Record<ImportChange["kind"], string>>> = {
-  retyped: "type changed",
-  unfit: "invalid under the new modules",
-};
-
-function changeLines(changes: readonly ImportChange[]): readonly TextLine[] {
-  return diffText(
-    nestedDiff(
-      changes.map((each) => ({ ...itemChange(each), ...(each.kind in REMARKS && { remark: REMARKS[each.kind] }) })),
-    ),
-  );
-}
-
-function evidenceText({ kind, path, expected, found, services }: Evidence): string {
-  if (services.length === 0) return `  ${kind} ${path}${expected === undefined ? "" : `, was ${valueText(expected)}`}`;
-  const required = expected === undefined ? "" : `, required ${valueText(expected)}`;
-  const shown = kind === "contradicted" ? `, found ${valueText(found)}` : "";
-  return `  ${kind} ${path}${required}${shown}: affects ${services.join(", ")}`;
+function unmetNote({ kind, path, expected, found, services }: Evidence): string {
+  const [required, present] = [expected, found].map((value) => value && valueToJson(value));
+  // Without a required value, the evidence does not say whether the node must be absent or at another position.
+  const text =
+    kind === "contradicted" && required === undefined
+      ? `is contradicted by ${pathWords(path)}`
+      : requiresText(path, required, present);
+  return `Service ${services.join(", ")} ${text}${kind === "contradicted" ? "" : ` (${kind})`}`;
 }

@@ -5,7 +5,7 @@ import { CliError, usageError } from "../../cli-error.ts";
 import { ExitCode } from "../exit-code.ts";
 import { addHistoryPrune } from "./maintenance.ts";
 import { table } from "../output/table.ts";
-import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, choice } from "../command.ts";
+import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, choice, option } from "../command.ts";
 import { causeText, commitText, instantText, itemText, setByText } from "../output/value-text.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
@@ -15,9 +15,10 @@ import type { LinkRelation } from "../../../services/desired-state.ts";
 import { chainText } from "../../../services/nested/chain-text.ts";
 import { reviewText } from "../../../plan/review/review-text.ts";
 import { peopleText } from "../../../contract/attribution.ts";
+import { briefBlocks } from "../../../plan/review/brief/brief-review.ts";
 
 interface ShowOptions extends AtRevisionOptions {
-  readonly as: "goal" | "xml" | "json";
+  readonly as?: "tree" | "goal" | "xml" | "json";
 }
 
 /** A redacted secret, as `displayValue` writes it. */
@@ -30,23 +31,28 @@ export function addRead(program: Command, cli: CliRun): void {
     examples: ["tenure show r1", "tenure show r1 /ietf-interfaces:interfaces --as xml", "tenure show r1 --revision 7"],
     options: [
       ...atRevision(),
-      choice("--as <form>", "canonical goal file, XML or JSON", ["goal", "xml", "json"]).default("goal"),
+      choice(
+        "--as <form>",
+        "indented tree, canonical goal file, XML or JSON (default: tree on a terminal, else goal)",
+        ["tree", "goal", "xml", "json"],
+      ),
     ],
     run: async ({ session, args, options }) => {
       const device = argument(args, 0);
-      const query = { path: args[1], as: options.as, revision: options.revision, at: options.at };
+      const { as = session.terminal.outIsTerminal && session.form === "text" ? "tree" : "goal" } = options;
+      const query = { path: args[1], as, revision: options.revision, at: options.at };
       const text = await session.api.text("GET /v1/devices/:device/config", { params: { device }, query });
-      if (options.as !== "goal" && FINGERPRINT.test(text)) {
+      if (as !== "goal" && FINGERPRINT.test(text)) {
         session.remark("Secrets are redacted and shown as fingerprints. Do not load this output onto a device.");
       }
       if (session.form === "json") {
         session.result(
-          { device, form: options.as, content: options.as === "xml" ? text : (JSON.parse(text) as unknown) },
+          { device, form: as, content: as === "xml" || as === "tree" ? text : (JSON.parse(text) as unknown) },
           () => text,
         );
       } else {
         // A pipe gets the goal file's exact bytes, which its digest covers.
-        const isIndented = options.as === "goal" && session.terminal.outIsTerminal;
+        const isIndented = as === "goal" && session.terminal.outIsTerminal;
         printDocument(session.terminal, isIndented ? JSON.stringify(JSON.parse(text), undefined, 2) : text);
       }
       return ExitCode.ok;
@@ -117,17 +123,18 @@ export function addRead(program: Command, cli: CliRun): void {
     },
   });
 
-  addCommand(program, cli, {
+  addCommand<{ readonly full?: true }>(program, cli, {
     usage: "diff <from> <to>",
     summary: "Compare desired state between two revisions: configuration, ownership, services and definitions.",
     examples: ["tenure diff 3 7", "tenure diff 7 3"],
-    run: async ({ session, args }) => {
+    options: [option("--full", "list every service and node that is otherwise counted")],
+    run: async ({ session, args, options }) => {
       const diff = await session.api.call("GET /v1/diff", {
         query: { from: revision(args, 0), to: revision(args, 1) },
       });
       const { revisionBlocks } = await import("../../../contract/api/history/revision-blocks.ts");
       session.result(diff, () => {
-        const blocks = revisionBlocks(diff);
+        const blocks = options.full ? revisionBlocks(diff) : briefBlocks(revisionBlocks(diff), "add --full");
         return blocks.length === 0 ? ["no difference"] : reviewText({ blocks });
       });
       return ExitCode.ok;

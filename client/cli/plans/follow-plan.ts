@@ -1,7 +1,7 @@
 import type { PlanWatch } from "../../../contract/api/plans/requests.ts";
 import type { PlanDetail, PlanProgressView } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
-import { decisionText, exitCodeOfState, nextLines, outcomeLines, resultLines } from "./plan-text.ts";
+import { decisionText, exitCodeOfState, nextLines, resultLines } from "./plan-text.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { patiently, tellRetries } from "../wait.ts";
@@ -21,13 +21,7 @@ export async function followPlan(session: Session, plan: string): Promise<ExitCo
     await followProgress(session, plan);
     ended = await patiently(session, () => session.api.call("GET /v1/plans/:plan", { params: { plan } }));
   } while (!FINAL_PLAN_STATES.has(ended.state));
-  session.result(ended, () => [
-    decisionText(ended),
-    ...resultLines(ended),
-    ...(ended.state === PlanState.stale ? ended.remarks : []),
-    ...outcomeLines(ended.outcomes),
-    ...nextLines(ended),
-  ]);
+  session.result(ended, () => [decisionText(ended), ...resultLines(ended), ...nextLines(ended)]);
   return ended.state === PlanState.applied ? ExitCode.ok : exitCodeOfState(ended.state);
 }
 

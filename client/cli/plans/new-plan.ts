@@ -11,6 +11,7 @@ import type { DisplayForm } from "./plan-display.ts";
 
 export interface NewPlanFlags {
   readonly apply?: true;
+  readonly full?: true;
   readonly as?: DisplayForm;
 }
 
@@ -22,7 +23,7 @@ export function printStarted(session: Session, started: StartedSubmission): Exit
 export async function presentPlan(
   session: Session,
   plan: PlanDetail & { readonly submission: string },
-  { apply, as = "text" }: NewPlanFlags,
+  { apply, full, as = "text" }: NewPlanFlags,
 ): Promise<ExitCode> {
   // Loaded here, so that commands which show no plan start faster.
   const { fetchHeader, fetchPlan, withListOrders } = await import("./plan-file.ts");
@@ -33,7 +34,9 @@ export async function presentPlan(
       : undefined;
   const hasProposal = session.form === "json" && plan.proposal !== undefined;
   const value = hasProposal ? { ...plan, header: await fetchHeader(session, plan.digest) } : plan;
-  session.result(value, () => (documents === undefined ? [] : displayLines(planDisplay(plan, documents), as)));
+  session.result(value, () =>
+    documents === undefined ? [] : displayLines(planDisplay(plan, documents, { full }), as),
+  );
   if (apply !== true || plan.state !== PlanState.waiting) return exitCodeOfState(plan.state);
   if (!canApprove(plan)) return ExitCode.stale;
   const typed = await session.terminal.ask?.("\nApprove and apply this plan? [y/N] ");

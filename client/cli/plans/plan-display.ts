@@ -1,4 +1,4 @@
-/** A whole plan for its reader: state, changes, warnings, totals, outcomes and the next command. */
+/** A whole plan for its reader: outcome, totals, changes, warnings and the next command. */
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { withWarnings } from "../../../plan/review/fold-warnings.ts";
@@ -11,8 +11,10 @@ import { needsApproval } from "../../../plan/documents/plan-document.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { packageVersion } from "../../../runtime/package-version.ts";
 import type { PlanDocuments, SavedPlan } from "./plan-file.ts";
-import { approveLines, canApprove, createdText, nextLines, outcomeLines, stateLines } from "./plan-text.ts";
+import { approveLines, canApprove, createdText, nextLines, stateLines, verdictLines } from "./plan-text.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
+import { briefReview } from "../../../plan/review/brief/brief-review.ts";
+import { splitCautions } from "../../../plan/text/device-limits.ts";
 
 export type DisplayForm = "text" | "markdown";
 
@@ -45,31 +47,32 @@ export function reviewDocuments(documents: PlanDocuments, cut?: Abridged): PlanD
   };
 }
 
+function reviewAt(documents: PlanDocuments, plan: string, extent: Extent): PlanDisplay["review"] {
+  const review = reviewDocuments(documents, abridged(plan, extent));
+  return extent.full ? review : briefReview(review, `tenure plan show ${plan} --full`);
+}
+
 export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: Extent = {}): Display {
   const cut = abridged(plan.plan, extent);
-  const review = reviewDocuments(documents, cut);
+  const review = reviewAt(documents, plan.plan, extent);
   const head = { plan: plan.plan, digest: plan.digest, title: `Plan ${plan.plan}: ${shownTitle(plan)}`, cut };
   if (plan.state === PlanState.applied && !needsApproval(documents.header, documents.sections))
     return { ...head, review: { ...review, terms: [] }, outcomes: [], next: [] };
-  const terms = [...stateLines(plan), ...review.terms, ...(canApprove(plan) ? [] : [`Digest: ${plan.digest}`])];
+  const cautions = splitCautions(plan.cautions);
+  const digest = canApprove(plan) ? [] : [`Plan digest: ${plan.digest}`];
+  const terms = [...stateLines(plan), ...review.terms, ...cautions.terms, ...digest];
   return {
     ...head,
-    review: withWarnings({ ...review, terms }, [...(plan.cautions ?? []), ...staleWarnings(plan)]),
-    outcomes: outcomeLines(plan.outcomes),
+    review: withWarnings({ ...review, terms }, cautions.warnings),
+    outcomes: verdictLines(extent.full ? { ...plan, staleSummary: undefined } : plan),
     next: nextLines(plan),
   };
-}
-
-function staleWarnings(plan: PlanDetail): readonly string[] {
-  if (plan.state === PlanState.stale) return plan.remarks;
-  const where = plan.policy === "per-device" ? " for the affected devices" : "";
-  return plan.staleBecause?.map((reason) => `the plan is stale and will be refused${where}: ${reason}`) ?? [];
 }
 
 /** A plan file holds no state or outcomes. */
 export function savedPlanDisplay(saved: SavedPlan, extent: Extent = {}): Display {
   const cut = abridged("FILE", extent);
-  const review = reviewDocuments(saved, cut);
+  const review = reviewAt(saved, "FILE", extent);
   return {
     plan: saved.plan,
     digest: saved.digest,
@@ -84,5 +87,5 @@ export function savedPlanDisplay(saved: SavedPlan, extent: Extent = {}): Display
 export function displayLines(display: Display, form: DisplayForm, maxLength?: number): readonly TextLine[] {
   if (form === "markdown") return planMarkdown(display, maxLength);
   const { title, review, cut, outcomes, next } = display;
-  return [{ text: title, style: "heading" }, ...paragraphs([reviewText(review, cut), outcomes, next])];
+  return [{ text: title, style: "heading" }, ...paragraphs([outcomes, reviewText(review, cut), next])];
 }

@@ -9,26 +9,38 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
 import { commitText, timeText } from "../output/value-text.ts";
-import { counted, namesText } from "../../../plan/text/value-text.ts";
+import { counted, namesText, clipped } from "../../../plan/text/value-text.ts";
 import { compareNames, deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { groupBy } from "../../../model/grouped.ts";
-import { distinctReason } from "../../../plan/review/redundant-status.ts";
+import { distinctReasons } from "../../../plan/review/redundant-status.ts";
 import { reportLines } from "../../../plan/device-test/report.ts";
 import { sourceText } from "../../../contract/decision-source.ts";
 import { peopleText, shownTitle } from "../../../contract/attribution.ts";
 
-export function planTable(plans: readonly PlanSummary[], empty: string): string {
-  const rows = plans.map((plan) => [
-    plan.plan,
-    plan.staleBecause === undefined ? plan.state : `${plan.state} (stale)`,
-    shownTitle(plan),
-    plan.deviceCount > plan.devices.length ? counted(plan.deviceCount, "device") : deviceRanges(plan.devices),
-    plan.services.length === 0 ? "" : namesText(plan.services),
-    peopleText(plan.author, plan),
-    timeText(plan.since),
-    plan.waitsFor ?? "",
-  ]);
-  return table(["plan", "state", "title", "devices", "services", "author", "since", "waiting for"], rows, empty);
+const WIDTHS = { title: 36, devices: 16 };
+
+export function planTable(
+  plans: readonly PlanSummary[],
+  empty: string,
+  { full }: { readonly full?: true | undefined } = {},
+): string {
+  const rows = plans.map((plan) => {
+    const devices = deviceRanges(plan.devices);
+    const isCounted =
+      plan.deviceCount > plan.devices.length || (!full && plan.deviceCount > 1 && devices.length > WIDTHS.devices);
+    return [
+      plan.plan,
+      plan.staleBecause === undefined ? plan.state : `${plan.state} (stale)`,
+      full ? shownTitle(plan) : clipped(shownTitle(plan), WIDTHS.title),
+      isCounted ? counted(plan.deviceCount, "device") : devices,
+      ...(full ? [namesText(plan.services)] : []),
+      peopleText(plan.author, plan),
+      timeText(plan.since),
+      plan.waitsFor ?? "",
+    ];
+  });
+  const services = full ? ["services"] : [];
+  return table(["plan", "state", "title", "devices", ...services, "author", "since", "waiting for"], rows, empty);
 }
 
 /** A stale per-device plan can still apply to its other devices. */
@@ -62,7 +74,7 @@ export function createdText({
 export function stateLines(plan: PlanDetail): readonly string[] {
   const until = plan.state === PlanState.held ? undefined : plan.window?.until;
   return [
-    `${createdText(plan)} ${stateText(plan)}`,
+    plan.state === PlanState.waiting ? `${createdText(plan)} ${stateText(plan)}` : createdText(plan),
     ...(plan.comment === undefined ? [] : [`Comment: ${JSON.stringify(plan.comment)}`]),
     ...(shownTitle(plan) === plan.title ? [] : [`Summary: ${JSON.stringify(plan.title)}`]),
     ...(plan.commit?.pullRequest === undefined ? [] : [`Pull request: ${plan.commit.pullRequest.url}`]),
@@ -74,7 +86,19 @@ export function stateLines(plan: PlanDetail): readonly string[] {
     ...plan.approvals.map(approvalText),
     ...(plan.rejection === undefined ? [] : [`Rejected ${byText(plan.rejection)}.`]),
     ...(until === undefined ? [] : [`The approval expires at ${timeText(until)}.`]),
-    ...resultLines(plan),
+  ];
+}
+
+/** What became of the plan. Empty while it only waits for approval. */
+export function verdictLines(plan: PlanDetail): readonly string[] {
+  const state = plan.state === PlanState.waiting ? [] : [stateText(plan)];
+  if (plan.staleBecause === undefined) return [...state, ...resultLines(plan)];
+  const where = plan.policy === "per-device" ? " for the affected devices" : "";
+  const reasons = plan.staleSummary ?? plan.staleBecause;
+  return [
+    `The plan is stale and will be refused${where}: ${reasons.join("; ")}`,
+    ...state,
+    ...outcomeLines(plan.outcomes),
   ];
 }
 
@@ -100,10 +124,11 @@ function approvalText(approval: PlanApproval): string {
 }
 
 export function resultLines(plan: PlanDetail): readonly string[] {
-  const [reason, revision] = [distinctReason(plan), plan.revision];
+  const { reasons, outcomes } = distinctReasons(plan);
   return [
-    ...(reason === undefined ? [] : [`Reason: ${reason}`]),
-    ...(revision === undefined ? [] : [`Recorded as revision ${revision}.`]),
+    ...reasons.map((reason) => `Reason: ${reason}`),
+    ...(plan.revision === undefined ? [] : [`Recorded as revision ${plan.revision}.`]),
+    ...outcomeLines(outcomes),
   ];
 }
 
@@ -123,13 +148,13 @@ function deviceStateText(kind: keyof typeof DEVICE_STATES, differs: boolean): st
     : "the change is undone, but the device differs from its configuration before the plan";
 }
 
-/** Beyond this many, devices with the same outcome share their lines. */
+/** Beyond this many, devices with the same outcome share their lines. Unchanged devices always do. */
 const MAX_REPEATS = 5;
 
 export function outcomeLines(outcomes: readonly PlanOutcome[]): readonly string[] {
   const sorted = [...outcomes].sort((a, b) => compareNames(a.name, b.name));
   return groupBy(sorted, (each) => deviceLines("", each).join("\n")).flatMap((group) =>
-    group.length > MAX_REPEATS
+    group.length > (group[0].kind === "not-applied" ? 1 : MAX_REPEATS)
       ? deviceLines(`devices ${deviceRanges(group.map(({ name }) => name))}`, group[0])
       : group.flatMap((each) => deviceLines(`device ${each.name}`, each)),
   );

@@ -8,7 +8,7 @@ import { planTable } from "./plan-text.ts";
 import { PROTOCOL_NAMES } from "./request-text.ts";
 import { type CliRun, addCommand, argument, choice, option } from "../command.ts";
 
-type ListOptions = Omit<PlanFilter, "limit"> & { readonly limit?: string };
+type ListOptions = Omit<PlanFilter, "limit"> & { readonly limit?: string; readonly full?: true };
 
 export function addPlanReads(plan: Command, cli: CliRun): void {
   addCommand<ListOptions>(plan, cli, {
@@ -22,11 +22,12 @@ export function addPlanReads(plan: Command, cli: CliRun): void {
       option("--device <name>", "only plans for this device or selector"),
       option("--service <name>", "only plans that change this service or its status"),
       option("--limit <n>", "only the newest n"),
+      option("--full", "show whole titles and the services"),
     ],
-    run: async ({ session, options: { state, author, device, service, limit } }) => {
+    run: async ({ session, options: { state, author, device, service, limit, full } }) => {
       const query = { state, author, device, service, limit: limit === undefined ? undefined : Number(limit) };
       const plans = await session.api.call("GET /v1/plans", { query });
-      session.result(plans, () => planTable(plans, "no plans"));
+      session.result(plans, () => planTable(plans, "no plans", { full }));
       return ExitCode.ok;
     },
   });
@@ -45,7 +46,7 @@ export function addPlanReads(plan: Command, cli: CliRun): void {
         ...["text", "markdown", "json"],
         ...Object.keys(PROTOCOL_NAMES),
       ]).default("text"),
-      option("--full", "show all details of warnings, long diffs of definitions and lists of services"),
+      option("--full", "list every service, node and warning that is otherwise counted"),
       option("--max-length <n>", "shorten Markdown to at most n characters; warnings, totals and the digest are kept"),
       option("--observation <device>", "print the running configuration that the plan is based on"),
       option("--out <file>", "save the plan to a file"),

@@ -1,6 +1,5 @@
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { Command } from "commander";
-import type { ServiceDetail, ServiceView } from "../../../contract/api/services/views.ts";
 import {
   type ChangeFlags,
   type RepairFlags,
@@ -11,24 +10,18 @@ import {
   repairOf,
 } from "../changes/change.ts";
 import { ExitCode } from "../exit-code.ts";
-import { serviceStates } from "../../../services/service-states.ts";
 import { addServiceCompile } from "../offline/service-compile.ts";
 import { addServiceTest } from "../offline/service-tests/service-test.ts";
 import { table } from "../output/table.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, option } from "../command.ts";
-import { conditionsText, valueText } from "../output/value-text.ts";
 import { type DirectoryOptions, hasDirectory, readServiceFiles } from "./service-files.ts";
 import { reportWarnings } from "../offline/findings.ts";
-import { requirementText } from "../../../services/ownership/draft/list-order.ts";
-import { linesText } from "../output/terminal-text.ts";
-import { chainText } from "../../../services/nested/chain-text.ts";
-import { remedyCommand } from "../../../services/inputs/outdated-reason.ts";
 import { outdatedText } from "./outdated-text.ts";
 import { addServiceLifecycle } from "./service-lifecycle.ts";
 import { usageError } from "../../cli-error.ts";
 import { namedCommit } from "../ci/named-commit.ts";
-import { unmetLines } from "./override-text.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+import { definitionText, serviceText, statusText } from "./service-text.ts";
 
 interface PutFlags extends RepairFlags {
   readonly adopt?: true;
@@ -142,7 +135,7 @@ export function addService(program: Command, cli: CliRun): void {
             sortNaturally(services, ({ name }) => name).map((each) => [
               each.name,
               definitionText(each),
-              sortNaturally(each.targets, String).join(" "),
+              deviceRanges(each.targets),
               statusText(each),
               String(each.revision),
               ...(hasTeams ? [each.team ?? ""] : []),
@@ -154,66 +147,17 @@ export function addService(program: Command, cli: CliRun): void {
     },
   });
 
-  addCommand<AtRevisionOptions>(service, cli, {
+  addCommand<AtRevisionOptions & { readonly full?: true }>(service, cli, {
     usage: "show <name>",
-    summary: "Show a service's parameters, allocations, objects, status and the nodes that it owns or depends on.",
+    summary: "Show a service's parameters, allocations, objects and status.",
     examples: ["tenure service show mtu-core", "tenure service show mtu-core --at 2030-01-31T12:00:00Z"],
-    options: atRevision(),
+    options: [option("--full", "list every object, and the nodes that it owns or depends on"), ...atRevision()],
     run: async ({ session, args, options }) => {
       const query = { revision: options.revision, at: options.at };
       const params = { service: argument(args, 0) };
       const detail = await session.api.call("GET /v1/services/:service", { params, query });
-      session.result(detail, () => serviceText(detail));
+      session.result(detail, () => serviceText(detail, options));
       return ExitCode.ok;
     },
   });
-}
-
-function definitionText({ definition }: ServiceView): string {
-  return `${definition.name} ${definition.version}`;
-}
-
-function statusText(service: ServiceView): string {
-  return serviceStates(service).join(", ");
-}
-
-const SHOWN_OBJECTS = 20;
-
-function serviceText(detail: ServiceDetail): string {
-  const { allocations = [], objects = [] } = detail;
-  const head = [
-    `service ${detail.name}, definition ${definitionText(detail)}${detail.pinned === true ? " (pinned)" : ""}, put in revision ${detail.revision}`,
-    `parameters ${JSON.stringify(detail.parameters)}`,
-    ...allocations.map(({ pool, key, value }) => `allocation ${value} from pool ${pool}${key && `, key ${key}`}`),
-    ...objects.slice(0, SHOWN_OBJECTS).map(({ object, devices }) => `object ${object} on ${deviceRanges(devices)}`),
-    ...(objects.length > SHOWN_OBJECTS ? [`  and ${objects.length - SHOWN_OBJECTS} more; --json shows all`] : []),
-    `targets ${sortNaturally(detail.targets, String).join(", ")}`,
-    ...selectorLines(detail),
-    ...(detail.team === undefined ? [] : [`team ${detail.team}`]),
-    ...(detail.onRemove === undefined ? [] : [`onRemove ${detail.onRemove}`]),
-    ...(detail.origin === undefined ? [] : [`origin ${detail.origin}`]),
-    ...(detail.file === undefined || detail.file.endsWith("/") ? [] : [`file ${detail.file}`]),
-    `status ${statusText(detail)}`,
-    ...unmetLines(detail),
-    ...(detail.outdated ?? []).map((each) => `  outdated: ${each.message}. Run: ${remedyCommand(detail.name, each)}`),
-  ];
-  const isNesting = detail.links.some(({ chain }) => chain !== undefined);
-  const rows = sortNaturally(detail.links, ({ device, path }) => `${device} ${path}`).map((link) => [
-    link.device,
-    link.relation,
-    link.path,
-    requirementText(link) ?? valueText(link.value),
-    link.scope,
-    ...(isNesting ? [chainText(link.chain ?? [detail.definition.name])] : []),
-  ]);
-  return `${linesText(head)}\n${table(["device", "relation", "path", "required", "scope", ...(isNesting ? ["definition"] : [])], rows, "no items")}${conditionsText(detail.conditions)}`;
-}
-
-function selectorLines({ selectors, inputsRecorded }: ServiceDetail): readonly string[] {
-  return [
-    ...(selectors ?? []).map((each) => `selector ${each}`),
-    ...(inputsRecorded === false
-      ? [`inputs unknown: an older release did not record its ${selectors ? "" : "selector, "}labels and variables`]
-      : []),
-  ];
 }

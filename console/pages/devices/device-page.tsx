@@ -34,6 +34,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
       {sync.kind === "drift" && checked?.kind !== "drift" && (
         <Notice tone="warn" title="Drift" lines={[sync.message, "Check for drift to list the differences."]} />
       )}
+      <Notice tone="warn" title="Warnings for every change" lines={device.warnings ?? []} />
       <div className="columns">
         <div className="stack">
           {sync.kind === "drift" && checked?.kind === "drift" && (

@@ -7,6 +7,7 @@ import { Failure, Lines } from "../../components/feedback.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Text } from "../../components/text.tsx";
 import { Warnings } from "./warnings.tsx";
+import { splitCautions } from "../../../plan/text/device-limits.ts";
 
 interface DecisionProps {
   readonly plan: PlanDetail;
@@ -24,15 +25,16 @@ export function Decision({ plan, review, actions }: DecisionProps): ReactNode {
     return api.call("POST /v1/plans/:plan/reject", { params, body: { comment } });
   });
   const isUndecided = plan.state === "waiting" || plan.state === "held";
+  const cautions = splitCautions(plan.cautions);
   const failure = <Failure error={decide.error} />;
   return (
     <Card title="Review">
       <div className="stack padded">
         <strong>{review.summary}</strong>
-        <Warnings review={review} cautions={plan.cautions ?? []} />
-        <Lines lines={review.terms} />
+        <Warnings review={review} cautions={cautions.warnings} />
+        <Lines lines={[...review.terms, ...cautions.terms]} />
         <div>
-          <div className="muted">Digest</div>
+          <div className="muted">Plan digest</div>
           <code className="digest">{review.digest}</code>
         </div>
         {isUndecided && actions !== undefined && <WhyNot plan={plan} approve={actions.approve} />}
@@ -69,7 +71,7 @@ function WhyNot({ plan, approve }: { readonly plan: PlanDetail; readonly approve
 
 /** On a phone the buttons stay in view while the warnings scroll away. */
 function Reminder({ plan, review }: Omit<DecisionProps, "actions">): ReactNode {
-  const warnings = review.foldedWarnings.length + (plan.cautions?.length ?? 0);
+  const warnings = review.foldedWarnings.length + splitCautions(plan.cautions).warnings.length;
   if (warnings === 0) return null;
   return (
     <a className="reminder" href="#warnings">

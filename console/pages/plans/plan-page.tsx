@@ -2,7 +2,7 @@ import { keepPreviousData } from "@tanstack/react-query";
 import { type ReactNode, useState } from "react";
 import { useParams } from "react-router";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
-import { distinctReason } from "../../../plan/review/redundant-status.ts";
+import { distinctReasons } from "../../../plan/review/redundant-status.ts";
 import { useRoute } from "../../api/queries.ts";
 import { DIFF_PAGE, Diff } from "../../components/diff.tsx";
 import { Badge, Failure, Loaded, Notice } from "../../components/feedback.tsx";
@@ -33,16 +33,30 @@ export function PlanPage(): ReactNode {
 
 function Plan({ plan }: { readonly plan: PlanDetail }): ReactNode {
   const [{ offset, find }, setPosition] = useState({ offset: 0, find: "" });
+  const [isFull, setFull] = useState(false);
   const review = useRoute(
     "GET /v1/plans/:plan/review",
-    { params: { plan: plan.plan }, query: { offset, limit: DIFF_PAGE, find } },
+    { params: { plan: plan.plan }, query: { offset, limit: DIFF_PAGE, find, form: isFull ? "full" : "brief" } },
     {
       placeholderData: keepPreviousData,
       staleTime: "static",
     },
   );
   const actions = usePlanActions(plan);
-  const search = <Search label="Find a device or text" onChange={(text) => setPosition({ offset: 0, find: text })} />;
+  const toggle = (): void => {
+    setFull(!isFull);
+    setPosition({ offset: 0, find });
+  };
+  const tools = (
+    <>
+      {review.data !== undefined && review.data.isCounted !== false && (
+        <label className="row">
+          <input type="checkbox" checked={isFull} onChange={toggle} /> All details
+        </label>
+      )}
+      <Search label="Find a device or text" onChange={(text) => setPosition({ offset: 0, find: text })} />
+    </>
+  );
   return (
     <>
       <Header plan={plan}>
@@ -53,7 +67,7 @@ function Plan({ plan }: { readonly plan: PlanDetail }): ReactNode {
         {review.data !== undefined && <Decision plan={plan} review={review.data} actions={actions.data} />}
         <div className="stack plan-changes">
           {(plan.state === "applying" || plan.outcomes.length > 0) && <Progress plan={plan} />}
-          <Card title="Changes" tools={search}>
+          <Card title="Changes" tools={tools}>
             <Loaded query={review}>
               {(page) => (
                 <>
@@ -73,7 +87,6 @@ function Plan({ plan }: { readonly plan: PlanDetail }): ReactNode {
 
 function Header({ plan, children }: { readonly plan: PlanDetail; readonly children: ReactNode }): ReactNode {
   const state = shownState(plan);
-  const reason = state === "stale" ? plan.reason : distinctReason(plan);
   const about = (
     <>
       Plan {plan.plan}, created by <People actor={plan.author} of={{ requestedBy: plan.requestedBy }} /> on{" "}
@@ -88,7 +101,7 @@ function Header({ plan, children }: { readonly plan: PlanDetail; readonly childr
       <Notice
         tone={state === "applied" ? "good" : "warn"}
         title={state === "stale" ? "This plan is stale" : "Reason"}
-        lines={plan.staleBecause ?? (reason === undefined ? [] : [reason])}
+        lines={distinctReasons(plan).reasons}
       />
     </>
   );

@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { PlanDetail, PlanOutcome, PlanProgressView } from "../../../contract/api/plans/views.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
-import { distinctWait } from "../../../plan/review/redundant-status.ts";
+import { distinctWait, distinctReasons } from "../../../plan/review/redundant-status.ts";
 import { useRoute } from "../../api/queries.ts";
 import { Badge, Lines, Notice } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
@@ -25,7 +25,7 @@ export function Progress({ plan }: { readonly plan: PlanDetail }): ReactNode {
   );
   const live = enabled ? data : undefined;
   const wait = distinctWait(live?.waitingFor);
-  const rows = deviceRows(plan, live);
+  const rows = deviceRows({ ...plan, outcomes: distinctReasons(plan).outcomes }, live);
   const applied = rows.filter(({ state }) => state === "applied").length;
   const meter = (
     <label className="row muted">

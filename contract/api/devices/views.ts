@@ -200,6 +200,7 @@ export const deviceDetail = deviceView
     conditions: z.array(conditionLine),
     services: strings,
     openPlans: strings,
+    warnings: strings.optional().describe("Risks of every change to this device."),
   })
   .meta({ id: "DeviceDetail" });
 export type DeviceDetail = Output<typeof deviceDetail>;

@@ -12,7 +12,7 @@ export type RevisionQuery = Output<typeof revisionQuery>;
 export const subtreeQuery = revisionQuery.extend({ path: z.string().optional() });
 export type SubtreeQuery = Output<typeof subtreeQuery>;
 
-export const configurationQuery = subtreeQuery.extend({ as: z.enum(["goal", "xml", "json"]).default("goal") });
+export const configurationQuery = subtreeQuery.extend({ as: z.enum(["goal", "xml", "json", "tree"]).default("goal") });
 export type ConfigurationQuery = Output<typeof configurationQuery>;
 
 export const pruneRequest = z.strictObject({

@@ -11,7 +11,7 @@ export const historyRoutes = {
     role: "viewer",
     summary: "Get the desired configuration of a device",
     query: configurationQuery,
-    media: ["application/json", "application/xml"],
+    media: ["application/json", "application/xml", "text/plain"],
   },
   "GET /v1/devices/:device/blame": {
     role: "viewer",

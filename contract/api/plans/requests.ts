@@ -20,6 +20,10 @@ export type PlanWatch = Output<typeof planWatch>;
 
 export const reviewQuery = pageQuery.extend({
   find: z.string().max(500).default("").describe("A device name, or text in a line."),
+  form: z
+    .enum(["full", "brief"])
+    .default("full")
+    .describe("`brief` counts adopted services and ownership. `find` searches the full form."),
 });
 export type ReviewQuery = Output<typeof reviewQuery>;
 

@@ -15,6 +15,7 @@ import { type GoalContext, desiredTree } from "./changed-goals.ts";
 import { staleReasons } from "./device-changes.ts";
 import { type Causes, type StaleCause, staleCauses } from "./stale-rules.ts";
 import type { CacheContext, CacheKind } from "../../caches.ts";
+import { appliedMeanwhile } from "./stale-summary.ts";
 
 const MAX_REASONS = 3;
 
@@ -106,13 +107,8 @@ async function hasChanged(
   return staleReasons({ base, device: section, tree, basicMode: now.basicMode, unrelated }).length > 0;
 }
 
-async function changedBy(store: GraphStore, { opened, state, latest: own }: PlanView, device: string): Promise<string> {
-  const isMeanwhile = (time: string): boolean => time > opened && (state !== "stale" || time < own.time);
-  const plans: string[] = [];
-  for (const other of await store.plans()) {
-    if (other.plan.operations === 0 || (other.latest.time <= opened && other.state !== "applying")) continue;
-    const found = (await store.outcomes(other.plan.plan)).find((each) => each.device === device);
-    if (found?.outcome.kind === "applied" && isMeanwhile(found.time)) plans.push(`plan ${other.plan.plan}`);
-  }
+async function changedBy(store: GraphStore, view: PlanView, device: string): Promise<string> {
+  const applied = await appliedMeanwhile(store, view);
+  const plans = applied.filter(({ devices }) => devices.includes(device)).map(({ plan }) => `plan ${plan}`);
   return plans.length === 0 ? "out of band" : `by ${namesText(plans)}`;
 }

@@ -3,8 +3,9 @@ import { findingLine } from "../findings.ts";
 import type { CompiledService, CompiledServices } from "./compiled-services.ts";
 import { chainText } from "../../../../services/nested/chain-text.ts";
 import { reviewExplanations } from "../../../../services/review/explanation-review.ts";
-import { diffLineText } from "../../../../plan/review/review-text.ts";
-import { CHANGE_MARKS } from "../../../../plan/review/review.ts";
+import { blockText, reviewText } from "../../../../plan/review/review-text.ts";
+import { deviceBlocks, sharedNotes } from "../../../../plan/review/review-plan.ts";
+import { foldWarnings } from "../../../../plan/review/fold-warnings.ts";
 
 export function compiledLines({ devices, services }: CompiledServices): readonly string[] {
   const lines = services.flatMap(serviceLines);
@@ -19,11 +20,13 @@ export function compiledLines({ devices, services }: CompiledServices): readonly
     ]);
     const head = ["relation", "item", "scope", "on remove", "service", "rule"];
     lines.push("", `device ${device}`, ...indented(table(head, rows, "no items")));
-    const { cause, lines: changes, notes } = reviewExplanations(device, explanations);
-    const heading = cause === undefined ? "  changes" : `  changes (${cause})`;
-    lines.push(explanations.length === 0 ? "  no changes to the base configuration" : heading);
-    for (const line of changes) lines.push(diffLineText(line, `    ${CHANGE_MARKS[line.kind]}`));
-    for (const { level, text } of notes) lines.push(`    ${level === "note" ? "" : "Warning: "}${text}`);
+    const changes = [reviewExplanations(device, explanations)];
+    const title = explanations.length === 0 ? "no changes to the base configuration" : "changes";
+    const review = [
+      ...deviceBlocks(changes).flatMap((block) => blockText({ ...block, title })),
+      ...reviewText({ foldedWarnings: foldWarnings(sharedNotes(changes, "warning"), []) }),
+    ];
+    for (const line of review) lines.push(`  ${typeof line === "string" ? line : line.text}`.trimEnd());
     if (effects.length > 0) lines.push("  effects", ...effects.map((each) => `    ${each}`));
     if (findings.length > 0) lines.push("  breaks", ...findings.map((each) => `    ${findingLine(each)}`));
   }

@@ -1,0 +1,35 @@
+/** Warnings that are true of every plan for a device. The device states them in full, and a plan in a few words. */
+
+export interface DeviceLimit {
+  readonly label: string;
+  readonly text: string;
+}
+
+export const NO_ROLLBACK: DeviceLimit = {
+  label: "no automatic rollback",
+  text: "no automatic rollback; Tenure can undo the change only while it can reach the device",
+};
+
+export const NOT_SAVED: DeviceLimit = {
+  label: "changes are lost at a reboot",
+  text: "the change is not saved and will not survive a reboot",
+};
+
+export function unknownManagement(missing: readonly string[]): DeviceLimit {
+  return {
+    label: "changes to management access may go unnoticed",
+    text: `cannot identify the management ${missing.join(" and ")}`,
+  };
+}
+
+/** By TLS mode. */
+export const WEAK_TRANSPORTS = [
+  ["insecure", "the TLS certificate is not verified"],
+  ["plaintext", "credentials and configuration are sent unencrypted"],
+] as const;
+
+/** A weak transport is listed with a plan's terms. */
+export function splitCautions(cautions: readonly string[] = []): Record<"terms" | "warnings", readonly string[]> {
+  const terms = cautions.filter((caution) => WEAK_TRANSPORTS.some(([, text]) => caution.endsWith(`: ${text}`)));
+  return { terms, warnings: cautions.filter((caution) => !terms.includes(caution)) };
+}
