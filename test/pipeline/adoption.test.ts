@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { SMALL_MODULES } from "../../bench/plan/small-modules.ts";
 import type { PlanSummary } from "../../contract/api/plans/views.ts";
-import { type Site, mtuOn, startSite } from "../support/pipeline-site.ts";
+import { type Site, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
 import { runInProcess } from "../support/run-cli.ts";
 
 let site: Site;
@@ -139,4 +139,34 @@ describe.concurrent("ownership-only plans", () => {
     expect(await json("coverage", "fresh")).toMatchObject({ total: 0, devices: [], notImported: ["fresh"] });
     expect(await tenure(0, "coverage", "fresh")).toContain("Not imported, so not counted: fresh");
   });
+});
+
+test("case 370: output grows with facts, not with nodes", async () => {
+  await site.imported(["brief1", "brief2", "brief3"], EXISTING);
+  const rules = [SAME_MTU, ...["a", "b"].map((name) => `{path: '/system/dns-server[.=${name}]'}`)];
+  const services = [1, 2, 3].map((n) => `{kind: service, name: brief${n}, definition: brief, targets: [brief${n}]}`);
+  const path = await file(
+    "brief.yaml",
+    [`{kind: definition, name: brief, version: 1, rules: [${rules}]}`, ...services].join("\n---\n"),
+  );
+  expect(await tenure(0, "service", "put", path, "--preview")).toContain("+ 3 services on brief1..brief3");
+  expect(await tenure(0, "service", "put", path, "--preview", "--full")).toContain("+ service brief2");
+  await tenure(0, "service", "put", path, "--adopt", "--record");
+  expect(await tenure(0, "service", "show", "brief1")).toContain("owns 3 nodes in 2 objects (interface eth0, system)");
+  expect(await tenure(0, "service", "show", "brief1", "--full")).toContain("[name='eth0']/mtu");
+
+  const put = (name, mtu, targets) => site.put(mtuService({ name, definition: name, mtu, targets }));
+  const stale = await put("late", 1400, ["brief1", "brief2", "brief3"]);
+  const first = await put("early", 1300, ["brief1", "brief2"]);
+  await site.apply(first);
+  expect(await tenure(4, "plan", "approve", stale.plan, "--digest", stale.digest)).toContain(
+    `is stale.\nReason: plan ${first.plan} changed brief1, brief2\ndevices brief1..brief3: not-applied\n`,
+  );
+  expect(await tenure(0, "plan", "show", stale.plan, "--full")).toContain("[name='eth0']/mtu");
+  expect(await tenure(0, "device", "show", "brief1")).toMatch(/every change:\n {2}cannot identify the management/u);
+
+  const show = (...more) =>
+    runInProcess(["show", "brief1", ...more], { TENURE_HOME: site.folder }, { outIsTerminal: true });
+  expect((await show()).out).toMatch(/^interfaces\n {2}interface eth0\n {4}mtu 1300\n/u);
+  expect(JSON.parse((await show("--json")).out).content).toEqual(JSON.parse(await tenure(0, "show", "brief1")));
 });

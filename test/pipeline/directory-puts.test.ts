@@ -205,14 +205,12 @@ describe("case 360: reverts", () => {
     await lab.write("one.yaml", ...instance("o-one", "o1", { mtu: 9000, contact: "x" }));
     await lab.apply("plan", "revert", (await lab.put()).plan);
     expect(await record()).toMatch(
-      /^Not corrected\n.*o-one differs from its file[^]*\nNo changes; nothing was recorded\.\n$/u,
+      /^No changes; nothing was recorded\.\n\nNot corrected\n.*o-one differs from its file/u,
     );
 
     await lab.put("--repair");
     await lab.apply("set", "o1", MTU, "1400");
-    expect(await record()).toMatch(
-      /^Not corrected\n.*mtu is 1400, not 9000[^]*\nNo changes; nothing was recorded\.\n$/u,
-    );
+    expect(await record()).toMatch(/^No changes; nothing was recorded\.\n\nNot corrected\n.*mtu is 1400, not 9000/u);
   });
 
   test("a revert stands after a refresh, and after its file moved to another origin", async () => {

@@ -122,11 +122,11 @@ test.concurrent("cases 158, 159: a plan overtaken by another says so, unless it 
   await site.apply(first);
 
   const { out } = await tenure("plan", "show", doomed.plan);
-  expect(out).toContain(`the plan is stale and will be refused: c1 was changed by plan ${first.plan}`);
+  expect(out).toContain(`The plan is stale and will be refused: plan ${first.plan} changed c1`);
   expect(out).not.toContain("plan approve");
   expect((await tenure("plan", "list")).out).toMatch(new RegExp(`${doomed.plan} +waiting \\(stale\\)`, "u"));
   const refused = await approve(doomed);
-  expect(refused).toMatchObject({ code: 4, out: expect.stringContaining(`by plan ${first.plan}`) });
+  expect(refused).toMatchObject({ code: 4, out: expect.stringContaining(`plan ${first.plan} changed c1`) });
   expect(refused.out).toContain(`tenure plan refresh ${doomed.plan} --allow-unrelated`);
 
   expect((await site.plan(tolerant.plan)).staleBecause).toBeUndefined();

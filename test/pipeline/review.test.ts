@@ -31,7 +31,9 @@ test("cases 160 and 162: a plan is shown, approved at the prompt, listed and exp
   expect(applied).toMatchObject({ code: 0, out: expect.stringContaining("\u001b[32m  +     mtu 1600") });
   const declined = await run([...put(9000), "--apply"], answering(""), { NO_COLOR: "1" });
   expect(declined).toMatchObject({ code: 1, out: expect.stringContaining("\n  ~     mtu 1600 -> 9000\n") });
-  expect(declined.out).toMatch(/2 to update, 0 to delete on 2 devices\.\n\nTo approve:\n.* --digest [0-9a-f]{64}\n$/u);
+  expect(declined.out).toMatch(
+    /2 to update, 0 to delete on 2 devices\.\n[^]*\nTo approve:\n.* --digest [0-9a-f]{64}\n$/u,
+  );
   expect(devices.map((device) => mtuOn(device))).toEqual(["1600", "1600"]);
 
   expect(await titles("--open", "--device", "e2")).toEqual(["update service uplinks (mtu 1600 -> 9000)"]);

@@ -204,13 +204,16 @@ describe("import and drift", () => {
         "    interfaces",
         "      interface e1",
         "  -     mtu 9000",
+        "",
         "  and 2 more; --json gives the digest of the full report",
-        "r1: unmet service requirements",
-        `  disappeared ${mtu}, required 9000: affects mtu, lan`,
         "r1: deleted nodes that no service requires",
-        `  not-deployed ${note}`,
+        "    interfaces",
+        "      interface e1",
+        "  -     note                                          (not-deployed)",
+        "r1: unmet service requirements",
+        "  Service mtu, lan requires interfaces interface e1 mtu 9000, finds nothing (disappeared)",
         "r1: services",
-        "  mtu becomes inconsistent",
+        "  Service mtu becomes inconsistent",
       ].join("\n"),
     );
     expect(api.temporal.started).toMatchObject([{ input: { devices: [R1.id], mode: "preview", empty: "allow" } }]);
@@ -229,7 +232,7 @@ describe("import and drift", () => {
     expect(await recorded).toMatchObject({ code: 0 });
     expect((await recorded).out).toMatch(/r1 +revision 1 +9 nodes/);
     expect((await recorded).out).toContain(
-      `r1: unmet service requirements\n  disappeared ${mtu}, required 9000: affects mtu, lan\n`,
+      "r1: unmet service requirements\n  Service mtu, lan requires interfaces interface e1 mtu 9000, finds nothing",
     );
     expect((await recorded).out).not.toContain("changes to desired state");
   });
@@ -564,7 +567,7 @@ test("show gives the goal byte by byte, history and blame and diff tables, check
   );
   expect(await api.cli("check")).toMatchObject({ code: 0, out: "all invariants hold\n" });
   expect((await api.cli("service", "list")).out).toMatch(/mtu +port-mtu 1 +r1 +consistent +2\n$/);
-  expect((await api.cli("service", "show", "mtu")).out).toContain(MTU_PATH);
+  expect((await api.cli("service", "show", "mtu", "--full")).out).toContain(MTU_PATH);
   expect((await api.cli("definition", "list")).out).toContain("port-mtu");
   expect((await api.cli("show", "r1", "/lab:prots")).err).toContain("/lab:prots");
 });

@@ -74,7 +74,7 @@ test("blame and service show name the chain, which follows puts and survives a r
   expect(JSON.parse((await api.cli("blame", "r1", "/ports/port[name=new]", "--json")).out)).toMatchObject(
     [0, 1].map(() => ({ owners: ["acme"], chains: [{ service: "acme", relation: "owns", definitions: chain }] })),
   );
-  expect((await api.cli("service", "show", "acme")).out).toMatch(/mtu .* customer > access > port/u);
+  expect((await api.cli("service", "show", "acme", "--full")).out).toMatch(/mtu .* customer > access > port/u);
 
   await put(nesting("customer", "port"), instance);
   expect((await api.cli("blame", "r1")).out.match(/\(customer > port\)/gu)).toHaveLength(2);

@@ -65,7 +65,9 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       const planned = await lab.run("ci", ["ci", "plan", await mergeResult(head)], { GITHUB_EVENT_PATH: event });
       expect(planned).toMatchObject({ code: 0 });
       const digest = /Change digest: (\w{64})/u.exec(planned.out)?.[1];
-      expect(await comment(number)).toMatch(new RegExp(`Digest: ${String(digest)}[^]*mtu 9000[^]*1 to create`, "u"));
+      expect(await comment(number)).toMatch(
+        new RegExp(`1 to create[^]*Change digest: ${String(digest)}[^]*mtu 9000`, "u"),
+      );
       expect(await status(head)).toBe("success");
       expect(await lab.json("ci", "plan", "list")).toEqual([]);
 
@@ -76,7 +78,7 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       const applied = await apply(first);
       expect(applied).toMatchObject({ code: 0, digest, notes: [], outcome: { state: "applied" } });
       expect(mtuOn(lab.devices.r1)).toBe("9000");
-      expect(await comment(number)).toMatch(/is applied[^]*Approved by bob[^]*r1: applied/u);
+      expect(await comment(number)).toMatch(/is applied[^]*r1: applied[^]*Approved by bob/u);
       expect(await status(first)).toBe("success");
 
       const url = `${lab.repository.settings.url}/alice/flow/commit/${first}`;

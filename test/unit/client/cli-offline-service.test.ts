@@ -65,13 +65,13 @@ describe("what the instances yield", () => {
       "  owns  /lab-net:net/port[name='e0']/mtu = 9000  node  delete  core  uplink.yaml:8:12",
       "  owns  /lab-net:net/uplink = e0  node  keep  core  uplink.yaml:10:12",
       "  depends  /lab-net:net/hostname  node  delete  core  uplink.yaml:12:5",
-      "  changes (service core)",
+      "  changes  service core",
       "  net",
       '  +  uplink "e0"',
       "  port e0",
       "  ~  mtu 1500 -> 9000",
-      "  Service core takes ownership of the existing net port e0, unchanged since revision 1",
       "",
+      "  Service core takes ownership of the existing net port e0, unchanged since revision 1",
     ]);
     expect(out).toContain("device r2\n");
   });

@@ -81,7 +81,8 @@ const proposal: ProposalDocument = {
 
 test("each item with why; what is left alone by its name; definitions that go", () => {
   expect(proposalText(proposal)).toMatchInlineSnapshot(`
-    "Back to revision 4.
+    "Changes the desired configuration of 1 device. 2 warnings below.
+    Back to revision 4.
 
       + create   ~ update   - delete
 
@@ -132,7 +133,7 @@ test("devices stand in the order of their names, a value that was not there come
 test("a way back that changes no item says so", () => {
   const explanations = proposal.explanations.filter(({ kind }) => kind === "left-alone");
   const text = proposalText({ ...proposal, explanations, services: [], definitions: [], statuses: [], wishes: [] });
-  expect(text).toMatch(/and not changed\.\n\nno configuration changes\n$/);
+  expect(text).toMatch(/^No configuration changes\.[^]*and not changed\./);
 });
 
 test("what was recorded names the devices that lack it, and only those", () => {
@@ -173,7 +174,9 @@ test("a preview keeps the order of new entries, names each cause, and shares a b
   const wishes = ["1", "2"].map((number) => ({ device: `d-${number}`, name: `r${number}` }));
   const put = { ...proposal, kind: "put", to: undefined, definitions: [], statuses: [], explanations, wishes };
   expect(proposalText(put)).toMatchInlineSnapshot(`
-    "  + create   ~ update   - delete   > move
+    "Changes the desired configuration of 2 devices. 4 warnings below.
+
+      + create   ~ update   - delete   > move
 
     Services
       Service ring is put

@@ -106,7 +106,8 @@ describe("the text of a plan", () => {
     expect(
       planText(plan, [section({ name: "r2", operations: [mtu(1)] }), section({ name: "r1" })]),
     ).toMatchInlineSnapshot(`
-      "All-or-nothing: if one device fails, the others are rolled back.
+      "Plan: 0 to create, 1 to update, 0 to delete on 1 device. 1 warning below.
+      All-or-nothing: if one device fails, the others are rolled back.
       Limited to /if:interfaces.
       Applies even if unrelated configuration changes first.
       Needs 1 approval, not from its author (policy another-person).
@@ -121,8 +122,6 @@ describe("the text of a plan", () => {
         ~     mtu 1500 -> 9000
 
       Warning: r3: could not be read. Nothing is planned.
-
-      Plan: 0 to create, 1 to update, 0 to delete on 1 device.
       "
     `);
   });
@@ -153,7 +152,8 @@ describe("the text of a plan", () => {
       },
     ];
     expect(planText(header(), [section({ operations: [mtu(0)], services })])).toMatchInlineSnapshot(`
-      "All-or-nothing: if one device fails, the others are rolled back.
+      "Plan: 0 to create, 1 to update, 0 to delete on 1 device. 2 warnings below.
+      All-or-nothing: if one device fails, the others are rolled back.
       Needs 1 approval, not from its author (policy another-person).
 
         + create   ~ update   - delete
@@ -168,8 +168,6 @@ describe("the text of a plan", () => {
 
       Warning: r1: deletes a, which existed with value "x" before service gone. With onRemove: restore, a removal brings back what existed.
       Warning: r1: overrides interfaces interface eth0 mtu 1500 of service old.
-
-      Plan: 0 to create, 1 to update, 0 to delete on 1 device.
       "
     `);
   });
@@ -184,7 +182,8 @@ describe("the text of a plan", () => {
       { ...drift, scope: "unrelated", op: "replace", path: "/if:e", expected: 5, found: 6 },
     ];
     expect(planText(header({ direction: "accept" }), [section({ findings })])).toMatchInlineSnapshot(`
-      "Updates desired state only. Nothing is sent to devices.
+      "Plan: 1 to create, 1 to update, 1 to delete, 1 to move in the desired configuration of 1 device.
+      Updates desired state only. Nothing is sent to devices.
       Needs 1 approval, not from its author (policy another-person).
 
         + create   ~ update   - delete   > move
@@ -197,8 +196,6 @@ describe("the text of a plan", () => {
         > d 1
 
         Out-of-band change, not corrected by this plan: e: desired 5, running 6
-
-      Plan: 1 to create, 1 to update, 1 to delete, 1 to move in the desired configuration of 1 device.
       "
     `);
   });

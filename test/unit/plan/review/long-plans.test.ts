@@ -121,7 +121,7 @@ describe("case 251", () => {
     for (const limit of [2000, 20_000]) {
       const text = markdown({ ...large, foldedWarnings, terms: [hostile] }, limit, hostile);
       expect(text.length).toBeLessThanOrEqual(limit);
-      expect(text).toMatch(/\d+ warnings left out[^]*Digest: abab/u);
+      expect(text).toMatch(/\d+ warnings left out[^]*Plan digest: abab/u);
       expect(text).not.toMatch(/^\s*(- )?\/| @all| <b>/mu);
     }
   });

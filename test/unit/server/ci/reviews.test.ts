@@ -95,6 +95,7 @@ test("a partial plan fails the status, and the comment names each device's outco
   const totals = { create: 2, update: 0, delete: 0, move: 0, devices: 2 };
   const empty: PlanReview = {
     terms: [],
+    limits: [],
     blocks: [],
     warnings: [],
     breaks: [],

@@ -56,8 +56,6 @@ test("a new one with all that it says, a changed one with what differs, one that
       +   targets r1, r2
       +   mtu 1400
       - service old
-
-    No changes.
     "
   `);
 });

@@ -1,0 +1,88 @@
+import { expect, test } from "vitest";
+import { linesText } from "../../../../client/cli/output/terminal-text.ts";
+import { briefReview } from "../../../../plan/review/brief/brief-review.ts";
+import { reasonsByCause } from "../../../../plan/review/brief/stale-reasons.ts";
+import { reviewPlan } from "../../../../plan/review/review-plan.ts";
+import { reviewText } from "../../../../plan/review/review-text.ts";
+import { previewReport } from "../../../../server/ci/report-text.ts";
+
+const upTo = (count) => Array.from({ length: count }, (_, index) => index + 1);
+const leaf = (port, name = "mtu") => `/net:ports/port[name='e${port}']/${name}`;
+const lines = (port, more) => ["mtu", "speed", "vlan", "name"].map((name) => ({ path: leaf(port, name), ...more }));
+const change = (service, more) => ({
+  ...{ op: "replace", path: leaf(1), before: 1500, after: 9000, impact: "ordinary" },
+  ...{ causes: [{ kind: "service-put", service }], ...more },
+});
+
+/** Twelve devices with eight new services each. `first` replaces fields of the first section. */
+function adoption(first = {}, header = {}) {
+  const sections = upTo(12).map((n) => ({
+    ...{ name: `r${n}`, operations: [], findings: [], impact: {}, completeness: "complete" },
+    services: upTo(8).map((port) => ({ service: `r${n}-e${port}`, lines: lines(port, { kind: "taken" }) })),
+    ...(n === 1 && first),
+  }));
+  const instances = sections.flatMap(({ name }) =>
+    upTo(8).map((port) => ({
+      service: `${name}-e${port}`,
+      after: { definition: "port 1", parameters: { port }, targets: [name] },
+      fields: port === 1 ? [{ name: "team", after: "core" }] : [],
+    })),
+  );
+  const approval = { policy: "default", approvals: 1, author: "may-approve" };
+  return reviewPlan(
+    { direction: "change", scope: { kind: "proposal" }, approval, revisionBody: "b", instances, ...header },
+    sections,
+  );
+}
+
+const brief = (review) => linesText(reviewText(briefReview(review, "--full")));
+
+test("case 370: the comment of an adoption opens with its verdict and fits in 40 lines", () => {
+  const { text } = previewReport(
+    { id: "j-1", directory: "net", commit: { id: "a".repeat(40) } },
+    { review: adoption(), digest: "d", limit: 65_000 },
+    { outdated: [], blockers: [], moves: [], changes: [], verdict: { description: "Waiting", notes: [] } },
+  );
+  expect(text.split("\n").length).toBeLessThan(40);
+  expect(text).toMatch(/^## .*\n\n\*\*No device changes\./u);
+  for (const part of ["96 services on r1..r12", "team core (12 services)", "384 nodes in 96 objects", "ci show j-1"])
+    expect(text).toContain(part);
+  expect(linesText(reviewText(adoption())).match(/takes ownership/gu)).toHaveLength(384);
+});
+
+test("a service that writes, or may write, is not counted as adopted", () => {
+  const operations = [change("r1-e1")];
+  expect(brief(adoption({ operations }))).toMatch(/\+ service r1-e1\n[^]*\+ 95 services[^]*mtu 1500 -> 9000/u);
+  expect(brief(adoption({ operations, services: [] }))).toContain("88 services on r2..r12");
+  expect(brief(adoption({}, { unread: ["r1"] }))).toMatch(/88 services on r2\.\.r12[^]*r1: could not be read/u);
+});
+
+test("kept nodes are counted; deletions and overrides are not", () => {
+  const kept = lines(1, { kind: "kept", reason: "owned", keptBy: [{ service: "new", relation: "owns" }] });
+  const lost = [...lines(2, { kind: "removed", unowned: true }), ...lines(3, { kind: "overrides", overridden: "x" })];
+  const text = brief(adoption({ services: [{ service: "old", lines: [...kept, ...lost] }] }));
+  expect(text).toContain("r1: Kept for service new: 4 nodes in 1 object (port e1)");
+  expect(text.match(/^Warning: r1: (also deletes|overrides)/gmu)).toHaveLength(8);
+});
+
+test("the limits of a device are warnings only beside a risky change", () => {
+  const write = { protocol: "restconf", commitClass: "direct", saving: "saved" };
+  const shown = (impact) => brief(adoption({ write, operations: [change("r1-e1", { impact })] }));
+  expect(shown("ordinary")).toContain("Limits of r1: no automatic rollback.");
+  expect(shown("ordinary")).not.toContain("Warning");
+  expect(shown("session-reset")).toContain("Warning: r1: no automatic rollback");
+});
+
+test("stale reasons are stated by cause, and a reason without a known cause stays", () => {
+  const nodes = ["r1", "r2"].map((name) => `${name} ${leaf(1)}: its ownership changed since the plan was made`);
+  const others = ["r1: the running configuration changed since the plan: /x", "the plan now needs 2 approvals"];
+  const later = [
+    { label: "plan p-1", devices: ["r1", "r2"], isSent: false },
+    { label: "plan p-2", devices: ["r3"], isSent: true },
+  ];
+  expect(reasonsByCause([...nodes, ...others], later)).toEqual([
+    "plan p-1 changed the desired state of r1, r2",
+    ...others,
+  ]);
+  expect(reasonsByCause([...nodes, "and 3 more"])).toEqual(["the desired state of r1, r2 changed", "and 3 more"]);
+});
