@@ -11,7 +11,7 @@ import { readsLiterals } from "../../server/identity/scopes/literal-access.ts";
 import { callerOf } from "../identity/caller.ts";
 import { route } from "../http/route.ts";
 import { shownDocument } from "../../server/history/shown-document.ts";
-import { redactedBlame, redactedHistory } from "../../server/history/agent-redaction.ts";
+import { redactedBlame, redactedHistory } from "../../server/agents/redact-nodes.ts";
 
 export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, logger: Logger): void {
   const { store } = context;
@@ -19,6 +19,7 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
 
   route(app, "GET /v1/devices/:device/config", ({ params, query, reply }) => {
     if (query.as === "xml") reply.type("application/xml; charset=utf-8");
+    if (query.as === "tree") reply.type("text/plain; charset=utf-8");
     return configurationText(context, params.device, query);
   });
   route(app, "GET /v1/devices/:device/blame", async ({ params, query, request }) => {
