@@ -56,8 +56,8 @@ export function reviewDevice(
   const repairs = written({ ...section, operations: section.operations.filter(isRepair) });
   const { cause, changes } = direction === "accept" ? accepted(section) : written(requested);
   const all = [...changes, ...repairs.changes];
-  // A device's limits matter to a change that may disrupt it, and remain warnings then.
-  const isRisky = all.some((change) => change.risk !== undefined);
+  // A device's limits remain warnings beside these. Deleting unidentified management access has no impact class.
+  const isRisky = all.some((change) => change.risk !== undefined || change.op === "delete");
   const objects = objectsBehind(requested, sources);
   const linesWith = (text: (object: NamedObject) => string): ReviewBlock["lines"] =>
     nestedDiff(

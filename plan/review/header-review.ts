@@ -2,13 +2,7 @@
 import { sortNaturally } from "../../model/natural-order.ts";
 import { describeNeeds } from "../approval/approvals.ts";
 import type { GoalChange } from "../compare/goal-changes.ts";
-import type {
-  AffectedService,
-  PlanHeader,
-  PlannedAllocation,
-  PlannedDefinition,
-  PlannedInstance,
-} from "../documents/plan-document.ts";
+import type { AffectedService, PlanHeader, PlannedAllocation, PlannedInstance } from "../documents/plan-document.ts";
 import { counted, valueText } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
 import type { SharedNote } from "./notes.ts";
@@ -22,7 +16,7 @@ import { testTermsText } from "../device-test/terms.ts";
 import { putWarnings } from "./services/difference-text.ts";
 import { fieldLines, parameterLines } from "./services/parameter-lines.ts";
 import { consentTerms } from "./services/consent-terms.ts";
-import { type Writes, adoptedInstances, adoptedLines } from "./brief/adopted-services.ts";
+import { type Writes, adoptedDocuments, adoptedInstances, adoptedLines } from "./brief/adopted-services.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
 
 export function planTerms(header: PlanHeader): readonly string[] {
@@ -92,16 +86,9 @@ export function servicesBlock(documents: Documents, writes: Writes, cut?: Abridg
   const adopted = new Set(adoptedInstances(instances, writes));
   if (adopted.size === 0) return block;
   const others = instances.filter((each) => !adopted.has(each));
-  const shown = others.length === 0 ? definitions.map(withoutNewText) : definitions;
+  const shown = others.length + writes.devices.size === 0 ? adoptedDocuments(definitions, instances) : definitions;
   const rest = documentLines({ ...documents, definitions: shown, instances: others }, cut);
   return { ...block, brief: { lines: [...rest, ...adoptedLines([...adopted])] } };
-}
-
-/** A pure adoption only names its new documents. A waiver stays in view, because reports name its approvers. */
-function withoutNewText(document: PlannedDefinition): PlannedDefinition {
-  const { effect, replaces, diff = [] } = document;
-  const isShown = effect !== "put" || replaces !== undefined || diff.some((text) => text.includes("waivers:"));
-  return isShown ? document : { ...document, diff: [] };
 }
 
 function documentLines(documents: Documents, cut?: Abridged): readonly DiffLine[] {

@@ -6,8 +6,9 @@ export function counted(count: number, noun: string): string {
   return `${String(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
+/** The dots touch the text, so that a cut `eth10` does not read as `eth1`. */
 export function clipped(text: string, width: number): string {
-  return text.length <= width ? text : `${text.slice(0, width).replace(/[\ud800-\udbff]$/u, "")} ...`;
+  return text.length <= width + 3 ? text : `${text.slice(0, width).replace(/[\ud800-\udbff]$/u, "")}...`;
 }
 
 const MOST_NAMES = 5;

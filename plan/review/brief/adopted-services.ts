@@ -1,10 +1,11 @@
 /** New services that only take over existing configuration, counted by definition. */
 import { grouped } from "../../../model/grouped.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
-import type { PlanHeader, PlanSection, PlannedInstance } from "../../documents/plan-document.ts";
+import type { PlanHeader, PlanSection, PlannedDefinition, PlannedInstance } from "../../documents/plan-document.ts";
 import { counted } from "../../text/value-text.ts";
 import { deviceRanges } from "../device-ranges.ts";
 import type { DiffLine } from "../review.ts";
+import { documentKind, documentLabel } from "../services/document-label.ts";
 
 /** Fewer are shown in full. */
 const MIN_COUNTED = 3;
@@ -37,12 +38,42 @@ export function adoptedInstances(instances: readonly PlannedInstance[], writes: 
   return adopted.length < MIN_COUNTED ? [] : adopted;
 }
 
+/**
+ * A pure adoption only names the new documents that its services use, and new rules without waivers.
+ * Beside a changed or removed document all text stays, because a new one may be its weaker successor.
+ */
+export function adoptedDocuments(
+  documents: readonly PlannedDefinition[],
+  instances: readonly PlannedInstance[],
+): readonly PlannedDefinition[] {
+  if (documents.some(({ effect, replaces }) => effect !== "put" || replaces !== undefined)) return documents;
+  const used = new Set([
+    ...instances.map(({ after }) => `definition ${after?.definition}`),
+    ...fieldValues(instances, "uses"),
+  ]);
+  const isNamed = ({ name, version, diff = [] }: PlannedDefinition): boolean =>
+    documentKind(name) === "compliance"
+      ? !diff.some((text) => text.includes("waivers:"))
+      : used.has(documentLabel(name, version));
+  return documents.map((each) => (isNamed(each) ? { ...each, diff: [] } : each));
+}
+
+function fieldValues(instances: readonly PlannedInstance[], field: string): readonly string[] {
+  return instances.flatMap(({ fields = [] }) =>
+    fields.flatMap(({ name, after }) => (name === field ? (after ?? []) : [])),
+  );
+}
+
 /** These fields decide who approves later changes, which devices they reach and what a removal deletes. */
 const STATED_FIELDS = ["team", "selector", "onRemove"];
 
 export function adoptedLines(instances: readonly PlannedInstance[]): readonly DiffLine[] {
   const devices = deviceRanges([...new Set(instances.flatMap(({ after }) => after?.targets ?? []))]);
-  const fields = instances.flatMap((each) => each.fields ?? []);
+  const exclusive = instances.flatMap(({ after }) =>
+    Object.entries(after?.parameters ?? {}).some(([name, value]) => name === "exclusive" && value === true)
+      ? "true"
+      : [],
+  );
   const pools = instances.flatMap(({ allocations = [] }) => allocations.map(({ pool }) => pool));
   const text = `${counted(instances.length, "service")} on ${devices}`;
   return [
@@ -52,13 +83,8 @@ export function adoptedLines(instances: readonly PlannedInstance[]): readonly Di
       instances.flatMap(({ after }) => after?.definition ?? []),
       "service",
     ),
-    ...STATED_FIELDS.flatMap((field) =>
-      tally(
-        field,
-        fields.flatMap(({ name, after }) => (name === field ? (after ?? []) : [])),
-        "service",
-      ),
-    ),
+    ...STATED_FIELDS.flatMap((field) => tally(field, fieldValues(instances, field), "service")),
+    ...tally("exclusive", exclusive, "service"),
     ...tally("allocates from pool", pools, "value"),
   ];
 }

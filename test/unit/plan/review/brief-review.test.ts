@@ -4,6 +4,7 @@ import { briefReview } from "../../../../plan/review/brief/brief-review.ts";
 import { reasonsByCause } from "../../../../plan/review/brief/stale-reasons.ts";
 import { reviewPlan } from "../../../../plan/review/review-plan.ts";
 import { reviewText } from "../../../../plan/review/review-text.ts";
+import { clipped } from "../../../../plan/text/value-text.ts";
 import { previewReport } from "../../../../server/ci/report-text.ts";
 
 const upTo = (count) => Array.from({ length: count }, (_, index) => index + 1);
@@ -24,7 +25,7 @@ function adoption(first = {}, header = {}) {
   const instances = sections.flatMap(({ name }) =>
     upTo(8).map((port) => ({
       service: `${name}-e${port}`,
-      after: { definition: "port 1", parameters: { port }, targets: [name] },
+      after: { definition: "port 1", parameters: { port, exclusive: port < 3 }, targets: [name] },
       fields: port === 1 ? [{ name: "team", after: "core" }] : [],
     })),
   );
@@ -47,6 +48,7 @@ test("case 370: the comment of an adoption opens with its verdict and fits in 40
   expect(text).toMatch(/^## .*\n\n\*\*No device changes\./u);
   for (const part of ["96 services on r1..r12", "team core (12 services)", "384 nodes in 96 objects", "ci show j-1"])
     expect(text).toContain(part);
+  expect(text).toContain("exclusive true (24 services)");
   expect(linesText(reviewText(adoption())).match(/takes ownership/gu)).toHaveLength(384);
 });
 
@@ -71,6 +73,21 @@ test("the limits of a device are warnings only beside a risky change", () => {
   expect(shown("ordinary")).toContain("Limits of r1: no automatic rollback.");
   expect(shown("ordinary")).not.toContain("Warning");
   expect(shown("session-reset")).toContain("Warning: r1: no automatic rollback");
+  const operations = [change("r1-e1", { op: "delete", after: undefined })];
+  expect(brief(adoption({ write, operations }))).toContain("Warning: r1: no automatic rollback");
+});
+
+test("an adoption shows the text of unrelated documents, and of a rule that may replace another", () => {
+  const put = (name) => ({ name, version: "1", effect: "put", diff: [`+text of ${name}`] });
+  const shown = (...definitions) => brief(adoption({}, { definitions })).match(/(?<=text of ).*/gu);
+  const unrelated = ["definition.other", "config.fast", "pool.vlans"];
+  expect(shown(...["definition.port", "compliance.ntp", ...unrelated].map(put))).toEqual(unrelated);
+  expect(shown(put("compliance.ntp"), { name: "compliance.old", effect: "removed" })).toEqual(["compliance.ntp"]);
+});
+
+test("a clipped name does not read as another name", () => {
+  expect(clipped("delete eth10 and eth11", 11)).toBe("delete eth1...");
+  expect(clipped("delete eth10", 11)).toBe("delete eth10");
 });
 
 test("stale reasons are stated by cause, and a reason without a known cause stays", () => {
