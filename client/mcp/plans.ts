@@ -88,6 +88,7 @@ export async function planAnswer(api: ApiClient, detail: PlanDetail, query: Page
   const review = await api.call("GET /v1/plans/:plan/review", { params: { plan: plan.plan }, query });
   const { summary, terms, breaks, foldedWarnings, above, offset, total, rows } = review;
   const warnings = foldedWarnings.map((each) => each.text);
+  const warningDetails = foldedWarnings.filter(({ details }) => details.length > 0);
   return {
     data: {
       ...withoutDigest(plan),
@@ -96,6 +97,7 @@ export async function planAnswer(api: ApiClient, detail: PlanDetail, query: Page
       terms,
       breaks,
       warnings,
+      warningDetails,
       above,
       offset,
       total,

@@ -64,6 +64,8 @@ test("a proposal waits for a person, and is marked wherever it appears", async (
   expect((await call("impact", { device: "a1", path: mtuPath() })).data.breaks).toEqual(["jumbo"]);
   expect((await call("show", { kind: "service", name: "jumbo" })).data.parameters.mtu).toBe(9000);
   expect((await propose({ kind: "put", documents })).error.message).toContain("no plan was made");
+  const override = await propose({ kind: "set", devices: "a1", path: mtuPath(), value: "1400" });
+  expect(override.data.warningDetails[0].details[0]).toContain("mtu 9000 of service jumbo");
 });
 
 test.each([
