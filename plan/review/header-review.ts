@@ -109,10 +109,10 @@ export function headerWarnings(header: PlanHeader, cut?: Abridged): readonly Sha
     ...Object.entries(header.notRestored ?? {}).map(([name, services]) => notRestoredText(name, services)),
     ...Object.entries(header.importedLater ?? {}).map(([name, revision]) => importedLaterText(name, revision)),
     ...definitionWarnings(header, cut),
-    ...putWarnings(header),
   ];
   return [
     ...texts.map((text) => ({ names: [], text })),
+    ...putWarnings(header),
     ...complianceWarnings(header.compliance),
     ...waitingWarnings(header),
   ];

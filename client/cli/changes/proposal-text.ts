@@ -37,7 +37,7 @@ export function proposalLines(
   const blocks = [services, ...deviceBlocks(devices), ...notCorrectedBlocks(proposal)].filter(
     ({ lines, notes }) => lines.length + notes.length > 0,
   );
-  const warnings = [...leftAloneTexts(proposal), ...definitionWarnings(proposal, cut), ...putWarnings(proposal)];
+  const warnings = [...leftAloneTexts(proposal), ...definitionWarnings(proposal, cut)];
   const review = reviewText({
     summary:
       changed.length === 0
@@ -46,7 +46,7 @@ export function proposalLines(
     terms: [...(to === undefined ? [] : [`Back to revision ${to}.`]), ...(unchanged ? [unchangedText(unchanged)] : [])],
     blocks: full ? blocks : briefBlocks(blocks, "add --full"),
     foldedWarnings: foldWarnings(
-      [...sharedNotes(devices, "warning"), ...warnings.map((text) => ({ names: [], text }))],
+      [...sharedNotes(devices, "warning"), ...warnings.map((text) => ({ names: [], text })), ...putWarnings(proposal)],
       [],
     ),
   });
@@ -119,7 +119,7 @@ export function nothingToDo(proposal: ProposalDocument): readonly TextLine[] {
   const blocks = notCorrectedBlocks(proposal);
   return reviewText({
     blocks,
-    foldedWarnings: putWarnings(proposal).map((text) => ({ text, details: [] })),
+    foldedWarnings: foldWarnings(putWarnings(proposal), []),
     summary: `No changes${blocks.length === 0 ? ". Desired state already matches" : ""}; nothing was recorded.`,
   });
 }

@@ -3,6 +3,7 @@ import type { Difference, PutNotes } from "../../documents/difference.ts";
 import { revisionText } from "../../text/revision-text.ts";
 import { counted, namesText, valueText } from "../../text/value-text.ts";
 import { deviceRanges } from "../device-ranges.ts";
+import type { SharedNote } from "../notes.ts";
 import { pathWords } from "../path-words.ts";
 import type { ReviewBlock } from "../review.ts";
 
@@ -38,14 +39,22 @@ export function putWarnings({
   undone = [],
   notices = [],
   withoutFile = [],
-}: PutNotes): readonly string[] {
-  return [
+}: PutNotes): readonly SharedNote[] {
+  const texts = [
     ...notices,
     ...withoutFile.map(
       (name) =>
         `${name} has lost its file, but stays in force. Restore the file, or run: tenure definition remove ${name}`,
     ),
     ...notCorrected.filter(({ reason }) => reason === "unreadable").map((each) => `${differenceText(each)}.`),
-    ...undone.map((each) => `undoes an earlier decision: ${differenceText(each)}.`),
+  ];
+  return [
+    ...texts.map((text) => ({ names: [], text })),
+    // Overrides are not folded: each may be an emergency change.
+    ...undone.map((each) => ({
+      names: [],
+      text: `undoes an earlier decision: ${differenceText(each)}.`,
+      ...(each.reason === "revert" && { topic: "services are put again after a revert or rollback" }),
+    })),
   ];
 }

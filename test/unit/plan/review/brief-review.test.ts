@@ -85,6 +85,12 @@ test("an adoption shows the text of unrelated documents, and of a rule that may 
   expect(shown(put("compliance.ntp"), { name: "compliance.old", effect: "removed" })).toEqual(["compliance.ntp"]);
 });
 
+test("undone reverts share a warning, and undone overrides do not", () => {
+  const undone = (reason) => upTo(6).map((n) => ({ service: `s${n}`, reason, path: leaf(n) }));
+  expect(adoption({}, { undone: undone("revert") }).foldedWarnings).toHaveLength(1);
+  expect(adoption({}, { undone: undone("override") }).foldedWarnings).toHaveLength(6);
+});
+
 test("a clipped name does not read as another name", () => {
   expect(clipped("delete eth10 and eth11", 11)).toBe("delete eth1...");
   expect(clipped("delete eth10", 11)).toBe("delete eth10");
