@@ -62,8 +62,7 @@ test("another text under the same version is a diff, for those left behind and a
       -     - { path: "/net/port[id='\${params.id}']/mtu", value: 1500 }
       +     - { path: "/net/port[id='\${params.id}']/mtu", value: 1400 }
 
-    Warning: definition port 1: this plan leaves services a, b behind, on an earlier text. See tenure service refresh and service upgrade.
-    "
+    Warning: definition port 1: this plan leaves services a, b behind, on an earlier text. See tenure service refresh and service upgrade."
   `);
   expect(await shown(lab, port(2, 1400))).toMatch(
     /~ definition port 1 -> 2\n[^]*service a behind[^]*pinned for service b/u,
@@ -78,8 +77,7 @@ test("another text under the same version is a diff, for those left behind and a
       -     - { path: "/net/port[id='\${params.id}']/mtu", value: 1500 }
       +     - { path: "/net/port[id='\${params.id}']/mtu", value: 1400 }
       ~ service a
-      ~   definition port 1: text DIGEST -> DIGEST
-    "
+      ~   definition port 1: text DIGEST -> DIGEST"
   `);
   expect(await shown(lab, { kind: "rollback", to: 2 })).toMatch(/~ definition port 1 \(changed[^]*\n {2}\+.*1500/u);
 });
@@ -91,8 +89,7 @@ test("an instance whose selector, pinning or health checks alone change is shown
       ~ service a
       ~   selector ["r1"] -> ["r*"]
       ~ service b
-      +   version pinned
-    "
+      +   version pinned"
   `);
   const checked = port(1, 1500, "checks: [{ check: path, path: /net/name, condition: 'value == \"r1\"' }]");
   expect(await shown(lab, checked + service("a") + service("b"))).toMatch(
@@ -114,8 +111,7 @@ test("pools are named as such, with the values that are taken and freed", async 
       +   definition port 1
       +   targets r1
       +   id "b"
-      +   allocates 101 from pool sizes, key "up"
-    "
+      +   allocates 101 from pool sizes, key "up""
   `);
   expect(await shown(lab, pool(120))).toMatch(/^put pool sizes\n/u);
   expect(await shown(lab, { kind: "remove", service: "a" })).toContain('-   frees 100 from pool sizes, key "up"');

@@ -35,7 +35,7 @@ async function shell(script: string): Promise<{ readonly code: number | null; re
 /** A `diff` block edits the file that the text before it names. */
 async function follow(guide: string, setup: string, folder = ""): Promise<void> {
   const blocks = [...guide.matchAll(/(?:`(\S+)`:\n\n```diff|```sh)\n(.*?)\n```/gsu)];
-  expect(blocks.length).toBeGreaterThan(4);
+  expect(blocks.flatMap(([, , block]) => block.split("\n")).length).toBeGreaterThan(10);
   let last = "";
   for (const [, file, block] of blocks) {
     if (file !== undefined) {
