@@ -16,7 +16,13 @@ import { testTermsText } from "../device-test/terms.ts";
 import { putWarnings } from "./services/difference-text.ts";
 import { fieldLines, parameterLines } from "./services/parameter-lines.ts";
 import { consentTerms } from "./services/consent-terms.ts";
-import { type Writes, adoptedDocuments, adoptedInstances, adoptedLines } from "./brief/adopted-services.ts";
+import {
+  MIN_COUNTED,
+  type Writes,
+  adoptedDocuments,
+  adoptedInstances,
+  adoptedLines,
+} from "./brief/adopted-services.ts";
 import type { PlainJson } from "../documents/plain-json.ts";
 
 export function planTerms(header: PlanHeader): readonly string[] {
@@ -84,11 +90,28 @@ export function servicesBlock(documents: Documents, writes: Writes, cut?: Abridg
   const { instances = [], definitions = [] } = documents;
   const block = { title: "Services", devices: [], lines: documentLines(documents, cut), notes: [] };
   const adopted = new Set(adoptedInstances(instances, writes));
-  if (adopted.size === 0) return block;
-  const others = instances.filter((each) => !adopted.has(each));
-  const shown = others.length + writes.devices.size === 0 ? adoptedDocuments(definitions, instances) : definitions;
+  const moves = sharedMoves(instances);
+  const summarised = new Set([...adopted, ...moves.flat()]);
+  if (summarised.size === 0) return block;
+  const others = instances.filter((each) => !summarised.has(each));
+  const shown =
+    adopted.size === instances.length && writes.devices.size === 0
+      ? adoptedDocuments(definitions, instances)
+      : definitions;
   const rest = documentLines({ ...documents, definitions: shown, instances: others }, cut);
-  return { ...block, brief: { lines: [...rest, ...adoptedLines([...adopted])] } };
+  const moved = moves.flatMap((group) => [
+    line("update", 0, counted(group.length, "service")),
+    ...instanceLines(group[0]).slice(1),
+  ]);
+  return { ...block, brief: { lines: [...rest, ...moved, ...(adopted.size === 0 ? [] : adoptedLines([...adopted]))] } };
+}
+
+/** Groups of services whose only change is the same new origin, as when CI takes over a directory. */
+function sharedMoves(
+  instances: readonly PlannedInstance[],
+): readonly (readonly [PlannedInstance, ...PlannedInstance[]])[] {
+  const moved = instances.filter((each) => each.fields?.[0]?.name === "origin" && instanceLines(each).length === 2);
+  return groupBy(moved, ({ fields }) => JSON.stringify(fields)).filter(({ length }) => length >= MIN_COUNTED);
 }
 
 function documentLines(documents: Documents, cut?: Abridged): readonly DiffLine[] {

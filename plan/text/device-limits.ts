@@ -17,7 +17,7 @@ export const NOT_SAVED: DeviceLimit = {
 
 export function unknownManagement(missing: readonly string[]): DeviceLimit {
   return {
-    label: "changes to management access may go unnoticed",
+    label: "management access not identified",
     text: `cannot identify the management ${missing.join(" and ")}`,
   };
 }

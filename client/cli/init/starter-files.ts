@@ -59,7 +59,6 @@ const DOCUMENT_SCHEMA = {
   properties: { kind: { enum: Object.values(KINDS_OF_SCHEMA).flat() } },
   allOf: Object.entries(KINDS_OF_SCHEMA).map(([name, kinds]) => ({
     if: { type: "object", required: ["kind"], properties: { kind: { type: "string", enum: kinds } } },
-    // oxlint-disable-next-line unicorn/no-thenable -- a keyword of JSON Schema
     then: { $ref: `${name}.schema.json` },
   })),
 };

@@ -8,7 +8,7 @@ import type { DiffLine } from "../review.ts";
 import { documentKind, documentLabel } from "../services/document-label.ts";
 
 /** Fewer are shown in full. */
-const MIN_COUNTED = 3;
+export const MIN_COUNTED = 3;
 
 /** What a change writes, by name. */
 export interface Writes {

@@ -52,6 +52,15 @@ test("case 370: the comment of an adoption opens with its verdict and fits in 40
   expect(linesText(reviewText(adoption())).match(/takes ownership/gu)).toHaveLength(384);
 });
 
+test("services that only move to another origin are counted, and one with another change is listed", () => {
+  const state = (port) => ({ definition: "port 1", parameters: { port }, targets: ["r1"] });
+  const fields = [{ name: "origin", before: `"/${"long/".repeat(30)}"`, after: '"lab/net"' }];
+  const instances = upTo(6).map((n) => ({ service: `s${n}`, before: state(n), after: state(Math.max(n, 2)), fields }));
+  const text = brief(adoption({}, { instances }));
+  expect(text).toMatch(/~ service s1\n.*port 1 -> 2\n.*origin.*\n.*~ 5 services\n.*origin .* -> "lab\/net"/u);
+  expect(text).not.toContain("service s2");
+});
+
 test("a service that writes, or may write, is not counted as adopted", () => {
   const operations = [change("r1-e1")];
   expect(brief(adoption({ operations }))).toMatch(/\+ service r1-e1\n[^]*\+ 95 services[^]*mtu 1500 -> 9000/u);
