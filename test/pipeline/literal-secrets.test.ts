@@ -192,6 +192,7 @@ test("case 384: no GET route shows a viewer a secret", async () => {
     "/v1/devices/:device/blame": path,
     "/v1/devices/:device/impact": path,
     "/v1/query": ["selector=r1&path=/box:box/user"],
+    "/v1/search": ["text=estrel", "text=login", "text=word"],
   };
   const expand = (url: string): readonly string[] => {
     const name = /:(\w+)/u.exec(url)?.[1];
