@@ -33,7 +33,8 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     submissionId: input.submissionId,
     submission: input.submission,
     actor: input.actor,
-    agent: input.options.agent,
+    // A client may start a preview without options.
+    agent: (input as Partial<ChangeServiceInput>).options?.agent,
     scope: input.scope,
   });
   upsertSearchAttributes({

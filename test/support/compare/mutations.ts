@@ -9,7 +9,6 @@ export const MUTATED_FILES = [
   "plan/compare/schema-defaults.ts",
   "plan/compare/special-lists.ts",
   "plan/compare/user-order.ts",
-  "plan/compare/longest-increasing.ts",
 ] as const;
 
 export interface Mutation {
@@ -258,7 +257,7 @@ export const mutations: readonly Mutation[] = [
     harm: "one rule that moves makes all others move: traffic passes an unfinished filter",
   },
   {
-    file: "plan/compare/longest-increasing.ts",
+    file: "plan/compare/user-order.ts",
     source: "if ((ends[middle] ?? value) < value) low = middle + 1;",
     instead: "if ((ends[middle] ?? value) > value) low = middle + 1;",
     harm: "entries are left in an order that is not the desired one",
