@@ -178,8 +178,8 @@ test("fields that a family or an object does not show are listed once for all de
     ["r1", "r2"].map((device) => ({ device, ...found })),
     [],
   );
-  const report = { devices: ["r1", "r2"], files: [], submissions: [], drifted: [], skipped, unreadFields };
-  expect(discoveryLines(report)).toContain("  r1, r2: Interface eth0: mtu: a template sets it");
+  const report = { devices: ["r1", "r2"], files: [], submissions: [], matches: [], drifted: [], skipped, unreadFields };
+  expect(discoveryLines(report, {})).toContain("  r1, r2: Interface eth0: mtu: a template sets it");
   const junos = FAMILIES.find(({ name }) => name === "junos")!;
   const config = { schema, desired: treeView(lab.tree()) };
   expect(readObjects("SNMP", { family: junos, config, providerConfig: {} }).unreadFields).toMatchObject([
