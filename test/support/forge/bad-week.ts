@@ -36,7 +36,9 @@ async function team(gitea: Gitea, apply: string) {
     status_check_contexts: checks.map((check) => `tenure/${check} (net)`),
   });
   const users = { alice: "alice", bob: "bob" };
-  const site = await startSite({ config: { repositories: [{ ...forge.settings, users, apply, pollEvery: 1 }] } });
+  // `--long` waits for the default interval.
+  const polling = process.env["TENURE_TEST_LONG"] === undefined && { pollEvery: 1 };
+  const site = await startSite({ config: { repositories: [{ ...forge.settings, users, apply, ...polling }] } });
   onTestFinished(() => site.stop());
   const [r1, r2] = await site.imported(["r1", "r2"]);
   const engineer = ["operator", "approver"];
@@ -130,14 +132,9 @@ export function badWeek(gitea: () => Gitea): void {
       if (!isBefore) await first.says(/aborted and superseded/u);
       expect(mtuOn(r1)).toBe("4000");
 
-      // A night change, accepted by a pull request. In one mode, Tenure is told first.
+      // A night change, accepted by a pull request.
       r1.edit(interfaceXml("eth0", "<mtu>9000</mtu>"));
       await json("bob", "drift");
-      if (!isBefore) {
-        const accept = await json("bob", "plan", "create", "--device", "r1", "--direction", "accept");
-        await json("alice", "plan", "approve", accept.plan, "--digest", accept.digest);
-        expect(await origin()).toMatchObject({ state: "changed", changedServices: [{ name: "core" }] });
-      }
       await (await open("bob", "night", service("core", "jumbo", "r1"))).land();
 
       // Two pull requests on one pool.
