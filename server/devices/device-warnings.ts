@@ -27,8 +27,8 @@ async function managementWarnings(context: CacheContext, { id, name }: DeviceDet
     const section = (await readHeader(context.store, plan.digest)).sections[name];
     const facts = section === undefined ? undefined : await sectionFacts(context, section);
     if (facts?.device !== id || facts.operations === 0) continue;
-    const { label, text } = unknownManagement(facts.unidentified);
-    return facts.unidentified.length === 0 ? [] : [`${text}, so ${label} (found by plan ${plan.plan})`];
+    const { text } = unknownManagement(facts.unidentified);
+    return facts.unidentified.length === 0 ? [] : [`${text}; check that each plan keeps management access (found by plan ${plan.plan})`];
   }
   return [];
 }
