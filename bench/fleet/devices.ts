@@ -1,5 +1,5 @@
 /** Simulated NETCONF devices in this process. No two have the same configuration. */
-import { randomUUID } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import type { Fault } from "../../simulator/faults/faults.ts";
 import { generateTlsIdentity } from "../../simulator/protocols/certificates.ts";
 import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
@@ -61,14 +61,20 @@ export function inInterfaces(entries: string): string {
   return `<interfaces xmlns="urn:tenure:bench:interfaces">${entries}</interfaces>`;
 }
 
+/** The values depend on the device, so that devices have no list entry in common, and no container within one. */
 export function configuration(device: string, leafs: number): string {
-  const entries = Array.from(
-    { length: Math.ceil(leafs / LEAFS_PER_INTERFACE) },
-    (_, port) =>
-      `<interface><name>${interfaceName(port)}</name><description>${device}, customer ${port}</description>` +
-      "<role>customer</role><enabled>true</enabled><mtu>1500</mtu><link-up-down-trap>true</link-up-down-trap>" +
-      `<ipv4><forwarding>true</forwarding><mtu>1500</mtu><address><ip>10.${port >> 8}.${port & 255}.1</ip>` +
-      "<prefix-length>24</prefix-length></address></ipv4></interface>",
-  );
+  const entries = Array.from({ length: Math.ceil(leafs / LEAFS_PER_INTERFACE) }, (_, port) => {
+    const random = createHash("sha256").update(`${device} ${port}`).digest();
+    const pick = <T>(at: number, values: readonly T[]): T | undefined => values[random.readUInt8(at) % values.length];
+    const mtu = pick(0, [1500, 1500, 1600, 4470, 9100, 9192]);
+    return (
+      `<interface><name>${interfaceName(port)}</name>` +
+      `<description>customer ${random.readUInt16BE(1)}, circuit ${random.toString("hex", 3, 7)}</description>` +
+      `<role>${pick(7, ["customer", "customer", "uplink", "unused"])}</role><enabled>true</enabled><mtu>${mtu}</mtu>` +
+      `<link-up-down-trap>true</link-up-down-trap><ipv4><forwarding>true</forwarding><mtu>${mtu}</mtu>` +
+      `<address><ip>10.${random.subarray(8, 11).join(".")}</ip><prefix-length>${pick(11, [24, 29, 30, 31])}</prefix-length>` +
+      "</address></ipv4></interface>"
+    );
+  });
   return inInterfaces(entries.join(""));
 }

@@ -51,7 +51,7 @@ async function imports(): Promise<void> {
       for (const record of records) {
         const device = await context.referenceOf(record);
         const known = await documents.knowledgeOf(device);
-        const reply = configuration(record.name, Number(leafs)).replace("<mtu>1500<", `<mtu>${mtu}<`);
+        const reply = configuration(record.name, Number(leafs)).replace(/<mtu>\d+</u, `<mtu>${mtu}<`);
         const options = { ...deviceReadOptions(known.profile, "explicit"), source: "reply" };
         const read = configRead(dataFromXmlText(schema, reply, options), {
           ...{ target: record.name, profile: known.profile },
