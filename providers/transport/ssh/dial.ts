@@ -9,7 +9,25 @@ import type { Hop } from "./route.ts";
 export function dial(hop: Hop, jumpHost: Client | undefined): Duplex {
   if (jumpHost !== undefined) return forward(hop, jumpHost);
   if (hop.proxyCommand !== undefined) return runProxy(hop.proxyCommand);
-  return new Socket().setNoDelay(true).connect({ host: hop.host, port: hop.port });
+  return joinWrites(new Socket().setNoDelay(true).connect({ host: hop.host, port: hop.port }));
+}
+
+/**
+ * The library writes the length, content and MAC of a packet separately. This sends them in one system call.
+ * Call it after `connect`, which resets `write`.
+ */
+function joinWrites(socket: Socket): Socket {
+  const write = socket.write.bind(socket);
+  const uncork = socket.uncork.bind(socket);
+  return Object.assign(socket, {
+    write(...args: Parameters<typeof write>): boolean {
+      if (socket.writableCorked === 0) {
+        socket.cork();
+        queueMicrotask(uncork);
+      }
+      return write(...args);
+    },
+  });
 }
 
 interface Tunnel {

@@ -3,6 +3,8 @@ import ssh2 from "ssh2";
 import { afterEach, describe, expect, it } from "vitest";
 import { isProviderError, ProviderError } from "../../../providers/error.ts";
 import { connectSsh, type SshConnectOptions } from "../../../providers/transport/ssh-connection.ts";
+import { dial } from "../../../providers/transport/ssh/dial.ts";
+import { routeTo } from "../../../providers/transport/ssh/route.ts";
 import { type ScriptServer, type ScriptServerOptions, startScriptServer } from "../../support/netconf-script-server.ts";
 
 const cleanUp: (() => Promise<void>)[] = [];
@@ -250,4 +252,15 @@ describe("reaching the device", () => {
       socket.destroy();
     }
   });
+});
+
+it("holds the pieces of a packet only until the code that writes them returns", async () => {
+  const socket = dial(await routeTo(optionsFor(await server())), undefined);
+  await new Promise((resolve) => socket.once("data", resolve));
+  socket.write("SSH-");
+  socket.write("2.0");
+  const held = socket.writableLength;
+  await Promise.resolve();
+  expect([held, socket.writableCorked]).toEqual([7, 0]);
+  socket.destroy();
 });
