@@ -19,6 +19,7 @@ export async function waitForSubmission(
   const { store, temporal, closing } = context;
   const view = await askUntil(() => submissionState(context, submission), {
     done: ({ kind }) => kind !== "running",
+    isDue: async () => (await store.plan(planOfSubmission(submission) ?? "")) !== undefined,
     waitSeconds,
     signal: closing,
   });

@@ -18,6 +18,7 @@ export function watchPlan(
 ): Promise<PlanView> {
   return askUntil(() => findPlan(store, id), {
     done: ({ state }) => state !== after,
+    isDue: async () => (await store.plan(id))?.state !== after,
     waitSeconds: wait,
     signal: closing,
   });
