@@ -15,6 +15,8 @@ export interface DeviceFacts {
   readonly state: WriteState;
   /** The candidate may hold an edit of this transaction. */
   readonly edited?: boolean;
+  /** In preflight, the edited candidate held the expected state. */
+  readonly rehearsed?: boolean;
   /** Commits that may have taken effect. */
   readonly commits: number;
   /** The latest commit. `rejected`: the device answered with an error. `effective`: acknowledged, or seen in a read. */

@@ -123,6 +123,12 @@ const REFUSALS: readonly Scenario[] = [
     outcomes: UNCHANGED,
   },
   {
+    name: "the edit works in preflight and is then ignored",
+    needs: ["candidate", "all-or-nothing"],
+    faults: [fault("edit-config", { kind: "ignore" }, { occurrence: 2 })],
+    outcomes: UNCHANGED,
+  },
+  {
     name: "second operation refused",
     faults: [
       fault(

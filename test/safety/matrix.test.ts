@@ -53,6 +53,28 @@ describe.each([
   }
 });
 
+test("the logins and reads of an apply are those that decision 0163 lists", async () => {
+  const counts: Record<string, string> = {};
+  for (const cell of allCells([NO_FAULT]).filter(({ kind }) => kind.name.startsWith("netconf"))) {
+    const { requests } = (await harness.run(cell)).devices[0]!;
+    const reads = requests.filter(({ operation }) => operation === "get-config");
+    const logins = [...new Set(requests.map(({ session }) => session))];
+    counts[`${cell.kind.name}, ${cell.policy}`] = logins
+      .map((id) => reads.filter(({ session }) => session === id).length)
+      .join(" ");
+  }
+  expect(counts).toEqual({
+    "netconf two-phase, all-or-nothing": "3 2 1 3",
+    "netconf two-phase, per-device": "3 1 3",
+    "netconf self-guarded, all-or-nothing": "3 3 1 1 1",
+    "netconf self-guarded, per-device": "3 1 1 1",
+    "netconf plain-commit, all-or-nothing": "3 3 1 1 1",
+    "netconf plain-commit, per-device": "3 1 1 1",
+    "netconf writable-running, all-or-nothing": "1 1 1 1 1",
+    "netconf writable-running, per-device": "1 1 1 1",
+  });
+});
+
 describe("random faults", () => {
   for (const cell of randomCells(runCount(60, 2000))) {
     test(cellName(cell), async () => {

@@ -1,4 +1,5 @@
 /** The shared candidate: other people's uncommitted edits are never discarded or committed. */
+import type { DeviceFacts } from "../../../contract/transaction-record.ts";
 import { differencesLine } from "../../../plan/apply/differences.ts";
 import {
   type PlannedChange,
@@ -36,8 +37,8 @@ export async function foreignEdits({ attempt, writer }: WriteSession, running: S
   return `the candidate holds uncommitted changes from another session or an earlier plan: ${unmanaged ?? differencesLine(edits)}`;
 }
 
-/** Edits and validates the candidate, and checks that it holds the expected state. Needs the locks and a clean candidate. */
-export async function stage({ attempt, writer }: WriteSession, change: Change, planned: PlannedChange): Promise<void> {
+/** Edits and validates the candidate. Needs the locks and a clean candidate. */
+export async function stage({ attempt, writer }: WriteSession, change: Change): Promise<void> {
   const { candidate } = writer;
   if (candidate === undefined) {
     await writer.check?.(change);
@@ -45,6 +46,14 @@ export async function stage({ attempt, writer }: WriteSession, change: Change, p
   }
   attempt.noteWarnings(await candidate.edit(change));
   attempt.noteWarnings(await candidate.validate());
+}
+
+/** Throws unless the edited candidate holds the expected state. */
+export async function checkStaged(
+  { attempt, writer: { candidate } }: WriteSession,
+  planned: PlannedChange,
+): Promise<void> {
+  if (candidate === undefined) return;
   const mismatches = touchedMismatches(planned, attempt.snapshot(await candidate.read(attempt.base.schema)));
   if (mismatches.length > 0)
     throw new StepError(
@@ -54,10 +63,13 @@ export async function stage({ attempt, writer }: WriteSession, change: Change, p
 }
 
 /** Needs the locks, held since the candidate was found clean. */
-export async function discardOwn({ attempt, writer }: WriteSession): Promise<void> {
+export async function discardOwn(
+  { attempt, writer }: WriteSession,
+  facts: Pick<DeviceFacts, "rehearsed"> = {},
+): Promise<void> {
   if (writer.candidate === undefined) return;
   await writer.candidate.discard();
-  if (attempt.progress.state === "intended") await attempt.report({ edited: false });
+  if (attempt.progress.state === "intended") await attempt.report({ ...facts, edited: false });
 }
 
 /** Runs work that edits the candidate. If the discard after a failure fails too, the next session repeats it. */

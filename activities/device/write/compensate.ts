@@ -1,7 +1,7 @@
 /** Undoes a committed change by writing its inverse. */
 import { rebased } from "../../../plan/apply/verify-change.ts";
 import type { Operation } from "../../../plan/operation.ts";
-import { discardingOnError, foreignEdits, stage } from "./candidate.ts";
+import { checkStaged, discardingOnError, foreignEdits, stage } from "./candidate.ts";
 import type { Snapshot } from "./device-attempt.ts";
 import { verdictOn } from "./evidence.ts";
 import { awaitLateCommit } from "./pending-commit.ts";
@@ -62,7 +62,8 @@ async function writeInverse(
   await attempt.fence("undo");
   if (count === 1) await attempt.report({ compensations: 0, seen: await attempt.keep(running) });
   await discardingOnError(session, async () => {
-    await stage(session, change, rebased({ ...attempt.base, operations }, running.tree));
+    await stage(session, change);
+    await checkStaged(session, rebased({ ...attempt.base, operations }, running.tree));
     if (count !== undefined) await attempt.report({ compensations: count });
     attempt.noteWarnings(await writer.commit(change));
   });

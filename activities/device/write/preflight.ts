@@ -5,14 +5,16 @@ import { COMMIT_CLASSES, isSequenceApproved } from "../../../plan/device/write-s
 import { type Change, commitClassOf } from "../../../providers/write.ts";
 import { fewReasons, staleReasons } from "../../../server/plans/staleness/device-changes.ts";
 import { refuseOtherModules } from "../device-documents.ts";
-import { discardOwn, discardingOnError, foreignEdits, stage } from "./candidate.ts";
+import { checkStaged, discardOwn, discardingOnError, foreignEdits, stage } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError } from "./step-error.ts";
-import { type WriteSession, tryLocks, withReadSession, withWriteSession } from "./write-session.ts";
+import { type WriteSession, lockTargets, tryLocks, withReadSession, withWriteSession } from "./write-session.ts";
 
 export function preflight(attempt: DeviceAttempt): Promise<void> {
   if (attempt.progress.operations > 0)
-    return withWriteSession(attempt, (session) => withStagedChange(session, () => discardOwn(session)));
+    return withWriteSession(attempt, (session) =>
+      withStagedChange(session, () => discardOwn(session, { rehearsed: true })),
+    );
   return withReadSession(attempt, async ({ connection, readRunning }) => {
     refuseOtherModules(attempt.device, connection);
     const running = await readRunning();
@@ -40,10 +42,21 @@ export async function withStagedChange(session: WriteSession, next: (change: Cha
     const change = await attempt.change(attempt.base.operations, running);
     if (writer.candidate !== undefined) await attempt.fence("edit");
     await discardingOnError(session, async () => {
-      await stage(session, change, attempt.base);
+      await stage(session, change);
+      if (!repeatsRehearsal(session)) await checkStaged(session, attempt.base);
       await next(change);
     });
   });
+}
+
+/**
+ * Preflight has read the result of this edit on this configuration. Should it differ now, the verification fails and
+ * the device rolls back.
+ */
+function repeatsRehearsal(session: WriteSession): boolean {
+  const { rehearsed, before, commits, commitClass } = session.attempt.progress;
+  const isSameEdit = rehearsed === true && before === undefined && commits === 0;
+  return isSameEdit && commitClass === "two-phase" && lockTargets(session).includes("candidate");
 }
 
 function refuseLowerClass({ attempt: { progress, base, job }, writer }: WriteSession): void {

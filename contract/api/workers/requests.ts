@@ -37,6 +37,7 @@ const facts: z.ZodType<ReportedFacts> = z.strictObject({
   cancelled: flag,
   compensations: count,
   authorship: z.array(z.object({ kind: z.enum(AUTHORSHIPS), count: z.number().int().min(1) })).exactOptional(),
+  rehearsed: flag,
   unseenUndone: flag,
   pendingBlocksLock: flag,
   hidesSessions: flag,
