@@ -2,7 +2,7 @@
 import type { Rollout, RolloutCounts } from "../../plan/rollout/rollout.ts";
 import type { List } from "../list.ts";
 import type { PlanProgress } from "../messages.ts";
-import type { DevicePlanDirection } from "../plan-state.ts";
+import type { DeviceOutcome, DevicePlanDirection } from "../plan-state.ts";
 import type { PlannedDevice } from "../planned-devices.ts";
 import type { PlanOptions } from "../workflows.ts";
 import type { CheckDriftInput, DriftOutcome, ImportDevicesInput, ImportOutcome } from "./observation.ts";
@@ -69,6 +69,8 @@ export interface RolloutPosition {
   /** The distinct results of the transactions so far. */
   kinds: readonly ApplyTransactionResult["kind"][];
   firstFailure: string | undefined;
+  /** Only with `listsDevices`. */
+  outcomes?: readonly DeviceOutcome[];
 }
 
 export interface RolloutInput {
@@ -78,6 +80,8 @@ export interface RolloutInput {
   /** End of the approval, in epoch milliseconds. */
   readonly until: number | undefined;
   readonly waitForDevicesMs: number | undefined;
+  /** Progress lists the finished devices instead of counting them. */
+  readonly listsDevices?: true;
   /** Absent in the first run. */
   readonly position?: RolloutPosition;
 }
@@ -87,7 +91,7 @@ export interface RolloutResult extends Readonly<Pick<RolloutPosition, "kinds" | 
   readonly stop: { readonly kind: "aborted" | "cancelled" | "expired"; readonly reason: string } | undefined;
 }
 
-/** `devices` holds only those in progress. */
+/** With `counts`, `devices` holds only those in progress. */
 export interface RolloutProgress extends Pick<PlanProgress, "devices" | "waitingFor"> {
-  readonly counts: RolloutCounts;
+  readonly counts?: RolloutCounts;
 }

@@ -67,7 +67,7 @@ async function stateAhead(store: GraphStore, temporal: TemporalPort, view: PlanV
   return isUndecided(view) && (await hasStarted(store, temporal, view)) ? "started" : undefined;
 }
 
-/** Whether Temporal knows a workflow that applies the plan. A small per-device plan has one for each device, and a device test one for its first round. */
+/** Whether Temporal knows a workflow that applies the plan. A small per-device plan of release 0.8 has one for each device, and a device test one for its first round. */
 export async function hasStarted(store: GraphStore, temporal: TemporalPort, view: PlanView): Promise<boolean> {
   const { plan, policy, direction } = view.plan;
   const isPerDevice = policy === "per-device" && direction !== "export";

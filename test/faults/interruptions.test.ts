@@ -41,12 +41,10 @@ async function terminateTransactions(site: Site, trials: readonly Trial[]): Prom
   const { workflow } = new Client({ connection });
   // At once for each trial: a held request may time out, and its transaction end, while others still start.
   const terminate = async (trial: Trial): Promise<boolean> => {
-    const { plan, cell } = trial.setup;
-    const { id } = await site.show(trial.subject.name);
+    const { plan } = trial.setup;
     await hold([trial]);
     const { raw } = await workflow.getHandle(workflowId.planAndApply(plan)).describe();
-    const children = (raw.pendingChildren ?? []).map((child) => child.workflowId!);
-    const own = children.find((child) => cell.policy === "all-or-nothing" || child.includes(id));
+    const own = raw.pendingChildren?.[0]?.workflowId ?? undefined;
     try {
       if (own !== undefined) await workflow.getHandle(own).terminate();
       return own !== undefined;

@@ -9,8 +9,10 @@ import { createDeviceActivities } from "../../activities/device/device-activitie
 import { createApi } from "../../api/create-api.ts";
 import { treeFromItems } from "../../codec/items.ts";
 import { ACTOR_HEADER } from "../../contract/api/protocol.ts";
+import { headOf } from "../../contract/list.ts";
 import { Message } from "../../contract/messages.ts";
 import { workflowId } from "../../contract/workflows.ts";
+import type { RolloutInput } from "../../contract/workflows/fleet.ts";
 import type { ApplyTransactionInput } from "../../contract/workflows/transaction.ts";
 import { realFiles } from "../../graph/disk/files.ts";
 import { type GraphStore, openStore } from "../../graph/store.ts";
@@ -26,6 +28,7 @@ import { createRegistry } from "../../worker/providers.ts";
 import { superviseRecovery } from "../../server/transactions/recovery-supervisor.ts";
 import { inProcessClient } from "../../server/workers/worker-service.ts";
 import * as workflows from "../../workflows/index.ts";
+import { deviceTransaction } from "../../workflows/transaction/apply-transaction.ts";
 import { type Cell, kindsOf, timeoutsOf } from "../faults/cell.ts";
 import { LEAF_CHANGE, MODULES, linkXml, planRequest } from "../faults/changes.ts";
 import type { DeviceKind } from "../faults/device-kinds.ts";
@@ -55,6 +58,8 @@ interface Approved {
   readonly names: readonly [string, string];
   readonly ids: readonly string[];
   readonly transactions: readonly ApplyTransactionInput[];
+  /** Runs the transactions of a per-device plan. */
+  readonly rollout: RolloutInput | undefined;
   readonly base: CachedStore;
 }
 
@@ -76,7 +81,7 @@ export class Harness {
   readonly #plans = new Map<string, Promise<Approved>>();
   /** They keep their ports, since the inventory refuses an address twice. */
   readonly #planned: Simulator[] = [];
-  readonly #transactions: ApplyTransactionInput[] = [];
+  readonly #started: (ApplyTransactionInput | RolloutInput)[] = [];
 
   static async start(): Promise<Harness> {
     const noSync = (): Promise<void> => Promise.resolve();
@@ -100,7 +105,8 @@ export class Harness {
     this.#api = createApi({ context: this.#equip(this.#planner, store), logger, token: TOKEN });
     this.#planner.workflows = {
       ...workflows,
-      applyTransaction: (input: ApplyTransactionInput) => new Promise(() => this.#transactions.push(input)),
+      applyTransaction: (input: ApplyTransactionInput) => new Promise(() => this.#started.push(input)),
+      rollOut: (input: RolloutInput) => new Promise(() => this.#started.push(input)),
     };
   }
 
@@ -139,13 +145,13 @@ export class Harness {
         engine.states.set(workflowId.planAndApply(approved.plan), { kind: "running" });
         const stopRecovery = await superviseRecovery({ ...context, context });
         const tenure = tenureOf(approved, branch, engine);
-        const own = approved.transactions.find((each) => each.devices.some(({ device }) => device === approved.ids[0]));
+        const own = workflowId[approved.rollout ? "rollOut" : "applyTransaction"](approved.plan);
         try {
           return await story(new Trial({ tenure, cell, kinds, devices, plan: approved.plan }), {
             killWorker: () => engine.killAttempts(),
             freezeWorker: () => engine.freezeAttempts(),
             alerts: () => sessionAlerts(branch.store.transactions),
-            terminate: () => engine.drop(workflowId.applyTransaction(own!.transaction)),
+            terminate: () => engine.drop(own),
           });
         } finally {
           engine.stop();
@@ -200,14 +206,15 @@ export class Harness {
       approver: "b",
       hold: "start",
     });
-    const count = cell.policy === "per-device" ? 2 : 1;
-    await this.#until(() => this.#transactions.length === count || undefined);
-    const transactions = this.#transactions.splice(0);
+    const input = await this.#until(() => this.#started.pop());
+    const rollout = "schedule" in input ? input : undefined;
+    const transactions =
+      "schedule" in input ? headOf(input.schedule.queue).map((each) => deviceTransaction(input.common, each)) : [input];
     const records = await Promise.all(
       transactions.flatMap((each) => each.devices).map(({ device }) => this.#store.device(device)),
     );
     const ids = names.map((each) => records.find((record) => record?.name === each)!.id);
-    return { plan, names, ids, transactions, base: new CachedStore(this.#store) };
+    return { plan, names, ids, transactions, rollout, base: new CachedStore(this.#store) };
   }
 
   async #until<T>(ask: () => Promise<T | undefined> | T | undefined): Promise<T> {
@@ -246,15 +253,18 @@ function mortal(owner: ServerClient): ServerClient {
   return Object.fromEntries(calls) as ServerClient;
 }
 
-function tenureOf({ plan, names, ids, transactions }: Approved, branch: Branch, engine: Engine): Tenure {
+function tenureOf({ plan, names, ids, transactions, rollout }: Approved, branch: Branch, engine: Engine): Tenure {
   const { store } = branch;
   const records = () => transactions.map(({ transaction }) => store.transactions.find(transaction));
   return {
     approve() {
-      for (const input of transactions) {
-        const id = workflowId.applyTransaction(input.transaction);
-        void engine.execute("applyTransaction", id, input, workflowId.planAndApply(plan));
-      }
+      const workflow = rollout ? "rollOut" : "applyTransaction";
+      void engine.execute(
+        workflow,
+        workflowId[workflow](plan),
+        rollout ?? transactions[0],
+        workflowId.planAndApply(plan),
+      );
       return Promise.resolve();
     },
     progress: () =>

@@ -3,6 +3,9 @@ import { listSteps } from "../../server/list-steps.ts";
 import type { ListActivities, RolloutActivities } from "../../contract/activities/fleet.ts";
 import type { RolloutSchedule } from "../../contract/workflows/fleet.ts";
 import { type ListStore, storeList } from "../../graph/documents/stored-list.ts";
+import { notApplied } from "../../contract/temporal/cut-outcomes.ts";
+import type { TransactionRecord } from "../../contract/transaction-record.ts";
+import { transactionResult } from "../../server/transactions/transaction-result.ts";
 import { type FakeDevice, sectionOf } from "./workflow-device.ts";
 
 export function memoryDocuments(): ListStore["documents"] {
@@ -30,10 +33,17 @@ export async function scheduleOf(store: ListStore, batches: readonly (readonly s
   };
 }
 
-/** `devicesOf` gives the devices of a plan. Its rollout is the first device, then the others. */
+interface SmallPlans {
+  /** The devices that were read. Undefined for a large plan. */
+  readonly planned: (plan: string) => readonly string[] | undefined;
+  readonly record: (transaction: string) => TransactionRecord | undefined;
+}
+
+/** `devicesOf` gives the devices of a plan. The rollout of a large one is the first device, then the others. */
 export function fleetActivities(
   store: ListStore,
   devicesOf: (plan: string) => readonly FakeDevice[],
+  small: SmallPlans,
 ): ListActivities & RolloutActivities {
   const idsOf = (plan: string): string[] => devicesOf(plan).map(({ id }) => id);
   return {
@@ -42,12 +52,18 @@ export function fleetActivities(
     forgetFinished: () => Promise.resolve(),
     async scheduleRollout({ plan }) {
       const ids = idsOf(plan);
+      const planned = small.planned(plan);
+      if (planned !== undefined) return { schedule: await scheduleOf(store, [planned]), devices: ids };
       const schedule = await scheduleOf(store, [ids.slice(0, 1), ids.slice(1)]);
       return { schedule: { ...schedule, canary: true, waitSeconds: 1 }, devices: await storeList(store, ids) };
     },
     concludeRollout({ plan }) {
       const applied = devicesOf(plan).filter(({ running }) => running === "after").length;
-      return Promise.resolve({ applied, failed: idsOf(plan).length - applied, outcomes: [] });
+      const outcomes = (small.planned(plan) ? idsOf(plan).sort() : []).flatMap((id) => {
+        const record = small.record(`${plan}/${id}`);
+        return record ? transactionResult(record).outcomes : notApplied(id, "not started");
+      });
+      return Promise.resolve({ applied, failed: idsOf(plan).length - applied, outcomes });
     },
   };
 }

@@ -81,7 +81,7 @@ const perDevice: Case = async (environment) => {
   environment.world.device("each-r2").running = "other";
   await handle.signal(Message.approve, approval("each"));
   await handle.result();
-  return { "plan-and-apply-per-device-by-signal": "plan/each", "apply-transaction-stale": "apply/each/each-r2" };
+  return { "plan-and-apply-per-device": "plan/each" };
 };
 
 const lostPrepare: Case = async (environment) => {

@@ -13,7 +13,7 @@ import { mayFollow } from "../../graph/journal/plan-transitions.ts";
 import { type DeviceStep, FakeDevice, referenceTo, sectionOf } from "./workflow-device.ts";
 import { FakeTransactions } from "./workflow-transactions.ts";
 import { fleetActivities, memoryDocuments } from "./workflow-fleet.ts";
-import { headOf } from "../../contract/list.ts";
+import { headOf, isStored } from "../../contract/list.ts";
 import type { DecisionValue } from "../../contract/transaction-record.ts";
 
 /** Ends an attempt without an answer: the server notices only by its time-out. */
@@ -38,6 +38,7 @@ export interface PlanRecord {
 
 export class World {
   readonly #devices = new Map<string, FakeDevice>();
+  readonly #smallPlans = new Map<string, readonly string[]>();
   readonly #plans = new Map<string, PlanRecord>();
   readonly documents = memoryDocuments();
   readonly transactions = new FakeTransactions(this);
@@ -98,7 +99,10 @@ export class World {
 
   graphActivities(): GraphActivities {
     return {
-      ...fleetActivities(this, (plan) => [...this.#devices.values()].filter(({ id }) => id.startsWith(`${plan}-`))),
+      ...fleetActivities(this, (plan) => [...this.#devices.values()].filter(({ id }) => id.startsWith(`${plan}-`)), {
+        planned: (plan) => this.#smallPlans.get(plan),
+        record: (transaction) => this.transactions.journal.find(transaction),
+      }),
       requireUnpaused: () => Promise.resolve(),
       recordDevice: ({ device }) => Promise.resolve(void this.log.push(`record ${device.id}`)),
       deviceReference: ({ device }) => Promise.resolve(referenceTo(device)),
@@ -153,6 +157,11 @@ export class World {
       storePlan: ({ plan, sections, body, unreachable }) => {
         const digest = `digest-${plan}`;
         const operations = headOf(sections).reduce((sum, each) => sum + each.operations, 0);
+        if (!isStored(sections))
+          this.#smallPlans.set(
+            plan,
+            sections.map(({ device }) => device),
+          );
         const nothingToDo = operations === 0 && body === undefined;
         const state = nothingToDo ? "applied" : "waiting";
         this.#plans.set(plan, { digest, state, states: [state], approvals: 0, refusals: [], reason: undefined, body });

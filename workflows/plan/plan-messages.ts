@@ -223,7 +223,7 @@ async function startHeld(run: PlanRun, args: ApplyArgs): Promise<MessageAnswer> 
  */
 export async function cancelPlan(run: PlanRun, reason: string): Promise<MessageAnswer> {
   if (FINAL_PLAN_STATES.has(run.state)) return wrongState(run, "has ended");
-  const running = [...run.running.keys()];
+  const running = [...run.running.keys(), ...run.hosted];
   if (run.state === PlanState.applying && running.length === 0 && run.unstarted === 0)
     return wrongState(run, "has been decided");
   const others = run.state !== PlanState.applying || run.unstarted > 0;

@@ -41,6 +41,8 @@ export interface PlanRun {
   readonly running: Map<string, ChildWorkflowHandle<typeof applyTransaction> | undefined>;
   /** The running child that holds all transactions of a rollout. */
   rollout: ChildWorkflowHandle<typeof rollOut> | undefined;
+  /** The transactions of that child, if the plan is small enough for a cancel to ask each for its decision. */
+  hosted: readonly string[];
   /** Transactions that have not been started, while the plan is applied. */
   unstarted: number;
   outcomes: readonly DeviceOutcome[];
@@ -64,6 +66,7 @@ export function newPlanRun(input: PlanAndApplyInput): PlanRun {
     others: { changed: 0, failed: 0 },
     running: new Map(),
     rollout: undefined,
+    hosted: [],
     unstarted: 0,
     outcomes: [],
     reason: undefined,

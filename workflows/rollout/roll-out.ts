@@ -92,7 +92,7 @@ async function applyToDevice(state: RolloutState, target: RolloutDevice): Promis
   state.running.set(transaction, target);
   const result = await runTransaction(transaction, { ...input, host: workflowId.rollOut(common.transaction) })
     .catch(() => recoveredResult(input, workflowId.planAndApply(common.plan)))
-    .catch((error: unknown) => ({ kind: "partial" as const, reason: failureText(error).message }));
+    .catch((error: unknown) => ({ kind: "partial" as const, reason: failureText(error).message, outcomes: [] }));
   state.running.delete(transaction);
   countResult(state, target, result);
 }
@@ -106,7 +106,7 @@ async function awaitTurn(state: RolloutState, target: RolloutDevice): Promise<bo
     return false;
   }
   const deadline = Math.min((state.position.batch?.since ?? 0) + waitForDevicesMs, until);
-  state.awaited.add(target.name);
+  state.awaited.set(target.name, deadline);
   showRollout(state);
   await pollDevice(target, deadline, () => state.stop !== undefined);
   state.awaited.delete(target.name);

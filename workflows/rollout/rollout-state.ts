@@ -1,6 +1,6 @@
 /** The state of a rollout, the rule that stops it, and its messages. */
 import { defineQuery, defineSignal, setCurrentDetails, setHandler } from "@temporalio/workflow";
-import { cutText } from "../../contract/temporal/cut-outcomes.ts";
+import { cutOutcomes, cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { Message } from "../../contract/messages.ts";
 import type {
   RolloutDevice,
@@ -24,14 +24,16 @@ export interface RolloutState {
   readonly input: RolloutInput;
   readonly position: RolloutPosition;
   readonly running: Map<TransactionState, RolloutDevice>;
-  /** Names of the paused or unreachable devices that are being waited for. */
-  readonly awaited: Set<string>;
+  /** Names of the paused or unreachable devices that are being waited for, with the end of the wait. */
+  readonly awaited: Map<string, number>;
   /** Devices to append to the queue. */
   readonly deferred: RolloutDevice[];
   /** The end of the wait between two batches, in epoch milliseconds. */
   resumesAt: number | undefined;
   stop: RolloutResult["stop"];
 }
+
+export const CANCELLED_PLAN = { kind: "cancelled", reason: "the plan was cancelled" } as const;
 
 /** Also installs the handlers. */
 export function newRolloutState(input: RolloutInput): RolloutState {
@@ -46,7 +48,7 @@ export function newRolloutState(input: RolloutInput): RolloutState {
       firstFailure: undefined,
     },
     running: new Map(),
-    awaited: new Set(),
+    awaited: new Map(),
     deferred: [],
     resumesAt: undefined,
     stop: undefined,
@@ -61,7 +63,7 @@ export function newRolloutState(input: RolloutInput): RolloutState {
 
 /** Starts no further device and aborts the undecided transactions. The decision closes their fences at once. */
 export async function cancelRollout(state: RolloutState): Promise<void> {
-  state.stop = { kind: "cancelled", reason: "the plan was cancelled" };
+  state.stop = CANCELLED_PLAN;
   const abort = (each: TransactionState): Promise<unknown> => {
     each.abort ??= CANCELLED;
     return locks.decide({ transaction: each.input.transaction, value: "abort", deadline: undefined });
@@ -83,9 +85,10 @@ export function isStopped(state: RolloutState): boolean {
 export function countResult(
   state: RolloutState,
   device: RolloutDevice,
-  { kind, reason = kind }: Pick<ApplyTransactionResult, "kind" | "reason">,
+  { kind, reason = kind, outcomes }: Omit<ApplyTransactionResult, "revision">,
 ): void {
   const { position } = state;
+  if (state.input.listsDevices) position.outcomes = cutOutcomes([...(position.outcomes ?? []), ...outcomes]);
   if (!position.kinds.includes(kind)) position.kinds = [...position.kinds, kind];
   position[kind === "applied" ? "applied" : "failed"] += 1;
   if (kind !== "applied") {
@@ -118,15 +121,26 @@ function countsOf({ input: { schedule }, position: { applied, failed, batch } }:
 
 function waitingFor({ resumesAt, awaited }: RolloutState): string | undefined {
   if (resumesAt !== undefined) return `the next batch at ${utcText(resumesAt)}`;
-  return awaited.size === 0 ? undefined : `${namesText([...awaited])} to be reachable and not paused`;
+  const [deadline] = awaited.values();
+  if (deadline === undefined) return undefined;
+  return `${namesText([...awaited.keys()])} to be reachable and not paused, until ${utcText(deadline)}`;
 }
 
 function progressOf(state: RolloutState): RolloutProgress {
   const runs = [...state.running.keys()].flatMap((transaction) => transaction.runs);
+  const active = runs.map(({ device, phase, trouble, outcome }) => ({
+    device,
+    phase,
+    trouble,
+    outcome: state.input.listsDevices && outcome,
+  }));
+  const counts = countsOf(state);
+  if (!state.input.listsDevices) return { counts, waitingFor: waitingFor(state), devices: active };
+  const { outcomes = [] } = state.position;
+  const left = counts.devices - counts.applied - counts.failed;
   return {
-    counts: countsOf(state),
-    waitingFor: waitingFor(state),
-    devices: runs.map(({ device, phase, trouble }) => ({ device, phase, trouble, outcome: undefined })),
+    waitingFor: waitingFor(state) ?? (left === 0 ? undefined : counted(left, "transaction")),
+    devices: [...active, ...outcomes.map((outcome) => ({ device: outcome.device, phase: "done" as const, outcome }))],
   };
 }
 

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { type DecisionArgs, Message } from "../../../contract/messages.ts";
 import { TaskQueue } from "../../../contract/temporal/task-queue.ts";
 import { type PlanResult, WorkflowName } from "../../../contract/workflows.ts";
+import type { RolloutProgress } from "../../../contract/workflows/fleet.ts";
 import {
   type PlanHandle,
   type PlanShape,
@@ -307,6 +308,33 @@ describe.concurrent("per-device", () => {
     expect(log.indexOf("commit body-each")).toBeLessThan(log.indexOf("prepare r1"));
     expect(environment.world.decision("each/each-r1")).toBe("confirm");
   });
+
+  test.for([
+    ["prepare", { kind: "accepted" }, "rolled-back"],
+    ["confirm", { kind: "refused", code: "decided" }, "applied"],
+  ] as const)(
+    "during the last %s, progress lists each device and a cancel follows the decisions",
+    async ([step, answer, outcome]) => {
+      const name = `last${step}`;
+      const { opened, open } = gate();
+      device(`${name}-r2`).next(step, async (proceed) => {
+        const result = proceed();
+        await opened;
+        return result;
+      });
+      const handle = await approved({ name, devices: ["r1", "r2"], policy: "per-device" });
+      await until("r2 is held", () => written(name).includes(`${step} r2`));
+      const progress = () =>
+        environment.client.workflow.getHandle(`rollout/${name}`).query<RolloutProgress>(Message.progress);
+      await until("r1 has ended", async () => (await progress()).waitingFor === "1 transaction");
+      const { counts, devices } = await progress();
+      expect(counts).toBeUndefined();
+      expect(devices).toMatchObject([{ device: `${name}-r2` }, { phase: "done", outcome: { kind: "applied" } }]);
+      expect(await handle.executeUpdate(Message.cancel, { args: [{ actor: "ada" }] })).toMatchObject(answer);
+      open();
+      expect(outcomesOf(await handle.result())).toEqual(["r1 applied", `r2 ${outcome}`]);
+    },
+  );
 
   test("no device applied, but desired state took the change: partial", async () => {
     device("none-r1").next("prepare", () => ({ kind: "failed", message: "no" }));
