@@ -2,7 +2,8 @@
 import { fileURLToPath } from "node:url";
 import { type Figure, type Sample, comparedFigure } from "../figure.ts";
 import { inTurn, runProgram } from "../measure.ts";
-import { LOGIN, mtuEdit } from "./devices.ts";
+import { LOGIN } from "./devices.ts";
+import { mtuEdit } from "./models.ts";
 import type { FleetLab } from "./lab.ts";
 
 const PYTHON = fileURLToPath(new URL("../../.venv/bin/python", import.meta.url));
@@ -35,11 +36,16 @@ export function elapsedFigure({
   return comparedFigure({ name, ours: elapsed(ours), peer: elapsed(peer), atMost, note });
 }
 
-export async function runPeer({ devices, mtu }: FleetLab, runner: Comparison["runner"]): Promise<Sample> {
-  const task = { ...LOGIN, ports: devices.map(({ port }) => port), edit: mtuEdit(PEER_MTU), expected: `>${PEER_MTU}<` };
+export async function runPeer({ devices, mtu, model }: FleetLab, runner: Comparison["runner"]): Promise<Sample> {
+  const task = {
+    ...LOGIN,
+    ports: devices.map(({ port }) => port),
+    edit: mtuEdit(PEER_MTU, model),
+    expected: `>${PEER_MTU}<`,
+  };
   const run = await runProgram(PYTHON, [SCRIPT, runner, JSON.stringify(task)]);
   if (run.code !== 0) throw new Error(`peer.py ${runner} exited with ${run.code}: ${run.stderr.slice(-2000)}`);
   // Leaves no drift for Tenure's next turn.
-  for (const { simulator } of devices) simulator.edit(mtuEdit(mtu));
+  for (const { simulator } of devices) simulator.edit(mtuEdit(mtu, model));
   return run;
 }

@@ -13,17 +13,20 @@ import { runProgram } from "../measure.ts";
 import { type FleetDevice, type FleetShape, LOGIN, startDevices } from "./devices.ts";
 import { type ProcessUsage, descendantWith, usageOf } from "./process-usage.ts";
 import { lostTasks } from "./stalls.ts";
+import { type FleetModel, MODELS } from "./models.ts";
 
 export class FleetLab {
   readonly folder: string;
   readonly devices: readonly FleetDevice[];
+  readonly model: FleetModel;
   /** The value that the shared service last set. */
   mtu = 2000;
   readonly #worker = descendantWith(process.pid, "--role");
   readonly #temporal = descendantWith(process.pid, "start-dev");
   #commandCpu = 0;
 
-  constructor(folder: string, devices: readonly FleetDevice[]) {
+  constructor(folder: string, devices: readonly FleetDevice[], model: FleetModel = MODELS.plain) {
+    this.model = model;
     this.folder = folder;
     this.devices = devices;
   }
@@ -84,7 +87,7 @@ export class FleetLab {
   async changeLeaf(policy: PlanOptions["policy"]): Promise<Sample> {
     this.mtu += 1;
     const file = join(this.folder, "service.yaml");
-    await writeFile(file, serviceDocument(this.mtu));
+    await writeFile(file, serviceDocument(this.mtu, this.model));
     const sample = await this.timed(`plan and apply ${policy}`, async () => {
       const opened = await this.tenure("service", "put", file, "--policy", policy);
       const { plan, digest } = JSON.parse(opened) as { readonly plan: string; readonly digest: string };
@@ -117,7 +120,7 @@ export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<
   return withTenure(async (folder) => {
     const devices = await startDevices(shape);
     try {
-      const lab = new FleetLab(folder, devices);
+      const lab = new FleetLab(folder, devices, MODELS[shape.model ?? "plain"]);
       await lab.timed("add", () => addDevices(lab));
       const result = await use(lab);
       const { health } = JSON.parse(await lab.tenure("status")) as StatusView;
@@ -136,13 +139,13 @@ async function addDevices(lab: FleetLab): Promise<void> {
   await lab.tenure("inventory", "load", file, "--credentials", "env:BENCH", "--accept-new-host-key");
 }
 
-export function serviceDocument(mtu: number): string {
+export function serviceDocument(mtu: number, model: FleetModel = MODELS.plain): string {
   return `kind: definition
 name: uplink
 version: "1"
 parameters: { type: object, properties: { mtu: { type: integer } } }
 rules:
-  - path: /tenure-bench-interfaces:interfaces/interface[name='${interfaceName(0)}']/mtu
+  - path: /interfaces/interface[name='${interfaceName(0)}']/${model.mtu.join("/")}
     value: \${params.mtu}
 ---
 kind: service

@@ -2,7 +2,7 @@
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { type BenchOptions, type Figure, boundedFigure } from "../figure.ts";
 import { interfaceName } from "../graph/network.ts";
-import { LEAFS_PER_INTERFACE, inInterfaces } from "./devices.ts";
+import { LEAFS_PER_INTERFACE, inInterfaces } from "./models.ts";
 import { type FleetLab, withFleet } from "./lab.ts";
 
 const CHANGED_LEAFS =

@@ -20,7 +20,7 @@ import { createRegistry } from "../../worker/providers.ts";
 import { startClock } from "../clock.ts";
 import { MODULE_SET, MODULE_SET_DOCUMENTS, deviceRecord } from "../graph/network.ts";
 import { addDevice, openBenchStore } from "../graph/writes.ts";
-import { configuration } from "./devices.ts";
+import { configuration } from "./models.ts";
 import { serviceDocument } from "./lab.ts";
 
 const [folder = "", count, leafs, part] = process.argv.slice(2);

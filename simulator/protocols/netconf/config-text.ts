@@ -4,6 +4,7 @@ import { formatXml } from "../../../codec/xml/format-xml.ts";
 import { type XmlElement, xmlElement, xmlText } from "../../../codec/xml/xml-element.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { Children, DataNode, DataTree } from "../../../model/tree.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
 
 /** The content of a `<data>` element, already written. */
 export interface WrittenData {
@@ -12,11 +13,11 @@ export interface WrittenData {
 }
 
 /** A text lives as long as its node, and is smaller. */
-const texts = new WeakMap<DataNode, string>();
+const texts = new WeakMap<DataNode | Children, string>();
 
 /** The text of the elements that `reportXml` gives in the mode `explicit`. */
 export function configText({ schema, roots }: DataTree): string {
-  return childrenText(schema, roots, "");
+  return getOrCreate(texts, roots, () => childrenText(schema, roots, ""));
 }
 
 /** Puts text into the innermost of the `depth` elements that close at the end of `xml`. */

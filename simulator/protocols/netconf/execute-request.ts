@@ -76,7 +76,12 @@ function read(device: Device, request: ReadRequest, faults: readonly Fault[]): H
     request.kind === "get" ? device.withState(device.read("running", faults)) : device.read(request.source, faults);
   const text = isPlainRead(device, request) ? configText(tree) : "";
   if (text !== "") return { errors: [], value: { kind: "written", text } };
-  const config = configOf(device, tree, request.report);
+  const names = new Set(request.filter?.map(({ name }) => name));
+  const isSelected =
+    request.filter === undefined ||
+    device.recording !== undefined ||
+    [...device.schema.roots.values()].some(({ name, config }) => names.has(name) && (config || hasRoot(tree, name)));
+  const config = isSelected ? configOf(device, tree, request.report) : [];
   const content = request.kind === "get" ? [...config, ...stateOf(device)] : config;
   const children = request.filter === undefined ? content : filterSubtree(device.schema, content, request.filter);
   return { errors: [], value: xmlElement({ namespace: baseNamespace, name: "data", children }) };
@@ -93,6 +98,10 @@ function configOf({ offer, recording, changedAt }: Device, tree: DataTree, mode:
   const roots =
     recording?.report(tree, mode === offer.withDefaults.basicMode ? "explicit" : mode) ?? reportXml(tree, mode);
   return roots.map((root) => configInDialect(offer.dialect, root, changedAt));
+}
+
+function hasRoot({ roots }: DataTree, name: string): boolean {
+  return [...roots.values()].some(({ schema }) => schema.name === name);
 }
 
 function stateOf(device: Device): readonly XmlElement[] {
