@@ -134,6 +134,7 @@ export default {
         path: ours,
         pathNot: [
           "^providers/$1/",
+          "^runtime/cache-budget\\.ts$",
           ...providerShared,
           "^providers/[^/]+/client/",
           ...folders(["model", "codec", "plan", "resources"]),

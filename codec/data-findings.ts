@@ -95,6 +95,10 @@ export class DataFindings {
   readonly #found: Record<DiagnosticSeverity, Finding[]> = { error: [], warning: [] };
   readonly #uncounted: Record<DiagnosticSeverity, number> = { error: 0, warning: 0 };
 
+  get count(): number {
+    return this.#found.error.length + this.#found.warning.length + this.#uncounted.error + this.#uncounted.warning;
+  }
+
   error(problem: Problem): void {
     this.#note("error", problem);
   }

@@ -92,6 +92,11 @@ export class TreeAssembler {
     this.root = new OpenParent(undefined, undefined, schema, 0);
   }
 
+  /** The findings, warnings and unmanaged nodes so far. */
+  get problems(): number {
+    return this.#findings.count + this.#log.count;
+  }
+
   result(): Result<ReadTree> {
     // If nothing else was read, the device probably sent its configuration in a namespace of its own.
     for (const root of this.root.children.size === 0 ? this.#namesakes : []) {
@@ -229,7 +234,8 @@ export class TreeAssembler {
     return new OpenParent(parent, schema, this.#schema, mark);
   }
 
-  close(open: OpenParent): void {
+  /** Returns the node of a complete entry. */
+  close(open: OpenParent): DataNode | undefined {
     const { parent, schema, children, keys, position, mark } = open;
     if (parent === undefined || schema === undefined) throw new RangeError("the top of the tree is not closed");
     if (schema.kind === "container") {
@@ -237,8 +243,9 @@ export class TreeAssembler {
     } else if (isComplete(keys)) {
       const entry = { kind: "entry", schema, keys, children } as const;
       this.add(parent, position === undefined ? entry : { ...entry, position }, mark);
+      return entry;
     } else if (this.tolerates("invalid-value")) {
-      if (open.invalidKeys !== undefined) return;
+      if (open.invalidKeys !== undefined) return undefined;
       open.invalidKeys = new Map();
       this.#log.unmanaged("invalid-value", { message: "the entry lacks a readable key", place: open });
     } else {
@@ -252,6 +259,7 @@ export class TreeAssembler {
         });
       }
     }
+    return undefined;
   }
 
   /** `value` is undefined when there is none that could be read. */

@@ -25,14 +25,17 @@ const MAX_WARNINGS = 100;
 
 /** Paths are formatted at the end, because the keys of an entry may come last. */
 export class ScopeLog {
+  count = 0;
   readonly #unmanaged: (Located & { readonly reason: UnmanagedReason })[] = [];
   readonly #warnings = new Map<string, Located & { readonly code: string; count: number }>();
 
   unmanaged(reason: UnmanagedReason, { place, below, message }: Located): void {
+    this.count += 1;
     this.#unmanaged.push({ reason, place, below, message });
   }
 
   warn(code: string, { place, below, message: text }: Located): void {
+    this.count += 1;
     const fits = this.#warnings.size < MAX_WARNINGS || this.#warnings.has(text);
     const message = fits ? text : `more warnings of type ${code}`;
     const known = this.#warnings.get(message);

@@ -13,6 +13,7 @@ import {
   type Children,
   type DataNode,
   type DataTree,
+  NO_CHILDREN,
   type ParentNode,
   hasChildren,
   isUserOrdered,
@@ -86,6 +87,22 @@ export function treeFromItems(schema: Schema, items: readonly Item[]): Result<Da
   return withoutPauses(treeInSteps(schema, items));
 }
 
+/**
+ * The tree of the items of `tree` after an edit, which shares everything that the edit does not touch. Errors: as
+ * `treeFromItems`, and `item-order` if an entry of a user-ordered list comes or goes without an order in `put`.
+ */
+export function editedTree(
+  tree: DataTree,
+  { put, remove }: { readonly put: readonly Item[]; readonly remove: readonly string[] },
+): Result<DataTree> {
+  const builder = new TreeBuilder(tree.schema, tree.roots);
+  for (const path of remove) builder.remove(path);
+  for (const item of put) if (item.kind !== "order") builder.add(item);
+  builder.dropEmpty();
+  for (const item of put) if (item.kind === "order") builder.arrange(item);
+  return builder.result();
+}
+
 const ITEMS_A_STEP = 1000;
 
 export function* treeInSteps(schema: Schema, items: readonly Item[]): Steps<Result<DataTree>> {
@@ -109,6 +126,8 @@ interface Branch {
   node: ParentNode | undefined;
   /** False for a container that only stands because something below it does. */
   declared: boolean;
+  /** Its children before the edit. */
+  readonly base: Children;
 }
 
 /** Where an item's path points: below which parent, to what. */
@@ -125,7 +144,7 @@ type NodeItem = Exclude<Item, { readonly kind: "order" }>;
 class TreeBuilder {
   readonly #schema: Schema;
   readonly #diagnostics: Diagnostic<ItemDiagnosticCode>[] = [];
-  readonly #root: Branch = { children: new Map(), branches: new Map(), node: undefined, declared: true };
+  readonly #root: Branch;
   /** Parents by the texts of their paths: most items stand below one that another item has named before. */
   readonly #byText = new Map<string, Branch>();
   /** Siblings mostly follow one another. */
@@ -133,10 +152,30 @@ class TreeBuilder {
   readonly #steps = new Map<DataSchemaNode, Map<string, Step>>();
   /** The last value that fitted each node: a list's entries mostly have the same. */
   readonly #fitting = new Map<DataSchemaNode, Value>();
+  readonly #removed = new Set<string>();
   readonly #arranged = new Set<string>();
 
-  constructor(schema: Schema) {
+  constructor(schema: Schema, base: Children = NO_CHILDREN) {
     this.#schema = schema;
+    this.#root = { children: new Map(base), branches: new Map(), node: undefined, declared: true, base };
+  }
+
+  /** Removes the item, not those below it. */
+  remove(path: string): void {
+    const place = this.#placeOf(path);
+    if (place === undefined) return;
+    const key = segmentKey(place.segment);
+    this.#removed.add(path);
+    const branch = this.#branchOf(place.parent, key);
+    if (branch === undefined) place.parent.children.delete(key);
+    else branch.declared = false;
+  }
+
+  /** Copies a parent of the base tree when it is first edited. */
+  #branchOf(parent: Branch, key: string): Branch | undefined {
+    const [branch, node] = [parent.branches.get(key), parent.base.get(key)];
+    if (branch !== undefined || node === undefined || !hasChildren(node)) return branch;
+    return this.#insert(parent, key, node, { declared: true });
   }
 
   add(item: NodeItem): void {
@@ -146,13 +185,14 @@ class TreeBuilder {
     const node = this.#nodeOf(item, schema, segment);
     if (node === undefined) return;
     const key = nodeKey(node);
-    const branch = parent.branches.get(key);
-    if (branch !== undefined && !branch.declared && hasChildren(node)) {
+    const branch = this.#branchOf(parent, key);
+    const isReplaced = parent.base.has(key);
+    if (branch !== undefined && (!branch.declared || isReplaced) && hasChildren(node)) {
       // Something below came first and made a stand-in, which knows its schema but not the types of its keys.
       branch.declared = true;
       branch.node = { ...node, children: branch.children };
       parent.children.set(key, branch.node);
-    } else if (parent.children.has(key)) {
+    } else if (parent.children.has(key) && !isReplaced) {
       this.#problem("item-duplicate", "duplicate data node", item.path);
     } else if (hasChildren(node)) {
       this.#byText.set(item.path, this.#insert(parent, key, node, { declared: true }));
@@ -187,6 +227,18 @@ class TreeBuilder {
       if (entry === undefined) continue;
       children.delete(key);
       children.set(key, entry);
+    }
+  }
+
+  /** Drops the parents that are no items and have lost their children. */
+  dropEmpty(branch: Branch = this.#root): void {
+    for (const [key, below] of branch.branches) {
+      this.dropEmpty(below);
+      const isItem = below.declared && (below.node?.kind !== "container" || below.node.schema.presence);
+      if (isItem || below.children.size > 0) continue;
+      // The branch stays, so that an order that was left in it is found.
+      below.declared = true;
+      branch.children.delete(key);
     }
   }
 
@@ -241,7 +293,7 @@ class TreeBuilder {
     let at = this.#root;
     for (const segment of path.slice(0, -1)) {
       const key = segmentKey(segment);
-      at = at.branches.get(key) ?? this.#insert(at, key, this.#standIn(at, segment), { declared: false });
+      at = this.#branchOf(at, key) ?? this.#insert(at, key, this.#standIn(at, segment), { declared: false });
     }
     return at;
   }
@@ -258,9 +310,10 @@ class TreeBuilder {
   }
 
   #insert(parent: Branch, key: string, node: ParentNode, options: { readonly declared: boolean }): Branch {
-    const children = new Map<string, DataNode>();
+    const base = node.children.size === 0 ? NO_CHILDREN : node.children;
+    const children = base === NO_CHILDREN ? new Map<string, DataNode>() : new Map(base);
     const stands = { ...node, children };
-    const branch: Branch = { children, branches: new Map(), node: stands, declared: options.declared };
+    const branch: Branch = { children, branches: new Map(), node: stands, declared: options.declared, base };
     parent.children.set(key, stands);
     parent.branches.set(key, branch);
     return branch;
@@ -336,6 +389,7 @@ class TreeBuilder {
 
   #checkComplete(branch: Branch, above: string, parentModule: string | undefined): void {
     const unordered = new Map<DataSchemaNode, number>();
+    for (const { schema } of branch.base.values()) if (isUserOrdered(schema)) unordered.set(schema, 0);
     for (const { schema } of branch.children.values()) {
       if (isUserOrdered(schema)) unordered.set(schema, (unordered.get(schema) ?? 0) + 1);
     }
@@ -350,7 +404,7 @@ class TreeBuilder {
     }
     for (const [schema, count] of unordered) {
       const path = `${above}/${formatSegment({ kind: "node", module: schema.module, name: schema.name }, parentModule)}`;
-      if (!this.#arranged.has(path)) {
+      if (!this.#arranged.has(path) && (this.#removed.has(path) ? count > 0 : !keepsEntries(branch, schema))) {
         this.#problem("item-order", `the order of ${String(count)} entries is missing`, path);
       }
     }
@@ -366,4 +420,10 @@ class TreeBuilder {
       ...(expected === undefined ? {} : { expected }),
     });
   }
+}
+
+function keepsEntries({ base, children }: Branch, list: DataSchemaNode): boolean {
+  const keysOf = (nodes: Children): string[] => [...nodes].flatMap(([key, { schema }]) => (schema === list ? key : []));
+  const [before, after] = [keysOf(base), keysOf(children)];
+  return before.length === after.length && before.every((key, at) => key === after[at]);
 }

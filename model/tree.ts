@@ -18,7 +18,28 @@ import type {
 } from "./schema.ts";
 import type { Value } from "./value.ts";
 
-export type Children = ReadonlyMap<string, DataNode>;
+export interface Children extends ReadonlyMap<string, DataNode> {
+  /** Read it with `packedOf`. */
+  readonly packed?: PackedEntry;
+}
+
+/** A list entry as text. Its children are parsed on first use; `packed-entries.ts` helps a walk to avoid that. */
+export interface PackedEntry {
+  /** Canonical JSON, as in a content document. It has no state data and no leaf of origin `default`. */
+  readonly text: string;
+  readonly keyValues: readonly Value[];
+  /** Its `nodeKey`. */
+  readonly key: string;
+  /** At least the schema nodes of its keys and descendants. */
+  readonly schemas: ReadonlySet<DataSchemaNode>;
+}
+
+export function packedOf(node: DataNode): PackedEntry | undefined {
+  if (node.kind !== "entry") return undefined;
+  const { packed } = node.children;
+  // A copy of the entry may have other keys.
+  return packed?.keyValues === node.keys ? packed : undefined;
+}
 
 export interface ContainerNode {
   readonly kind: "container";
@@ -106,6 +127,8 @@ function positionOf({ position }: { readonly position?: number }): { readonly po
 export function nodeKey(node: DataNode): string {
   const { id } = node.schema;
   if (node.kind !== "entry" && node.kind !== "leaf-list-entry") return id;
+  const packed = packedOf(node);
+  if (packed !== undefined) return packed.key;
   const parts = [id];
   if (node.kind === "leaf-list-entry") parts.push(predicate(".", pathText(node.value)));
   else {

@@ -13,6 +13,7 @@ import { schemaAlong } from "./schema-along.ts";
 import { SchemaReferences, type SoftReference, type ValueSchema } from "./order/schema-references.ts";
 import { appendTo } from "../model/grouped.ts";
 import { nodeAtSchemaPath } from "../model/yang/tree/schema-path.ts";
+import { mayMatch } from "../model/packed-entries.ts";
 
 /** How the session came in. Kept in memory only: a plan shows neither of them beyond what the configuration has anyway. */
 export interface ManagementAccess {
@@ -74,13 +75,14 @@ function interfacesWith(tree: DataTree, address: string): readonly InstancePath[
     if (wanted.includes(":") ? !text.includes(":") : !text.startsWith(wanted)) return false;
     return text.length <= MAX_ADDRESS && hostPart(text) === wanted;
   };
+  const inJson = wanted.includes(":") ? /"[0-9a-f]*:[0-9a-f]*:/iu : wanted;
   const found: InstancePath[] = [];
   const search = (children: Children, above: InstancePath, around: InstancePath | undefined): void => {
     for (const node of children.values()) {
       if (!node.schema.config) continue;
       if (node.kind === "leaf" || node.kind === "leaf-list-entry") {
         if (around !== undefined && isWanted(node.value)) found.push(around);
-      } else if (hasChildren(node)) {
+      } else if (hasChildren(node) && mayMatch(node, inJson)) {
         const path = [...above, segmentOf(node)];
         const keys = node.kind === "entry" ? node.keys : [];
         const isEntry = keys.length > 0 && around?.at(-1)?.kind !== "entry" && !keys.every(isWanted);

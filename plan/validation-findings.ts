@@ -1,11 +1,9 @@
 /** What a change does to the rules that a device's modules put on its configuration (RFC 7950 section 8). */
 import type { DataTree } from "../model/tree.ts";
 import { type ValidationPolicy, applyValidationPolicy, defaultValidationPolicy } from "../model/validation/policy.ts";
-import { type ValidationFinding, validateTree } from "../model/validation/validate-tree.ts";
+import type { ValidationFinding } from "../model/validation/validate-tree.ts";
 import type { Finding } from "./finding.ts";
-
-/** Far above what anybody reads, so that a rule broken already never hides one that breaks anew. */
-const LIMIT = 100_000;
+import { revalidate } from "../model/validation/revalidate.ts";
 
 export interface JudgedChange {
   /** Rules that are kept before the change and broken after it, with the severity that the policy gives. */
@@ -17,16 +15,16 @@ export interface JudgedChange {
 /**
  * Judges a change by a validation policy; without one, findings are what they are. What was broken before is never a
  * reason against it: public models contain constraints that real configurations fail. Needs: both trees complete and of
- * one schema. `before` is needed only if `after` has findings.
+ * one schema.
  */
 export function judgeChange(
-  before: DataTree | (() => DataTree),
+  before: DataTree,
   after: DataTree,
   policy: ValidationPolicy = defaultValidationPolicy,
 ): JudgedChange {
-  const { findings } = applyValidationPolicy(policy, validateTree(after, { limit: LIMIT }));
+  const { findings } = applyValidationPolicy(policy, revalidate(after, before).findings);
   if (findings.length === 0) return { introduced: [], standing: 0 };
-  const introduced = findingsNewTo(typeof before === "function" ? before() : before, findings);
+  const introduced = findingsNewTo(before, findings);
   return { introduced, standing: findings.length - introduced.length };
 }
 
@@ -38,7 +36,7 @@ export function refusedBy({ introduced }: JudgedChange): readonly ValidationFind
 /** Those of the findings that this configuration does not have as well. */
 export function findingsNewTo(tree: DataTree, findings: readonly ValidationFinding[]): readonly ValidationFinding[] {
   if (findings.length === 0) return findings;
-  const known = new Set(validateTree(tree, { limit: LIMIT }).map(identityOf));
+  const known = new Set(revalidate(tree).findings.map(identityOf));
   return findings.filter((each) => !known.has(identityOf(each)));
 }
 

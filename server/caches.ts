@@ -1,7 +1,7 @@
 /** Values that the server can compute again. They share one memory budget, and the least recently used are dropped. */
-import { getHeapStatistics } from "node:v8";
 import { LRUCache } from "lru-cache";
 import type { GraphStore } from "../graph/store.ts";
+import { cacheBytes } from "../runtime/cache-budget.ts";
 
 export interface CacheKind<Value> {
   /** Unique in the server. */
@@ -21,7 +21,7 @@ export class Caches {
   readonly #values: LRUCache<string, object>;
   readonly #loading = new Map<string, Promise<object>>();
 
-  constructor(budgetBytes: number = getHeapStatistics().heap_size_limit / 8) {
+  constructor(budgetBytes: number = cacheBytes("serverResults")) {
     this.#values = new LRUCache({ maxSize: Math.floor(budgetBytes) });
   }
 

@@ -4,7 +4,6 @@ import { FailureType } from "../contract/failure.ts";
 import type { DeviceRecord } from "../graph/journal/device-record.ts";
 import { readMemory } from "./devices/behaviour/stored-behaviour.ts";
 import type { GraphStore } from "../graph/store.ts";
-import type { Item } from "../model/item.ts";
 import type { DeviceQuirks } from "../plan/device/device-quirks.ts";
 import { type DeviceProfile, isSecretLeaf } from "../plan/device/device-profile.ts";
 import type { ProviderRegistry } from "../providers/registry.ts";
@@ -55,8 +54,8 @@ export interface ServerContext extends CompileContext, Pick<ServerOptions, "vali
   readonly referenceOf: (device: DeviceRecord) => Promise<DeviceReference>;
   readonly device: (id: string) => Promise<DeviceRecord>;
   readonly imported: (device: DeviceRecord) => Promise<DesiredDevice>;
-  /** Stores the items as a goal and returns its digest. */
-  readonly goalOf: (moduleSet: string, items: Iterable<Item>) => Promise<string>;
+  readonly goals: GoalCache;
+  /** Stores the goal and returns its digest. */
   readonly desiredGoal: (desired: DesiredDevice) => Promise<string>;
 }
 
@@ -65,7 +64,8 @@ export function serverContext({ registry, profiles = {}, approval, ...shared }: 
   const policy = { ...onePersonPolicy(approval.author), ...approval };
   const read = (digest: string): Promise<string> => store.documents.getText(digest);
   const schemas = new SchemaCache(read);
-  const goals = new GoalCache(store.documents);
+  const currentGoals = new CurrentGoals(store);
+  const goals = new GoalCache(store, schemas, currentGoals);
   const deviceProfile = ({ provider, profile, chosenProfile }: DeviceRecord): DeviceProfile =>
     profileOf(registry.get(provider), profiles[provider] ?? [], chosenProfile ?? profile);
   return {
@@ -77,7 +77,8 @@ export function serverContext({ registry, profiles = {}, approval, ...shared }: 
     },
     schemas,
     caches: new Caches(),
-    currentGoals: new CurrentGoals(store),
+    currentGoals,
+    goals,
     read,
     schemaOf: (moduleSet) => schemas.get(moduleSet),
     profileOf: deviceProfile,
@@ -94,8 +95,7 @@ export function serverContext({ registry, profiles = {}, approval, ...shared }: 
       if (desired !== undefined) return desired;
       throw new RefusedError(`${name} was never imported. Run: tenure import ${name}`, [], FailureType.notImported);
     },
-    goalOf: async (moduleSet, items) => goals.store(moduleSet, await schemas.get(moduleSet), [...items]),
-    desiredGoal: async (desired) => goals.storeDesired(desired, await schemas.get(desired.moduleSet)),
+    desiredGoal: (desired) => goals.goal(desired),
   };
 }
 

@@ -3,19 +3,17 @@
  * policy and a plan can name it.
  */
 import { setImmediate } from "node:timers/promises";
-import { treeFromItems } from "../codec/items.ts";
 import type { ProposalDocument, ProposalFinding } from "../contract/documents.ts";
 import { compareText } from "../model/compare-text.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
-import type { Item } from "../model/item.ts";
-import type { Schema } from "../model/schema.ts";
 import { type PolicyExemption, type ValidationPolicy, withExemptions } from "../model/validation/policy.ts";
 import type { ValidationFinding } from "../model/validation/finding.ts";
 import { judgeChange, refusedBy } from "../plan/validation-findings.ts";
 import type { DesiredDevice, DesiredState, DeviceWrites } from "../services/desired-state.ts";
 import type { Proposal } from "../services/ownership/propose.ts";
-import { type ReadDocument, canonicalText, must, readFormat } from "../graph/documents/typed-documents.ts";
+import { type ReadDocument, canonicalText, readFormat } from "../graph/documents/typed-documents.ts";
 import { RefusedError } from "./refused-error.ts";
+import type { DesiredTrees } from "../services/ownership/unsent-nodes.ts";
 
 interface PolicyDocument extends ValidationPolicy {
   readonly format: "tenure-validation-policy/1";
@@ -34,11 +32,11 @@ export async function readPolicyDocument(
   return { name, rules, exemptions };
 }
 
-/** A proposal, what it was compiled from, and the schema of each device in that. */
+/** A proposal, and what it was compiled from. */
 export interface ProposedChange {
   readonly state: DesiredState;
   readonly proposal: Proposal;
-  readonly schemas: ReadonlyMap<string, Schema>;
+  readonly treesOf: (device: DesiredDevice, writes: DeviceWrites) => Promise<DesiredTrees>;
   /** The exemptions in the profile of a device, by device id. */
   readonly exemptionsOf?: (device: string) => Promise<readonly PolicyExemption[] | undefined>;
 }
@@ -61,11 +59,10 @@ export async function judgeProposal(
     // A device takes up to a second, so yield to the event loop.
     await setImmediate();
     const device = change.state.devices.get(writes.device);
-    const schema = change.schemas.get(writes.device);
-    if (device === undefined || schema === undefined) throw new RangeError(`no state of device ${writes.device}`);
-    const tree = (applied?: DeviceWrites) => must("desired state", treeFromItems(schema, itemsAfter(device, applied)));
+    if (device === undefined) throw new RangeError(`no state of device ${writes.device}`);
+    const { before, after } = await change.treesOf(device, writes);
     const exemptions = await change.exemptionsOf?.(writes.device);
-    const { introduced } = judgeChange(tree, tree(writes), withExemptions(policy, exemptions));
+    const { introduced } = judgeChange(before, after, withExemptions(policy, exemptions));
     judged.push({ device: device.device, name: device.name, introduced });
   }
   return judged.sort((a, b) => compareText(a.name, b.name));
@@ -116,21 +113,4 @@ export function diagnosticsOf(device: string, findings: readonly ValidationFindi
     ...(errorAppTag === undefined ? {} : { errorAppTag }),
     remedy: "correct the configuration, or add an exemption to the policy",
   }));
-}
-
-/** A changed node keeps its place, and new ones come last. */
-export function itemsAfter({ items }: Pick<DesiredDevice, "items">, writes: DeviceWrites | undefined): readonly Item[] {
-  const removed = new Set(writes?.remove);
-  const put = new Map(writes?.put.map(({ item }) => [item.path, item]));
-  // Comparing lengths spares most paths the hashing.
-  const lengths = new Set([...removed, ...put.keys()].map(({ length }) => length));
-  const after: Item[] = [];
-  for (const { item } of items.values()) {
-    if (!lengths.has(item.path.length)) after.push(item);
-    else if (!removed.has(item.path)) {
-      after.push(put.get(item.path) ?? item);
-      put.delete(item.path);
-    }
-  }
-  return [...after, ...put.values()];
 }

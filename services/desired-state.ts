@@ -248,3 +248,20 @@ export interface RevisionBody {
   readonly evidence: readonly Evidence[];
   readonly basis: RevisionBasis;
 }
+
+/** A changed node keeps its place, and new ones come last. */
+export function itemsAfter({ items }: Pick<DesiredDevice, "items">, writes: DeviceWrites | undefined): readonly Item[] {
+  const removed = new Set(writes?.remove);
+  const put = new Map(writes?.put.map(({ item }) => [item.path, item]));
+  // Comparing lengths spares most paths the hashing.
+  const lengths = new Set([...removed, ...put.keys()].map(({ length }) => length));
+  const after: Item[] = [];
+  for (const { item } of items.values()) {
+    if (!lengths.has(item.path.length)) after.push(item);
+    else if (!removed.has(item.path)) {
+      after.push(put.get(item.path) ?? item);
+      put.delete(item.path);
+    }
+  }
+  return [...after, ...put.values()];
+}

@@ -2,7 +2,7 @@
  * What device activities keep at the graph's owner and read from there: observations with their secrets sealed, plan
  * sections with both trees they speak of, schemas.
  */
-import { ContentWriter } from "../../codec/json/content-writer.ts";
+import { writeContent } from "../../codec/json/content-writer.ts";
 import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { ObservationDocument, ScopeDocument } from "../../contract/documents.ts";
 import { FailureType } from "../../contract/failure.ts";
@@ -19,26 +19,30 @@ import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profi
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 import { type DeviceKnowledge, readKnowledge } from "../../graph/documents/device-knowledge.ts";
-import { SchemaCache, cacheContent, canonicalText, must } from "../../graph/documents/typed-documents.ts";
+import { SchemaCache, canonicalText, must } from "../../graph/documents/typed-documents.ts";
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { type SectionBase, loadSectionBase } from "../../server/transactions/section-base.ts";
 import { type LastRead, LastReads, type StoredRead } from "./last-reads.ts";
+import { treeOfContent } from "../../graph/documents/content-trees.ts";
+import { LRUCache } from "lru-cache";
 
 /** A read of a device as it was kept. */
 export interface KeptObservation extends StoredRead {
   /** Sealed. */
-  readonly tree: DataTree;
-  /** Writes trees that share most of their nodes with `tree` cheaply. */
-  readonly writer: ContentWriter;
+  readonly treeOf: () => DataTree;
   readonly read: ConfigRead;
 }
+
+const MANY_OPERATIONS = 5000;
 
 export class DeviceDocuments {
   readonly lastReads: LastReads;
   readonly #owner: ServerClient;
   readonly #secrets: SecretBox;
   readonly #schemas: SchemaCache;
+  /** Each step of a transaction would parse one again, for seconds. */
+  readonly #largeSections = new LRUCache<string, SectionBase>({ max: 2, ttl: 60_000, ttlAutopurge: true });
 
   constructor(owner: ServerClient, secrets: SecretBox) {
     this.lastReads = new LastReads(secrets);
@@ -100,11 +104,13 @@ export class DeviceDocuments {
     preview = false,
   ): Promise<KeptObservation> {
     const { tree, scope } = await this.#keepParts(device, known.profile, read, preview);
-    const writer = new ContentWriter(tree.schema);
-    const content = await this.put(cacheContent(tree, writer).text);
+    const { text, isExact } = writeContent(tree);
+    const content = await this.put(text);
     const observation = await this.#keepObservation(device, known, { read, content, scope });
     if (!preview) this.lastReads.remember(device, known.knowledge, read, { observation, content, scope });
-    return { observation, content, tree, writer, read, scope };
+    // The tree of the document shares its entries and its validation with an equal goal.
+    const treeOf = (): DataTree => (isExact ? treeOfContent(tree.schema, text, { digest: content }) : tree);
+    return { observation, content, treeOf, read, scope };
   }
 
   /** `keep` for a read that is known to have this stored content. Returns the digest of the observation. */
@@ -125,7 +131,7 @@ export class DeviceDocuments {
     profile: DeviceProfile,
     read: ConfigRead,
     preview: boolean,
-  ): Promise<Pick<KeptObservation, "tree" | "scope">> {
+  ): Promise<{ readonly tree: DataTree; readonly scope: ScopeSummary }> {
     const own = withoutReserved(read.tree, profile.quirks);
     const report = scopeReport({ ...read, tree: own }, profile);
     const scope = await this.#keepScope(report);
@@ -175,9 +181,13 @@ export class DeviceDocuments {
   }
 
   async section(digest: string): Promise<SectionBase> {
+    const known = this.#largeSections.get(digest);
+    if (known !== undefined) return known;
     const bytes = await this.#owner.getDocument(digest);
     const section = must("plan section", parseSectionDocument(bytes, { expected: digest, actual: digestOf(bytes) }));
-    return loadSectionBase((each) => this.get(each), await this.#schemas.get(section.moduleSet), section);
+    const base = await loadSectionBase((each) => this.get(each), await this.#schemas.get(section.moduleSet), section);
+    if (base.operations.length >= MANY_OPERATIONS) this.#largeSections.set(digest, base);
+    return base;
   }
 
   async put(content: string): Promise<string> {

@@ -8,7 +8,7 @@ import { writeTraits } from "../../providers/write.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import type { DeviceKnowledge } from "../../graph/documents/device-knowledge.ts";
-import type { DeviceDocuments } from "./device-documents.ts";
+import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
 import { withDevice } from "./device-session.ts";
 import { readDeviceState } from "./health/read-device-state.ts";
 import { type SectionRequest, makeSection } from "./plan-section.ts";
@@ -48,11 +48,20 @@ export function createDeviceReadActivities({ registry, documents }: DeviceReadOp
 
   function section(
     { connection, knowledge, user }: ReadSession,
-    wish: Pick<SectionRequest, "purpose" | "target" | "direction" | "options" | "paths" | "decisionMs" | "observed">,
+    wish: Pick<SectionRequest, "purpose" | "target" | "direction" | "options" | "paths" | "decisionMs"> & {
+      readonly observed: KeptObservation;
+    },
   ): Promise<PlannedSection> {
     const access = { address: connection.address, localAddress: connection.localAddress, user };
     const write = writeOf(wish.target.device, connection, knowledge.profile);
-    return makeSection({ ...wish, knowledge, access, write, documents });
+    return makeSection({
+      ...wish,
+      observed: { ...wish.observed, tree: wish.observed.treeOf() },
+      knowledge,
+      access,
+      write,
+      documents,
+    });
   }
 
   return {
@@ -75,7 +84,7 @@ export function createDeviceReadActivities({ registry, documents }: DeviceReadOp
         const subject = { device: target.device.id, revision: target.revision };
         const last = documents.lastReads.inSync(target);
         const observed = await documents.observeChange(target.device, session.connection, session.knowledge, last);
-        if (!("tree" in observed))
+        if (!("read" in observed))
           return { kind: "in-sync", ...subject, observation: observed.observation, ...observed.scope };
         const found = await section(session, { ...DRIFT_CHECK, target, observed });
         if (found.operations > 0 || found.undecided !== undefined)

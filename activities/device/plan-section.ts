@@ -12,17 +12,10 @@ import type { ManagementAccess } from "../../plan/management-path.ts";
 import { instancesAt } from "../../plan/narrow.ts";
 import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
 import type { PlanningInput } from "../../plan/section/planning-input.ts";
-import { type DeviceChange, changeTarget } from "../../plan/target.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
 import type { DeviceKnowledge } from "../../graph/documents/device-knowledge.ts";
-import {
-  cacheContent,
-  cachedTree,
-  canonicalText,
-  loadTree,
-  readFormat,
-  treeOfContent,
-} from "../../graph/documents/typed-documents.ts";
+import { contentText, loadTree, storeEdited, treeOfContent } from "../../graph/documents/content-trees.ts";
+import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
 import { ownerLookup, withOwners } from "../../server/plans/planning/missing-owners.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../../server/validation-policy.ts";
@@ -46,7 +39,7 @@ export interface SectionRequest {
   readonly decisionMs?: number;
   readonly knowledge: DeviceKnowledge;
   readonly access: ManagementAccess;
-  readonly observed: KeptObservation;
+  readonly observed: KeptObservation & { readonly tree: DataTree };
   /** Undefined for a read-only device. */
   readonly write: PlanSection["write"];
   readonly documents: DeviceDocuments;
@@ -101,15 +94,14 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
   const { target, observed, documents, options, direction, access } = request;
   const { profile, device } = request.knowledge;
   const { schema } = observed.tree;
-  const load = (digest: string): Promise<DataTree> => loadTree((each) => documents.get(each), schema, digest);
+  const load = (digest: string): Promise<DataTree> =>
+    loadTree((each) => documents.get(each), schema, digest, observed.tree);
   const goalBefore = await load(target.goalBefore);
   const wish = await optional<WishDocument>(documents, target.wish, "tenure-wish/1");
   const change = wish ?? { put: [], remove: [] };
   const includeDrift = options.includeDrift === "include";
   const stated = wish?.stated?.filter(({ repair }) => !(includeDrift && repair)) ?? [];
   const known = attributions(schema, proposal, { ...wish, stated });
-  if (target.goalBefore === observed.content && cachedTree(schema, target.goalAfter) === undefined)
-    cacheLikelyGoal(observed, change);
   const earlier = target.earlier && { since: target.earlier.since, text: await documents.get(target.earlier.goal) };
   const owners =
     request.purpose === "plan"
@@ -130,21 +122,14 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
     goalBefore,
     goalAfter: target.goalAfter === target.goalBefore ? goalBefore : await load(target.goalAfter),
     change,
-    earlier: earlier && { since: earlier.since, goal: () => treeOfContent(schema, earlier.text) },
+    earlier: earlier && {
+      since: earlier.since,
+      goal: () => treeOfContent(schema, earlier.text, { similar: goalBefore }),
+    },
     seal: (tree) => documents.redact(target.device, profile, tree),
     attributions: known,
     cause: proposal && causeOfAll(proposal, known),
   };
-}
-
-/** On a device without drift, the goal after a change is nearly always this tree. It is used only if the digests agree. */
-function cacheLikelyGoal({ tree, writer }: KeptObservation, change: DeviceChange): void {
-  try {
-    cacheContent(changeTarget(tree, change), writer);
-  } catch (error) {
-    // The change may name nodes outside the managed scope. The goal is then parsed.
-    if (!(error instanceof RangeError)) throw error;
-  }
 }
 
 function refuseUnsendable({ write }: SectionRequest, { operations, scopeErrors }: DevicePlan): void {
@@ -176,7 +161,7 @@ async function storeSection(
     goalBefore: target.goalBefore,
     goalAfter: plan.accepted === undefined ? target.goalAfter : await documents.put(renderGoal(plan.accepted.goal)),
     observation: observed.observation,
-    expectedState: await documents.put(cacheContent(plan.expected, observed.writer).text),
+    expectedState: await storeEdited((text) => documents.put(text), observed.tree, contentText(plan.expected)),
     moduleSet: target.device.moduleSet ?? "",
     profile: request.knowledge.knowledge,
     ...(target.validationPolicy === undefined ? {} : { validationPolicy: target.validationPolicy }),

@@ -10,7 +10,7 @@ import type { Sample } from "../figure.ts";
 import type { WorkReport } from "../measure.ts";
 import { benchModules } from "../model/modules.ts";
 import type { ReadTask } from "./clients.ts";
-import { forgetReplies } from "../../providers/netconf/reply-cache.ts";
+import { forgetReplies, forgetRuns } from "../../providers/netconf/reply-cache.ts";
 
 function countLeafs(children: Children): number {
   let count = 0;
@@ -38,6 +38,7 @@ let facts: WorkReport["facts"] | undefined;
 const memoryBefore = process.memoryUsage.rss();
 while (samples.length < reads) {
   forgetReplies();
+  forgetRuns();
   const stop = startClock();
   const { tree } = await connection.readConfig(schema);
   samples.push(stop());

@@ -9,6 +9,9 @@ const marker = new TextEncoder().encode("]]>]]>");
 /** RFC 6242, 4.2: chunk-size is at most this. */
 const maxChunkSize = 4_294_967_295;
 
+/** Allocated for a chunk that is only announced. */
+const MAX_RESERVED = 4 * 1024 * 1024;
+
 /** Default upper bound of one message: 256 MiB. */
 export const defaultMaxMessageBytes = 256 * 1024 * 1024;
 
@@ -203,6 +206,7 @@ export class FrameDecoder {
       if (this.#message.length + this.#size > this.#maxMessageBytes) {
         return this.#tooLarge();
       }
+      this.#message.reserve(Math.min(this.#size, MAX_RESERVED));
       this.#remaining = this.#size;
       this.#chunks += 1;
       this.#state = "data";
@@ -316,15 +320,19 @@ class OctetBuffer {
     return this.#length;
   }
 
-  append(bytes: Uint8Array): void {
-    const needed = this.#length + bytes.length;
+  reserve(count: number): void {
+    const needed = this.#length + count;
     if (needed > this.#octets.length) {
       const grown = new Uint8Array(Math.max(needed, this.#octets.length * 2, 1024));
       grown.set(this.#octets.subarray(0, this.#length));
       this.#octets = grown;
     }
+  }
+
+  append(bytes: Uint8Array): void {
+    this.reserve(bytes.length);
     this.#octets.set(bytes, this.#length);
-    this.#length = needed;
+    this.#length += bytes.length;
   }
 
   take(): Uint8Array {

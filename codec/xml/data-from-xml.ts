@@ -12,6 +12,7 @@ import { type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
 import { formatOpaqueXml } from "./data-opaque.ts";
 import { type XmlElementStart, type XmlHandler, XmlTreeBuilder } from "./read-xml.ts";
 import type { XmlAttribute, XmlElement, XmlScope } from "./xml-element.ts";
+import type { DataNode } from "../../model/tree.ts";
 
 /** Namespace of the attribute `default` (RFC 6243 section 6). */
 export const withDefaultsNamespace = "urn:ietf:params:xml:ns:netconf:default:1.0";
@@ -94,6 +95,8 @@ export class XmlDataReader implements XmlHandler {
   #opaque: OpenOpaque | undefined;
   /** Depth within an element that is passed over. */
   #passedOver = 0;
+  #specialLeafs = 0;
+  readonly #isSecret: ((node: DataSchemaNode) => boolean) | undefined;
   #namespace: string | undefined;
   #module: string | undefined;
   #scope: XmlScope | undefined;
@@ -102,6 +105,7 @@ export class XmlDataReader implements XmlHandler {
   constructor(schema: Schema, options: XmlDataReaderOptions) {
     const { locate } = options;
     this.#schema = schema;
+    this.#isSecret = options.scope?.isSecret;
     this.#dialect = options.encoding?.xmlDialect;
     this.#assembler = new TreeAssembler(schema, options, (end) => locate?.(end));
     this.#parent = this.#assembler.root;
@@ -109,12 +113,28 @@ export class XmlDataReader implements XmlHandler {
 
   /** Is nothing open? */
   get isAtTop(): boolean {
+    return this.parent === this.#assembler.root;
+  }
+
+  /** The parent of the next element. Undefined within a leaf, anydata or an element that is skipped. */
+  get parent(): OpenParent | undefined {
+    return this.#leaf === undefined && this.#opaque === undefined && this.#passedOver === 0 ? this.#parent : undefined;
+  }
+
+  /** Grows with each problem, secret, tagged default and first use of a dialect. */
+  get irregularities(): number {
+    const { namespace, keywordKeys } = this.dialectUse;
     return (
-      this.#parent === this.#assembler.root &&
-      this.#leaf === undefined &&
-      this.#opaque === undefined &&
-      this.#passedOver === 0
+      this.#assembler.problems +
+      this.#specialLeafs +
+      Number(namespace !== undefined) +
+      Number(keywordKeys !== undefined)
     );
+  }
+
+  /** Adds a node as if its element had been read. */
+  add(node: DataNode, end: number): void {
+    this.#assembler.add(this.#parent, node, end);
   }
 
   /** Needs every element closed. */
@@ -161,7 +181,8 @@ export class XmlDataReader implements XmlHandler {
     }
   }
 
-  close(): void {
+  /** Returns the node if a list entry ends. */
+  close(): DataNode | undefined {
     if (this.#passedOver > 0) {
       this.#passedOver -= 1;
     } else if (this.#opaque !== undefined) {
@@ -171,9 +192,10 @@ export class XmlDataReader implements XmlHandler {
       this.#closeLeaf(this.#leaf);
     } else {
       const closed = this.#parent;
-      this.#assembler.close(closed);
       this.#parent = closed.parent ?? closed;
+      return this.#assembler.close(closed);
     }
+    return undefined;
   }
 
   #schemaOf({ name, namespace }: XmlElementStart): DataSchemaNode | undefined {
@@ -245,6 +267,7 @@ export class XmlDataReader implements XmlHandler {
     }
     if (start.attributes.length > 0) this.#annotate(start, this.#leafPlace(schema, value), end);
     const tag = start.attributes.length > 0 && isTaggedDefault(start) ? "default" : "none";
+    if (tag === "default" || this.#isSecret?.(schema) === true) this.#specialLeafs += 1;
     if (schema.kind === "leaf") {
       this.#assembler.leaf(parent, schema, value, this.#assembler.originOf(schema, value, tag), end);
     } else if (value !== undefined && !(tag === "default" && schema.config)) {

@@ -65,7 +65,8 @@ export interface XmlHandler {
   /** `end` is the offset right behind the start tag; `startOfTag` gives where the tag begins. */
   open(start: XmlElementStart, end: number): void;
   text(value: string): void;
-  close(): void;
+  /** `end` is the offset right behind the element, where there is a text. */
+  close(end?: number): void;
 }
 
 /** Where the start tag begins that ends at `end`: a `<` stands nowhere inside of a tag. */
@@ -182,7 +183,7 @@ export function readXml(text: string, handler: XmlHandler, options: ReadXmlOptio
     closed = openNames.pop();
     scope = scopes[scopes.length - 1] ?? documentScope;
     state.handling = true;
-    handler.close();
+    handler.close(parser.position);
     state.handling = false;
   });
 

@@ -1,17 +1,9 @@
-/**
- * Documents in their typed form: trees, module sets with their compiled schema, observations. Whoever plans and whoever
- * shows desired state reads them through here, so that one digest means one tree everywhere.
- */
-import { getHeapStatistics } from "node:v8";
+/** Documents in their typed form: module sets with their compiled schema, and observations. */
 import canonicalize from "canonicalize";
-import { LRUCache } from "lru-cache";
-import { type Content, ContentWriter } from "../../codec/json/content-writer.ts";
-import { dataFromJsonText } from "../../codec/json/data-from-json.ts";
 import type { ObservationDocument } from "../../contract/documents.ts";
 import type { ModuleSetDocument } from "../../contract/module-documents.ts";
 import { type Result, formatDiagnostic } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
-import type { DataTree } from "../../model/tree.ts";
 import type { CompileJob } from "../../runtime/schema/compile-thread.ts";
 import { schemaLoader } from "../../runtime/schema/schema-loader.ts";
 import { digestOf, nativeText } from "../canonical-json.ts";
@@ -32,59 +24,6 @@ export function canonicalText(value: object): string {
   const text = nativeText(json) ?? canonicalize(json);
   if (text === undefined) throw new DocumentError("document", "cannot be encoded as JSON");
   return text;
-}
-
-const contents = new WeakMap<DataTree["roots"], Content>();
-
-/** The normalised content of a configuration: sorted, defaults left out, secrets sealed, origins that are not `set` told. */
-export function contentText(tree: DataTree): string {
-  return (contents.get(tree.roots) ?? new ContentWriter(tree.schema).write(tree)).text;
-}
-
-/** The text of `contentText` with its digest. `treeOfContent` and `loadTree` then return its tree without parsing. */
-export function cacheContent(
-  tree: DataTree,
-  writer: ContentWriter = new ContentWriter(tree.schema),
-): { readonly text: string; readonly digest: string } {
-  const { text, tree: readBack } = contents.get(tree.roots) ?? writer.write(tree);
-  const digest = digestOf(text);
-  const kept = cachedTree(tree.schema, digest) ?? readBack;
-  if (kept !== undefined) trees.set(digest, kept, { size: text.length });
-  contents.set(tree.roots, { text, tree: kept });
-  return { text, digest };
-}
-
-/** By the digest of the text, and sized by its length; a tree takes up to ten times as much memory. */
-const trees = new LRUCache<string, DataTree>({
-  max: 2000,
-  maxSize: Math.floor(Math.min(64 * 1024 * 1024, getHeapStatistics().heap_size_limit / 64)),
-  ttl: 600_000,
-  ttlAutopurge: true,
-});
-
-export function forgetTrees(): void {
-  trees.clear();
-}
-
-export function cachedTree(schema: Schema, digest: string): DataTree | undefined {
-  const known = trees.get(digest);
-  return known?.schema === schema ? known : undefined;
-}
-
-/** The tree of a content or goal document, which is read only if the tree is not cached. */
-export async function loadTree(read: ReadDocument, schema: Schema, digest: string): Promise<DataTree> {
-  return cachedTree(schema, digest) ?? treeOfContent(schema, await read(digest));
-}
-
-/** Reads a content or goal document. Equal texts are parsed once. */
-export function treeOfContent(schema: Schema, text: string): DataTree {
-  const digest = digestOf(text);
-  const known = cachedTree(schema, digest);
-  if (known !== undefined) return known;
-  const options = { dialect: "tenure", unknown: "error", nodes: "config", defaultsMode: "explicit" } as const;
-  const tree = must("content", dataFromJsonText(schema, text, { ...options, source: "content" }));
-  trees.set(digest, tree, { size: text.length });
-  return tree;
 }
 
 export async function readObservation(read: ReadDocument, digest: string): Promise<ObservationDocument> {

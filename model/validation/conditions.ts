@@ -12,6 +12,7 @@ import type { Findings } from "./finding.ts";
 import { type Place, textOf } from "./place.ts";
 import type { LevelRules, ValidatedNodes } from "./schema-rules.ts";
 import { contextOfWhen } from "./when-context.ts";
+import { mayMatch } from "../packed-entries.ts";
 
 /** An expression that cannot be read, with the reason. */
 type Readiness =
@@ -170,6 +171,7 @@ export class Conditions {
   }
 
   #cannot(expression: SchemaExpression, owner: DataSchemaNode | undefined, reason: string): void {
+    this.#findings.count += 1;
     if (this.#notEvaluated.has(expression)) return;
     this.#notEvaluated.add(expression);
     this.#findings.add({
@@ -203,8 +205,9 @@ function sameText({ value }: XPathNode, other: Place["value"]): boolean {
   return value?.kind === "plain" && other?.kind === "plain" && value.text === other.text;
 }
 
-function secretNames(children: Children, into = new Set<string>()): ReadonlySet<string> {
+export function secretNames(children: Children, into = new Set<string>()): ReadonlySet<string> {
   for (const node of children.values()) {
+    if (!mayMatch(node, "keyId")) continue;
     if (hasChildren(node)) secretNames(node.children, into);
     else if (node.kind !== "anydata" && node.value.kind === "sealed") into.add(node.schema.name);
   }

@@ -114,6 +114,8 @@ export interface FindingReport {
  * broken everywhere does not hide the others.
  */
 export class Findings {
+  /** Grows with each problem, also one that is not listed. */
+  count = 0;
   readonly #found: ValidationFinding[] = [];
   readonly #rules = new Map<string, RuleCount>();
   readonly #limit: number;
@@ -124,6 +126,7 @@ export class Findings {
   }
 
   add(report: FindingReport): void {
+    this.count += 1;
     const { code, schemaPath, position } = report;
     const key = `${code} ${schemaPath} ${position === undefined ? "" : formatPlace({ kind: "source", position })}`;
     const rule = this.#rules.get(key);

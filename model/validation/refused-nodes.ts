@@ -9,6 +9,7 @@ import { type Children, type DataNode, type DataTree, hasChildren } from "../tre
 import { Conditions } from "./conditions.ts";
 import { Findings } from "./finding.ts";
 import { type Place, dataPlace, pathOf, rootPlace } from "./place.ts";
+import { type FaultyNodes, revalidate } from "./revalidate.ts";
 
 export interface RefusedNode {
   readonly path: InstancePath;
@@ -19,20 +20,26 @@ export interface RefusedNode {
 /**
  * The tree with each refused node as `decide` says: gone where it gives nothing, else what it gives in its place; the node itself stays. What
  * depends on changed nodes is looked at again, until nothing changes. The same tree where nothing does. Needs a complete configuration, and from
- * `decide` the same answer for what it put there.
+ * `decide` the same answer for what it put there. With `similar`, it searches only where `revalidate` has findings.
  */
-export function settleRefused(tree: DataTree, decide: (refused: RefusedNode) => DataNode | undefined): DataTree {
+export function settleRefused(
+  tree: DataTree,
+  decide: (refused: RefusedNode) => DataNode | undefined,
+  similar?: DataTree,
+): DataTree {
   if (![...tree.schema.roots.values()].some(hasWhen)) return tree;
   let roots = tree.roots;
   for (;;) {
     const conditions = new Conditions({ ...tree, roots }, { nodes: "config", findings: new Findings(1) });
-    const settled = settleBelow(rootPlace(roots), { conditions, decide });
+    const faulty = similar && revalidate({ ...tree, roots }, similar).faulty;
+    const settled = settleBelow(rootPlace(roots), { conditions, decide, faulty });
     if (settled === roots) return roots === tree.roots ? tree : { ...tree, roots };
     roots = settled;
   }
 }
 
 interface Settling {
+  readonly faulty: FaultyNodes | undefined;
   readonly conditions: Conditions;
   readonly decide: (refused: RefusedNode) => DataNode | undefined;
 }
@@ -46,6 +53,7 @@ function settleBelow(place: Place, settling: Settling): Children {
     const { schema } = node;
     if (!hasWhen(schema)) continue;
     if (!failing.has(schema)) failing.set(schema, settling.conditions.failing(place, schema));
+    if (failing.get(schema) === undefined && settling.faulty?.has(schema, key) === false) continue;
     const now = settle(dataPlace(place, node), node, failing.get(schema), settling);
     if (now === node) continue;
     settled ??= new Map(children);

@@ -8,7 +8,7 @@
  * a change is decided by a policy (policy.ts), not here.
  */
 import type { DataSchemaNode } from "../schema.ts";
-import type { DataNode, DataTree } from "../tree.ts";
+import { type DataNode, type DataTree, nodeKey } from "../tree.ts";
 import { checkChoices, reportMissing } from "./check-demanded.ts";
 import { checkCount, checkUnique } from "./check-elements.ts";
 import { References } from "./check-reference.ts";
@@ -54,28 +54,52 @@ export function validateTree(tree: DataTree, options: ValidateOptions = {}): rea
     if (findings.all().length > 0) return findings.all();
   }
   const rules = rulesOf(tree.schema, nodes);
-  new TreeValidation(tree, { rules, nodes, findings }).level(rootPlace(tree.roots), rules);
+  new TreeValidation(tree, { rules, nodes, findings }).run(undefined);
   return findings.all();
 }
 
-class TreeValidation {
+/** The parts of a configuration that an earlier validation does not cover. */
+export interface Revisit {
+  readonly added: ReadonlySet<DataNode>;
+  /** The ancestors of changed nodes. */
+  readonly above: ReadonlySet<DataNode>;
+  /** The empty key stands for the `unique` constraints of a list. */
+  readonly isInDoubt: (schema: DataSchemaNode, key: string) => boolean;
+}
+
+interface ValidationContext {
+  readonly rules: LevelRules;
+  readonly nodes: ValidatedNodes;
+  readonly findings: Findings;
+  /** Filled for a later `Revisit`. */
+  readonly trace?: {
+    readonly evaluated: Set<NodeRules>;
+    readonly faulty: { add(schema: DataSchemaNode, key: string): void };
+  };
+}
+
+export class TreeValidation {
+  readonly #tree: DataTree;
+  readonly #context: ValidationContext;
   readonly #findings: Findings;
   readonly #conditions: Conditions;
   readonly #references: References;
-  readonly #nodes: ValidatedNodes;
 
-  constructor(
-    tree: DataTree,
-    context: { readonly rules: LevelRules; readonly nodes: ValidatedNodes; readonly findings: Findings },
-  ) {
+  constructor(tree: DataTree, context: ValidationContext) {
+    this.#tree = tree;
+    this.#context = context;
     this.#findings = context.findings;
-    this.#nodes = context.nodes;
     this.#conditions = new Conditions(tree, context);
     this.#references = new References(tree, context.rules, this.#conditions);
   }
 
-  /** Checks everything below a place that exists. */
-  level(place: Place, level: LevelRules): void {
+  run(revisit: Revisit | undefined): void {
+    this.#level(rootPlace(this.#tree.roots), this.#context.rules, revisit);
+  }
+
+  /** Checks what is below a place that exists: everything, or what `revisit` selects. */
+  #level(place: Place, level: LevelRules, revisit: Revisit | undefined): void {
+    const { trace } = this.#context;
     const { children } = place;
     const allowed = new AllowedNodes(this.#conditions, place);
     const chosen = chosenCases(level, children.values());
@@ -83,7 +107,7 @@ class TreeValidation {
       checkChoices(this.#findings, place, {
         level,
         chosen,
-        nodes: this.#nodes,
+        nodes: this.#context.nodes,
         allow: (index) => this.#conditions.allowChoice(place, level, index),
       });
     }
@@ -93,12 +117,24 @@ class TreeValidation {
       if (rules === undefined) continue;
       if (entries.size > 0) entries.get(rules)?.push(node);
       if (rules.quiet) continue;
-      const instance = dataPlace(place, node);
+      trace?.evaluated.add(rules);
+      const [instance, { count }] = [dataPlace(place, node), this.#findings];
       this.#checkWhen(instance, rules, allowed);
-      this.#instance(instance, rules);
+      if (revisit === undefined || revisit.added.has(node)) this.#instance(instance, rules);
+      else if (revisit.above.has(node) || revisit.isInDoubt(node.schema, nodeKey(node)))
+        this.#instance(instance, rules, revisit);
+      if (this.#findings.count > count) trace?.faulty.add(node.schema, nodeKey(node));
     }
-    for (const [rules, found] of entries) this.#elements(place, rules, found, { chosen, allowed });
+    for (const [rules, found] of entries) {
+      trace?.evaluated.add(rules);
+      this.#count(place, rules, found, { chosen, allowed });
+      if (found.length < 2 || revisit?.isInDoubt(rules.schema, "") === false) continue;
+      const { count } = this.#findings;
+      checkUnique({ findings: this.#findings, conditions: this.#conditions }, place, { rules, entries: found });
+      if (this.#findings.count > count) trace?.faulty.add(rules.schema, "");
+    }
     for (const rules of level.absent) {
+      trace?.evaluated.add(rules);
       if (!stands(rules, children)) this.#absent(place, rules, { level, chosen, allowed });
     }
   }
@@ -112,19 +148,20 @@ class TreeValidation {
   }
 
   /** Checks a node that exists, whether or not it stands in the data itself. */
-  #instance(place: Place, rules: NodeRules): void {
+  #instance(place: Place, rules: NodeRules, revisit?: Revisit): void {
     if (rules.reference !== undefined) this.#references.check(place, rules.reference, this.#findings);
     if (rules.schema.musts.length > 0) this.#conditions.checkMusts(place, rules.schema);
     const { data } = place;
     if (data?.kind === "entry") {
       for (const { index, rules: key } of rules.keys) {
+        this.#context.trace?.evaluated.add(key);
         this.#instance(impliedPlace(place, key.schema, data.keys[index]), key);
       }
     }
-    if (rules.level !== undefined && !rules.level.quiet) this.level(place, rules.level);
+    if (rules.level !== undefined && !rules.level.quiet) this.#level(place, rules.level, revisit);
   }
 
-  #elements(
+  #count(
     parent: Place,
     rules: NodeRules,
     entries: readonly DataNode[],
@@ -137,9 +174,6 @@ class TreeValidation {
       if (allowed.of(rules.schema) !== "allowed" || !isChosen(rules.memberships, chosen)) return;
     }
     checkCount(this.#findings, parent, { rules, count: entries.length });
-    if (entries.length > 1) {
-      checkUnique({ findings: this.#findings, conditions: this.#conditions }, parent, { rules, entries });
-    }
   }
 
   #absent(

@@ -115,7 +115,7 @@ function highest(nodes: PossibleNodes, axis: XPathAxis): number {
 }
 
 /** The number of nodes on the way from the top to it, itself included. */
-function depthOf(node: PossibleNode): number {
+export function depthOf(node: PossibleNode): number {
   let depth = 0;
   for (let at: DataSchemaNode | undefined = node === "root" ? undefined : node; at !== undefined; at = at.parent)
     depth += 1;

@@ -3,6 +3,7 @@ import { getOrCreate } from "../../model/grouped.ts";
 import type { DataSchemaNode } from "../../model/schema.ts";
 import { type Children, type DataNode, type DataTree, isUserOrdered } from "../../model/tree.ts";
 import { type Value, valuesEqual } from "../../model/value.ts";
+import { haveSameText } from "../../model/packed-entries.ts";
 
 /** Each step of a transaction asks about the same pairs again. */
 const answers = new WeakMap<Children, WeakMap<Children, boolean>>();
@@ -38,6 +39,7 @@ function isSameOrder(list: DataSchemaNode, a: Children, b: Children): boolean {
 
 function isSameNode(a: DataNode, b: DataNode): boolean {
   if (a.schema !== b.schema) return false;
+  if (haveSameText(a, b)) return true;
   switch (a.kind) {
     case "leaf":
       return b.kind === "leaf" && a.origin === b.origin && isSameValue(a.value, b.value);

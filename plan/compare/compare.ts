@@ -32,6 +32,7 @@ import { isSurelyWritten } from "./result-cases.ts";
 import { isSet, setSubtree } from "./set-content.ts";
 import { specialLists } from "./special-lists.ts";
 import { placedEntries } from "./user-order.ts";
+import { haveSameText, mayContain, mayMatch } from "../../model/packed-entries.ts";
 
 /** The server's basic mode for defaults (RFC 6243, 2.1 to 2.3), as the observation recorded it. */
 export type ServerDefaultsMode = "explicit" | "trim" | "report-all";
@@ -86,6 +87,8 @@ class Comparer {
   readonly #schema: Schema;
   readonly #options: CompareOptions;
   readonly #defaults = new Map<LeafSchema, Value>();
+  readonly #hasCases = mayContain(({ cases }) => cases.length > 0);
+  readonly #hasListDefaults = mayContain((each) => each.kind === "leaf-list" && each.defaultTexts.length > 0);
 
   constructor(schema: Schema, options: CompareOptions) {
     this.#schema = schema;
@@ -145,7 +148,8 @@ class Comparer {
       case "container":
       case "entry":
         if (other === undefined && (node.kind === "entry" || node.schema.presence)) this.#create(level, node);
-        else this.compareLevel(level.below(node, { desired: node, observed: other }));
+        else if (!this.#isSettled(node, other))
+          this.compareLevel(level.below(node, { desired: node, observed: other }));
         return;
       case "anydata":
         if (other?.kind === "anydata") this.#compareOpaque(level, node, other);
@@ -154,6 +158,12 @@ class Comparer {
       case "leaf-list-entry":
         if (other === undefined) this.#create(level, node);
     }
+  }
+
+  /** Equal entries have no difference, unless a default in a case of a choice may be only reported. */
+  #isSettled(node: DataNode, other: DataNode | undefined): boolean {
+    if (!haveSameText(node, other)) return false;
+    return !this.#hasCases(node) || !(mayMatch(node, '"@') || this.#hasListDefaults(node));
   }
 
   #desiredLeaf(level: Level, node: LeafNode, other: LeafNode | undefined): void {

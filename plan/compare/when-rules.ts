@@ -35,7 +35,7 @@ export class WhenRules {
    */
   possible(desired: DataTree): { readonly tree: DataTree; readonly findings: readonly Finding[] } {
     const findings: Finding[] = [];
-    const tree = settleRefused(desired, (refused) => {
+    const tree = this.#settle(desired, (refused) => {
       const { path, node, when } = refused;
       const shown = findNode(this.#observed, path);
       if (node === shown || !this.#isMinded(refused)) return node;
@@ -75,7 +75,7 @@ export class WhenRules {
       written.below(path).length > 0 ||
       written.atOrAbove(path).some((each) => each.op !== "move" || each.path.length === path.length);
     const deleted: RefusedNode[] = [];
-    settleRefused(applyOperations(this.#observed, operations), (refused) => {
+    this.#settle(applyOperations(this.#observed, operations), (refused) => {
       if (isWritten(refused.path) || !this.#isMinded(refused)) return refused.node;
       if (isSet(refused.node)) deleted.push(refused);
       return undefined;
@@ -83,10 +83,14 @@ export class WhenRules {
     return deleted;
   }
 
+  #settle(tree: DataTree, decide: (refused: RefusedNode) => DataNode | undefined): DataTree {
+    return settleRefused(tree, decide, this.#observed);
+  }
+
   #isMinded(refused: RefusedNode): boolean {
     if (this.#ignored === undefined) {
       const ignored = new Set<DataSchemaNode>();
-      settleRefused(this.#observed, ({ node }) => {
+      this.#settle(this.#observed, ({ node }) => {
         ignored.add(node.schema);
         return node;
       });
@@ -100,13 +104,15 @@ export class WhenRules {
 export function falseConditions(
   tree: DataTree,
   policy: ValidationPolicy | undefined,
+  similar?: DataTree,
 ): ReadonlyMap<string, RefusedNode> {
   const found = new Map<string, RefusedNode>();
-  settleRefused(tree, (refused) => {
+  const decide = (refused: RefusedNode): DataNode | undefined => {
     if (!isEnforced(refused, policy)) return refused.node;
     found.set(formatInstancePath(refused.path), refused);
     return undefined;
-  });
+  };
+  settleRefused(tree, decide, similar);
   return found;
 }
 

@@ -18,6 +18,7 @@ import type { Finding } from "../finding.ts";
 import { NodePatterns } from "./profile/node-patterns.ts";
 import { secretReturnOf } from "./secrets/secret-rule.ts";
 import { vanishes } from "./without-nodes.ts";
+import { haveSameText, mayContain } from "../../model/packed-entries.ts";
 
 /** What is known of a device beyond its schema: the quirks of its kind, and what this one taught. */
 export interface KnownDevice {
@@ -64,6 +65,7 @@ class Words {
   readonly #pruned: NodePatterns;
   readonly #readings: ReadonlyMap<string, SecretReading>;
   readonly #reference: Reference;
+  readonly #hasSecrets = mayContain((schema) => secretReturnOf(this.#secrets, schema) !== undefined);
 
   constructor({ quirks, memory }: KnownDevice, reference: Reference) {
     this.#secrets = quirks.secrets;
@@ -77,8 +79,9 @@ class Words {
     let said: Map<string, DataNode> | undefined;
     for (const [key, node] of wanted) {
       if (!hasChildren(node) && !this.#hasRule(node)) continue;
-      const path = [...above, segmentOf(node)];
       const other = shown.get(key);
+      if (haveSameText(node, other) && !this.#hasSecrets(node)) continue;
+      const path = [...above, segmentOf(node)];
       const word = other === undefined ? this.#absent(node, path) : this.#present(node, other, path);
       if (word !== other && word !== undefined) (said ??= new Map(shown)).set(key, word);
     }

@@ -5,6 +5,7 @@ import { matchesWildcard } from "../../model/wildcard.ts";
 import { isSet } from "../compare/set-content.ts";
 import type { DeviceQuirks, VolatileRule } from "./device-quirks.ts";
 import { NodePatterns } from "./profile/node-patterns.ts";
+import { mayContain } from "../../model/packed-entries.ts";
 
 /** Without reserved nodes and volatile entries. The same tree where there are none; `left` is told of each reserved node. */
 export function withoutReserved(
@@ -72,10 +73,13 @@ function without(tree: DataTree, patterns: NodePatterns, goes: Goes): DataTree {
 }
 
 function keptChildren(children: Children, above: InstancePath, patterns: NodePatterns, goes: Goes): Children {
+  const leadsOn = mayContain(({ schemaPath }) => patterns.leadsOn(schemaPath));
   let kept: Map<string, DataNode> | undefined;
   for (const [key, node] of children) {
     if (!patterns.leadsOn(node.schema.schemaPath)) continue;
-    const left = keptNode(node, [...above, segmentOf(node)], patterns, goes);
+    const path = [...above, segmentOf(node)];
+    if (!leadsOn(node) && !patterns.names(path)) continue;
+    const left = keptNode(node, path, patterns, goes);
     if (left === node) continue;
     kept ??= new Map(children);
     if (left === undefined) kept.delete(key);

@@ -7,6 +7,7 @@ import {
   NO_CHILDREN,
   findNode,
   hasChildren,
+  packedOf,
   pathText,
   segmentOf,
 } from "../../model/tree.ts";
@@ -32,12 +33,15 @@ export function* leafInstances(tree: DataTree, leaf: ValueSchema, above: Instanc
 function* below(children: Children, way: readonly DataSchemaNode[], path: InstancePath): Generator<LeafInstance> {
   const [schema, ...rest] = way;
   if (schema === undefined) return;
+  const leaf = rest.at(-1);
+  const hasDefault = leaf?.kind === "leaf" && leaf.defaultText !== undefined;
   let stands = false;
   // A list's entries stand under their keys, everything else under its own id.
   const one = children.get(schema.id);
   for (const node of schema.kind === "list" || schema.kind === "leaf-list" ? children.values() : one ? [one] : []) {
     if (node.schema !== schema) continue;
     stands = true;
+    if (leaf !== undefined && !hasDefault && packedOf(node)?.schemas.has(leaf) === false) continue;
     yield* within(node, rest, [...path, segmentOf(node)]);
   }
   if (stands) return;

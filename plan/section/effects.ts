@@ -12,7 +12,11 @@ export interface ChangeMeaning {
   readonly effects: readonly (Omit<SectionEffect, "operations"> & { readonly paths: readonly InstancePath[] })[];
   readonly dependencies: () => readonly Dependency[];
   /** Management access beside the `known` paths. */
-  readonly managementPaths: (access: ManagementAccess, known: readonly InstancePath[]) => readonly InstancePath[];
+  readonly managementPaths: (
+    access: ManagementAccess,
+    known: readonly InstancePath[],
+    isTouched?: (path: InstancePath) => boolean,
+  ) => readonly InstancePath[];
 }
 
 export type ReadChange = (before: DataTree, after: DataTree) => ChangeMeaning;
@@ -26,4 +30,10 @@ export function sectionEffects({ effects }: ChangeMeaning, operations: readonly 
     message,
     operations: [...new Set(paths.flatMap((path) => [...index.atOrAbove(path), ...index.below(path)]))].sort(),
   }));
+}
+
+export function overlapsAny(operations: readonly Operation[]): (path: InstancePath) => boolean {
+  const index = new PathIndex<true>();
+  for (const path of operations.flatMap(pathsOf)) index.add(path, true);
+  return (path) => index.overlaps(path);
 }

@@ -21,7 +21,7 @@ import type { Dependency } from "../order/dependencies.ts";
 import { orderOperations } from "../order/order.ts";
 import { tellRecorded, tellUndone } from "../recorded.ts";
 import { findingsNewTo, judgeChange, refusedBy, validationFindings } from "../validation-findings.ts";
-import { sectionEffects } from "./effects.ts";
+import { overlapsAny, sectionEffects } from "./effects.ts";
 import { managementOf } from "./management-access.ts";
 import type { PlanningInput } from "./planning-input.ts";
 import { readFindings, unmanagedDeletes, unmanagedExclusions, unmanagedWrites } from "./scope-checks.ts";
@@ -67,7 +67,10 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
   yield;
   return {
     operations: classifyOperations(operations, {
-      managementPaths: [...management.paths, ...(meaning?.managementPaths(input.access, management.paths) ?? [])],
+      managementPaths: [
+        ...management.paths,
+        ...(meaning?.managementPaths(input.access, management.paths, overlapsAny(operations)) ?? []),
+      ],
       sessionReset: new Set(profile.quirks.sessionReset),
       wholeDevice: new Set(profile.quirks.wholeDevice),
     }),

@@ -1,5 +1,4 @@
 /** Reads a NETCONF datastore into a typed tree. */
-import { XmlDataReader } from "../../codec/xml/data-from-xml.ts";
 import { toDialect, unwritableInsert } from "../../codec/xml/write-dialect.ts";
 import type { DialectUse } from "../../codec/xml/xml-dialect.ts";
 import { type XmlElement, xmlElement } from "../../codec/xml/xml-element.ts";
@@ -20,7 +19,8 @@ import {
 import { supportsWithDefaults } from "../../codec/netconf/capabilities.ts";
 import type { NetconfSession } from "./client/netconf-session.ts";
 import { type Datastore, type ReadOptions, getConfig } from "./client/operations.ts";
-import { type ParsedReply, type ReplyKey, recallReply, rememberReply } from "./reply-cache.ts";
+import { type ParsedReply, type ReplyKey, recallReply, rememberReply, replyMemory } from "./reply-cache.ts";
+import { ReplyReader } from "../../codec/xml/reply-reader.ts";
 
 /**
  * Reads the managed scope of a datastore. Asks for `explicit`, else for tagged defaults, so that explicitness is known wherever the
@@ -64,7 +64,8 @@ async function readReply(
   const defaultsMode = mode ?? basicMode;
   const facts = { datastore: source, defaultsMode, basicMode } as const;
   const read = async (filter: Pick<ReadOptions, "filter">, added: readonly ReadWarning[]): Promise<RawRead> => {
-    const dataReader = new XmlDataReader(schema, deviceReadOptions(profile, defaultsMode));
+    const memory = replyMemory(session.target, { schema, profile, defaultsMode });
+    const dataReader = new ReplyReader(schema, deviceReadOptions(profile, defaultsMode), memory);
     const reply: { key?: ReplyKey; digest?: string; known?: ParsedReply | undefined } = {};
     const isKnownReply = (digest: string, bytes: number): boolean => {
       reply.key = { digest, bytes, schema, profile, defaultsMode };
@@ -76,8 +77,13 @@ async function readReply(
     await getConfig(session, { source, dataReader, isKnownReply, ...filter, ...(mode && { withDefaults: mode }) });
     const { digest } = reply;
     if (digest !== undefined && digest === skipped) return { digest, parse: notParsed };
-    const { result, dialectUse } = reply.known ?? { dialectUse: dataReader.dialectUse, result: dataReader.result() };
-    if (reply.key !== undefined) rememberReply(session.target, { ...reply.key, result, dialectUse });
+    const { data } = dataReader;
+    const { result, dialectUse, runs } = reply.known ?? {
+      dialectUse: data.dialectUse,
+      result: data.result(),
+      runs: dataReader.runs,
+    };
+    if (reply.key !== undefined) rememberReply(session.target, { ...reply.key, result, dialectUse, runs });
     dialects.set(session, dialectUse);
     const parsed = configRead(result, { target: session.target, profile, ...facts });
     const warnings = [...(parsed.warnings ?? []), ...added];

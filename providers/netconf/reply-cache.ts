@@ -1,61 +1,81 @@
-/**
- * The parsed form of a device's latest get-config replies. A transaction reads the same two configurations about ten
- * times. Every read goes to the device; only a reply with the same bytes is not parsed again.
- */
+/** What was parsed of each device's get-config replies. Every read still goes to the device. */
+import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { getHeapStatistics } from "node:v8";
 import { LRUCache } from "lru-cache";
 import type { ReadTree } from "../../codec/data-scope.ts";
+import type { EntryRun, ReplyMemory, ReplyReader } from "../../codec/xml/reply-reader.ts";
 import type { DialectUse } from "../../codec/xml/xml-dialect.ts";
 import type { Result } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
+import { cacheBytes } from "../../runtime/cache-budget.ts";
 
 export interface ParsedReply {
   readonly result: Result<ReadTree>;
   readonly dialectUse: DialectUse;
+  readonly runs: ReplyReader["runs"];
 }
 
-/** Everything that the result depends on. */
-export interface ReplyKey {
-  readonly digest: string;
-  readonly bytes: number;
+/** What a result depends on besides the reply. */
+interface Reading {
   readonly schema: Schema;
   readonly profile: DeviceProfile;
   readonly defaultsMode: string;
+}
+
+export interface ReplyKey extends Reading {
+  readonly digest: string;
+  readonly bytes: number;
 }
 
 type Entry = ReplyKey & ParsedReply;
 
 /** Before and after a change. */
 const REPLIES_PER_DEVICE = 2;
+const RUN_BYTES = 500;
 
-/** Trees hold secrets as the device showed them, so they expire. */
+/** A transaction reads the same replies several times. Their trees hold secrets in clear text, so they expire. */
 const replies = new LRUCache<string, readonly Entry[]>({
   max: 1000,
-  maxSize: Math.floor(Math.min(80 * 1024 * 1024, getHeapStatistics().heap_size_limit / 48)),
-  sizeCalculation: (entries) => entries.reduce((sum, { bytes }) => sum + bytes, 1),
+  maxSize: cacheBytes("replies"),
+  sizeCalculation: (entries) => Math.ceil(1.5 * entries.reduce((sum, { bytes }) => sum + bytes, 1)),
   ttl: 120_000,
   ttlAutopurge: true,
 });
 
+const latestRuns = new LRUCache<string, Reading & { readonly runs: readonly EntryRun[] }>({
+  maxSize: cacheBytes("entryRuns"),
+  sizeCalculation: ({ runs }) => runs.reduce((sum, { json }) => sum + RUN_BYTES + json.length, RUN_BYTES),
+});
+
+function isSameReading(a: Reading, b: Reading): boolean {
+  return a.schema === b.schema && a.defaultsMode === b.defaultsMode && isDeepStrictEqual(a.profile, b.profile);
+}
+
 export function recallReply(target: string, key: ReplyKey): ParsedReply | undefined {
-  return replies
-    .get(target)
-    ?.find(
-      ({ digest, schema, profile, defaultsMode }) =>
-        digest === key.digest &&
-        schema === key.schema &&
-        isDeepStrictEqual(profile, key.profile) &&
-        defaultsMode === key.defaultsMode,
-    );
+  return replies.get(target)?.find((each) => each.digest === key.digest && isSameReading(each, key));
+}
+
+export function replyMemory(target: string, reading: Reading): ReplyMemory {
+  const latest = latestRuns.get(target);
+  return {
+    runs: latest !== undefined && isSameReading(latest, reading) ? latest.runs : [],
+    entries: replies.peek(target)?.[0]?.runs,
+    digestOf: (text) => hash("sha256", text, "base64"),
+  };
 }
 
 export function rememberReply(target: string, entry: Entry): void {
+  const { schema, profile, defaultsMode, runs } = entry;
   const others = replies.get(target)?.filter(({ digest }) => digest !== entry.digest) ?? [];
   replies.set(target, [entry, ...others].slice(0, REPLIES_PER_DEVICE));
+  if (runs.size > 0) latestRuns.set(target, { schema, profile, defaultsMode, runs: [...runs.keys()] });
 }
 
 export function forgetReplies(): void {
   replies.clear();
+}
+
+export function forgetRuns(): void {
+  latestRuns.clear();
 }

@@ -20,6 +20,8 @@ import type { ConfigView } from "../mapping/mapping.ts";
 import { type NodeFinder, nodeFinder, treeView } from "../mapping/tree-view.ts";
 import { readResources, subjectKey, subjectOf } from "../read-resources.ts";
 import type { StatusSubject } from "../status.ts";
+import { changedPorts, portView } from "../mapping/port-view.ts";
+import { capabilitiesOf } from "../families.ts";
 
 export type KindName = keyof typeof CORE_KINDS;
 export type SpecOf<Kind extends KindName> = z.output<(typeof CORE_KINDS)[Kind]["schema"]>;
@@ -60,6 +62,7 @@ export interface DeviceResources {
 export class ConfigChange {
   readonly #family: ModelFamily;
   readonly #kinds = new Map<KindName, KindChange>();
+  readonly #touched = new Map<KindName, KindChange>();
   readonly #find: Readonly<Record<Side, NodeFinder>>;
   readonly trees: Readonly<Record<Side, DataTree>>;
 
@@ -72,6 +75,18 @@ export class ConfigChange {
 
   of<Kind extends KindName>(kind: Kind): KindChange<SpecOf<Kind>> {
     return getOrCreate(this.#kinds, kind, () => this.#readBoth(kind)) as KindChange<SpecOf<Kind>>;
+  }
+
+  /** Like `of`, but if only ports have changed, it may leave out the objects of the others. */
+  touched<Kind extends KindName>(kind: Kind): KindChange<SpecOf<Kind>> {
+    return getOrCreate(this.#touched, kind, () => {
+      const ports = capabilitiesOf(this.#family).get(kind)?.ports;
+      const names =
+        ports === undefined ? undefined : changedPorts(this.trees.before.roots, this.trees.after.roots, ports);
+      return ports === undefined || names === undefined
+        ? this.of(kind)
+        : this.#readBoth(kind, (view) => portView(view, ports, names));
+    }) as KindChange<SpecOf<Kind>>;
   }
 
   side(side: Side): DeviceResources {
@@ -87,9 +102,9 @@ export class ConfigChange {
     return !isSame(findNode(this.trees.before, path), findNode(this.trees.after, path));
   }
 
-  #readBoth(kind: KindName): KindChange {
+  #readBoth(kind: KindName, narrow = (view: ConfigView): ConfigView => view): KindChange {
     const differences = new Map<string, InstancePath>();
-    const read = (side: Side): Objects<unknown> => this.#read(kind, this.#watched(side, differences));
+    const read = (side: Side): Objects<unknown> => this.#read(kind, narrow(this.#watched(side, differences)));
     try {
       const before = read("before");
       const after = differences.size === 0 ? before : read("after");

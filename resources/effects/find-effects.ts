@@ -42,7 +42,7 @@ type FilterKind = "ACL" | "PrefixList" | "RoutingPolicy";
 
 export function findEffects(change: ConfigChange): readonly Effect[] {
   return (Object.keys(CORE_KINDS) as KindName[]).flatMap((kind) => {
-    const { hasFailed, differences } = change.of(kind);
+    const { hasFailed, differences } = change.touched(kind);
     const sentences = hasFailed
       ? causedBy(when(differences.length > 0, `the effect on ${kind} resources is unknown`), () => differences)
       : kind === "ACL" || kind === "PrefixList" || kind === "RoutingPolicy"
@@ -55,7 +55,7 @@ export function findEffects(change: ConfigChange): readonly Effect[] {
 
 /** An interface that could not be read before may have had the address already, and is warned of all the same. */
 function addressWarnings(change: ConfigChange): Sentence[] {
-  const { before, after } = change.of("Interface");
+  const { before, after } = change.touched("Interface");
   const changed = before === after ? [] : [...after];
   return causedBy(
     changed.flatMap(([key, { spec }]) => reservedAddressWarnings(before.get(key)?.spec, spec)),
@@ -173,7 +173,7 @@ function causedBy(messages: readonly string[], pathsOf: () => readonly InstanceP
 }
 
 function pairsOf<Kind extends KindName>(change: ConfigChange, kind: Kind): Pair<SpecOf<Kind>>[] {
-  const read = change.of(kind);
+  const read = change.touched(kind);
   let byObject: ReadonlyMap<string | undefined, readonly InstancePath[]> | undefined;
   return [...new Map([...read.before, ...read.after])].map(([key, object]) => ({
     label: labelOf(kind, object),

@@ -15,17 +15,28 @@ export interface Session {
   readonly user: string;
   /** Already known as management access. They identify an interface whose address is not configured. */
   readonly paths: readonly InstancePath[];
+  /** With it, the paths that no operation touches may be left out. */
+  readonly isTouched?: ((path: InstancePath) => boolean) | undefined;
 }
 
 type Port = DeviceObject<InterfaceSpec>;
 
 export function managementObjects(change: ConfigChange, session: Session): readonly InstancePath[] {
+  const userPaths = (side: Side): readonly InstancePath[] =>
+    change.of("User")[side].get(subjectKey("User", { name: session.user }))?.paths ?? [];
+  const { isTouched = (): boolean => true } = session;
+  const candidates = SIDES.flatMap((side) => [
+    ...change.of("ACL")[side].values(),
+    ...change.of("StaticRoute")[side].values(),
+  ]);
+  // Only these need all interfaces to be read.
+  if (!candidates.some(({ paths }) => paths.some(isTouched))) return SIDES.flatMap(userPaths);
   const ports = SIDES.flatMap((side) => managementPorts(change, side, session));
   const bound = new Set(
     SIDES.flatMap((side) => [...change.of("Interface")[side].values()]).map(({ spec }) => spec?.vrf),
   );
   return SIDES.flatMap((side) => [
-    ...(change.of("User")[side].get(subjectKey("User", { name: session.user }))?.paths ?? []),
+    ...userPaths(side),
     ...aclPaths(change, side, ports),
     ...[...change.of("StaticRoute")[side].values()]
       .filter((route) => mayCarry(route, ports, session, bound))

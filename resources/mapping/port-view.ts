@@ -2,6 +2,7 @@
 import { splitName } from "../kinds/interface.ts";
 import type { Location } from "./location.ts";
 import type { ConfigView } from "./mapping.ts";
+import { type Children, childrenIn, pathText } from "../../model/tree.ts";
 
 /** `ports` is that of the capability. An entry's key may lack the port's type, or have the number of a subinterface. */
 export function portView(view: ConfigView, ports: string, interfaces: readonly string[]): ConfigView {
@@ -20,4 +21,23 @@ export function portView(view: ConfigView, ports: string, interfaces: readonly s
     has: (at) => view.has(at),
     children: (parent, only) => view.children(parent, only).filter(isShown),
   };
+}
+
+/** The keys of the ports that two trees do not share. Undefined if they may differ in anything else. */
+export function changedPorts(before: Children, after: Children, ports: string): readonly string[] | undefined {
+  const names: string[] = [];
+  function isInPorts(old: Children, now: Children, [step, ...below]: readonly string[]): boolean {
+    const keys = old.keys();
+    for (const [key, node] of now) {
+      const other = old.get(key);
+      // A new order, and a port that comes or goes, may show elsewhere.
+      if (keys.next().value !== key || other === undefined) return false;
+      if (node === other) continue;
+      if (step !== undefined && node.schema.name !== step) return false;
+      if (node.kind === "entry" && below.length === 0) names.push(...node.keys.slice(0, 1).map(pathText));
+      else if (node.kind !== "container" || !isInPorts(childrenIn(other), node.children, below)) return false;
+    }
+    return old.size === now.size;
+  }
+  return isInPorts(before, after, ports.split("/").slice(1)) ? names : undefined;
 }

@@ -1,8 +1,9 @@
 /** A data tree as families see it, for reading resources from a running or expected configuration. */
 import { type InstancePath, formatSegment, segmentKey } from "../../model/path.ts";
-import { type DataNode, type DataTree, hasChildren, pathText, segmentOf } from "../../model/tree.ts";
+import { type DataNode, type DataTree, hasChildren, packedOf, pathText, segmentOf } from "../../model/tree.ts";
 import type { Location } from "./location.ts";
 import type { ConfigView } from "./mapping.ts";
+import { type DataSchemaNode, isParentSchema } from "../../model/schema.ts";
 
 export type NodeFinder = (path: InstancePath) => DataNode | undefined;
 
@@ -15,12 +16,28 @@ export function nodeFinder({ roots }: DataTree): NodeFinder {
     while (depth < path.length && path[depth] === previous[depth]) depth += 1;
     for (let segment = path[depth]; segment !== undefined; segment = path[(depth += 1)]) {
       const parent = depth === 0 ? undefined : nodes[depth - 1];
+      if (parent !== undefined && lacks(parent, path, depth)) {
+        previous = path.slice(0, depth);
+        return undefined;
+      }
       const children = depth === 0 ? roots : parent && hasChildren(parent) ? parent.children : undefined;
       nodes[depth] = children?.get(segmentKey(segment));
     }
     previous = path;
     return path.length === 0 ? undefined : nodes[path.length - 1];
   };
+}
+
+/** Answers for a packed entry without unpacking it. The path continues below the entry at `depth`. */
+function lacks(entry: DataNode, path: InstancePath, depth: number): boolean {
+  const schemas = packedOf(entry)?.schemas;
+  if (schemas === undefined) return false;
+  let at: DataSchemaNode | undefined = entry.schema;
+  for (const { module, name } of path.slice(depth)) {
+    at = isParentSchema(at) ? at.children.get(`${module}:${name}`) : undefined;
+    if (at === undefined || !schemas.has(at)) return true;
+  }
+  return false;
 }
 
 export function treeView(tree: DataTree, find = nodeFinder(tree)): ConfigView {

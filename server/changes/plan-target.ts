@@ -2,12 +2,11 @@
 import type { GraphActivities } from "../../contract/activities.ts";
 import type { PlanTarget } from "../../contract/activities/observation.ts";
 import type { ProposalDocument } from "../../contract/documents.ts";
-import { editGoal } from "../../goal/edit-goal.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isStoreError } from "../../graph/store-error.ts";
-import type { DesiredDevice, DeviceWrites, RevisionBody } from "../../services/desired-state.ts";
+import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
 import type { CurrentGoal } from "../devices/current-goals.ts";
 import { keptDocument } from "../devices/goal-cache.ts";
 import { seenRevision } from "../devices/record-condition.ts";
@@ -15,7 +14,7 @@ import { ownersOf, servicesAfter } from "../plans/planning/missing-owners.ts";
 import { servicesOfDriftPlan, targetChecks } from "../plans/planning/target-checks.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
-import { itemsAfter, policyDocument } from "../validation-policy.ts";
+import { policyDocument } from "../validation-policy.ts";
 
 export async function planTarget(
   context: ServerContext,
@@ -51,7 +50,7 @@ export async function planTarget(
   const document = await sharedDocument<ProposalDocument>(context.read, proposal);
   const body = await sharedDocument<RevisionBody>(context.read, document.body);
   const [writes] = entriesFor(body.devices, [device]);
-  const goalAfter = await proposedGoal(context, desired, goalBefore, writes);
+  const goalAfter = writes === undefined ? goalBefore : await context.goals.goalAfter(desired, writes);
   if (writes !== undefined && (writes.moduleSet ?? desired.moduleSet) === desired.moduleSet)
     context.currentGoals.propose(device, current.written, { body: document.body, goal: goalAfter });
   const services = body.services.filter((each) => each.kind === "put");
@@ -106,19 +105,6 @@ async function storeOwners(
   const document = owners && (await store.documents.put(canonicalText(owners)));
   currentGoals.set(desired.device, { ...current, owners: { document } }, current.written);
   return document;
-}
-
-async function proposedGoal(
-  context: ServerContext,
-  { moduleSet, items: before }: DesiredDevice,
-  goalBefore: string,
-  writes: DeviceWrites | undefined,
-): Promise<string> {
-  if (writes === undefined) return goalBefore;
-  const edit = { before, remove: writes.remove, put: writes.put.map(({ item }) => item) };
-  const edited = editGoal(await context.schemaOf(moduleSet), { ...edit, text: await context.read(goalBefore) });
-  if (edited !== undefined) return context.store.documents.put(edited);
-  return context.goalOf(moduleSet, itemsAfter({ items: before }, writes));
 }
 
 /** The goal when the device was last read. Undefined if it is pruned, had other modules, or nothing was recorded since. */

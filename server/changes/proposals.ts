@@ -44,7 +44,7 @@ export function proposalSteps(context: ServerContext): Pick<GraphActivities, "co
       const judged = await judgeProposal(
         {
           ...compiled,
-          schemas: await schemasFor(context, compiled.state),
+          treesOf: (device, writes) => context.goals.trees(device, writes),
           exemptionsOf: async (id) => context.quirksOf(await context.device(id)).exemptions,
         },
         policy,

@@ -9,7 +9,8 @@ import type { DesiredDevice, DesiredItem, DesiredState } from "../../services/de
 import { compactItems } from "../../codec/packed-items.ts";
 import { type Versions, sameValue, withoutChange } from "../../services/ownership/revert.ts";
 import { rollback } from "../../services/ownership/rollback.ts";
-import { readFormat, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
+import { treeOfContent } from "../../graph/documents/content-trees.ts";
+import { readFormat, readObservation } from "../../graph/documents/typed-documents.ts";
 import { withCurrentKey } from "../secrets/with-current-key.ts";
 import { RefusedError } from "../refused-error.ts";
 import { type CompiledSubmission, schemasFor } from "./compile-context.ts";

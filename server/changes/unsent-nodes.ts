@@ -5,9 +5,15 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import { withExemptions } from "../../model/validation/policy.ts";
 import type { DesiredState, DeviceWrites } from "../../services/desired-state.ts";
-import { DesiredChange, type UnsentLinks, withUnsentStatuses } from "../../services/ownership/unsent-nodes.ts";
+import {
+  DesiredChange,
+  type UnsentLinks,
+  mayHaveUnsent,
+  withUnsentStatuses,
+} from "../../services/ownership/unsent-nodes.ts";
 import { type CompiledSubmission, refusal, schemasFor } from "./compile-context.ts";
 import type { ServerContext } from "../server-context.ts";
+import { DocumentError } from "../../graph/documents/typed-documents.ts";
 
 /** Throws Refused for a put or an edit that writes such a node. */
 export async function withUnsentNodes(
@@ -45,5 +51,14 @@ export async function deviceChange(
   if (before === undefined || schema === undefined) throw new RangeError(`no state of device ${writes.device}`);
   const quirks = context.quirksOf(await context.device(writes.device));
   const policy = withExemptions(context.validationPolicy, quirks.exemptions);
-  return new DesiredChange({ before, writes, schema, policy, quirks });
+  // An import may change the modules, or rewrite most of the device.
+  const isEdit = writes.put.length < before.items.size && (writes.moduleSet ?? before.moduleSet) === before.moduleSet;
+  const isNeeded = isEdit && mayHaveUnsent(schema, quirks) && schema === (await context.schemaOf(before.moduleSet));
+  const trees = isNeeded ? await context.goals.trees(before, writes).catch(unlessInvalid) : undefined;
+  return new DesiredChange({ before, writes, schema, policy, quirks, trees });
+}
+
+/** An import must be able to replace items that the schema no longer accepts. */
+function unlessInvalid(error: unknown): undefined {
+  if (!(error instanceof DocumentError)) throw error;
 }

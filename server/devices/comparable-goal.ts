@@ -7,8 +7,8 @@ import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profi
 import { withoutImportedState } from "../../plan/device/imported-state.ts";
 import { fingerprintTree } from "../secrets/encrypt-tree.ts";
 import type { ServerContext } from "../server-context.ts";
-import { treeFromItems } from "../../codec/items.ts";
-import { must, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
+import { loadTree } from "../../graph/documents/content-trees.ts";
+import { readObservation } from "../../graph/documents/typed-documents.ts";
 import { type DesiredComparison, compareDesired } from "../../plan/device/compare-desired.ts";
 import { readKnowledge } from "../../graph/documents/device-knowledge.ts";
 import { readMemory } from "./behaviour/stored-behaviour.ts";
@@ -25,9 +25,8 @@ export async function compareStoredRead(
   if (desired?.moduleSet !== observed.moduleSet || observed.knowledge === undefined) return undefined;
   const schema = await context.schemaOf(observed.moduleSet);
   const { profile } = await readKnowledge(read, observed.knowledge);
-  const running = treeOfContent(schema, await read(observed.content));
-  const items = [...desired.items.values()].map(({ item }) => item);
-  const stored = must("desired state", treeFromItems(schema, items));
+  const stored = await context.goals.tree(desired);
+  const running = await loadTree(read, schema, observed.content, stored);
   const goal = await comparableGoal(context, observed, profile, { goal: stored, running });
   return compareDesired(goal, running, {
     defaultsMode: observed.basicMode,

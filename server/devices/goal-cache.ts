@@ -1,44 +1,91 @@
-/** Renders and stores device goals. Planning and applying ask for the same goal several times. */
-import { LRUCache } from "lru-cache";
-import { treeFromItems } from "../../codec/items.ts";
-import { renderGoal } from "../../goal/device-goal.ts";
-import { digestOf } from "../../graph/canonical-json.ts";
+/** The desired configuration of a device as a goal document and as a tree. A change edits the tree of the stored goal. */
+import { editedTree, treeFromItems } from "../../codec/items.ts";
+import { writeContent } from "../../codec/json/content-writer.ts";
+import { loadTree, storeEdited } from "../../graph/documents/content-trees.ts";
 import type { DocumentStore } from "../../graph/documents/document-store.ts";
+import { type SchemaCache, must } from "../../graph/documents/typed-documents.ts";
+import type { GraphStore } from "../../graph/store.ts";
 import type { Item } from "../../model/item.ts";
-import type { Schema } from "../../model/schema.ts";
-import type { DesiredDevice } from "../../services/desired-state.ts";
-import { must } from "../../graph/documents/typed-documents.ts";
-
-const MAX_GOALS = 30_000;
+import type { DataTree } from "../../model/tree.ts";
+import { type DesiredDevice, type DeviceWrites, itemsAfter } from "../../services/desired-state.ts";
+import type { CurrentGoals } from "./current-goals.ts";
+import type { DesiredTrees } from "../../services/ownership/unsent-nodes.ts";
 
 export class GoalCache {
-  readonly #documents: DocumentStore;
-  /** Digests of goals by the digest of their module set and items. */
-  readonly #goals = new LRUCache<string, string>({ max: MAX_GOALS });
-  readonly #ofDevices = new WeakMap<DesiredDevice["items"], string>();
+  readonly #store: GraphStore;
+  readonly #schemas: SchemaCache;
+  readonly #current: CurrentGoals;
+  /** The store returns the same items until a revision changes the device. */
+  readonly #ofItems = new WeakMap<DesiredDevice["items"], { readonly moduleSet: string; readonly goal: string }>();
+  /** The rare devices with items that their goal does not give back, such as a value of a later member of a union. */
+  readonly #inexact = new Set<string>();
 
-  constructor(documents: DocumentStore) {
-    this.#documents = documents;
+  constructor(store: GraphStore, schemas: SchemaCache, current: CurrentGoals) {
+    this.#store = store;
+    this.#schemas = schemas;
+    this.#current = current;
   }
 
-  async store(moduleSet: string, schema: Schema, items: readonly Item[]): Promise<string> {
-    const key = digestOf(JSON.stringify([moduleSet, items]));
-    const goal =
-      (await keptDocument(this.#documents, this.#goals.get(key))) ??
-      (await this.#documents.put(renderGoal(must("desired state", treeFromItems(schema, items)))));
-    this.#goals.set(key, goal);
+  /** Stores the goal, and returns its digest. */
+  async goal(desired: DesiredDevice): Promise<string> {
+    return (await keptDocument(this.#store.documents, await this.#known(desired))) ?? this.#render(desired);
+  }
+
+  async goalAfter(desired: DesiredDevice, writes: DeviceWrites): Promise<string> {
+    const { before, after } = await this.trees(desired, writes);
+    return storeEdited((text) => this.#store.documents.put(text), before, this.#text(desired, after));
+  }
+
+  /** As in a goal, a leaf of unknown origin counts as set. */
+  async tree(desired: DesiredDevice): Promise<DataTree> {
+    const schema = await this.#schemas.get(desired.moduleSet);
+    const load = (goal: string): Promise<DataTree> =>
+      loadTree((each) => this.#store.documents.getText(each), schema, goal);
+    if (this.#inexact.has(desired.device)) return this.#whole(desired);
+    const known = await this.#known(desired);
+    const tree = known === undefined ? undefined : await load(known).catch(() => undefined);
+    if (tree !== undefined) return tree;
+    const goal = await this.#render(desired);
+    return this.#inexact.has(desired.device) ? this.#whole(desired) : load(goal);
+  }
+
+  async trees(desired: DesiredDevice, writes: DeviceWrites): Promise<DesiredTrees> {
+    const before = await this.tree(desired);
+    const edited = editedTree(before, { put: writes.put.map(({ item }) => asInGoal(item)), remove: writes.remove });
+    return { before, after: edited.kind === "ok" ? edited.value : await this.#whole(desired, writes) };
+  }
+
+  async #known({ device, items, moduleSet }: DesiredDevice): Promise<string | undefined> {
+    let known = this.#ofItems.get(items);
+    if (known === undefined) {
+      const current = await this.#current.get(device);
+      if (current === undefined || (await this.#store.desiredDevice(device))?.items !== items) return undefined;
+      if ((await this.#store.newestRevision({ kind: "device", id: device })) !== current.written) return undefined;
+      this.#ofItems.set(items, (known = current));
+    }
+    return known.moduleSet === moduleSet ? known.goal : undefined;
+  }
+
+  async #render(desired: DesiredDevice): Promise<string> {
+    const goal = await this.#store.documents.put(this.#text(desired, await this.#whole(desired)));
+    this.#ofItems.set(desired.items, { moduleSet: desired.moduleSet, goal });
     return goal;
   }
 
-  /** The graph store returns the same items until a revision changes the device. */
-  async storeDesired({ moduleSet, items }: DesiredDevice, schema: Schema): Promise<string> {
-    const list = (): readonly Item[] => Array.from(items.values(), ({ item }) => item);
-    const goal =
-      (await keptDocument(this.#documents, this.#ofDevices.get(items))) ??
-      (await this.store(moduleSet, schema, list()));
-    this.#ofDevices.set(items, goal);
-    return goal;
+  async #whole(desired: DesiredDevice, writes?: DeviceWrites): Promise<DataTree> {
+    const schema = await this.#schemas.get(desired.moduleSet);
+    return must("desired state", treeFromItems(schema, itemsAfter(desired, writes).map(asInGoal)));
   }
+
+  #text({ device }: DesiredDevice, tree: DataTree): string {
+    const { text, isExact } = writeContent(tree);
+    if (!isExact) this.#inexact.add(device);
+    return text;
+  }
+}
+
+function asInGoal(item: Item): Item {
+  return item.kind === "leaf" && item.origin === "unknown" ? { ...item, origin: "set" } : item;
 }
 
 /** Puts a known document again, which keeps it from being pruned. Undefined if it is lost. */

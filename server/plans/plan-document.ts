@@ -1,9 +1,12 @@
 import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
-import { parseHeaderDocument, parseSectionDocument } from "../../plan/documents/read-document.ts";
+import { parseHeaderDocument } from "../../plan/documents/read-document.ts";
 import { must } from "../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { type SectionCounts, countSection } from "../../plan/text/plan-remarks.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";
+import { LRUCache } from "lru-cache";
+import { LARGE_BYTES, runJob } from "./large/run-job.ts";
+import type { CheckedSection, StoredSection } from "./large/plan-jobs.ts";
 
 /** The document store has verified the digest. */
 export async function readHeader(store: GraphStore, digest: string): Promise<PlanHeader> {
@@ -11,9 +14,25 @@ export async function readHeader(store: GraphStore, digest: string): Promise<Pla
   return must("plan header", parseHeaderDocument(text, { expected: digest, actual: digest }));
 }
 
+/** Planning and applying read a section about ten times. */
+const largeSections = new LRUCache<string, CheckedSection>({ max: 2, ttl: 120_000, ttlAutopurge: true });
+
+export async function checkedSection(stored: StoredSection): Promise<CheckedSection> {
+  const { digest, bytes } = stored;
+  const checked = largeSections.get(digest) ?? must("plan section", await runJob("checkSection", stored, bytes.length));
+  if (bytes.length >= LARGE_BYTES) largeSections.set(digest, checked);
+  return checked;
+}
+
 export async function readSection(store: GraphStore, digest: string): Promise<PlanSection> {
-  const text = await store.documents.getText(digest);
-  return must("plan section", parseSectionDocument(text, { expected: digest, actual: digest }));
+  return (await checkedSection({ digest, bytes: await store.documents.get(digest) })).section;
+}
+
+/** Like `readSection`, but checks a small section no further than its digest. */
+export async function storedSection(store: GraphStore, digest: string): Promise<PlanSection> {
+  const bytes = await store.documents.get(digest);
+  if (bytes.length >= LARGE_BYTES) return (await checkedSection({ digest, bytes })).section;
+  return JSON.parse(new TextDecoder().decode(bytes)) as PlanSection;
 }
 
 export interface SectionFacts extends SectionCounts, Pick<PlanSection, "moduleSet"> {

@@ -3,17 +3,17 @@ import type { ReviewQuery } from "../../contract/api/plans/requests.ts";
 import type { PlanReviewPage } from "../../contract/api/plans/views.ts";
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import { grouped } from "../../model/grouped.ts";
-import type { PlanSection } from "../../plan/documents/plan-document.ts";
-import { type ListOrders, type PlanListOrders, listOrders, listsToOrder } from "../../plan/review/list-orders.ts";
-import { reviewPlan } from "../../plan/review/review-plan.ts";
+import { type ListOrders, type PlanListOrders, listOrders } from "../../plan/review/list-orders.ts";
 import { type ReviewRow, findRows, parentsOf, reviewRows } from "../../plan/review/review-rows.ts";
 import type { PlanReview } from "../../plan/review/review.ts";
 import { pageOf } from "../page.ts";
 import { findPlan } from "./find-plan.ts";
-import { readHeader, readSection } from "./plan-document.ts";
+import { checkedSection, readHeader } from "./plan-document.ts";
 import type { ServerContext } from "../server-context.ts";
 import type { CacheKind } from "../caches.ts";
 import { briefReview } from "../../plan/review/brief/brief-review.ts";
+import { runJob } from "./large/run-job.ts";
+import { breather } from "../../runtime/in-turns.ts";
 
 interface Form extends Pick<PlanReview, "terms" | "blocks" | "foldedWarnings"> {
   readonly rows: readonly ReviewRow[];
@@ -70,10 +70,15 @@ export function isLarge({ operations }: PlanRecord): boolean {
   return operations >= 5000;
 }
 
-async function ordersOf(context: ServerContext, sections: readonly PlanSection[]): Promise<PlanListOrders> {
+interface SectionLists {
+  readonly moduleSet: string;
+  readonly lists: readonly string[];
+}
+
+async function ordersOf(context: ServerContext, sections: readonly SectionLists[]): Promise<PlanListOrders> {
   const orders: Record<string, ListOrders> = {};
   for (const [moduleSet, group] of grouped(sections, (section) => section.moduleSet)) {
-    const lists = new Set(group.flatMap((section) => [...listsToOrder(section)]));
+    const lists = new Set(group.flatMap((section) => section.lists));
     if (lists.size > 0) orders[moduleSet] = listOrders(await context.schemaOf(moduleSet), lists);
   }
   return orders;
@@ -81,11 +86,22 @@ async function ordersOf(context: ServerContext, sections: readonly PlanSection[]
 
 async function prepare(context: ServerContext, digest: string): Promise<PreparedReview> {
   const header = await readHeader(context.store, digest);
-  const sections: PlanSection[] = [];
-  for (const section of Object.values(header.sections)) sections.push(await readSection(context.store, section));
-  const orders = await ordersOf(context, sections);
-  const review = reviewPlan(header, sections, undefined, orders);
-  return { ...review, orders, forms: { full: formOf(review), brief: formOf(briefReview(review)) } };
+  const sections: Uint8Array[] = [];
+  const used: SectionLists[] = [];
+  const breathe = breather();
+  for (const each of Object.values(header.sections)) {
+    const bytes = await context.store.documents.get(each);
+    const { section, lists } = await checkedSection({ digest: each, bytes });
+    sections.push(bytes);
+    used.push({ moduleSet: section.moduleSet, lists });
+    await breathe();
+  }
+  const orders = await ordersOf(context, used);
+  const size = sections.reduce((sum, { length }) => sum + length, 0);
+  const review = await runJob("reviewSections", { header, sections, orders }, size);
+  const full = formOf(review);
+  await breathe();
+  return { ...review, orders, forms: { full, brief: formOf(briefReview(review)) } };
 }
 
 function formOf(review: PlanReview): Form {

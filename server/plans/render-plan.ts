@@ -1,6 +1,7 @@
 /** A stored plan as protocol requests, and the running configuration that it is based on. */
 import type { DeviceRequests } from "../../contract/api/plans/views.ts";
-import { must, readObservation, treeOfContent } from "../../graph/documents/typed-documents.ts";
+import { treeOfContent } from "../../graph/documents/content-trees.ts";
+import { must, readObservation } from "../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";

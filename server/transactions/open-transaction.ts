@@ -16,6 +16,7 @@ import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { ServerContext } from "../server-context.ts";
 import { contentsOf } from "./record-outcomes.ts";
 import { entriesFor } from "../../graph/documents/shared-documents.ts";
+import { storedSection } from "../plans/plan-document.ts";
 
 export function participantOf({ device, reference, commitClass, operations, health }: DeviceProgress): Participant {
   return {
@@ -85,7 +86,7 @@ async function openTransaction(
   const devices: Record<string, DeviceProgress> = {};
   for (const target of targets) {
     const { device, section, operations } = target;
-    const { write, checks } = JSON.parse(await context.read(section)) as Pick<PlanSection, "write" | "checks">;
+    const { write, checks } = await storedSection(context.store, section);
     const reference = await context.referenceOf(await context.device(device));
     const commitClass = write?.commitClass ?? "two-phase";
     devices[device] = {

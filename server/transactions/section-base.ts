@@ -1,4 +1,5 @@
-import { type ReadDocument, loadTree, must, readObservation } from "../../graph/documents/typed-documents.ts";
+import { loadTree } from "../../graph/documents/content-trees.ts";
+import { type ReadDocument, must, readObservation } from "../../graph/documents/typed-documents.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
@@ -19,11 +20,9 @@ export interface SectionBase extends DeviceKnowledge {
 
 export async function loadSectionBase(read: ReadDocument, schema: Schema, section: PlanSection): Promise<SectionBase> {
   const observation = await readObservation(read, section.observation);
-  const [planned, expected, knowledge] = await Promise.all([
-    loadTree(read, schema, observation.content),
-    loadTree(read, schema, section.expectedState),
-    readKnowledge(read, section.profile),
-  ]);
+  const planned = await loadTree(read, schema, observation.content);
+  const expected = await loadTree(read, schema, section.expectedState, planned);
+  const knowledge = await readKnowledge(read, section.profile);
   return {
     ...knowledge,
     section,

@@ -2,12 +2,12 @@
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { PlanOptions } from "../../contract/workflows.ts";
 import { isStoreError } from "../../graph/store-error.ts";
-import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import { type Finding, isUndecided } from "../../plan/finding.ts";
 import { compareStoredRead } from "../devices/comparable-goal.ts";
 import type { ServerContext } from "../server-context.ts";
 import { hasChangedGoal } from "../plans/staleness/changed-goals.ts";
 import type { DeviceCondition } from "../devices/record-condition.ts";
+import { storedSection } from "../plans/plan-document.ts";
 
 export type SyncAfterPlan = Pick<DeviceCondition, "status" | "reason" | "message">;
 
@@ -49,7 +49,7 @@ async function isAsPlanned(
   { outcome, section, revision, unrelated }: PlanOutcome,
 ): Promise<boolean> {
   if (outcome.kind !== "applied" || section === undefined || unrelated === "allow") return false;
-  const { operations, findings, goalAfter } = JSON.parse(await context.read(section)) as PlanSection;
+  const { operations, findings, goalAfter } = await storedSection(context.store, section);
   // After a write, a message reports a difference from the expected state.
   if ((operations.length > 0 && outcome.message !== undefined) || findings.some(isRemainingDrift)) return false;
   return !(await hasChangedGoal(context, { device: outcome.device, goalAfter, revision }));

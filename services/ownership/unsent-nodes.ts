@@ -17,20 +17,25 @@ import { falseConditions } from "../../plan/compare/when-rules.ts";
 import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
 import { withoutReserved, withoutVolatile } from "../../plan/device/without-nodes.ts";
 import { whenFalseError, writesAt } from "../../plan/section/unsent-writes.ts";
-import type {
-  DesiredDevice,
-  DesiredState,
-  DeviceWrites,
-  Inconsistency,
-  LinkKey,
-  RevisionBody,
-  ServiceLink,
-  ServiceStatus,
+import {
+  type DesiredDevice,
+  type DesiredState,
+  type DeviceWrites,
+  type Inconsistency,
+  type LinkKey,
+  type RevisionBody,
+  type ServiceLink,
+  type ServiceStatus,
+  itemsAfter,
 } from "../desired-state.ts";
 import { reasonsIn, statusesEqual } from "../status.ts";
 import { linkedNode } from "./link-index.ts";
 
+export type DesiredTrees = Readonly<Record<"before" | "after", DataTree>>;
+
 interface ChangeInput {
+  /** Absent: they are built from the items. */
+  readonly trees?: DesiredTrees | undefined;
   readonly before: DesiredDevice;
   readonly writes: DeviceWrites;
   readonly schema: Schema;
@@ -50,6 +55,10 @@ interface UnsentLink {
 export type UnsentLinks = Map<string, readonly UnsentLink[]>;
 
 type Conditions = ReadonlyMap<string, RefusedNode>;
+
+export function mayHaveUnsent({ roots }: Schema, quirks: ChangeInput["quirks"]): boolean {
+  return quirks.reserved.length + (quirks.volatile?.length ?? 0) > 0 || [...roots.values()].some(hasWhen);
+}
 
 /** The desired configuration of one device before and after a write set. Trees are built when they are needed. */
 export class DesiredChange {
@@ -130,27 +139,26 @@ export class DesiredChange {
   }
 
   #conditionsBefore(): Conditions {
-    const { before, policy } = this.#input;
-    this.#falseBefore ??= falseConditions(this.#treeOf([...before.items.values()].map(({ item }) => item)), policy);
+    const { before, policy, trees } = this.#input;
+    this.#falseBefore ??= falseConditions(
+      trees?.before ?? this.#treeOf(itemsAfter(before, undefined)),
+      policy,
+      trees?.before,
+    );
     return this.#falseBefore;
   }
 
   #conditionsAfter(): Conditions {
-    const { schema, policy } = this.#input;
+    const { schema, policy, trees } = this.#input;
     this.#falseAfter ??= [...schema.roots.values()].some(hasWhen)
-      ? falseConditions(this.#treeAfter(), policy)
+      ? falseConditions(this.#treeAfter(), policy, trees?.before)
       : new Map();
     return this.#falseAfter;
   }
 
   #treeAfter(): DataTree {
-    if (this.#after !== undefined) return this.#after;
-    const { before, writes } = this.#input;
-    const items = new Map([...before.items].map(([path, { item }]) => [path, item]));
-    for (const path of writes.remove) items.delete(path);
-    for (const { item } of writes.put) items.set(item.path, item);
-    this.#after = this.#treeOf([...items.values()]);
-    return this.#after;
+    const { before, writes, trees } = this.#input;
+    return (this.#after ??= trees?.after ?? this.#treeOf(itemsAfter(before, writes)));
   }
 
   /** Items of another module set have no conditions in this one. */

@@ -7,7 +7,7 @@ import { lostValues } from "../../plan/order/dangling-references.ts";
 import type { Dependency } from "../../plan/order/dependencies.ts";
 import type { SoftReference } from "../../plan/order/schema-references.ts";
 import { namesText } from "../../plan/text/value-text.ts";
-import { type ConfigChange, SIDES, type Side } from "../../resources/effects/config-change.ts";
+import { type ConfigChange, type KindChange, SIDES, type Side } from "../../resources/effects/config-change.ts";
 import type { Effect } from "../../resources/effects/find-effects.ts";
 import { NAMED_KINDS, type NamedObject, namedObjects, useKey } from "../../resources/references/named-objects.ts";
 import { specUsers } from "../../resources/references/object-users.ts";
@@ -72,7 +72,7 @@ function userTexts(references: readonly BrokenReference[], ownersIn: ReferenceCo
  * must be deleted before a new one in its subnet is created.
  */
 export function objectDependencies(change: ConfigChange): readonly Dependency[] {
-  return NAMED_KINDS.filter((kind) => change.of(kind).before !== change.of(kind).after).flatMap((kind) => {
+  return NAMED_KINDS.filter((kind) => mayGainOrLose(kind, change.touched(kind))).flatMap((kind) => {
     const [before = [], after = []] = SIDES.map((side) => namedObjects(change.side(side), kind));
     const only = (side: Side, own: readonly NamedObject[], other: readonly NamedObject[]): Dependency[] => {
       const shared = new Set(other.map(({ key }) => key));
@@ -93,4 +93,9 @@ export function objectDependencies(change: ConfigChange): readonly Dependency[] 
     };
     return [...only("before", before, after), ...only("after", after, before)].filter(({ users }) => users.length > 0);
   });
+}
+
+function mayGainOrLose(kind: string, { before, after }: KindChange): boolean {
+  if (kind !== "Interface") return before !== after;
+  return before.size !== after.size || [...before.keys()].some((key) => !after.has(key));
 }

@@ -26,7 +26,8 @@ export function changeReader(profile: DeviceProfile | undefined, ownersIn?: Refe
         ...referenceEffects({ trees: { before, after }, change, softReferences, ownersIn }),
       ],
       dependencies: () => (change ? objectDependencies(change) : []),
-      managementPaths: (access, paths) => (change ? managementObjects(change, { ...access, paths }) : []),
+      managementPaths: (access, paths, isTouched) =>
+        change ? managementObjects(change, { ...access, paths, isTouched }) : [],
     };
   };
 }

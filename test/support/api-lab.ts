@@ -7,7 +7,7 @@ import type { ObservationDocument } from "../../contract/documents.ts";
 import type { ModuleSetDocument } from "../../contract/module-documents.ts";
 import type { PlanState } from "../../contract/plan-state.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
-import { contentText } from "../../graph/documents/typed-documents.ts";
+import { contentText } from "../../graph/documents/content-trees.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { renderGoal } from "../../goal/device-goal.ts";
 import type { Schema } from "../../model/schema.ts";

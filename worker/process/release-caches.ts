@@ -1,7 +1,7 @@
 /** The limits of the tree caches count text, and know nothing of the rest of the heap. This is their limit in memory. */
 import { type NodeGCPerformanceDetail, PerformanceObserver, constants } from "node:perf_hooks";
 import { type HeapInfo, getHeapStatistics } from "node:v8";
-import { forgetTrees } from "../../graph/documents/typed-documents.ts";
+import { forgetTrees } from "../../graph/documents/content-trees.ts";
 import { forgetReplies } from "../../providers/netconf/reply-cache.ts";
 
 /** The heap grows by 60 % between collections, and the process needs about 1 GB outside it. */

@@ -20,7 +20,8 @@ import type { ProviderRegistry } from "../../../providers/registry.ts";
 import type { Change } from "../../../providers/write.ts";
 import type { ServerClient } from "../../../runtime/api/server-client.ts";
 import type { SecretBox } from "../../../runtime/secrets/secrets.ts";
-import { readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
+import { loadTree } from "../../../graph/documents/content-trees.ts";
+import { readObservation } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceDocuments } from "../device-documents.ts";
 import { type Revealer, revealer } from "../reveal-secrets.ts";
 import type { SectionBase } from "../../../server/transactions/section-base.ts";
@@ -192,7 +193,7 @@ export class DeviceAttempt {
     if (digest === undefined) return undefined;
     const { documents } = this.services;
     const { content } = await readObservation((each) => documents.get(each), digest);
-    return treeOfContent(this.base.schema, await documents.get(content));
+    return loadTree((each) => documents.get(each), this.base.schema, content, this.base.planned);
   }
 }
 

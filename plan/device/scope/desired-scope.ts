@@ -5,6 +5,7 @@ import { UnmanagedIndex, type UnmanagedNode } from "../../../model/unmanaged.ts"
 import type { Finding } from "../../finding.ts";
 import type { DeviceProfile } from "../device-profile.ts";
 import { exclusionsOf } from "./managed-scope.ts";
+import { mayContain } from "../../../model/packed-entries.ts";
 
 export class DesiredScope {
   /** The unmanaged nodes of the device, and the desired nodes that the profile excludes. */
@@ -35,6 +36,7 @@ export class DesiredScope {
 function excludedNodes(tree: DataTree, profile: DeviceProfile): readonly UnmanagedNode[] {
   const exclusionOf = exclusionsOf(profile);
   const found: UnmanagedNode[] = [];
+  const hasExcluded = mayContain((schema) => exclusionOf(schema) !== undefined);
   const trail: DataNode[] = [];
   const visit = (children: Children): void => {
     for (const node of children.values()) {
@@ -42,7 +44,7 @@ function excludedNodes(tree: DataTree, profile: DeviceProfile): readonly Unmanag
       const exclusion = exclusionOf(node.schema);
       if (exclusion !== undefined)
         found.push({ path: formatInstancePath(listPath(trail.map(segmentOf))), ...exclusion });
-      else if (hasChildren(node)) visit(node.children);
+      else if (hasChildren(node) && hasExcluded(node)) visit(node.children);
       trail.pop();
     }
   };

@@ -4,6 +4,8 @@ import { type Children, type DataTree, hasChildren } from "../../../model/tree.t
 import type { Value } from "../../../model/value.ts";
 import type { DeviceProfile } from "../device-profile.ts";
 import { hasSecretRule } from "./secret-rule.ts";
+import { mayContain, mayMatch } from "../../../model/packed-entries.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
 
 const SECRET_NAME =
   /(?:passw(?:or)?d|pwd|pass-?phrase|secret|psk|token|key-?string|community-?string|(?:auth(?:entication)?|priv(?:ate|acy)?|shared|secret|encrypt(?:ed|ion)|md5|api)[-_]?key)(?:[-_]?(?:value|text|string|hash(?:ed)?|encrypted|\d+))?$/i;
@@ -30,13 +32,16 @@ export function hasSecretValue(text: string): boolean {
 
 /** Their schema paths, sorted. Recognised by name, or by a value that looks like a password hash or private key. */
 export function possibleSecrets(tree: DataTree, profile: DeviceProfile): readonly string[] {
+  const suspectNames = new Map<DataSchemaNode, boolean>();
   const suspect = new Map<DataSchemaNode, boolean>();
   const check = (schema: DataSchemaNode, value: Value | undefined): void => {
     if (value?.kind !== "plain" || value.text === "" || (value.type !== "string" && value.type !== "binary")) return;
     suspect.set(schema, (suspect.get(schema) ?? hasSecretName(schema)) || SECRET_VALUE.test(value.text));
   };
+  const hasName = mayContain((schema) => getOrCreate(suspectNames, schema, () => hasSecretName(schema)));
   const visit = (children: Children): void => {
     for (const node of children.values()) {
+      if (!hasName(node) && !mayMatch(node, "$") && !mayMatch(node, "PRIVATE KEY")) continue;
       if (node.kind === "entry") for (const [index, key] of node.schema.keys.entries()) check(key, node.keys[index]);
       if (hasChildren(node)) visit(node.children);
       else if (node.kind !== "anydata") check(node.schema, node.value);

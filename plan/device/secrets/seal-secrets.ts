@@ -9,6 +9,7 @@ import {
   segmentOf,
 } from "../../../model/tree.ts";
 import type { PlainValue, SealedValue } from "../../../model/value.ts";
+import { mayContain } from "../../../model/packed-entries.ts";
 
 export interface Sealing {
   readonly isSecret: (node: DataSchemaNode) => boolean;
@@ -16,13 +17,20 @@ export interface Sealing {
   readonly seal: (value: PlainValue, path: InstancePath) => SealedValue;
 }
 
+interface Walk extends Sealing {
+  readonly hasSecrets: (node: DataNode) => boolean;
+}
+
 /** The tree with every clear-text secret encrypted. Subtrees without secrets are shared. */
 export function sealSecrets(tree: DataTree, sealing: Sealing): DataTree {
-  return { schema: tree.schema, roots: sealChildren(tree.roots, [], sealing) };
+  return {
+    schema: tree.schema,
+    roots: sealChildren(tree.roots, [], { ...sealing, hasSecrets: mayContain(sealing.isSecret) }),
+  };
 }
 
 /** `above` is a stack: secrets are rare, so paths are made only for them. */
-function sealChildren(children: Children, above: DataNode[], sealing: Sealing): Children {
+function sealChildren(children: Children, above: DataNode[], sealing: Walk): Children {
   let changed: Map<DataNode, DataNode> | undefined;
   for (const node of children.values()) {
     const sealed = sealNode(node, above, sealing);
@@ -31,8 +39,8 @@ function sealChildren(children: Children, above: DataNode[], sealing: Sealing): 
   return changed === undefined ? children : childrenOf([...children.values()].map((node) => changed.get(node) ?? node));
 }
 
-function sealNode(node: DataNode, above: DataNode[], sealing: Sealing): DataNode {
-  if (hasChildren(node)) {
+function sealNode(node: DataNode, above: DataNode[], sealing: Walk): DataNode {
+  if (hasChildren(node) && sealing.hasSecrets(node)) {
     above.push(node);
     const children = sealChildren(node.children, above, sealing);
     above.pop();

@@ -4,7 +4,6 @@
  * still does, so the session is closed and the caller opens a new one to read back.
  */
 import type { Duplex } from "node:stream";
-import type { XmlHandler } from "../../../codec/xml/read-xml.ts";
 import { attributeValue, type XmlElement, xmlElement } from "../../../codec/xml/xml-element.ts";
 import { type WriteRules, replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
 import type { SshFacts } from "../../capability.ts";
@@ -25,7 +24,7 @@ import {
 import { rejectionError, RpcEffect } from "./rejection.ts";
 import { type TimeoutSetting, replyTimedOut, timeoutSettingOf } from "./reply-timeout.ts";
 import { describeReports, findRpcErrors, saysOk } from "./rpc-error.ts";
-import { XmlChannel, type XmlChannelLimits } from "./xml-channel.ts";
+import { type DataReader, XmlChannel, type XmlChannelLimits } from "./xml-channel.ts";
 import { wakeNetconfd } from "./wake-netconfd.ts";
 import { replyIdentity } from "./reply-identity.ts";
 
@@ -83,7 +82,7 @@ export interface RpcRequest {
   /** `ok`: an answer with neither ok nor a warning is no answer. `data`: anything without an error is one. */
   readonly expects: "ok" | "data";
   /** Reads what stands below `data` while it arrives; the reply's own `data` is empty then. */
-  readonly dataReader?: XmlHandler | undefined;
+  readonly dataReader?: DataReader | undefined;
   /** True if the caller has read a successful reply with these bytes before. It is not parsed, and its `data` is empty. */
   readonly isKnownReply?: ((digest: string, bytes: number) => boolean) | undefined;
   readonly timeoutMs?: number;
@@ -98,7 +97,7 @@ export interface RpcReply {
 interface PendingRpc {
   readonly operation: string;
   readonly effect: RpcEffect;
-  readonly dataReader: XmlHandler | undefined;
+  readonly dataReader: DataReader | undefined;
   readonly isKnownReply: RpcRequest["isKnownReply"];
   readonly resolve: (reply: XmlElement) => void;
   readonly reject: (error: ProviderError) => void;
@@ -187,6 +186,7 @@ export class NetconfSession {
         this.#receive(root);
       },
       takeUnparsed: (bytes) => this.#takeKnownReply(bytes),
+      expectedReader: (bytes) => this.#pending.get(replyIdentity(bytes)?.messageId ?? "")?.dataReader,
       dataReaderOf: ({ attributes }) => {
         const messageId = attributes.find(({ namespace, name }) => namespace === "" && name === "message-id")?.value;
         return messageId === undefined ? undefined : this.#pending.get(messageId)?.dataReader;

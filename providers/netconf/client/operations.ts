@@ -5,7 +5,6 @@ import {
   xmlElement,
   xmlTextElement,
 } from "../../../codec/xml/xml-element.ts";
-import type { XmlHandler } from "../../../codec/xml/read-xml.ts";
 import { type DeviceReport, ProviderError, ProviderErrorCode } from "../../error.ts";
 import {
   type NetconfCapabilities,
@@ -15,6 +14,7 @@ import {
 import { netconfBaseNamespace as base, withDefaultsNamespace } from "../../../codec/netconf/namespaces.ts";
 import type { NetconfSession, RpcRequest } from "./netconf-session.ts";
 import { RpcEffect } from "./rejection.ts";
+import type { DataReader } from "./xml-channel.ts";
 
 /*
  * The operations of RFC 6241, each for one session. What a capability guards is checked first and
@@ -40,7 +40,7 @@ export interface ReadOptions {
   /** Left out: the server's basic mode. */
   readonly withDefaults?: WithDefaultsMode;
   /** Reads the data while it arrives: `data` of the reply is empty then. */
-  readonly dataReader?: XmlHandler;
+  readonly dataReader?: DataReader;
   readonly isKnownReply?: RpcRequest["isKnownReply"];
 }
 

@@ -21,6 +21,11 @@ export interface XmlChannelLimits {
   readonly xml?: Partial<XmlLimits>;
 }
 
+export interface DataReader extends XmlHandler {
+  /** Takes over the reading of the message, to leave out the parts that it knows. */
+  read?<T>(text: string, parse: (text: string) => XmlResult<T>): XmlResult<T>;
+}
+
 export interface XmlChannelOptions {
   readonly stream: Duplex;
   /** Named in every error. */
@@ -30,6 +35,8 @@ export interface XmlChannelOptions {
   readonly onMessage: (root: XmlElement) => void;
   /** Asked before a message is parsed. True: it has been dealt with. */
   readonly takeUnparsed?: (bytes: Uint8Array) => boolean;
+  /** The reader that `dataReaderOf` will give, if that is known without parsing. */
+  readonly expectedReader?: (bytes: Uint8Array) => DataReader | undefined;
   /**
    * Asked at the start of each message: who reads the content of the `data` elements right below its root? They are
    * empty in the message then. The content may be that of a message that proves broken later.
@@ -126,10 +133,13 @@ export class XmlChannel {
 
   /** A stray byte costs the value that contains it. If it breaks the markup, the error names the byte. */
   #parse(bytes: Uint8Array): XmlResult<XmlElement> {
+    const reader = this.#options.expectedReader?.(bytes);
+    const read = (text: string): XmlResult<XmlElement> =>
+      reader?.read?.(text, (part) => this.#read(part)) ?? this.#read(text);
     const decoded = decodeUtf8(bytes);
-    if (decoded.kind === "ok") return this.#read(repairXmlText(decoded.value));
+    if (decoded.kind === "ok") return read(repairXmlText(decoded.value));
     if (decoded.error.code !== XmlErrorCode.NotUtf8) return decoded;
-    const repaired = this.#read(repairXml(bytes));
+    const repaired = read(repairXml(bytes));
     return repaired.kind === "ok" ? repaired : decoded;
   }
 
@@ -201,9 +211,9 @@ class MessageReader implements XmlHandler {
     else this.#message.text(value.replaceAll(UNREADABLE, "\uFFFD"));
   }
 
-  close(): void {
+  close(end?: number): void {
     if (this.#inData && this.#depth > 2) {
-      this.#dataReader?.close();
+      this.#dataReader?.close(end);
     } else {
       this.#inData = false;
       this.#message.close();

@@ -2,7 +2,8 @@
 import { dataToXml } from "../../../codec/xml/data-to-xml.ts";
 import type { DeviceRecording } from "../../../contract/api/devices/views.ts";
 import type { ModuleSetDocument } from "../../../contract/module-documents.ts";
-import { must, readFormat, readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
+import { treeOfContent } from "../../../graph/documents/content-trees.ts";
+import { must, readFormat, readObservation } from "../../../graph/documents/typed-documents.ts";
 import { withoutSecrets } from "../../../plan/device-test/redact.ts";
 import type { TestReport } from "../../../plan/device-test/report.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";

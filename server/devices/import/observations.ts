@@ -15,7 +15,8 @@ import { affectedServices, importReport } from "../../../services/ownership/impo
 import { type ObservedDevice, observeChange } from "../../../services/ownership/observe-change.ts";
 import { schemasFor } from "../../changes/compile-context.ts";
 import { narrowState, stateFor } from "../../changes/narrow-state.ts";
-import { canonicalText, readFormat, readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
+import { treeOfContent } from "../../../graph/documents/content-trees.ts";
+import { canonicalText, readFormat, readObservation } from "../../../graph/documents/typed-documents.ts";
 import { desiredNow } from "../current-desired.ts";
 import type { ServerContext } from "../../server-context.ts";
 import {

@@ -7,12 +7,12 @@ import type { PlanDirection, PlanHeader } from "../../../plan/documents/plan-doc
 import { classifyOperations } from "../../../plan/impact.ts";
 import { POLICY_CLASSES, type PolicyClass } from "../../../plan/operation.ts";
 import { effectMessages } from "../../../services/resources/read-change.ts";
-import { itemsAfter } from "../../validation-policy.ts";
 import { sectionFacts } from "../plan-document.ts";
 import { type DeviceInScope, type ScopeContext, planScope } from "../plan-scope.ts";
 import { devicesLackingChange } from "../unfinished-plans.ts";
 import { type ConsentContext, type PlanChanges, touchedServices } from "./touched-teams.ts";
 import { unknownStoredTeam } from "./unknown-team.ts";
+import { itemsAfter } from "../../../services/desired-state.ts";
 
 interface Question extends PlanChanges {
   readonly direction: PlanDirection;

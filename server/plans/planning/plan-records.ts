@@ -40,6 +40,7 @@ import { supersedeAncestors } from "../../commits/superseded.ts";
 import { submitterScope } from "../../identity/scopes/proposal-scope.ts";
 import { refuseUnaccepted } from "../../policies/accepted-policies.ts";
 import { recordFiles } from "../../origins/record-files.ts";
+import { storedSection } from "../plan-document.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -197,7 +198,7 @@ async function reviewSections(
 ): Promise<readonly SectionRisk[]> {
   const risks: SectionRisk[] = [];
   for (const { name, section } of sections) {
-    const document = await readFormat<PlanSection>(context.read, section, sectionFormat);
+    const document = await storedSection(context.store, section);
     if (options.agent === undefined) await recordDriftAtPlanning(context, direction, document);
     risks.push({ name, impact: document.impact, write: document.write });
   }

@@ -5,7 +5,7 @@ import type { DataTree } from "../../../model/tree.ts";
 import { type StaleReason, checkStale } from "../../../plan/stale.ts";
 import type { ConfigRead } from "../../../providers/read.ts";
 import type { SectionBase } from "../../transactions/section-base.ts";
-import { contentText } from "../../../graph/documents/typed-documents.ts";
+import { contentText } from "../../../graph/documents/content-trees.ts";
 
 const SHOWN_PATHS = 5;
 

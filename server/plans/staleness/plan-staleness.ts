@@ -1,7 +1,8 @@
 /** `staleBecause`: the staleness rules applied to stored data. No device is contacted, so preflight may find more. */
 import { renderGoal } from "../../../goal/device-goal.ts";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
-import { readObservation, treeOfContent } from "../../../graph/documents/typed-documents.ts";
+import { treeOfContent } from "../../../graph/documents/content-trees.ts";
+import { readObservation } from "../../../graph/documents/typed-documents.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { PlanHeader } from "../../../plan/documents/plan-document.ts";

@@ -3,7 +3,6 @@ import type { ProposalDocument } from "../../../contract/documents.ts";
 import { entriesFor, sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../../graph/reads.ts";
-import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import { checkBasis } from "../../../services/ownership/basis.ts";
 import { IMPORTED } from "../../devices/record-condition.ts";
@@ -12,6 +11,7 @@ import { type GoalContext, changedWrite, hasChangedGoal } from "./changed-goals.
 import { lifecycleStaleness, removedReasons } from "../../devices/lifecycle/decommission-proposal.ts";
 import { staleBecause } from "../guards.ts";
 import { planCommit } from "../stored-plan.ts";
+import { storedSection } from "../plan-document.ts";
 
 export type StaleCause =
   | { readonly kind: "key-rotated" | "basis"; readonly device?: never; readonly text: string }
@@ -95,7 +95,7 @@ async function changedBasis({ store, read }: GoalContext, body: string, only: re
  * committed, only a change at a path that it writes counts.
  */
 async function changedGoal(context: GoalContext, { direction }: PlanRecord, digest: string): Causes {
-  const section = JSON.parse(await context.read(digest)) as PlanSection;
+  const section = await storedSection(context.store, digest);
   const { device } = section;
   if (direction === "enforce") return (await hasChangedGoal(context, section)) ? [{ kind: "goal", device }] : [];
   const path = await changedWrite(context, section);

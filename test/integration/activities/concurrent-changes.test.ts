@@ -8,7 +8,7 @@ import type { ObservationDocument } from "../../../contract/documents.ts";
 import { renderGoal } from "../../../goal/device-goal.ts";
 import { desiredTree } from "../../../server/plans/staleness/changed-goals.ts";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
-import { contentText } from "../../../graph/documents/typed-documents.ts";
+import { contentText } from "../../../graph/documents/content-trees.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { checkBasis } from "../../../services/ownership/basis.ts";

@@ -5,7 +5,7 @@ import { compilePut } from "../../../server/changes/put.ts";
 import { type ServerContext, serverContext } from "../../../server/server-context.ts";
 import { observationSteps } from "../../../server/devices/import/observations.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
-import { contentText } from "../../../graph/documents/typed-documents.ts";
+import { contentText } from "../../../graph/documents/content-trees.ts";
 import type { ConditionEntry } from "../../../graph/journal/record.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";

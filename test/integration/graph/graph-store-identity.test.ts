@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { dataFromJsonText } from "../../../codec/json/data-from-json.ts";
 import { dataFromXmlText } from "../../../codec/xml/data-from-xml-text.ts";
-import { contentText } from "../../../graph/documents/typed-documents.ts";
+import { contentText } from "../../../graph/documents/content-trees.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { openLadybug } from "../../../graph/database/ladybug.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";

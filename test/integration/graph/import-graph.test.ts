@@ -6,7 +6,7 @@ import type { PlanTarget } from "../../../contract/activities/observation.ts";
 import type { ObservationDocument } from "../../../contract/documents.ts";
 import type { ImportOutcome } from "../../../contract/workflows/observation.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
-import { contentText } from "../../../graph/documents/typed-documents.ts";
+import { contentText } from "../../../graph/documents/content-trees.ts";
 import { type GraphStore, openStore } from "../../support/postgres/either-store.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import type { ImportReport } from "../../../services/ownership/import-report.ts";

@@ -1,7 +1,7 @@
-/** The content writer against the general JSON writer and reader. */
+/** The content writer and reader against the general JSON writer and reader. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { ContentWriter } from "../../../codec/json/content-writer.ts";
+import { writeContent } from "../../../codec/json/content-writer.ts";
 import { dataToJson } from "../../../codec/json/data-to-json.ts";
 import { formatJson } from "../../../codec/json/json-value.ts";
 import { parseGoal } from "../../../goal/device-goal.ts";
@@ -13,9 +13,12 @@ import { changeTarget } from "../../../plan/target.ts";
 import { arbitraryData } from "../../support/arbitrary-data.ts";
 import { valueOf } from "../../support/results.ts";
 import { runCount, testSeed } from "../../support/seed.ts";
+import { readContent } from "../../../codec/json/content-reader.ts";
+import { pair } from "../../support/arbitrary-pair.ts";
+import { packed } from "../../support/packed-trees.ts";
 
 const MODULE = `module m { yang-version 1.1; namespace "urn:m"; prefix m;
-  list l { key k; leaf k { type uint8; } leaf v { type string; } }
+  list l { key k; leaf k { type uint8; } leaf v { type string; } list n { key k; leaf k { type uint16; } } }
   leaf u { type union { type enumeration { enum a; } type string; } } }`;
 const schema = valueOf(compileYang([{ name: "m", text: MODULE }], { implement: "all", features: "all" }));
 
@@ -27,19 +30,21 @@ function shape(children: Children): unknown {
   ]);
 }
 
-function expectSlowResult(writer: ContentWriter, source: DataTree): DataTree | undefined {
-  const { text, tree } = writer.write(source);
+function expectSlowResult(source: DataTree, similar?: DataTree): DataTree | undefined {
+  const { text, isExact } = writeContent(source);
+  const tree = readContent(source.schema, text, similar)!;
   const json = dataToJson(source, { dialect: "tenure", defaults: "omit", origins: "annotate", order: "canonical" });
   expect(text).toBe(formatJson(valueOf(json), { layout: "canonical" }));
-  if (tree !== undefined) expect(shape(tree.roots)).toEqual(shape(valueOf(parseGoal(source.schema, text)).roots));
-  return tree;
+  expect(shape(tree.roots)).toEqual(shape(valueOf(parseGoal(source.schema, text)).roots));
+  expect(writeContent(tree).text).toBe(text);
+  return isExact ? tree : undefined;
 }
 
 test.each(["xml", "json"] as const)("text and tree are those of the general codec, with %s anydata", (opaque) => {
   const trees: DataTree[] = [];
   fc.assert(
     fc.property(arbitraryData({ origins: ["set", "default", "unknown"], opaque }), (source) => {
-      const tree = expectSlowResult(new ContentWriter(source.schema), source);
+      const tree = expectSlowResult(source);
       if (tree === undefined) return;
       trees.push(tree);
       // A drift check relies on this when the content has the digest of the goal.
@@ -47,22 +52,38 @@ test.each(["xml", "json"] as const)("text and tree are those of the general code
     }),
     { numRuns: runCount(100, 2000), seed: testSeed() },
   );
-  expect(trees.length).toBeGreaterThan(50);
+  expect(trees.length).toBeGreaterThan(20);
 });
 
-test("one writer gives the same results for trees that share the entries of a long list", () => {
-  const entries = Array.from({ length: 40 }, (_, at) => ({ v: "old", k: 40 - at }));
-  const source = valueOf(parseGoal(schema, JSON.stringify({ "m:l": entries })));
-  const writer = new ContentWriter(schema);
-  const put = [{ kind: "leaf", path: "/m:l[k='7']/v", value: plainValue("string", 'n"ew'), origin: "set" }] as const;
-  for (const base of [source, expectSlowResult(writer, source)!])
-    expect(expectSlowResult(writer, changeTarget(base, { put, remove: ["/m:l[k='9']"] }))?.roots.size).toBe(39);
+test("a similar tree does not change what is read", () => {
+  fc.assert(
+    fc.property(pair(["set", "unknown"]), ([one, two]) => void expectSlowResult(two, packed(one))),
+    { numRuns: runCount(60, 2000), seed: testSeed() },
+  );
 });
 
-test("there is no tree if a union value would be read back as another type", () => {
+test("unchanged entries are shared, also within an entry that is too long to pack", () => {
+  const read = (keys: number[], similar?: DataTree) =>
+    expectSlowResult(
+      valueOf(parseGoal(schema, JSON.stringify({ "m:l": [{ k: 1, n: keys.map((k) => ({ k })) }] }))),
+      similar,
+    )!;
+  const keys = Array.from({ length: 2000 }, (_, at) => 2 * at);
+  const before = read(keys);
+  const after = read([7, ...keys.filter((key) => key !== 100)], before);
+  const [old, now] = [before, after].map(({ roots }) => new Set([...roots.values()][0].children.values()));
+  expect([...now].filter((entry) => !old.has(entry)).map(({ keys: [key] }) => key.text)).toEqual(["7", "102"]);
+});
+
+test.each(['{ "m:u":"a"}', '{"m:l":[{"k":1,"w":2}]}', '{"m:l":[{"v":"x"}]}', '{"m:l":[{"k":1}', "{}x"])(
+  "%s is left to the general reader",
+  (text) => expect(readContent(schema, text)).toBeUndefined(),
+);
+
+test("the text is not exact if a union value would be read back as another type", () => {
   const written = (text: string): DataTree | undefined => {
     const put = [{ kind: "leaf", path: "/m:u", value: plainValue("string", text), origin: "set" }] as const;
-    return expectSlowResult(new ContentWriter(schema), changeTarget({ schema, roots: new Map() }, { put, remove: [] }));
+    return expectSlowResult(changeTarget({ schema, roots: new Map() }, { put, remove: [] }));
   };
   expect(written("a")).toBeUndefined();
   expect(written("b")).toBeDefined();

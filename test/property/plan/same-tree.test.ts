@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
-import { contentText } from "../../../graph/documents/typed-documents.ts";
+import { contentText } from "../../../graph/documents/content-trees.ts";
 import { type Children, type DataNode, type DataTree, hasChildren, isUserOrdered } from "../../../model/tree.ts";
 import { isSameTree } from "../../../plan/apply/same-tree.ts";
 import { compareSeen } from "../../../plan/device/compare-device.ts";

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from "vitest";
-import { contentText } from "../../../graph/documents/typed-documents.ts";
+import { contentText } from "../../../graph/documents/content-trees.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { openNetconfSession } from "../../../providers/netconf/client/netconf-session.ts";

@@ -8,6 +8,8 @@ import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { type Proposal, propose } from "../../../services/ownership/propose.ts";
 import { OwnershipStory } from "../../support/ownership-story.ts";
 import { valueOf } from "../../support/results.ts";
+import { treeFromItems } from "../../../codec/items.ts";
+import { itemsAfter } from "../../../services/desired-state.ts";
 
 const schema = valueOf(
   compileYang(
@@ -42,11 +44,13 @@ const vlan = { path: `${port}/vlan`, value: "7" };
 const made = { path: "/rules:top/vlan[id='7']" };
 const story = (): OwnershipStory => new OwnershipStory({ schema });
 
+const treeOf = (device, writes?) => valueOf(treeFromItems(schema, itemsAfter(device, writes)));
+const treesOf = (device, writes) => Promise.resolve({ before: treeOf(device), after: treeOf(device, writes) });
+
 /** `code path` of everything for which the policy refuses. */
 async function refusal(on: OwnershipStory, proposal: Result<Proposal>, policy = strict): Promise<readonly string[]> {
-  const schemas = new Map([...on.state.devices.keys()].map((id) => [id, schema]));
   try {
-    refuseByPolicy(policy, await judgeProposal({ state: on.state, proposal: valueOf(proposal), schemas }, policy));
+    refuseByPolicy(policy, await judgeProposal({ state: on.state, proposal: valueOf(proposal), treesOf }, policy));
   } catch (error) {
     if (!(error instanceof RefusedError)) throw error;
     expect(error.message).toContain(`policy ${policy.name}`);
@@ -102,8 +106,7 @@ describe("a put", () => {
 
 describe("what a proposal says of the rules that it breaks", () => {
   const judged = (on: OwnershipStory, proposal: Result<Proposal>, policy?: ValidationPolicy) => {
-    const schemas = new Map([...on.state.devices.keys()].map((id) => [id, schema]));
-    return judgeProposal({ state: on.state, proposal: valueOf(proposal), schemas }, policy);
+    return judgeProposal({ state: on.state, proposal: valueOf(proposal), treesOf }, policy);
   };
 
   test("without a policy each is a warning, with its device, by path", async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { digestOf } from "../../../graph/canonical-json.ts";
-import { cachedTree, treeOfContent } from "../../../graph/documents/typed-documents.ts";
+import { cachedTree, treeOfContent } from "../../../graph/documents/content-trees.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { recallReply, rememberReply } from "../../../providers/netconf/reply-cache.ts";
 import { releaseCachesIfFull } from "../../../worker/process/release-caches.ts";
@@ -12,7 +12,9 @@ const schema = valueOf(compileYang([{ name: "m", text: MODULE }], { implement: "
 test("cached trees and replies are dropped once a third of the heap is live", () => {
   const text = '{"m:a":"x"}';
   treeOfContent(schema, text);
-  const reply = { digest: "d", bytes: 1, schema, defaultsMode: "explicit" } as Parameters<typeof rememberReply>[1];
+  const reply = { digest: "d", bytes: 1, schema, defaultsMode: "explicit", runs: new Map() } as Parameters<
+    typeof rememberReply
+  >[1];
   rememberReply("r1", reply);
   const cached = (): boolean[] => [cachedTree(schema, digestOf(text)), recallReply("r1", reply)].map(Boolean);
 

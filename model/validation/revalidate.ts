@@ -1,0 +1,112 @@
+/**
+ * Validates a configuration that is similar to a validated one. A subtree is skipped if it is unchanged, had no finding,
+ * and none of its constraints reads a changed node outside it. The findings are those of a whole validation.
+ */
+import { getOrCreate } from "../grouped.ts";
+import type { DataSchemaNode, Schema } from "../schema.ts";
+import type { Children, DataTree } from "../tree.ts";
+import { depthOf } from "../xpath/looked-at.ts";
+import { secretNames } from "./conditions.ts";
+import { type Reads, readsOf } from "./constraint-reads.ts";
+import { Findings, type ValidationFinding } from "./finding.ts";
+import { type NodeRules, rulesOf } from "./schema-rules.ts";
+import { TreeDifference } from "./tree-difference.ts";
+import { type Revisit, TreeValidation } from "./validate-tree.ts";
+
+/** Far above what anybody reads, so that a rule that is already broken never hides a new violation. */
+const LIMIT = 100_000;
+const MAX_KEYS = 100;
+
+/** At least the nodes with a finding at or below them. It is small enough to outlive its tree. */
+export class FaultyNodes {
+  readonly schema: Schema;
+  readonly #keys = new Map<DataSchemaNode, Set<string> | "all">();
+
+  constructor(schema: Schema) {
+    this.schema = schema;
+  }
+
+  add(node: DataSchemaNode, key: string): void {
+    const keys = getOrCreate(this.#keys, node, () => new Set());
+    if (keys !== "all" && keys.add(key).size > MAX_KEYS) this.#keys.set(node, "all");
+  }
+
+  has(node: DataSchemaNode, key: string): boolean {
+    const keys = this.#keys.get(node);
+    return keys === "all" || keys?.has(key) === true;
+  }
+}
+
+/** Shared by the trees that are read from one text. */
+export interface ValidationRecord {
+  faulty?: FaultyNodes;
+}
+
+export interface Validation {
+  readonly findings: readonly ValidationFinding[];
+  readonly faulty: FaultyNodes;
+}
+
+const records = new WeakMap<Children, ValidationRecord>();
+const results = new WeakMap<Children, Validation>();
+/** The rules that any validation has evaluated. Data reaches few of a vendor's. */
+const evaluatedRules = new WeakMap<Schema, Set<NodeRules>>();
+
+export function shareValidation(tree: DataTree, record: ValidationRecord): void {
+  records.set(tree.roots, record);
+}
+
+function faultyNodesOf({ schema, roots }: DataTree): FaultyNodes | undefined {
+  const faulty = records.get(roots)?.faulty;
+  return faulty?.schema === schema ? faulty : undefined;
+}
+
+/** Lets a later change of `tree` be validated in part, if that costs little now. */
+export function inheritValidation(tree: DataTree, similar: DataTree): void {
+  if (faultyNodesOf(tree) === undefined && faultyNodesOf(similar) !== undefined) revalidate(tree, similar);
+}
+
+/** `similar` is validated first, unless it has been. Neither tree may change afterwards. */
+export function revalidate(tree: DataTree, similar: DataTree = tree): Validation {
+  const { schema, roots } = tree;
+  const known = results.get(roots);
+  if (known?.faulty.schema === schema) return known;
+  const evaluated = getOrCreate(evaluatedRules, schema, () => new Set());
+  const [findings, faulty, rules] = [new Findings(LIMIT), new FaultyNodes(schema), rulesOf(schema, "config")];
+  if (!rules.quiet) {
+    const base = faultyNodesOf(tree) === undefined && similar.schema === schema ? similar : tree;
+    const before = faultyNodesOf(base) ?? (base.roots === roots ? undefined : revalidate(base).faulty);
+    const revisit = before && toRevisit(base, tree, before, evaluated);
+    new TreeValidation(tree, { rules, nodes: "config", findings, trace: { evaluated, faulty } }).run(revisit);
+  }
+  getOrCreate(records, roots, () => ({})).faulty = faulty;
+  const result = { findings: findings.all(), faulty };
+  results.set(roots, result);
+  return result;
+}
+
+function toRevisit(
+  before: DataTree,
+  after: DataTree,
+  faulty: FaultyNodes,
+  evaluated: ReadonlySet<NodeRules>,
+): Revisit | undefined {
+  const { schemas, added, above } = new TreeDifference(before.roots, after.roots);
+  const affected = new Set<DataSchemaNode>();
+  if (schemas.size > 0) {
+    // They decide which conditions can be evaluated.
+    const [old, now] = [before, after].map(({ roots }) => [...secretNames(roots)].sort().join());
+    if (old !== now) return undefined;
+    const isChanged = ({ nodes }: Reads): boolean => nodes === "any" || [...nodes].some((node) => schemas.has(node));
+    for (const rules of evaluated) {
+      const depth = Math.min(
+        ...readsOf(after.schema, rules)
+          .filter(isChanged)
+          .map((reads) => reads.depth),
+      );
+      for (let at: DataSchemaNode | undefined = rules.schema; at !== undefined && depthOf(at) > depth; at = at.parent)
+        affected.add(at);
+    }
+  }
+  return { added, above, isInDoubt: (schema, key) => affected.has(schema) || faulty.has(schema, key) };
+}

@@ -1,0 +1,24 @@
+/**
+ * The memory of the caches that grow with a fleet. Each has a fixed share: a pass over the fleet fills one cache, and must
+ * not evict what the next pass needs from another.
+ */
+import { getHeapStatistics } from "node:v8";
+import { workerData } from "node:worker_threads";
+
+/** Percent of the budget. */
+const SHARES = {
+  desiredDevices: 30,
+  entryRuns: 25,
+  trees: 15,
+  replies: 10,
+  serverResults: 20,
+} as const;
+
+const SHARE_OF_HEAP = 0.35;
+
+/** The threads of a pool divide a share among them. */
+const { threads = 1 } = (workerData ?? {}) as { readonly threads?: number };
+
+export function cacheBytes(cache: keyof typeof SHARES): number {
+  return Math.floor((getHeapStatistics().heap_size_limit * SHARE_OF_HEAP * SHARES[cache]) / 100 / threads);
+}

@@ -1,0 +1,27 @@
+import { once } from "node:events";
+import { join } from "node:path";
+import { Worker } from "node:worker_threads";
+import { type Pieces, fromPieces } from "../../../runtime/in-pieces.ts";
+import * as jobs from "./plan-jobs.ts";
+import { packageRoot } from "../../../runtime/package-root.ts";
+
+type Jobs = typeof jobs;
+
+/** About 7,000 operations. Less takes no longer than starting a thread. */
+export const LARGE_BYTES: number = 2 * 1024 * 1024;
+
+/** One thread at a time, because each can take a gigabyte. */
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Runs a job on documents of so many bytes, in a thread if they are large. */
+export async function runJob<Name extends keyof Jobs>(
+  name: Name,
+  input: Parameters<Jobs[Name]>[0],
+  bytes: number,
+): Promise<ReturnType<Jobs[Name]>> {
+  if (bytes < LARGE_BYTES) return jobs[name](input as never) as ReturnType<Jobs[Name]>;
+  const program = join(packageRoot, "dist", "server", "plans", "large", "job-thread.js");
+  const reply = queue.then(() => once(new Worker(program, { workerData: { name, input }, execArgv: [] }), "message"));
+  queue = Promise.allSettled([reply]).then(() => undefined);
+  return (await fromPieces((await reply)[0] as Pieces)) as ReturnType<Jobs[Name]>;
+}

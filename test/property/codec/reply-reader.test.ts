@@ -1,0 +1,99 @@
+/** Reading a reply with the runs of the one before, against reading it whole. */
+import { expect, test } from "vitest";
+import { itemsOf } from "../../../codec/items.ts";
+import { XmlDataReader } from "../../../codec/xml/data-from-xml.ts";
+import { readXml } from "../../../codec/xml/read-xml.ts";
+import { ReplyReader } from "../../../codec/xml/reply-reader.ts";
+import { compileYang } from "../../../model/yang/compile-yang.ts";
+import { standardProfile } from "../../../plan/device/profile/standard-profile.ts";
+import { deviceReadOptions } from "../../../plan/device/scope/managed-scope.ts";
+import { randomFrom } from "../../support/graph-random-ops.ts";
+import { valueOf } from "../../support/results.ts";
+import { runCount, testSeed } from "../../support/seed.ts";
+
+const M = `module m { yang-version 1.1; namespace "urn:m"; prefix m; identity base; identity i { base base; }
+  grouping g { list e { key k; ordered-by user; leaf k { type uint16; } leaf v { type string; } leaf pin { type string; }
+    leaf d { type uint8; default 1; } leaf-list ds { type uint8; default 1; } leaf id { type identityref { base base; } }
+    leaf up { config false; type string; } anydata any; list in { key k; leaf k { type string; } } } }
+  container top { container a { uses g; anydata blob; leaf text { type string; } } container b { uses g; } } }`;
+const N = 'module n { namespace "urn:n"; prefix n; import m { prefix m; } identity i { base m:base; } }';
+const sources = Object.entries({ m: M, n: N }).map(([name, text]) => ({ name, text }));
+const schema = valueOf(compileYang(sources, { implement: "all", features: "all" }));
+const standard = standardProfile("netconf");
+const profile = {
+  ...standard,
+  xmlDialect: { namespaces: ["urn:native"] },
+  quirks: { ...standard.quirks, secrets: [{ leaf: "pin", returned: "stable" }] },
+};
+const TAG = 'xmlns:w="urn:ietf:params:xml:ns:netconf:default:1.0" w:default="true"';
+const PLAIN = [
+  "",
+  "<v>a</v>",
+  '<v>é&amp;"\\😀\r\n</v>',
+  "<id>p:i</id>",
+  "<d>1</d>",
+  "<in><k>z</k></in><in><k>y</k></in>",
+];
+const ODD = [
+  ...["<pin>hunter2</pin>", `<d ${TAG}>1</d>`, `<ds ${TAG}>1</ds>`, "<d>x</d>", "<unknown/>", "<_/>", "<up>1</up>"],
+  ...['<v inactive="inactive">a</v>', '<v note="n">a</v>', "<any><p:x/></any>", '<v xmlns="urn:native">a</v>', "text"],
+];
+const WRAPPERS = [
+  ...["<a><!--|--></a>", "<a><text><![CDATA[|]]></text></a>", "<a><blob>|</blob></a>", "<a><gone>|</gone></a>"],
+  ...["<b>|</b>", '<a xmlns:p="urn:n">|</a>', '<a inactive="inactive">|</a>', '<a xmlns="urn:native">|</a>'],
+  ...["<a><text>t</text></a><a>|</a>", "<a>|", "<a><text>|</text></a>"],
+];
+
+function outcome(parsed, reader) {
+  if (parsed.kind === "failed") return parsed;
+  const result = reader.result();
+  if (result.kind === "error") return result;
+  const { unmanaged, readWarnings } = result.value;
+  const items = itemsOf(result.value).sort((a, b) => (a.path < b.path ? -1 : 1));
+  return { items, unmanaged, readWarnings, dialect: reader.dialectUse };
+}
+
+function read(text, options, before?, runCharacters = 60) {
+  const memory = { runs: [...(before?.keys() ?? [])], digestOf: (xml) => xml, runCharacters };
+  const reader = new ReplyReader(schema, options, { ...memory, entries: text.length % 2 === 0 ? before : undefined });
+  let characters = 0;
+  const parsed = reader.read(text, (part) => {
+    characters += part.length;
+    return readXml(part, reader);
+  });
+  return { outcome: outcome(parsed, reader.data), runs: reader.runs, characters };
+}
+
+const reply = (entries, wrapper = "<a>|</a>") =>
+  `<top xmlns="urn:m" xmlns:p="urn:m">${wrapper.replace("|", entries.join("\r\n"))}</top>`;
+
+test("the tree, the unmanaged nodes, the warnings and the errors are those of a whole read", () => {
+  const random = randomFrom(testSeed());
+  const pick = (values) => values[random(values.length)];
+  const entry = () => `<e><k>${random(150)}</k>${pick(PLAIN)}${random(5) === 0 ? pick(ODD) : ""}</e>`;
+  let abridged = 0;
+  for (let run = 0; run < runCount(80, 3000); run += 1) {
+    const faults = pick(["warn", "warn", "error"]);
+    const mode = pick(["explicit", "report-all"]);
+    const options = deviceReadOptions({ ...profile, unknownNodes: faults, invalidValues: faults }, mode);
+    const entries = Array.from({ length: 10 }, entry);
+    let runs;
+    for (let step = 0; step < 12; step += 1) {
+      entries.splice(random(entries.length), random(2), ...pick([[], [entry()], [entry()], [pick(entries)]]));
+      const text = reply(entries, random(4) === 0 ? pick(WRAPPERS) : undefined);
+      const [partly, whole] = [read(text, options, runs), new XmlDataReader(schema, options)];
+      expect(partly.outcome, text).toEqual(outcome(readXml(text, whole), whole));
+      runs = partly.runs;
+      expect([...runs.keys()].map(({ digest, json }) => digest + json).join()).not.toContain("hunter2");
+      abridged += Number(partly.characters < text.length);
+    }
+  }
+  expect(abridged).toBeGreaterThan(200);
+});
+
+test("after a change of one entry, one run is parsed", () => {
+  const options = deviceReadOptions(profile, "explicit");
+  const text = reply(Array.from({ length: 2000 }, (_, at) => `<e><k>${at}</k><v>value ${at}</v></e>`));
+  const { runs } = read(text, options, undefined, 2000);
+  expect(read(text.replace("value 1234", "other"), options, runs, 2000).characters).toBeLessThan(2500);
+});
