@@ -30,13 +30,13 @@ const alias = { "zod/mini": fileURLToPath(import.meta.resolve("zod/mini")) };
 
 const builds = await Promise.all([
   build({ ...common, entryPoints: sources, outbase: ".", outdir: "dist" }),
-  build({ ...bundled, entryPoints: ["worker/main.ts"], outdir: "dist/worker" }),
+  build({ ...bundled, entryPoints: ["worker/main.ts", "worker/threads/device-thread.ts"], outdir: "dist/worker" }),
   build({ ...bundled, entryPoints: ["client/cli/main.ts"], outdir: "dist/cli", splitting: true, alias }),
 ]);
 
 // The names of its chunks change with their content.
 rmSync(join(root, "dist", "cli"), { recursive: true, force: true });
-// The worker's bundle replaces its module.
+// The worker's bundles replace their modules.
 const files = new Map(builds.flatMap(({ outputFiles }) => outputFiles).map(({ path, text }) => [path, text]));
 files.set(join(root, "dist", "build-id"), sourceDigest(root));
 for (const [path, text] of files) {

@@ -24,6 +24,7 @@ import { type ServerLink, checkBuild, joinServer, localLink, remoteLink, watchBu
 import { startServer } from "./roles/server.ts";
 import { workflowWorker } from "./roles/workflows.ts";
 import { dataPaths } from "../runtime/paths.ts";
+import { deviceThreadCount } from "./threads/device-threads.ts";
 
 export const ROLES = ["graph", "devices", "workflows", "all"] as const;
 export type Role = (typeof ROLES)[number];
@@ -73,7 +74,9 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
     const server = has("graph") ? await startServer(context, options.files, term) : undefined;
     const link = (server === undefined ? remoteLink() : undefined) ?? localLink(options.dataFolder);
     const settings = server ?? (await serverSettings(context, link, role));
-    if (has("devices")) workers.push(...(await deviceWorkers(context, { ...settings, link, sites })));
+    // A thread has only the providers of this build.
+    const threads = options.registry === undefined ? deviceThreadCount() : 0;
+    if (has("devices")) workers.push(...(await deviceWorkers(context, { ...settings, link, sites, threads })));
     if (has("workflows")) workers.push(await workflowWorker(context, settings.scope));
     if (server !== undefined) workers.push(await server.createWorker());
     const queues = workers.map((worker) => worker.options.taskQueue);

@@ -13,12 +13,15 @@ import type { RoleContext } from "./role-context.ts";
 import type { ServerLink } from "./server-link.ts";
 import { withBatches } from "../../activities/run-batch.ts";
 import { DeviceSlots } from "./device-slots.ts";
+import { DeviceThreads } from "../threads/device-threads.ts";
 
 export interface DeviceRole {
   readonly link: ServerLink;
   /** Replaces HTTP if the server is this process. */
   readonly inProcess?: ServerClient;
   readonly scope: string;
+  /** Without any, all work runs on the main thread. */
+  readonly threads?: number;
   /** Empty: the devices without a site. */
   readonly sites: readonly string[];
   /** The server's current key, if the server is another process. */
@@ -33,7 +36,15 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
   const server = serverClient(role.link.access);
   const owner = role.inProcess ?? server;
   const slots = new DeviceSlots(MAX_CALLS);
-  const activities = withBatches(slots.counted(createDeviceActivities({ registry, secrets, owner })));
+  const { threads = 0 } = role;
+  const { secretKeys } = dataPaths(context.dataFolder);
+  const providers = registry.enabled().map(({ name }) => name);
+  const pool = new DeviceThreads({ threads, providers, secretKeys, keyId: secrets.keyId }, owner);
+  closers.push(() => pool.close());
+  const inThreads = threads === 0 ? {} : pool.activities();
+  const activities = withBatches(
+    slots.counted({ ...createDeviceActivities({ registry, secrets, owner }), ...inThreads }),
+  );
   const options = { ...base, activities, shutdownGraceTime: "5s" } as const;
   const unused = { type: "fixed-size", numSlots: 2 } as const;
   const tuner = {

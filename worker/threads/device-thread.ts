@@ -1,0 +1,59 @@
+/** One thread of `device-threads.ts`. It runs each activity in a copy of its Temporal context. */
+import { parentPort, workerData } from "node:worker_threads";
+import { Context, asyncLocalStorage } from "@temporalio/activity";
+import { CancelledFailure, type LogLevel, type Logger, noopMetricMeter } from "@temporalio/common";
+import { createDeviceActivities } from "../../activities/device/device-activities.ts";
+import { openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { releaseCachesWhenFull } from "../process/release-caches.ts";
+import { createRegistry } from "../providers.ts";
+import { type MainFunctions, type ThreadFunctions, type ThreadSettings, monotonicMs } from "./device-threads.ts";
+import { connect } from "./thread-calls.ts";
+
+const { providers, secretKeys, keyId } = workerData as ThreadSettings;
+const secrets = await openSecretBox(secretKeys);
+if (parentPort === null) throw new Error("this program runs as a thread of a worker");
+if (secrets.keyId !== keyId) throw new Error("the secrets key changed while the worker was running; restart it");
+const registry = createRegistry();
+registry.enableOnly(providers);
+releaseCachesWhenFull();
+
+const cancels = new Map<number, () => void>();
+
+const functions: ThreadFunctions = {
+  run(call, activity, input, info, startedAt) {
+    const abort = new AbortController();
+    const cancelled = new Promise<never>((_, reject) => {
+      cancels.set(call, () => {
+        const failure = new CancelledFailure("CANCELLED");
+        abort.abort(failure);
+        reject(failure);
+      });
+    });
+    cancelled.catch(() => undefined);
+    // The deadline for sending runs while the call waits for this thread.
+    const own = { ...info, startToCloseTimeoutMs: info.startToCloseTimeoutMs - (monotonicMs() - startedAt) };
+    const heartbeat = (details: object | undefined): void => void main.heartbeat(call, details);
+    const context = new Context(
+      own,
+      cancelled,
+      abort.signal,
+      heartbeat,
+      undefined,
+      loggerOf(call),
+      noopMetricMeter,
+      {},
+    );
+    const work = activities[activity] as (given: unknown) => Promise<unknown>;
+    return asyncLocalStorage.run(context, work, input).finally(() => cancels.delete(call));
+  },
+  cancel: (call) => cancels.get(call)?.(),
+};
+
+const main = connect<MainFunctions>(parentPort, functions);
+const activities = createDeviceActivities({ registry, secrets, owner: main });
+
+function loggerOf(call: number): Logger {
+  const log: Logger["log"] = (...entry) => void main.log(call, ...entry);
+  const at = (level: LogLevel): Logger["info"] => log.bind(undefined, level);
+  return { log, trace: at("TRACE"), debug: at("DEBUG"), info: at("INFO"), warn: at("WARN"), error: at("ERROR") };
+}
