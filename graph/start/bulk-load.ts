@@ -9,6 +9,8 @@ import { DEVICE_EDGES, DEVICE_NODES, type PartitionedJournal } from "./partition
 
 /** In characters of rows. They stay in the buffer pool until a checkpoint, and each checkpoint costs room in the file. */
 const CHECKPOINT_SIZE = 128_000_000;
+/** A checkpoint of baselines needs up to eight times their size in the buffer pool, which may have only 256 MiB. */
+const BASELINE_WEIGHT = 8;
 
 /** Each COPY of edges takes time in proportion to the node tables, so there are few. */
 const EDGE_ROWS = { structs: 10_000, lines: 100_000 } as const;
@@ -21,7 +23,7 @@ export async function bulkLoad(database: Ladybug, { shared, devices }: Partition
     for (const { parameters, count, size } of batchesOf(statement, all, columns)) {
       await database.direct(statement.statement, parameters);
       rows += count;
-      buffered += size;
+      buffered += statement === COPY_NODES.BaselinePart ? size * BASELINE_WEIGHT : size;
       if (buffered < CHECKPOINT_SIZE) continue;
       // A new file that dies here is thrown away, so no copy of it is kept.
       await database.direct("CHECKPOINT");

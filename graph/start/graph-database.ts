@@ -10,6 +10,7 @@ import { runChanges } from "../apply/run-changes.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import { type AheadOptions, setAsideIfAhead } from "../losses/graph-ahead.ts";
 import {
+  DEFAULT_BUFFER_POOL_BYTES,
   type Ladybug,
   type Run,
   dropAside,
@@ -70,19 +71,14 @@ export interface GraphDatabase {
 export interface GraphDatabaseOptions extends AheadOptions {
   readonly documents: DocumentStore;
   readonly report: (event: GraphEvent) => void;
-  /** The write-ahead log is folded into the file beyond this size; undefined: beyond what is right for the file. */
+  /** The write-ahead log is folded into the file beyond this size; undefined: beyond a share of the buffer pool. */
   readonly checkpointBytes: number | undefined;
   /** The last chance to fill the catalog before reads of the file have to wait. */
   readonly beforeCheckpoint?: () => Promise<void>;
 }
 
-/**
- * Folding copies the whole file aside first and rewrites what the log touched, so a log may grow with its file: the
- * price of folding stays in proportion to what was written. Up to a bound: what is in the log is in the database's
- * memory too, and is replayed at the start.
- */
-const CHECKPOINT_BYTES = { least: 32 * 1024 * 1024, most: 192 * 1024 * 1024 } as const;
-const CHECKPOINT_SHARE = 1 / 4;
+/** Of the buffer pool. Folding a log of baselines fails for lack of memory at twice this share. */
+const CHECKPOINT_SHARE = 1 / 16;
 
 /** More records than this are replayed faster in bulk. */
 const CATCH_UP_RECORDS = 500;
@@ -229,8 +225,8 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
 
   async function foldLog(open: Ladybug): Promise<void> {
     const bytes = bytesOf(`${file}.wal`);
-    const { least, most } = CHECKPOINT_BYTES;
-    const limit = options.checkpointBytes ?? Math.min(most, Math.max(least, bytesOf(file) * CHECKPOINT_SHARE));
+    const pool = options.bufferPoolBytes ?? DEFAULT_BUFFER_POOL_BYTES;
+    const limit = options.checkpointBytes ?? pool * CHECKPOINT_SHARE;
     if (bytes <= limit) return;
     report({ kind: "checkpoint", bytes });
     await options.beforeCheckpoint?.();
