@@ -46,11 +46,11 @@ export interface TakenSecret {
 }
 
 export function takenSecrets({ put }: DeviceWrites): readonly TakenSecret[] {
-  return put.flatMap(({ item, setBy }) =>
-    FROM_DEVICES.has(setBy.kind) && item.kind === "leaf" && item.value.kind === "sealed"
-      ? [{ path: item.path, value: item.value }]
-      : [],
-  );
+  const taken: TakenSecret[] = [];
+  for (const { item, setBy } of put)
+    if (item.kind === "leaf" && item.value.kind === "sealed" && FROM_DEVICES.has(setBy.kind))
+      taken.push({ path: item.path, value: item.value });
+  return taken;
 }
 
 const FROM_DEVICES: ReadonlySet<Setter["kind"]> = new Set(["import", "accept", "adopted"]);
