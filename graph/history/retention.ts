@@ -12,6 +12,7 @@ import { isBackendError } from "../store-error.ts";
 import type { SealedDocuments } from "../documents/sealed-documents.ts";
 import type { ParameterRow } from "../database/ladybug.ts";
 import type { GraphImage } from "../start/image.ts";
+import { findDigests } from "./find-digests.ts";
 
 /** What nothing needs and nobody put lately. */
 export interface Unneeded {
@@ -38,8 +39,6 @@ export interface Retention {
   unneeded(than: number): Promise<Unneeded>;
 }
 
-const HEX = /(?<![0-9a-f])[0-9a-f]{64}(?![0-9a-f])/g;
-
 /** Stands in each document of a snapshot. The one in force is needed in its own right; what an earlier one mentions is history. */
 const SNAPSHOT = '"format":"tenure-snapshot';
 
@@ -59,10 +58,13 @@ export async function openRetention(documents: DocumentStore, sealedDocuments: S
   }
   function scan(text: string): void {
     // A match keeps its whole document in memory; a copy does not.
-    for (const [name] of text.matchAll(HEX)) if (!mentioned.has(name)) need(Buffer.from(name).toString());
+    for (const name of findDigests(text)) if (!mentioned.has(name)) need(Buffer.from(name).toString());
   }
 
-  const textOf = async (digest: Digest) => Buffer.from(await documents.get(digest)).toString("latin1");
+  async function textOf(digest: Digest): Promise<string> {
+    const { buffer, byteOffset, byteLength } = await documents.get(digest);
+    return Buffer.from(buffer, byteOffset, byteLength).toString("latin1");
+  }
   async function scanWaiting(): Promise<void> {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) scan(await textOf(next));
   }
