@@ -46,19 +46,22 @@ export function importReport(before: DesiredDevice, schema: Schema, body: Revisi
   const writes = body.devices.find((each) => each.device === device);
   const isRetyped = writes?.moduleSet !== undefined;
   const changes: ImportChange[] = [];
+  const totals = { added: 0, changed: 0, removed: 0, retyped: 0, unfit: 0 };
   for (const { item } of writes?.put ?? []) {
     const was = before.items.get(item.path)?.item;
     const kind = was === undefined ? "added" : itemsEqualButTypes(was, item) ? "retyped" : "changed";
-    changes.push({ kind, path: item.path, before: was, after: item });
+    totals[kind] += 1;
+    // They are sorted, so no later one is shown.
+    if (changes.length < SHOWN_CHANGES) changes.push({ kind, path: item.path, before: was, after: item });
   }
   for (const path of writes?.remove ?? []) {
     const was = before.items.get(path)?.item;
     const fits = was === undefined || !isRetyped || retypeItem(was, schema).fits;
-    changes.push({ kind: fits ? "removed" : "unfit", path, before: was, after: undefined });
+    const kind = fits ? "removed" : "unfit";
+    totals[kind] += 1;
+    changes.push({ kind, path, before: was, after: undefined });
   }
   changes.sort((a, b) => compareText(a.path, b.path));
-  const totals = { added: 0, changed: 0, removed: 0, retyped: 0, unfit: 0 };
-  for (const { kind } of changes) totals[kind] += 1;
   return {
     format: "tenure-import/1",
     device,

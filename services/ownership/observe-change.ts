@@ -11,6 +11,7 @@ import type {
   DesiredState,
   DeviceId,
   Evidence,
+  ItemPut,
   RevisionBody,
   ServiceStatus,
   Setter,
@@ -57,11 +58,16 @@ export function observeChange(
   const evidence: Evidence[] = [];
   const touched = new Set<DeviceId>();
   const moduleSets = new Map<DeviceId, string>();
+  const firstImports = new Map<DeviceId, readonly ItemPut[]>();
   for (const each of observed) {
     const draft = drafts.get(each.device);
     if (draft === undefined) throw new RangeError(`no state of device ${each.device}`);
     if (each.moduleSet !== undefined && each.moduleSet !== draft.base.moduleSet) {
       moduleSets.set(each.device, each.moduleSet);
+      if (options.setBy.kind === "import" && draft.base.items.size + draft.base.links.length === 0) {
+        firstImports.set(each.device, everyItem(each, options));
+        continue;
+      }
       retype(draft);
     }
     take(draft, each, options);
@@ -75,7 +81,8 @@ export function observeChange(
     devices: [...new Set([...touched, ...moduleSets.keys()])].sort().map((id) => {
       const draft = drafts.get(id);
       if (draft === undefined) throw new RangeError(`no state of device ${id}`);
-      return { ...draft.writes(), moduleSet: moduleSets.get(id) };
+      const writes = draft.writes();
+      return { ...writes, put: firstImports.get(id) ?? writes.put, moduleSet: moduleSets.get(id) };
     }),
     services: [],
     definitions: [],
@@ -125,6 +132,11 @@ function retype(draft: DeviceDraft): void {
     draft.removeLink(link);
     draft.putLink(again);
   }
+}
+
+/** A first import meets no node and no link, so it needs no draft. */
+function everyItem({ items }: ObservedDevice, { setBy }: ObserveOptions): readonly ItemPut[] {
+  return [...items].sort((a, b) => (a.path < b.path ? -1 : 1)).map((item) => ({ item, setBy, retained: false }));
 }
 
 function take(draft: DeviceDraft, observed: ObservedDevice, { setBy }: ObserveOptions): void {
