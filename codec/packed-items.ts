@@ -2,9 +2,9 @@
  * The desired nodes of a large device as blocks of text, which take a tenth of the memory of objects. A look-up decodes
  * one block, and a change encodes only the blocks that it touches. Recently decoded blocks are cached for all devices.
  */
-import { compareText } from "../model/compare-text.ts";
 import { getOrCreate } from "../model/grouped.ts";
-import type { DesiredItem, Item, Setter } from "../model/item.ts";
+import type { DesiredItem } from "../model/item.ts";
+import { filledNode, plainTextOf, shapesEqual } from "./item-shape.ts";
 
 type Items = ReadonlyMap<string, DesiredItem>;
 /** By path. Undefined deletes the node. */
@@ -28,7 +28,7 @@ export function changedItems(items: Items, changes: ItemChanges): Items {
 }
 
 /** Needs distinct paths. Sorts the array in place. */
-function sortedItems(nodes: DesiredItem[]): Items {
+export function sortedItems(nodes: DesiredItem[]): Items {
   nodes.sort(byPath);
   if (nodes.length >= MIN_PACKED_NODES) return new PackedItems(blocksOf(nodes));
   return new Map(nodes.map((node) => [node.item.path, node]));
@@ -111,12 +111,12 @@ interface Block {
   readonly text: string;
 }
 
-/** A shape is a node without path and value text. A path is the first `head` characters of the one before, and its `rest`. */
+/** A path is the first `head` characters of the one before, and its `rest`. */
 type Columns = readonly [shapes: DesiredItem[], codes: number[], heads: number[], rests: string[], texts: string[]];
 
 const pathOf = ({ item }: DesiredItem): string => item.path;
 const firstOf = ({ first }: Block): string => first;
-const byPath = (a: DesiredItem, b: DesiredItem): number => compareText(a.item.path, b.item.path);
+const byPath = (a: DesiredItem, b: DesiredItem): number => (a.item.path < b.item.path ? -1 : 1);
 
 /** 0 if all are after the path. */
 function lastAtOrBefore<T>(sorted: readonly T[], path: string, keyOf: (each: T) => string): number {
@@ -147,20 +147,17 @@ function blocksOf(sorted: readonly DesiredItem[]): Block[] {
 function encode(nodes: readonly DesiredItem[]): Block {
   const columns: Columns = [[], [], [], [], []];
   const [shapes, codes, heads, rests, texts] = columns;
-  const setters = new Map<Setter, string>();
-  const known = new Map<string, number>();
+  // The nodes are sorted, so all share what the first and the last do.
+  const common = sharedLength(nodes[0]?.item.path ?? "", nodes.at(-1)?.item.path ?? "", 0);
   let before = "";
   for (const node of nodes) {
-    const { item, since, retained, setBy } = node;
-    const setter = getOrCreate(setters, setBy, () => JSON.stringify(setBy));
-    const key = `${String(since)} ${String(retained)} ${setter} ${shapeText(item)}`;
-    codes.push(getOrCreate(known, key, () => shapes.push(filled(node, "", "")) - 1));
-    const { path } = item;
-    let head = 0;
-    while (head < before.length && before.charCodeAt(head) === path.charCodeAt(head)) head += 1;
+    const known = shapes.findIndex((shape) => shapesEqual(shape, node));
+    codes.push(known === -1 ? shapes.push(filledNode(node, "", "")) - 1 : known);
+    const { path } = node.item;
+    const head = before === "" ? 0 : sharedLength(before, path, common);
     heads.push(head);
     rests.push(path.slice(head));
-    texts.push("value" in item && item.value.kind === "plain" ? item.value.text : "");
+    texts.push(plainTextOf(node.item));
     before = path;
   }
   const text = JSON.stringify(columns);
@@ -169,20 +166,11 @@ function encode(nodes: readonly DesiredItem[]): Block {
   return { first, size: nodes.length, bytes, text };
 }
 
-function shapeText(item: Item): string {
-  if (item.kind === "entry") return `entry ${item.keyTypes.join()}`;
-  if (item.kind === "leaf" && item.value.kind === "plain") return `leaf ${item.origin} ${item.value.type}`;
-  return JSON.stringify(withPathAndText(item, "", ""));
-}
-
-function filled({ item, retained, setBy, since }: DesiredItem, path: string, text: string): DesiredItem {
-  return { item: withPathAndText(item, path, text), retained, setBy, since };
-}
-
-function withPathAndText(item: Item, path: string, text: string): Item {
-  if (!("value" in item) || item.value.kind !== "plain") return { ...item, path };
-  const value = { kind: "plain", text, type: item.value.type } as const;
-  return item.kind === "leaf" ? { kind: "leaf", origin: item.origin, path, value } : { kind: item.kind, path, value };
+function sharedLength(a: string, b: string, atLeast: number): number {
+  const most = Math.min(a.length, b.length);
+  let length = atLeast;
+  while (length < most && a.charCodeAt(length) === b.charCodeAt(length)) length += 1;
+  return length;
 }
 
 function decode({ text }: Block): readonly DesiredItem[] {
@@ -192,7 +180,7 @@ function decode({ text }: Block): readonly DesiredItem[] {
     const shape = shapes[code];
     if (shape === undefined) throw new RangeError(`no shape ${String(code)} in a block of packed nodes`);
     path = path.slice(0, heads[at]) + (rests[at] ?? "");
-    return filled(shape, path, texts[at] ?? "");
+    return filledNode(shape, path, texts[at] ?? "");
   });
 }
 

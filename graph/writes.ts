@@ -12,6 +12,7 @@ import type { Journal } from "./journal/journal.ts";
 import type { ConditionEntry, JournalEntry, JournalRecord, OutcomeEntry } from "./journal/record.ts";
 import type { ApprovalEntry, PlanEntry, PlanRecord, RefusalEntry } from "./journal/plan-record.ts";
 import type { DeviceRecord } from "./journal/device-record.ts";
+import { type StoredBody, storedBody } from "./journal/stored-body.ts";
 import { type Mutex, createMutex } from "./mutex.ts";
 import { mayFollow } from "./journal/plan-transitions.ts";
 import { givenApprovals } from "./reads/plan-reads.ts";
@@ -206,7 +207,7 @@ export function createWrites(options: WritesOptions): Writes {
     return (await group.write(row, prepare)) ? NEW : REPEAT;
   }
 
-  async function journalAndApply(entry: JournalEntry, content?: RevisionBody): Promise<JournalRecord> {
+  async function journalAndApply(entry: JournalEntry, content?: StoredBody): Promise<JournalRecord> {
     await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
     const record = await journal.append(entry);
     await apply([{ ...record, content }]);
@@ -321,9 +322,10 @@ export function createWrites(options: WritesOptions): Writes {
 
     commitRevision: async ({ body, key, actor, cause, statusesAt, staleReasons }) => {
       // Stored while earlier writes still run; the place in the queue is that of the call.
-      const stored = canonicalJsonInTurns(body).then(async (text) => {
+      const stored = storedBody(body, cause.kind).then(async (content) => {
+        const text = await canonicalJsonInTurns(content);
         await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
-        return documents.put(text);
+        return { content, digest: await documents.put(text) };
       });
       stored.catch(() => undefined);
       return writing(async () => {
@@ -337,10 +339,13 @@ export function createWrites(options: WritesOptions): Writes {
         await refuseBadBody(body);
         await refuseStaleBasis(body.basis);
         if (statusesAt !== undefined) await refuseStaleStatuses(body, statusesAt);
-        const digest = await stored;
+        const { content, digest } = await stored;
         const revision = (await reads.currentRevision()) + 1;
         const devices = body.devices.map((writes) => writes.device).sort();
-        await journalAndApply({ kind: "revision", body: { revision, actor, cause, key, body: digest, devices } }, body);
+        await journalAndApply(
+          { kind: "revision", body: { revision, actor, cause, key, body: digest, devices } },
+          content,
+        );
         await removeDevices(body, { revision, actor, key });
         return { revision, alreadyThere: false };
       });

@@ -3,9 +3,9 @@
  * part of the graph it meets, so that every replay gives the same graph. It cannot refuse: whatever could be wrong was
  * checked before the record was appended.
  */
-import type { RevisionBody } from "../../services/desired-state.ts";
 import { canonicalJson } from "../canonical-json.ts";
 import type { JournalRecord } from "../journal/record.ts";
+import type { StoredBody } from "../journal/stored-body.ts";
 import { type Overflow, storedText } from "../database/stored-text.ts";
 import type { Change, UpdateRow } from "./change.ts";
 import { applyRevision } from "./apply-revision.ts";
@@ -20,7 +20,7 @@ export interface AppliedRecord {
 
 export async function applyRecord(
   record: JournalRecord,
-  body: RevisionBody | undefined,
+  body: StoredBody | undefined,
   prior: Prior,
 ): Promise<AppliedRecord> {
   const overflow: Overflow = new Map();
@@ -35,7 +35,7 @@ export async function applyRecord(
 
 function changesOf(
   record: JournalRecord,
-  body: RevisionBody | undefined,
+  body: StoredBody | undefined,
   prior: Prior,
   overflow: Overflow,
 ): readonly Change[] | Promise<readonly Change[]> {

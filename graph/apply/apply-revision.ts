@@ -1,15 +1,11 @@
-import type {
-  DeviceWrites,
-  RevisionBody,
-  ServiceLink,
-  ServiceStatus,
-  ServiceWrite,
-} from "../../services/desired-state.ts";
+import type { ServiceLink, ServiceStatus, ServiceWrite } from "../../services/desired-state.ts";
 import { itemsEqualButTypes } from "../../model/item.ts";
-import { baselineRows, overlaid } from "../baseline/baseline.ts";
-import type { NodeVersion } from "../baseline/column.ts";
+import { baselineRows } from "../baseline/baseline.ts";
+import { type NodeVersion, createdAt } from "../baseline/column.ts";
+import { type Columns, encodeColumns, overlaid } from "../baseline/columns.ts";
 import { canonicalJson } from "../canonical-json.ts";
 import type { RecordEnvelope, RevisionEntry } from "../journal/record.ts";
+import { type StoredBody, type StoredWrites, putsOf } from "../journal/stored-body.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import { type Overflow, storedText } from "../database/stored-text.ts";
 import type { Change, EdgeEnd, EdgeName, EdgeRow, NodeRow, SpanEdge, UpdateRow } from "./change.ts";
@@ -28,7 +24,7 @@ import { versionRow } from "./version-row.ts";
 export interface RevisionInput {
   readonly record: RecordEnvelope;
   readonly entry: RevisionEntry;
-  readonly body: RevisionBody;
+  readonly body: StoredBody;
   readonly prior: Prior;
   readonly overflow: Overflow;
 }
@@ -135,29 +131,41 @@ async function itemRows({ entry, body, prior, overflow }: RevisionInput): Promis
     if (moduleSet !== undefined) add(device, WHOLE_DEVICE, { moduleSet });
     const earlier = prior.nodes.get(device);
     if (earlier === undefined) throw new Error(`the nodes of device ${device} were not read`);
-    const versions = writtenVersions(writes, earlier.versions, revision);
     if (earlier.isLarge) {
-      const all = overlaid([...earlier.versions.values()], versions);
-      rows.baselines.push(...(await baselineRows({ device, revision }, all)));
+      rows.baselines.push(
+        ...baselineRows({ device, revision }, await columnsAfter(writes, earlier.versions, revision)),
+      );
     } else {
+      const versions = await writtenVersions(writes, earlier.versions, revision);
       for (const { path, form } of versions) add(device, path, form ?? { path });
     }
   }
   return rows;
 }
 
-function writtenVersions(
-  { put, remove }: DeviceWrites,
+/** All nodes of the device. The columns of a first import are not decoded. */
+async function columnsAfter(
+  writes: StoredWrites,
   earlier: ReadonlyMap<string, NodeVersion>,
   revision: number,
-): readonly NodeVersion[] {
-  const versions = put.map((each): NodeVersion => {
+): Promise<Columns> {
+  if (earlier.size === 0 && "columns" in writes.put)
+    return writes.put.columns.map(([schemaPath, column]) => [schemaPath, createdAt(column, revision)]);
+  return encodeColumns(overlaid([...earlier.values()], await writtenVersions(writes, earlier, revision)));
+}
+
+async function writtenVersions(
+  writes: StoredWrites,
+  earlier: ReadonlyMap<string, NodeVersion>,
+  revision: number,
+): Promise<readonly NodeVersion[]> {
+  const versions = (await putsOf(writes)).map((each): NodeVersion => {
     const { item, setBy, retained } = each;
     const before = earlier.get(item.path)?.form;
     const since = before !== undefined && saysTheSame(before, each) ? before.since : revision;
-    return { path: item.path, from: revision, form: { item, setBy, since, retained } };
+    return { path: item.path, from: revision, form: { item, retained, setBy, since } };
   });
-  for (const path of remove)
+  for (const path of writes.remove)
     if (earlier.get(path)?.form !== undefined) versions.push({ path, from: revision, form: undefined });
   return versions;
 }

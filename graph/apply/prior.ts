@@ -1,8 +1,8 @@
-import type { RevisionBody } from "../../services/desired-state.ts";
 import type { NodeVersion } from "../baseline/column.ts";
 import { type NodeStore, newestOfDevice, newestOfPaths } from "../baseline/node-store.ts";
 import { threshold } from "../baseline/threshold.ts";
 import type { JournalRecord } from "../journal/record.ts";
+import { type StoredBody, type StoredWrites, putsOf, writeCount } from "../journal/stored-body.ts";
 import { WHOLE_DEVICE, conditionId, itemId } from "./forms.ts";
 import type { ServiceForm } from "./forms.ts";
 
@@ -11,8 +11,7 @@ export interface PriorKeys {
   readonly devices: readonly string[];
   /** Items that have a row however large the write is: of module sets, links and evidence. */
   readonly items: readonly string[];
-  /** The paths that are put or removed. */
-  readonly writes: readonly { readonly device: string; readonly paths: readonly string[] }[];
+  readonly writes: readonly StoredWrites[];
   readonly services: readonly string[];
   readonly definitions: readonly string[];
   readonly conditions: readonly string[];
@@ -45,13 +44,15 @@ export interface Prior {
 export type ReadPrior = (keys: PriorKeys) => Promise<Prior>;
 
 export async function readPriorNodes(store: NodeStore, keys: PriorKeys): Promise<Pick<Prior, "items" | "nodes">> {
-  const writes = keys.writes.map((write) => ({
-    ...write,
-    isLarge: threshold.needsBaseline(write.paths.length, store.baselines.at(write.device)?.nodes ?? 0),
-  }));
-  const written = writes.flatMap(({ device, paths, isLarge }) =>
-    isLarge ? [] : paths.map((path) => itemId(device, path)),
+  const writes = await Promise.all(
+    keys.writes.map(async (write) => {
+      const { device, remove } = write;
+      const isLarge = threshold.needsBaseline(writeCount(write), store.baselines.at(device)?.nodes ?? 0);
+      const paths = isLarge ? [] : [...(await putsOf(write)).map(({ item }) => item.path), ...remove];
+      return { device, isLarge, paths };
+    }),
   );
+  const written = writes.flatMap(({ device, paths }) => paths.map((path) => itemId(device, path)));
   const rows = await store.newestRows([...new Set([...keys.items, ...written])]);
   const nodes = new Map<string, PriorNodes>();
   for (const write of writes) {
@@ -65,7 +66,7 @@ export async function readPriorNodes(store: NodeStore, keys: PriorKeys): Promise
 const NOTHING: PriorKeys = { devices: [], items: [], writes: [], services: [], definitions: [], conditions: [] };
 
 /** What must be known before the record can be turned into rows. `body` is given for revisions. */
-export function priorKeysOf(record: JournalRecord, body: RevisionBody | undefined): PriorKeys {
+export function priorKeysOf(record: JournalRecord, body: StoredBody | undefined): PriorKeys {
   switch (record.kind) {
     case "device":
       return { ...NOTHING, devices: [record.body.device.id] };
@@ -84,7 +85,7 @@ export function priorKeysOf(record: JournalRecord, body: RevisionBody | undefine
   }
 }
 
-function keysOfBody(body: RevisionBody): PriorKeys {
+function keysOfBody(body: StoredBody): PriorKeys {
   const items = new Set<string>();
   const services = new Set<string>();
   for (const writes of body.devices) {
@@ -100,10 +101,7 @@ function keysOfBody(body: RevisionBody): PriorKeys {
   return {
     devices: body.devices.map((writes) => writes.device),
     items: [...items],
-    writes: body.devices.map(({ device, put, remove }) => ({
-      device,
-      paths: [...put.map(({ item }) => item.path), ...remove],
-    })),
+    writes: body.devices,
     services: [...services],
     definitions: [
       ...new Set([...body.definitions.map((definition) => definition.name), ...(body.removedDefinitions ?? [])]),

@@ -3,14 +3,13 @@
  * ASCII text with a line for each schema path, cut into `BaselinePart` rows. Lines are grouped into buckets by a hash
  * of the schema path, so that one column is found without an index.
  */
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { byKey } from "../../model/compare-text.ts";
-import { grouped } from "../../model/grouped.ts";
 import type { Change, NodeRow } from "../apply/change.ts";
-import { schemaHash, schemaPathOf, versionId } from "../apply/forms.ts";
+import { schemaHash, versionId } from "../apply/forms.ts";
 import { canonicalJson } from "../canonical-json.ts";
 import { MAX_INLINE_BYTES } from "../database/stored-text.ts";
-import { type ColumnFilter, type NodeVersion, decodeColumn, encodeColumn } from "./column.ts";
+import { type NodeVersion, ascii } from "./column.ts";
+import { type Columns, type FilterOf, decodeColumns, nodeCount } from "./columns.ts";
 
 /** The form of a `Baseline` row. */
 export interface Baseline {
@@ -31,27 +30,24 @@ export interface Selection {
   readonly filterOf?: FilterOf;
 }
 
-/** Undefined skips all nodes of the schema path. */
-export type FilterOf = (schemaPath: string) => ColumnFilter | undefined;
-
 /** Their lengths still fit into one property. */
 const MAX_BUCKETS = 151;
-/** About 20 ms. */
-const NODES_A_TURN = 20_000;
 
-export async function baselineRows(
+export function baselineRows(
   { device, revision }: Pick<Baseline, "device" | "revision">,
-  versions: readonly NodeVersion[],
-): Promise<readonly Change[]> {
-  const columns = [...grouped(versions, ({ path }) => schemaPathOf(path))].sort(byKey);
+  columns: Columns,
+): readonly Change[] {
   const buckets = Array.from({ length: Math.min(MAX_BUCKETS, 8 * columns.length + 1) }, () => "");
-  const pause = pauses();
   for (const [schemaPath, column] of columns) {
     const index = schemaHash(schemaPath) % buckets.length;
-    buckets[index] = `${buckets[index] ?? ""}${ascii(`${JSON.stringify(schemaPath)}\t${encodeColumn(column)}\n`)}`;
-    await pause(column.length);
+    buckets[index] = `${buckets[index] ?? ""}${ascii(JSON.stringify(schemaPath))}\t${column}\n`;
   }
-  const baseline: Baseline = { device, revision, nodes: versions.length, buckets: buckets.map(({ length }) => length) };
+  const baseline: Baseline = {
+    device,
+    revision,
+    nodes: nodeCount(columns),
+    buckets: buckets.map(({ length }) => length),
+  };
   const text = buckets.join("");
   const parts: NodeRow<"BaselinePart">[] = [];
   for (let start = 0; start < text.length; start += MAX_INLINE_BYTES)
@@ -78,8 +74,15 @@ export function partIds(baseline: Baseline, selection: Selection): readonly stri
 
 /** Sorted within each schema path. */
 export async function decodeBaseline(baseline: Baseline, parts: Parts, selection: Selection): Promise<NodeVersion[]> {
-  const versions: NodeVersion[] = [];
-  const pause = pauses();
+  return decodeColumns(columnsIn(baseline, parts, selection), selection.filterOf);
+}
+
+export async function readColumns(baseline: Baseline, readParts: ReadParts): Promise<Columns> {
+  return columnsIn(baseline, await readParts(partIds(baseline, {})), {});
+}
+
+function columnsIn(baseline: Baseline, parts: Parts, selection: Selection): Columns {
+  const columns: Columns[number][] = [];
   for (const { ids, offset, length } of spansOf(baseline, selection)) {
     const texts = ids.map((id) => parts.get(id) ?? missing(id));
     for (const line of texts
@@ -88,21 +91,10 @@ export async function decodeBaseline(baseline: Baseline, parts: Parts, selection
       .split("\n")) {
       const tab = line.indexOf("\t");
       const schemaPath = JSON.parse(line.slice(0, tab)) as string;
-      const filter = selection.filterOf === undefined ? {} : selection.filterOf(schemaPath);
-      if (filter === undefined || selection.schemaPaths?.has(schemaPath) === false) continue;
-      const column = decodeColumn(line.slice(tab + 1), filter);
-      for (const version of column) versions.push(version);
-      await pause(column.length);
+      if (selection.schemaPaths?.has(schemaPath) !== false) columns.push([schemaPath, line.slice(tab + 1)]);
     }
   }
-  return versions;
-}
-
-/** `older`, with the versions of `newer` in the place of those with the same path. */
-export function overlaid(older: readonly NodeVersion[], newer: readonly NodeVersion[]): readonly NodeVersion[] {
-  if (older.length === 0) return newer;
-  const paths = new Set(newer.map(({ path }) => path));
-  return newer.length === 0 ? older : [...older.filter(({ path }) => !paths.has(path)), ...newer];
+  return columns.sort(byKey);
 }
 
 /** Where a bucket is: its parts, and its position in their joined text. */
@@ -134,20 +126,4 @@ function partId({ device, revision }: Baseline, part: number): string {
 
 function missing(id: string): never {
   throw new Error(`the graph is damaged: BaselinePart ${id} is missing. Run: tenure check`);
-}
-
-/** The same JSON with one byte for each character. */
-function ascii(json: string): string {
-  return json.replace(/[\u007f-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
-}
-
-/** Counts nodes, and lets other work run after every `NODES_A_TURN`. */
-function pauses(): (nodes: number) => Promise<void> {
-  let done = 0;
-  return async (nodes) => {
-    done += nodes;
-    if (done < NODES_A_TURN) return;
-    done = 0;
-    await nextTurn();
-  };
 }

@@ -1,12 +1,13 @@
 /**
- * The nodes of one schema path as text: three JSON fields, separated by tabs.
+ * The nodes of one schema path as ASCII text: three JSON fields, separated by tabs. The journal's documents hold
+ * columns, so changing this text needs a new format version.
  * - The dictionary: `shapes` are versions without path and value text; `values` pair a shape with a text.
  * - For each node, the index of its value.
  * - The paths, sorted. Each is the text between the head and the tail that it shares with the path before. The lengths
  *   of these two precede it where they change.
  */
 import { LRUCache } from "lru-cache";
-import { compareText } from "../../model/compare-text.ts";
+import { filledNode, plainTextOf, shapesEqual } from "../../codec/item-shape.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Item } from "../../model/item.ts";
 import type { Value } from "../../model/value.ts";
@@ -33,7 +34,7 @@ export interface ColumnFilter {
   readonly node?: (value: Value | undefined, path: string) => boolean;
 }
 
-type Shape = Omit<NodeVersion, "path">;
+export type Shape = Omit<NodeVersion, "path">;
 type Dictionary = readonly [shapes: readonly Shape[], values: readonly (readonly [shape: number, text: string])[]];
 
 interface ShapeCodes {
@@ -42,23 +43,24 @@ interface ShapeCodes {
 }
 
 export function encodeColumn(unsorted: readonly NodeVersion[]): string {
-  const versions = [...unsorted].sort((a, b) => compareText(a.path, b.path));
+  const versions = [...unsorted].sort(byPath);
   const shapes = new Map<string, ShapeCodes>();
   const values: (readonly [number, string])[] = [];
   let last: { readonly version: NodeVersion; readonly shape: ShapeCodes } | undefined;
   const codes = versions.map((version) => {
     if (last === undefined || !haveOneShape(last.version, version)) {
       const { from, form } = version;
-      const key = canonicalJson({ from, form: form && { ...form, item: withText({ ...form.item, path: "" }, "") } });
+      const key = canonicalJson({ from, form: form && filledNode(form, "", "") });
       last = { version, shape: getOrCreate(shapes, key, () => ({ index: shapes.size, byText: new Map() })) };
     }
     const { index, byText } = last.shape;
-    const value = version.form && valueOf(version.form.item);
-    const text = value?.kind === "plain" ? value.text : "";
-    return getOrCreate(byText, text, () => values.push([index, text]) - 1);
+    const text = version.form === undefined ? "" : plainTextOf(version.form.item);
+    let code = byText.get(text);
+    if (code === undefined) byText.set(text, (code = values.push([index, text]) - 1));
+    return code;
   });
   const dictionary = `[[${[...shapes.keys()].join(",")}],${JSON.stringify(values)}]`;
-  return [dictionary, JSON.stringify(codes), encodePaths(versions)].join("\t");
+  return ascii([dictionary, JSON.stringify(codes), encodePaths(versions)].join("\t"));
 }
 
 /** Sorted by path. */
@@ -66,54 +68,68 @@ export function decodeColumn(column: string, { sign, value: accept, node }: Colu
   if (sign !== undefined && !column.includes(sign)) return [];
   const [dictionary = "", codes = "", keys = ""] = column.split("\t");
   const [shapes, values] = JSON.parse(dictionary) as Dictionary;
-  const shapeValues = shapes.map(({ form }) => form && valueOf(form.item));
-  const templates = values.map(([index, text]) => {
-    const shape = shapes[index];
-    if (shape?.form === undefined)
-      return accept === undefined && shape !== undefined ? { ...shape, value: undefined } : undefined;
-    const blank = shapeValues[index];
-    const value = blank?.kind === "plain" ? { kind: blank.kind, text, type: blank.type } : blank;
-    if (accept?.(value) === false) return undefined;
-    return { from: shape.from, form: { ...shape.form, item: withText(shape.form.item, text) }, value };
-  });
-  if (templates.every((template) => template === undefined)) return [];
+  const tested = (accept ?? node) && values.map(([index, text]) => valueWith(shapes[index], text));
+  const accepted = accept && values.map(([index], code) => shapes[index]?.form !== undefined && accept(tested?.[code]));
+  if (accepted?.includes(true) === false) return [];
   const paths = decodePaths(keys);
   const versions: NodeVersion[] = [];
   (JSON.parse(codes) as readonly number[]).forEach((code, index) => {
-    const template = templates[code];
+    if (accepted?.[code] === false) return;
+    const value = values[code];
+    const shape = value && shapes[value[0]];
     const path = paths[index];
-    if (template === undefined || path === undefined) return;
-    const { from, form, value } = template;
-    if (node?.(value, path) === false) return;
-    versions.push({ path, from, form: form && { ...form, item: { ...form.item, path } } });
+    if (value === undefined || shape === undefined || path === undefined) return;
+    if (node?.(tested?.[code], path) === false) return;
+    versions.push({ path, from: shape.from, form: shape.form && filledNode(shape.form, path, value[1]) });
   });
   return versions;
+}
+
+function valueWith(shape: Shape | undefined, text: string): Value | undefined {
+  const blank = shape?.form && valueOf(shape.form.item);
+  return blank?.kind === "plain" ? { kind: blank.kind, text, type: blank.type } : blank;
+}
+
+export function shapesOf(column: string): readonly Shape[] {
+  return dictionaryOf(column)[0];
+}
+
+/** The number of its nodes. */
+export function columnSize(column: string): number {
+  const start = column.indexOf("\t") + 1;
+  const end = column.indexOf("\t", start);
+  let size = 1;
+  for (let at = start; at < end; at += 1) if (column[at] === ",") size += 1;
+  return size;
+}
+
+/** The same nodes, as created by this revision. Needs: they all have one `from` and one `since`. */
+export function createdAt(column: string, revision: number): string {
+  const [shapes, values] = dictionaryOf(column);
+  const created = shapes.map(({ form }) => ({ from: revision, form: form && { ...form, since: revision } }));
+  return ascii(`[${canonicalJson(created)},${JSON.stringify(values)}]`) + column.slice(column.indexOf("\t"));
+}
+
+function dictionaryOf(column: string): Dictionary {
+  return JSON.parse(column.slice(0, column.indexOf("\t"))) as Dictionary;
 }
 
 export function valueOf(item: Item): Value | undefined {
   return "value" in item ? item.value : undefined;
 }
 
-function withText(item: Item, text: string): Item {
-  return "value" in item && item.value.kind === "plain" ? { ...item, value: { ...item.value, text } } : item;
+/** Needs distinct paths. */
+export function byPath(a: NodeVersion, b: NodeVersion): number {
+  return a.path < b.path ? -1 : 1;
+}
+
+/** The same JSON with one byte for each character. */
+export function ascii(json: string): string {
+  return json.replace(/[\u007f-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
 function haveOneShape({ from, form: a }: NodeVersion, { from: other, form: b }: NodeVersion): boolean {
-  if (from !== other || a === undefined || b === undefined) return from === other && a === b;
-  return a.since === b.since && a.retained === b.retained && alike(a.setBy, b.setBy) && alike(a.item, b.item, true);
-}
-
-/** Deep equality of JSON values. Of an item, the path and the text of the value are not compared. */
-function alike(a: unknown, b: unknown, isItem = false): boolean {
-  if (a === b) return true;
-  if (typeof a !== "object" || typeof b !== "object") return false;
-  const [left, right] = [a as Readonly<Record<string, unknown>>, b as Readonly<Record<string, unknown>>];
-  for (const name in right) if (!(name in left)) return false;
-  for (const name in left) {
-    if (isItem && (name === "path" || name === "text")) continue;
-    if (!alike(left[name], right[name], isItem && name === "value")) return false;
-  }
-  return true;
+  return from === other && (a === undefined || b === undefined ? a === b : shapesEqual(a, b));
 }
 
 function encodePaths(versions: readonly NodeVersion[]): string {
@@ -132,7 +148,9 @@ function encodePaths(versions: readonly NodeVersion[]): string {
       tail += 1;
     if (head !== lastHead || tail !== lastTail) edits.push(head, tail);
     edits.push(path.slice(head, path.length - tail));
-    [before, lastHead, lastTail] = [path, head, tail];
+    before = path;
+    lastHead = head;
+    lastTail = tail;
   }
   return JSON.stringify(edits);
 }

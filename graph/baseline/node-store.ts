@@ -6,8 +6,9 @@ import { type DeletedForm, type ItemForm, type WholeDeviceForm, itemId } from ".
 import type { ResultRow } from "../database/ladybug.ts";
 import type { RowReader } from "../reads/row-reader.ts";
 import type { BaselineIndex } from "./baseline-index.ts";
-import { type ReadParts, overlaid, readBaseline } from "./baseline.ts";
+import { type ReadParts, readBaseline } from "./baseline.ts";
 import type { NodeVersion } from "./column.ts";
+import { overlaid } from "./columns.ts";
 
 export interface NodeStore {
   readonly baselines: BaselineIndex;
@@ -32,10 +33,14 @@ export async function nodeVersions(
   });
 }
 
+export async function versionsAfterBaseline(store: NodeStore, device: string): Promise<readonly NodeVersion[]> {
+  return nodeVersions(await store.rowsAfter(device, store.baselines.at(device)?.revision ?? 0), store.parseAll);
+}
+
 /** The newest version of every node of a device, in no order. */
 export async function newestOfDevice(store: NodeStore, device: string): Promise<readonly NodeVersion[]> {
   const baseline = store.baselines.at(device);
-  const later = await nodeVersions(await store.rowsAfter(device, baseline?.revision ?? 0), store.parseAll);
+  const later = await versionsAfterBaseline(store, device);
   return overlaid(baseline === undefined ? [] : await readBaseline(baseline, store.readParts), later);
 }
 

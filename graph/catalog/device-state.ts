@@ -9,7 +9,7 @@ export type VersionForm = ItemForm | DeletedForm | WholeDeviceForm;
 
 export interface DeviceRows {
   /** The state that the versions change; undefined if they are all of the device's. */
-  readonly before?: DeviceState | undefined;
+  readonly before?: Partial<DeviceState> | undefined;
   /** Of two with one path, the later counts. */
   readonly versions: readonly VersionForm[];
   /** All links of the result. */

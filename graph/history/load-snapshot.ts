@@ -15,7 +15,7 @@ import {
 } from "../apply/forms.ts";
 import { versionRow } from "../apply/version-row.ts";
 import { baselineRows } from "../baseline/baseline.ts";
-import type { NodeVersion } from "../baseline/column.ts";
+import { decodeColumns, nodeCount } from "../baseline/columns.ts";
 import { threshold } from "../baseline/threshold.ts";
 import { canonicalJson } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
@@ -33,6 +33,7 @@ import type {
   SnapshotRevisions,
   SnapshotServices,
 } from "./snapshot-documents.ts";
+import { columnsOfSnapshot } from "./snapshot-nodes.ts";
 
 export interface LoadedSnapshot {
   readonly manifest: SnapshotManifest;
@@ -67,7 +68,11 @@ export async function loadSnapshot(
   };
 
   for (const { document } of manifest.devices) {
-    const device = await readFormat<SnapshotDevice>(read, document, "tenure-snapshot-device/1");
+    const device = await readFormat<SnapshotDevice>(
+      read,
+      document,
+      manifest.deviceFormat ?? "tenure-snapshot-device/1",
+    );
     await takeAll((overflow) => deviceChanges(device, overflow), device.device.id);
   }
   const services = await readFormat<SnapshotServices>(read, manifest.services, "tenure-snapshot-services/1");
@@ -127,13 +132,10 @@ async function deviceChanges(document: SnapshotDevice, overflow: Overflow): Prom
     const { from, ...form } = document.moduleSet;
     version(WHOLE_DEVICE, form, from);
   }
-  const nodes: readonly NodeVersion[] = [
-    ...document.items.map(({ from, ...form }) => ({ path: form.item.path, from, form })),
-    ...document.deleted.map(({ from, path }) => ({ path, from, form: undefined })),
-  ];
-  const isLarge = threshold.needsBaseline(nodes.length, 0);
-  const baseline = isLarge ? await baselineRows({ device: device.id, revision: written }, nodes) : [];
-  if (!isLarge) for (const { path, from, form } of nodes) version(path, form ?? { path }, from);
+  const columns = await columnsOfSnapshot(document);
+  const isLarge = threshold.needsBaseline(nodeCount(columns), 0);
+  const baseline = isLarge ? baselineRows({ device: device.id, revision: written }, columns) : [];
+  if (!isLarge) for (const { path, from, form } of await decodeColumns(columns)) version(path, form ?? { path }, from);
 
   const links = document.links.map(({ from, ...link }) => ({
     relation: link.relation,

@@ -220,10 +220,11 @@ export async function proveSnapshot(
 ): Promise<void> {
   const { image, times } = loaded ?? (await imageOfSnapshot({ documents }, snapshot));
   const read = (digest: Digest) => documents.getText(digest);
-  const { keysSince } = await readFormat<SnapshotManifest>(read, snapshot.manifest, "tenure-snapshot/1");
+  const { keysSince, deviceFormat } = await readFormat<SnapshotManifest>(read, snapshot.manifest, "tenure-snapshot/1");
   const store = (text: string) => Promise.resolve(digestOf(text));
   const { record, digest } = snapshot;
-  const again = await takeSnapshot({ image, times, documents, record, digest, keysSince, store });
+  const encoding = deviceFormat === undefined ? "listed" : "encoded";
+  const again = await takeSnapshot({ image, times, documents, record, digest, keysSince, encoding, store });
   if (again.manifest === snapshot.manifest) return;
   const message = `snapshot ${snapshot.manifest} of record ${record} reads back as ${again.manifest}`;
   throw new StoreError("snapshot-differs", message, { record, manifest: snapshot.manifest });

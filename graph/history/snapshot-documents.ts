@@ -3,6 +3,7 @@
  * not as rows, so that a version with another data model reads it as well. Lists are sorted, so that one state has one
  * text. `from` is the revision with which a thing took the form that it has.
  */
+import type { Columns } from "../baseline/columns.ts";
 import type { Digest } from "../canonical-json.ts";
 import type { DeletedForm, DefinitionForm, ItemForm, ServiceForm, WholeDeviceForm } from "../apply/forms.ts";
 import type { ConditionEntry } from "../journal/record.ts";
@@ -25,6 +26,8 @@ export interface SnapshotManifest {
   /** Keys, decisions and closed plans from before this time are not in it: ISO 8601, UTC. */
   readonly keysSince: string;
   readonly devices: readonly { readonly device: string; readonly document: Digest }[];
+  /** Of the documents in `devices`. Absent: `tenure-snapshot-device/1`. */
+  readonly deviceFormat?: "tenure-snapshot-device/2" | undefined;
   readonly services: Digest;
   readonly plans: Digest;
   readonly conditions: Digest;
@@ -33,16 +36,23 @@ export interface SnapshotManifest {
 }
 
 /** One device: what it is, what it is to be, who holds its items, and the evidence about items that are held. */
-export interface SnapshotDevice {
-  readonly format: "tenure-snapshot-device/1";
+export type SnapshotDevice = DeviceFacts & SnapshotNodes;
+
+/** Of deleted nodes, only those that a standing link still names. */
+export type SnapshotNodes =
+  | { readonly format: "tenure-snapshot-device/2"; readonly columns: Columns }
+  | {
+      readonly format: "tenure-snapshot-device/1";
+      readonly items: readonly (ItemForm & Since)[];
+      readonly deleted: readonly (DeletedForm & Since)[];
+    };
+
+interface DeviceFacts {
   readonly device: DeviceRecord;
   /** Newest revision that wrote it; 0 where none did. */
   readonly written: number;
   /** Undefined before its first import. */
   readonly moduleSet: (WholeDeviceForm & Since) | undefined;
-  readonly items: readonly (ItemForm & Since)[];
-  /** Items that are gone and that a standing link still names. */
-  readonly deleted: readonly (DeletedForm & Since)[];
   readonly links: readonly (Omit<ServiceLink, "device"> & Since)[];
   /** By revision and place in its body. */
   readonly evidence: readonly (Omit<Evidence, "device"> & { readonly revision: number; readonly index: number })[];

@@ -7,7 +7,6 @@ import type { PlanState } from "../../contract/plan-state.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { Evidence, Inconsistency, ServiceLink } from "../../services/desired-state.ts";
 import { type DefinitionForm, type ServiceForm, WHOLE_DEVICE, type WholeDeviceForm, itemId } from "../apply/forms.ts";
-import { newestOfDevice } from "../baseline/node-store.ts";
 import type { EdgeName, NodeName } from "../apply/change.ts";
 import { type Digest, canonicalJsonInTurns } from "../canonical-json.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
@@ -29,6 +28,7 @@ import type {
   SnapshotRevisions,
   SnapshotServices,
 } from "./snapshot-documents.ts";
+import { type NodeEncoding, revisionsOfNodes, snapshotNodes } from "./snapshot-nodes.ts";
 
 export interface SnapshotInput {
   readonly image: GraphImage;
@@ -40,6 +40,8 @@ export interface SnapshotInput {
   readonly digest: Digest;
   /** Keys, decisions and closed plans from before this time are left out: ISO 8601, UTC. */
   readonly keysSince: string;
+  /** Default: `copied`. */
+  readonly encoding?: NodeEncoding;
   /** Takes each document and answers its digest. `history`: what the document mentions may be gone. */
   readonly store: (text: string, mentions: "needed" | "history") => Promise<Digest>;
 }
@@ -74,6 +76,7 @@ export async function takeSnapshot(input: SnapshotInput): Promise<Snapshot> {
     revision,
     keysSince: input.keysSince,
     devices,
+    deviceFormat: reader.encoding === "listed" ? undefined : "tenure-snapshot-device/2",
     services: await put(await servicesDocument(reader, named)),
     plans: await put(await plansDocument(reader, input.keysSince, named)),
     conditions: await put({
@@ -93,15 +96,17 @@ export async function takeSnapshot(input: SnapshotInput): Promise<Snapshot> {
 
 interface RowReader {
   readonly image: GraphImage;
+  readonly encoding: NodeEncoding;
   nodes(node: NodeName): readonly ParameterRow[];
   /** Edges that stand. */
   edges(edge: EdgeName): readonly ParameterRow[];
   form<T>(row: ParameterRow, column?: "form" | "latest"): Promise<T>;
 }
 
-function readerOf({ image, documents }: SnapshotInput): RowReader {
+function readerOf({ image, documents, encoding = "copied" }: SnapshotInput): RowReader {
   return {
     image,
+    encoding,
     nodes: (node) => image.nodes(node),
     edges: (edge) => image.edges(edge).filter((row) => (row["valid_to"] ?? OPEN_END) === OPEN_END),
     form: async <T>(row: ParameterRow, column: "form" | "latest" = "form") =>
@@ -172,19 +177,8 @@ async function deviceDocument(
     links.push({ ...link, from });
   }
   const linked = new Set(links.map(({ path }) => path));
-  const items: SnapshotDevice["items"][number][] = [];
-  const deleted: SnapshotDevice["deleted"][number][] = [];
-  for (const { path, from, form } of await newestOfDevice(reader.image.nodeStore, id)) {
-    if (form === undefined && !linked.has(path)) continue;
-    named.add(from);
-    if (form === undefined) {
-      deleted.push({ path, from });
-      continue;
-    }
-    named.add(form.since);
-    if (form.setBy.kind === "rollback") named.add(form.setBy.revision);
-    items.push({ ...form, from });
-  }
+  const nodes = await snapshotNodes(reader.image.nodeStore, id, linked, reader.encoding);
+  for (const revision of await revisionsOfNodes(nodes)) named.add(revision);
   const evidence: SnapshotDevice["evidence"][number][] = [];
   for (const row of rows.evidence) {
     const { device: _device, ...found } = await reader.form<Evidence>(row);
@@ -194,12 +188,10 @@ async function deviceDocument(
     evidence.push({ ...found, revision, index });
   }
   return {
-    format: "tenure-snapshot-device/1",
+    ...nodes,
     device: await reader.form<DeviceRecord>(device),
     written: Number(device["revision"]),
     moduleSet,
-    items: items.sort((a, b) => compareText(a.item.path, b.item.path)),
-    deleted: deleted.sort((a, b) => compareText(a.path, b.path)),
     links: links.sort(
       (a, b) => compareText(a.service, b.service) || compareText(a.path, b.path) || compareText(a.relation, b.relation),
     ),

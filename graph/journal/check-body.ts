@@ -84,6 +84,8 @@ function targetsAfter(
 }
 
 function reportTwice(names: readonly string[], what: string, reasons: string[]): void {
+  // Ascending names are distinct, and comparing costs less than hashing.
+  if (names.every((name, at) => at === 0 || (names[at - 1] ?? "") < name)) return;
   const seen = new Set<string>();
   for (const name of names) {
     if (seen.has(name)) reasons.push(`${what} ${name} is written twice`);

@@ -10,7 +10,7 @@ import type { DeviceEntry } from "./device-record.ts";
 import type { PlanEntry, ApprovalEntry, RefusalEntry } from "./plan-record.ts";
 import type { DecisionValue } from "../../contract/transaction-record.ts";
 
-/** One accepted change of desired state. `body` is the digest of the canonical `RevisionBody`. */
+/** One accepted change of desired state. `body` is the digest of the canonical `StoredBody`. */
 export interface RevisionEntry {
   readonly revision: number;
   readonly actor: string;

@@ -4,15 +4,9 @@ import { grouped } from "../../model/grouped.ts";
 import type { Item } from "../../model/item.ts";
 import type { DesiredItem, ServiceLink } from "../../services/desired-state.ts";
 import { WHOLE_DEVICE, type WholeDeviceForm, schemaHash, schemaPathOf } from "../apply/forms.ts";
-import {
-  type FilterOf,
-  type Selection,
-  decodeBaseline,
-  overlaid,
-  partIds,
-  readBaseline,
-} from "../baseline/baseline.ts";
+import { type Selection, decodeBaseline, partIds, readBaseline } from "../baseline/baseline.ts";
 import { type AcceptValue, type NodeVersion, valueOf } from "../baseline/column.ts";
+import { type FilterOf, overlaid } from "../baseline/columns.ts";
 import { graphParts } from "../baseline/graph-nodes.ts";
 import { nodeVersions } from "../baseline/node-store.ts";
 import type { Catalog } from "../catalog/catalog.ts";

@@ -5,7 +5,7 @@ import type {
   ServiceLink,
   ServiceState,
 } from "../../services/desired-state.ts";
-import { compareText } from "../../model/compare-text.ts";
+import { sortedItems } from "../../codec/packed-items.ts";
 import { readBaseline } from "../baseline/baseline.ts";
 import { graphParts } from "../baseline/graph-nodes.ts";
 import type { Catalog } from "../catalog/catalog.ts";
@@ -85,9 +85,12 @@ export function createDesiredReads(
     const baseline = baselines.at(key.device, key.revision);
     const later = await rows(statements.VERSIONS_AT, { ...key, after: baseline?.revision ?? 0 });
     const base = baseline === undefined ? [] : await readBaseline(baseline, graphParts(rows));
-    const sorted = base.sort((a, b) => compareText(a.path, b.path)).map(({ form }) => form);
-    const versions = [...sorted.filter((form) => form !== undefined), ...(await parseAll<VersionForm>(later))];
-    return deviceState({ versions, links: await linksInto(key) });
+    const items = sortedItems(base.map(({ form }) => form).filter((form) => form !== undefined));
+    return deviceState({
+      before: { items },
+      versions: await parseAll<VersionForm>(later),
+      links: await linksInto(key),
+    });
   }
 
   /** Most revisions change no service, so their answers are shared. An instance lists all its targets. */

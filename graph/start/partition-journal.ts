@@ -2,12 +2,12 @@
  * Replays the journal without holding all items in memory. A device's items and links depend on no other device, so the
  * first pass builds the other tables and sets each device's writes aside; they are then replayed one device at a time.
  */
-import type { RevisionBody } from "../../services/desired-state.ts";
 import type { Change, EdgeName, NodeName } from "../apply/change.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import { type ImageSource, imageBaseOf } from "../history/journal-image.ts";
 import { loadSnapshot } from "../history/load-snapshot.ts";
 import type { JournalRecord } from "../journal/record.ts";
+import type { StoredBody } from "../journal/stored-body.ts";
 import { type GraphImage, createImage } from "./image.ts";
 import { bodyOf, writeSetOfBody } from "./replay.ts";
 import type { SpillFile } from "./spill-file.ts";
@@ -25,7 +25,7 @@ type RevisionRecord = Extract<JournalRecord, { readonly kind: "revision" }>;
 /** A device's part of the snapshot or of a revision. Without `body`, the revision writes no other device. */
 type DevicePart =
   | { readonly changes: readonly Change[] }
-  | { readonly record: RevisionRecord; readonly body?: RevisionBody };
+  | { readonly record: RevisionRecord; readonly body?: StoredBody };
 type DeviceHistory = (() => Promise<DevicePart>)[];
 
 export interface PartitionedJournal {
@@ -69,7 +69,7 @@ function isOfDevice(change: Change): boolean {
 }
 
 /** One link of each service stays, because a link creates the row of a service that has none. */
-function sharedPart(body: RevisionBody): RevisionBody {
+function sharedPart(body: StoredBody): StoredBody {
   const devices = body.devices.map((writes) => ({
     ...writes,
     put: [],
@@ -80,7 +80,7 @@ function sharedPart(body: RevisionBody): RevisionBody {
   return { ...body, devices };
 }
 
-function* deviceParts(record: RevisionRecord, body: RevisionBody): Iterable<readonly [string, DevicePart]> {
+function* deviceParts(record: RevisionRecord, body: StoredBody): Iterable<readonly [string, DevicePart]> {
   const [writes, evidence] = [byDevice(body.devices), byDevice(body.evidence)];
   const devices = new Set([...writes.keys(), ...evidence.keys()]);
   const basis = { devices: [], services: [], definitions: [] };

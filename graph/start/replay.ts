@@ -1,13 +1,13 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import type { RevisionBody } from "../../services/desired-state.ts";
 import { type AppliedRecord, applyRecord } from "../apply/apply-record.ts";
 import { type ReadPrior, priorKeysOf } from "../apply/prior.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { JournalRecord } from "../journal/record.ts";
+import type { StoredBody } from "../journal/stored-body.ts";
 import { storeOverflow } from "../database/stored-text.ts";
 
 /** A record that was just appended brings the body of its revision, which saves reading and parsing the document. */
-export type RecordWithContent = JournalRecord & { readonly content?: RevisionBody | undefined };
+export type RecordWithContent = JournalRecord & { readonly content?: StoredBody | undefined };
 
 /** The write set of one record against a graph or an image; long texts are stored before it is handed out. */
 export async function writeSetOf(
@@ -18,15 +18,13 @@ export async function writeSetOf(
   return writeSetOfBody({ record, body: record.content ?? (await bodyOf(record, documents)) }, documents, readPrior);
 }
 
-export async function bodyOf(record: JournalRecord, documents: DocumentStore): Promise<RevisionBody | undefined> {
-  return record.kind === "revision"
-    ? (JSON.parse(await documents.getText(record.body.body)) as RevisionBody)
-    : undefined;
+export async function bodyOf(record: JournalRecord, documents: DocumentStore): Promise<StoredBody | undefined> {
+  return record.kind === "revision" ? (JSON.parse(await documents.getText(record.body.body)) as StoredBody) : undefined;
 }
 
 /** `body` may be a part of the revision's body. */
 export async function writeSetOfBody(
-  { record, body }: { readonly record: JournalRecord; readonly body: RevisionBody | undefined },
+  { record, body }: { readonly record: JournalRecord; readonly body: StoredBody | undefined },
   documents: DocumentStore,
   readPrior: ReadPrior,
 ): Promise<AppliedRecord> {

@@ -12,11 +12,11 @@ import { openStore } from "../../graph/store.ts";
 import { packageRoot } from "../../runtime/package-root.ts";
 import { packageVersion } from "../../runtime/package-version.ts";
 import { dayStart, fillAged, openAged, segmentsOf, testClock } from "../support/graph-aged-store.ts";
-import { testFolder } from "../support/graph-bodies.ts";
+import { commit, importBody, testFolder, wholeState } from "../support/graph-bodies.ts";
 import { lacksPostgres, sql, startPostgres } from "../support/postgres/server.ts";
 
-/** 0.7.0, the last release of format version 5. */
-const PREVIOUS = "03dbeca3";
+/** 0.8.0, the last release of format version 6. */
+const PREVIOUS = "8fcbaa85";
 const lacksHistory = spawnSync("git", ["cat-file", "-e", PREVIOUS], { cwd: packageRoot }).status !== 0;
 const MARK = `written by Tenure ${packageVersion()} and has format version ${String(FORMAT_VERSION)}`;
 
@@ -95,6 +95,29 @@ describe.skipIf(lacksHistory)("the previous release", () => {
     await expect(old.restoreBackup(options)).rejects.toThrow(MARK);
     await restoreBackup(options);
     await expectRefusal(options.dataFolder);
+  });
+
+  it("leaves a snapshot, baselines and a backup that this release verifies and prunes again", async () => {
+    const [dataFolder, backup, clock] = [testFolder(), testFolder(), testClock()];
+    const earlier = await old.openStore({ dataFolder, clock: clock.now });
+    await fillAged(earlier, clock);
+    const ports = Object.fromEntries(Array.from({ length: 64 }, (_, port) => [`é${port}`, String(port % 3)]));
+    await earlier.commitRevision(commit(importBody("d1", ports), "large"));
+    clock.to(4);
+    await earlier.prune({ before: dayStart(4), actor: "ann", key: "prune" });
+    await earlier.backup(backup);
+    const expected = await wholeState(earlier);
+    await earlier.close();
+    const restored = restoring(backup);
+    await restoreBackup(restored);
+    clock.to(5);
+    for (const folder of [dataFolder, restored.dataFolder]) {
+      const store = await openStore({ dataFolder: folder, clock: clock.now });
+      onTestFinished(() => store.close());
+      expect((await store.verify()).findings).toEqual([]);
+      if (folder === dataFolder) await store.prune({ before: dayStart(5), actor: "ann", key: "again" });
+      expect(await wholeState(store)).toBe(expected);
+    }
   });
 
   it.skipIf(lacksPostgres)("keeps its database beside a new standby, and refuses it after the takeover", async () => {

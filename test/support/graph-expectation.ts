@@ -5,7 +5,7 @@
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { isStoreError } from "../../graph/store-error.ts";
-import type { RevisionBody } from "../../services/desired-state.ts";
+import { committedBody } from "../../graph/journal/stored-body.ts";
 import { planRecord } from "./graph-bodies.ts";
 import { type GraphOracle, createOracle, textOfState } from "./graph-oracle.ts";
 import type { Op } from "./graph-ops.ts";
@@ -60,7 +60,7 @@ export function createExpectation(): GraphExpectation {
       for (const [about, fact] of factsOf(op)) set(about, fact);
       if (op.kind !== "revision") continue;
       // The body is read from the store, whose documents prove themselves.
-      oracle.accept(JSON.parse(await store.documents.getText(op.body)) as RevisionBody);
+      oracle.accept(await committedBody(await store.documents.getText(op.body)));
       revisions.push({ key: op.key, body: op.body, state: oracle.digest() });
     }
   }

@@ -3,6 +3,7 @@ import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
 import type { Subject } from "../../graph/journal/record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { PlanState } from "../../contract/plan-state.ts";
+import type { StoredBody } from "../../graph/journal/stored-body.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import { PLAN_DOCUMENTS, commit, deviceRecord, planRecord } from "./graph-bodies.ts";
 
@@ -108,6 +109,6 @@ export async function perform(store: GraphStore, op: Op, content: OpContent = {}
   }
 }
 
-export function revisionOp(key: string, body: RevisionBody): Op {
+export function revisionOp(key: string, body: StoredBody): Op {
   return { kind: "revision", key, body: digestOf(canonicalJson(body)) };
 }

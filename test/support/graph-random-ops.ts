@@ -1,5 +1,6 @@
 /** Random writes of the crash tests, of every kind that the store knows; each is possible where the store stands. */
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
+import { storedBody } from "../../graph/journal/stored-body.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { DeviceWrites, ItemPut, RevisionBody, ServiceLink } from "../../services/desired-state.ts";
 import { MODULE_SET, body, importBody, link, mtu, writesOf } from "./graph-bodies.ts";
@@ -103,10 +104,11 @@ export function firstImport(key: string): Wish {
 }
 
 /** So many items that an empty graph is loaded with them in bulk. */
-export function largeImport(key: string, items: number): Wish {
+export async function largeImport(key: string, items: number): Promise<Wish> {
   const values: Record<string, string> = {};
   for (let index = 0; index < items; index += 1) values[`bulk${String(index)}`] = "1500";
-  return revision(key, importBody("d1", values));
+  const imported = importBody("d1", values);
+  return { op: revisionOp(key, await storedBody(imported, "import")), content: { body: imported } };
 }
 
 const interfaceName = (random: Random, count: number) => `eth${String(random(count))}`;

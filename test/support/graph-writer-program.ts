@@ -188,7 +188,7 @@ for (const id of ["d1", "d2", "d3"]) {
 }
 for (let reader = 0; reader < task.readers; reader += 1) void readOnAndOn();
 if (task.bulkItems !== undefined) {
-  const { op, content } = largeImport(key("bulk"), task.bulkItems);
+  const { op, content } = await largeImport(key("bulk"), task.bulkItems);
   armed = true;
   await write(op, content);
 }

@@ -5,7 +5,9 @@ import type { ObservationDocument, WishDocument } from "../../../contract/docume
 import { FailureType } from "../../../contract/failure.ts";
 import type { ImportOutcome, ScopeSummary } from "../../../contract/workflows/observation.ts";
 import { readScopeReport, recordScope } from "./device-scope.ts";
-import { redactRecord } from "../../../plan/device/secrets/redact-stored.ts";
+import { redactChanges } from "./redact-changes.ts";
+import { canonicalJson } from "../../../graph/canonical-json.ts";
+import { committedBody } from "../../../graph/journal/stored-body.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { DataTree } from "../../../model/tree.ts";
@@ -158,7 +160,7 @@ async function importRead(
   if (unchanged) return { kind: "unchanged", device, items: observed.items.length, ...scope };
   const [schema, record] = [await context.schemaOf(observed.moduleSet), await context.device(device)];
   const report = importReport(before, schema, body);
-  const changes = report.changes.map((each) => redactRecord(each, schema, (node) => context.isSecret(record, node)));
+  const changes = redactChanges(report.changes, schema, (node) => context.isSecret(record, node));
   const stored = new Map((await context.store.services()).map((each) => [each.name, each]));
   const services = report.services.map((each) => ({ ...each, ...fileOf(stored.get(each.service)) }));
   return {
@@ -172,7 +174,7 @@ async function importRead(
     unfit: report.totals.unfit,
     affectedServices: affectedServices(report),
     evidence: report.evidence.length,
-    report: await context.store.documents.put(canonicalText({ ...report, changes, services })),
+    report: await context.store.documents.put(canonicalJson({ ...report, changes, services })),
     ...scope,
   };
 }
@@ -286,7 +288,7 @@ async function changeOfImport(context: ServerContext, key: string, observed: Typ
     const before = earlier === 1 ? undefined : await store.desiredDevice(device, { revision: earlier - 1 });
     return {
       before: before ?? (await emptyDevice(context, device)),
-      body: JSON.parse(await read(recorded.body)) as RevisionBody,
+      body: await committedBody(await read(recorded.body)),
       recorded: earlier,
     };
   }

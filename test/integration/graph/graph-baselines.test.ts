@@ -12,6 +12,7 @@ import {
   body,
   commit,
   deviceRecord,
+  importBody,
   link,
   mtu,
   mtuPath,
@@ -149,5 +150,21 @@ test.each([1, 3, Infinity])("baselines from %d nodes on", async (nodes) => {
   const { prunedAt } = await store.prune({ before: cut.before, actor: "t", key: "prune" });
   expect(prunedAt?.revision).toBe(cut.revision);
   for (let revision = cut.revision; revision <= last; revision += 1) await expectRevision(store, model, revision);
+  expect((await store.verify()).findings).toEqual([]);
+});
+
+test("imports that are stored as columns keep their nodes through a rebuild and a prune", async () => {
+  const store = await openStore({ dataFolder: testFolder() });
+  onTestFinished(() => store.close());
+  await store.putDevice({ device: deviceRecord("d1"), actor: "t", key: "d1" });
+  const names = Array.from({ length: 1500 }, (_, port) => `eth${1000 + port}`);
+  for (const [key, some] of Object.entries({ first: names.slice(0, 1000), second: names.slice(500) }))
+    await store.commitRevision(commit(importBody("d1", Object.fromEntries(some.map((name) => [name, "9"]))), key));
+  const expected = names.map((name, at) => ({ ...mtu(name, "9"), since: at < 1000 ? 1 : 2 }));
+  const prune = () => store.prune({ before: new Date(Date.now() + DAY), actor: "t", key: "prune" });
+  for (const step of [() => undefined, () => store.rebuild(), prune]) {
+    await step();
+    expect([...((await store.desiredDevice("d1"))?.items.values() ?? [])]).toEqual(expected);
+  }
   expect((await store.verify()).findings).toEqual([]);
 });

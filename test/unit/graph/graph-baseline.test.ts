@@ -2,7 +2,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { schemaPathOf } from "../../../graph/apply/forms.ts";
 import { type Baseline, type Selection, baselineRows, readBaseline } from "../../../graph/baseline/baseline.ts";
-import { type NodeVersion, valueOf } from "../../../graph/baseline/column.ts";
+import { type NodeVersion, byPath, createdAt, valueOf } from "../../../graph/baseline/column.ts";
+import { decodeColumns, encodeColumns, nodeCount, prunedColumns } from "../../../graph/baseline/columns.ts";
+import { columnsOfPuts, committedBody, putsOf, storedBody } from "../../../graph/journal/stored-body.ts";
 import { threshold } from "../../../graph/baseline/threshold.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { compareText } from "../../../model/compare-text.ts";
@@ -10,7 +12,7 @@ import type { Item } from "../../../model/item.ts";
 import { predicate } from "../../../model/path.ts";
 import type { Value } from "../../../model/value.ts";
 import type { Setter } from "../../../services/desired-state.ts";
-import { mtu } from "../../support/graph-bodies.ts";
+import { body, mtu, writesOf } from "../../support/graph-bodies.ts";
 import { testSeed } from "../../support/seed.ts";
 
 const text = fc.string({
@@ -52,7 +54,7 @@ const version: fc.Arbitrary<NodeVersion> = fc
 async function stored(versions: readonly NodeVersion[]) {
   const parts = new Map<string, string>();
   const forms: string[] = [];
-  for (const change of await baselineRows({ device: "d", revision: 2 }, versions)) {
+  for (const change of baselineRows({ device: "d", revision: 2 }, await encodeColumns(versions))) {
     if (change.kind !== "create") continue;
     if (change.node === "Baseline") forms.push(...change.rows.map(({ form }) => String(form)));
     if (change.node === "BaselinePart") for (const row of change.rows) parts.set(String(row.id), String(row.text));
@@ -93,6 +95,69 @@ test("a baseline gives back its nodes, whole or by column and value, and does no
     ),
     { seed: testSeed("TENURE_BASELINE_SEED"), numRuns: 60 },
   );
+});
+
+const device = fc.uniqueArray(version, { selector: (each) => each.path, maxLength: 30, size: "max" });
+const RUNS = { seed: testSeed("TENURE_BASELINE_SEED"), numRuns: 60 };
+
+test("pruning only the changed columns gives the columns of the remaining nodes", async () => {
+  await fc.assert(
+    fc.asyncProperty(device, device, fc.nat(4), async (older, others, count) => {
+      const rewritten = older
+        .slice(0, count)
+        .map((each, at) => ({ ...each, from: 3, form: at ? each.form : undefined }));
+      const unique = (all: readonly NodeVersion[]) => [...new Map(all.map((each) => [each.path, each])).values()];
+      const newer = unique([...rewritten, ...others.slice(0, count)]);
+      const linked = new Set(older.filter((_, at) => (at + count) % 2 === 0).map((each) => each.path));
+      const kept = unique([...older, ...newer]).filter((each) => each.form !== undefined || linked.has(each.path));
+      const columns = await prunedColumns(await encodeColumns(older), newer, linked);
+      expect(columns).toEqual(await encodeColumns(kept));
+      expect(nodeCount(columns)).toBe(kept.length);
+      for (const column of columns)
+        for (const node of await decodeColumns([column])) expect(schemaPathOf(node.path)).toBe(column[0]);
+    }),
+    RUNS,
+  );
+});
+
+test("the columns of an import give back its nodes, and become a baseline without being decoded", async () => {
+  await fc.assert(
+    fc.asyncProperty(device, async (versions) => {
+      const put = [...versions]
+        .sort(byPath)
+        .flatMap(({ form }) => (form ? { item: form.item, setBy: form.setBy, retained: form.retained } : []));
+      const columns = await columnsOfPuts(put);
+      expect(await putsOf({ ...writesOf("d"), put: { columns } })).toEqual(put);
+      expect(columns.map(([schemaPath, column]) => [schemaPath, createdAt(column, 7)])).toEqual(
+        await encodeColumns(put.map((each) => ({ path: each.item.path, from: 7, form: { ...each, since: 7 } }))),
+      );
+    }),
+    RUNS,
+  );
+});
+
+test("only the body of a large import has columns, and it refuses what canonical JSON refuses", async () => {
+  const bodyOf = (length: number, text: string) =>
+    body({ devices: [writesOf("d", { put: Array.from({ length }, (_, at) => mtu(`eth${1000 + at}`, text)) })] });
+  const [small, large] = [bodyOf(999, "1"), bodyOf(1000, "😀")];
+  expect(await storedBody(small, "import")).toBe(small);
+  expect(await storedBody(large, "change")).toBe(large);
+  const document = canonicalJson(await storedBody(large, "import"));
+  expect(document.length).toBeLessThan(12_000);
+  expect(canonicalJson(await committedBody(document))).toBe(canonicalJson(large));
+  await expect(storedBody(bodyOf(1000, "\ud83d"), "import")).rejects.toMatchObject({ code: "not-canonical" });
+});
+
+test("the text of a column is a stored format", async () => {
+  const shape =
+    '{"form":{"item":{"kind":"leaf","origin":"set","path":"","value":{"kind":"plain","text":"","type":"uint16"}},' +
+    '"retained":false,"setBy":{"kind":"import"},"since":0},"from":0}';
+  expect(await columnsOfPuts([mtu("e2", "9"), mtu("e1", "é"), mtu("e3", "9")])).toEqual([
+    [
+      "/test-net:interfaces/interface/mtu",
+      `[[${shape}],[[0,"\\u00e9"],[0,"9"]]]\t[0,1,1]\t["/test-net:interfaces/interface[name='e1']/mtu",38,6,"2","3"]`,
+    ],
+  ]);
 });
 
 test("a schema path has no keys, whatever they contain", () => {

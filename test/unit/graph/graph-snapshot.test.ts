@@ -251,6 +251,7 @@ test("a snapshot and the records behind it tell of every later revision what all
           ...input,
           image: loaded.image,
           times: loaded.times,
+          encoding: "encoded",
           store: (text) => Promise.resolve(digestOf(text)),
         });
         expect(again).toEqual(taken);
