@@ -1,5 +1,13 @@
 /** Bench `fleet`: whole commands through the CLI, Temporal and SSH, on simulated devices that share one service. Needs Linux. */
-import { type Bench, type BenchOptions, type Figure, type Sample, boundedFigure } from "./figure.ts";
+import {
+  type Bench,
+  type BenchOptions,
+  type Figure,
+  type Sample,
+  boundedFigure,
+  comparedFigure,
+  medianSample,
+} from "./figure.ts";
 import { againstPeer, elapsedFigure, runPeer } from "./fleet/against-peer.ts";
 import type { FleetShape } from "./fleet/devices.ts";
 import { memoryFigures, scaleFigures } from "./fleet/growth.ts";
@@ -8,6 +16,7 @@ import { largePlanFigures } from "./fleet/large-plan.ts";
 import { rebuildFigures } from "./fleet/rebuild.ts";
 import { serverFigures } from "./fleet/server-costs.ts";
 import { inTurn } from "./measure.ts";
+import { deviceSizeFigures } from "./fleet/device-size.ts";
 
 const LARGE_LEAFS = 10_000;
 const SMALL_LEAFS = 100;
@@ -18,7 +27,9 @@ export const fleetBench: Bench = {
   sizes: { items: 5_000_000 },
   parts: {
     change: changeFigures,
-    small: smallFigures,
+    small: (options) => onlyChanges(shapeOf(options, 100, SMALL_LEAFS), { runs: options.runs, atMost: 2.5 }),
+    openconfig: (options) => onlyChanges({ ...shapeOf(options, 50), model: "openconfig" }, options),
+    "device-size": deviceSizeFigures,
     latency: latencyFigures,
     "large-device": largeDeviceFigures,
     "large-plan": largePlanFigures,
@@ -35,46 +46,56 @@ function shapeOf({ devices, leafs }: BenchOptions, defaultDevices: number, defau
 
 function changeFigures(options: BenchOptions): Promise<readonly Figure[]> {
   const shape = shapeOf(options, 100);
-  const fleet = `${String(shape.devices)} devices of ${String(shape.leafs)} leafs`;
   return withFleet(shape, async (lab) => {
     const imported = await lab.importAll();
-    const changes = await oneLeafFigures(lab, { fleet, runs: options.runs, atMost: 5 });
-    const { ours, peer } = await inTurn(
-      { ours: () => lab.checkDrift(), peer: () => runPeer(lab, "threads") },
-      { runs: options.runs, warmUp: "none" },
-    );
-    const bytes = lab.diskBytes() / (shape.devices * shape.leafs);
+    const { figures, peer } = await oneLeafFigures(lab, shape, { runs: options.runs, atMost: 3, cpuAtMost: 4 });
+    const drift = await lab.checkDrift();
+    const [bytes, { peakMb }] = [lab.diskBytes() / (shape.devices * shape.leafs), lab.worker()];
+    const pruned = await lab.prune();
+    await lab.restart();
+    const cold = await lab.changeLeaf("all-or-nothing");
     return [
-      ...changes,
-      elapsedFigure({ name: `drift check of ${fleet}, against that script`, ours, peer, atMost: 1.5 }),
-      elapsedFigure({ name: `first import of ${fleet}, against that script`, ours: imported, peer, atMost: 8 }),
-      boundedFigure({ name: "data directory after these steps", unit: "bytes/leaf", ours: bytes, atMost: 400 }),
-      boundedFigure({ name: "peak memory of server and worker", unit: "MB", ours: lab.worker().peakMb }),
+      ...figures,
+      elapsedFigure({ name: "the first change after a start, against that script", ours: cold, peer }),
+      elapsedFigure({ name: "drift check, against that script", ours: drift, peer, atMost: 1.5 }),
+      elapsedFigure({ name: "first import, against that script", ours: imported, peer, atMost: 3 }),
+      elapsedFigure({ name: "prune with its rebuild, against that import", ours: pruned, peer: imported, atMost: 0.5 }),
+      boundedFigure({ name: "data directory before the prune", unit: "bytes/leaf", ours: bytes, atMost: 400 }),
+      boundedFigure({ name: "peak memory of server and worker", unit: "MB", ours: peakMb }),
     ];
   });
 }
 
-function smallFigures(options: BenchOptions): Promise<readonly Figure[]> {
-  const shape = shapeOf(options, 100, SMALL_LEAFS);
+interface Goals {
+  readonly runs: number;
+  readonly atMost?: number;
+  readonly cpuAtMost?: number;
+}
+
+function onlyChanges(shape: FleetShape, goals: Goals): Promise<readonly Figure[]> {
   return withFleet(shape, async (lab) => {
     await lab.importAll();
-    const fleet = `${String(shape.devices)} devices of ${String(shape.leafs)} leafs`;
-    return oneLeafFigures(lab, { fleet, runs: options.runs, atMost: 2.5 });
+    return (await oneLeafFigures(lab, shape, goals)).figures;
   });
 }
 
 async function oneLeafFigures(
   lab: FleetLab,
-  { fleet, runs, atMost }: { readonly fleet: string; readonly runs: number; readonly atMost: number },
-): Promise<readonly Figure[]> {
+  { devices, leafs }: FleetShape,
+  { runs, atMost, cpuAtMost }: Goals,
+): Promise<{ readonly figures: readonly Figure[]; readonly peer: Sample }> {
   const figures: Figure[] = [];
+  const peers: Sample[] = [];
   for (const policy of ["all-or-nothing", "per-device"] as const) {
-    const name = `one leaf on ${fleet}, ${policy}, against ncclient in 50 threads`;
-    const warmUp = figures.length === 0 ? "one" : "none";
-    const work = (): Promise<Sample> => lab.changeLeaf(policy);
-    figures.push(await againstPeer(lab, { name, work, runner: "threads", runs, warmUp, atMost }));
+    const name = `one leaf on ${devices} devices of ${leafs} leafs, ${policy}, against ncclient in 50 threads`;
+    const sides = { ours: () => lab.changeLeaf(policy), peer: () => runPeer(lab, "threads") };
+    const pair = await inTurn(sides, { runs, warmUp: figures.length === 0 ? "one" : "none" });
+    figures.push(elapsedFigure({ name, ...pair, ...(atMost && { atMost }) }));
+    if (cpuAtMost !== undefined)
+      figures.push(comparedFigure({ name: "the same, CPU time", ...pair, atMost: cpuAtMost }));
+    peers.push(pair.peer);
   }
-  return figures;
+  return { figures, peer: medianSample(peers) };
 }
 
 /** One run: it takes minutes, and most of that is waiting. */

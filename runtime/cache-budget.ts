@@ -7,11 +7,12 @@ import { workerData } from "node:worker_threads";
 
 /** Percent of the budget. */
 const SHARES = {
-  desiredDevices: 30,
-  entryRuns: 25,
-  trees: 15,
+  desiredDevices: 35,
+  entryRuns: 20,
+  /** Twice: for the server, and for the device threads. */
+  trees: 10,
   replies: 10,
-  serverResults: 20,
+  serverResults: 15,
 } as const;
 
 const SHARE_OF_HEAP = 0.35;

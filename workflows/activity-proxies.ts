@@ -59,11 +59,7 @@ export const deviceRead: ActivityOptions = {
 const HEARTBEAT_MS = 10_000;
 const DEFAULT_REPLY_SECONDS = 60;
 
-/** A step that reaches a worker while a large change blocks it cannot heartbeat until it has started. */
-const LARGE_CHANGE = { msEach: 0.6, mostMs: 60_000 } as const;
-
 type Timed = Pick<DeviceReference, "timeouts" | "site">;
-type Written = Timed & { readonly operations?: number };
 
 /** A site without a running worker must not hold locks, and the other sites' devices, for ever. */
 export function routeTo(queue: Parameters<typeof siteQueue>[0], { site }: Timed = {}): ActivityOptions {
@@ -110,15 +106,11 @@ export function readFrom(summary: string, device: Timed = {}, options: ActivityO
 }
 
 /** One attempt at a device write, e.g. `prepare r1`, named as reads are. The devices are of one site. */
-export function writeTo(summary: string, devices: readonly Written[], heartbeatMs = HEARTBEAT_MS): DeviceWrites {
-  const operations = Math.max(0, ...devices.map((device) => device.operations ?? 0));
+export function writeTo(summary: string, devices: readonly Timed[], heartbeatMs = HEARTBEAT_MS): DeviceWrites {
   return proxyActivities<DeviceWrites>({
     ...routeTo(TaskQueue.writes, devices[0]),
     startToCloseTimeout: timeFor(10, devices),
-    heartbeatTimeout: Math.max(
-      heartbeatMs,
-      Math.min(LARGE_CHANGE.mostMs, Math.floor(operations * LARGE_CHANGE.msEach)),
-    ),
+    heartbeatTimeout: heartbeatMs,
     retry: { maximumAttempts: 1 },
     summary,
     activityId: summary,

@@ -30,10 +30,15 @@ export function elapsedFigure({
   atMost,
   ours,
   peer,
-}: Pick<Comparison, "name" | "atMost"> & { readonly ours: Sample; readonly peer: Sample }): Figure {
+}: {
+  readonly name: string;
+  readonly atMost?: number;
+  readonly ours: Sample;
+  readonly peer: Sample;
+}): Figure {
   const elapsed = ({ wall }: Sample): Sample => ({ wall, cpu: wall });
   const note = `elapsed time; CPU time without the devices: ${ours.cpu.toFixed(1)} s against ${peer.cpu.toFixed(1)} s`;
-  return comparedFigure({ name, ours: elapsed(ours), peer: elapsed(peer), atMost, note });
+  return comparedFigure({ name, ours: elapsed(ours), peer: elapsed(peer), ...(atMost && { atMost }), note });
 }
 
 export async function runPeer({ devices, mtu, model }: FleetLab, runner: Comparison["runner"]): Promise<Sample> {

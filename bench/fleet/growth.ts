@@ -4,8 +4,8 @@ import { type Figure, type Sample, boundedFigure, growthFigure, median } from ".
 import { type FleetShape } from "./devices.ts";
 import { type FleetLab, withFleet } from "./lab.ts";
 
-const MAX_COST_GROWTH = 1.3;
-const MAX_WORKER_MB = 4096;
+const MAX_COST_GROWTH = 1.15;
+const MAX_WORKER_MB = 3072;
 const MAX_MEMORY_GROWTH = 1.1;
 const SMALL_FLEET = 100;
 const PLANS = 20;
@@ -14,6 +14,7 @@ const PLANS = 20;
 const STEPS: Readonly<Record<string, (lab: FleetLab) => Promise<Sample>>> = {
   "first import": (lab) => lab.importAll(),
   "plan and apply": (lab) => lab.changeLeaf("per-device"),
+  "plan and apply again": (lab) => lab.changeLeaf("per-device"),
   drift: (lab) => lab.checkDrift(),
 };
 

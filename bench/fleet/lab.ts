@@ -15,20 +15,34 @@ import { type ProcessUsage, descendantWith, usageOf } from "./process-usage.ts";
 import { lostTasks } from "./stalls.ts";
 import { type FleetModel, MODELS } from "./models.ts";
 
+type Restart = () => Promise<void>;
+
 export class FleetLab {
   readonly folder: string;
   readonly devices: readonly FleetDevice[];
   readonly model: FleetModel;
   /** The value that the shared service last set. */
   mtu = 2000;
-  readonly #worker = descendantWith(process.pid, "--role");
-  readonly #temporal = descendantWith(process.pid, "start-dev");
+  #worker = descendantWith(process.pid, "--role");
+  #temporal = descendantWith(process.pid, "start-dev");
   #commandCpu = 0;
+  readonly #restart: Restart;
 
-  constructor(folder: string, devices: readonly FleetDevice[], model: FleetModel = MODELS.plain) {
+  constructor(folder: string, devices: readonly FleetDevice[], model: FleetModel, restart: Restart) {
+    this.#restart = restart;
     this.model = model;
     this.folder = folder;
     this.devices = devices;
+  }
+
+  async restart(): Promise<void> {
+    await this.#restart();
+    this.#worker = descendantWith(process.pid, "--role");
+    this.#temporal = descendantWith(process.pid, "start-dev");
+  }
+
+  prune(): Promise<Sample> {
+    return this.timed("prune", () => this.tenure("history", "prune", "--before", new Date().toISOString()));
   }
 
   worker(): ProcessUsage {
@@ -102,13 +116,17 @@ export class FleetLab {
 }
 
 /** Runs `tenure up` on a new data directory, which the commands of this process then use. */
-export function withTenure<T>(use: (folder: string) => Promise<T>): Promise<T> {
+export function withTenure<T>(use: (folder: string, restart: Restart) => Promise<T>): Promise<T> {
   return withFolder(async (folder) => {
     const home = join(folder, "data");
     Object.assign(process.env, { TENURE_HOME: home, BENCH_USERNAME: LOGIN.username, BENCH_PASSWORD: LOGIN.password });
-    const tenure = await startTenure({ logFile: join(folder, "tenure.log"), signal: new AbortController().signal });
+    const settings = { logFile: join(folder, "tenure.log"), signal: new AbortController().signal };
+    let tenure = await startTenure(settings);
     try {
-      return await use(folder);
+      return await use(folder, async () => {
+        await tenure.stop();
+        tenure = await startTenure(settings);
+      });
     } finally {
       await tenure.stop();
     }
@@ -117,10 +135,10 @@ export function withTenure<T>(use: (folder: string) => Promise<T>): Promise<T> {
 
 /** The devices are added but not imported. */
 export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<T>): Promise<T> {
-  return withTenure(async (folder) => {
+  return withTenure(async (folder, restart) => {
     const devices = await startDevices(shape);
     try {
-      const lab = new FleetLab(folder, devices, MODELS[shape.model ?? "plain"]);
+      const lab = new FleetLab(folder, devices, MODELS[shape.model ?? "plain"], restart);
       await lab.timed("add", () => addDevices(lab));
       const result = await use(lab);
       const { health } = JSON.parse(await lab.tenure("status")) as StatusView;

@@ -35,7 +35,7 @@ export function largePlanFigures({ leafs }: BenchOptions): Promise<readonly Figu
     return [
       boundedFigure({ name: `plan of ${String(operations)} operations`, unit: "s", ours: planned.wall }),
       boundedFigure({ name: "its apply", unit: "s", ours: applied.wall }),
-      boundedFigure({ name: "longest block of the worker's event loop", unit: "s", ours: block }),
+      boundedFigure({ name: "longest block of the worker's event loop", unit: "s", ours: block, atMost: 0.25 }),
       boundedFigure({ name: "peak memory of server and worker", unit: "MB", ours: lab.worker().peakMb }),
     ];
   });

@@ -2,6 +2,7 @@ import { LRUCache } from "lru-cache";
 import type { Item } from "../../model/item.ts";
 import type { DesiredDevice } from "../../services/desired-state.ts";
 import { PackedItems } from "../../codec/packed-items.ts";
+import { cacheBytes } from "../../runtime/cache-budget.ts";
 
 export interface DeviceAtRevision {
   readonly device: string;
@@ -21,7 +22,7 @@ export interface DeviceCache {
   take(key: DeviceAtRevision): DeviceState | undefined;
 }
 
-const MAX_BYTES = 512 * 1024 * 1024;
+const MAX_BYTES = cacheBytes("desiredDevices");
 const NODE_BYTES = 200;
 const LINK_BYTES = 500;
 

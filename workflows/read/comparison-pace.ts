@@ -1,6 +1,6 @@
 /**
- * The planner blocks its worker's heartbeats, and needs longer than their time-out for some 100,000 operations. That
- * looks like a lost worker, so a comparison that misses its heartbeat is repeated with a longer time-out.
+ * Without device threads, a comparison of some 100,000 operations can miss its heartbeat. It is repeated with a longer
+ * time-out. Open plans may have that repeat in their history.
  */
 import { ActivityFailure, type ActivityOptions, TimeoutFailure, patched } from "@temporalio/workflow";
 import { deviceRead } from "../activity-proxies.ts";
