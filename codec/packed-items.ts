@@ -5,6 +5,7 @@
 import { getOrCreate } from "../model/grouped.ts";
 import type { DesiredItem } from "../model/item.ts";
 import { filledNode, plainTextOf, shapesEqual } from "./item-shape.ts";
+import type { Steps } from "../model/steps.ts";
 
 type Items = ReadonlyMap<string, DesiredItem>;
 /** By path. Undefined deletes the node. */
@@ -13,6 +14,7 @@ export type ItemChanges = ReadonlyMap<string, DesiredItem | undefined>;
 /** A smaller device takes no more memory as objects than a large one as text. */
 export const MIN_PACKED_NODES = 1000;
 const BLOCK_NODES = 128;
+const NODES_A_STEP = 128 * BLOCK_NODES;
 const BLOCK_OVERHEAD_BYTES = 200;
 const DECODED_NODE_BYTES = 300;
 const MAX_DECODED_BYTES = 48 * 1024 * 1024;
@@ -32,6 +34,19 @@ export function sortedItems(nodes: DesiredItem[]): Items {
   nodes.sort(byPath);
   if (nodes.length >= MIN_PACKED_NODES) return new PackedItems(blocksOf(nodes));
   return new Map(nodes.map((node) => [node.item.path, node]));
+}
+
+/** `sortedItems` for a device of any size. */
+export function* sortedItemsInSteps(nodes: DesiredItem[]): Steps<Items> {
+  if (nodes.length <= NODES_A_STEP) return sortedItems(nodes);
+  yield;
+  nodes.sort(byPath);
+  const blocks: Block[] = [];
+  for (let start = 0; start < nodes.length; start += NODES_A_STEP) {
+    yield;
+    blocks.push(...blocksOf(nodes.slice(start, start + NODES_A_STEP)));
+  }
+  return new PackedItems(blocks);
 }
 
 /** Sorted by path. Two reads of one node may return different, equal objects. */

@@ -34,8 +34,16 @@ const CLOSE_OBJECT = 0x7d;
 
 /** The entries that `similar` has too are shared with it, not read. Undefined if the text has another layout or schema. */
 export function readContent(schema: Schema, text: string, similar?: DataTree): DataTree | undefined {
+  return readTree(schema, new ContentReader(text, similar === undefined ? "slices" : "copies"), similar);
+}
+
+/** The same without packing, for a caller that needs every node. */
+export function readWholeContent(schema: Schema, text: string): DataTree | undefined {
+  return readTree(schema, new ContentReader(text, "none"));
+}
+
+function readTree(schema: Schema, reader: ContentReader, similar?: DataTree): DataTree | undefined {
   try {
-    const reader = new ContentReader(text, similar === undefined ? "slices" : "copies");
     const roots = reader.object(membersOf(schema, undefined), [], similar?.roots);
     return reader.isAtEnd ? { schema, roots } : undefined;
   } catch (error) {

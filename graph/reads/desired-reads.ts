@@ -5,7 +5,7 @@ import type {
   ServiceLink,
   ServiceState,
 } from "../../services/desired-state.ts";
-import { sortedItems } from "../../codec/packed-items.ts";
+import { sortedItemsInSteps } from "../../codec/packed-items.ts";
 import { readBaseline } from "../baseline/baseline.ts";
 import { graphParts } from "../baseline/graph-nodes.ts";
 import type { Catalog } from "../catalog/catalog.ts";
@@ -19,6 +19,8 @@ import { PAUSED, saysPaused } from "./condition-reads.ts";
 import type { DeviceAtRevision, DeviceState } from "./device-cache.ts";
 import type { Reader } from "./reader.ts";
 import type { AtRevision, Timeline } from "./revision-reads.ts";
+import { withPauses } from "../../model/steps.ts";
+import { setImmediate } from "node:timers/promises";
 
 /** What is wanted: devices, their items, instances and links. Every read at a revision may fail with `pruned`. */
 export interface DesiredReads {
@@ -85,7 +87,8 @@ export function createDesiredReads(
     const baseline = baselines.at(key.device, key.revision);
     const later = await rows(statements.VERSIONS_AT, { ...key, after: baseline?.revision ?? 0 });
     const base = baseline === undefined ? [] : await readBaseline(baseline, graphParts(rows));
-    const items = sortedItems(base.map(({ form }) => form).filter((form) => form !== undefined));
+    const forms = base.map(({ form }) => form).filter((form) => form !== undefined);
+    const items = await withPauses(sortedItemsInSteps(forms), setImmediate);
     return deviceState({
       before: { items },
       versions: await parseAll<VersionForm>(later),

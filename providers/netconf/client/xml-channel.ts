@@ -15,6 +15,7 @@ import { describeXmlError, XmlErrorCode, type XmlResult } from "../../../codec/x
 import { ProviderError, ProviderErrorCode } from "../../error.ts";
 import { netconfBaseNamespace } from "../../../codec/netconf/namespaces.ts";
 import { type ChunkedOptions, encodeMessage, FrameDecoder, type FrameResult } from "../../../codec/netconf/framing.ts";
+import { setImmediate } from "node:timers/promises";
 
 export interface XmlChannelLimits {
   readonly maxMessageBytes?: number;
@@ -54,11 +55,15 @@ export interface PreparedMessage {
   readonly bytes: Uint8Array;
 }
 
+const LARGE_REPLY_BYTES = 64 * 1024;
+/** One large reply is parsed in each turn of the event loop, so that a hundred of them do not hold up every other session. */
+let parseQueue = Promise.resolve();
+
 /** Octets to XML messages and back over one stream, for as long as both sides keep to the rules. */
 export class XmlChannel {
   readonly #options: XmlChannelOptions;
   readonly #decoder: FrameDecoder;
-  #state: "open" | "ended" = "open";
+  #state: "open" | "queued" | "ended" = "open";
 
   constructor(options: XmlChannelOptions) {
     const { stream, limits } = options;
@@ -118,17 +123,36 @@ export class XmlChannel {
         return;
       }
       if (this.#options.takeUnparsed?.(frame.bytes) === true) continue;
-      const parsed = this.#parse(frame.bytes);
-      if (parsed.kind === "failed") {
-        const code =
-          parsed.error.code === XmlErrorCode.LimitExceeded
-            ? ProviderErrorCode.LimitExceeded
-            : ProviderErrorCode.ProtocolError;
-        this.#end(this.#error(code, `invalid message: ${describeXmlError(parsed.error)}`));
-        return;
-      }
-      this.#options.onMessage(parsed.value);
+      if (frame.bytes.length < LARGE_REPLY_BYTES || this.#options.expectedReader?.(frame.bytes) === undefined)
+        this.#deliver(frame.bytes);
+      else this.#deliverLater(frame.bytes);
     }
+  }
+
+  #deliverLater(bytes: Uint8Array): void {
+    this.#state = "queued";
+    parseQueue = parseQueue
+      .then(async () => {
+        await setImmediate();
+        if (this.#state === "ended") return;
+        this.#state = "open";
+        this.#deliver(bytes);
+        this.#receive(new Uint8Array());
+      })
+      .catch((error: unknown) => {
+        this.#end(this.#error(ProviderErrorCode.ProtocolError, `cannot read the reply: ${String(error)}`));
+      });
+  }
+
+  #deliver(bytes: Uint8Array): void {
+    const parsed = this.#parse(bytes);
+    if (parsed.kind === "ok") {
+      this.#options.onMessage(parsed.value);
+      return;
+    }
+    const isLimit = parsed.error.code === XmlErrorCode.LimitExceeded;
+    const code = isLimit ? ProviderErrorCode.LimitExceeded : ProviderErrorCode.ProtocolError;
+    this.#end(this.#error(code, `invalid message: ${describeXmlError(parsed.error)}`));
   }
 
   /** A stray byte costs the value that contains it. If it breaks the markup, the error names the byte. */
@@ -166,7 +190,7 @@ export class XmlChannel {
   }
 
   #end(error: ProviderError): void {
-    if (this.#state === "open") {
+    if (this.#state !== "ended") {
       this.#state = "ended";
       this.#options.onEnd(error);
     }

@@ -42,6 +42,7 @@ import type { AcceptedSection } from "../../../contract/planned-devices.ts";
 import { admit } from "../../plans/guards.ts";
 import { desiredItemsFor, isReplaced, recordUncompared, replacedRefusal } from "../lifecycle/replacement.ts";
 import { fileOf } from "../../../services/instance-details.ts";
+import { readWholeContent } from "../../../codec/json/content-reader.ts";
 
 /** Of the configurations that are imported at once: about 20 of 10,000 leafs. An import holds some 50 bytes for each. */
 const MAX_IMPORTED_CHARACTERS = 4 * 1024 * 1024;
@@ -319,7 +320,7 @@ async function observedDevice(
 ): Promise<TypedObservation & { readonly scope: ScopeSummary }> {
   const schema = await context.schemaOf(document.moduleSet);
   const seen = await seenRevision(context.store, device);
-  const shown = treeOfContent(schema, text);
+  const shown = readWholeContent(schema, text) ?? treeOfContent(schema, text);
   const { scopeReport } = document;
   const { unmanaged = [] } = (await readScopeReport(context.store, scopeReport)) ?? {};
   const items = itemsOf(shown);
