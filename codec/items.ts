@@ -89,7 +89,7 @@ export function treeFromItems(schema: Schema, items: readonly Item[]): Result<Da
 
 /**
  * The tree of the items of `tree` after an edit, which shares everything that the edit does not touch. Errors: as
- * `treeFromItems`, and `item-order` if an entry of a user-ordered list comes or goes without an order in `put`.
+ * `treeFromItems`, and `item-order` if an entry of a user-ordered list is created or deleted without an order in `put`.
  */
 export function editedTree(
   tree: DataTree,

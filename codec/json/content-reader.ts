@@ -52,7 +52,7 @@ function readTree(schema: Schema, reader: ContentReader, similar?: DataTree): Da
   }
 }
 
-/** `text` is an array of the list's entries. */
+/** `text` is an array of the list's entries. Throws NotContentError. */
 export function readEntries(schema: Schema, list: ListSchema, text: string): readonly DataNode[] {
   const entries = new Map<string, DataNode>();
   new ContentReader(text, "slices").list(list, membersOf(schema, list), entries, NO_CHILDREN);

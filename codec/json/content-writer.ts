@@ -115,7 +115,11 @@ class ContentWriter {
     const rivals = simpleTypesOf(leaf.type).filter(({ kind }) => jsonFormOf(kind) === jsonFormOf(type));
     if (rivals.every(({ kind }) => kind === type)) return false;
     for (const { kind } of rivals) {
-      const read = parseValue(leaf.type, text, { schema: this.#schema, form: { kind: "canonical" }, as: kind });
+      const read = parseValue(leaf.type, text, {
+        schema: this.#schema,
+        form: { kind: "json", module: leaf.module },
+        as: kind,
+      });
       if (read.kind === "ok") return kind !== type;
     }
     return false;

@@ -65,7 +65,7 @@ export interface XmlHandler {
   /** `end` is the offset right behind the start tag; `startOfTag` gives where the tag begins. */
   open(start: XmlElementStart, end: number): void;
   text(value: string): void;
-  /** `end` is the offset right behind the element, where there is a text. */
+  /** `end` is the offset right behind the element, when parsing a string. */
   close(end?: number): void;
 }
 

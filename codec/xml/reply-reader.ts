@@ -12,8 +12,9 @@ import { XmlDataReader } from "./data-from-xml.ts";
 import { type XmlElementStart, type XmlHandler, startOfTag } from "./read-xml.ts";
 import type { XmlScope } from "./xml-element.ts";
 import type { XmlResult } from "./xml-result.ts";
+import { NotContentError } from "../json/content-members.ts";
 
-/** Adjacent entries of one list that were read without any irregularity. They hold no secret. */
+/** Adjacent entries of one list that were read without any irregularity. No leaf in them matches a secret rule. */
 export interface EntryRun {
   /** The start of their XML, by which it is searched. */
   readonly head: string;
@@ -57,7 +58,7 @@ const RUN_CHARACTERS = 8 * 1024;
 const MAX_SEARCHES = 16;
 
 export class ReplyReader implements XmlHandler {
-  /** Has the result. */
+  /** Replaced for each parse, so take the result from it after `read`. */
   data: XmlDataReader;
   readonly #schema: Schema;
   readonly #options: ReadDataOptions;
@@ -91,7 +92,12 @@ export class ReplyReader implements XmlHandler {
     let result = parse(parsed);
     if (parsed !== text && (result.kind === "failed" || this.#placeholders.size > 0))
       result = parse((parsed = this.#begin(text, [])));
-    if (result.kind === "ok") this.#packCandidates(parsed);
+    try {
+      if (result.kind === "ok") this.#packCandidates(parsed);
+    } catch (error) {
+      // A key that does not read back leaves the remaining entries as they were parsed.
+      if (!(error instanceof NotContentError)) throw error;
+    }
     return result;
   }
 

@@ -11,7 +11,7 @@ import { cacheBytes } from "../../runtime/cache-budget.ts";
 import { digestOf } from "../canonical-json.ts";
 import { type ReadDocument, must } from "./typed-documents.ts";
 
-/** While its entries are packed. Unpacked, a tree takes up to three times as much. */
+/** While its entries are packed. Unpacked ones take 10 to 20, which `releaseCachesWhenFull` bounds. */
 const BYTES_PER_CHARACTER = 3;
 
 const trees = new LRUCache<string, DataTree>({
@@ -66,7 +66,7 @@ export function treeOfContent(
   return tree;
 }
 
-/** Stores the content of an edit of `before`, and carries over what is known about that. Returns its digest. */
+/** Stores the content of an edit of `before`, and carries over its validation record. Returns its digest. */
 export async function storeEdited(
   put: (text: string) => Promise<string>,
   before: DataTree,

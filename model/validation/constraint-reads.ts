@@ -1,4 +1,4 @@
-/** What the constraints of a schema node may read, found without data: too much at most, never too little. */
+/** An over-approximation of what the constraints of a schema node read, found without data. */
 import { getOrCreate } from "../grouped.ts";
 import {
   type ChoiceSchema,

@@ -9,7 +9,7 @@ import { type Children, type DataNode, type DataTree, hasChildren } from "../tre
 import { Conditions } from "./conditions.ts";
 import { Findings } from "./finding.ts";
 import { type Place, dataPlace, pathOf, rootPlace } from "./place.ts";
-import { type FaultyNodes, revalidate } from "./revalidate.ts";
+import { type FaultyNodes, inheritValidation } from "./revalidate.ts";
 
 export interface RefusedNode {
   readonly path: InstancePath;
@@ -20,7 +20,7 @@ export interface RefusedNode {
 /**
  * The tree with each refused node as `decide` says: gone where it gives nothing, else what it gives in its place; the node itself stays. What
  * depends on changed nodes is looked at again, until nothing changes. The same tree where nothing does. Needs a complete configuration, and from
- * `decide` the same answer for what it put there. With `similar`, it searches only where `revalidate` has findings.
+ * `decide` the same answer for what it put there. If `similar` has been validated, only nodes with findings are searched.
  */
 export function settleRefused(
   tree: DataTree,
@@ -31,7 +31,7 @@ export function settleRefused(
   let roots = tree.roots;
   for (;;) {
     const conditions = new Conditions({ ...tree, roots }, { nodes: "config", findings: new Findings(1) });
-    const faulty = similar && revalidate({ ...tree, roots }, similar).faulty;
+    const faulty = similar && inheritValidation({ ...tree, roots }, similar);
     const settled = settleBelow(rootPlace(roots), { conditions, decide, faulty });
     if (settled === roots) return roots === tree.roots ? tree : { ...tree, roots };
     roots = settled;

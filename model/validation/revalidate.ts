@@ -49,7 +49,7 @@ export interface Validation {
 
 const records = new WeakMap<Children, ValidationRecord>();
 const results = new WeakMap<Children, Validation>();
-/** The rules that any validation has evaluated. Data reaches few of a vendor's. */
+/** The rules that any validation has evaluated. A configuration uses few of a vendor's rules. */
 const evaluatedRules = new WeakMap<Schema, Set<NodeRules>>();
 
 export function shareValidation(tree: DataTree, record: ValidationRecord): void {
@@ -61,9 +61,9 @@ function faultyNodesOf({ schema, roots }: DataTree): FaultyNodes | undefined {
   return faulty?.schema === schema ? faulty : undefined;
 }
 
-/** Lets a later change of `tree` be validated in part, if that costs little now. */
-export function inheritValidation(tree: DataTree, similar: DataTree): void {
-  if (faultyNodesOf(tree) === undefined && faultyNodesOf(similar) !== undefined) revalidate(tree, similar);
+/** Undefined unless one of the trees has been validated, which makes this cheap. */
+export function inheritValidation(tree: DataTree, similar: DataTree): FaultyNodes | undefined {
+  return faultyNodesOf(tree) ?? (faultyNodesOf(similar) && revalidate(tree, similar).faulty);
 }
 
 /** `similar` is validated first, unless it has been. Neither tree may change afterwards. */

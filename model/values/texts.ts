@@ -24,7 +24,7 @@ export function stringReader(type: StringType): ValueReader {
   const canonical = typedefCanonicaliser(type.typedefs);
   const unlimited = type.lengths.length === 0;
 
-  return (text) => {
+  const read = (text: string, isCanonical = false): ReturnType<ValueReader> => {
     const plain = text.search(NOT_PLAIN) < 0;
     const forbidden = plain ? undefined : FORBIDDEN.exec(text)?.[0];
     if (forbidden !== undefined) return forbiddenCharacter(forbidden);
@@ -33,8 +33,11 @@ export function stringReader(type: StringType): ValueReader {
       : brokenLength(lengths, plain ? text.length : characterCount(text), "characters");
     if (length !== undefined) return length;
     for (const { matches, invert, broken } of patterns) if (matches(text) === invert) return broken;
-    return good("string", canonical === undefined ? text : canonical(text), warnings);
+    const form = canonical === undefined || isCanonical ? text : canonical(text);
+    // A derived type may forbid the canonical form, which could then be neither stored nor sent.
+    return good("string", form === text || read(form, true).kind === "ok" ? form : text, warnings);
   };
+  return (text) => read(text);
 }
 
 function forbiddenCharacter(character: string): Result<never, ValueDiagnostic> {

@@ -45,6 +45,9 @@ const replies = new LRUCache<string, readonly Entry[]>({
 
 const latestRuns = new LRUCache<string, Reading & { readonly runs: readonly EntryRun[] }>({
   maxSize: cacheBytes("entryRuns"),
+  // Frees the schema of a removed device.
+  ttl: 7 * 24 * 3_600_000,
+  ttlAutopurge: true,
   sizeCalculation: ({ runs }) => runs.reduce((sum, { json }) => sum + RUN_BYTES + json.length, RUN_BYTES),
 });
 

@@ -30,7 +30,7 @@ export function changedPorts(before: Children, after: Children, ports: string): 
     const keys = old.keys();
     for (const [key, node] of now) {
       const other = old.get(key);
-      // A new order, and a port that comes or goes, may show elsewhere.
+      // A new order, and a port that is created or deleted, may show elsewhere.
       if (keys.next().value !== key || other === undefined) return false;
       if (node === other) continue;
       if (step !== undefined && node.schema.name !== step) return false;

@@ -14,6 +14,7 @@ import {
 import { type CompiledSubmission, refusal, schemasFor } from "./compile-context.ts";
 import type { ServerContext } from "../server-context.ts";
 import { DocumentError } from "../../graph/documents/typed-documents.ts";
+import { NotContentError } from "../../codec/json/content-members.ts";
 
 /** Throws Refused for a put or an edit that writes such a node. */
 export async function withUnsentNodes(
@@ -60,5 +61,5 @@ export async function deviceChange(
 
 /** An import must be able to replace items that the schema no longer accepts. */
 function unlessInvalid(error: unknown): undefined {
-  if (!(error instanceof DocumentError)) throw error;
+  if (!(error instanceof DocumentError || error instanceof NotContentError)) throw error;
 }

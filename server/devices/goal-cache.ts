@@ -17,7 +17,7 @@ export class GoalCache {
   readonly #current: CurrentGoals;
   /** The store returns the same items until a revision changes the device. */
   readonly #ofItems = new WeakMap<DesiredDevice["items"], { readonly moduleSet: string; readonly goal: string }>();
-  /** The rare devices with items that their goal does not give back, such as a value of a later member of a union. */
+  /** The rare devices with items that do not round-trip through their goal, such as a value of a later member of a union. */
   readonly #inexact = new Set<string>();
 
   constructor(store: GraphStore, schemas: SchemaCache, current: CurrentGoals) {

@@ -2,14 +2,15 @@
 import { type NodeGCPerformanceDetail, PerformanceObserver, constants } from "node:perf_hooks";
 import { type HeapInfo, getHeapStatistics } from "node:v8";
 import { forgetTrees } from "../../graph/documents/content-trees.ts";
-import { forgetReplies } from "../../providers/netconf/reply-cache.ts";
+import { forgetReplies, forgetRuns } from "../../providers/netconf/reply-cache.ts";
 
-/** The heap grows by 60 % between collections, and the process needs about 1 GB outside it. */
+/** The heap grows between collections, and the process needs about 1 GB outside it. */
 const MAX_LIVE_SHARE = 1 / 3;
 
 export function releaseCachesIfFull(heap: Pick<HeapInfo, "used_heap_size" | "heap_size_limit">): void {
   if (heap.used_heap_size <= heap.heap_size_limit * MAX_LIVE_SHARE) return;
   forgetReplies();
+  forgetRuns();
   forgetTrees();
 }
 

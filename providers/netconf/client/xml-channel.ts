@@ -63,7 +63,8 @@ let parseQueue = Promise.resolve();
 export class XmlChannel {
   readonly #options: XmlChannelOptions;
   readonly #decoder: FrameDecoder;
-  #state: "open" | "queued" | "ended" = "open";
+  #state: "open" | "ended" = "open";
+  #queued: Uint8Array | undefined;
 
   constructor(options: XmlChannelOptions) {
     const { stream, limits } = options;
@@ -78,6 +79,7 @@ export class XmlChannel {
       this.#end(this.#error(ProviderErrorCode.Unreachable, `the connection failed: ${error.message}`));
     });
     const atEnd = (): void => {
+      while (this.#queued !== undefined) this.#deliverQueued();
       const where = this.#decoder.isBetweenMessages
         ? "the peer closed the session"
         : "the connection closed in the middle of a message";
@@ -113,7 +115,7 @@ export class XmlChannel {
 
   #receive(bytes: Uint8Array): void {
     this.#decoder.push(bytes);
-    while (this.#state === "open") {
+    while (this.#state === "open" && this.#queued === undefined) {
       const frame = this.#decoder.next();
       if (frame.kind === "incomplete") {
         return;
@@ -130,18 +132,20 @@ export class XmlChannel {
   }
 
   #deliverLater(bytes: Uint8Array): void {
-    this.#state = "queued";
-    parseQueue = parseQueue
-      .then(async () => {
-        await setImmediate();
-        if (this.#state === "ended") return;
-        this.#state = "open";
-        this.#deliver(bytes);
-        this.#receive(new Uint8Array());
-      })
-      .catch((error: unknown) => {
-        this.#end(this.#error(ProviderErrorCode.ProtocolError, `cannot read the reply: ${String(error)}`));
-      });
+    this.#queued = bytes;
+    parseQueue = parseQueue.then(() => setImmediate()).then(() => this.#deliverQueued());
+  }
+
+  #deliverQueued(): void {
+    const bytes = this.#queued;
+    this.#queued = undefined;
+    if (bytes === undefined || this.#state === "ended") return;
+    try {
+      this.#deliver(bytes);
+      this.#receive(new Uint8Array());
+    } catch (error) {
+      this.#end(this.#error(ProviderErrorCode.ProtocolError, `cannot read the reply: ${String(error)}`));
+    }
   }
 
   #deliver(bytes: Uint8Array): void {
@@ -190,7 +194,7 @@ export class XmlChannel {
   }
 
   #end(error: ProviderError): void {
-    if (this.#state !== "ended") {
+    if (this.#state === "open") {
       this.#state = "ended";
       this.#options.onEnd(error);
     }

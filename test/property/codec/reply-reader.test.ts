@@ -11,13 +11,16 @@ import { randomFrom } from "../../support/graph-random-ops.ts";
 import { valueOf } from "../../support/results.ts";
 import { runCount, testSeed } from "../../support/seed.ts";
 
-const M = `module m { yang-version 1.1; namespace "urn:m"; prefix m; identity base; identity i { base base; }
+const M = `module m { yang-version 1.1; namespace "urn:m"; prefix m; import ietf-yang-types { prefix y; }
+  identity base; identity i { base base; }
   grouping g { list e { key k; ordered-by user; leaf k { type uint16; } leaf v { type string; } leaf pin { type string; }
     leaf d { type uint8; default 1; } leaf-list ds { type uint8; default 1; } leaf id { type identityref { base base; } }
-    leaf up { config false; type string; } anydata any; list in { key k; leaf k { type string; } } } }
+    leaf up { config false; type string; } anydata any; leaf u { type union { type identityref { base base; } type string; } }
+    leaf mac { type y:mac-address { pattern "[0-9A-F:]*"; } } list in { key k; leaf k { type string; } } } }
   container top { container a { uses g; anydata blob; leaf text { type string; } } container b { uses g; } } }`;
 const N = 'module n { namespace "urn:n"; prefix n; import m { prefix m; } identity i { base m:base; } }';
-const sources = Object.entries({ m: M, n: N }).map(([name, text]) => ({ name, text }));
+const TYPES = 'module ietf-yang-types { namespace "urn:y"; prefix y; typedef mac-address { type string; } }';
+const sources = Object.entries({ m: M, n: N, "ietf-yang-types": TYPES }).map(([name, text]) => ({ name, text }));
 const schema = valueOf(compileYang(sources, { implement: "all", features: "all" }));
 const standard = standardProfile("netconf");
 const profile = {
@@ -32,9 +35,11 @@ const PLAIN = [
   '<v>é&amp;"\\😀\r\n</v>',
   "<id>p:i</id>",
   "<d>1</d>",
+  "<mac>AA:00:00:00:00:01</mac>",
   "<in><k>z</k></in><in><k>y</k></in>",
 ];
 const ODD = [
+  '<p:u xmlns="">i</p:u>',
   ...["<pin>hunter2</pin>", `<d ${TAG}>1</d>`, `<ds ${TAG}>1</ds>`, "<d>x</d>", "<unknown/>", "<_/>", "<up>1</up>"],
   ...['<v inactive="inactive">a</v>', '<v note="n">a</v>', "<any><p:x/></any>", '<v xmlns="urn:native">a</v>', "text"],
 ];
