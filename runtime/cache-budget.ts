@@ -8,11 +8,11 @@ import { workerData } from "node:worker_threads";
 /** Percent of the budget. */
 const SHARES = {
   desiredDevices: 35,
-  entryRuns: 20,
-  /** Twice: for the server, and for the device threads. */
-  trees: 10,
+  entryRuns: 22,
+  deviceTrees: 10,
+  serverTrees: 3,
   replies: 10,
-  serverResults: 15,
+  serverResults: 20,
 } as const;
 
 const SHARE_OF_HEAP = 0.35;

@@ -1,4 +1,5 @@
 /** The trees of content and goal documents, by digest. */
+import { isMainThread } from "node:worker_threads";
 import { LRUCache } from "lru-cache";
 import { readContent } from "../../codec/json/content-reader.ts";
 import { writeContent } from "../../codec/json/content-writer.ts";
@@ -16,7 +17,7 @@ const BYTES_PER_CHARACTER = 3;
 
 const trees = new LRUCache<string, DataTree>({
   max: 2000,
-  maxSize: cacheBytes("trees"),
+  maxSize: cacheBytes(isMainThread ? "serverTrees" : "deviceTrees"),
   ttl: 600_000,
   ttlAutopurge: true,
 });

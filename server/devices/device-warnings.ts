@@ -28,7 +28,9 @@ async function managementWarnings(context: CacheContext, { id, name }: DeviceDet
     const facts = section === undefined ? undefined : await sectionFacts(context, section);
     if (facts?.device !== id || facts.operations === 0) continue;
     const { text } = unknownManagement(facts.unidentified);
-    return facts.unidentified.length === 0 ? [] : [`${text}; check that each plan keeps management access (found by plan ${plan.plan})`];
+    return facts.unidentified.length === 0
+      ? []
+      : [`${text}; check that each plan keeps management access (found by plan ${plan.plan})`];
   }
   return [];
 }

@@ -1,5 +1,5 @@
 /**
- * Planning or verifying a very large change blocks the event loop, and with it the heartbeats of every activity in the
+ * Importing or committing a very large device blocks the event loop, and with it the heartbeats of every activity in the
  * process. A thread sends them meanwhile. It dies and freezes with the process, so a lost worker is noticed as before.
  */
 import { createRequire } from "node:module";
