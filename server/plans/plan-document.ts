@@ -15,12 +15,17 @@ export async function readHeader(store: GraphStore, digest: string): Promise<Pla
 }
 
 /** Planning and applying read a section about ten times. */
-const largeSections = new LRUCache<string, CheckedSection>({ max: 2, ttl: 120_000, ttlAutopurge: true });
+const largeSections = new LRUCache<string, CheckedSection>({
+  maxSize: 64 * 1024 * 1024,
+  ttl: 120_000,
+  ttlAutopurge: true,
+});
 
 export async function checkedSection(stored: StoredSection): Promise<CheckedSection> {
   const { digest, bytes } = stored;
   const checked = largeSections.get(digest) ?? must("plan section", await runJob("checkSection", stored, bytes.length));
-  if (bytes.length >= LARGE_BYTES) largeSections.set(digest, checked);
+  if (bytes.length >= LARGE_BYTES)
+    largeSections.set(digest, checked, { size: Math.min(bytes.length, largeSections.maxSize) });
   return checked;
 }
 
@@ -28,10 +33,12 @@ export async function readSection(store: GraphStore, digest: string): Promise<Pl
   return (await checkedSection({ digest, bytes: await store.documents.get(digest) })).section;
 }
 
-/** Like `readSection`, but checks a small section no further than its digest. */
+/** Like `readSection`, but may check the section no further than its digest. */
 export async function storedSection(store: GraphStore, digest: string): Promise<PlanSection> {
   const bytes = await store.documents.get(digest);
-  if (bytes.length >= LARGE_BYTES) return (await checkedSection({ digest, bytes })).section;
+  // Many large sections would evict each other, and each need a thread at every read.
+  if (largeSections.has(digest) || (bytes.length >= LARGE_BYTES && largeSections.size === 0))
+    return (await checkedSection({ digest, bytes })).section;
   return JSON.parse(new TextDecoder().decode(bytes)) as PlanSection;
 }
 

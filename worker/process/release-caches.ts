@@ -7,17 +7,17 @@ import { forgetReplies, forgetRuns } from "../../providers/netconf/reply-cache.t
 /** The heap grows between collections, and the process needs about 1 GB outside it. */
 const MAX_LIVE_SHARE = 1 / 3;
 
-export function releaseCachesIfFull(heap: Pick<HeapInfo, "used_heap_size" | "heap_size_limit">): void {
-  if (heap.used_heap_size <= heap.heap_size_limit * MAX_LIVE_SHARE) return;
+export function releaseCachesIfFull(heap: Pick<HeapInfo, "used_heap_size" | "heap_size_limit">, part = 1): void {
+  if (heap.used_heap_size <= heap.heap_size_limit * MAX_LIVE_SHARE * part) return;
   forgetReplies();
   forgetRuns();
   forgetTrees();
 }
 
-/** Looks after each full garbage collection, when the used heap is the live one. */
-export function releaseCachesWhenFull(): void {
+/** Looks after each full garbage collection, when the used heap is the live one. A thread gets a `part` of the limit. */
+export function releaseCachesWhenFull(part = 1): void {
   new PerformanceObserver((list) => {
     const kinds = list.getEntries().map((entry) => (entry as { detail?: NodeGCPerformanceDetail }).detail?.kind);
-    if (kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR)) releaseCachesIfFull(getHeapStatistics());
+    if (kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR)) releaseCachesIfFull(getHeapStatistics(), part);
   }).observe({ entryTypes: ["gc"] });
 }

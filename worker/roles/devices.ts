@@ -41,6 +41,7 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
   const providers = registry.enabled().map(({ name }) => name);
   const pool = new DeviceThreads({ threads, providers, secretKeys, keyId: secrets.keyId }, owner);
   closers.push(() => pool.close());
+  await pool.ready();
   const inThreads = threads === 0 ? {} : pool.activities();
   const activities = withBatches(
     slots.counted({ ...createDeviceActivities({ registry, secrets, owner }), ...inThreads }),

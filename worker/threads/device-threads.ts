@@ -10,7 +10,7 @@ import { Context, type Info } from "@temporalio/activity";
 import { withHeartbeat } from "../../activities/heartbeat.ts";
 import type { DeviceActivities } from "../../contract/activities.ts";
 import type { Batch } from "../../contract/activities/transaction.ts";
-import { type Group, getOrCreate, groupBy } from "../../model/grouped.ts";
+import { type Group, groupBy } from "../../model/grouped.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import { variable } from "../../runtime/environment.ts";
 import { packageRoot } from "../../runtime/package-root.ts";
@@ -34,8 +34,8 @@ export interface MainFunctions extends ServerClient {
 }
 
 const DEFAULT_MOST_THREADS = 4;
-/** A thread that is busy for longer without a heartbeat hangs. */
-const HANG_MS = 600_000;
+/** A thread that is busy for longer without a heartbeat hangs. Its confirms must still have time after the restart. */
+const HANG_MS = 120_000;
 /** Large enough for the garbage of parsing one reply to die young. */
 const YOUNG_GENERATION_MB = 96;
 
@@ -47,13 +47,15 @@ export function deviceThreadCount(): number {
 }
 
 export class DeviceThreads {
-  readonly #settings: ThreadSettings;
-  readonly #owner: ServerClient;
-  readonly #threads = new Map<number, DeviceThread>();
+  readonly #threads: readonly DeviceThread[];
 
+  /** All start now: later, the keys and the code on disk may have changed. */
   constructor(settings: ThreadSettings, owner: ServerClient) {
-    this.#settings = settings;
-    this.#owner = owner;
+    this.#threads = Array.from({ length: settings.threads }, () => new DeviceThread(settings, owner));
+  }
+
+  async ready(): Promise<void> {
+    await Promise.all(this.#threads.map((thread) => thread.ready()));
   }
 
   activities(): Partial<DeviceActivities> {
@@ -72,19 +74,16 @@ export class DeviceThreads {
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#threads.values()].map((thread) => thread.close()));
+    await Promise.all(this.#threads.map((thread) => thread.close()));
   }
 
   #indexOf(device: string): number {
-    return hash("sha256", device, "buffer").readUInt32BE() % this.#settings.threads;
+    return hash("sha256", device, "buffer").readUInt32BE() % this.#threads.length;
   }
 
   #one<Result>(activity: keyof DeviceActivities, device: string, input: unknown, details?: object): Promise<Result> {
-    const thread = getOrCreate(
-      this.#threads,
-      this.#indexOf(device),
-      () => new DeviceThread(this.#settings, this.#owner),
-    );
+    const thread = this.#threads[this.#indexOf(device)];
+    if (thread === undefined) throw new RangeError("the pool has no threads");
     return withHeartbeat(() => thread.run(activity, input, details)) as Promise<Result>;
   }
 
@@ -108,7 +107,7 @@ class DeviceThread {
   readonly #remote: ReturnType<typeof connect<ThreadFunctions>>;
   readonly #calls = new Map<number, { readonly context: Context; readonly details: object | undefined }>();
   readonly #watchdog = setTimeout(() => {
-    if (this.#calls.size > 0) throw new Error("a device thread has not answered for 10 minutes");
+    if (this.#calls.size > 0) throw new Error("a device thread has not answered for 2 minutes");
   }, HANG_MS).unref();
   #lastCall = 0;
 
@@ -117,7 +116,8 @@ class DeviceThread {
     this.#worker = new Worker(join(packageRoot, "dist", "worker", "threads", "device-thread.js"), {
       workerData,
       env: SHARE_ENV,
-      execArgv: [],
+      // The optional add-ons of the SSH library do not support threads.
+      execArgv: ["--no-addons"],
       resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
     });
     this.#remote = connect<ThreadFunctions>(this.#worker, {
@@ -126,7 +126,7 @@ class DeviceThread {
         this.#watchdog.refresh();
         Object.assign(this.#calls.get(call)?.details ?? {}, details);
       },
-      log: (call, ...entry) => this.#calls.get(call)?.context.log.log(...entry),
+      log: (call, ...entry) => void this.#calls.get(call)?.context.log.log(...entry),
     } satisfies MainFunctions);
   }
 
@@ -142,6 +142,10 @@ class DeviceThread {
       this.#watchdog.refresh();
       this.#calls.delete(call);
     }
+  }
+
+  ready(): Promise<void> {
+    return this.#remote.cancel(0);
   }
 
   async close(): Promise<void> {

@@ -16,7 +16,7 @@ type SentError =
 type Message = { readonly id: number } & (
   | { readonly name: string; readonly args: readonly unknown[] }
   | { readonly value: unknown }
-  | { readonly error: SentError }
+  | { readonly error: SentError; readonly cause: unknown }
 );
 
 type Remote<Functions> = {
@@ -37,7 +37,7 @@ export function connect<Other>(port: Port, own: object): Remote<Other> {
     try {
       port.postMessage({ id, value: await Reflect.apply(Reflect.get(own, name) as () => unknown, own, args) });
     } catch (error) {
-      port.postMessage({ id, error: toSent(error) });
+      port.postMessage({ id, error: toSent(error), cause: causeOf(error) });
     }
   }
 
@@ -45,7 +45,8 @@ export function connect<Other>(port: Port, own: object): Remote<Other> {
     if ("name" in message) return void answer(message.id, message.name, message.args);
     const call = pending.get(message.id);
     pending.delete(message.id);
-    if ("error" in message) call?.reject(fromSent(message.error));
+    if ("error" in message)
+      call?.reject(Object.defineProperty(fromSent(message.error), "cause", { value: message.cause }));
     else call?.resolve(message.value);
   });
   const call = (name: string, args: readonly unknown[]): Promise<unknown> =>
@@ -59,6 +60,14 @@ export function connect<Other>(port: Port, own: object): Remote<Other> {
       (...args: unknown[]): Promise<unknown> =>
         call(name, args),
   });
+}
+
+/** Only the message and the stack of an error are copied. */
+function causeOf(error: unknown): Error | undefined {
+  const cause = error instanceof Error ? error.cause : undefined;
+  return cause instanceof Error
+    ? Object.assign(new Error(cause.message, { cause: causeOf(cause) }), { stack: cause.stack })
+    : undefined;
 }
 
 function toSent(error: unknown): SentError {

@@ -7,8 +7,8 @@ import { packageRoot } from "../../../runtime/package-root.ts";
 
 type Jobs = typeof jobs;
 
-/** About 7,000 operations. Less takes no longer than starting a thread. */
-export const LARGE_BYTES: number = 2 * 1024 * 1024;
+/** About 14,000 operations. Less takes no longer than starting a thread. */
+export const LARGE_BYTES: number = 4 * 1024 * 1024;
 
 /** One thread at a time, because each can take a gigabyte. */
 let queue: Promise<unknown> = Promise.resolve();
