@@ -101,8 +101,10 @@ export function gnmiService(): GnmiService {
   return service;
 }
 
-/** The compiler does not copy .proto files, so dist/proto/ reads them from proto/. */
+/** The compiler does not copy .proto files, so a module or bundle in dist/ reads them from proto/. */
 function protoFile(): string {
-  const beside = new URL("gnmi.proto", import.meta.url);
-  return fileURLToPath(existsSync(beside) ? beside : new URL("../../proto/gnmi.proto", import.meta.url));
+  const places = ["gnmi.proto", "../../proto/gnmi.proto", "../../../proto/gnmi.proto"];
+  const found = places.map((place) => new URL(place, import.meta.url)).find(existsSync);
+  if (found === undefined) throw new Error("proto/gnmi.proto is missing; install Tenure again");
+  return fileURLToPath(found);
 }
