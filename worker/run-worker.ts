@@ -76,7 +76,9 @@ export async function runWorker(options: RunWorkerOptions): Promise<RunningWorke
     const settings = server ?? (await serverSettings(context, link, role));
     // A thread has only the providers of this build.
     const threads = options.registry === undefined ? deviceThreadCount() : 0;
-    if (has("devices")) workers.push(...(await deviceWorkers(context, { ...settings, link, sites, threads })));
+    const confirmLead = term && ((): Promise<void> => term.claim.confirm());
+    if (has("devices"))
+      workers.push(...(await deviceWorkers(context, { ...settings, link, sites, threads, confirmLead })));
     if (has("workflows")) workers.push(await workflowWorker(context, settings.scope));
     if (server !== undefined) workers.push(await server.createWorker());
     const queues = workers.map((worker) => worker.options.taskQueue);

@@ -19,6 +19,7 @@ export interface DeviceRole {
   readonly link: ServerLink;
   /** Replaces HTTP if the server is this process. */
   readonly inProcess?: ServerClient;
+  readonly confirmLead?: (() => Promise<void>) | undefined;
   readonly scope: string;
   /** Without any, all work runs on the main thread. */
   readonly threads?: number;
@@ -36,10 +37,10 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
   const server = serverClient(role.link.access);
   const owner = role.inProcess ?? server;
   const slots = new DeviceSlots(MAX_CALLS);
-  const { threads = 0 } = role;
+  const { threads = 0, confirmLead } = role;
   const { secretKeys } = dataPaths(context.dataFolder);
   const providers = registry.enabled().map(({ name }) => name);
-  const pool = new DeviceThreads({ threads, providers, secretKeys, keyId: secrets.keyId }, owner);
+  const pool = new DeviceThreads({ threads, providers, secretKeys, keyId: secrets.keyId }, { ...owner, confirmLead });
   closers.push(() => pool.close());
   await pool.ready();
   const inThreads = threads === 0 ? {} : pool.activities();

@@ -29,8 +29,15 @@ export interface ThreadFunctions {
 }
 
 export interface MainFunctions extends ServerClient {
+  /** Sets the flag once the server has checked that it still leads. */
+  catchUp(flag: Int32Array): Promise<void>;
   heartbeat(call: number, details: object | undefined): void;
   log(call: number, ...entry: Parameters<Context["log"]["log"]>): void;
+}
+
+interface Owner extends ServerClient {
+  /** Ends the process if it was the leader and no longer is. */
+  readonly confirmLead?: (() => Promise<void>) | undefined;
 }
 
 const DEFAULT_MOST_THREADS = 4;
@@ -50,7 +57,7 @@ export class DeviceThreads {
   readonly #threads: readonly DeviceThread[];
 
   /** All start now: later, the keys and the code on disk may have changed. */
-  constructor(settings: ThreadSettings, owner: ServerClient) {
+  constructor(settings: ThreadSettings, owner: Owner) {
     this.#threads = Array.from({ length: settings.threads }, () => new DeviceThread(settings, owner));
   }
 
@@ -111,7 +118,7 @@ class DeviceThread {
   }, HANG_MS).unref();
   #lastCall = 0;
 
-  constructor(workerData: ThreadSettings, owner: ServerClient) {
+  constructor(workerData: ThreadSettings, owner: Owner) {
     // A thread cannot run TypeScript, so it always runs the build.
     this.#worker = new Worker(join(packageRoot, "dist", "worker", "threads", "device-thread.js"), {
       workerData,
@@ -122,6 +129,13 @@ class DeviceThread {
     });
     this.#remote = connect<ThreadFunctions>(this.#worker, {
       ...owner,
+      catchUp: async (flag) => {
+        await owner.confirmLead?.().catch(() => undefined);
+        setTimeout(() => {
+          Atomics.store(flag, 0, 1);
+          Atomics.notify(flag, 0);
+        });
+      },
       heartbeat: (call, details) => {
         this.#watchdog.refresh();
         Object.assign(this.#calls.get(call)?.details ?? {}, details);
