@@ -15,16 +15,17 @@ export interface JudgedChange {
 /**
  * Judges a change by a validation policy; without one, findings are what they are. What was broken before is never a
  * reason against it: public models contain constraints that real configurations fail. Needs: both trees complete and of
- * one schema.
+ * one schema. A function for `before` is called only if `after` has findings.
  */
 export function judgeChange(
-  before: DataTree,
+  before: DataTree | (() => DataTree),
   after: DataTree,
   policy: ValidationPolicy = defaultValidationPolicy,
 ): JudgedChange {
-  const { findings } = applyValidationPolicy(policy, revalidate(after, before).findings);
+  const similar = typeof before === "function" ? after : before;
+  const { findings } = applyValidationPolicy(policy, revalidate(after, similar).findings);
   if (findings.length === 0) return { introduced: [], standing: 0 };
-  const introduced = findingsNewTo(before, findings);
+  const introduced = findingsNewTo(typeof before === "function" ? before() : before, findings);
   return { introduced, standing: findings.length - introduced.length };
 }
 
