@@ -137,6 +137,25 @@ test.for([
   expect(devices[0]!.requests.filter(({ operation }) => operation === "get")).toHaveLength(1);
 });
 
+test("a worker that has lost its server during the read-back does not save", async () => {
+  const cell = { kind: TWO_PHASE, policy: "all-or-nothing" } as const;
+  const count = ({ devices }, name) =>
+    devices[0].requests.filter((each) => [each.role, each.operation].includes(name)).length;
+  const occurrence = count(await harness.run({ ...cell, scenario: NO_FAULT }), "get-config");
+  const faults = [fault("get-config", { kind: "hold", when: "after" }, { occurrence })];
+  const evidence = await harness.run(
+    { ...cell, scenario: { ...NO_FAULT, faults } },
+    async (trial, { freezeWorker }) => {
+      await trial.approve();
+      await trial.held();
+      freezeWorker();
+      trial.releaseAfterInterruption();
+      return trial.verify();
+    },
+  );
+  expect(count(evidence, "save")).toBe(1);
+});
+
 test("each invariant rejects falsified evidence", async () => {
   const evidence = await harness.run(allCells([NO_FAULT])[0]!);
   const device = evidence.devices[1]!;

@@ -128,6 +128,11 @@ export class DeviceAttempt {
     ).progress;
   }
 
+  /** The fence of a write that needs no journal entry. Throws if this attempt, or its server, has been replaced. */
+  async requireClaim(): Promise<void> {
+    granted(await this.services.owner.report(this.#claim, {}));
+  }
+
   /** Journals the facts, and the warnings so far. */
   async report(facts: ReportedFacts): Promise<void> {
     const warnings = this.#warnings.size === 0 ? {} : { warnings: [...this.#warnings] };

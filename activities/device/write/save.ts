@@ -12,7 +12,7 @@ import type { WriteSession } from "./write-session.ts";
 const NOT_SAVED = "not saved, the change will not survive a reboot";
 
 /** Saves if the approved plan says so. Plans of version 0.1 do not say. */
-export function saveAfterChange({ attempt, writer: { saving } }: WriteSession): Promise<SaveResult> {
+export async function saveAfterChange({ attempt, writer: { saving } }: WriteSession): Promise<SaveResult> {
   const {
     device,
     base: { section, profile },
@@ -20,10 +20,12 @@ export function saveAfterChange({ attempt, writer: { saving } }: WriteSession): 
   const isEnabled =
     section.write === undefined ? isSavingEnabled(device.save, profile) : section.write.saving === "saved";
   if (!isEnabled && "save" in saving)
-    return Promise.resolve({
+    return {
       kind: "disabled",
       message: `${NOT_SAVED}: saving is off for ${device.name}. Run: tenure device save ${device.name}`,
-    });
+    };
+  // A late save could make a later transaction's unconfirmed change survive a reboot.
+  if ("save" in saving) await attempt.requireClaim();
   return save(device, saving, (reply) => {
     attempt.noteWarnings(reply);
   });
