@@ -9,13 +9,14 @@ import { createRegistry } from "../providers.ts";
 import { type MainFunctions, type ThreadFunctions, type ThreadSettings, monotonicMs } from "./device-threads.ts";
 import { connect } from "./thread-calls.ts";
 
-const { threads, providers, secretKeys, keyId } = workerData as ThreadSettings;
+const { providers, secretKeys, keyId } = workerData as ThreadSettings;
 const secrets = await openSecretBox(secretKeys);
 if (parentPort === null) throw new Error("this program runs as a thread of a worker");
 if (secrets.keyId !== keyId) throw new Error("the secrets key changed while the worker was starting; start it again");
 const registry = createRegistry();
 registry.enableOnly(providers);
-releaseCachesWhenFull(1 / (threads + 1));
+// Not divided among the threads: each needs whole schemas.
+releaseCachesWhenFull(0.5);
 
 const cancels = new Map<number, () => void>();
 
