@@ -3,9 +3,9 @@ import ssh2 from "ssh2";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { formatPlace } from "../../model/diagnostic.ts";
 import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
-import { freePort } from "../support/netconfd-probe.ts";
 import { runInProcess } from "../support/run-cli.ts";
 import { type Site, failureOf, mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
+import { freePort } from "../support/fixed-ports.ts";
 
 let site: Site;
 beforeAll(async () => {

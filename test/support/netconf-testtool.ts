@@ -7,9 +7,10 @@ import ssh2 from "ssh2";
 import { startTiedProcess } from "../../runtime/temporal/tied-process.ts";
 import { eventually } from "./eventually.ts";
 import type { NetconfAddress } from "./ncclient/client.ts";
-import { freePort, readHello } from "./netconfd-probe.ts";
+import { readHello } from "./netconfd-probe.ts";
 import { peerPath } from "./peer-folder.ts";
 import type { YangSource } from "../../model/yang/compile-yang.ts";
+import { freePort } from "./fixed-ports.ts";
 
 const JAR = peerPath("netconf-testtool", "netconf-testtool-7.0.4-executable.jar");
 const HOST = "127.0.0.1";

@@ -1,5 +1,4 @@
 /** Looks at a NETCONF server from outside with nothing but SSH: does it answer with a hello yet? */
-import { createServer } from "node:net";
 import ssh2 from "ssh2";
 
 export interface Connection {
@@ -44,17 +43,4 @@ export function readHello({ port, user, privateKey, limitMs }: Connection): Prom
     };
     client.connect({ host: "127.0.0.1", port, username: user, privateKey, hostVerifier });
   }).finally(() => client.end());
-}
-
-/** A loopback port that was free a moment ago. */
-export async function freePort(): Promise<number> {
-  const server = createServer();
-  await new Promise<void>((resolve, reject) => {
-    server.once("error", reject);
-    server.listen(0, "127.0.0.1", resolve);
-  });
-  const address = server.address();
-  await new Promise((resolve) => server.close(resolve));
-  if (address === null || typeof address === "string") throw new Error("the system gave no port");
-  return address.port;
 }

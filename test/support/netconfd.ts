@@ -16,9 +16,10 @@ import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import ssh2 from "ssh2";
-import { freePort, readHello } from "./netconfd-probe.ts";
+import { readHello } from "./netconfd-probe.ts";
 import { descendantsOf, endProcesses, identify, type ProcessIdentity } from "./netconfd-processes.ts";
 import { hangMessage } from "./foreign-hang.ts";
+import { freePort } from "./fixed-ports.ts";
 
 const NETCONFD = "/usr/sbin/netconfd";
 const SUBSYSTEM = "/usr/sbin/netconf-subsystem";

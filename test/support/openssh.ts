@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { eventually } from "./eventually.ts";
-import { freePort } from "./netconfd-probe.ts";
+import { freePort } from "./fixed-ports.ts";
 
 const SSHD = "/usr/sbin/sshd";
 

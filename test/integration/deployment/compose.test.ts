@@ -8,7 +8,6 @@ import { join } from "node:path";
 import { Agent, fetch } from "undici";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { startDevServer } from "../../../runtime/temporal/dev-server.ts";
-import { findFreePorts } from "../../../runtime/temporal/free-ports.ts";
 import { resolveTemporalProgram } from "../../../runtime/temporal/resolve-temporal.ts";
 import type { TiedProcess } from "../../../runtime/temporal/tied-process.ts";
 import { withClient } from "../../../runtime/temporal/with-client.ts";
@@ -17,12 +16,13 @@ import { type ComposeService, createEnv, readService } from "../../support/deplo
 import { runIsolated, startIsolated } from "../../support/deployment/processes.ts";
 import { startSecureFrontend } from "../../support/deployment/secure-frontend.ts";
 import { eventually } from "../../support/eventually.ts";
+import { fixedPorts } from "../../support/fixed-ports.ts";
 
 const NAMES = ["server", "workflow-worker", "device-worker", "lab", "lab-worker"];
 const folder = mkdtempSync(join(tmpdir(), "tenure-compose-"));
 const secrets = createEnv(folder);
 const tls = generateTlsIdentity("tenure");
-const [api = "", neighbourApi = "", r1 = "", r2 = "", r3 = "", ...monitors] = (await findFreePorts(10)).map(String);
+const [api = "", neighbourApi = "", r1 = "", r2 = "", r3 = "", ...monitors] = (await fixedPorts(10)).map(String);
 const servers: { stop(): unknown }[] = [];
 const running = new Map<string, TiedProcess>();
 let temporal = process.env["TENURE_TEST_TEMPORAL"] ?? "";

@@ -15,13 +15,13 @@ import { testFolder } from "../../support/graph-bodies.ts";
 import { lacksPgBouncer, startPgBouncer } from "../../support/postgres/pgbouncer.ts";
 import {
   type TestPostgres,
-  freePort,
   lacksPostgres,
   programs,
   sql,
   sqlNow,
   startPostgres,
 } from "../../support/postgres/server.ts";
+import { freePort } from "../../support/fixed-ports.ts";
 
 const ENCRYPTION =
   "SELECT CASE WHEN ssl THEN 'tls' ELSE 'plain' END AS kind FROM pg_stat_ssl WHERE pid = pg_backend_pid()";

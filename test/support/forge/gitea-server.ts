@@ -8,8 +8,9 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { eventually } from "../eventually.ts";
 import { peerPath } from "../peer-folder.ts";
-import { freePort, idOfNobody } from "../postgres/server.ts";
+import { idOfNobody } from "../postgres/server.ts";
 import { LOGINS } from "./forge-lab.ts";
+import { freePort } from "../fixed-ports.ts";
 
 const INSTALLED = peerPath("gitea", "env", "bin", "gitea");
 const PASSWORD = "only-for-tests-1";

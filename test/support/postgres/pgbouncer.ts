@@ -5,7 +5,8 @@ import { existsSync } from "node:fs";
 import { chmod, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { delimiter, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
-import { freePort, idOfNobody } from "./server.ts";
+import { idOfNobody } from "./server.ts";
+import { freePort } from "../fixed-ports.ts";
 
 const program = ["/usr/sbin", ...(process.env["PATH"] ?? "").split(delimiter)]
   .map((folder) => join(folder, "pgbouncer"))

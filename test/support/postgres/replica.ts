@@ -6,7 +6,8 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { onTestFinished } from "vitest";
 import { eventually } from "../eventually.ts";
-import { type TestPostgres, freePort, programs, sql } from "./server.ts";
+import { type TestPostgres, programs, sql } from "./server.ts";
+import { freePort } from "../fixed-ports.ts";
 
 export async function startReplica(primary: TestPostgres) {
   const urlAt = (port: number) => `postgres://tenure@127.0.0.1:${port}/postgres`;

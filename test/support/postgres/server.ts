@@ -3,12 +3,12 @@ import { type ChildProcess, execFile, execFileSync, spawn } from "node:child_pro
 import { once } from "node:events";
 import { existsSync, readdirSync } from "node:fs";
 import { chown, mkdtemp, rm } from "node:fs/promises";
-import { type AddressInfo, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
 import pg from "pg";
+import { freePort } from "../fixed-ports.ts";
 
 const DEBIAN = "/usr/lib/postgresql";
 export const programs = [
@@ -125,12 +125,4 @@ export function sqlNow(url: string, text: string): readonly string[] {
 
 export function idOfNobody(option: "-u" | "-g"): number {
   return Number(execFileSync("id", [option, "nobody"], { encoding: "utf8" }));
-}
-
-export async function freePort(): Promise<number> {
-  const server = createServer().listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
 }
