@@ -17,6 +17,8 @@ type Activity = (...args: readonly unknown[]) => Promise<unknown>;
 
 /** Results are signalled once no call has ended for this long. A batch that is only short of CPU stays together. */
 const QUIET_MS = 1_000;
+/** Their results are signalled at that interval in any case, so that the server works on them while the rest are read. */
+const STREAMED: ReadonlySet<string> = new Set(["observeDevice"]);
 
 export function withBatches<Activities extends object>(activities: Activities): Activities & BatchActivities {
   const byName = new Map(Object.entries(activities as Record<string, Activity>));
@@ -26,7 +28,12 @@ export function withBatches<Activities extends object>(activities: Activities): 
       const activity = byName.get(name);
       if (activity === undefined)
         throw toApplicationFailure(new RefusedError(`this worker has no activity ${name}`, []));
-      return withHeartbeat(() => collect(calls.map((call) => runCall(activity, call))));
+      return withHeartbeat(() =>
+        collect(
+          calls.map((call) => runCall(activity, call)),
+          STREAMED.has(name),
+        ),
+      );
     },
   };
 }
@@ -50,7 +57,7 @@ async function runCall(activity: Activity, { id, args }: BatchRequest["calls"][n
   }
 }
 
-async function collect(calls: readonly Promise<CallResult>[]): Promise<readonly CallResult[]> {
+async function collect(calls: readonly Promise<CallResult>[], isStreamed: boolean): Promise<readonly CallResult[]> {
   const unsent = new Set<CallResult>();
   // Results of a failed signal go with the next one. The workflow ignores repeats.
   let sending: Promise<unknown> | undefined;
@@ -60,7 +67,7 @@ async function collect(calls: readonly Promise<CallResult>[]): Promise<readonly 
   await Promise.all(
     calls.map(async (call) => {
       unsent.add(await call);
-      timer.refresh();
+      if (!isStreamed) timer.refresh();
     }),
   );
   clearInterval(timer);
