@@ -6,6 +6,7 @@ import {
   type Sample,
   boundedFigure,
   comparedFigure,
+  median,
   medianSample,
 } from "./figure.ts";
 import { againstPeer, elapsedFigure, runPeer } from "./fleet/against-peer.ts";
@@ -26,7 +27,8 @@ export const fleetBench: Bench = {
   about: "import, drift, plan and apply on many devices, against ncclient and Nornir",
   sizes: { items: 5_000_000 },
   parts: {
-    change: changeFigures,
+    change: (options) => onlyChanges(shapeOf(options, 100), { runs: options.runs, atMost: 3, cpuAtMost: 4 }),
+    import: importFigures,
     small: (options) => onlyChanges(shapeOf(options, 100, SMALL_LEAFS), { runs: options.runs, atMost: 2.5 }),
     openconfig: (options) => onlyChanges({ ...shapeOf(options, 50), model: "openconfig" }, options),
     "device-size": deviceSizeFigures,
@@ -44,26 +46,41 @@ function shapeOf({ devices, leafs }: BenchOptions, defaultDevices: number, defau
   return { devices: devices ?? defaultDevices, leafs: leafs > 0 ? leafs : defaultLeafs };
 }
 
-function changeFigures(options: BenchOptions): Promise<readonly Figure[]> {
+/** Each of these happens once to a data directory, so each run has a new one. */
+async function importFigures(options: BenchOptions): Promise<readonly Figure[]> {
   const shape = shapeOf(options, 100);
-  return withFleet(shape, async (lab) => {
-    const imported = await lab.importAll();
-    const { figures, peer } = await oneLeafFigures(lab, shape, { runs: options.runs, atMost: 3, cpuAtMost: 4 });
-    const drift = await lab.checkDrift();
-    const [bytes, { peakMb }] = [lab.diskBytes() / (shape.devices * shape.leafs), lab.worker()];
-    const pruned = await lab.prune();
-    await lab.restart();
-    const cold = await lab.changeLeaf("all-or-nothing");
-    return [
-      ...figures,
-      elapsedFigure({ name: "the first change after a start, against that script", ours: cold, peer }),
-      elapsedFigure({ name: "drift check, against that script", ours: drift, peer, atMost: 1.5 }),
-      elapsedFigure({ name: "first import, against that script", ours: imported, peer, atMost: 3 }),
-      elapsedFigure({ name: "prune with its rebuild, against that import", ours: pruned, peer: imported, atMost: 0.5 }),
-      boundedFigure({ name: "data directory before the prune", unit: "bytes/leaf", ours: bytes, atMost: 400 }),
-      boundedFigure({ name: "peak memory of server and worker", unit: "MB", ours: peakMb }),
-    ];
-  });
+  const runs: FirstSteps[] = [];
+  while (runs.length < options.runs) runs.push(await withFleet(shape, firstSteps));
+  const of = (step: keyof FirstSteps["samples"]): Sample => medianSample(runs.map(({ samples }) => samples[step]));
+  const [peer, imported] = [of("peer"), of("imported")];
+  const bytes = median(runs.map(({ diskBytes }) => diskBytes)) / (shape.devices * shape.leafs);
+  return [
+    elapsedFigure({ name: "first import, against ncclient in 50 threads", ours: imported, peer, atMost: 3 }),
+    elapsedFigure({ name: "the first change after a start, against that script", ours: of("cold"), peer }),
+    elapsedFigure({ name: "drift check, against that script", ours: of("drift"), peer, atMost: 1.5 }),
+    elapsedFigure({
+      name: "prune with its rebuild, against that import",
+      ours: of("pruned"),
+      peer: imported,
+      atMost: 0.5,
+    }),
+    boundedFigure({ name: "data directory before the prune", unit: "bytes/leaf", ours: bytes, atMost: 400 }),
+  ];
+}
+
+interface FirstSteps {
+  readonly samples: Record<"imported" | "cold" | "drift" | "peer" | "pruned", Sample>;
+  readonly diskBytes: number;
+}
+
+async function firstSteps(lab: FleetLab): Promise<FirstSteps> {
+  // A simulator is slow at its first read.
+  await runPeer(lab, "threads");
+  const imported = await lab.importAll();
+  await lab.restart();
+  const cold = await lab.changeLeaf("all-or-nothing");
+  const [drift, peer, diskBytes] = [await lab.checkDrift(), await runPeer(lab, "threads"), lab.diskBytes()];
+  return { samples: { imported, cold, drift, peer, pruned: await lab.prune() }, diskBytes };
 }
 
 interface Goals {
@@ -75,7 +92,7 @@ interface Goals {
 function onlyChanges(shape: FleetShape, goals: Goals): Promise<readonly Figure[]> {
   return withFleet(shape, async (lab) => {
     await lab.importAll();
-    return (await oneLeafFigures(lab, shape, goals)).figures;
+    return oneLeafFigures(lab, shape, goals);
   });
 }
 
@@ -83,9 +100,8 @@ async function oneLeafFigures(
   lab: FleetLab,
   { devices, leafs }: FleetShape,
   { runs, atMost, cpuAtMost }: Goals,
-): Promise<{ readonly figures: readonly Figure[]; readonly peer: Sample }> {
+): Promise<readonly Figure[]> {
   const figures: Figure[] = [];
-  const peers: Sample[] = [];
   for (const policy of ["all-or-nothing", "per-device"] as const) {
     const name = `one leaf on ${devices} devices of ${leafs} leafs, ${policy}, against ncclient in 50 threads`;
     const sides = { ours: () => lab.changeLeaf(policy), peer: () => runPeer(lab, "threads") };
@@ -93,9 +109,8 @@ async function oneLeafFigures(
     figures.push(elapsedFigure({ name, ...pair, ...(atMost && { atMost }) }));
     if (cpuAtMost !== undefined)
       figures.push(comparedFigure({ name: "the same, CPU time", ...pair, atMost: cpuAtMost }));
-    peers.push(pair.peer);
   }
-  return { figures, peer: medianSample(peers) };
+  return figures;
 }
 
 /** One run: it takes minutes, and most of that is waiting. */

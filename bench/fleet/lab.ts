@@ -125,7 +125,7 @@ export function withTenure<T>(use: (folder: string, restart: Restart) => Promise
     try {
       return await use(folder, async () => {
         await tenure.stop();
-        tenure = await startTenure(settings);
+        tenure = await startTenure({ ...settings, reopens: true });
       });
     } finally {
       await tenure.stop();

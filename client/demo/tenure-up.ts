@@ -16,7 +16,7 @@ export interface RunningTenure {
 const statusSchema = z.object({
   health: z.object({
     dataFolder: z.string(),
-    revision: z.literal(0),
+    revision: z.number(),
     temporal: z.object({ address: z.string(), ui: z.string() }),
   }),
 });
@@ -29,18 +29,21 @@ export interface StartTenureOptions {
   /** Takes what `tenure up` says, for whoever wants to know why something failed. */
   readonly logFile: string;
   readonly signal: AbortSignal;
+  /** The data directory has been used before. */
+  readonly reopens?: true;
 }
 
 /**
  * Starts `tenure up` on the data folder that this process's TENURE_HOME names, and returns when it answers. Needs: no
  * Tenure runs there, and TEMPORAL_ADDRESS is not set, so that it brings a Temporal server of its own.
  */
-export async function startTenure({ logFile, signal }: StartTenureOptions): Promise<RunningTenure> {
+export async function startTenure({ logFile, signal, reopens }: StartTenureOptions): Promise<RunningTenure> {
   const log = createWriteStream(logFile);
   const up = await startTiedProcess(process.execPath, [launcher, "up"], { onOutput: (text) => log.write(text) });
   void up.exited.then(() => log.end());
   try {
     const { health } = await firstStatus(up, signal);
+    if (health.revision > 0 && !reopens) throw new BrokenStory(`the data directory ${health.dataFolder} is not new`);
     return {
       ui: health.temporal.ui,
       console: (await runTenure(["console"], signal)).stdout.trim(),
