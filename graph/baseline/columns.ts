@@ -77,7 +77,8 @@ function bySchemaPath(versions: readonly NodeVersion[]): ReadonlyMap<string, rea
     const entry = path.slice(0, path.lastIndexOf("]") + 1);
     if (entry !== lastEntry) {
       lastEntry = entry;
-      const next = schemaPathOf(entry);
+      const keys = entry.indexOf("[");
+      const next = keys < 0 || entry.includes("[", keys + 1) ? schemaPathOf(entry) : entry.slice(0, keys);
       if (next !== list) inList = getOrCreate(lists, next, () => new Map());
       list = next;
     }
