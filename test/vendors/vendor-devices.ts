@@ -144,7 +144,7 @@ export const vendorDevices: readonly VendorDevice[] = [
   {
     title: "EOS 4.33.1",
     family: "arista-eos",
-    items: 1097,
+    items: 1090,
     needsManagementOption: true,
     modules: ["aristanetworks/yang/EOS-4.33.1F", ...ietfModules],
     hello: `${libscrapli}-open-arista-eos-capabilities.yaml`,
