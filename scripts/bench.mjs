@@ -1,5 +1,6 @@
 // `npm run bench`: how fast, beside programs that others made. Without a name it lists the benches.
 import { readFileSync, readdirSync } from "node:fs";
+import { totalmem } from "node:os";
 import { dirname, join } from "node:path";
 import { run } from "./lib/run.mjs";
 import { SetupError, root, runCommand, setUp } from "./lib/setup.mjs";
@@ -17,7 +18,8 @@ await runCommand(async () => {
     ...(args.includes("fleet") ? await fetched(fleetPeers) : []),
   ];
   // The simulated devices of a fleet live in this process.
-  const command = ["--max-old-space-size=12288", "--import", "tsx", join(root, "bench", "main.ts"), ...args, ...inputs];
+  const heap = `--max-old-space-size=${Math.floor((0.7 * totalmem()) / 2 ** 20)}`;
+  const command = [heap, "--import", "tsx", join(root, "bench", "main.ts"), ...args, ...inputs];
   return (await run(process.execPath, command, { cwd: root })).code;
 });
 
