@@ -77,8 +77,7 @@ function bySchemaPath(versions: readonly NodeVersion[]): ReadonlyMap<string, rea
     const entry = path.slice(0, path.lastIndexOf("]") + 1);
     if (entry !== lastEntry) {
       lastEntry = entry;
-      const keys = entry.indexOf("[");
-      const next = keys < 0 || entry.includes("[", keys + 1) ? schemaPathOf(entry) : entry.slice(0, keys);
+      const next = schemaPathOf(entry);
       if (next !== list) inList = getOrCreate(lists, next, () => new Map());
       list = next;
     }
