@@ -30,7 +30,7 @@ export function createDeviceWriteActivities(services: WriteServices): DeviceWrit
       }));
       return probed[0]?.found ?? { steps: [] };
     },
-    saveRunning: ({ device }) => withHeartbeat(() => saveRunning(services, device)),
+    saveRunning: ({ device, token }) => withHeartbeat(() => saveRunning(services, device, token)),
   };
 }
 

@@ -158,6 +158,7 @@ function ownerOf(store: GraphStore): ServerClient {
     putDocuments: (contents) => store.documents.putAll(contents),
     fence: refuse,
     recordBehaviour: refuse,
+    holdsLock: refuse,
     putCiphertext: refuse,
     getCiphertext: refuse,
   };

@@ -195,5 +195,6 @@ export interface DeviceWrites {
   resolveDevices(batch: Batch): Promise<readonly Resolution[]>;
   /** One probe of a device test. `waitMs` outlasts the rollback timer. */
   testDevice(batch: Batch & { readonly probe: TestProbe; readonly waitMs: number }): Promise<TestFindings>;
-  saveRunning(request: { readonly device: DeviceReference }): Promise<SaveResult>;
+  /** `token` is that of the device's lock. Requests of release 0.9 have none. */
+  saveRunning(request: { readonly device: DeviceReference; readonly token?: number }): Promise<SaveResult>;
 }

@@ -27,6 +27,8 @@ export interface ServerClient {
   claim(device: Omit<Claim, "claim">): Promise<JobAnswer & Pick<Claim, "claim">>;
   /** May this write be sent now? If so, it is journalled. */
   fence(question: FenceQuestion): Promise<JobAnswer>;
+  /** The fence of a write outside a transaction. */
+  holdsLock(lock: { readonly device: string; readonly token: number }): Promise<boolean>;
   /** Durable when it returns. */
   report(claim: Claim, facts: ReportedFacts): Promise<JobAnswer>;
   /** Records learned behaviour of a device, by id, for later plans. Durable when it returns. */
@@ -132,6 +134,7 @@ export function serverClient(
     reportSubscriptions: (body) => call("POST /internal/v1/subscriptions", { body }),
     deviceReference: (device) => call("GET /internal/v1/subscriptions/:device", { params: { device } }),
     claim: (body) => call("POST /internal/v1/claims", { body }),
+    holdsLock: (body) => call("POST /internal/v1/lock-checks", { body }),
     fence: (body) => call("POST /internal/v1/fence", { body }),
     report: (claim, facts) => call("POST /internal/v1/reports", { body: { ...claim, facts } }),
     recordBehaviour: async (device, body) => {

@@ -22,6 +22,8 @@ export function workerService(store: GraphStore, fail?: (error: unknown) => neve
     putDocuments: (contents) => documents.putAll(contents).catch(fail),
     claim: ({ transaction, device }) => unlessLost(() => transactions.claim(transaction, device)).catch(fail),
     fence: (question) => unlessLost(() => askFence(store, question)).catch(fail),
+    holdsLock: ({ device, token }) =>
+      unlessLost(() => store.claim.confirm().then(() => store.locks.holds(token, `device/${device}`))).catch(fail),
     report: (claim, facts) => reportFacts(store, claim, facts).catch(fail),
     recordBehaviour: (device, learned) => recordBehaviour(store, device, learned).catch(fail),
     putCiphertext: (name, ciphertext) => sealedDocuments.put({ ...name, ...SEALED }, ciphertext).catch(fail),

@@ -40,10 +40,10 @@ function saveOnce(input: SaveDeviceInput, attempt: number): Promise<SaveResult> 
   const { device } = input;
   const { workflowId: id } = workflowInfo();
   const request = { request: `${id}/${attempt}`, keys: [`device/${device}`], workflowId: id, transaction: undefined };
-  return withLocks(request, async () => {
+  return withLocks(request, async ({ token }) => {
     const reference = await graph.deviceToSave(input);
     if (reference === undefined) return { kind: "saved" };
-    const result = await writeTo(`save ${reference.name}`, [reference]).saveRunning({ device: reference });
+    const result = await writeTo(`save ${reference.name}`, [reference]).saveRunning({ device: reference, token });
     await graph.recordSaving({ device, result });
     return result;
   });

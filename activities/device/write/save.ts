@@ -31,10 +31,19 @@ export async function saveAfterChange({ attempt, writer: { saving } }: WriteSess
   });
 }
 
-export async function saveRunning(services: WriteServices, device: DeviceReference): Promise<SaveResult> {
+export async function saveRunning(
+  services: WriteServices,
+  device: DeviceReference,
+  token: number | undefined,
+): Promise<SaveResult> {
   const { profile } = await services.documents.knowledgeOf(device);
-  return withDevice({ ...services, device, profile }, (connection) =>
-    save(device, writerOf(connection, withOverrides(profile, device))?.saving ?? { method: "none" }),
+  return withDevice({ ...services, device, profile }, async (connection) =>
+    token === undefined || (await services.owner.holdsLock({ device: device.id, token }))
+      ? save(device, writerOf(connection, withOverrides(profile, device))?.saving ?? { method: "none" })
+      : {
+          kind: "failed",
+          message: `${NOT_SAVED}: the lock of ${device.name} was lost. Run: tenure device save ${device.name}`,
+        },
   );
 }
 

@@ -34,6 +34,12 @@ export const workerRoutes = {
     body: fenceRequest,
     reply: z.custom<JobAnswer>(),
   },
+  "POST /internal/v1/lock-checks": {
+    role,
+    summary: "Ask whether a token still holds the lock of a device",
+    body: z.strictObject({ device: z.string(), token: z.number() }),
+    reply: z.boolean(),
+  },
   "POST /internal/v1/reports": {
     role,
     summary: "Report the state of a device in a transaction",
