@@ -48,7 +48,8 @@ export function importReport(before: DesiredDevice, schema: Schema, body: Revisi
   const changes: ImportChange[] = [];
   const totals = { added: 0, changed: 0, removed: 0, retyped: 0, unfit: 0 };
   for (const { item } of writes?.put ?? []) {
-    const was = before.items.get(item.path)?.item;
+    // A look-up hashes the path, even in an empty map.
+    const was = before.items.size === 0 ? undefined : before.items.get(item.path)?.item;
     const kind = was === undefined ? "added" : itemsEqualButTypes(was, item) ? "retyped" : "changed";
     totals[kind] += 1;
     // They are sorted, so no later one is shown.

@@ -17,9 +17,9 @@ export function noteImportedGoal(goals: CurrentGoals, recorded: RecordedImport):
   const { before, body, revision, moduleSet, content, items } = recorded;
   const writes = body.devices.find(({ device }) => device === before.device);
   if (before.items.size + before.links.length > 0 || writes?.put.length !== items.length) return;
-  const shown = new Set(items);
+
   // Content annotates other origins than `set`; a goal does not.
-  const isContent = writes.put.every(({ item }) => shown.has(item) && (item.kind !== "leaf" || item.origin === "set"));
+  const isContent = writes.put.every(({ item }) => item.kind !== "leaf" || item.origin === "set");
   if (isContent && writes.putLinks.length === 0)
     goals.set(
       before.device,
