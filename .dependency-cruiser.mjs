@@ -134,7 +134,7 @@ export default {
         path: ours,
         pathNot: [
           "^providers/$1/",
-          "^runtime/cache-budget\\.ts$",
+          "^runtime/(cache-budget|compressed-text)\\.ts$",
           ...providerShared,
           "^providers/[^/]+/client/",
           ...folders(["model", "codec", "plan", "resources"]),

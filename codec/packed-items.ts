@@ -15,7 +15,7 @@ export type ItemChanges = ReadonlyMap<string, DesiredItem | undefined>;
 export const MIN_PACKED_NODES = 1000;
 const BLOCK_NODES = 128;
 const NODES_A_STEP = 128 * BLOCK_NODES;
-const BLOCK_OVERHEAD_BYTES = 200;
+const BLOCK_OVERHEAD_BYTES = 250;
 const DECODED_NODE_BYTES = 300;
 const MAX_DECODED_BYTES = 48 * 1024 * 1024;
 
@@ -59,7 +59,11 @@ export class PackedItems implements Items {
   constructor(blocks: readonly Block[]) {
     this.#blocks = blocks;
     this.size = blocks.reduce((sum, { size }) => sum + size, 0);
-    this.bytes = blocks.reduce((sum, { bytes }) => sum + bytes, 0);
+    this.bytes = blocks.reduce(
+      (sum, { first, bytes, text }) =>
+        sum + BLOCK_OVERHEAD_BYTES + first.length + (typeof text === "string" ? bytes : text.bytes),
+      0,
+    );
   }
 
   get(path: string): DesiredItem | undefined {
@@ -113,17 +117,30 @@ export class PackedItems implements Items {
     return blocks.length === 0 ? new Map() : new PackedItems(blocks);
   }
 
+  /** The same nodes, with the text of each new block given to `store`. */
+  stored(store: (text: string) => StoredText): PackedItems {
+    return new PackedItems(
+      this.#blocks.map((block) => (typeof block.text === "string" ? { ...block, text: store(block.text) } : block)),
+    );
+  }
+
   #blockAt(path: string): number {
     return lastAtOrBefore(this.#blocks, path, firstOf);
   }
 }
 
+export interface StoredText {
+  readonly bytes: number;
+  readonly read: () => string;
+}
+
 interface Block {
   readonly first: string;
   readonly size: number;
+  /** Of the plain text. */
   readonly bytes: number;
   /** The JSON of `Columns`. */
-  readonly text: string;
+  readonly text: string | StoredText;
 }
 
 /** A path is the first `head` characters of the one before, and its `rest`. */
@@ -177,7 +194,7 @@ function encode(nodes: readonly DesiredItem[]): Block {
   }
   const text = JSON.stringify(columns);
   const first = rests[0] ?? "";
-  const bytes = BLOCK_OVERHEAD_BYTES + first.length + text.length * (/[\u0100-\uffff]/.test(text) ? 2 : 1);
+  const bytes = text.length * (/[\u0100-\uffff]/.test(text) ? 2 : 1);
   return { first, size: nodes.length, bytes, text };
 }
 
@@ -189,7 +206,7 @@ function sharedLength(a: string, b: string, atLeast: number): number {
 }
 
 function decode({ text }: Block): readonly DesiredItem[] {
-  const [shapes, codes, heads, rests, texts] = JSON.parse(text) as Columns;
+  const [shapes, codes, heads, rests, texts] = JSON.parse(typeof text === "string" ? text : text.read()) as Columns;
   let path = "";
   return codes.map((code, at) => {
     const shape = shapes[code];

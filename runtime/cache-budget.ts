@@ -7,8 +7,9 @@ import { workerData } from "node:worker_threads";
 
 /** Percent of the budget. */
 const SHARES = {
-  desiredDevices: 35,
-  entryRuns: 22,
+  desiredDevices: 28,
+  entryRuns: 20,
+  compressedRuns: 9,
   deviceTrees: 10,
   serverTrees: 3,
   replies: 10,

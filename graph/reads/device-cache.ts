@@ -3,6 +3,7 @@ import type { Item } from "../../model/item.ts";
 import type { DesiredDevice } from "../../services/desired-state.ts";
 import { PackedItems } from "../../codec/packed-items.ts";
 import { cacheBytes } from "../../runtime/cache-budget.ts";
+import { compressedText } from "../../runtime/compressed-text.ts";
 
 export interface DeviceAtRevision {
   readonly device: string;
@@ -52,15 +53,17 @@ export function createDeviceCache(maxBytes = MAX_BYTES): DeviceCache {
     sizeCalculation: (state) => Math.min(maxBytes, stateBytes(state)),
   });
   const textOf = ({ revision, device }: DeviceAtRevision): string => `${revision} ${device}`;
+  const keep = (key: DeviceAtRevision, state: DeviceState): DeviceState => {
+    const kept = state.items instanceof PackedItems ? { ...state, items: state.items.stored(compressedText) } : state;
+    states.set(textOf(key), kept);
+    return kept;
+  };
   return {
     async get(key, read) {
       const state = states.get(textOf(key)) ?? (await read(key));
-      if (!states.has(textOf(key))) states.set(textOf(key), state);
-      return state;
+      return states.get(textOf(key)) ?? (state && keep(key, state));
     },
-    set(key, state) {
-      states.set(textOf(key), state);
-    },
+    set: keep,
     take(key) {
       const state = states.get(textOf(key));
       states.delete(textOf(key));

@@ -3,12 +3,13 @@ import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { LRUCache } from "lru-cache";
 import type { ReadTree } from "../../codec/data-scope.ts";
-import type { EntryRun, ReplyMemory, ReplyReader } from "../../codec/xml/reply-reader.ts";
+import type { ReplyMemory, ReplyReader } from "../../codec/xml/reply-reader.ts";
 import type { DialectUse } from "../../codec/xml/xml-dialect.ts";
 import type { Result } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { cacheBytes } from "../../runtime/cache-budget.ts";
+import { RunCache } from "./run-cache.ts";
 
 export interface ParsedReply {
   readonly result: Result<ReadTree>;
@@ -32,7 +33,6 @@ type Entry = ReplyKey & ParsedReply;
 
 /** Before and after a change. */
 const REPLIES_PER_DEVICE = 2;
-const RUN_BYTES = 500;
 
 /** A transaction reads the same replies several times. Their trees hold secrets in clear text, so they expire. */
 const replies = new LRUCache<string, readonly Entry[]>({
@@ -43,13 +43,7 @@ const replies = new LRUCache<string, readonly Entry[]>({
   ttlAutopurge: true,
 });
 
-const latestRuns = new LRUCache<string, Reading & { readonly runs: readonly EntryRun[] }>({
-  maxSize: cacheBytes("entryRuns"),
-  // Frees the schema of a removed device.
-  ttl: 7 * 24 * 3_600_000,
-  ttlAutopurge: true,
-  sizeCalculation: ({ runs }) => runs.reduce((sum, { json }) => sum + RUN_BYTES + json.length, RUN_BYTES),
-});
+const latestRuns = new RunCache<Reading>(cacheBytes("entryRuns"), cacheBytes("compressedRuns"));
 
 function isSameReading(a: Reading, b: Reading): boolean {
   return a.schema === b.schema && a.defaultsMode === b.defaultsMode && isDeepStrictEqual(a.profile, b.profile);
@@ -62,7 +56,7 @@ export function recallReply(target: string, key: ReplyKey): ParsedReply | undefi
 export function replyMemory(target: string, reading: Reading): ReplyMemory {
   const latest = latestRuns.get(target);
   return {
-    runs: latest !== undefined && isSameReading(latest, reading) ? latest.runs : [],
+    runs: latest !== undefined && isSameReading(latest.reading, reading) ? latest.runs : [],
     entries: replies.peek(target)?.[0]?.runs,
     digestOf: (text) => hash("sha256", text, "base64"),
   };
@@ -72,11 +66,15 @@ export function rememberReply(target: string, entry: Entry): void {
   const { schema, profile, defaultsMode, runs } = entry;
   const others = replies.get(target)?.filter(({ digest }) => digest !== entry.digest) ?? [];
   replies.set(target, [entry, ...others].slice(0, REPLIES_PER_DEVICE));
-  if (runs.size > 0) latestRuns.set(target, { schema, profile, defaultsMode, runs: [...runs.keys()] });
+  if (runs.size > 0) latestRuns.set(target, { reading: { schema, profile, defaultsMode }, runs: [...runs.keys()] });
 }
 
 export function forgetReplies(): void {
   replies.clear();
+}
+
+export function compressRuns(): void {
+  latestRuns.compressAll();
 }
 
 export function forgetRuns(): void {

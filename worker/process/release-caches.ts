@@ -2,7 +2,7 @@
 import { type NodeGCPerformanceDetail, PerformanceObserver, constants } from "node:perf_hooks";
 import { type HeapInfo, getHeapStatistics } from "node:v8";
 import { forgetTrees } from "../../graph/documents/content-trees.ts";
-import { forgetReplies, forgetRuns } from "../../providers/netconf/reply-cache.ts";
+import { forgetReplies, compressRuns } from "../../providers/netconf/reply-cache.ts";
 
 /** The heap grows between collections, and the process needs about 1 GB outside it. */
 const MAX_LIVE_SHARE = 1 / 3;
@@ -10,7 +10,7 @@ const MAX_LIVE_SHARE = 1 / 3;
 export function releaseCachesIfFull(heap: Pick<HeapInfo, "used_heap_size" | "heap_size_limit">, part = 1): void {
   if (heap.used_heap_size <= heap.heap_size_limit * MAX_LIVE_SHARE * part) return;
   forgetReplies();
-  forgetRuns();
+  compressRuns();
   forgetTrees();
 }
 

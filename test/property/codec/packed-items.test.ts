@@ -8,6 +8,7 @@ import type { DesiredItem, Setter } from "../../../services/desired-state.ts";
 import { SortedPaths } from "../../../services/ownership/sorted-paths.ts";
 import { MIN_PACKED_NODES, PackedItems, changedItems, compactItems } from "../../../codec/packed-items.ts";
 import { runCount, testSeed } from "../../support/seed.ts";
+import { compressedText } from "../../../runtime/compressed-text.ts";
 
 // The two emoji share their first code unit.
 const text = fc.string({ unit: fc.constantFrom("a", "b", '"', "\\", "\n", "é", "😀", "😁"), maxLength: 3 });
@@ -62,6 +63,7 @@ test("after any changes, packed nodes and their earlier versions equal a sorted 
         else plain.set(at, each);
       }
       packed = changedItems(packed, new Map(round));
+      if (versions.length % 2 === 1) packed = (packed as PackedItems).stored(compressedText);
       versions.push({ packed, expected: new Map([...plain].sort(byKey)) });
     }
     const paths = [...asked, ...rounds.flat().map(([at]) => at), "", "/", "/m:list[", "~"];
