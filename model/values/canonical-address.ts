@@ -29,6 +29,10 @@ const canonicalForms: ReadonlyMap<string, Canonicaliser> = new Map([
   ["ietf-yang-types:language-tag", lowerCase],
   ["openconfig-inet-types:ipv6-address", ipv6Address],
   ["openconfig-yang-types:mac-address", lowerCase],
+  ["tenure-cli:peer", ipv6Address],
+  ["tenure-cli:address", ipv6Address],
+  ["tenure-cli:cidr", ipv6AddressAndPrefix],
+  ["tenure-cli:prefix", (text) => (text.includes(":") ? ipv6Prefix(text) : ipv4Prefix(text))],
 ]);
 
 /**

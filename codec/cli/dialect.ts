@@ -1,0 +1,96 @@
+/** A dialect is stored in the YANG module that is generated from it, so a schema is enough to read and write lines. */
+import { getOrCreate } from "../../model/grouped.ts";
+import type { Schema, SchemaModule } from "../../model/schema.ts";
+import { BODY, CLI_MODULE, NUMBER, type Pattern, type Slot } from "./pattern.ts";
+import { readPatterns } from "./read-patterns.ts";
+import type { Layout } from "./split-lines.ts";
+
+export interface DialectSource {
+  readonly patterns?: readonly string[];
+  readonly ignore?: readonly string[];
+  readonly blocks?: readonly { readonly start: string; readonly end?: string }[];
+  readonly refused?: readonly string[];
+  readonly indent?: number;
+  readonly ordered?: boolean;
+  /** The daemons that ran when the module was generated. */
+  readonly daemons?: readonly string[];
+}
+
+export interface Dialect extends Layout {
+  readonly root: Pattern;
+  readonly refused: readonly RegExp[];
+  readonly indent: string;
+  readonly daemons: readonly string[];
+}
+
+/** Throws CliTextError for an invalid pattern. */
+export function readDialect(source: DialectSource): Dialect {
+  const { patterns = [], ignore = [], blocks = [], refused = [], indent = 1, ordered = false, daemons = [] } = source;
+  const regExp = (text: string): RegExp => new RegExp(text, "u");
+  return {
+    root: readPatterns(patterns, ordered),
+    ignore: ignore.map(regExp),
+    blocks: blocks.map(({ start, end }) => ({ start: regExp(start), end })),
+    refused: refused.map(regExp),
+    indent: " ".repeat(indent),
+    daemons,
+  };
+}
+
+const dialects = new WeakMap<SchemaModule, Dialect>();
+
+/** Undefined unless this is the schema of a CLI device. */
+export function dialectOf({ modules }: Schema): Dialect | undefined {
+  const module = modules.get(CLI_MODULE);
+  const source = module?.extensions.find(({ name }) => name === "dialect")?.argument;
+  if (module === undefined || source === undefined) return undefined;
+  return getOrCreate(dialects, module, () => readDialect(JSON.parse(source) as DialectSource));
+}
+
+const ADDRESS_TYPES = ["peer", "address", "cidr", "prefix"];
+const STATUS = `container status { config false;
+list interface { key name; leaf name { type string; } leaf state { type string; } }
+list bgp-neighbor { key "name vrf"; leaf name { type string; } leaf vrf { type string; } leaf state { type string; } } }`;
+
+export function dialectModule(source: DialectSource): string {
+  const json = JSON.stringify(source, [...Object.keys(source).sort(), "start", "end"]).replaceAll("'", "\\u0027");
+  return [
+    `module ${CLI_MODULE} { yang-version 1.1; namespace "urn:tenure:cli"; prefix cli;`,
+    "extension secret; extension dialect { argument json; }",
+    `cli:dialect '${json}';`,
+    ...ADDRESS_TYPES.map((name) => `typedef ${name} { type string; }`),
+    ...Array.from(readDialect(source).root.children.values(), statement),
+    STATUS,
+    "}\n",
+  ].join("\n");
+}
+
+function statement({ name, kind, keys, value, has, isOrdered, children }: Pattern): string {
+  if (kind === "numbers") return `container ${name} { presence line; leaf-list ${NUMBER} { type uint16; } }`;
+  if (kind === "leaf")
+    return `leaf ${name} { ${value ? typeOf(value) : `type ${has.toggle === undefined ? "empty" : "boolean"};`} }`;
+  return [
+    `${kind} ${name} {`,
+    kind === "list" ? `key "${keys.map((key) => key.name).join(" ")}";` : "presence line;",
+    isOrdered ? "ordered-by user;" : [],
+    keys.map((key) => `leaf ${key.name} { ${typeOf(key)} }`),
+    value ? `leaf ${value.name} { ${typeOf(value)} mandatory ${String(value.isOptional !== true)}; }` : [],
+    has.text === undefined ? [] : `leaf ${BODY} { type string; }`,
+    Array.from(children.values(), (child) => `\n${statement(child)}`),
+    "}",
+  ]
+    .flat()
+    .join(" ");
+}
+
+function typeOf({ type, isOptional }: Slot): string {
+  if (type === "secret") return "type string; cli:secret;";
+  if (ADDRESS_TYPES.includes(type)) return `type ${type};`;
+  if (isOptional === true) return "type string;";
+  if (type.includes("|"))
+    return `type enumeration { ${type
+      .split("|")
+      .map((word) => `enum ${word};`)
+      .join(" ")} }`;
+  return type === "number" ? "type uint32;" : "type string;";
+}

@@ -1,0 +1,172 @@
+/** Finds the pattern of one line. */
+import { getOrCreate, grouped } from "../../model/grouped.ts";
+import { readNumbers } from "./number-set.ts";
+import { type Pattern, REST_TYPES, type Slot, UNMATCHED, WORD_TYPES, isBlock } from "./pattern.ts";
+import { secretStart } from "./secret-words.ts";
+
+export interface Word {
+  readonly text: string;
+  /** The white space before it. */
+  readonly gap: string;
+  /** It comes from a parameter, so it never counts as a keyword. */
+  readonly isParameter?: boolean;
+}
+
+export interface Step {
+  readonly pattern: Pattern;
+  readonly keys: readonly string[];
+  readonly value: string | undefined;
+}
+
+export interface Match {
+  /** The inline groups around the node. */
+  readonly groups: readonly Step[];
+  readonly step: Step;
+  /** The line states that the node does not exist. */
+  readonly isAbsent: boolean;
+  /** Its own words, without those of the groups. */
+  readonly words: readonly Word[];
+}
+
+export interface MatchOptions {
+  /** Which lines state an absence: none, the defaults that the dialect names, or also the negation of any pattern. */
+  readonly absence: "none" | "declared" | "any";
+  readonly hasChildren?: boolean;
+  readonly hasBody?: boolean;
+  /** The top-level lines of the configuration. Some change a default. */
+  readonly globals?: ReadonlySet<string>;
+  /** Accepts keywords as a device does: abbreviated, and in any case. */
+  readonly isLoose?: boolean;
+}
+
+const NO: Word = { text: "no", gap: "" };
+
+export function wordsOf(text: string): readonly Word[] {
+  return Array.from(text.matchAll(/(\s*)(\S+)/gu), ([, gap = "", word = ""]) => ({ text: word, gap }));
+}
+
+export function joinWords(words: readonly Word[]): string {
+  return words.map(({ text, gap }, at) => (at === 0 ? text : gap + text)).join("");
+}
+
+/** Undefined only if `parent` can have no lines. A negated line of a group is `no GROUP REST`. */
+export function matchLine(parent: Pattern, words: readonly Word[], options: MatchOptions): Match | undefined {
+  const isNegated = isLiteral(words[0], "no", options) && words.length > 1;
+  const opposite = isNegated ? words.slice(1) : [NO, ...words];
+  const own = stated(parent, words, options) ?? negated(parent, opposite, options);
+  if (own !== undefined) return { ...own, groups: [], words };
+  const plain = isNegated ? opposite : words;
+  for (const pattern of candidates(parent, plain, options).filter(({ has }) => has.inline !== undefined)) {
+    const [head, rest] = [plain.slice(0, pattern.tokens.length), plain.slice(pattern.tokens.length)];
+    const group = rest.length === 0 ? undefined : stepOf(pattern, head, options);
+    const inner = group && matchLine(pattern, isNegated ? [NO, ...rest] : rest, options);
+    if (group !== undefined && inner !== undefined) return { ...inner, groups: [group, ...inner.groups] };
+  }
+  const step = unmatchedStep(parent, words, options.hasChildren === true);
+  return step && { groups: [], step, isAbsent: false, words };
+}
+
+export function unmatchedStep(parent: Pattern, words: readonly Word[], hasChildren: boolean): Step | undefined {
+  const pattern = parent.children.get(UNMATCHED);
+  const text = joinWords(words);
+  // In a key chain, this is the number of a key.
+  const start = hasChildren && /^key \d+$/u.test(text) ? undefined : secretStart(text);
+  return (
+    pattern && {
+      pattern,
+      keys: [text.slice(0, start).trimEnd()],
+      value: start === undefined ? undefined : text.slice(start),
+    }
+  );
+}
+
+type Found = Pick<Match, "step" | "isAbsent">;
+
+function stated(parent: Pattern, words: readonly Word[], options: MatchOptions): Found | undefined {
+  for (const pattern of candidates(parent, words, options)) {
+    const { inline, text, toggle, default: hidden } = pattern.has;
+    if (inline !== undefined || (options.hasChildren === true && !isBlock(pattern))) continue;
+    const step = (text !== undefined) === (options.hasBody === true) ? stepOf(pattern, words, options) : undefined;
+    if (step === undefined) continue;
+    const isAbsent = hidden !== undefined && hidden === step.value;
+    if (isAbsent && options.absence === "none") return undefined;
+    return { step: toggle === undefined ? step : { ...step, value: "true" }, isAbsent };
+  }
+  return undefined;
+}
+
+function negated(parent: Pattern, words: readonly Word[], options: MatchOptions): Found | undefined {
+  if (options.hasChildren === true) return undefined;
+  for (const pattern of candidates(parent, words, options)) {
+    const tokens = pattern.tokens.filter((token) => token !== pattern.value);
+    const short = stepOf(pattern, words, options, tokens);
+    if (short !== undefined && pattern.has.toggle !== undefined)
+      return { step: { ...short, value: "false" }, isAbsent: false };
+    const step = options.absence === "any" ? (short ?? stepOf(pattern, words, options)) : short;
+    if (step !== undefined && meansAbsence(parent, pattern, options)) return { step, isAbsent: true };
+  }
+  return undefined;
+}
+
+/** Where another word removes a line, `no` is a setting of its own. */
+function meansAbsence(parent: Pattern, { has: { no } }: Pattern, { absence, globals }: MatchOptions): boolean {
+  if (absence === "any") return parent.has.negate === undefined;
+  return absence === "declared" && no !== undefined && globals?.has(String(no)) !== true;
+}
+
+const indexes = new WeakMap<Pattern, ReadonlyMap<string, readonly Pattern[]>>();
+
+/** Those with more keywords first. */
+function candidates(parent: Pattern, [first]: readonly Word[], { isLoose }: MatchOptions): readonly Pattern[] {
+  const index = getOrCreate(indexes, parent, () => {
+    const keywords = ({ tokens }: Pattern): number => tokens.filter((token) => typeof token === "string").length;
+    const named = [...parent.children.values()].filter(({ name }) => name !== UNMATCHED);
+    return grouped(
+      named.sort((a, b) => keywords(b) - keywords(a)),
+      ({ tokens: [token] }) => (typeof token === "string" ? token : ""),
+    );
+  });
+  return isLoose === true ? [...index.values()].flat() : (index.get(first?.text ?? "") ?? index.get("") ?? []);
+}
+
+function isLiteral(word: Word | undefined, keyword: string, { isLoose }: MatchOptions): boolean {
+  if (word === undefined || word.isParameter === true) return false;
+  return isLoose === true ? keyword.startsWith(word.text.toLowerCase()) : word.text === keyword;
+}
+
+function stepOf(
+  pattern: Pattern,
+  words: readonly Word[],
+  options: MatchOptions,
+  tokens = pattern.tokens,
+): Step | undefined {
+  const last = tokens.at(-1);
+  if (words.length > tokens.length && !(typeof last === "object" && REST_TYPES.has(last.type))) return undefined;
+  const keys: string[] = [];
+  let value: string | undefined;
+  for (const [at, token] of tokens.entries()) {
+    if (typeof token === "string") {
+      if (!isLiteral(words[at], token, options)) return undefined;
+    } else if (at < words.length || token.isOptional !== true) {
+      const text = at < words.length ? slotText(token, words, at, pattern.has.default) : undefined;
+      if (text === undefined) return undefined;
+      if (token.role === "key") keys.push(text);
+      else value = text;
+    }
+  }
+  return { pattern, keys, value };
+}
+
+function slotText({ type }: Slot, words: readonly Word[], at: number, hidden: unknown): string | undefined {
+  if (type === "note" || type === "secret") return joinWords(words.slice(at));
+  const text = words
+    .slice(at, REST_TYPES.has(type) ? undefined : at + 1)
+    .map((word) => word.text)
+    .join(" ");
+  if (type === "numbers" && words[at]?.isParameter === true) return readNumbers(text) && text;
+  if (text === hidden) return text;
+  if (type === "numbers") return readNumbers(text.replace(/^add /u, "")) && text;
+  if (type === "text") return secretStart(joinWords(words)) === undefined ? text : undefined;
+  if (type === "number" && Number(text) >= 2 ** 32) return undefined;
+  return (WORD_TYPES[type]?.test(text) ?? type.split("|").includes(text)) ? text : undefined;
+}

@@ -1,0 +1,52 @@
+/** A data tree as configuration text. */
+import { type Children, childrenIn } from "../../model/tree.ts";
+import type { Dialect } from "./dialect.ts";
+import type { Pattern } from "./pattern.ts";
+import { type Statement, bodyOf, inGroup, inPatternOrder, ownText, statementsIn } from "./statements.ts";
+
+export interface PrintedLine extends Statement {
+  /** The words of the inline groups around it. */
+  readonly group: string;
+  readonly text: string;
+}
+
+type Order = (statements: readonly Statement[]) => readonly Statement[];
+
+/** The lines of one block, without those of the blocks in it. */
+export function linesIn(
+  parent: Pattern,
+  children: Children,
+  group = "",
+  order: Order = inPatternOrder,
+): readonly PrintedLine[] {
+  return order(statementsIn(parent, children)).flatMap((each) => {
+    const text = inGroup(group, ownText(each));
+    return each.pattern.has.inline === undefined
+      ? { ...each, group, text }
+      : linesIn(each.pattern, childrenIn(each.node), text, order);
+  });
+}
+
+/** A line with its text block. */
+export function withBody({ blocks }: Dialect, { text, node }: PrintedLine, delimiters = ["^C", "#", "@", "~"]): string {
+  const body = bodyOf(node);
+  if (body === undefined) return text;
+  const isDelimited = blocks.some(({ start, end }) => end === undefined && start.test(`${text} ^C`));
+  const last = blocks.find(({ start, end }) => end !== undefined && (start.test(text) || start.test(` ${text}`)))?.end;
+  if (last !== undefined && !(isDelimited && (body.startsWith("\n") || !body.endsWith("\n"))))
+    return `${text}\n${body}${last}`;
+  const delimiter = delimiters.find((each) => !body.includes(each)) ?? "^";
+  return `${text} ${delimiter}${body}${delimiter}`;
+}
+
+export function configText(dialect: Dialect, roots: Children, order: Order = inPatternOrder): string {
+  const block = (parent: Pattern, children: Children, indent: string): string =>
+    linesIn(parent, children, "", order)
+      .map((line) => {
+        const below = block(line.pattern, childrenIn(line.node), indent + dialect.indent);
+        const exit = line.pattern.has.exit === undefined ? "" : `${indent}${String(line.pattern.has.exit)}\n`;
+        return `${indent}${withBody(dialect, line)}\n${below}${exit}${indent === "" && below !== "" ? "!\n" : ""}`;
+      })
+      .join("");
+  return block(dialect.root, roots, "");
+}

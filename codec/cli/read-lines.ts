@@ -1,0 +1,132 @@
+/** Nested lines as a data tree. Every line becomes a node, except those that only state a default. */
+import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
+import { type DataNode, type DataTree, childrenIn, childrenOf, nodeKey } from "../../model/tree.ts";
+import type { Value } from "../../model/value.ts";
+import type { Dialect } from "./dialect.ts";
+import { type Match, type Step, joinWords, matchLine, unmatchedStep, wordsOf } from "./match-line.ts";
+import { readNumbers } from "./number-set.ts";
+import { BODY, CLI_MODULE, NUMBER, type Pattern, UNMATCHED, idOf, needsChild, repeatedKey } from "./pattern.ts";
+import { CliTextError, type Line } from "./split-lines.ts";
+import { bodyOf, ownText } from "./statements.ts";
+import { parseValue } from "../../model/values/canonical-value.ts";
+
+/** The inside of a block or group. */
+export interface Context {
+  readonly schema: Schema;
+  readonly pattern: Pattern;
+  readonly schemas: ReadonlyMap<string, DataSchemaNode>;
+}
+
+interface Place extends Context {
+  readonly nodes: Map<string, DataNode>;
+  /** Keeps defaults and empty blocks too, so that the text prints back. */
+  readonly isVerbatim: boolean;
+  readonly globals: ReadonlySet<string>;
+}
+
+/** Throws CliTextError. */
+export function treeOfLines(schema: Schema, { root }: Dialect, lines: readonly Line[], isVerbatim = false): DataTree {
+  const globals = new Set(lines.map(({ text }) => text));
+  const top: Place = { schema, pattern: root, schemas: schema.roots, nodes: new Map(), isVerbatim, globals };
+  addLines(top, lines);
+  return { schema, roots: top.nodes };
+}
+
+function addLines(place: Place, lines: readonly Line[]): void {
+  const absence = place.isVerbatim ? "none" : "declared";
+  for (const line of place.isVerbatim ? lines : lines.flatMap((each) => withoutRanges(place.pattern, each))) {
+    const options = {
+      absence,
+      globals: place.globals,
+      hasChildren: line.children.length > 0,
+      hasBody: line.body !== undefined,
+    } as const;
+    const match = matchLine(place.pattern, wordsOf(line.text), options);
+    if (match === undefined) throw new CliTextError(line, "the line is nested too deeply; add a pattern for its block");
+    if (match.isAbsent) continue;
+    const inner = match.groups.reduce((at, group) => inside(at, group.pattern, merged(at, nodeOf(at, group))), place);
+    const step = freeStep(inner, match, line);
+    const node = merged(inner, nodeOf(inner, step, line.body));
+    if (line.children.length > 0) addLines(inside(inner, step.pattern, node), line.children);
+    if (!place.isVerbatim && needsChild(step.pattern) && childrenIn(node).size === 0) inner.nodes.delete(nodeKey(node));
+  }
+}
+
+/** `vlan 10,20` stands for two lines. */
+export function withoutRanges(parent: Pattern, line: Line): readonly Line[] {
+  const [, name = "", list = ""] = /^(\S+) (\d+[,-][\d,-]+)$/u.exec(line.text) ?? [];
+  const numbers = parent.children.get(name)?.has.ranges === undefined ? undefined : readNumbers(list);
+  return numbers?.map((each) => ({ ...line, text: `${name} ${String(each)}` })) ?? [line];
+}
+
+/** A line whose node already has another value is kept as an unmatched one. */
+function freeStep(place: Place, { step, words }: Match, line: Line): Step {
+  const fits = (each: Step): boolean => {
+    const { pattern } = each;
+    const node = nodeOf(place, each, line.body);
+    const present = place.nodes.get(nodeKey(node));
+    if (present === undefined) return true;
+    if (pattern.kind === "numbers") return each.value?.startsWith("add ") === true;
+    return (
+      !pattern.isOrdered &&
+      bodyOf(present) === line.body &&
+      ownText({ pattern, node }) === ownText({ pattern, node: present })
+    );
+  };
+  if (fits(step)) return step;
+  let other = step.pattern.name === UNMATCHED ? step : (unmatchedStep(place.pattern, words, false) ?? step);
+  if (other !== step && step.pattern.value?.type === "secret")
+    other = { ...other, keys: [joinWords(words.slice(0, step.pattern.tokens.length - 1))], value: step.value };
+  for (let count = 1; ; count += 1) {
+    const counted = { ...other, keys: [repeatedKey(other.keys[0] ?? "", count)] };
+    if (fits(counted)) return counted;
+  }
+}
+
+function merged({ nodes }: Place, node: DataNode): DataNode {
+  const present = nodes.get(nodeKey(node));
+  if (present === undefined) nodes.set(nodeKey(node), node);
+  else for (const [key, child] of childrenIn(node)) (childrenIn(present) as Place["nodes"]).set(key, child);
+  return present ?? node;
+}
+
+function inside(place: Place, pattern: Pattern, node: DataNode): Place {
+  return { ...place, ...contextIn(place, pattern, node), nodes: childrenIn(node) as Place["nodes"] };
+}
+
+export function contextIn({ schema }: Context, pattern: Pattern, node: DataNode): Context {
+  return { schema, pattern, schemas: "children" in node.schema ? node.schema.children : new Map() };
+}
+
+/** The node of one line, without the lines below it. */
+export function nodeOf({ schema, schemas }: Context, { pattern, keys, value }: Step, body?: string): DataNode {
+  const own = schemas.get(idOf(pattern.name));
+  if (own?.kind === "leaf") return leafOf(schema, own, value ?? "");
+  if (own?.kind !== "list" && own?.kind !== "container") throw new RangeError(`the module has no node ${pattern.name}`);
+  const leaf = (name: string | undefined, text: string | undefined): readonly DataNode[] =>
+    text === undefined ? [] : [leafOf(schema, own.children.get(idOf(name ?? "")), text)];
+  const children = childrenOf(
+    pattern.kind === "numbers"
+      ? (readNumbers(value?.replace(/^add /u, "") ?? "") ?? []).flatMap((each) => leaf(NUMBER, String(each)))
+      : [...leaf(pattern.value?.name, value), ...leaf(BODY, body)],
+  );
+  if (own.kind === "container") return { kind: "container", schema: own, children };
+  return {
+    kind: "entry",
+    schema: own,
+    keys: own.keys.map((key, at) => valueOf(schema, key, keys[at] ?? "")),
+    children,
+  };
+}
+
+function leafOf(schema: Schema, leaf: DataSchemaNode | undefined, text: string): DataNode {
+  if (leaf?.kind === "leaf") return { kind: "leaf", schema: leaf, value: valueOf(schema, leaf, text), origin: "set" };
+  if (leaf?.kind === "leaf-list") return { kind: "leaf-list-entry", schema: leaf, value: valueOf(schema, leaf, text) };
+  throw new RangeError("the module does not match its dialect");
+}
+
+/** The matcher has checked the type, except for the missing value of a negated line. */
+function valueOf(schema: Schema, { type }: LeafSchema | LeafListSchema, text: string): Value {
+  const read = parseValue(type, text, { schema, form: { kind: "json", module: CLI_MODULE } });
+  return read.kind === "ok" ? read.value : { kind: "plain", type: "string", text };
+}
