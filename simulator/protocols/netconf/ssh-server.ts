@@ -15,7 +15,9 @@ export interface SshServerOptions {
   readonly port: number;
   /** Private key in OpenSSH or PEM form. */
   readonly hostKey: string;
-  readonly logins: Logins;
+  readonly logins: Pick<Logins, "users" | "attempt">;
+  /** In place of the `netconf` subsystem. */
+  readonly serves?: "shell";
   readonly passwordMethod: "password" | "keyboard-interactive";
   /** Called for each `netconf` subsystem. */
   readonly onSession: (wire: SessionWire, user: string) => SshSessionHandler;
@@ -80,6 +82,15 @@ export class SshServer implements FrontEnd {
     });
     connection.on("session", (accept) => {
       const session = accept();
+      if (this.#options.serves === "shell") {
+        session.on("pty", (grant) => {
+          grant();
+        });
+        session.on("shell", (open) => {
+          this.#openChannel(connection, open(), { user, port });
+        });
+        return;
+      }
       session.on("subsystem", (acceptSubsystem, reject, info) => {
         if (info.name !== "netconf") {
           reject();
