@@ -30,6 +30,8 @@ export interface DeviceFacts {
   readonly authorship?: readonly AuthorshipRun[];
   /** The device acknowledged the inverse of the operations that no read showed. */
   readonly unseenUndone?: boolean;
+  /** Persist id of the latest commit. */
+  readonly commitId?: string;
   /** The device refused the running lock while the commit was pending, so a granted lock shows that none is. */
   readonly pendingBlocksLock?: boolean;
   /** The device did not list its sessions, so later sessions lock without asking. */
@@ -100,8 +102,6 @@ export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly health?: CheckTiming;
   /** Kept here so that a confirm needs nothing from the graph database. */
   readonly reference: DeviceReference;
-  /** Persist id of the latest commit. */
-  readonly commitId?: string;
   /** Epoch milliseconds on the server's clock. */
   readonly sentAt?: number;
   /** By this time the device's rollback timer has certainly fired. */

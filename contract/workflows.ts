@@ -86,6 +86,8 @@ export interface PlanOptions extends CheckOptions, PlanLabel {
   readonly unrelated: "refuse" | "allow";
   /** Permits management-path operations on devices without automatic rollback. */
   readonly managementPath?: "allow" | undefined;
+  /** Allows CLI lines without a known undo on a `direct` device. */
+  readonly unmatchedLines?: "allow" | undefined;
   /** Paths of unmanaged nodes that the plan may delete. */
   readonly allowDeleteUnmanaged?: readonly string[] | undefined;
   readonly rollout?: RolloutRequest | undefined;

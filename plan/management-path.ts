@@ -101,9 +101,9 @@ function interfacesWith(tree: DataTree, address: string): readonly InstancePath[
 const MAX_ADDRESS = 64;
 const canonicalAddress = typedefCanonicaliser(["ietf-inet-types:ipv6-address"]) ?? ((text: string) => text);
 
-/** Without prefix length and zone, in one spelling. */
+/** Without prefix length, mask and zone, in one spelling. */
 function hostPart(text: string): string {
-  return canonicalAddress(/^[^/%]*/u.exec(text)?.[0] ?? text);
+  return canonicalAddress(/^[^/% ]*/u.exec(text)?.[0] ?? text);
 }
 
 function usersNamed(tree: DataTree, schemaPath: string, user: string): readonly InstancePath[] {

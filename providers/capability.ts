@@ -43,6 +43,8 @@ function longestMatch(profiles: readonly DeviceProfile[], announcement: readonly
 export interface Credentials {
   /** Empty if the reference names none, as for a token or a client certificate. */
   readonly username: string;
+  /** The password of a CLI's privileged mode. */
+  readonly enable?: string;
   readonly proof:
     | { readonly kind: "password"; readonly password: string }
     /** An SSH key in PEM or OpenSSH format. */
@@ -133,6 +135,8 @@ export interface Provider {
   readonly profiles: readonly [DeviceProfile, ...DeviceProfile[]];
   /** Schema of `options` in its profiles. Absent: it has none. */
   readonly profileOptions?: ZodType;
+  /** It is tried only if the user names it, or one of its profiles. */
+  readonly isOnlyByName?: boolean;
   /** Resolves only after the device has answered in this protocol. */
   readonly connect: (request: ConnectRequest) => Promise<DeviceConnection>;
 }
@@ -183,6 +187,8 @@ export interface AdvertisedModule extends ModuleName {
 
 export interface ModuleList {
   readonly modules: readonly AdvertisedModule[];
+  /** Further texts that select a profile. Unlike the announcement, they may differ in each session. */
+  readonly identity?: readonly string[];
   /** Anything else that tells releases apart. Devices share downloaded texts only if it is equal. */
   readonly release?: string | undefined;
   /** `content-id` or `module-set-id` of the YANG library. */

@@ -43,6 +43,8 @@ export interface RollbackTimer {
   readonly seconds: number;
   /** Lets any session confirm or cancel. Undefined: the commit is tied to this session. */
   readonly id: string | undefined;
+  /** For a device that takes no id: records what identifies its timer instead. Await it before the change. */
+  readonly onStart?: (id: string) => Promise<void>;
 }
 
 export type LockTarget = "running" | "candidate";

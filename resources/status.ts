@@ -36,6 +36,8 @@ export interface StatusReader {
   readonly list: (state: DataTree) => readonly ResourceStatus[];
   /** The interfaces or peers that are configured and not shut down. */
   readonly enabled: (config: DataTree) => readonly StatusSubject[];
+  /** Those that are shut down, for a device whose configuration omits some of the enabled ones. */
+  readonly disabled?: (config: DataTree) => readonly StatusSubject[];
   /** Only for BGP sessions. */
   readonly prefixes?: PrefixReader;
   /** For a model in which the default VRF may have any name. */

@@ -27,6 +27,10 @@ import { parseShortPath } from "../../codec/path/short-path.ts";
 import { isWordPath } from "../../codec/path/word-path.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import type { PlannedSection } from "../../contract/planned-devices.ts";
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import { plannedCommands } from "../../plan/cli/planned-commands.ts";
+import { changedLines } from "../../plan/cli/changed-lines.ts";
+import { withOverrides } from "./device-session.ts";
 
 export interface SectionRequest {
   /** The section of a drift check is only displayed, so nothing in it is refused. */
@@ -132,14 +136,19 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
   };
 }
 
-function refuseUnsendable({ write }: SectionRequest, { operations, scopeErrors }: DevicePlan): void {
+function refuseUnsendable(
+  { write, knowledge: { profile } }: SectionRequest,
+  { operations, scopeErrors }: DevicePlan,
+): void {
   const [first] = scopeErrors;
   if (first !== undefined) {
     const more = scopeErrors.length > 1 ? ` (and ${scopeErrors.length - 1} more)` : "";
     throw new RefusedError(`${first.message}${more}. Nothing was sent.`, scopeErrors.slice(0, SHOWN_ERRORS));
   }
   if (write === undefined && operations.length > 0) {
-    throw new RefusedError("the device is read-only: it advertises no writable datastore. Nothing was sent.", []);
+    const why =
+      profile.shell === undefined ? "it advertises no writable datastore" : `profile ${profile.name} cannot write`;
+    throw new RefusedError(`the device is read-only: ${why}. Nothing was sent.`, []);
   }
 }
 
@@ -182,7 +191,29 @@ async function storeSection(
     services: proposal === undefined ? [] : servicesOf(proposal, target.device.id),
     findings: [...plan.findings, ...secretLiterals(proposal, target.device.id)],
   });
-  return documents.put(sectionDocument(section));
+  return documents.put(sectionDocument(withLines(section, request, plan)));
+}
+
+/** Adds the lines and commands of a CLI device. */
+function withLines(
+  section: PlanSection,
+  { observed, purpose, knowledge, target }: SectionRequest,
+  plan: DevicePlan,
+): PlanSection {
+  if (plan.operations.length === 0 || dialectOf(observed.tree.schema) === undefined) return section;
+  const operations = section.operations.map((each, at) => {
+    const lines = changedLines(observed.tree, plan.expected, plan.operations[at]?.path ?? []);
+    return { ...each, ...(lines && { lines }) };
+  });
+  const cli = purpose === "plan" ? plannedCommands(observed.tree, plan.expected) : undefined;
+  if (cli?.kind === "error")
+    throw new RefusedError(
+      `${cli.diagnostics[0]?.message ?? ""}. Nothing was sent.`,
+      cli.diagnostics.slice(0, SHOWN_ERRORS),
+    );
+  const { shell, options } = withOverrides(knowledge.profile, target.device);
+  const untested = shell?.untested === true && options?.["writeUntested"] !== "true";
+  return { ...section, operations, ...(cli?.value && { cli: { ...cli.value, ...(untested && { untested }) } }) };
 }
 
 async function optional<T extends { readonly format: string }>(

@@ -31,6 +31,8 @@ export function appliesTo({ devices }: Pick<ComplianceRule, "devices">, device: 
 }
 
 export function subjectText({ subject }: Pick<ComplianceRule, "subject">): string {
+  if ("lines" in subject)
+    return `${subject.forbidden ? "forbidden" : "required"} ${JSON.stringify(subject.lines.trim())}`;
   return "path" in subject ? subject.path : subject.kind;
 }
 
@@ -50,7 +52,7 @@ export function* judgeDevice(
 
 /** A device whose model lacks the subject may have the same feature in other nodes, unless the kind is one vendor's. */
 function needsAnswer({ required, subject }: ComplianceRule): boolean {
-  return required || ("kind" in subject && !subject.kind.includes("/"));
+  return required || "lines" in subject || ("kind" in subject && !subject.kind.includes("/"));
 }
 
 export function evaluateRule(...request: Parameters<typeof evaluateInSteps>): readonly DeviceResult[] {

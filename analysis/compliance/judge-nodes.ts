@@ -88,6 +88,8 @@ export function* judgeNodes(
     };
     if (holds("where", where) !== true) continue;
     matched += 1;
+    if ("lines" in rule.subject && typeof value === "string")
+      violations.push({ kind: "condition", path, text: "", message: value, identity: path });
     if (holds("condition", condition) === false)
       report("condition", (text) => `${text === "{}" ? "the node" : text} does not satisfy ${conditionText(rule)}`);
     if (!rule.unique) continue;

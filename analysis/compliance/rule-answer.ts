@@ -3,13 +3,13 @@ import { getOrCreate } from "../../model/grouped.ts";
 import { segmentsOf } from "../../model/paths/path-text.ts";
 import { nodeReader } from "../query/node-reader.ts";
 import { overlapsPath } from "../../model/paths/path-pattern.ts";
-import type { Answer, Gap, NodeReader, QueryModel, Subject, Unanswerable } from "../query/subject.ts";
-import type { RuleAnswer } from "../../services/documents/rules/rule-types.ts";
+import type { Answer, Gap, NodeReader, QueryModel, Unanswerable } from "../query/subject.ts";
+import type { RuleAnswer, RuleSubject } from "../../services/documents/rules/rule-types.ts";
 
 const readers = new WeakMap<QueryModel, Map<string, NodeReader | Unanswerable>>();
 
 /** Rules with the same subject share the object. */
-export function readerOf(subject: Subject, model: QueryModel): NodeReader | Unanswerable {
+export function readerOf(subject: RuleSubject, model: QueryModel): NodeReader | Unanswerable {
   const known = getOrCreate(readers, model, () => new Map<string, NodeReader | Unanswerable>());
   return getOrCreate(known, JSON.stringify(subject), () => nodeReader(subject, model));
 }

@@ -46,7 +46,14 @@ export function ruleErrors(rule: ComplianceRule, inventory: readonly ModelledDev
   const readers = models.map((model) => readerOf(rule.subject, model));
   const usable = readers.filter((each) => "read" in each);
   if (usable.length === 0)
-    return [subjectError(rule, ["path" in rule.subject ? "path" : "resource"], subjectText(rule), readers)];
+    return [
+      subjectError(
+        rule,
+        ["kind" in rule.subject ? "resource" : (Object.keys(rule.subject)[0] ?? "")],
+        subjectText(rule),
+        readers,
+      ),
+    ];
   return [
     ...expressionErrors(rule, eitherShape(usable.map(({ shape }) => shape))),
     ...rule.waivers.flatMap((waiver, index) => waiverErrors(rule, waiver, ["waivers", index, "path"], models)),
@@ -140,7 +147,7 @@ function waiverErrors(
   models: readonly QueryModel[],
 ): readonly Diagnostic[] {
   const { subject } = rule;
-  if (path === undefined) return [];
+  if (path === undefined || "lines" in subject) return [];
   const wrong = (expected: string): readonly Diagnostic[] => [
     sourceError("compliance-subject", `${path} covers no node of rule ${rule.name}`, rule.positionOf(field), expected),
   ];

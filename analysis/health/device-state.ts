@@ -13,6 +13,7 @@ import type { ResourceStatus, StatusReader, StatusSubject } from "../../resource
 import { type SecretTest, type StateValue, stateValue } from "../../services/compile/condition.ts";
 import { parseStatePath } from "../../services/documents/checks/state-path.ts";
 import { statusReaderOf } from "../../resources/family.ts";
+import { cliStatusReader } from "./cli-status.ts";
 
 export interface DeviceModel {
   readonly schema: Schema;
@@ -28,6 +29,7 @@ export interface PathValues {
 
 /** Undefined if the device has no state model for the kind. */
 export function statusReader({ schema, profile }: DeviceModel, kind: MonitoredKind): StatusReader | undefined {
+  if (profile.shell !== undefined) return cliStatusReader(profile.shell, kind);
   const family = familyOf(managedRoots(schema, profile));
   const reader = family && statusReaderOf(family, kind);
   return reader?.paths(schema).length === 0 ? undefined : reader;

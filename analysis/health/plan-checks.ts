@@ -74,10 +74,10 @@ function sessionPattern(text: string): string {
 
 function takenDown(reader: StatusReader, { before, after }: PlannedChange): readonly string[] {
   const remaining = new Set(reader.enabled(after).map(subjectId));
-  return reader
-    .enabled(before)
+  const wasDown = new Set(reader.disabled?.(before).map(subjectId));
+  return [...reader.enabled(before), ...(reader.disabled?.(after) ?? [])]
     .map(subjectId)
-    .filter((id) => !remaining.has(id));
+    .filter((id) => !remaining.has(id) && !wasDown.has(id));
 }
 
 function unsupported(subjects: string): Result<never> {

@@ -1,9 +1,11 @@
 /** The entry point: how a subject is read on the devices of one model. */
 import { pathReader } from "./path-reader.ts";
 import { resourceReader } from "./resource-reader.ts";
-import type { NodeReader, QueryModel, Subject, Unanswerable } from "./subject.ts";
+import type { NodeReader, QueryModel, Subject, Unanswerable, LinesSubject } from "./subject.ts";
+import { linesReader } from "./lines-reader.ts";
 
 /** Depends on no data, so keep it for all devices of the model. Tell the results apart with `"read" in reader`. */
-export function nodeReader(subject: Subject, model: QueryModel): NodeReader | Unanswerable {
+export function nodeReader(subject: Subject | LinesSubject, model: QueryModel): NodeReader | Unanswerable {
+  if ("lines" in subject) return linesReader(subject, model);
   return "path" in subject ? pathReader(subject.path, model) : resourceReader(subject.kind, model);
 }

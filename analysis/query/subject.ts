@@ -14,6 +14,11 @@ import { schemaPathOf } from "../../model/path.ts";
 /** A short path in which list keys may be omitted, or a resource kind. */
 export type Subject = { readonly path: string } | { readonly kind: string };
 
+export interface LinesSubject {
+  readonly lines: string;
+  readonly forbidden: boolean;
+}
+
 export interface QueryModel {
   readonly schema: Schema;
   /** Without one, all modules are managed, and secrets are known by their names and the `tenure-secret` extension. */

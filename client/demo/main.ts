@@ -21,16 +21,18 @@ import { startSimulatedDevice } from "./simulated-device.ts";
 import { createStage, play } from "./stage.ts";
 import { labDevices, opening, story, storyDevices } from "./story.ts";
 import { startTenure } from "./tenure-up.ts";
+import { routerStory } from "./routers.ts";
+import { routersProblem } from "./frr-router.ts";
 
 const help =
-  "Usage: tenure demo [--yes] [--by-hand] [--brownfield] [--keep]\n  --yes         approve every plan without asking\n  --by-hand     skip the tour; run Tenure and two NETCONF devices until Ctrl-C\n  --brownfield  like --by-hand, with two switches that are configured and not yet imported\n  --keep        keep the data directory\n";
+  "Usage: tenure demo [--yes] [--by-hand] [--brownfield] [--routers] [--keep]\n  --yes         approve every plan without asking\n  --by-hand     skip the tour; run Tenure and two NETCONF devices until Ctrl-C\n  --brownfield  like --by-hand, with two switches that are configured and not yet imported\n  --routers     a tour on three real FRR routers; needs Linux, root and the frr package\n  --keep        keep the data directory\n";
 
 /** Things to put away, newest first. */
 type Closer = () => Promise<void> | void;
 
 async function runDemo(
   options: {
-    readonly by: "story" | "hand" | "brownfield";
+    readonly by: "story" | "hand" | "brownfield" | "routers";
     readonly approver: Approver;
     readonly folder: string;
     readonly signal: AbortSignal;
@@ -42,9 +44,13 @@ async function runDemo(
   closers.push(() => {
     narrator.close();
   });
+  const problem = by === "routers" ? routersProblem() : undefined;
+  if (problem !== undefined) throw new BrokenStory(`${problem}. Without --routers, the demo uses simulated devices.`);
   await obtainProgram(TEMPORAL_CLI, { signal, report: (line) => process.stderr.write(`setup: ${line}\n`) });
-  const lab = { story: storyDevices, hand: labDevices, brownfield: brownfieldDevices }[by];
-  narrator.say(`Starting Tenure and ${String(lab.length)} simulated devices.`);
+  const lab = { story: storyDevices, hand: labDevices, brownfield: brownfieldDevices, routers: [] }[by];
+  narrator.say(
+    `Starting Tenure and ${by === "routers" ? "3 FRR routers" : `${String(lab.length)} simulated devices`}.`,
+  );
   const tracked = async <T extends { stop(): Promise<void> }>(starting: Promise<T>): Promise<T> => {
     const started = await starting;
     closers.push(() => started.stop());
@@ -61,6 +67,7 @@ async function runDemo(
     "Each command runs with --json; the demo checks and summarises that. Lines after | are Tenure's text output.",
   );
   const stage = createStage({ narrator, devices, signal });
+  if (by === "routers") return play(await routerStory(folder, tracked), stage);
   if (by === "story") return play(story, stage);
   await play([by === "hand" ? opening(lab) : brownfieldOpening], stage);
   const guide =
@@ -71,16 +78,28 @@ async function runDemo(
   if (!signal.aborted) await once(signal, "abort");
 }
 
-function readOptions(): Partial<Record<"yes" | "by-hand" | "brownfield" | "keep" | "help", boolean>> {
+function readOptions(): Partial<Record<"yes" | "by-hand" | "brownfield" | "routers" | "keep" | "help", boolean>> {
   const flag = { type: "boolean" } as const;
   try {
     return parseArgs({
-      options: { yes: flag, "by-hand": flag, brownfield: flag, keep: flag, help: { ...flag, short: "h" } },
+      options: {
+        yes: flag,
+        "by-hand": flag,
+        brownfield: flag,
+        routers: flag,
+        keep: flag,
+        help: { ...flag, short: "h" },
+      },
     }).values;
   } catch (error) {
     process.stderr.write(`${errorMessage(error)}\n${help}`);
     process.exit(2);
   }
+}
+
+function modeOf(values: ReturnType<typeof readOptions>): Parameters<typeof runDemo>[0]["by"] {
+  if (values.routers === true) return "routers";
+  return values.brownfield === true ? "brownfield" : values["by-hand"] === true ? "hand" : "story";
 }
 
 async function main(): Promise<number> {
@@ -103,10 +122,11 @@ async function main(): Promise<number> {
   const closers: Closer[] = [];
   let code = 1;
   try {
-    const by = values.brownfield === true ? "brownfield" : values["by-hand"] === true ? "hand" : "story";
-    const approver = values.yes === true || by !== "story" ? "yes" : "person";
+    const by = modeOf(values);
+    const isByHand = by === "hand" || by === "brownfield";
+    const approver = values.yes === true || isByHand ? "yes" : "person";
     await runDemo({ by, approver, folder, signal: interrupt.signal }, closers);
-    process.stdout.write(by !== "story" ? "\n" : `\nThe demo is complete (${seconds(started)} s).\n`);
+    process.stdout.write(isByHand ? "\n" : `\nThe demo is complete (${seconds(started)} s).\n`);
     code = 0;
   } catch (error) {
     if (interruptedBy !== undefined) code = 128 + constants.signals[interruptedBy];

@@ -28,9 +28,19 @@ export function deviceOf(host: Host, defaults: Omit<InventoryDevice, "name">): I
     };
   const address = addressOf(settings);
   if (typeof address === "object") return address;
+  const cliAddress = host.cli && addressOf({ ...settings, port: settings.port ?? host.cli.port });
+  if (typeof cliAddress === "object") return cliAddress;
   return {
     ...defaults,
-    ...definedOf({ address, credentials, profile, site, providerConfigRef, provider: provider?.toLowerCase() }),
+    ...definedOf({
+      address,
+      cliAddress,
+      credentials,
+      profile,
+      site,
+      providerConfigRef,
+      provider: provider?.toLowerCase(),
+    }),
     ...(key === undefined ? {} : { hostKey: { kind: "pinned", sha256: key.replace(/=+$/u, "") } }),
     name,
     labels: { ...defaults.labels, ...host.labels },

@@ -1,6 +1,6 @@
 /** The inverse of a change, derived from the before-image and judged operation by operation. */
 import { formatInstancePath, isAtOrBelow } from "../../model/path.ts";
-import { type DataTree, findNode } from "../../model/tree.ts";
+import { type DataTree, findNode, segmentOf } from "../../model/tree.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
 import { secretReturnOf } from "../device/secrets/secret-rule.ts";
 import { writtenSecrets } from "../device/secrets/written-secrets.ts";
@@ -10,6 +10,9 @@ import { differencesFromBefore, isSideEffect } from "./side-effects.ts";
 import { overwrites, touchedBy } from "./touched.ts";
 import { type Live, type PlannedChange, changesSince, verifyExpected } from "./verify-change.ts";
 import { type AuthorshipRun, byAuthorship } from "./write-answers.ts";
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
+import { lineEdits } from "../cli/line-edits.ts";
 
 export interface CompensationFacts {
   readonly live: Live;
@@ -41,7 +44,7 @@ export function planCompensation(change: PlannedChange, facts: CompensationFacts
   const { accepted, possible, unwritten } = byAuthorship(change.operations, facts.authorship);
   const sent = [...accepted, ...possible];
   const [isSent, isUnwritten] = [touchedBy(sent), touchedBy(unwritten)];
-  const isCaused = written === undefined ? () => false : isSideEffect(change, { sent, written, live });
+  const isCaused = written === undefined ? isErasedLine(change) : isSideEffect(change, { sent, written, live });
   const reasonAgainst = judge(change, facts);
   const refused = [...overwrittenSecrets({ ...change, operations: sent })];
   const allowed = differencesFromBefore(change, live)
@@ -65,6 +68,20 @@ export function planCompensation(change: PlannedChange, facts: CompensationFacts
   };
 }
 
+/** A CLI write erases some unchanged lines and sets them again. Returns a test: does this inverse restore one? */
+function isErasedLine({ planned, operations }: PlannedChange): (inverse: Operation) => boolean {
+  const root = dialectOf(planned.schema)?.root;
+  const sent = new PathIndex<true>();
+  for (const edit of root === undefined
+    ? []
+    : lineEdits(root, planned.roots, applyOperations(planned, operations).roots))
+    sent.add(
+      [...edit.above, edit].map(({ node }) => segmentOf(node)),
+      true,
+    );
+  return ({ op, path }) => op === "create" && sent.overlaps(path);
+}
+
 function judge(
   change: PlannedChange,
   { live, written, unmanaged }: CompensationFacts,
@@ -72,11 +89,13 @@ function judge(
   const foreign = written === undefined ? verifyExpected(change, live).mismatches : changesSince(change, written, live);
   const isHalfOrdered =
     written === undefined && foreign.some(({ op }) => op === "move") && hasPartialOrder(change, live);
+  // A CLI write removes some lines before it sets them again.
+  const isHalfWritten = written === undefined && dialectOf(live.tree.schema) !== undefined;
   const isForeign = overwrites(isHalfOrdered ? foreign.filter(({ op }) => op !== "move") : foreign);
   return (inverse) => {
     const covers = (path: string): boolean =>
       pathsOf(inverse).some((own) => isAtOrBelow(path, formatInstancePath(own)));
-    if (isForeign(inverse)) return "changed-since";
+    if (isForeign(inverse) && !(isHalfWritten && inverse.op === "create")) return "changed-since";
     if (inverse.op !== "move" && unmanaged.live.some(covers)) return "changed-since";
     if (unmanaged.deleted.some(covers)) return "incomplete-before-image";
     const secrets = [...writtenSecrets([inverse])];

@@ -10,6 +10,7 @@ import { differencesFromBefore } from "./side-effects.ts";
 import { touchedBy } from "./touched.ts";
 import { type HeldState, type PlannedChange, changesSince, heldState, verifyExpected } from "./verify-change.ts";
 import { byAuthorship } from "./write-answers.ts";
+import { dialectOf } from "../../codec/cli/dialect.ts";
 
 /** `PlannedChange.planned` is the read before the write, `written` the first read after it, `live` the latest. */
 export interface Evidence extends CompensationFacts {
@@ -152,6 +153,8 @@ function unshownInverse(
   { authorship }: Evidence,
   differences: readonly Operation[],
 ): readonly Operation[] {
+  // A line that no read shows may be a default, and its inverse a change: `shutdown` after `no shutdown`.
+  if (dialectOf(change.planned.schema) !== undefined) return [];
   const differs = touchedBy(differences);
   return byAuthorship(change.operations, authorship)
     .accepted.filter((operation) => !differs(operation))

@@ -16,6 +16,7 @@ import { type DeleteOperation, type Operation, operationPath } from "../operatio
 import { secretReturnOf } from "./secrets/secret-rule.ts";
 import { withoutEmptyParents, withoutReserved, withoutVolatile } from "./without-nodes.ts";
 import { writtenSecrets } from "./secrets/written-secrets.ts";
+import { withEmptiedBlocks } from "../cli/permanent-blocks.ts";
 
 export type { Comparison } from "../compare/compare.ts";
 
@@ -48,7 +49,7 @@ export function compareGoal(goal: DataTree, observed: DataTree, options: GoalOpt
   const { operations, findings } = compareWords(sendable, observed, options, { kind: "desired" });
   const reasonOf = keeper(device, new Set(decided));
   const kept: DeleteOperation[] = [];
-  const sent = operations.filter((operation) => {
+  const sent = withEmptiedBlocks(goal.schema, operations).filter((operation) => {
     const reason = reasonOf(operation);
     if (reason === undefined) return true;
     alone.push({ kind: "left-alone", path: operationPath(operation), ...reason });

@@ -6,9 +6,10 @@ import type { ErrorRules } from "./profile/error-rules.ts";
 import type { ReadRules } from "./profile/read-rules.ts";
 import type { WriteRules } from "./profile/write-rules.ts";
 import { secretReturnOf } from "./secrets/secret-rule.ts";
+import type { CliRules } from "./profile/cli-rules.ts";
 
 /** Data about one kind of device. Quirks are words here, never branches on a vendor's name. */
-export interface DeviceProfile extends DiscoveryRules, ErrorRules, ReadRules, WriteRules {
+export interface DeviceProfile extends CliRules, DiscoveryRules, ErrorRules, ReadRules, WriteRules {
   readonly name: string;
   /** A vendor profile that ships with Tenure. It is chosen only if none of the user's profiles matches. */
   readonly builtIn?: true;

@@ -12,6 +12,9 @@ import type { Schema } from "../../model/schema.ts";
 import type { ReadScope, ReadTree } from "../../codec/data-scope.ts";
 import type { DeviceProfile } from "./device-profile.ts";
 import { deviceReadOptions, managedRoots } from "./scope/managed-scope.ts";
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import { CliTextError, located, splitLines } from "../../codec/cli/split-lines.ts";
+import { treeOfLines } from "../../codec/cli/read-lines.ts";
 
 interface TextFile {
   readonly name: string;
@@ -44,6 +47,7 @@ export function readDataOrGoal(schema: Schema, file: TextFile, options: FileRead
  * Errors: those of the readers, each with its place in the file.
  */
 export function readData(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
+  if (options.format === "cli") return readCliText(schema, file, options.isVerbatim);
   const text = withoutTerminalLines(file.text);
   const reading = readingOf(file, options);
   if (options.format === "xml") {
@@ -67,6 +71,20 @@ export function readData(schema: Schema, file: TextFile, options: FileReading): 
   return dataFromJson(schema, json, reading);
 }
 
+/** For a CLI device, whose files may also be XML or JSON. */
+export function isCliText(text: string): boolean {
+  return !/^\s*[{<]/u.test(text);
+}
+
+function readCliText(schema: Schema, { name, text }: TextFile, isVerbatim: boolean | undefined): Result<ReadTree> {
+  return located(name, () => {
+    const dialect = dialectOf(schema);
+    if (dialect === undefined) throw new CliTextError({ number: 1 }, "CLI text needs --profile with a CLI profile");
+    if (text.trim() === "") throw new CliTextError({ number: 1 }, "the file is empty");
+    return treeOfLines(schema, dialect, splitLines(text, dialect), isVerbatim);
+  });
+}
+
 function readXmlNodes(schema: Schema, text: string, reading: Reading): Result<ReadTree> {
   const document = dataFromXmlText(schema, text, reading);
   // A file without any element is no empty configuration but a reading that went wrong.
@@ -80,7 +98,9 @@ function readXmlNodes(schema: Schema, text: string, reading: Reading): Result<Re
 
 export type FileReading = Pick<ReadDataOptions, "nodes" | "encoding"> &
   Partial<Pick<ReadDataOptions, "defaultsMode">> & {
-    readonly format: "xml" | "json";
+    readonly format: "xml" | "json" | "cli";
+    /** Keeps the lines of CLI text that state a default. */
+    readonly isVerbatim?: boolean;
     readonly profile?: DeviceProfile | undefined;
     /** A profile makes the read tolerant, except of a `desired` file. An `observed` one may always have deactivated nodes. */
     readonly role?: "desired" | "observed";

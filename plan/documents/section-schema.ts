@@ -5,7 +5,7 @@ import { anyJson, count, described, digest, marker, optional, text, texts } from
 import { finding } from "./finding-schema.ts";
 import { healthCheck } from "./health-check-schema.ts";
 import { cause, insert } from "./operation-parts.ts";
-import { sectionWrite } from "./section-write.ts";
+import { operationLines, sectionCli, sectionWrite } from "./section-write.ts";
 
 const path = text;
 
@@ -13,6 +13,7 @@ const common = {
   path,
   causes: z.array(cause),
   impact: z.enum(IMPACT_CLASSES),
+  lines: optional(operationLines, "On a CLI device, the same as configuration lines."),
   /** Nodes that go by themselves: those of another case, and those whose `when` becomes false. */
   implied: optional(z.array(z.strictObject({ path, before: anyJson }))),
 };
@@ -123,6 +124,7 @@ export const sectionSchema = z.strictObject({
   validationPolicy: optional(digest, "The validation policy applied to the findings."),
   /** Absent in sections stored before commit classes existed: those were all two-phase over NETCONF. */
   write: optional(sectionWrite),
+  cli: optional(sectionCli, "The commands for a CLI device."),
   effects: optional(
     z.array(sectionEffect),
     "What the plan takes away or opens. The operations at the listed paths also have the impact class disruptive.",

@@ -1,7 +1,7 @@
 /** How a device will be written. Part of its plan section, and so of the approved digest. */
 import * as z from "zod/mini";
 import { COMMIT_CLASSES, WRITE_SEQUENCES } from "../device/write-sequence.ts";
-import { type Stored, described, optional, text } from "./fields.ts";
+import { type Stored, described, marker, optional, text, texts } from "./fields.ts";
 
 export const sectionWrite = z.strictObject({
   /** Provider name: `netconf`, `gnmi` or `restconf`. */
@@ -12,3 +12,17 @@ export const sectionWrite = z.strictObject({
   sequence: optional(z.enum(WRITE_SEQUENCES), "Present if the change may be sent as several commits."),
 });
 export type SectionWrite = Stored<typeof sectionWrite>;
+
+export const sectionCli = z.strictObject({
+  commands: described(texts, "In the order of sending, indented by mode, with secrets masked."),
+  unsure: described(texts, "Why an undo by commands may fail."),
+  warnings: texts,
+  untested: optional(marker, "The device needs a passed device test."),
+});
+
+export type SectionCli = Stored<typeof sectionCli>;
+
+/** `context` holds the lines of the blocks around the change. */
+export const operationLines = z.strictObject({ context: texts, before: texts, after: texts });
+
+export type ChangedLines = Stored<typeof operationLines>;

@@ -7,7 +7,7 @@ import { formatGnmiPath } from "../../codec/path/gnmi-path-text.ts";
 import { formatXml } from "../../codec/xml/format-xml.ts";
 import { layOut } from "../../codec/xml/xml-layout.ts";
 import { describeXmlError } from "../../codec/xml/xml-result.ts";
-import { type Result, failure, ok } from "../../model/diagnostic.ts";
+import { type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
@@ -15,8 +15,11 @@ import type { Operation } from "../operation.ts";
 import { type EditConfig, renderEditConfig } from "./render-edit-config.ts";
 import { type GnmiSetRequest, type GnmiUpdate, renderGnmiSet } from "./render-gnmi-set.ts";
 import { renderYangPatch } from "./render-yang-patch.ts";
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import { commandLines, commandsBetween } from "../cli/commands.ts";
+import { applyOperations } from "../compare/apply-operations.ts";
 
-export const PROTOCOL_FORMS = ["netconf", "restconf", "gnmi"] as const;
+export const PROTOCOL_FORMS = ["netconf", "restconf", "gnmi", "cli"] as const;
 export type ProtocolForm = (typeof PROTOCOL_FORMS)[number];
 
 export interface PlannedOperations {
@@ -44,6 +47,15 @@ export function writeInProtocol(form: ProtocolForm, planned: PlannedOperations):
     case "netconf": {
       const edits = renderEditConfig(observed.schema, operations, { reveal: "fingerprint" });
       return edits.kind === "error" ? edits : writeEdits(observed.schema, edits.value);
+    }
+    case "cli": {
+      const dialect = dialectOf(observed.schema);
+      if (dialect === undefined)
+        return failure([{ code: "cli-command", severity: "error", message: "this is not a CLI device", places: [] }]);
+      return mapOk(commandsBetween(dialect, observed, applyOperations(observed, operations)), ({ commands }) => ({
+        requests: commandLines(commands, "text").map((line) => `${line}\n`),
+        wholeLists: [],
+      }));
     }
     case "restconf": {
       const patch = renderYangPatch(observed.schema, operations, { patchId, reveal: "fingerprint" });

@@ -4,8 +4,12 @@ import { type Children, type DataTree, hasChildren, isUserOrdered, segmentOf } f
 import { visibleText } from "../../model/visible-text.ts";
 import { nodeToJson } from "../documents/node-json.ts";
 import { type Change, nestedDiff } from "./nested-diff.ts";
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import { configText } from "../../codec/cli/print-lines.ts";
 
-export function configurationTree({ roots }: DataTree): string {
+export function configurationTree({ schema, roots }: DataTree): string {
+  const dialect = dialectOf(schema);
+  if (dialect !== undefined) return configText(dialect, roots).split("\n").map(visibleText).join("\n");
   const lines = nestedDiff([...nodesOf(roots, [])]);
   return lines.map(({ depth, text }) => `${"  ".repeat(depth)}${visibleText(text)}\n`).join("");
 }

@@ -89,6 +89,7 @@ export function reviewDevice(
       ),
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
       ...(section.checks ?? []).map((check) => note(checkText(check))),
+      ...[...(section.cli?.warnings ?? []), ...(section.cli?.unsure ?? [])].map((text) => warning(`${text}.`)),
       ...writeNotes(section),
     ].map((each) => (isRisky && each.limit !== undefined ? risk(each.text) : each)),
   };

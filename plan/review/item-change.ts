@@ -22,11 +22,13 @@ export function bothSides<From, To>(
   return { ...(old !== undefined && { before: old }), ...(next !== undefined && { after: next }) };
 }
 
-export function itemChange(change: Sides<Item> & { readonly path: string }): Change {
-  const { path, before, after } = change;
+export function itemChange(
+  change: Sides<Item> & { readonly path: string; readonly lines?: Change["lines"] | undefined },
+): Change {
+  const { path, before, after, lines } = change;
   const op = before === undefined ? "create" : after === undefined ? "delete" : "replace";
   const remark = (after ?? before)?.kind === "order" ? "order of entries" : undefined;
-  return { op, path, remark, ...bothSides(change, itemJson) };
+  return { op, path, remark, ...(lines && { lines }), ...bothSides(change, itemJson) };
 }
 
 /** Undefined for a node whose path says everything. */

@@ -9,6 +9,7 @@ import { siblingNames, stepWords } from "./path-words.ts";
 import type { ChangeKind, DiffLine } from "./review.ts";
 import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
 import { lineDiff } from "../text/line-diff.ts";
+import { cliDiff } from "./cli-diff.ts";
 
 export interface Change extends OperationLine, Pick<DiffLine, "remark" | "risk"> {
   /** Its list may be user-ordered, so the entries stay in the order of their changes. */
@@ -50,6 +51,17 @@ export function withImpliedDeletes(changes: readonly Change[]): readonly Change[
 
 /** Without its order, a list counts as user-ordered if an entry gets a position, or if it is inside a value. */
 export function nestedDiff(changes: readonly Change[], orders: ListOrders = {}): readonly DiffLine[] {
+  const asLines = changes.flatMap(({ lines, op, remark, risk }) =>
+    lines ? { ...lines, remark, risk, isMove: op === "move" } : [],
+  );
+  if (asLines.length > 0)
+    return [
+      ...cliDiff(asLines),
+      ...nestedDiff(
+        changes.filter(({ lines }) => !lines),
+        orders,
+      ),
+    ];
   const root = newNode("");
   for (const change of withImpliedDeletes(changes)) {
     pathSegments(change.path).reduce(childNode, root).changes.push(change);

@@ -36,6 +36,7 @@ export function reviewPlan(
     ...headerBlocks(header, planWrites(header, sections), cut),
     ...deviceBlocks(requested),
     ...deviceBlocks(repairs),
+    ...commandBlocks(sections),
     ...notCorrectedBlocks(header),
   ];
   // The most serious come last, beside the totals.
@@ -58,6 +59,17 @@ export function reviewPlan(
     totals,
     summary: summaryOf(header, totals, sections) + (header.unchanged ? ` ${unchangedText(header.unchanged)}` : ""),
   };
+}
+
+function commandBlocks(sections: readonly PlanSection[]): readonly ReviewBlock[] {
+  const written = sections
+    .flatMap(({ name, cli }) => (cli ? { name, ...cli } : []))
+    .sort((a, b) => compareNames(a.name, b.name));
+  return groupBy(written, ({ commands }) => commands.join("\n")).map((same) => {
+    const devices = same.map(({ name }) => name);
+    const lines = same[0].commands.map((text) => ({ kind: "context", depth: 0, text }) as const);
+    return { title: `Commands for ${deviceRanges(devices)}`, devices, lines, notes: [] };
+  });
 }
 
 function impactOf(sections: readonly PlanSection[]): PlanReview["impact"] {

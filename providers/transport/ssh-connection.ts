@@ -22,6 +22,8 @@ export interface SshConnection {
   readonly localAddress: string | undefined;
   /** Opens a subsystem (RFC 4254, 6.5). Its octets are not touched: no encoding, no line ends. */
   readonly openSubsystem: (name: string, options?: { readonly timeoutMs?: number }) => Promise<Duplex>;
+  /** Opens a shell on a terminal that is too wide to wrap a line. */
+  readonly openShell: () => Promise<Duplex>;
   /** Why the connection ended, once it did; for the message of whoever notices first. Never rejects. */
   readonly ended: Promise<ProviderError>;
   /** Says good-bye and waits until the socket is closed. Safe to call again. */
@@ -51,7 +53,8 @@ export async function connectSsh(options: SshConnectOptions): Promise<SshConnect
     ended,
     destroy,
     openSubsystem: (name, { timeoutMs = defaultSubsystemTimeoutMs } = {}) =>
-      openSubsystem(client, ended, hop.target, name, timeoutMs),
+      openChannel(client, ended, hop.target, name, timeoutMs),
+    openShell: () => openChannel(client, ended, hop.target, undefined, defaultSubsystemTimeoutMs),
     close: async () => {
       client.end();
       const timer = setTimeout(destroy, closeTimeoutMs);
@@ -76,21 +79,23 @@ async function logInThrough(hop: Hop, options: HandshakeOptions): Promise<Login 
   }
 }
 
-async function openSubsystem(
+/** Without the name of a subsystem, a shell. */
+async function openChannel(
   client: Client,
   ended: Promise<ProviderError>,
   target: string,
-  name: string,
+  name: string | undefined,
   timeoutMs: number,
 ): Promise<Duplex> {
+  const what = name === undefined ? "a shell" : `the subsystem "${name}"`;
   let timer: NodeJS.Timeout | undefined;
   const timedOut = new Promise<never>((_resolve, reject) => {
     timer = setTimeout(() => {
-      reject(unreachable(target, `the subsystem "${name}" did not open within ${String(timeoutMs)} ms`));
+      reject(unreachable(target, `${what} did not open within ${String(timeoutMs)} ms`));
     }, timeoutMs);
   });
   const opened = new Promise<ClientChannel>((resolve, reject) => {
-    client.subsys(name, (error, channel) => {
+    const done = (error: Error | undefined, channel: ClientChannel): void => {
       if (error === undefined) {
         resolve(channel);
         return;
@@ -98,12 +103,14 @@ async function openSubsystem(
       reject(
         new ProviderError({
           code: ProviderErrorCode.ProtocolError,
-          message: `${target} did not open the subsystem "${name}": ${error.message}`,
-          remedy: `enable ${name} on the device, or use the port where it listens`,
+          message: `${target} did not open ${what}: ${error.message}`,
+          remedy: `enable ${name ?? "CLI access"} on the device, or use the port where it listens`,
           cause: error,
         }),
       );
-    });
+    };
+    if (name === undefined) client.shell({ term: "dumb", cols: 2000, rows: 2000 }, done);
+    else client.subsys(name, done);
   });
   const lost = ended.then((error) => {
     throw error;

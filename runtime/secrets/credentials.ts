@@ -10,6 +10,7 @@ import { readUserFile } from "../user-file.ts";
 
 export interface SshLogin {
   readonly username: string;
+  readonly enable?: string;
   readonly proof:
     | { readonly kind: "password"; readonly password: string }
     | { readonly kind: "private-key"; readonly privateKey: string; readonly passphrase?: string }
@@ -40,6 +41,7 @@ export class CredentialsError extends Error {
 const VARIABLES = {
   username: "USERNAME",
   password: "PASSWORD",
+  enable: "ENABLE",
   token: "TOKEN",
   key: "KEY",
   keyFile: "KEY_FILE",
@@ -57,12 +59,11 @@ export async function resolveCredentials(
   const [kind, rest] = splitOnce(reference);
   if (kind === "agent") return { username: rest, proof: { kind: "agent", socket: environment["SSH_AUTH_SOCK"] } };
   const fields = await lookUp(reference, environment);
-  const username = requireUsername(reference, fields);
+  const user = { username: requireUsername(reference, fields), ...(fields.enable && { enable: fields.enable }) };
   const privateKey = await keyOf(reference, fields);
-  if (privateKey !== undefined)
-    return { username, proof: { kind: "private-key", privateKey, ...passphraseOf(fields) } };
+  if (privateKey !== undefined) return { ...user, proof: { kind: "private-key", privateKey, ...passphraseOf(fields) } };
   if (fields.password === undefined) throw new CredentialsError(reference, "no password or key is set");
-  return { username, proof: { kind: "password", password: fields.password } };
+  return { ...user, proof: { kind: "password", password: fields.password } };
 }
 
 /** A login over TLS; a token is preferred to a password. The key belongs to the client certificate, if there is one. */

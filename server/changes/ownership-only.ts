@@ -50,6 +50,7 @@ export function refuseWriteOptions(submission: Submission, options: ChangeOption
   const mode = ownershipMode(submission);
   const flags = [
     ...(options.includeDrift === "include" ? ["--include-drift"] : []),
+    ...(options.unmatchedLines === undefined ? [] : ["--allow-unmatched-lines"]),
     ...(options.managementPath === undefined ? [] : ["--allow-management-path"]),
     ...((options.allowDeleteUnmanaged ?? []).length === 0 ? [] : ["--allow-delete-unmanaged"]),
     ...(options.rollout === undefined ? [] : ["rollout options"]),

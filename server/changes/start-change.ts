@@ -11,9 +11,27 @@ import { recordTitle, refuseWriteOptions } from "./ownership-only.ts";
 import { checkRollout } from "./rollout-request.ts";
 
 export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "policy" | "includeDrift"> {
-  const { unrelated = "refuse", managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout } = request;
+  const {
+    unrelated = "refuse",
+    managementPath,
+    unmatchedLines,
+    allowDeleteUnmanaged,
+    checks,
+    serviceChecks,
+    rollout,
+  } = request;
   const { title, comment } = request;
-  return { title, comment, unrelated, managementPath, allowDeleteUnmanaged, checks, serviceChecks, rollout };
+  return {
+    title,
+    comment,
+    unrelated,
+    managementPath,
+    unmatchedLines,
+    allowDeleteUnmanaged,
+    checks,
+    serviceChecks,
+    rollout,
+  };
 }
 
 export type ChangeContext = Pick<RequestContext, "store" | "caches" | "temporal" | "timing" | "transactionLimit">;

@@ -76,16 +76,20 @@ export async function submitJob(context: CiContext, job: CiJob, { content, commi
 }
 
 function permissionsOf({ options }: CiContent): CiJob["permissions"] {
-  const { managementPath, allowDeleteUnmanaged = [], serviceChecks = "run", checks = [] } = options;
+  const { managementPath, unmatchedLines, allowDeleteUnmanaged = [], serviceChecks = "run", checks = [] } = options;
   return {
     digest: jsonDigest({
       managementPath,
+      unmatchedLines,
       allowDeleteUnmanaged: [...allowDeleteUnmanaged].sort(),
       serviceChecks,
       checks,
     }),
     terms: [
       ...(managementPath === undefined ? [] : ["May change management access on devices without automatic rollback."]),
+      ...(unmatchedLines === undefined
+        ? []
+        : ["May write CLI lines without a known undo on devices without automatic rollback."]),
       ...allowDeleteUnmanaged.map((path) => `May delete the unmanaged node ${path}.`),
       ...(serviceChecks === "skip" ? ["The health checks of services are skipped."] : []),
     ],

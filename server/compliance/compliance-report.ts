@@ -98,7 +98,7 @@ function ruleView(rule: StoredRule, waiverView = waiverTerms): RuleView {
   const { name, description, severity, devices, subject, where, condition, required, unique, uniqueBy } = rule;
   return {
     ...{ name, description, severity, devices, where, condition, required, unique, uniqueBy },
-    ...("path" in subject ? { path: subject.path } : { resource: subject.kind }),
+    ...("kind" in subject ? { resource: subject.kind } : subject),
     waivers: rule.waivers.map(waiverView),
   };
 }

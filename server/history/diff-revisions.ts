@@ -16,6 +16,13 @@ import type { ServerContext } from "../server-context.ts";
 import { hiddenParameters, redactedParameters } from "../services/hidden-parameters.ts";
 import { hideNamed } from "../../services/review/parameter-secrets.ts";
 import { items } from "../../services/review/stored-json.ts";
+import { must } from "../../graph/documents/typed-documents.ts";
+import { treeFromItems } from "../../codec/items.ts";
+import type { DataTree } from "../../model/tree.ts";
+import { parseInstancePath } from "../../model/paths/parse-path.ts";
+import { isWithin, parentPathText } from "../../model/path.ts";
+import { changedLines } from "../../plan/cli/changed-lines.ts";
+import { idOf } from "../../codec/cli/pattern.ts";
 
 interface Span {
   readonly from: number;
@@ -35,7 +42,7 @@ export async function diffRevisions(context: ServerContext, { from, to }: Span, 
       await store.desiredDevice(id, { revision: from }),
       await store.desiredDevice(id, { revision: to }),
     ];
-    devices.push(diffDevice(name(id), old, now));
+    devices.push(await withLines(context, diffDevice(name(id), old, now), old, now));
   }
   devices.sort((a, b) => compareText(a.device, b.device));
   const [hidden, redacted] = [await hiddenParameters(context), await redactedParameters(context, mayExport)];
@@ -84,6 +91,35 @@ async function writtenBetween(store: GraphStore, { from, to }: Span): Promise<re
 }
 
 type DeviceDiff = Pick<DiffView, "moduleSets" | "items" | "links"> & { readonly device: string };
+
+async function withLines(
+  context: ServerContext,
+  diff: DeviceDiff,
+  old: DesiredDevice | undefined,
+  now: DesiredDevice | undefined,
+): Promise<DeviceDiff> {
+  const [moduleSet, other] = new Set([old, now].flatMap((side) => side?.moduleSet ?? []));
+  if (moduleSet === undefined || other !== undefined || diff.items[0]?.path.startsWith(`/${idOf("")}`) !== true)
+    return diff;
+  const schema = await context.schemaOf(moduleSet);
+  const treeOf = (side: DesiredDevice | undefined): DataTree =>
+    must(
+      "desired state",
+      treeFromItems(
+        schema,
+        Array.from(side?.items.values() ?? [], ({ item }) => item),
+      ),
+    );
+  const [before, after] = [treeOf(old), treeOf(now)];
+  // The lines of a new or deleted block stand with its first item.
+  const whole = new Set(diff.items.filter((each) => !each.before || !each.after).map(({ path }) => path));
+  const items = diff.items.map((each) => {
+    if (isWithin(parentPathText(each.path), whole)) return { ...each, lines: { context: [], before: [], after: [] } };
+    const parsed = parseInstancePath(schema, each.path);
+    return { ...each, lines: parsed.kind === "ok" ? changedLines(before, after, parsed.value.path) : undefined };
+  });
+  return { ...diff, items };
+}
 
 function diffDevice(device: string, old: DesiredDevice | undefined, now: DesiredDevice | undefined): DeviceDiff {
   return {

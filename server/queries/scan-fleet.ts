@@ -16,6 +16,7 @@ import type {
   SchemaPaths,
   Subject,
   Unanswerable,
+  LinesSubject,
 } from "../../analysis/query/subject.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
@@ -49,7 +50,7 @@ export function queryTurns(afterPause?: () => void): RunSteps {
   return sharedTurns(TURN_MS, PAUSE_MS, afterPause);
 }
 
-export function readersOf({ devices }: Fleet, subject: Subject): Readers {
+export function readersOf({ devices }: Fleet, subject: Subject | LinesSubject): Readers {
   const models = new Set(devices.flatMap(({ model }) => model ?? []));
   return new Map([...models].map((model) => [model, nodeReader(subject, model)]));
 }
@@ -61,7 +62,7 @@ export function readersOf({ devices }: Fleet, subject: Subject): Readers {
 export async function* scanFleet(
   store: GraphStore,
   fleet: Fleet,
-  subject: Subject,
+  subject: Subject | LinesSubject,
   { mayMatch, turns = queryTurns(), readers = readersOf(fleet, subject) }: ScanOptions = {},
 ): AsyncGenerator<DeviceAnswer> {
   const { revision, devices } = fleet;

@@ -7,6 +7,7 @@ import { syncAfterPlan } from "./sync-after-plan.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import { recordReach } from "../devices/reach.ts";
 import { inGroups } from "../in-groups.ts";
+import { recordCliTest } from "../plans/planning/cli-refusals.ts";
 
 export interface PlanEnd {
   readonly outcomes: readonly DeviceOutcome[];
@@ -32,11 +33,13 @@ export async function recordOutcomes(
         ? `${plan}/${device}/${retry ?? state}`
         : `${transaction}/${device}/${outcome.kind}/${String(outcome.warnings?.length ?? 0)}`;
     await store.recordOutcome({ plan, transaction, device, outcome, key });
+    const section = entriesFor(stored.sections, [device])[0]?.section;
+    if (outcome.test !== undefined && section !== undefined) await recordCliTest(store, section, outcome.test);
     // A device test repeats an outcome after its locks are released. Its transactions have recorded the condition.
     if (outcome.test !== undefined) return;
     const sync = await syncAfterPlan(context, {
       outcome: { device, ...outcome },
-      section: entriesFor(stored.sections, [device])[0]?.section,
+      section,
       revision: verified,
       unrelated: isAfterLoss ? "allow" : stored.options.unrelated,
     });

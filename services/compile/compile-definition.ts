@@ -18,6 +18,7 @@ import { nestedTemplates } from "../nested/nested-templates.ts";
 export interface CompiledRule {
   readonly rule: Rule;
   readonly rounds: Rounds;
+  readonly lines: Template | undefined;
   readonly value: DataTemplate | undefined;
   readonly anchor: DataTemplate | undefined;
   /** The template that a key value of the path is. */
@@ -55,6 +56,7 @@ function compileRule(rule: Rule, parameters: KnownNames["parameters"], errors: D
   const rounds = compileRounds(rule, parameters, errors);
   const { names } = rounds;
   const value = rule.value && take(readDataTemplate(rule.value.data, names));
+  const lines = rule.lines === undefined ? undefined : take(readTemplate(rule.lines, rule.pathPosition, names));
   const anchor = rule.insert?.anchor && take(readDataTemplate(rule.insert.anchor, names));
   if (rule.absent && rule.value !== undefined)
     errors.push(
@@ -86,5 +88,5 @@ function compileRule(rule: Rule, parameters: KnownNames["parameters"], errors: D
     templates.set(text, read);
     return read;
   };
-  return { rule, rounds, value, anchor, keyTemplate };
+  return { rule, rounds, lines, value, anchor, keyTemplate };
 }

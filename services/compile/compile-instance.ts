@@ -20,6 +20,7 @@ import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/do
 import { claimScopes, claimYields } from "../exclusive/rule-claims.ts";
 import { withKeyYields } from "./key-yields.ts";
 import type { Steps } from "../../model/steps.ts";
+import { linesYields } from "../lines/line-yields.ts";
 
 interface Compilation {
   readonly service: string;
@@ -65,18 +66,36 @@ function* ruleYields(
   compiled: CompiledRule,
   compilation: Compilation,
 ): Generator<Result<readonly Yield[]> | undefined> {
-  const { runner, target } = compilation;
+  const { runner, target, budget } = compilation;
+  const { rule, lines } = compiled;
   let place: Result<NodePlace> | undefined;
+  let isEmpty = true;
+  const yieldsIn = (scope: Scope): Result<readonly Yield[]> => {
+    if (lines !== undefined)
+      return linesYields(lines, { base: baseOf(rule, compilation), target, rule, scope, budget });
+    place ??= placeOf(rule, target);
+    return place.kind === "ok" ? roundYields(compiled, place.value, scope, compilation) : place;
+  };
   for (const scope of runner.scopes(compiled.rounds)) {
     if (scope?.kind !== "ok") {
       yield scope;
       continue;
     }
-    place ??= placeOf(compiled.rule, target);
-    const made = place.kind === "ok" ? roundYields(compiled, place.value, scope.value, compilation) : place;
+    const made = yieldsIn(scope.value);
+    isEmpty = false;
     const more = Math.max((made.kind === "ok" ? made.value : made.diagnostics).length - 1, 0);
     yield runner.count(compiled.rounds, more) ?? made;
   }
+  // Only a round shows which list the lines are in, so a list without entries would go unclaimed.
+  if (lines !== undefined && rule.exclusive && rule.for.length > (isEmpty || rule.when !== undefined ? 0 : 1))
+    yield failure([
+      ruleProblem(
+        "rule-exclusive",
+        "exclusive lines allow one loop, which is not empty and has no condition",
+        rule.position,
+        "a rule with the path of the list",
+      ),
+    ]);
 }
 
 function* ruleClaims(
@@ -85,7 +104,7 @@ function* ruleClaims(
 ): Generator<Result<readonly Yield[]> | undefined> {
   const { rule, rounds } = compiled;
   const { runner, target, budget } = compilation;
-  if (rule.exclusive !== true) return;
+  if (rule.exclusive !== true || rule.lines !== undefined) return;
   const claims = (template: NodePlace, scope: Scope): Result<readonly Yield[]> => {
     const path = filledPath(compiled, listPath(template.path), scope, compilation);
     if (path.kind === "error") return path;
@@ -134,13 +153,14 @@ function roundYields(
   return withPlacement(yields.value, place.schema, { ...rule.insert, anchor: anchor?.value }, target);
 }
 
-function yieldContext(
-  { relation, scope, onRemove, position }: Rule,
-  { schema }: NodePlace,
-  { service, target }: Compilation,
-): YieldContext {
+function baseOf({ relation, scope, onRemove, position }: Rule, { service }: Compilation): YieldContext["base"] {
+  return { service, relation, scope, onRemove, writer: position };
+}
+
+function yieldContext(rule: Rule, { schema }: NodePlace, compilation: Compilation): YieldContext {
+  const { target } = compilation;
   return {
-    base: { service, relation, scope, onRemove, writer: position },
+    base: baseOf(rule, compilation),
     // A plan cannot tell which parameters feed a secret inside a subtree, so it could not redact a literal.
     target: isParentSchema(schema) ? { ...target, acceptsLiteral: () => false } : target,
   };

@@ -61,7 +61,7 @@ function readValue(data: PositionedValue, names: KnownNames): Result<DataTemplat
   }
 }
 
-function stringTemplate(template: Template): DataTemplate {
+export function stringTemplate(template: Template): DataTemplate {
   const [only, ...more] = template.parts;
   if (typeof only !== "object" || more.length > 0)
     return (scope, budget) => mapOk(fill(template, scope, budget), (text) => scalarAt(text, template.position));

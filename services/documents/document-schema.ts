@@ -37,12 +37,16 @@ const insert = z.union(
 export const LOOP = /^\s*((?!(?:params|device)\b|__)[A-Za-z_][A-Za-z0-9_]*)\s+in\s+(\S[\s\S]*)$/;
 const loop = z.string().regex(LOOP, "NAME in EXPRESSION, where NAME is not params or device");
 
+const lines = z.string().regex(/\S/, "configuration lines").max(SERVICE_LIMITS.textLength).optional();
+
 const rule = z.strictObject({
   path: z
     .string()
     .min(1)
     .max(SERVICE_LIMITS.textLength)
+    .optional()
     .describe("Path of the data node. `${..}` is allowed only in quoted key values; `$$` is one dollar sign."),
+  lines: lines.describe("For CLI devices, in place of path and value: configuration lines, indented as on the device."),
   value: value
     .optional()
     .describe(
@@ -72,6 +76,20 @@ const rule = z.strictObject({
     .default("delete")
     .describe("Whether to delete the node when no service uses it."),
 });
+
+const pathOrLines = rule
+  .superRefine((given, context) => {
+    if (given.lines === undefined && given.path === undefined)
+      context.addIssue({ code: "invalid_type", expected: "string", input: undefined, path: ["path"] });
+    for (const field of given.lines === undefined ? [] : ["path", "value", "insert"].filter((each) => each in given))
+      context.addIssue({ code: "custom", path: [field], message: `a rule with lines takes no ${field}` });
+  })
+  .meta({
+    oneOf: [
+      { properties: { path: true, lines: false }, required: ["path"] },
+      { properties: { lines: true, path: false, value: false, insert: false }, required: ["lines"] },
+    ],
+  });
 
 const family = z.enum(FAMILIES.map((each) => each.name));
 const fields = z.record(z.string(), z.unknown());
@@ -199,6 +217,8 @@ export const complianceSchema = z
       .meta({ enum: [...KINDS.keys()] })
       .optional()
       .describe("A resource kind, in place of `path`."),
+    lines: lines.describe("For CLI devices, in place of `path`: lines that must be there. `*` matches any text."),
+    forbidden: z.boolean().optional().describe("None of the lines may be there."),
     where: expression.describe("A CEL condition on `value`. The rule ignores nodes for which it is false."),
     condition: expression.describe("A CEL condition on `value` that each node must satisfy."),
     required: z.boolean().optional().describe("A device without such a node fails."),
@@ -213,6 +233,7 @@ export const complianceSchema = z
     oneOf: [
       { properties: { path: true, resource: false }, required: ["path"] },
       { properties: { path: false, resource: true }, required: ["resource"] },
+      { properties: { lines: true, path: false, resource: false }, required: ["lines"] },
     ],
   })
   .describe("A compliance rule: a requirement on the desired configuration of devices.");
@@ -229,7 +250,12 @@ export const definitionSchema = z
       .describe(
         "JSON Schema (2020-12) of the parameters. With `properties`, `additionalProperties` defaults to false.",
       ),
-    rules: z.array(rule).min(1).max(SERVICE_LIMITS.rules).optional().describe("The rules to apply on each target."),
+    rules: z
+      .array(pathOrLines)
+      .min(1)
+      .max(SERVICE_LIMITS.rules)
+      .optional()
+      .describe("The rules to apply on each target."),
     resources: z
       .array(resourceRule)
       .min(1)

@@ -11,6 +11,8 @@ import type { RuleInsert, RuleValue } from "./rule-fields.ts";
 export interface Rule {
   /** Path template: `${..}` only in quoted key values. */
   readonly path: string;
+  /** With these, the path is empty. */
+  readonly lines?: string;
   readonly pathPosition: SourcePosition;
   /** Undefined where only existence is meant. */
   readonly value: RuleValue | undefined;

@@ -327,8 +327,9 @@ function definitionOf(value: PositionedValue): Result<DefinitionDocument> {
     rules: (data.rules ?? []).map((rule, index) => {
       const at = (field: string): SourcePosition => positionAt(value, ["rules", index, field]);
       return {
-        path: rule.path,
-        pathPosition: at("path"),
+        path: rule.path ?? "",
+        ...(rule.lines !== undefined && { lines: rule.lines }),
+        pathPosition: at(rule.lines === undefined ? "path" : "lines"),
         value: ruleValue(valueAt(value, ["rules", index, "value"])),
         absent: rule.absent === true,
         ...(rule.exclusive === true && { exclusive: true }),

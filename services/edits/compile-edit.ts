@@ -99,7 +99,7 @@ function compileLoad(
 ): Result<CompiledEdit> {
   const read = fileYields(file, base, target);
   if (read.kind === "error") return read;
-  const { yields, skipped = [] } = read.value;
+  const { yields, skipped = [], clear: negated = [] } = read.value;
   const subtrees = replace.map((text): Result<string> => {
     const parsed = parseDevicePath(target.schema, target.desired, text);
     if (parsed.kind === "error") return parsed;
@@ -115,7 +115,10 @@ function compileLoad(
   });
   const clear = allOk(subtrees);
   if (clear.kind === "error") return clear;
-  return mapOk(withKeyTargets({ yields, clear: clear.value }, { base, target }), (edit) => ({ ...edit, skipped }));
+  return mapOk(withKeyTargets({ yields, clear: [...clear.value, ...negated] }, { base, target }), (edit) => ({
+    ...edit,
+    skipped,
+  }));
 }
 
 function startOf(source: string): SourcePosition {

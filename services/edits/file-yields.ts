@@ -9,7 +9,7 @@ import { formatInstancePath } from "../../model/path.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import { displayValue } from "../../model/value.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { readDataOrGoal } from "../../plan/device/read-data-file.ts";
+import { isCliText, readDataOrGoal } from "../../plan/device/read-data-file.ts";
 import { withoutVolatile } from "../../plan/device/without-nodes.ts";
 import { type YieldBase, bareYield, inListedOrder, memberYields } from "../compile/node-yields.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
@@ -18,6 +18,8 @@ import type { DesiredDevice } from "../desired-state.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
 import type { LoadEdit } from "./edit.ts";
 import { parseDevicePath } from "./device-path.ts";
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import { loadedLines } from "../lines/loaded-lines.ts";
 
 export interface EditTarget extends CompileTarget {
   readonly desired: DesiredDevice;
@@ -30,19 +32,31 @@ interface FileYields {
   readonly yields: readonly Yield[];
   /** Paths of the volatile entries that were left out. */
   readonly skipped?: readonly string[];
+  readonly clear?: readonly string[];
 }
 
 const FINGERPRINT = /^secret [^\s:]+:[0-9a-f]{12}$/u;
 
 export function fileYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Result<FileYields> {
-  const isYaml =
-    /\.ya?ml$/iu.test(file.name) || !(looksLikeXml(file.text) || /^\s*[{[]/u.test(withoutTerminalLines(file.text)));
-  const read = isYaml
-    ? mapOk(yamlYields(file, base, target), (yields) => ({ yields }))
-    : treeYields(file, base, target);
+  const read = readFile(file, base, target);
   if (read.kind === "error") return read;
   const kept = allOk(read.value.yields.map((each) => withStoredSecret(each, target)));
   return mapOk(kept, (yields) => ({ ...read.value, yields }));
+}
+
+function readFile(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Result<FileYields> {
+  const isYaml = /\.ya?ml$/iu.test(file.name);
+  const dialect = isYaml ? undefined : dialectOf(target.schema);
+  if (dialect !== undefined && isCliText(file.text))
+    return mapOk(loadedLines(dialect, file, target), ({ tree, clear }) => ({
+      yields: itemsOf(tree)
+        .filter(isConfigured)
+        .map((item) => itemYield(item, base, target)),
+      clear,
+    }));
+  if (!isYaml && (looksLikeXml(file.text) || /^\s*[{[]/u.test(withoutTerminalLines(file.text))))
+    return treeYields(file, base, target);
+  return mapOk(yamlYields(file, base, target), (yields) => ({ yields }));
 }
 
 function yamlYields({ name, text }: LoadEdit["file"], base: YieldBase, target: EditTarget): Yields {
@@ -59,7 +73,7 @@ function yamlYields({ name, text }: LoadEdit["file"], base: YieldBase, target: E
       "rule-value",
       "not a YANG-modelled configuration",
       base.writer,
-      "XML, JSON or a YAML map of top-level nodes; CLI syntax is not supported",
+      "XML, JSON or a YAML map of top-level nodes; CLI syntax is not supported by this device's provider",
     ),
   ]);
 }

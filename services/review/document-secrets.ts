@@ -4,6 +4,7 @@ import { type SecretSource, secretNames } from "../compile/secret-parameters.ts"
 import { entriesOf, isCollection } from "../discovery/document-text.ts";
 import { LOOP } from "../documents/document-schema.ts";
 import { items, member } from "./stored-json.ts";
+import { secretStart } from "../../codec/cli/secret-words.ts";
 
 /** Whether the node at these steps, each `[MODULE:]NAME`, is a secret. */
 export type SecretTest = (steps: readonly string[]) => boolean;
@@ -45,8 +46,22 @@ function mapRule(rule: unknown, visit: Visitor): unknown {
     return shown === value ? part : `[${key}=${String(shown)}]`;
   });
   return mapMembers(rule, (key, each) =>
-    key === "path" ? path : key === "value" ? mapScalars(each, visit, steps) : each,
+    key === "lines"
+      ? mapLines(String(each), visit)
+      : key === "path"
+        ? path
+        : key === "value"
+          ? mapScalars(each, visit, steps)
+          : each,
   );
+}
+
+/** Visits the part of each configuration line that looks like a secret. */
+function mapLines(lines: string, visit: Visitor): string {
+  return lines.replace(/\S.*/gu, (line) => {
+    const start = secretStart(line);
+    return start === undefined ? line : line.slice(0, start) + String(visit(line.slice(start), ["secret"]));
+  });
 }
 
 function sourcesOf(entry: unknown, walk: (visit: Visitor) => unknown, isSecret: SecretTest): readonly SecretSource[] {

@@ -15,6 +15,7 @@ import { discoveryReport, foundCommitClass } from "./discovery-report.ts";
 import { type IdentifiedDevice, withIdentifiedDevice } from "./identify-device.ts";
 import { DownloadCache, downloadsDocument } from "./module-downloads.ts";
 import { probeReport } from "./probe-report.ts";
+import { dialectOf } from "../../../codec/cli/dialect.ts";
 
 export interface ContactOptions {
   readonly registry: ProviderRegistry;
@@ -49,6 +50,7 @@ async function storeContact(
 ): Promise<ContactResult> {
   const { documents } = options;
   const { device, connection, profile, announced } = identified;
+  await refuseStoppedDaemons(documents, identified, set);
   const downloads = await storeTexts(options, set, request.previous?.downloads);
   const discovery: DiscoveryDocument = { format: "tenure-discovery/1", ...discoveryReport(identified, set) };
   return {
@@ -65,6 +67,23 @@ async function storeContact(
     discovery: await documents.put(canonicalText(discovery)),
     downloads,
   };
+}
+
+/** The next import would delete a stopped daemon's lines from desired state. */
+async function refuseStoppedDaemons(
+  documents: DeviceDocuments,
+  { device }: IdentifiedDevice,
+  { schema }: DiscoveredModules,
+): Promise<void> {
+  const running = dialectOf(schema)?.daemons;
+  if (running === undefined || device.moduleSet === undefined) return;
+  const stopped = dialectOf(await documents.schemaOf(device))?.daemons.filter((each) => !running.includes(each)) ?? [];
+  const disabled = device.providerOptions?.["disabledDaemons"]?.split(",") ?? [];
+  if (stopped.every((each) => disabled.includes(each))) return;
+  throw new RefusedError(
+    `${device.name} is unchanged: not running: ${stopped.join(", ")}. Start it; if it is off for good, add --provider-option disabledDaemons=${stopped.join()}`,
+    [],
+  );
 }
 
 const TEXTS_PER_REQUEST = 100;

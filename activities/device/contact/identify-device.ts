@@ -73,7 +73,11 @@ async function identify<T>(search: Search, candidate: DeviceReference, work: Wor
       if (!keeps(profile, connection)) return undefined;
       const list = canListModules(connection) ? await connection.listModules() : { modules: [] };
       const isSilent = list.modules.every(({ name }) => isProtocolModule(name));
-      moduleLines = [...moduleLines, ...[...list.modules, ...(isSilent ? search.folder : [])].map(moduleLine)];
+      moduleLines = [
+        ...moduleLines,
+        ...(list.identity ?? []),
+        ...[...list.modules, ...(isSilent ? search.folder : [])].map(moduleLine),
+      ];
       if (!keeps(profile, connection)) return undefined;
       const advertised = [...connection.announcement, ...moduleLines];
       const identified = { ...chosen, device, connection, list, advertised, profiles };

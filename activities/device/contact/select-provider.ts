@@ -24,7 +24,8 @@ export function endpointCandidates(
     .filter((provider) =>
       [...(profiles[provider.name] ?? []), ...provider.profiles].some(({ name }) => name === device.profile),
     );
-  const candidates = (withProfile.length > 0 ? withProfile : registry.enabled()).flatMap((provider) =>
+  const usual = registry.enabled().filter(({ isOnlyByName }) => isOnlyByName !== true);
+  const candidates = (withProfile.length > 0 ? withProfile : usual).flatMap((provider) =>
     transportsOf(provider)
       .filter((transport) => transport === (choice.transport ?? transport))
       .map((transport) => candidate(provider, transport, device, choice)),

@@ -9,6 +9,8 @@ import { checkStaged, discardOwn, discardingOnError, foreignEdits, stage } from 
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError } from "./step-error.ts";
 import { type WriteSession, lockTargets, tryLocks, withReadSession, withWriteSession } from "./write-session.ts";
+import { plannedCommands } from "../../../plan/cli/planned-commands.ts";
+import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 
 export function preflight(attempt: DeviceAttempt): Promise<void> {
   if (attempt.progress.operations > 0)
@@ -39,6 +41,7 @@ export async function withStagedChange(session: WriteSession, next: (change: Cha
     await refuseStale(attempt, running);
     if (foreign !== undefined) throw new StepError("stale", `${foreign}; nothing was discarded, nothing sent`);
     await rebase(attempt, running);
+    refuseOtherCommands(attempt);
     const change = await attempt.change(attempt.base.operations, running);
     if (writer.candidate !== undefined) await attempt.fence("edit");
     await discardingOnError(session, async () => {
@@ -74,6 +77,17 @@ function refuseUnapprovedSequence({ attempt: { base, job }, writer }: WriteSessi
   if (isSequenceApproved(writer.sequence, base.section.write?.sequence ?? implied)) return;
   const how = writer.sequence === "ordered" ? "its change as several requests" : "its deletes as a separate commit";
   throw new StepError("stale", `the plan was not approved for sending ${how}. Run: tenure plan refresh ${job.plan}`);
+}
+
+/** Commands also depend on lines that the plan does not change. */
+function refuseOtherCommands({ base: { section, planned, operations }, job }: DeviceAttempt): void {
+  if (section.cli === undefined) return;
+  const now = plannedCommands(planned, applyOperations(planned, operations));
+  if (now.kind === "ok" && now.value?.commands.join("\n") === section.cli.commands.join("\n")) return;
+  throw new StepError(
+    "stale",
+    `the change now needs other commands than were approved. Run: tenure plan refresh ${job.plan}`,
+  );
 }
 
 async function refuseStale(attempt: DeviceAttempt, running: Snapshot): Promise<void> {

@@ -18,7 +18,8 @@ export async function sendCommit(session: WriteSession, change: Change): Promise
   const { attempt, writer } = session;
   await attempt.fence("commit");
   const seconds = Math.ceil(attempt.job.timing.confirmWindowMs / 1000);
-  const timer = attempt.progress.commitClass === "direct" ? undefined : { seconds, id: pendingId(attempt) };
+  const onStart = (commitId: string): Promise<void> => attempt.report({ commitId });
+  const timer = attempt.progress.commitClass === "direct" ? undefined : { seconds, id: pendingId(attempt), onStart };
   const parts: PartAnswer[] = [];
   try {
     const reply = await writer.commit({ ...change, onAnswer: (part) => parts.push(part) }, timer);
@@ -81,7 +82,9 @@ async function afterFailedCommit(
   const isShown = (await attempt.held(running)) === "planned" && isProvable(attempt.base, facts.authorship);
   if (isOpen && !isConflict && isShown && verifyExpected(attempt.base, running).mismatches.length === 0) return;
   // Without a lock, the cause of the error may be another client's edit, which this read would show as ours.
-  if (lockTargets(session).length > 0) await attempt.report(await firstReadFacts(attempt, running));
+  // On a CLI device, only this read shows the lines that the write erased.
+  if (lockTargets(session).length > 0 || attempt.base.section.cli !== undefined)
+    await attempt.report(await firstReadFacts(attempt, running));
   await compensate(session, running).catch((cause: unknown) => {
     attempt.warn(
       `a part of the change took effect and may block management access; its undo in the open session failed: ${attempt.describe(cause)}`,

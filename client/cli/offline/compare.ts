@@ -58,7 +58,7 @@ export function addCompare(program: Command, cli: CliRun): void {
     usage: "compare <desired> <observed>",
     summary:
       "List the operations that turn the observed configuration into the desired one, in execution order. " +
-      "Files are XML, JSON or goal files; - is standard input. Exit code 3 if they differ.",
+      "Files are XML, JSON, CLI text or goal files; - is standard input. Exit code 3 if they differ.",
     examples: [
       "tenure compare --yang ./models desired.json running.xml",
       "tenure show r1 | tenure compare --yang ./models - running.xml",
@@ -66,7 +66,7 @@ export function addCompare(program: Command, cli: CliRun): void {
       "tenure compare --yang ./models --as netconf desired.json - < running.xml > edit.xml",
     ],
     options: [
-      yangOption(),
+      yangOption().makeOptionMandatory(false),
       profileOption("read and compare the observed file as a drift check would"),
       moduleOption(),
       featuresOption(),
@@ -127,7 +127,7 @@ async function readConfiguration(
   const read = await readSaved(
     schema,
     file,
-    { ...reading, format: formatOfFile(file), nodes: "config" },
+    { ...reading, format: formatOfFile(file, schema), nodes: "config" },
     readDataOrGoal,
   );
   if (read.kind === "ok") reportWarnings(session, read.warnings);

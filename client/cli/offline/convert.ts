@@ -25,6 +25,8 @@ import {
 import { type ProfileOptions, chosenProfile, readDeviceFile, scopeWarnings } from "./device-profile.ts";
 import { featuresIn, loadSchema } from "./schema.ts";
 import { printDocument } from "../output/terminal-text.ts";
+import { dialectOf } from "../../../codec/cli/dialect.ts";
+import { configText } from "../../../codec/cli/print-lines.ts";
 
 interface ConvertOptions extends SchemaOptions, ProfileOptions {
   readonly from?: DataFormat;
@@ -36,15 +38,16 @@ export function addConvert(program: Command, cli: CliRun): void {
   addCommand<ConvertOptions>(program, cli, {
     usage: "convert <file>",
     summary:
-      "Convert data between XML and RFC 7951 JSON, or to the canonical goal file. FILE - is standard input. Types, keys " +
+      "Convert data between XML, RFC 7951 JSON and CLI text, or to the canonical goal file. FILE - is standard input. Types, keys " +
       "and names are checked; for everything else see validate.",
     examples: [
       "tenure convert --yang ./models --from xml --to json running.xml",
       "tenure convert --yang ./models --from json --to xml --envelope config - < change.json",
       "tenure convert --yang ./models --from xml --to goal get-config-reply.xml",
+      "tenure convert --profile cisco-ios-cli --to json running.cfg",
     ],
     options: [
-      yangOption(),
+      yangOption().makeOptionMandatory(false),
       profileOption("read the file as an import would, and list unmanaged nodes"),
       moduleOption(),
       featuresOption(),
@@ -66,7 +69,12 @@ export function addConvert(program: Command, cli: CliRun): void {
       const file = await readDeviceFile(argument(args, 0), profile);
       const schema = await loadSchema(session, options, featuresIn(file));
       const nodes = options.to === "goal" ? "config" : "all";
-      const read = await readSaved(schema, file, { format: options.from ?? formatOfFile(file), nodes, profile });
+      const read = await readSaved(schema, file, {
+        format: options.from ?? formatOfFile(file, schema),
+        nodes,
+        profile,
+        isVerbatim: options.to === "cli",
+      });
       const tree = await fitting(read, file, TOLERANT_READ);
       const text = written(tree, options, file.name);
       if (read.kind === "ok") reportWarnings(session, [...read.warnings, ...scopeWarnings(tree)]);
@@ -80,7 +88,7 @@ export function addConvert(program: Command, cli: CliRun): void {
       session.result(
         {
           form: options.to,
-          content: options.to === "xml" ? text : (JSON.parse(text) as unknown),
+          content: options.to === "xml" || options.to === "cli" ? text : (JSON.parse(text) as unknown),
           unmanaged: tree.unmanaged,
           warnings: tree.readWarnings,
         },
@@ -95,6 +103,11 @@ function written(tree: DataTree, options: ConvertOptions, name: string): string 
   switch (options.to) {
     case "goal":
       return renderGoal(tree);
+    case "cli": {
+      const dialect = dialectOf(tree.schema);
+      if (dialect === undefined) throw usageError("--to cli needs --profile with a CLI profile, and no --yang");
+      return `${configText(dialect, tree.roots, (inFileOrder) => inFileOrder)}end\n`;
+    }
     case "json":
       return layOutJson(needed(dataToJson(tree, { defaults: "tag" }), `${name} has no JSON form`));
     case "xml":

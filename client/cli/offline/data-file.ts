@@ -4,17 +4,19 @@ import { withoutTerminalLines } from "../../../codec/input/terminal-capture.ts";
 import type { ReadTree } from "../../../codec/data-scope.ts";
 import { type Result, failure } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
-import { type FileReading, readData } from "../../../plan/device/read-data-file.ts";
+import { type FileReading, isCliText, readData } from "../../../plan/device/read-data-file.ts";
 import { vendorProfile } from "./profile-file.ts";
 import { withProfileHints } from "./device-profile.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import type { TextFile } from "../../text-file.ts";
+import { dialectOf } from "../../../codec/cli/dialect.ts";
 
-export const DATA_FORMATS = ["xml", "json"] as const;
+export const DATA_FORMATS = ["xml", "json", "cli"] as const;
 export type DataFormat = (typeof DATA_FORMATS)[number];
 
 /** By the first character, which settles it for both; by the name of an empty file. */
-export function formatOfFile({ name, text }: TextFile): DataFormat {
+export function formatOfFile({ name, text }: TextFile, schema?: Schema): DataFormat {
+  if (schema !== undefined && dialectOf(schema) !== undefined && isCliText(text)) return "cli";
   const first = /[^ \t\r\n]/.exec(withoutTerminalLines(text))?.[0];
   if (looksLikeXml(text)) return "xml";
   if (first === "{" || first === "[") return "json";
@@ -22,7 +24,7 @@ export function formatOfFile({ name, text }: TextFile): DataFormat {
   if (name.endsWith(".json")) return "json";
   const found = first === undefined ? "it is empty" : `it begins with ${JSON.stringify(first)}`;
   throw usageError(
-    `${name} is neither XML nor JSON: ${found}. Save the configuration in one of these formats, not as CLI commands`,
+    `${name} is neither XML nor JSON: ${found}. Save the configuration in one of these formats, not as CLI commands, or name a CLI profile with --profile`,
   );
 }
 

@@ -12,7 +12,9 @@ export interface ModuleOptions {
 }
 
 export interface SchemaOptions extends ModuleOptions {
-  readonly yang: string;
+  /** Absent with a CLI profile. */
+  readonly yang?: string | undefined;
+  readonly profile?: string;
 }
 
 export const yangOption = (): Option =>

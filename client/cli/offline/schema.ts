@@ -7,6 +7,7 @@ import {
   type CompileOptions,
   type ModuleSelector,
   type YangSource,
+  compileYang,
   parseYangModule,
   readModuleHeader,
 } from "../../../model/yang/compile-yang.ts";
@@ -21,6 +22,9 @@ import { reportWarnings } from "./findings.ts";
 import { readAdvertisedSet } from "./schema-capabilities.ts";
 import type { ModuleOptions, SchemaOptions } from "./schema-options.ts";
 import { counted } from "../../../plan/text/value-text.ts";
+import { loadProfile } from "./profile-file.ts";
+import { CLI_MODULE } from "../../../codec/cli/pattern.ts";
+import { dialectModule } from "../../../codec/cli/dialect.ts";
 
 export interface LoadedYang {
   readonly sources: readonly YangSource[];
@@ -81,6 +85,7 @@ export function moduleSelector(text: string): ModuleSelector {
  * `invalid-yang` if no module is usable or one named by `--module` is not.
  */
 export async function loadSchema(session: Session, options: SchemaOptions, saved?: SavedFeatures): Promise<Schema> {
+  if (options.yang === undefined) return dialectSchema(options.profile);
   const job = await loadYang(options.yang, options, "tolerant", saved);
   const loaded = await schemaLoader.load(cacheKey(job), () => job);
   if (loaded.kind === "error") throw invalidYang(options.yang, loaded.diagnostics);
@@ -92,6 +97,18 @@ export async function loadSchema(session: Session, options: SchemaOptions, saved
       `${counted(warnings.length, "warning")} about the modules: tenure yang check ${options.yang} --tolerant`,
     );
   return schema;
+}
+
+async function dialectSchema(profile: string | undefined): Promise<Schema> {
+  const dialect = profile === undefined ? undefined : (await loadProfile(profile)).dialect;
+  if (dialect === undefined)
+    throw usageError("required option '--yang <dir>' not specified; only a CLI profile needs none");
+  const compiled = compileYang([{ name: CLI_MODULE, text: dialectModule(dialect) }], {
+    implement: "all",
+    features: "all",
+  });
+  if (compiled.kind === "error") throw invalidYang(`profile ${profile ?? ""}`, compiled.diagnostics);
+  return compiled.value;
 }
 
 function cacheKey({ sources, options }: LoadedYang): string {

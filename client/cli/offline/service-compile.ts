@@ -21,7 +21,7 @@ export function addServiceCompile(service: Command, cli: CliRun): void {
       "tenure service compile --yang ./models --base r1.goal.json --from goal --policy policy.yaml --json service.yaml",
     ],
     options: [
-      yangOption(),
+      yangOption().makeOptionMandatory(false),
       profileOption("its rules for reading the base, its secrets and its validation exemptions apply"),
       moduleOption(),
       featuresOption(),

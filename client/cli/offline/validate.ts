@@ -54,7 +54,7 @@ export function addValidate(program: Command, cli: CliRun): void {
       "tenure validate --yang ./models --fail-on error running.xml",
     ],
     options: [
-      yangOption(),
+      yangOption().makeOptionMandatory(false),
       profileOption("read the file as an import would, and list unmanaged nodes"),
       moduleOption(),
       featuresOption(),
@@ -69,7 +69,7 @@ export function addValidate(program: Command, cli: CliRun): void {
       const file = await readDeviceFile(argument(args, 0), profile);
       const policy = options.policy === undefined ? defaultValidationPolicy : await readPolicyFile(options.policy);
       const schema = await loadSchema(session, options, featuresIn(file));
-      const { nodes, from: format = formatOfFile(file) } = options;
+      const { nodes, from: format = formatOfFile(file, schema) } = options;
       const read = await withProfileHints(await readSaved(schema, file, { format, nodes, profile }));
       const all = judgedBy(withExemptions(policy, profile?.quirks.exemptions) ?? policy, read, nodes);
       const judged = { ...all, unused: all.unused.filter((each) => policy.exemptions.includes(each)) };

@@ -11,6 +11,7 @@ import { isSelector } from "../../../model/device-selector.ts";
 export interface PermissionFlags extends PlanLabel, NewPlanFlags, CheckFlags, RolloutRequest {
   readonly allowUnrelated?: true;
   readonly allowManagementPath?: true;
+  readonly allowUnmatchedLines?: true;
   readonly allowDeleteUnmanaged?: readonly string[];
 }
 
@@ -26,6 +27,7 @@ export const permissionFlags = (): readonly Option[] => [
   ...reviewFlags(),
   ...optionGroup("Override", [
     option("--allow-unrelated", "apply even if unrelated configuration changed since the plan"),
+    option("--allow-unmatched-lines", "allow CLI lines with no known undo on devices with no automatic rollback"),
     option("--allow-management-path", "allow changes to management access on devices with no automatic rollback"),
     repeated("--allow-delete-unmanaged <path>", "allow deleting this unmanaged node with its parent, may be repeated"),
   ]),
@@ -37,6 +39,7 @@ export const permissionFlags = (): readonly Option[] => [
 export async function permissions(flags: PermissionFlags): Promise<PlanPermissions> {
   return {
     ...(flags.allowUnrelated === true ? { unrelated: "allow" } : {}),
+    ...(flags.allowUnmatchedLines === true ? { unmatchedLines: "allow" } : {}),
     ...(flags.allowManagementPath === true ? { managementPath: "allow" } : {}),
     title: flags.title,
     comment: flags.comment,

@@ -8,6 +8,7 @@ export const PROTOCOL_NAMES: Readonly<Record<ProtocolForm, string>> = {
   netconf: "NETCONF",
   restconf: "RESTCONF",
   gnmi: "gNMI",
+  cli: "CLI",
 };
 
 /** Requests go to standard output and stay valid in their format; remarks go to standard error. */
@@ -17,7 +18,12 @@ export function printRequests(session: Session, form: ProtocolForm, devices: rea
     `The plan as ${protocol} requests, for reading only: secrets are redacted, and devices may use another protocol.`,
   );
   session.result(devices, () =>
-    devices.map(({ name, requests }) => (form === "netconf" ? `<!-- ${name} -->\n` : "") + requests.join("")).join(""),
+    devices
+      .map(
+        ({ name, requests }) =>
+          (form === "netconf" ? `<!-- ${name} -->\n` : form === "cli" ? `! ${name}\n` : "") + requests.join(""),
+      )
+      .join(""),
   );
   for (const { name, requests, wholeLists, problems } of devices) {
     for (const problem of problems)

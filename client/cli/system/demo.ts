@@ -6,6 +6,7 @@ const FLAGS = {
   yes: ["--yes", "approve every plan without asking"],
   byHand: ["--by-hand", "skip the tour: run Tenure and two NETCONF devices until Ctrl-C"],
   brownfield: ["--brownfield", "like --by-hand, with two switches that are configured and not yet imported"],
+  routers: ["--routers", "a tour on three real FRR routers; needs Linux, root and the frr package"],
   keep: ["--keep", "keep the data directory"],
 } as const;
 

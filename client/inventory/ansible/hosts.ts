@@ -61,11 +61,22 @@ export async function ansibleHosts(
       filter,
     );
     const unread = hasAddress ? undefined : hostFiles.get(name)?.unread;
-    return { ...read, warning: unread && `${name} is addressed by its name, because ${unread} was not read` };
+    return {
+      ...read,
+      cli: cliOf(connection),
+      warning: unread && `${name} is addressed by its name, because ${unread} was not read`,
+    };
   });
 }
 
-/** The port of a CLI or HTTP API connection is not one that Tenure can use. */
+/** Junos stays on NETCONF. */
+function cliOf(vars: Vars): Host["cli"] {
+  const isNamed = (variable: string, name: string): boolean => scalarText(vars[variable])?.split(".").at(-1) === name;
+  if (!isNamed("ansible_connection", "network_cli") || isNamed("ansible_network_os", "junos")) return undefined;
+  return { port: scalarText(vars["ansible_port"] ?? vars["ansible_ssh_port"]) };
+}
+
+/** The port of a CLI or HTTP API connection is not that of another provider. */
 function settingsOf(name: string, vars: Vars): Host["settings"] {
   const address = scalarText(vars["ansible_host"] ?? vars["ansible_ssh_host"]) ?? name;
   const port = scalarText(vars["ansible_port"] ?? vars["ansible_ssh_port"]);

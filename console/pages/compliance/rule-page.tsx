@@ -64,6 +64,7 @@ function Rule({ rule }: { readonly rule: RuleView }): ReactNode {
           Devices: <Code>{rule.devices.join("; ")}</Code>,
           Path: rule.path && <Path>{rule.path}</Path>,
           Resource: rule.resource,
+          [rule.forbidden === true ? "Forbidden lines" : "Required lines"]: rule.lines && <pre>{rule.lines}</pre>,
           Where: rule.where && <Code>{rule.where}</Code>,
           Condition: rule.condition && <Code>{rule.condition}</Code>,
           Required: rule.required === true ? "a device without a match fails" : undefined,

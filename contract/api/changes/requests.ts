@@ -27,6 +27,7 @@ export const permissionsShape = {
   comment: z.string().trim().min(1).max(1000).optional(),
   unrelated: z.enum(["refuse", "allow"]).optional(),
   managementPath: z.literal("allow").optional(),
+  unmatchedLines: z.literal("allow").optional(),
   allowDeleteUnmanaged: z.array(text).max(200).optional(),
   rollout: rollout.optional(),
   checks: checkListSchema.optional(),

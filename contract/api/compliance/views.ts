@@ -64,6 +64,8 @@ export const ruleView = z
     devices: strings,
     path: z.string().optional(),
     resource: z.string().optional(),
+    lines: z.string().optional(),
+    forbidden: z.boolean().optional(),
     condition: z.string().optional(),
     where: z.string().optional(),
     required: z.boolean().optional(),

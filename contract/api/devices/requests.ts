@@ -147,7 +147,13 @@ export type MetadataRequest = Output<typeof metadataRequest>;
 export const inventoryDevice = settings
   .omit({ modules: true })
   .partial()
-  .extend({ name, ...metadataShape });
+  .extend({
+    name,
+    cliAddress: text
+      .optional()
+      .describe("Replaces `address` for the provider cli, and makes that the default of a new device."),
+    ...metadataShape,
+  });
 export type InventoryDevice = Input<typeof inventoryDevice>;
 
 export const inventoryRequest = z

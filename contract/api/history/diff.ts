@@ -16,12 +16,24 @@ function sides<Schema extends z.ZodType>(schema: Schema) {
   return { before: schema.optional(), after: schema.optional() };
 }
 
+const rows = z.array(z.string()).readonly();
+
 export const diffView = z
   .object({
     from: z.int().describe("May be later than `to`."),
     to: z.int(),
     moduleSets: z.array(z.object({ device, ...sides(z.string()) })),
-    items: z.array(z.object({ device, path, ...sides(item) })),
+    items: z.array(
+      z.object({
+        device,
+        path,
+        ...sides(item),
+        lines: z
+          .object({ context: rows, before: rows, after: rows })
+          .optional()
+          .describe("On a CLI device: the changed lines, and those of the blocks around them."),
+      }),
+    ),
     links: z
       .array(
         z.object({

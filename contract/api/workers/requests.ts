@@ -39,6 +39,7 @@ const facts: z.ZodType<ReportedFacts> = z.strictObject({
   authorship: z.array(z.object({ kind: z.enum(AUTHORSHIPS), count: z.number().int().min(1) })).exactOptional(),
   rehearsed: flag,
   unseenUndone: flag,
+  commitId: z.string().exactOptional(),
   pendingBlocksLock: flag,
   hidesSessions: flag,
   before: text,

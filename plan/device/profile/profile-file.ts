@@ -18,6 +18,7 @@ import { writeRules } from "./write-rules.ts";
 import { SECRET_RETURNS, type SecretRule } from "../secrets/secret-rule.ts";
 import { PLAIN_MESSAGES } from "../../../model/field-messages.ts";
 import { type PathPattern, keysOf, patternSteps } from "../../../model/paths/path-pattern.ts";
+import { cliRules } from "./cli-rules.ts";
 
 const NAME = "[A-Za-z_][A-Za-z0-9_.-]*";
 const KEY = `\\[${NAME}=('([^']|'')*'|"([^"]|"")*")\\]`;
@@ -124,6 +125,7 @@ const settings = z.object({
   ...readRules.shape,
   ...writeRules.shape,
   ...errorRules.shape,
+  ...cliRules.shape,
   options: z.record(z.string(), z.unknown()).exactOptional().describe("Provider-specific settings."),
   managementPaths: z
     .array(z.string().regex(/^\//, "an instance path"))

@@ -5,6 +5,7 @@ import type { DeviceQuirks } from "../device-quirks.ts";
 import { type ProfileFile, profileProblem } from "./profile-file.ts";
 import { readRules } from "./read-rules.ts";
 import { standardProfile } from "./standard-profile.ts";
+import { extendedCliRules, withPatternQuirks } from "./cli-rules.ts";
 
 export interface ProviderProfile {
   readonly provider: string;
@@ -81,9 +82,11 @@ function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): De
       ...(base.quirks[list as keyof DeviceQuirks] ?? []),
     ],
   ]);
+  const cli = extendedCliRules(base, settings);
   return {
     ...base,
     ...settings,
+    ...cli,
     ...(settings.timeouts && { timeouts: { ...base.timeouts, ...settings.timeouts } }),
     ...(settings.options && { options: { ...base.options, ...settings.options } }),
     ...(settings.errors && { errors: [...settings.errors, ...(base.errors ?? [])] }),
@@ -92,6 +95,6 @@ function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): De
     managementPaths: [...(settings.managementPaths ?? []).flatMap(variants), ...base.managementPaths],
     userLeafs:
       settings.userLeafs?.length === 0 ? [] : [...(settings.userLeafs ?? []).flatMap(variants), ...base.userLeafs],
-    quirks: { ...base.quirks, ...Object.fromEntries(lists) },
+    quirks: withPatternQuirks({ ...base.quirks, ...Object.fromEntries(lists) }, cli.dialect),
   };
 }

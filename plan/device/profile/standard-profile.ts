@@ -45,6 +45,31 @@ const JSON_KEYS: ErrorRule = {
   advice: "set --provider-option keyQuotes=surrounding and plan again",
 };
 
+/** Read-only, and without patterns. */
+const GENERIC_CLI: Partial<DeviceProfile> = {
+  managementPaths: [],
+  userLeafs: [],
+  quirks: { ...noQuirks, secrets: [{ extension: "tenure-cli:secret", returned: "stable" }] },
+  dialect: {
+    ordered: true,
+    ignore: [
+      String.raw`^\s*(?:!(?!! \w)|exit(?:-[a-z-]+)?$)|^!|^end$`,
+      String.raw`^(?:Building configuration|Current configuration|ntp clock-period |[\w./:-]+[#>] ?(?:sh.*)?$)`,
+    ],
+    blocks: [{ start: "^banner (?:login|motd)$", end: "EOF" }, { start: String.raw`^banner [a-z-]+(?=\s+\S)` }],
+  },
+  shell: {
+    prompt: String.raw`^[\w<[]\S{0,200}[>#\]]$`,
+    setup: ["terminal length 0"],
+    version: "show version",
+    show: "show running-config",
+    failures: [
+      String.raw`^(?:%|Error:|ERROR:|[Ss]yntax error|[Uu]nknown command|Invalid input|Command authorization failed)`,
+      String.raw`^\S+: \S+: (?:command )?not found|^\S.{0,60}: %[A-Z\d_]+-\d-[A-Z\d_]+:`,
+    ],
+  },
+};
+
 /** The default profile of a provider, named `PROVIDER-generic`. */
 export function standardProfile(provider: string): DeviceProfile {
   return {
@@ -71,5 +96,6 @@ export function standardProfile(provider: string): DeviceProfile {
     lineFeedAfterHello: "refuse",
     ...(provider === "gnmi" ? { errors: [JSON_KEYS] } : {}),
     quirks: { ...noQuirks, secrets: STANDARD_SECRETS },
+    ...(provider === "cli" && GENERIC_CLI),
   };
 }

@@ -17,7 +17,8 @@ export function forTransport(settings: SetDeviceRequest, record: DeviceRecord | 
   const provider = settings.provider ?? record?.provider;
   if (provider === undefined) return settings;
   const hasOnlyTls = tls !== undefined && (ssh ?? hostKey) === undefined;
-  const usesTls = record?.provider === provider ? record.tls !== undefined : provider !== "netconf" || hasOnlyTls;
+  const usesTls =
+    record?.provider === provider ? record.tls !== undefined : provider === "netconf" ? hasOnlyTls : provider !== "cli";
   return usesTls ? { ...common, tls } : { ...common, ssh, hostKey };
 }
 

@@ -46,13 +46,13 @@ export interface PlannedRow {
 
 /** Throws RequestError. */
 export async function planRow(context: RowContext, given: unknown): Promise<PlannedRow> {
-  const { name, labels, variables, providerConfigRef, ...all } = withCanonicalTls(
+  const { name, labels, variables, providerConfigRef, cliAddress, ...all } = withCanonicalTls(
     readInput(inventoryDevice, given, "body"),
   );
   refuseIdAsName(name);
   const found = await context.store.device(name);
   const record = found?.state === "removed" ? undefined : found;
-  const settings = forTransport(all, record);
+  const settings = forTransport(withCli(all, cliAddress, record), record);
   const connection = await (record === undefined ? added(context, name, settings) : updated(context, record, settings));
   await claim(context, connection.contact);
   const metadata =
@@ -62,6 +62,19 @@ export async function planRow(context: RowContext, given: unknown): Promise<Plan
   const contact = connection.changes.length === 0 ? undefined : connection.contact;
   const action = record === undefined ? "add" : changes.length === 0 ? "unchanged" : "update";
   return { row: { action, changes, contact: contact?.device.id }, record, metadata, contact };
+}
+
+/** An inventory's CLI connection never moves a device away from its provider. */
+function withCli(
+  settings: SetDeviceRequest,
+  address: string | undefined,
+  record: DeviceRecord | undefined,
+): SetDeviceRequest {
+  const provider =
+    settings.provider ??
+    record?.provider ??
+    (/^(?:|frr|.*\bcli\b.*)$/u.test(settings.profile ?? "") ? "cli" : undefined);
+  return address !== undefined && provider === "cli" ? { ...settings, provider, address } : settings;
 }
 
 async function added(context: RowContext, name: string, settings: SetDeviceRequest): Promise<Connection> {

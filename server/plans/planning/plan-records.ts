@@ -41,6 +41,7 @@ import { submitterScope } from "../../identity/scopes/proposal-scope.ts";
 import { refuseUnaccepted } from "../../policies/accepted-policies.ts";
 import { recordFiles } from "../../origins/record-files.ts";
 import { storedSection } from "../plan-document.ts";
+import { refuseCliWrite } from "./cli-refusals.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -200,6 +201,7 @@ async function reviewSections(
   for (const { name, section } of sections) {
     const document = await storedSection(context.store, section);
     if (options.agent === undefined) await recordDriftAtPlanning(context, direction, document);
+    await refuseCliWrite(context, document, options);
     risks.push({ name, impact: document.impact, write: document.write });
   }
   return risks;

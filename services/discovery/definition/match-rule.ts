@@ -39,6 +39,7 @@ const SOME_SECRET = { secretRef: "env:SECRET" };
 
 /** One table for each data node that the rule names. Throws NoMatchError if the device's modules lack one. */
 export function ruleTables(rule: Rule, reader: PatternReader, source: RuleSource): readonly Table[] {
+  if (rule.lines !== undefined) throw new NoMatchError("discovery does not read rules with lines");
   const parsed = parseShortPath(source.schema, rule.path, { keys: "as-written" });
   if (parsed.kind === "error") throw new NoMatchError(`${rule.path}: ${parsed.diagnostics[0]?.message ?? ""}`);
   const { path } = parsed.value;

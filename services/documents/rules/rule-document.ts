@@ -14,13 +14,13 @@ import { type ComplianceRule, RULE_PREFIX, type Waiver, waiverEnd } from "./rule
 type RuleData = z.output<typeof complianceSchema>;
 
 export function ruleDefinition(value: PositionedValue, data: RuleData): Result<DefinitionDocument> {
-  const { name, description, severity, path, resource, where, condition, uniqueBy } = data;
+  const { name, description, severity, path, resource, lines, forbidden = false, where, condition, uniqueBy } = data;
   const rule: ComplianceRule = {
     name,
     ...(description !== undefined && { description }),
     severity,
     devices: deviceList(data.devices),
-    subject: path === undefined ? { kind: resource ?? "" } : { path },
+    subject: lines !== undefined ? { lines, forbidden } : path === undefined ? { kind: resource ?? "" } : { path },
     ...(where !== undefined && { where }),
     ...(condition !== undefined && { condition }),
     required: data.required === true,
@@ -29,7 +29,11 @@ export function ruleDefinition(value: PositionedValue, data: RuleData): Result<D
     waivers: (data.waivers ?? []).map(waiverOf),
     positionOf: (field) => positionAt(value, field),
   };
-  const errors = [...formErrors(data, rule), ...expressionErrors(rule), ...splitErrors(rule)];
+  const errors = [
+    ...(lines === undefined ? formErrors : linesErrors)(data, rule),
+    ...expressionErrors(rule),
+    ...splitErrors(rule),
+  ];
   if (errors.length > 0) return failure(errors);
   return ok({ ...emptyDefinition(value), name: RULE_PREFIX + name, version: severity, compliance: rule });
 }
@@ -45,7 +49,22 @@ function waiverOf({ devices, path, reason, expires }: NonNullable<RuleData["waiv
   return { devices: deviceList(devices), ...(path !== undefined && { path }), reason, expires, until };
 }
 
-function formErrors({ path, resource }: RuleData, rule: ComplianceRule): readonly Diagnostic[] {
+function linesErrors(data: RuleData, { positionOf }: ComplianceRule): readonly Diagnostic[] {
+  const others = [
+    "path",
+    "resource",
+    "where",
+    "condition",
+    "unique",
+    "uniqueBy",
+    ...(data.forbidden === true ? ["required"] : []),
+  ];
+  return others
+    .filter((field) => field in data)
+    .map((field) => sourceError("document-field", `this rule with lines takes no ${field}`, positionOf([field])));
+}
+
+function formErrors({ path, resource, forbidden }: RuleData, rule: ComplianceRule): readonly Diagnostic[] {
   const errors: Diagnostic[] = [];
   const wrong = (field: readonly string[], message: string, expected: string): void => {
     errors.push(sourceError("document-field", message, rule.positionOf(field), expected));
@@ -59,6 +78,7 @@ function formErrors({ path, resource }: RuleData, rule: ComplianceRule): readonl
     wrong([], "the rule checks nothing", "condition, unique: true or required: true");
   if (rule.condition !== undefined && rule.unique)
     wrong(["unique"], "a rule with a condition cannot be unique", "two rules, or `where` to limit the unique nodes");
+  if (forbidden !== undefined) wrong(["forbidden"], "only lines can be forbidden", 'condition: "false"');
   if (rule.uniqueBy !== undefined && !rule.unique) wrong(["uniqueBy"], "uniqueBy has no effect", "unique: true");
   return errors;
 }

@@ -5,7 +5,10 @@ import type { StateValue } from "../../compile/condition.ts";
 /** Rules are stored as definitions. A name that users give to a definition cannot have a dot. */
 export const RULE_PREFIX = "compliance.";
 
-export type RuleSubject = { readonly path: string } | { readonly kind: string };
+export type RuleSubject =
+  | { readonly path: string }
+  | { readonly kind: string }
+  | { readonly lines: string; readonly forbidden: boolean };
 
 export interface Waiver {
   /** Device names and selectors. */

@@ -31,7 +31,7 @@ export async function readBase(
   const read: ReadTree = await fitting(
     from === "goal"
       ? parseGoal(schema, file.text, { source: file.name })
-      : await readSaved(schema, file, { format: from ?? formatOfFile(file), nodes: "config", profile }),
+      : await readSaved(schema, file, { format: from ?? formatOfFile(file, schema), nodes: "config", profile }),
     file,
   );
   return { base: secretConcealer([], profile)(read), unmanaged: read.unmanaged, warnings: scopeWarnings(read) };

@@ -1,0 +1,193 @@
+/** Required or forbidden lines of a compliance rule. Each node's value is true, or the text of a violation. */
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import { matchLine, wordsOf } from "../../codec/cli/match-line.ts";
+import { type PrintedLine, linesIn } from "../../codec/cli/print-lines.ts";
+import { type Context, contextIn, nodeOf, withoutRanges } from "../../codec/cli/read-lines.ts";
+import { type Line, located, splitLines } from "../../codec/cli/split-lines.ts";
+import { bodyOf, hasSecret, inGroup, negation, numbersIn, ownText } from "../../codec/cli/statements.ts";
+import { type Children, NO_CHILDREN, childrenIn, nodeKey } from "../../model/tree.ts";
+import { matchesWildcard } from "../../model/wildcard.ts";
+import type { Answer, LinesSubject, NodeReader, QueryModel, Unanswerable } from "./subject.ts";
+import type { Steps } from "../../model/steps.ts";
+import { treeInSteps } from "../../codec/items.ts";
+import { ANY_SHAPE } from "./value-shape.ts";
+import { idOf } from "../../codec/cli/pattern.ts";
+import { readNumbers } from "../../codec/cli/number-set.ts";
+
+interface Block extends Context {
+  readonly nodes: Children;
+  readonly path: string;
+  readonly isForbidden: boolean;
+}
+
+interface Verdict {
+  readonly path: string;
+  /** Undefined: it depends on a secret. */
+  readonly value: true | string | undefined;
+}
+
+export function linesReader(
+  { lines: text, forbidden }: LinesSubject,
+  { schema }: QueryModel,
+): NodeReader | Unanswerable {
+  const dialect = dialectOf(schema);
+  if (dialect === undefined) return { reason: "not-in-model", message: "lines need a device with the provider cli" };
+  const lines = located("lines", () => splitLines(text, dialect));
+  if (lines.kind === "error") return { reason: "not-evaluated", message: lines.diagnostics[0]?.message ?? "" };
+  if (lines.value.length === 0) return { reason: "not-evaluated", message: "the rule has only comments" };
+  return {
+    schemaPaths: "all",
+    shape: ANY_SHAPE,
+    *read({ items }): Steps<Answer> {
+      const tree = yield* treeInSteps(
+        schema,
+        Array.from(items.values(), ({ item }) => item),
+      );
+      if (tree.kind === "error")
+        return {
+          nodes: [],
+          gaps: [{ reason: "not-evaluated", message: "the configuration does not fit its dialect" }],
+        };
+      const top = {
+        schema,
+        pattern: dialect.root,
+        schemas: schema.roots,
+        nodes: tree.value.roots,
+        path: "",
+        isForbidden: forbidden,
+      };
+      const all = yield* verdicts(top, lines.value);
+      return {
+        nodes: all.flatMap(({ path, value }) =>
+          value === undefined ? [] : { path, value, isDefault: false, subtrees: [], schemaPaths: "all" },
+        ),
+        gaps: all.flatMap(({ path, value }) =>
+          value === undefined
+            ? { reason: "not-evaluated", message: `${path} has a secret, which rules cannot compare` }
+            : [],
+        ),
+      };
+    },
+  };
+}
+
+function* verdicts(block: Block, rules: readonly Line[]): Steps<readonly Verdict[]> {
+  const present = linesIn(block.pattern, block.nodes);
+  const all: (readonly Verdict[])[] = [];
+  for (const rule of rules.flatMap((each) => withoutRanges(block.pattern, each))) {
+    yield;
+    const { text, holdsByDefault } = meaningOf(block, rule);
+    const tested = present
+      .map((line) => ({ line, matches: hasNumbers(line, rule, block.isForbidden) || matches(line, text, rule.body) }))
+      .filter((each) => each.matches !== false);
+    const found = tested.flatMap((each) => (each.matches === true ? each.line : []));
+    const verdict = (line: string, value: Verdict["value"]): Verdict => ({ path: block.path + line, value });
+    const doubts = tested.flatMap((each) => (each.matches === undefined ? verdict(shown(each.line), undefined) : []));
+    const hits = holdsByDefault ? [text] : found.map(shown);
+    if (rule.children.length > 0) {
+      for (const line of found) {
+        const inner = {
+          ...contextIn(block, line.pattern, line.node),
+          nodes: childrenIn(line.node),
+          path: `${block.path}${shown(line)} > `,
+        };
+        all.push(yield* verdicts({ ...block, ...inner }, rule.children));
+      }
+      all.push(doubts);
+      if (tested.length === 0 && !text.includes("*"))
+        all.push([verdict(text, block.isForbidden || "the required block is missing")]);
+    } else if (block.isForbidden)
+      all.push(
+        doubts,
+        hits.length === 0 ? [verdict(text, true)] : hits.map((each) => verdict(each, "the line is forbidden")),
+      );
+    else
+      all.push(
+        hits.length === 0 && doubts.length > 0
+          ? doubts
+          : [verdict(text, hits.length > 0 || "the required line is missing")],
+      );
+  }
+  return all.flat();
+}
+
+/** The line as Tenure prints it. A default such as `no shutdown` holds where its node is absent. */
+function meaningOf(
+  block: Block,
+  { text, children, body }: Line,
+): { readonly text: string; readonly holdsByDefault: boolean } {
+  const options = {
+    absence: block.isForbidden ? "any" : "declared",
+    hasChildren: children.length > 0,
+    hasBody: body !== undefined,
+  } as const;
+  const match = text.includes("*") ? undefined : matchLine(block.pattern, wordsOf(text), options);
+  if (match === undefined)
+    return {
+      text: spaced(text),
+      holdsByDefault:
+        block.isForbidden &&
+        hiddenNegations(block).some((each) => text.startsWith("no ") && matchesWildcard(spaced(text), each)),
+    };
+  let at: { context: Context; nodes: Children; text: string; exists: boolean } = {
+    context: block,
+    nodes: block.nodes,
+    text: "",
+    exists: true,
+  };
+  for (const step of [...match.groups, match.step]) {
+    const node = nodeOf(at.context, step);
+    const own = at.nodes.get(nodeKey(node));
+    const words = inGroup(at.text, ownText({ pattern: step.pattern, node }));
+    at = {
+      context: contextIn(at.context, step.pattern, node),
+      nodes: own ? childrenIn(own) : NO_CHILDREN,
+      text: words,
+      exists: own !== undefined,
+    };
+  }
+  if (!match.isAbsent) return { text: spaced(at.text), holdsByDefault: false };
+  // A form of the line that matches no pattern may be there.
+  const start = `${spaced(text).replace(/^no /u, "")} `;
+  const hasVariant =
+    text.startsWith("no ") && linesIn(block.pattern, block.nodes).some((line) => line.text.startsWith(start));
+  return { text: spaced(text), holdsByDefault: !at.exists && !hasVariant };
+}
+
+function hiddenNegations({ pattern, nodes }: Block): readonly string[] {
+  return [...pattern.children.values()]
+    .filter(({ has, name }) => has.no !== undefined && !nodes.has(idOf(name)))
+    .map(({ tokens }) => negation(tokens.filter((token) => typeof token === "string").join(" ")));
+}
+
+/** A forbidden set may share no number with the line. A required one with `add` must be a part of it. */
+function hasNumbers(line: PrintedLine, { text }: Line, isForbidden: boolean): boolean {
+  if (line.pattern.kind !== "numbers") return false;
+  const [, start, add, list = ""] = /^(.*?)( add)? (\S+)$/u.exec(spaced(text)) ?? [];
+  const wanted = start === ownText(line, "") ? readNumbers(list) : undefined;
+  const present = new Set(numbersIn(line.node));
+  return (
+    (isForbidden || add !== undefined) && wanted?.[isForbidden ? "some" : "every"]((each) => present.has(each)) === true
+  );
+}
+
+/** Undefined if it depends on the line's secret. */
+function matches(line: PrintedLine, wanted: string, body: string | undefined): boolean | undefined {
+  if (!hasSecret(line))
+    return (
+      matchesWildcard(wanted, spaced(line.text)) &&
+      (body === undefined || matchesWildcard(body.trim(), bodyOf(line.node)?.trim() ?? ""))
+    );
+  const known = `${spaced(inGroup(line.group, ownText(line, "")))} `;
+  if (wanted.endsWith("*") && matchesWildcard(wanted, known)) return true;
+  const [fixed = ""] = wanted.split("*");
+  return fixed.startsWith(known) || (fixed !== wanted && known.startsWith(fixed)) ? undefined : false;
+}
+
+function shown(line: PrintedLine): string {
+  return hasSecret(line) ? inGroup(line.group, ownText(line, "(secret)")) : line.text;
+}
+
+function spaced(text: string): string {
+  return text.replace(/\s+/gu, " ");
+}

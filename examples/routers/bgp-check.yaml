@@ -1,0 +1,2 @@
+checks:
+  - { check: bgp, delay: 2s, settle: 3s, hold: 0s }

@@ -1,0 +1,134 @@
+/** Why a line must not be sent: the device would take it for something other than the plan says. */
+import type { Dialect } from "../../codec/cli/dialect.ts";
+import { matchLine, wordsOf } from "../../codec/cli/match-line.ts";
+import { type Pattern, UNMATCHED, idOf, isBlock } from "../../codec/cli/pattern.ts";
+import {
+  type Statement,
+  bodyOf,
+  hasSecret,
+  keysIn,
+  ownText,
+  statementsIn,
+  valueIn,
+} from "../../codec/cli/statements.ts";
+import { type Children, childrenIn } from "../../model/tree.ts";
+import type { LineEdit } from "./line-edits.ts";
+
+/** They leave the mode or act at once. EOS and FRR accept some operational commands in any mode. */
+const COMMANDS =
+  "abort bash clear commit configure copy debug default delete do do-exec end erase exit find format install list logout no output ping python-shell quit reload rename rollback run session show ssh start-shell tclsh telnet terminal traceroute write".split(
+    " ",
+  );
+const EXTEND = "add a pattern for it to the device's profile";
+
+/** A line editor acts on `?`, on control characters and on bytes above 127. */
+export function characterProblem({ refused }: Pick<Dialect, "refused">, text: string): string | undefined {
+  if (/[^ -~]|\?/u.test(text)) return "a command can have only printable ASCII characters, and no question mark";
+  const rule = refused.find((each) => each.test(text));
+  return rule && `the device does not store a line that matches /${rule.source}/ as it is written`;
+}
+
+export function editProblem(dialect: Dialect, edit: LineEdit, roots: Children): string | undefined {
+  const chain = [...edit.above, edit];
+  if (edit.problem !== undefined) return edit.problem;
+  if (edit.pattern.has.fixed !== undefined && (edit.action === "remove" || edit.old !== undefined))
+    return "the device would erase other lines with it; create a new block instead";
+  if (chain.some(({ pattern }) => pattern.has.readonly !== undefined)) return "the profile marks it as read-only";
+  const parents = [dialect.root, ...edit.above.map(({ pattern }) => pattern)];
+  for (const [depth, statement] of chain.entries()) {
+    const around = parents.slice(0, depth + 1);
+    const problem =
+      statement.pattern.name === UNMATCHED ? unmatchedProblem(statement, around) : spellingProblem(statement, around);
+    if (problem !== undefined) return problem;
+  }
+  return edit.action === "set" ? (contextProblem(edit, roots) ?? bodyProblem(dialect, edit)) : undefined;
+}
+
+/** The line must read back as the same node. */
+function spellingProblem(statement: Statement, parents: readonly Pattern[]): string | undefined {
+  const { pattern, node } = statement;
+  const isGroup = pattern.has.inline !== undefined;
+  const text = ownText(statement);
+  const options = { absence: "declared", hasBody: bodyOf(node) !== undefined } as const;
+  const match = matchLine(parents.at(-1) ?? pattern, wordsOf(isGroup ? `${text} x` : text), options);
+  const step = isGroup ? match?.groups[0] : match?.step;
+  if (match?.isAbsent === true) return "the device does not show this default; delete the node instead";
+  if (step?.pattern === pattern && step.keys.join("\n") === keysIn(node).join("\n") && text === text.trim())
+    return undefined;
+  const isIncomplete = pattern.value !== undefined && valueIn(statement) === undefined;
+  return isIncomplete ? `it lacks its ${pattern.value.name}` : `its words do not fit the pattern ${pattern.name}`;
+}
+
+function unmatchedProblem(statement: Statement, parents: readonly Pattern[]): string | undefined {
+  const { pattern, node } = statement;
+  const parent = parents.at(-1) ?? pattern;
+  const text = ownText(statement);
+  if (hasSecret(statement) || bodyOf(node) !== undefined) return `it has a secret or a text block; ${EXTEND}`;
+  if (text !== keysIn(node)[0]) return "it occurs twice in its block";
+  const first = wordsOf(text.replace(/^no /u, "").toLowerCase())[0]?.text ?? "";
+  const isCommand = !/^\w/u.test(first) || first.startsWith("exit-") || COMMANDS.some((each) => each.startsWith(first));
+  if (isCommand && parent.has.inline === undefined)
+    return `it may be a command or a comment; if it is configuration, ${EXTEND}`;
+  // A device tries a line in the enclosing modes too.
+  for (const mode of parent.has.inline === undefined ? parents.filter(isBlock) : [parent]) {
+    const match = matchLine(mode, wordsOf(text), { absence: "any", isLoose: true });
+    const other = (match?.groups[0] ?? match?.step)?.pattern ?? pattern;
+    if (other.name !== UNMATCHED && (mode === parent || mode === parents[0]))
+      return `the device may take it for ${mode === parent ? "" : "the top-level line "}${other.name}; write it as the device shows it, or ${EXTEND}`;
+  }
+  return removesMore(parent, text) ? `its negation may remove other lines; ${EXTEND}` : undefined;
+}
+
+/** As `no router bgp` does. */
+function removesMore({ children }: Pattern, text: string): boolean {
+  const words = wordsOf(text.replace(/^no /u, "").toLowerCase());
+  return [...children.values()].some(
+    ({ tokens, kind, name }) =>
+      kind !== "leaf" &&
+      name !== UNMATCHED &&
+      typeof tokens[0] === "string" &&
+      words.every((word, at) => {
+        const token = tokens[at];
+        return typeof token === "string"
+          ? token.startsWith(word.text)
+          : token !== undefined && words.length < tokens.length;
+      }),
+  );
+}
+
+function contextProblem(edit: LineEdit, roots: Children): string | undefined {
+  const {
+    pattern: { has },
+    node,
+    above,
+    old,
+  } = edit;
+  if (old === undefined && has.names !== undefined && !new RegExp(String(has.names), "u").test(keysIn(node).join(" ")))
+    return "the device does not have it and cannot create it; write the whole name, as the device shows it";
+  const group = above.at(-1);
+  const defines = ({ has: own }: Pattern): boolean => own.defines !== undefined;
+  const required = [...(group?.pattern.children.values() ?? [])].filter(defines);
+  if (
+    group &&
+    required.length > 0 &&
+    !statementsIn(group.pattern, childrenIn(group.node)).some((each) => defines(each.pattern))
+  )
+    return `${ownText(group)} needs one of ${required.map(({ name }) => name).join(", ")}`;
+  if (has.needs === undefined) return undefined;
+  const isMet = [roots, ...above.map((each) => childrenIn(each.node))].some((each) =>
+    each.has(idOf(String(has.needs))),
+  );
+  return isMet === ownText(edit).startsWith("no ")
+    ? `${isMet ? "with" : "without"} ${String(has.needs)} the device does not show this line; if it is a default, leave it out`
+    : undefined;
+}
+
+function bodyProblem({ blocks }: Dialect, edit: LineEdit): string | undefined {
+  const body = bodyOf(edit.node);
+  if (body === undefined) return undefined;
+  const last = blocks.find(({ start }) => start.test(ownText(edit)))?.end;
+  if (last === undefined ? body.includes("^") : body.split("\n").some((row) => row.trim() === last))
+    return `its text contains ${last ?? "^"}, which would end it`;
+  if (last !== undefined && !body.endsWith("\n")) return "its text must end with a line break";
+  return characterProblem({ refused: [] }, body.replaceAll("\n", ""));
+}

@@ -1,0 +1,110 @@
+/** Profile fields of the CLI provider: the syntax of the configuration, and the commands of a session. */
+import { z } from "zod";
+import { type DialectSource, readDialect } from "../../../codec/cli/dialect.ts";
+import { type Pattern, idOf, needsChild } from "../../../codec/cli/pattern.ts";
+import { isRegExp, readPatterns } from "../../../codec/cli/read-patterns.ts";
+import { CliTextError } from "../../../codec/cli/split-lines.ts";
+import type { DeviceQuirks } from "../device-quirks.ts";
+
+const regExp = z.string().min(1).refine(isRegExp, "expected a regular expression");
+const regExps = z.array(regExp).exactOptional();
+const command = z.string().regex(/^[ -~]+$/, "one line of ASCII text");
+const statusRule = z.strictObject({ command, patterns: z.array(regExp).min(1) }).exactOptional();
+
+const patterns = z
+  .union([z.string().transform((text) => [text]), z.array(z.string())])
+  .superRefine((texts, context) => {
+    try {
+      readPatterns(texts, false);
+    } catch (error) {
+      if (!(error instanceof CliTextError)) throw error;
+      context.addIssue(`pattern line ${String(error.line)}: ${error.message}`);
+    }
+  });
+
+export const cliRules = z.object({
+  dialect: z
+    .strictObject({
+      patterns: patterns.exactOptional().describe("Line patterns, nested by indentation."),
+      ignore: regExps.describe("Lines that are not configuration."),
+      blocks: z
+        .array(z.strictObject({ start: regExp, end: command.exactOptional() }))
+        .exactOptional()
+        .describe("Text blocks. Without end, a delimiter follows the start."),
+      refused: regExps.describe("Text that no command may contain."),
+      indent: z.int().min(1).max(8).exactOptional().describe("Spaces for each level of printed text."),
+      ordered: z.boolean().exactOptional().describe("The order of unmatched top-level lines counts."),
+    })
+    .exactOptional()
+    .describe("The configuration syntax of a CLI device."),
+  shell: z
+    .strictObject({
+      prompt: regExp.exactOptional().describe("Any prompt, as a whole line."),
+      enable: z.boolean().exactOptional().describe("Send enable at a prompt that ends with >."),
+      setup: z.array(command).min(1).exactOptional().describe("Commands that turn paging off."),
+      version: command.exactOptional().describe("The command whose output announces is matched against."),
+      show: command.exactOptional().describe("Prints the running configuration."),
+      end: command.exactOptional().describe("Its last line. Without one, two reads must be equal."),
+      failures: regExps.describe("Lines that make a read fail."),
+      daemons: command.exactOptional().describe("Lists the daemons that contribute to the configuration."),
+      guards: z
+        .array(z.strictObject({ command, refuse: regExp, problem: z.string() }))
+        .exactOptional()
+        .describe("A read fails if a line of the command's output matches refuse."),
+      write: z
+        .enum(["terminal", "eos-session", "ios-archive", "none"])
+        .exactOptional()
+        .describe("How changes are made. Default: none."),
+      untested: z.boolean().exactOptional().describe("The first write needs a passed device test."),
+      warnings: regExps.describe("Output of a configuration command that is no failure."),
+      questions: z
+        .array(z.strictObject({ asks: regExp, answer: z.string().regex(/^\w*$/) }))
+        .exactOptional()
+        .describe("Questions that configuration commands ask."),
+      save: z.strictObject({ command, success: regExp }).exactOptional().describe("Saves the configuration."),
+      interfaces: statusRule.describe("Prints the status of interfaces."),
+      bgp: statusRule.describe("Prints the status of BGP sessions."),
+    })
+    .exactOptional()
+    .describe("The commands of a CLI session."),
+});
+
+export type CliRules = Readonly<z.output<typeof cliRules>>;
+export type ShellRules = NonNullable<CliRules["shell"]>;
+
+/** Lists extend those of the base, except `setup` and `blocks`. */
+export function extendedCliRules(base: CliRules, own: CliRules): CliRules {
+  const merged = <Fields extends Record<string, unknown>>(a: Fields | undefined, b: Fields): Fields => {
+    const lists = Object.entries(b).flatMap(([name, list]) => {
+      const earlier: unknown = a?.[name];
+      return Array.isArray(earlier) && name !== "setup" && name !== "blocks"
+        ? [[name, earlier.concat(list)] as const]
+        : [];
+    });
+    return { ...a, ...b, ...Object.fromEntries(lists) };
+  };
+  return {
+    ...(own.dialect && { dialect: merged(base.dialect, own.dialect) }),
+    ...(own.shell && { shell: merged(base.shell, own.shell) }),
+  };
+}
+
+/** Adds what the patterns say about the device's behaviour. */
+export function withPatternQuirks(quirks: DeviceQuirks, dialect: DialectSource | undefined): DeviceQuirks {
+  if (dialect === undefined) return quirks;
+  const below = ({ children }: Pattern, above: string): readonly (readonly [string, Pattern])[] =>
+    [...children.values()].flatMap((each) => {
+      const path = `${above}/${idOf(each.name)}`;
+      return [[path, each] as const, ...below(each, path)];
+    });
+  const all = below(readDialect(dialect).root, "");
+  const plus = (listed: readonly string[], test: (pattern: Pattern) => boolean): readonly string[] => [
+    ...new Set([...listed, ...all.flatMap(([path, pattern]) => (test(pattern) ? path : []))]),
+  ];
+  return {
+    ...quirks,
+    prunedWhenEmpty: plus(quirks.prunedWhenEmpty, needsChild),
+    sessionReset: plus(quirks.sessionReset, ({ has }) => has.resets !== undefined),
+    undeletable: plus(quirks.undeletable, ({ has, kind }) => kind === "leaf" && has.permanent !== undefined),
+  };
+}

@@ -1,0 +1,98 @@
+/** The CLI provider. Each connection is one SSH shell. */
+import { z } from "zod";
+import { dialectModule } from "../../codec/cli/dialect.ts";
+import { CLI_MODULE } from "../../codec/cli/pattern.ts";
+import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
+import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
+import type { ConnectRequest, DeviceConnection, FetchModule, ListModules, Provider } from "../capability.ts";
+import { ProviderError } from "../error.ts";
+import type { ReadState } from "../read-state.ts";
+import { type ReadConfig, digestOfParts, readsOf } from "../read.ts";
+import type { ProviderRegistry } from "../registry.ts";
+import { connectSsh } from "../transport/ssh-connection.ts";
+import type { WriteConfig } from "../write.ts";
+import { readRunning, runningDaemons } from "./read-running.ts";
+import { readStatus } from "./read-status.ts";
+import { Shell, rowsOf } from "./shell.ts";
+import { cliWriter, mechanismOf } from "./write/cli-writer.ts";
+
+export const cliProvider: Provider = {
+  name: "cli",
+  defaultPorts: { ssh: 22 },
+  profiles: [standardProfile("cli")],
+  profileOptions: z.strictObject({
+    writeUntested: z.enum(["true", "false"]).optional(),
+    disabledDaemons: z.string().optional(),
+  }),
+  isOnlyByName: true,
+  connect: connectCli,
+};
+
+export function register(registry: ProviderRegistry): void {
+  registry.register(cliProvider);
+}
+
+type CliConnection = DeviceConnection & ListModules & FetchModule & ReadConfig & ReadState & WriteConfig;
+
+async function connectCli(request: ConnectRequest): Promise<CliConnection> {
+  const { endpoint, credentials, profile, signal, deadline } = request;
+  const { shell: rules = {}, dialect = {} } = profile;
+  if (endpoint.kind !== "ssh")
+    throw new ProviderError({ code: "InvalidArgument", message: "the CLI provider needs SSH" });
+  const connection = await connectSsh({ ...endpoint, credentials, signal });
+  const { target, address, localAddress, ssh, close, destroy } = connection;
+  signal.addEventListener("abort", destroy, { once: true });
+  try {
+    const options = {
+      target,
+      signal,
+      deadline,
+      timeouts: replyTimeouts(profile),
+      anyPrompt: new RegExp(rules.prompt ?? "#$", "u"),
+    };
+    const shell = new Shell(await connection.openShell(), options);
+    await prepare(shell, request);
+    const mechanism = await mechanismOf(shell, rules);
+    return {
+      ...{ target, address, localAddress, ssh, close },
+      announcement: [
+        `dialect=${digestOfParts([JSON.stringify(dialect, [...Object.keys(dialect).sort(), "start", "end"])])}`,
+      ],
+      listModules: async () => ({
+        modules: [{ name: CLI_MODULE, role: "implement" }],
+        release: JSON.stringify(profile.options?.["disabledDaemons"]),
+        identity: rules.version === undefined ? [] : rowsOf(await shell.run(rules.version)),
+      }),
+      fetchModule: async ({ name }) =>
+        name === CLI_MODULE ? dialectModule({ ...dialect, daemons: await runningDaemons(shell, rules) }) : undefined,
+      ...readsOf((schema) => readRunning(shell, rules, schema)),
+      readState: (schema, path) => readStatus(shell, profile, schema, path),
+      writer: (own) => mechanism && cliWriter(shell, own, mechanism),
+    };
+  } catch (error) {
+    destroy();
+    throw error;
+  }
+}
+
+/** A login banner may imitate a prompt, so only one that follows the echo of a command counts. */
+async function prepare(shell: Shell, { profile: { shell: rules = {} }, credentials }: ConnectRequest): Promise<void> {
+  await shell.send(undefined, { until: shell.isPrompt });
+  for (const command of rules.setup ?? []) await shell.runAndLearn(command);
+  if (shell.prompt.endsWith(">") && (rules.enable ?? credentials.enable !== undefined))
+    await enable(shell, credentials.enable);
+}
+
+async function enable(shell: Shell, password: string | undefined): Promise<void> {
+  const asks = (line: string): boolean => /password:$/iu.test(line);
+  const until = (line: string): boolean => asks(line) || shell.isPrompt(line);
+  await shell.runAndLearn("enable", { until });
+  if (asks(shell.prompt) && password !== undefined && !/\p{Cc}/u.test(password))
+    await shell.runAndLearn(password, { until, echo: "", shown: "enable" });
+  if (shell.prompt.endsWith("#")) return;
+  throw new ProviderError({
+    code: "AuthenticationFailed",
+    message: `${shell.target} ${password === undefined ? "needs an enable password" : "refused the enable password"}`,
+    remedy: "set enable in the credentials, or PREFIX_ENABLE for env:PREFIX",
+  });
+}

@@ -1,0 +1,112 @@
+/** Reads the running configuration, and refuses any read that may lack a part of it. */
+import { type Dialect, dialectOf } from "../../codec/cli/dialect.ts";
+import { treeOfLines } from "../../codec/cli/read-lines.ts";
+import { type Line, located, splitLines } from "../../codec/cli/split-lines.ts";
+import { secretStart } from "../../codec/cli/secret-words.ts";
+import { type Result, formatDiagnostic } from "../../model/diagnostic.ts";
+import type { Schema } from "../../model/schema.ts";
+import type { ShellRules } from "../../plan/device/profile/cli-rules.ts";
+import { ProviderError } from "../error.ts";
+import { type RawRead, digestOfParts, withReplyDigest } from "../read.ts";
+import { deviceText } from "../transport/device-text.ts";
+import { type Shell, matchesAny, rowsOf } from "./shell.ts";
+
+export function requireDialect({ target }: Shell, schema: Schema): Dialect {
+  const dialect = dialectOf(schema);
+  if (dialect !== undefined) return dialect;
+  const message = `the recorded modules of ${target} are not those of a CLI device`;
+  throw new ProviderError({ code: "CapabilityMissing", message, remedy: "run tenure device set, then import it" });
+}
+
+export async function readRunning(shell: Shell, rules: ShellRules, schema: Schema): Promise<RawRead> {
+  const dialect = requireDialect(shell, schema);
+  const lines = await readLines(shell, rules, dialect);
+  const digest = digestOfParts([textOf(lines)]);
+  if (rules.end === undefined && digest !== digestOfParts([textOf(await readLines(shell, rules, dialect))]))
+    throw incomplete(
+      shell,
+      "two reads in a row differ",
+      "repeat the command; add lines that always change to dialect.ignore",
+    );
+  requireDaemons(shell, dialect.daemons, await runningDaemons(shell, rules));
+  const facts = { datastore: "running", defaultsMode: "explicit", basicMode: "explicit" } as const;
+  const parse: RawRead["parse"] = () =>
+    withReplyDigest(
+      {
+        ...facts,
+        tree: parsed(
+          shell,
+          located("reply", () => treeOfLines(schema, dialect, lines)),
+        ),
+      },
+      digest,
+    );
+  return { digest, parse };
+}
+
+function textOf(lines: readonly Line[]): string {
+  return lines.map(({ text, body = "", children }) => `${text}\0${body}\0${textOf(children)}\x01`).join("");
+}
+
+async function readLines(
+  shell: Shell,
+  { show = "", end, failures = [] }: ShellRules,
+  dialect: Dialect,
+): Promise<readonly Line[]> {
+  const hasEnd = (text: string): boolean => end === undefined || text.trimEnd().endsWith(`\n${end}`);
+  let split = located("reply", (): readonly Line[] => []);
+  const output = await shell.run(show, {
+    timeout: "read",
+    isWhole: (text) => (split = located("reply", () => splitLines(text, dialect))).kind === "ok" && hasEnd(text),
+  });
+  const lines = parsed(shell, split);
+  const tests = failures.map((each) => new RegExp(each, "u"));
+  const failure = lines
+    .flatMap((each) => [each, ...each.children])
+    .find(({ text }) => tests.some((test) => test.test(text)))?.text;
+  if (failure !== undefined)
+    throw incomplete(shell, `"${show}" printed: ${deviceText(failure.slice(0, secretStart(failure)))}`);
+  if (!hasEnd(output)) throw incomplete(shell, `its last line is not "${end ?? ""}"`);
+  if (end === undefined && lines.length < 2) throw incomplete(shell, `"${show}" printed no configuration`);
+  return lines;
+}
+
+function parsed<T>(shell: Shell, result: Result<T>): T {
+  if (result.kind === "ok") return result.value;
+  throw incomplete(shell, result.diagnostics.map(formatDiagnostic).join("; "));
+}
+
+/** Sorted. Runs the guards too. */
+export async function runningDaemons(shell: Shell, { daemons, guards = [] }: ShellRules): Promise<readonly string[]> {
+  for (const { command, refuse, problem } of guards) {
+    const row = rowsOf(await shell.run(command)).find((each) => matchesAny([refuse], each));
+    if (row !== undefined) throw incomplete(shell, `${problem}: ${deviceText(row)}`, "correct that on the device");
+  }
+  return daemons === undefined ? [] : [...((await shell.run(daemons)).match(/\S+/gu) ?? [])].sort();
+}
+
+/** A new daemon is refused too: its lines would be imported, and its next stop would go unnoticed. */
+function requireDaemons(shell: Shell, recorded: readonly string[], running: readonly string[]): void {
+  const stopped = recorded.filter((each) => !running.includes(each));
+  const started = running.filter((each) => !recorded.includes(each));
+  const remedy = "run tenure device set, then tenure import";
+  if (stopped.length > 0)
+    throw incomplete(
+      shell,
+      `not running: ${deviceText(stopped.join(", "))}`,
+      `start it; if it is off for good, ${remedy}`,
+    );
+  if (started.length > 0) throw incomplete(shell, `new daemon: ${deviceText(started.join(", "))}`, remedy);
+}
+
+function incomplete(
+  { target }: Shell,
+  why: string,
+  remedy = "repeat the command; check the user's rights and the device's profile",
+): ProviderError {
+  return new ProviderError({
+    code: "ProtocolError",
+    message: `the configuration of ${target} was not read whole: ${why}`,
+    remedy,
+  });
+}

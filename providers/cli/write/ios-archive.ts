@@ -1,0 +1,73 @@
+/** IOS with `archive`: lines act at once, under `revert timer`. A timer has no id, so its start time, length and user serve as one. */
+import { ProviderError } from "../../error.ts";
+import type { PendingCommitReply } from "../../write.ts";
+import { type Shell, rowsOf } from "../shell.ts";
+import { type Mechanism, enter, refusal, terminal, timerRuns } from "./mechanism.ts";
+
+const SHOW = "show archive config rollback timer";
+const START = "Time configured";
+const MAX_MINUTES = 120;
+
+export async function iosArchive(shell: Shell): Promise<Mechanism> {
+  const direct = terminal(shell);
+  if (!(await shell.run("show archive")).includes("next archive file")) return direct;
+  let started: string | undefined;
+  return {
+    ...direct,
+    async requireIdle() {
+      const pending = await pendingTimer(shell);
+      if (pending !== undefined) throw timerRuns(shell, pending);
+    },
+    async begin(change, timer) {
+      if (timer === undefined) return direct.begin(change, timer);
+      const command = `configure terminal revert timer ${String(minutesOf(timer.seconds))}`;
+      const mode = await enter(shell, command, "Backing up current running config");
+      started = await pendingTimer(shell, `do ${SHOW}`).catch(async (error: unknown) => {
+        // No later session could tell that this timer is ours.
+        await direct.abandon();
+        await shell.run("configure revert now", { timeout: "commit" });
+        throw error;
+      });
+      if (started === undefined) {
+        await direct.abandon();
+        throw refusal(shell, command, "no timer was started");
+      }
+      await timer.onStart?.(started);
+      return mode;
+    },
+    confirmedCommit: {
+      persistent: true,
+      confirm: (id) => settle(shell, started ?? id, "configure confirm"),
+      cancel: (id) => settle(shell, started ?? id, "configure revert now"),
+    },
+  };
+}
+
+/** Rounded down: after the confirm window, Tenure takes a change that is still there to be permanent. */
+function minutesOf(seconds: number): number {
+  if (seconds >= 60) return Math.min(Math.floor(seconds / 60), MAX_MINUTES);
+  const remedy = "set confirmWindow, or --timer of a device test, to at least 60 seconds";
+  throw new ProviderError({
+    code: "InvalidArgument",
+    message: "the rollback timer of IOS counts whole minutes",
+    remedy,
+  });
+}
+
+async function settle(shell: Shell, own: string | undefined, command: string): Promise<PendingCommitReply> {
+  const pending = await pendingTimer(shell);
+  if (pending === undefined) return { kind: "not-pending", message: "no rollback timer is running" };
+  if (pending !== own) throw timerRuns(shell, `not known to be that of this plan: ${pending}`);
+  const output = await shell.runAndLearn(command, { timeout: "commit" });
+  if ((await pendingTimer(shell)) === own) throw refusal(shell, command, output);
+  return { kind: "done", warnings: [] };
+}
+
+/** Any other answer leaves the state unknown, like no answer. */
+async function pendingTimer(shell: Shell, command = SHOW): Promise<string | undefined> {
+  const output = await shell.run(command, { until: shell.isPrompt });
+  if (output.includes("No Rollback Confirmed Change pending")) return undefined;
+  const facts = rowsOf(output).filter((row) => [START, "Timer value", "User"].some((label) => row.startsWith(label)));
+  if (!facts.some((row) => row.startsWith(START))) throw refusal(shell, command, output, "Unreachable");
+  return facts.join("; ");
+}

@@ -1,0 +1,94 @@
+/** The `lines` of a rule. They are split into lines and words before any expression is evaluated. */
+import type { Dialect } from "../../codec/cli/dialect.ts";
+import { type Word, wordsOf } from "../../codec/cli/match-line.ts";
+import { type Line, located, splitLines } from "../../codec/cli/split-lines.ts";
+import { type Result, type SourcePosition, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import type { CompileBudget } from "../compile/compile-budget.ts";
+import { stringTemplate } from "../compile/data-template.ts";
+import { type Scope, type Template, fill } from "../compile/expression.ts";
+import { ruleProblem } from "../compile/rule-problem.ts";
+import type { PositionedValue } from "../../codec/yaml/positioned-value.ts";
+
+export interface FilledWord extends Word {
+  /** A parameter that is a map, which only a secret reference can be. */
+  readonly reference?: PositionedValue;
+}
+
+export interface FilledLine {
+  readonly words: readonly FilledWord[];
+  readonly body: string | undefined;
+  readonly children: readonly FilledLine[];
+  readonly position: SourcePosition;
+}
+
+/** Private-use characters around the index of an expression. */
+const PLACEHOLDER = /\uE000(\d+)\uE001/u;
+
+const layouts = new WeakMap<Template, WeakMap<Dialect, Result<readonly Line[]>>>();
+
+export function filledLines(
+  template: Template,
+  dialect: Dialect,
+  scope: Scope,
+  budget: CompileBudget,
+): Result<readonly FilledLine[]> {
+  const { parts, position: start } = template;
+  const linesBefore = start.line - Number(!template.text.includes("\n"));
+  const layout = getOrCreate(
+    getOrCreate(layouts, template, () => new WeakMap()),
+    dialect,
+    () => {
+      const text = parts.map((part, at) => (typeof part === "string" ? part : `\uE000${String(at)}\uE001`)).join("");
+      return located(start.source, () => splitLines(text, dialect), linesBefore);
+    },
+  );
+  const fillLine = ({ text, body, children, number }: Line): Result<FilledLine> => {
+    const position = { source: start.source, line: linesBefore + number, column: 1 };
+    const part = (piece: string): Template => ({
+      text: piece,
+      position,
+      parts: piece
+        .split(PLACEHOLDER)
+        .map((each, at) => (at % 2 === 0 ? each : (parts[Number(each)] ?? "")))
+        .filter(Boolean),
+    });
+    const words = allOk(
+      wordsOf(text).map((word) => filledWord(word, stringTemplate(part(word.text))(scope, budget), position)),
+    );
+    if (words.kind === "error") return words;
+    const block = body === undefined ? ok(undefined) : fill(part(body), scope, budget);
+    if (block.kind === "error") return block;
+    return mapOk(allOk(children.map(fillLine)), (below) => ({
+      words: words.value,
+      body: block.value,
+      children: below,
+      position,
+    }));
+  };
+  return layout.kind === "ok" ? allOk(layout.value.map(fillLine)) : layout;
+}
+
+function filledWord(word: Word, filled: Result<PositionedValue>, position: SourcePosition): Result<FilledWord> {
+  if (filled.kind === "error") return filled;
+  const { value: data } = filled;
+  const isParameter = PLACEHOLDER.test(word.text);
+  if (data.kind === "map") return ok({ ...word, text: "(reference)", isParameter, reference: data });
+  const text = data.kind === "scalar" ? (data.written ?? String(data.value)) : "";
+  if (text !== "" && text === text.trim() && !/[\p{Cc}\p{Zl}\p{Zp}]/u.test(text))
+    return ok({ ...word, text, isParameter });
+  const message = "an expression in lines gave a list, no text, outer spaces, a line break or a control character";
+  return failure([
+    ruleProblem("rule-value", message, position, "text for one line; use for or when to repeat or omit a line"),
+  ]);
+}
+
+/** Lines without expressions, as in a file. */
+export function plainLines(source: string, lines: readonly Line[]): readonly FilledLine[] {
+  return lines.map(({ text, body, children, number }) => ({
+    words: wordsOf(text),
+    body,
+    children: plainLines(source, children),
+    position: { source, line: number, column: 1 },
+  }));
+}

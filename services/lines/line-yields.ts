@@ -1,0 +1,155 @@
+/** The nodes that the `lines` of a rule state. A line with lines below it only names their place. */
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import { type Match, matchLine } from "../../codec/cli/match-line.ts";
+import { UNMATCHED } from "../../codec/cli/pattern.ts";
+import { type Context, contextIn, nodeOf } from "../../codec/cli/read-lines.ts";
+import { type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
+import { type InstancePath, listPath } from "../../model/path.ts";
+import { type DataNode, isUserOrdered, segmentOf, walkNode } from "../../model/tree.ts";
+import type { CompileBudget } from "../compile/compile-budget.ts";
+import type { Scope, Template } from "../compile/expression.ts";
+import { type YieldContext, bareYield, inListedOrder } from "../compile/node-yields.ts";
+import { ruleProblem } from "../compile/rule-problem.ts";
+import { secretReferenceOf } from "../compile/secret-reference.ts";
+import type { Yield } from "../compile/yield.ts";
+import type { Rule } from "../documents/document-types.ts";
+import { type FilledLine, filledLines } from "./line-template.ts";
+
+type Yields = Result<readonly Yield[]>;
+
+export interface LinesRound extends YieldContext {
+  readonly rule: Pick<Rule, "absent" | "exclusive">;
+  readonly scope: Scope;
+  readonly budget: CompileBudget;
+}
+
+export interface Place extends Context {
+  readonly path: InstancePath;
+}
+
+interface Placed extends Place {
+  readonly node: DataNode;
+}
+
+export function linesYields(template: Template, round: LinesRound): Yields {
+  const { schema, device } = round.target;
+  const dialect = dialectOf(schema);
+  if (dialect === undefined)
+    return failure([
+      ruleProblem(
+        "rule-path",
+        `lines need the provider cli, which ${device} does not use`,
+        template.position,
+        "a when condition that leaves it out",
+      ),
+    ]);
+  const lines = filledLines(template, dialect, round.scope, round.budget);
+  return lines.kind === "ok"
+    ? blockYields({ schema, pattern: dialect.root, schemas: schema.roots, path: [] }, lines.value, round)
+    : lines;
+}
+
+function blockYields(place: Place, lines: readonly FilledLine[], round: LinesRound): Yields {
+  return mapOk(allOk(lines.map((line) => lineYields(place, line, round))), (all) => all.flat());
+}
+
+/** The match of a line, its node, and the nodes of its inline groups. */
+export function placeLine(
+  place: Place,
+  line: FilledLine,
+): { match: Match; own: Placed; chain: readonly Placed[] } | undefined {
+  const { words, body, children } = line;
+  const match = matchLine(place.pattern, words, {
+    absence: "any",
+    hasChildren: children.length > 0,
+    hasBody: body !== undefined,
+  });
+  const chain: Placed[] = [];
+  for (const step of match === undefined ? [] : [...match.groups, match.step]) {
+    const at = chain.at(-1) ?? place;
+    const node = nodeOf(at, step, step === match?.step ? body : undefined);
+    chain.push({ ...contextIn(at, step.pattern, node), node, path: [...at.path, segmentOf(node)] });
+  }
+  const own = chain.at(-1);
+  return match && own && { match, own, chain };
+}
+
+function lineYields(place: Place, line: FilledLine, round: LinesRound): Yields {
+  const refused = (message: string): Yields => failure([ruleProblem("rule-value", message, line.position)]);
+  const placed = placeLine(place, line);
+  if (placed === undefined) return refused("the line is nested too deeply");
+  const { match, own, chain } = placed;
+  const problem = lineProblem(match, line, round.rule.absent);
+  if (problem !== undefined) return refused(problem);
+  const base = { ...round.base, writer: line.position };
+  if (line.children.length === 0 && (match.isAbsent || round.rule.absent)) {
+    const numbers =
+      own.pattern.kind === "numbers" && !match.isAbsent ? [...walkNode(own.path, own.node)].slice(1) : [own];
+    return ok(numbers.map(({ path, node }) => ({ ...bareYield({ path, schema: node.schema }, base), absent: true })));
+  }
+  const isStated =
+    !round.rule.absent && (line.children.length === 0 || match.step.value !== undefined || own.pattern.isOrdered);
+  const parts = [
+    isStated ? statedYields(own, match, line, { ...round, base }) : ok([]),
+    round.rule.exclusive && line.children.length === 0 ? claim(chain, base) : blockYields(own, line.children, round),
+  ];
+  return mapOk(allOk(parts), (all) => all.flat());
+}
+
+function lineProblem({ step, words, isAbsent }: Match, line: FilledLine, isAbsentRule: boolean): string | undefined {
+  if (isAbsent && isAbsentRule) return "the line states a default, which cannot be absent";
+  const { value, pattern } = step;
+  const removesLine = isAbsent || (isAbsentRule && line.children.length === 0 && pattern.kind !== "numbers");
+  if (removesLine && value !== undefined && value !== pattern.has.default)
+    return "the line would be removed whatever its value; if you mean that, write no and the line without its value, in a rule without absent";
+  const references = line.words.filter(({ reference }) => reference !== undefined);
+  if (references.length > Number(step.pattern.value?.type === "secret" && step.value === references[0]?.text))
+    return "a map must be a secretRef, and the whole secret of its line";
+  if (step.pattern.name !== UNMATCHED) return undefined;
+  if (step.value !== undefined)
+    return "the line seems to have a secret, and matches no pattern; add one to the device's profile";
+  const isKeyword = words[Number(words[0]?.text === "no")]?.isParameter === true;
+  return isKeyword || words.some(({ text }) => /\s/u.test(text))
+    ? "the line matches no pattern of the device's profile, so an expression cannot give its first word or several words"
+    : undefined;
+}
+
+function statedYields(own: Placed, { step }: Match, line: FilledLine, { base, target }: LinesRound): Yields {
+  const nodes = [...walkNode(own.path, own.node)];
+  return allOk(
+    nodes.map(({ path, node }): Result<Yield> => {
+      const made = inListedOrder(bareYield({ path, schema: node.schema }, base));
+      // Without its set, a trunk allows everything. So `add` neither creates the set nor removes it later.
+      if (!("value" in node))
+        return ok(
+          step.pattern.kind === "numbers" && step.value?.startsWith("add ") ? { ...made, relation: "depends" } : made,
+        );
+      if (!target.isSecret(node.schema)) return ok({ ...made, value: node.value });
+      const data = line.words.at(-1)?.reference;
+      const reference = data && secretReferenceOf(data, made.text, true);
+      if (reference !== undefined) return mapOk(reference, (secretRef) => ({ ...made, secretRef }));
+      const expected = "an expression that gives { secretRef: env:NAME }";
+      return failure([
+        ruleProblem("rule-secret-literal", `${made.text} is a secret; a literal is refused`, line.position, expected),
+      ]);
+    }),
+  );
+}
+
+/** The innermost list of the line itself. The unmatched lines of a block are one list only where their order counts. */
+function claim(chain: readonly Placed[], base: YieldContext["base"]): Yields {
+  const nodes = chain.flatMap(({ path, node }) => [...walkNode(path, node)]);
+  const entry = nodes.filter(({ node }) => node.kind === "entry" || node.kind === "leaf-list-entry").at(-1);
+  if (entry !== undefined && (entry.node.schema.name !== UNMATCHED || isUserOrdered(entry.node.schema)))
+    return ok([
+      { ...bareYield({ path: listPath(entry.path), schema: entry.node.schema }, base), absent: true, exclusive: {} },
+    ]);
+  return failure([
+    ruleProblem(
+      "rule-exclusive",
+      "exclusive needs lines that are entries of a list",
+      base.writer,
+      "this line in a rule of its own",
+    ),
+  ]);
+}
