@@ -20,6 +20,7 @@ import { type WorkReport, runReporting, runWork } from "./measure.ts";
 import { type NetworkEncoding, generateNetwork } from "./model/generate.ts";
 import { benchModules } from "./model/modules.ts";
 import { PROTOCOLS, type Protocol, type ReadTask } from "./protocols/clients.ts";
+import { cliFigures } from "./protocols/cli-drift.ts";
 
 const DOCUMENT_BYTES = 10e6;
 const MAX_TIME_RATIO = 1.5;
@@ -30,12 +31,15 @@ export const protocolsBench: Bench = {
   name: "protocols",
   about: "a 10 MB configuration read over each protocol, against Python clients",
   sizes: {},
-  parts: Object.fromEntries(
-    Object.entries(PROTOCOLS).map(([name, protocol]) => [
-      name,
-      (options: BenchOptions) => figures(name, protocol, options),
-    ]),
-  ),
+  parts: {
+    cli: cliFigures,
+    ...Object.fromEntries(
+      Object.entries(PROTOCOLS).map(([name, protocol]) => [
+        name,
+        (options: BenchOptions) => figures(name, protocol, options),
+      ]),
+    ),
+  },
 };
 
 async function figures(provider: string, protocol: Protocol, options: BenchOptions): Promise<readonly Figure[]> {

@@ -15,6 +15,7 @@ await runCommand(async () => {
     ...(asksFor(args, "plan", "ncdiff") ? await fetched(ncdiff) : []),
     ...(asksFor(args, "protocols", "netconf") ? await fetched(ncclient) : []),
     ...(["gnmi", "restconf"].some((part) => asksFor(args, "protocols", part)) ? await installedPeer("pygnmi") : []),
+    ...(asksFor(args, "protocols", "cli") ? await fetched(() => setUp(["temporal", "netmiko"]).then(() => [])) : []),
     ...(args.includes("fleet") ? await fetched(fleetPeers) : []),
   ];
   // The simulated devices of a fleet live in this process.

@@ -21,6 +21,7 @@ const pythonPackages = {
   tests: ["ncclient==0.7.1"],
   yang: ["pyang==2.7.1"],
   site: ["rfc8785==0.1.4", "jsonschema==4.26.0", "pyyaml==6.0.3"],
+  netmiko: ["netmiko==4.6.0"],
   nornir: ["nornir==3.6.0"],
   // `six` is needed by the former and not named by it.
   ncdiff: ["yang.ncdiff==26.9", "six==1.17.0"],

@@ -1,0 +1,129 @@
+/** The pipeline on three real FRR routers behind OpenSSH. */
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { FrrRouter } from "../../client/demo/frr-router.ts";
+import { commandLine, lacksRouters, linesService, summary } from "../support/cli/lab.ts";
+import { eventually } from "../support/eventually.ts";
+import { startNetconfd } from "../support/netconfd.ts";
+import { startSite } from "../support/pipeline-site.ts";
+
+describe.skipIf(lacksRouters)("three FRR routers", { timeout: 180_000 }, () => {
+  let site, cli, r1, r2, r3;
+  const running = async (router) =>
+    (await router.vtysh("show running-config")).replace(/^interface .*\nexit\n!\n/gmu, "");
+  const pings = () =>
+    eventually("a ping from r1 to r3", async () => (await r1.reaches("192.0.2.3", "192.0.2.1")) || undefined);
+
+  beforeAll(async () => {
+    site = await startSite({ engine: "temporal", transaction: { confirmWindow: 120, heartbeatTimeout: 5 } });
+    cli = commandLine(site);
+    [r1, r2, r3] = await Promise.all(["r1", "r2", "r3"].map((name) => FrrRouter.start(name)));
+    await r1.connect(r2);
+    await r2.connect(r3);
+    await r1.vtysh("configure\ninterface to-r2\ndescription by hand\nip ospf retransmit-interval 3");
+    for (const router of [r1, r2, r3]) await cli.add(router.name, router.port, router.login);
+  }, 120_000);
+  afterAll(() => Promise.all([site, r1, r2, r3].map((each) => each?.stop())));
+
+  test("a service brings up OSPF and eBGP, and a ping crosses the routers", async () => {
+    expect(await site.show("r1")).toMatchObject({ profile: { name: "frr" }, commitClass: "direct" });
+    expect(await r1.reaches("192.0.2.3", "192.0.2.1")).toBe(false);
+    expect(await cli.apply("service put examples/routers/backbone.yaml")).toBe(
+      "applied: r1 applied, r2 applied, r3 applied.",
+    );
+    await pings();
+    expect(await r3.run("cat", "/etc/frr/frr.conf")).toContain("router bgp 64501");
+    await cli.ok("drift --all");
+  });
+
+  test("a change that breaks BGP is undone by its check, and the ping returns", async () => {
+    const before = await running(r2);
+    expect(await cli.apply("load r2 examples/routers/wrong-as.cfg --checks examples/routers/bgp-check.yaml")).toMatch(
+      /^aborted: r2 compensated.*198\.51\.100\.6 was established/u,
+    );
+    expect(await running(r2)).toBe(before);
+    await pings();
+    expect(await cli.ok("state r2 /status/interface[name=to-r3]/state")).toMatch(/\bup\b/u);
+  });
+
+  test.for([
+    ["a hidden default", "interface to-r2\n no shutdown\n ip ospf transmit-delay 1", "not-applied", "transmit-delay"],
+    ["a rewritten line", "ip prefix-list P seq 5 permit 10.0.0.0/8 le 24 ge 20", "compensated", "ge 20 le 24"],
+    ["a rewritten key", "ip route 10.7.7.7/16 blackhole 1", "compensated", "10.7.0.0/16"],
+    ["a refusal after a removal", "interface lo\n ip ospf area nowhere", "compensated", "Unknown command"],
+  ])("%s fails and leaves the router as it was", async ([, text, outcome, says]) => {
+    const before = await running(r1);
+    expect(await cli.apply("load r1 @ --allow-unmatched-lines", text)).toMatch(
+      new RegExp(`^aborted: r1 ${outcome}.*${says}`, "u"),
+    );
+    expect(await running(r1)).toBe(before);
+  });
+
+  test("a plan over FRR and netconfd in which FRR refuses leaves both as they were", async () => {
+    const peer = await startNetconfd();
+    site.atEnd(() => peer.stop());
+    const login = JSON.stringify({ username: peer.user, key: peer.privateKey });
+    await cli.ok(`device add yang --address 127.0.0.1:${peer.port} --credentials file:@ --accept-new-host-key`, login);
+    await cli.ok("import yang --allow-empty");
+    const before = await running(r3);
+    const rules = [
+      { when: "device == 'r3'", lines: "interface lo\n description new\nrouter bgp 64999\n bgp log-neighbor-changes" },
+      {
+        when: "device == 'yang'",
+        path: "/ietf-interfaces:interfaces/interface[name='e9']/type",
+        value: "iana-if-type:ethernetCsmacd",
+      },
+    ];
+    expect(await cli.apply("service put @", linesService("both", "r3, yang", rules))).toMatch(
+      /^aborted: r3 compensated, yang rolled-back/u,
+    );
+    expect(await running(r3)).toBe(before);
+    await cli.ok("drift r3 yang");
+  });
+
+  test("a worker that is killed in mid-write ends with a true outcome", async () => {
+    await cli.ok("device set r3 --timeout commit=10");
+    const before = await running(r3);
+    const text = Array.from({ length: 250 }, (_, at) => `ip route 10.8.${at}.0/24 blackhole`).join("\n");
+    const plan = await cli.plan("load r3 @", text);
+    // The stopped daemon holds the write after its first commands.
+    const first = r3.run(
+      "sh",
+      "-c",
+      "for n in $(seq 2000); do ip route | grep -q 10.8.0 && break; sleep 0.01; done; kill -STOP $(cat /run/frr/staticd.pid)",
+    );
+    await site.approve(plan);
+    await first;
+    await site.worker().kill();
+    await r3.run("sh", "-c", "kill -CONT $(cat /run/frr/staticd.pid)");
+    const count = (await running(r3)).match(/ip route 10\.8/gu).length;
+    await site.restart();
+    const ended = await site.planWhen(
+      plan.plan,
+      ({ state, outcomes }) => state !== "applying" && outcomes[0]?.kind !== "unknown",
+    );
+    expect(count).toBeLessThan(250);
+    expect(summary(ended)).toMatch(/^aborted: r3 compensated/u);
+    expect(await running(r3)).toBe(before);
+  });
+
+  test("removing the service leaves what was there before", async () => {
+    expect(await cli.apply("service remove backbone")).toMatch(/^applied/u);
+    expect(await running(r1)).toContain("interface to-r2\n description by hand\n ip ospf retransmit-interval 3\nexit");
+    expect(await running(r2)).not.toMatch(/router|interface/u);
+    expect(await cli.apply("load r1 @", "interface lo\n description x")).toMatch(/^applied/u);
+    expect(await cli.apply("load r1 @", "interface lo\n no description")).toMatch(/^applied/u);
+    await cli.ok("drift r1 r2 r3");
+  });
+
+  test("a stopped daemon is neither drift nor imported", async () => {
+    await cli.apply("load r2 @", "router bgp 64500\n neighbor 10.0.0.1 remote-as 1");
+    const goal = await site.goal("r2");
+    await r2.run("sh", "-c", "kill -KILL $(cat /run/frr/bgpd.pid)");
+    for (const line of ["device set r2", "drift r2", "import r2"])
+      expect(await cli.tenure(line)).toMatchObject({ code: 1, text: expect.stringContaining("not running: bgpd") });
+    expect(await site.goal("r2")).toBe(goal);
+    await cli.ok("device set r2 --provider-option disabledDaemons=bgpd");
+    await cli.ok("import r2");
+    expect(await site.goal("r2")).not.toContain("64500");
+  });
+});

@@ -1,0 +1,211 @@
+/** The pipeline on simulated IOS and EOS shells. */
+import { rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
+import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
+import { commandLine, linesService, sortedConfig } from "../support/cli/lab.ts";
+import { LOGIN, startSite } from "../support/pipeline-site.ts";
+
+const CONFIG = `hostname edge
+enable secret 9 $9$only-a-test
+snmp-server community hidden-word RO
+interface GigabitEthernet0/1
+ description uplink
+ ip address 192.0.2.1 255.255.255.0
+interface GigabitEthernet0/2
+ switchport mode trunk
+interface GigabitEthernet0/3
+ switchport trunk allowed vlan 10,20
+ntp server 192.0.2.9
+banner motd ^C
+end
+edge#
+^C
+`;
+const login = { username: LOGIN.name, password: LOGIN.password, enable: "second" };
+let site, cli;
+
+beforeAll(async () => {
+  site = await startSite({ skipsPauses: true });
+  cli = commandLine(site);
+}, 60_000);
+afterAll(() => site.stop());
+
+async function start(platform = "ios", config = CONFIG) {
+  const shell = await ShellSimulator.start({ platform, config, user: LOGIN, enable: "second" });
+  site.atEnd(() => shell.stop());
+  return shell;
+}
+
+async function added(name, ...settings) {
+  const shell = await start(...settings);
+  await cli.add(name, shell.port, login, "--provider cli --provider-option writeUntested=true");
+  return shell;
+}
+
+test("show, search, query, blame, drift and diff work on lines, without secrets", async () => {
+  const { device } = await added("read");
+  const shown = await cli.ok("show read --as tree");
+  expect(shown).toContain("interface GigabitEthernet0/1\n description uplink\n");
+  expect(shown + (await site.goal("read"))).not.toMatch(/hidden-word|only-a-test/u);
+  expect(await cli.ok("load read @ --replace /", shown)).toMatch(/no changes/iu);
+  expect(await cli.ok("search 192.0.2.1")).toContain("GigabitEthernet0/1");
+  expect(await cli.ok("query read /interface/description")).toContain("uplink");
+  expect(await cli.ok("blame read /hostname")).toContain("import");
+  const { revision } = (await site.status()).health;
+  device.linesOf("snmp")[0].text = "snmp-server community other-word RO";
+  device.linesOf("interface")[0].lines.push({ text: "ip ospf cost 5", lines: [] });
+  const drift = await cli.tenure("drift read");
+  expect(drift.text).toMatch(/interface GigabitEthernet0\/1\n.*ip ospf cost 5[^]*snmp-server community secret/u);
+  expect(drift.text).not.toContain("-word");
+  await cli.ok("import read");
+  expect(await cli.ok(`diff ${revision} ${revision + 1}`)).toMatch(/\+ +ip ospf cost 5/u);
+});
+
+test.for([
+  ["truncated", (text) => text.slice(0, text.indexOf("ntp")), "last line"],
+  ["in-banner", (text) => text.slice(0, text.indexOf("\nedge#")), "does not end"],
+  ["logged", (text) => text.replace("ntp", "*Mar  1 00:00:01: %SYS-5-CONFIG_I: Configured\nntp"), "printed"],
+])("a read that is %s is not imported", async ([name, damage, says]) => {
+  const shell = await added(name);
+  const goal = await site.goal(name);
+  shell.fault = (line, run) => (line === "show running-config" ? damage(run()) : run());
+  expect(await cli.tenure(`import ${name}`)).toMatchObject({ code: 1, text: expect.stringContaining(says) });
+  expect(await site.goal(name)).toBe(goal);
+});
+
+test("a wrong enable password is sent once, and the generic profile only reads", async () => {
+  const shell = await start();
+  await expect(cli.add("generic", shell.port, { ...login, enable: "wrong" })).rejects.toThrow(
+    "refused the enable password",
+  );
+  expect(shell.log.filter((line) => line === "enable")).toHaveLength(1);
+  await cli.add("generic", shell.port, login, "--profile cli-generic");
+  expect(await cli.ok("show generic --as tree")).toContain("hostname edge\nenable secret secret ");
+  await expect(cli.plan("load generic @", "ntp server 192.0.2.8")).rejects.toThrow("read-only");
+});
+
+test("the first write needs a device test", async () => {
+  await cli.add("untested", (await start()).port, login);
+  await expect(cli.plan("load untested @", "ntp server 192.0.2.8")).rejects.toThrow("tenure device test untested");
+  expect(await cli.apply("device test untested")).toMatch(/^applied/u);
+  expect(await cli.apply("load untested @", "ntp server 192.0.2.8")).toBe("applied: untested applied.");
+});
+
+test("a service sends exactly the commands of its plan, and its removal restores the device", async () => {
+  const shell = await added("lines");
+  const before = sortedConfig(shell.device.running);
+  const secret = `${site.folder}-secret`;
+  onTestFinished(() => rmSync(secret));
+  writeFileSync(secret, "peer-word", { mode: 0o600 });
+  const lines = `interface GigabitEthernet0/3
+ description \${params.text}
+ no shutdown
+ switchport trunk allowed vlan add 30
+route-map IN permit 10
+ set local-preference 50
+router bgp 64500
+ neighbor 192.0.2.2 password \${params.key}
+ neighbor 192.0.2.2 remote-as 64501
+banner login ^C
+edge(config)#
+^C`;
+  const plan = await cli.plan(
+    "service put @",
+    linesService("peer", "lines", [{ lines }], { text: "to the core", key: { secretRef: `file:${secret}` } }),
+  );
+  const review = await cli.ok(`plan show ${plan.plan}`);
+  expect(review).toMatch(/Commands for lines[^]*remote-as 64501\n.*password \(secret\)/u);
+  expect((await site.apply(plan)).state).toBe("applied");
+  const { commands } = (await site.section(plan, "lines")).cli;
+  expect(shell.log.slice(shell.log.indexOf("configure terminal") + 1, shell.log.indexOf("end"))).toEqual(
+    commands.map((each) => each.trim().replace("(secret)", "peer-word")),
+  );
+  expect(shell.device.startup).toContain("vlan 10,20,30");
+  expect(await cli.apply("service remove peer")).toBe("applied: lines applied.");
+  expect(sortedConfig(shell.device.running)).toEqual(before);
+});
+
+test("exclusive, absent and depends keep their meaning", async () => {
+  const { device } = await added("kinds");
+  const rules = [
+    { lines: "ntp server ${each}", for: "each in ['192.0.2.7', '192.0.2.8']", exclusive: true },
+    { lines: "interface GigabitEthernet0/3\n switchport trunk allowed vlan 10", absent: true },
+    { lines: "interface GigabitEthernet0/1\n description uplink", relation: "depends" },
+  ];
+  expect(await cli.apply("service put @", linesService("kinds", "kinds", rules))).toBe("applied: kinds applied.");
+  expect(device.text().match(/ntp server .*|vlan \d.*/gu)).toEqual([
+    "vlan 20",
+    "ntp server 192.0.2.7",
+    "ntp server 192.0.2.8",
+  ]);
+  await cli.apply("service remove kinds");
+  expect(device.text()).toContain("description uplink");
+});
+
+test("what would add a command or cut traffic is refused", async () => {
+  await added("guard");
+  const put = (lines, p) =>
+    cli.plan(
+      "service put @",
+      linesService("guard", "guard", [{ lines: `interface GigabitEthernet0/2\n ${lines}` }], { p }),
+    );
+  await expect(put("description ${params.p}", "x\n shutdown")).rejects.toThrow("line break");
+  await expect(put("description ${params.p}", "why? not")).rejects.toThrow("question mark");
+  await expect(put("no description ${params.p}", "old")).rejects.toThrow("whatever its value");
+  const load = (lines) => cli.plan("load guard @", `interface GigabitEthernet0/1\n ${lines}`);
+  await expect(load("no ip address 10.9.9.9 255.0.0.0")).rejects.toThrow("another value");
+  await expect(load("shutdown\n no shutdown")).rejects.toThrow("contradicts");
+  await expect(put("${params.p}", "shutdown")).rejects.toThrow("first word");
+  await expect(put("load-interval ${params.p}", "30 more")).rejects.toThrow("several words");
+  await expect(put("load-interval ${params.p}", 30)).rejects.toThrow("--allow-unmatched-lines");
+  await expect(
+    cli.plan("load guard @", "interface GigabitEthernet0/2\n switchport trunk allowed vlan add 5"),
+  ).rejects.toThrow("no list to add to");
+  await expect(put("switchport trunk allowed vlan add ${params.p}", 5)).rejects.toThrow("is not in desired state");
+});
+
+test("a port that the goal lacks is emptied, and is then in sync", async () => {
+  const { device } = await added("port");
+  expect(await cli.apply("delete port interface GigabitEthernet0/1")).toBe("applied: port applied.");
+  expect(device.linesOf("interface GigabitEthernet0/1")).toMatchObject([{ lines: [] }]);
+  await cli.ok("drift port");
+});
+
+test("compliance rules report lines, and refuse a plan that adds a violation", async () => {
+  await added(
+    "audit",
+    "eos",
+    "hostname audit\nntp server 192.0.2.9\ninterface Ethernet1\n   mtu 9000\ninterface Ethernet2",
+  );
+  const rule = (name, fields) => `kind: compliance\nname: ${name}\ndevices: [audit]\n${fields}\n`;
+  const rules = [
+    rule("mtu", 'lines: "interface Ethernet*\\n mtu 9000"'),
+    rule("logs", "lines: logging host *\nforbidden: true"),
+  ];
+  await cli.apply("service put @", rules.join("---\n"));
+  expect((await cli.tenure("compliance")).text).toMatch(/interface Ethernet2 > mtu 9000.*missing/u);
+  await expect(cli.plan("load audit @", "logging host 192.0.2.3")).rejects.toThrow("forbidden");
+  const checks = join(site.folder, "checks.yaml");
+  writeFileSync(checks, "checks: [{ check: interfaces, delay: 0s, settle: 5s, hold: 0s }]");
+  expect(
+    await cli.apply(
+      `load audit @ --checks ${checks}`,
+      "interface Ethernet2\n mtu 9000\n shutdown\nbanner motd\nHello\nEOF",
+    ),
+  ).toBe("applied: audit applied.");
+  await cli.ok("compliance");
+});
+
+test("Ansible's network_cli adds CLI devices, and leaves the provider of an existing one", async () => {
+  const [[yang], shell] = [await site.imported(["yang"]), await start("eos", "hostname leaf")];
+  const [inventory, file] = [join(site.folder, "hosts.ini"), join(site.folder, "login.json")];
+  writeFileSync(file, JSON.stringify(login), { mode: 0o600 });
+  writeFileSync(
+    inventory,
+    `yang\nleaf\n[all:vars]\nansible_host=127.0.0.1\nansible_port=${shell.port}\nansible_connection=ansible.netcommon.network_cli\n`,
+  );
+  await cli.ok(`inventory load ${inventory} --credentials file:${file} --accept-new-host-key`);
+  expect(await site.show("leaf")).toMatchObject({ provider: "cli", profile: { name: "arista-eos-cli" } });
+  expect(await site.show("yang")).toMatchObject({ provider: "netconf", address: `127.0.0.1:${yang.port}` });
+});

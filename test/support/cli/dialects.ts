@@ -1,0 +1,26 @@
+/** Built-in CLI profiles with their schemas. */
+import { loadProfile } from "../../../client/cli/offline/profile-file.ts";
+import { dialectModule, dialectOf } from "../../../codec/cli/dialect.ts";
+import { configText } from "../../../codec/cli/print-lines.ts";
+import { compileYang } from "../../../model/yang/compile-yang.ts";
+import { plannedCommands } from "../../../plan/cli/planned-commands.ts";
+import { applyOperations } from "../../../plan/compare/apply-operations.ts";
+import { compareGoal } from "../../../plan/device/compare-device.ts";
+import { plainDevice } from "../../../plan/device/device-words.ts";
+import { readData } from "../../../plan/device/read-data-file.ts";
+import { valueOf } from "../results.ts";
+
+export async function cliModel(name, daemons = []) {
+  const profile = await loadProfile(name);
+  const text = dialectModule({ ...profile.dialect, daemons });
+  const schema = valueOf(compileYang([{ name, text }], { implement: "all", features: "all" }));
+  const read = (config, isVerbatim = false) =>
+    valueOf(readData(schema, { name: "config", text: `${config}\n!` }, { format: "cli", nodes: "config", isVerbatim }));
+  const operations = (from, to) =>
+    compareGoal(to, from, { defaultsMode: "explicit", device: { ...plainDevice, quirks: profile.quirks } }).operations;
+  const plan = (before, after) => {
+    const tree = read(before);
+    return plannedCommands(tree, applyOperations(tree, operations(tree, read(after))));
+  };
+  return { profile, schema, read, operations, plan, print: (tree) => configText(dialectOf(schema), tree.roots) };
+}

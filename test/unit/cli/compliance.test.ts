@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import { linesReader } from "../../../analysis/query/lines-reader.ts";
+import { itemsOf } from "../../../codec/items.ts";
+import { withoutPauses } from "../../../model/steps.ts";
+import { cliModel } from "../../support/cli/dialects.ts";
+
+const ios = await cliModel("cisco-ios-cli");
+const CONFIG = `no service password-encryption
+vlan 10,20
+interface Vlan10
+ shutdown
+interface Port-channel1
+ switchport trunk allowed vlan 10
+ switchport trunk allowed vlan add 30
+router ospf 1
+ passive-interface default
+snmp-server community word RO
+banner motd ^Ckeep out^C`;
+const items = itemsOf(ios.read(CONFIG)).map((item) => ({ item }));
+
+test.for([
+  ["interface Port*\n no shutdown", "pass", "fail"],
+  ["interface *\n shutdown", "fail", "fail"],
+  ["line vty 0 4\n transport input ssh", "fail", "pass"],
+  ["interface Port*\n switchport trunk allowed vlan add 30", "pass", "fail"],
+  ["interface Port*\n switchport trunk allowed vlan 20", "fail", "pass"],
+  ["vlan 10,20", "pass", "fail"],
+  ["no service password*", "fail", "fail"],
+  ["banner motd ^C*out^C", "pass", "fail"],
+  ["router ospf 1\n no passive-interface Vlan10", "fail", "pass"],
+  ["snmp-server community *", "pass", "fail"],
+  ["snmp-server community public *", "unknown", "unknown"],
+])("%j: %s if required, %s if forbidden", ([lines, ...expected]) => {
+  const results = [false, true].map((forbidden) => {
+    const { nodes, gaps } = withoutPauses(linesReader({ lines, forbidden }, ios).read({ items }));
+    return nodes.some(({ value }) => value !== true) ? "fail" : gaps.length > 0 ? "unknown" : "pass";
+  });
+  expect(results).toEqual(expected);
+});
