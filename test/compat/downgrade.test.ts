@@ -15,7 +15,7 @@ import { dayStart, fillAged, openAged, segmentsOf, testClock } from "../support/
 import { commit, importBody, testFolder, wholeState } from "../support/graph-bodies.ts";
 import { lacksPostgres, sql, startPostgres } from "../support/postgres/server.ts";
 
-/** 0.8.0, the last release of format version 6. */
+/** 0.8.0, the last release whose snapshots list their nodes. 0.9.0 checks the format version in the same way. */
 const PREVIOUS = "8fcbaa85";
 const lacksHistory = spawnSync("git", ["cat-file", "-e", PREVIOUS], { cwd: packageRoot }).status !== 0;
 const MARK = `written by Tenure ${packageVersion()} and has format version ${String(FORMAT_VERSION)}`;

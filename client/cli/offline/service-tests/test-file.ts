@@ -111,27 +111,28 @@ function deviceOf(source: Source, index: number, name: string): Result<TestDevic
   const variables = written.flatMap((each) => valueAt(each, ["variables"]) ?? []);
   const errors = variables.flatMap(refusedVariables);
   if (errors.length > 0) return failure(errors);
-  if (device.yang === undefined) {
+  if (device.yang === undefined && device.profile === undefined) {
     const position = (written[0] ?? typed).position;
     return failure([
       problem(
         "test-field",
         `device ${name} has no YANG modules`,
         position,
-        "yang: DIRECTORY, for the file or the device",
+        "yang: DIRECTORY or a CLI profile, for the file or the device",
       ),
     ]);
   }
-  const { modules, features, capabilities, profile, base } = device;
+  const { yang, modules, features, capabilities, base } = device;
+const profile = device.profile !== undefined && /[./]/u.test(device.profile) ? beside(source, device.profile) : device.profile;
   return ok({
     name,
     schema: {
-      yang: beside(source, device.yang),
+      ...(yang === undefined ? profile && { profile } : { yang: beside(source, yang) }),
       ...(modules && { module: modules }),
       ...(features && { features }),
       ...(capabilities && { capabilities: capabilities.map((path) => beside(source, path)) }),
     },
-    profile: profile !== undefined && /[./]/u.test(profile) ? beside(source, profile) : profile,
+    profile,
     base: base && beside(source, base),
     metadata: {
       labels: { ...shared?.labels, ...own?.labels },
