@@ -53,7 +53,10 @@ test.each(Array.from({ length: SEQUENCES }, (_, round) => round))("random sequen
     const expected = new Set([5, ...Object.values(services).flat()].map(String));
     const text = shell.device.text();
     const found = [text.match(/(?<=192\.0\.2\.)\d+/gu), /allowed vlan (\S+)/u.exec(text)[1].split(",")];
-    expect(found.map((each) => new Set(each)), transcript.join("\n")).toEqual([expected, expected]);
+    expect(
+      found.map((each) => new Set(each)),
+      transcript.join("\n"),
+    ).toEqual([expected, expected]);
   }
   await cli.ok(`drift ${name}`);
   expect(await site.api.get("/check")).toMatchObject({ findings: [] });

@@ -123,7 +123,8 @@ function deviceOf(source: Source, index: number, name: string): Result<TestDevic
     ]);
   }
   const { yang, modules, features, capabilities, base } = device;
-const profile = device.profile !== undefined && /[./]/u.test(device.profile) ? beside(source, device.profile) : device.profile;
+  const profile =
+    device.profile !== undefined && /[./]/u.test(device.profile) ? beside(source, device.profile) : device.profile;
   return ok({
     name,
     schema: {
