@@ -140,7 +140,7 @@ function encodePaths(versions: readonly NodeVersion[]): string {
     // Most paths share as much as the one before did, and comparing slices is faster than comparing characters.
     let head = lastHead <= most && before.slice(0, lastHead) === path.slice(0, lastHead) ? lastHead : 0;
     while (head < most && before.charCodeAt(head) === path.charCodeAt(head)) head += 1;
-    let tail = 0;
+    let tail = head + lastTail <= most && before.slice(-lastTail) === path.slice(-lastTail) ? lastTail : 0;
     while (
       head + tail < most &&
       before.charCodeAt(before.length - 1 - tail) === path.charCodeAt(path.length - 1 - tail)

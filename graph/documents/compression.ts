@@ -7,7 +7,7 @@ import { readEnvelope } from "./envelope.ts";
 /** A smaller document takes one disk block either way. */
 const MIN_BYTES = 4096;
 /** Larger documents go to the thread pool. */
-const INLINE_BYTES = { plain: 512 * 1024, compressed: 64 * 1024 } as const;
+const INLINE_BYTES = { plain: 128 * 1024, compressed: 64 * 1024 } as const;
 /** Configurations are so repetitive that the fastest level saves nine tenths. Each chunk is one trip through the pool. */
 const POOLED = { level: 1, chunkSize: 1024 * 1024 } as const;
 
