@@ -83,7 +83,7 @@ function* verdicts(block: Block, rules: readonly Line[]): Steps<readonly Verdict
     const found = tested.flatMap((each) => (each.matches === true ? each.line : []));
     const verdict = (line: string, value: Verdict["value"]): Verdict => ({ path: block.path + line, value });
     const doubts = tested.flatMap((each) => (each.matches === undefined ? verdict(shown(each.line), undefined) : []));
-    const hits = holdsByDefault ? [text] : found.map(shown);
+    const hits = holdsByDefault || hasEveryNumber(block, present, rule) ? [spaced(rule.text)] : found.map(shown);
     if (rule.children.length > 0) {
       for (const line of found) {
         const inner = {
@@ -158,6 +158,17 @@ function hiddenNegations({ pattern, nodes }: Block): readonly string[] {
   return [...pattern.children.values()]
     .filter(({ has, name }) => has.no !== undefined && !nodes.has(idOf(name)))
     .map(({ tokens }) => negation(tokens.filter((token) => typeof token === "string").join(" ")));
+}
+
+/** A trunk without a list allows all VLANs. */
+function hasEveryNumber(
+  { pattern, nodes, isForbidden }: Block,
+  present: readonly PrintedLine[],
+  { text }: Line,
+): boolean {
+  const { pattern: list, value = "none" } = matchLine(pattern, wordsOf(text), { absence: "none" })?.step ?? {};
+  if (list?.kind !== "numbers" || nodes.has(idOf(list.name)) || value === "none") return false;
+  return (isForbidden || value.startsWith("add ")) && present.some((line) => line.text === list.has.with);
 }
 
 /** A forbidden set may share no number with the line. A required one with `add` must be a part of it. */

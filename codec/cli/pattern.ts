@@ -29,6 +29,7 @@ export const PROPERTIES = [
   "name",
   "names",
   "needs",
+  "with",
   "no",
   "ordered",
   "permanent",

@@ -68,7 +68,9 @@ function propertyOf(word: string, line: Line): readonly [string, string | true] 
     throw new CliTextError(line, `no property %${name}; known: ${PROPERTIES.join(", ")}`);
   if (
     argument === undefined &&
-    ["default", "erases", "exit", "like", "members", "negate", "name", "names", "needs", "remove"].includes(name)
+    ["default", "erases", "exit", "like", "members", "negate", "name", "names", "needs", "remove", "with"].includes(
+      name,
+    )
   )
     throw new CliTextError(line, `%${name} needs an argument: %${name}=TEXT`);
   if ((name === "names" || name === "permanent") && !isRegExp(argument ?? ""))

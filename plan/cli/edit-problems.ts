@@ -76,7 +76,21 @@ function unmatchedProblem(statement: Statement, parents: readonly Pattern[]): st
     if (other.name !== UNMATCHED && (mode === parent || mode === parents[0]))
       return `the device may take it for ${mode === parent ? "" : "the top-level line "}${other.name}; write it as the device shows it, or ${EXTEND}`;
   }
+  if (editsNumbers(parent, text))
+    return "it edits a list of numbers; state the resulting list, or one line for each entry";
   return removesMore(parent, text) ? `its negation may remove other lines; ${EXTEND}` : undefined;
+}
+
+/** As `allowed vlan remove 10` and `no vlan 10,20` do. */
+function editsNumbers({ children }: Pattern, text: string): boolean {
+  return [...children.values()].some(({ kind, has, tokens }) => {
+    const start = `${tokens.filter((token) => typeof token === "string").join(" ")} `;
+    const plain = text.replace(/^no /u, "");
+    return (
+      plain.startsWith(start) &&
+      (kind === "numbers" || (has.ranges !== undefined && /^\d/u.test(plain.slice(start.length))))
+    );
+  });
 }
 
 /** As `no router bgp` does. */

@@ -1,6 +1,14 @@
 /** The lines to remove and to set between two configurations, in an order that a device accepts. */
 import { type Pattern, UNMATCHED, idOf, needsChild } from "../../codec/cli/pattern.ts";
-import { type Statement, bodyOf, inPatternOrder, keysIn, ownText, statementsIn } from "../../codec/cli/statements.ts";
+import {
+  type Statement,
+  bodyOf,
+  inPatternOrder,
+  keysIn,
+  negation,
+  ownText,
+  statementsIn,
+} from "../../codec/cli/statements.ts";
 import { type Children, type DataNode, childrenIn, nodeKey } from "../../model/tree.ts";
 import { isPermanent } from "./permanent-blocks.ts";
 import { displayValue } from "../../model/value.ts";
@@ -58,7 +66,12 @@ function* removals(sides: Sides, gone: Set<DataNode>): Iterable<LineEdit> {
     const isEmptied = old.pattern.has.remove === undefined && (needsChild(old.pattern) || isPermanent(old));
     if (mustGo(old, next) && !isEmptied) {
       gone.add(old.node);
-      yield { ...old, action: "remove", above: sides.above, problem: membersProblem(old, sides) };
+      yield {
+        ...old,
+        action: "remove",
+        above: sides.above,
+        problem: membersProblem(old, sides) ?? leftoverProblem(old, sides),
+      };
     } else yield* removals(within(sides, old, old.node, next), gone);
   }
 }
@@ -72,7 +85,8 @@ function* additions(sides: Sides, gone: ReadonlySet<DataNode>): Iterable<LineEdi
   for (const next of statements) {
     const present = before.get(nodeKey(next.node));
     const old = present !== undefined && gone.has(present) ? undefined : present;
-    if (!needsChild(next.pattern) && differs(next, old)) yield { ...next, action: "set", above, old };
+    if (!needsChild(next.pattern) && differs(next, old))
+      yield { ...next, action: "set", above, old, problem: oppositeProblem(next, sides) };
     yield* additions(within(sides, next, old, next.node), gone);
   }
 }
@@ -88,6 +102,29 @@ function membersProblem({ pattern, node }: Statement, sides: Sides): string | un
   return (
     member &&
     `the change removes the group, and with it the member ${keysIn(member).join(" ")}; move its members to a new group`
+  );
+}
+
+/** The device erases a removed neighbor in the address families too. */
+function leftoverProblem(old: Statement, { pattern, after }: Sides): string | undefined {
+  const key = nodeKey(old.node);
+  if (old.pattern.kind === "leaf" || old.pattern.has.erases === undefined || after.has(key)) return undefined;
+  const block = erasable(old, statementsIn(pattern, after)).find(({ node }) => childrenIn(node).has(key));
+  return block && `it still has lines under ${ownText(block)}; write no ${ownText(old)} there too`;
+}
+
+function oppositeProblem(next: Statement, { after }: Sides): string | undefined {
+  const { pattern, node } = next;
+  if (pattern.name !== UNMATCHED || node.kind !== "entry") return undefined;
+  const opposite = negation(ownText(next));
+  const keys = node.keys.map((key) => ({ ...key, text: opposite }));
+  return after.has(nodeKey({ ...node, keys })) ? `it would remove the line ${opposite}; delete that line` : undefined;
+}
+
+function erasable(cause: Statement, siblings: readonly Statement[]): readonly Statement[] {
+  const starts = String(cause.pattern.has.erases).split(",");
+  return siblings.filter((each) =>
+    starts.some((start) => start === each.pattern.name || `${ownText(each)} `.startsWith(`${start} `)),
   );
 }
 
@@ -134,11 +171,7 @@ function* erased({ pattern, before, after }: Sides): Iterable<DataNode> {
     for (const cause of statementsIn(pattern, own).filter((each) => each.pattern.has.erases !== undefined)) {
       const [key, isLeaf] = [nodeKey(cause.node), cause.pattern.kind === "leaf"];
       if (!(isLeaf ? differs(cause, other.get(key)) : own === before && mustGo(cause, other.get(key)))) continue;
-      const starts = String(cause.pattern.has.erases).split(",");
-      const named = present.filter((each) =>
-        starts.some((start) => start === each.pattern.name || `${ownText(each)} `.startsWith(`${start} `)),
-      );
-      yield* named.flatMap(({ node }) => (isLeaf ? node : (childrenIn(node).get(key) ?? [])));
+      yield* erasable(cause, present).flatMap(({ node }) => (isLeaf ? node : (childrenIn(node).get(key) ?? [])));
     }
   }
 }

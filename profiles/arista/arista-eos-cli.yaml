@@ -89,7 +89,7 @@ dialect:
       switchport mode {text} %default=access
       switchport access vlan {number} %default=1
       switchport trunk native vlan {number} %default=1
-      switchport trunk allowed vlan {numbers} %default=all
+      switchport trunk allowed vlan {numbers} %default=all %with="switchport mode trunk"
       encapsulation dot1q vlan {number}
       vrf {word} %erases="ip address,ipv6 address" %resets
       ip address {cidr} %full

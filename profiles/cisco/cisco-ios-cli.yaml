@@ -104,7 +104,7 @@ dialect:
       switchport trunk encapsulation {word}
       switchport access vlan {number} %default=1
       switchport trunk native vlan {number} %default=1
-      switchport trunk allowed vlan {numbers} %default=all
+      switchport trunk allowed vlan {numbers} %default=all %with="switchport mode trunk"
       switchport mode {word}
       encapsulation dot1Q {text}
       mtu {number} %default=1500

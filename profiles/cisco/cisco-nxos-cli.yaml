@@ -42,7 +42,7 @@ dialect:
       switchport mode {word}
       switchport access vlan {number} %default=1
       switchport trunk native vlan {number} %default=1
-      switchport trunk allowed vlan {numbers} %default=all
+      switchport trunk allowed vlan {numbers} %default=all %with="switchport mode trunk"
       vrf member {word}
       ip address {cidr}
       ipv6 address <address:cidr>

@@ -78,12 +78,15 @@ const rule = z.strictObject({
 });
 
 const pathOrLines = rule
-  .superRefine((given, context) => {
-    if (given.lines === undefined && given.path === undefined)
-      context.addIssue({ code: "invalid_type", expected: "string", input: undefined, path: ["path"] });
-    for (const field of given.lines === undefined ? [] : ["path", "value", "insert"].filter((each) => each in given))
-      context.addIssue({ code: "custom", path: [field], message: `a rule with lines takes no ${field}` });
-  })
+  .superRefine(
+    (given, context) => {
+      if (given.lines === undefined && given.path === undefined)
+        context.addIssue({ code: "invalid_type", expected: "string", input: undefined, path: ["path"] });
+      for (const field of given.lines === undefined ? [] : ["path", "value", "insert"].filter((each) => each in given))
+        context.addIssue({ code: "custom", path: [field], message: `a rule with lines takes no ${field}` });
+    },
+    { when: ({ value }) => typeof value === "object" && value !== null },
+  )
   .meta({
     oneOf: [
       { properties: { path: true, lines: false }, required: ["path"] },

@@ -1,7 +1,7 @@
 /** The nodes that the `lines` of a rule state. A line with lines below it only names their place. */
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { type Match, matchLine } from "../../codec/cli/match-line.ts";
-import { UNMATCHED } from "../../codec/cli/pattern.ts";
+import { type Pattern, UNMATCHED } from "../../codec/cli/pattern.ts";
 import { type Context, contextIn, nodeOf } from "../../codec/cli/read-lines.ts";
 import { type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { type InstancePath, listPath } from "../../model/path.ts";
@@ -50,7 +50,30 @@ export function linesYields(template: Template, round: LinesRound): Yields {
 }
 
 function blockYields(place: Place, lines: readonly FilledLine[], round: LinesRound): Yields {
+  const flat = lines[unindented(place, lines)];
+  if (flat !== undefined) return failure([ruleProblem("rule-value", UNINDENTED, flat.position)]);
   return mapOk(allOk(lines.map((line) => lineYields(place, line, round))), (all) => all.flat());
+}
+
+export const UNINDENTED = "the line belongs to the block above it; indent it";
+
+/** The index of an unmatched line that matches in the empty block before it, or -1. */
+export function unindented({ pattern }: Place, lines: readonly FilledLine[]): number {
+  const patternOf = (parent: Pattern, { words }: FilledLine): Pattern | undefined => {
+    const match = matchLine(parent, words, { absence: "any" });
+    const found = (match?.groups[0] ?? match?.step)?.pattern;
+    return found?.name === UNMATCHED ? undefined : found;
+  };
+  return lines.findIndex((line, at) => {
+    const above = lines[at - 1];
+    const block = above?.children.length === 0 ? patternOf(pattern, above) : undefined;
+    return (
+      block !== undefined &&
+      block.has.inline === undefined &&
+      !patternOf(pattern, line) &&
+      patternOf(block, line) !== undefined
+    );
+  });
 }
 
 /** The match of a line, its node, and the nodes of its inline groups. */

@@ -6,10 +6,11 @@ import type { Result } from "../../model/diagnostic.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { type DataNode, type DataTree, walkNode } from "../../model/tree.ts";
 import { plainLines } from "./line-template.ts";
-import { type Place, placeLine } from "./line-yields.ts";
+import { type Place, UNINDENTED, placeLine, unindented } from "./line-yields.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DesiredDevice } from "../desired-state.ts";
 import { sameText } from "../../model/value.ts";
+import { UNMATCHED } from "../../codec/cli/pattern.ts";
 
 export interface LoadedLines {
   readonly tree: DataTree;
@@ -31,9 +32,25 @@ export function loadedLines(
       (node.kind === "leaf" && item?.kind === "leaf" && !sameText(item.value, node.value))
     );
   };
-  const stated = (place: Place, lines: readonly Line[]): readonly Line[] =>
-    lines.flatMap((line) => {
-      const [placed] = plainLines(name, [line]).map((each) => placeLine(place, each));
+  /** `no` before an unmatched line that the device has states its absence. */
+  const placedAt = (place: Place, line: Line): ReturnType<typeof placeLine> => {
+    const forms = plainLines(name, [line, { ...line, text: line.text.replace(/^no\s+/u, "") }]);
+    const [own, positive] = forms.map((each) => placeLine(place, each));
+    const isUnmatched = [own, positive].every(
+      (each) => each?.match.step.pattern.name === UNMATCHED && each.match.step.value === undefined,
+    );
+    return positive &&
+      isUnmatched &&
+      /^no\s/u.test(line.text) &&
+      desired.items.has(formatInstancePath(positive.own.path))
+      ? { ...positive, match: { ...positive.match, isAbsent: true } }
+      : own;
+  };
+  const stated = (place: Place, lines: readonly Line[]): readonly Line[] => {
+    const flat = lines[unindented(place, plainLines(name, lines))];
+    if (flat !== undefined) throw new CliTextError(flat, UNINDENTED);
+    return lines.flatMap((line) => {
+      const placed = placedAt(place, line);
       if (placed === undefined) return line;
       const {
         match: { step, isAbsent },
@@ -55,6 +72,7 @@ export function loadedLines(
       if (isAbsent || (step.pattern.kind === "numbers" && !adds)) clear.add(path);
       return isAbsent ? [] : { ...line, children: stated(own, line.children) };
     });
+  };
   return located(name, () => {
     const lines = stated({ schema, pattern: dialect.root, schemas: schema.roots, path: [] }, splitLines(text, dialect));
     return { tree: treeOfLines(schema, dialect, lines), clear: [...clear] };

@@ -10,6 +10,7 @@ import { splitSelectors } from "../targets.ts";
 import { emptyDefinition, unknownKind } from "../../resources/resource-documents.ts";
 import { EXPRESSION_FIELDS, readExpression } from "./rule-expression.ts";
 import { type ComplianceRule, RULE_PREFIX, type Waiver, waiverEnd } from "./rule-types.ts";
+import { secretStart } from "../../../codec/cli/secret-words.ts";
 
 type RuleData = z.output<typeof complianceSchema>;
 
@@ -50,6 +51,19 @@ function waiverOf({ devices, path, reason, expires }: NonNullable<RuleData["waiv
 }
 
 function linesErrors(data: RuleData, { positionOf }: ComplianceRule): readonly Diagnostic[] {
+  const rows = (data.lines ?? "")
+    .replace(/^banner .*/msu, "")
+    .split("\n")
+    .map((row) => row.trim());
+  const secret = rows.findIndex((row) => !/\*$|^key \d+$/u.test(row) && secretStart(row) !== undefined);
+  if (secret >= 0)
+    return [
+      sourceError(
+        "document-field",
+        `line ${String(secret + 1)} of the rule seems to have a secret, which rules cannot compare; write * in its place`,
+        positionOf(["lines"]),
+      ),
+    ];
   const others = [
     "path",
     "resource",

@@ -151,6 +151,8 @@ test.for([
   ["ios", block("interface Loopback1", "do reload"), "may be a command"],
   ["ios", block("interface Loopback1", "EX"), "may be a command"],
   ["ios", block("interface Loopback1", "hostname other"), "top-level line hostname"],
+  ["eos", "no vlan 10,20", "edits a list"],
+  ["ios", block("interface Port-channel1", "switchport trunk allowed vlan remove 10"), "edits a list"],
   ["ios", "vlan 10", "without vtp-mode"],
   ["ios", "no router bgp", "may remove other lines"],
   ["ios", "no router bgp 1", "may take it for router-bgp"],
@@ -186,6 +188,14 @@ test.for([
       bgp("neighbor G peer-group", "neighbor 192.0.2.9 peer-group G", `neighbor ${peer} remote-as 2`),
     ),
     "the member 192.0.2.9",
+  ],
+  ["ios", "ip cef", "ip cef\nno ip cef", "would remove the line ip cef"],
+  [
+    "frr",
+    ...[["neighbor 192.0.2.9 remote-as 2"], []].map((peer) =>
+      bgp(...peer, "address-family ipv4 unicast", " neighbor 192.0.2.9 weight 5"),
+    ),
+    "still has lines under address-family",
   ],
   ["ios", block("vrf definition A", "rd 1:1"), block("vrf definition A", "rd 1:2"), "would erase other lines"],
 ])("%s refuses a change that takes other lines with it", ([platform, before, after, says]) => {

@@ -3,6 +3,7 @@ import { linesReader } from "../../../analysis/query/lines-reader.ts";
 import { itemsOf } from "../../../codec/items.ts";
 import { withoutPauses } from "../../../model/steps.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
+import { readServiceDocuments } from "../../../services/documents/documents.ts";
 
 const ios = await cliModel("cisco-ios-cli");
 const CONFIG = `no service password-encryption
@@ -12,6 +13,8 @@ interface Vlan10
 interface Port-channel1
  switchport trunk allowed vlan 10
  switchport trunk allowed vlan add 30
+interface GigabitEthernet1
+ switchport mode trunk
 router ospf 1
  passive-interface default
 snmp-server community word RO
@@ -24,6 +27,8 @@ test.for([
   ["line vty 0 4\n transport input ssh", "fail", "pass"],
   ["interface Port*\n switchport trunk allowed vlan add 30", "pass", "fail"],
   ["interface Port*\n switchport trunk allowed vlan 20", "fail", "pass"],
+  ["interface Gig*\n switchport trunk allowed vlan add 666", "pass", "fail"],
+  ["interface Vlan*\n switchport trunk allowed vlan 666", "fail", "pass"],
   ["vlan 10,20", "pass", "fail"],
   ["no service password*", "fail", "fail"],
   ["banner motd ^C*out^C", "pass", "fail"],
@@ -36,4 +41,12 @@ test.for([
     return nodes.some(({ value }) => value !== true) ? "fail" : gaps.length > 0 ? "unknown" : "pass";
   });
   expect(results).toEqual(expected);
+});
+
+test.for([
+  ["hunter2", "error"],
+  ["*", "ok"],
+])("a rule with the password %s: %s", ([word, kind]) => {
+  const rule = { kind: "compliance", name: "r", devices: "*", lines: `router bgp *\n neighbor * password ${word}` };
+  expect(readServiceDocuments("r.json", JSON.stringify(rule)).kind).toBe(kind);
 });

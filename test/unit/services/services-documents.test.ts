@@ -112,8 +112,8 @@ describe("service documents", () => {
     expect(documents("kind: definition\nname: D\nrules:\n  - value: x\n    relation: own\n")).toEqual([
       "document-field 2:7",
       "document-field 1:1",
-      "document-field 4:5",
       "document-field 5:15",
+      "document-field 4:5",
     ]);
   });
 

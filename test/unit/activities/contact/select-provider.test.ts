@@ -46,7 +46,7 @@ it("names the setting for a disabled or unknown provider", () => {
   expect(() => registry.getEnabled("gnmi")).toThrow(expect.objectContaining({ code: "CapabilityMissing" }));
   expect(() => {
     registry.enableOnly(["snmp"]);
-  }).toThrow(/providers: no provider snmp; known: gnmi, netconf/);
+  }).toThrow(/providers: no provider snmp; known: cli, gnmi, netconf/);
 });
 
 it.each<[ProviderErrorCode, number]>([
