@@ -8,6 +8,8 @@ import { srlinux } from "./families/srlinux/family.ts";
 import type { Capability, ModelFamily } from "./family.ts";
 import { CORE_KINDS } from "./kinds.ts";
 import type { Kind } from "./kinds/kind.ts";
+import { NATIVE, nativeKind } from "./kinds/native.ts";
+import { nativeCapability } from "./mapping/native-subtrees.ts";
 
 /** In order of preference: a native model covers more of a device than its standard models do. */
 export const FAMILIES: readonly ModelFamily[] = [iosxe, junos, srlinux, openconfig, ietf];
@@ -21,10 +23,15 @@ export function familyOf(managedRoots: readonly DataSchemaNode[]): ModelFamily |
 export const KINDS: ReadonlyMap<string, Kind> = new Map<string, Kind>([
   ...Object.entries(CORE_KINDS),
   ...FAMILIES.flatMap(vendorKindsOf),
+  [NATIVE, nativeKind],
 ]);
 
 export function capabilitiesOf(family: ModelFamily): ReadonlyMap<string, Capability> {
-  return new Map<string, Capability>([...Object.entries(family.kinds), ...vendorKindsOf(family)]);
+  return new Map<string, Capability>([
+    ...Object.entries(family.kinds),
+    ...vendorKindsOf(family),
+    [NATIVE, nativeCapability],
+  ]);
 }
 
 function vendorKindsOf({ name, vendorKinds = {} }: ModelFamily): [string, Kind & Capability][] {

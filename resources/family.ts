@@ -44,12 +44,15 @@ export interface Found<Spec = unknown> {
   readonly session?: PeerSession;
   /** The fields that `spec` may lack or understate for this object, each with the reason. */
   readonly unreadFields?: Readonly<Record<string, string>> | undefined;
+  /** The fields that a discovered document leaves out, because a new object would get the same values without them. */
+  readonly redundant?: () => readonly string[];
   /** Only for an Interface whose mode the kind cannot express: the VLAN settings that it has. */
   readonly vlanNodes?: readonly ConfigNode[];
 }
 
 /** An object that the kind cannot express. */
 export interface Unread extends StatusSubject {
+  /** All obstacles, joined by `obstacles`. */
   readonly reason: string;
   readonly nodes: readonly ConfigNode[];
 }
@@ -88,6 +91,8 @@ export interface Capability<Spec = unknown> {
   readonly status?: StatusReader;
   /** Fields that no revision of the model can express, each with the reason. */
   readonly unsupported?: Readonly<Record<string, string>>;
+  /** Like `unsupported`, but no device of the family has what the field means, so its absence is known. */
+  readonly lacks?: Readonly<Record<string, string>>;
   /** Remarks on supported fields, for the documentation. */
   readonly notes?: Readonly<Record<string, string>>;
 }
@@ -109,6 +114,8 @@ export interface ModelFamily {
   readonly exportsRoutingTable?: true;
   readonly recognises: (root: DataSchemaNode) => boolean;
   readonly kinds: { readonly [K in keyof CoreKinds]?: Capability<z.output<CoreKinds[K]["schema"]>> };
+  /** By feature that no kind covers: its subtrees, as paths without keys. Discovery offers them as Native resources. */
+  readonly nativeFeatures?: Readonly<Record<string, readonly string[]>>;
   /** Documents name these as `FAMILY/KIND`. */
   readonly vendorKinds?: Readonly<Record<string, VendorKind>>;
   /** The `spec` of a providerConfig document. Every field is optional. */

@@ -40,7 +40,7 @@ export function mapResource(
   }
   const root = new ConfigNode(mapping);
   for (const [field, value] of Object.entries(spec ?? {})) {
-    const reason = capability.unsupported?.[field];
+    const reason = capability.unsupported?.[field] ?? capability.lacks?.[field];
     if (reason !== undefined && value !== undefined) root.refuse("UnsupportedField", field, reason);
   }
   for (const { field, message } of kind.refusals?.(spec, present?.spec) ?? [])

@@ -1,9 +1,10 @@
 /** Members of a resource's `value` that its spec does not have, because no document sets them. */
 import { z } from "zod";
 import type { Found, ModelFamily } from "../../resources/family.ts";
-import type { BgpSpec, PeerSpec, RouteFilter } from "../../resources/kinds/bgp.ts";
+import type { BgpSpec, RouteFilter, PeerDocument } from "../../resources/kinds/bgp.ts";
 import { type Reading, subjectOf } from "../../resources/read-resources.ts";
 import type { UnreadFields } from "./subject.ts";
+import { type InterfaceSpec, anycastAddresses } from "../../resources/kinds/interface.ts";
 
 interface Derived {
   readonly fields?: object;
@@ -29,8 +30,8 @@ function peerFields({ spec, filters = [], session }: Found): Derived {
   if (session?.localAs === undefined) unread["localAs"] = "its BGP process has no AS number";
   for (const { direction, policies } of [...filters, ...(session?.otherFamilies ?? [])]) {
     const field = `${direction}Policy` as const;
-    if (policies.length > 0 && (spec as PeerSpec)[field] === undefined)
-      unread[field] = "the peer has several policies, or not the same in each address family";
+    if (policies.length > 0 && (spec as PeerDocument)[field] === undefined)
+      unread[field] = "the peer does not have the same policies in each address family";
   }
   return { fields: { localAs: session?.localAs, withoutPolicy: missing }, unread };
 }
@@ -55,7 +56,16 @@ const bgp: DerivedFields = {
   },
 };
 
+/** Empty where the family reads no anycast gateway, so that a rule on duplicate addresses works on every device. */
+const port: DerivedFields = {
+  schema: z.object({ anycastAddresses: z.array(z.string()) }),
+  of:
+    () =>
+    ({ spec }) => ({ fields: { anycastAddresses: anycastAddresses(spec as InterfaceSpec) } }),
+};
+
 export const DERIVED_FIELDS: ReadonlyMap<string, DerivedFields> = new Map([
+  ["Interface", port],
   ["BGP", bgp],
   ["BGPPeer", peer],
 ]);

@@ -26,6 +26,7 @@ import {
   unmanagedGaps,
 } from "./subject.ts";
 import { eitherShape, specShape } from "./value-shape.ts";
+import { NATIVE } from "../../resources/kinds/native.ts";
 
 /** The name of a kind, given in any case. */
 export function kindNamed(given: string): string | undefined {
@@ -37,6 +38,7 @@ export function resourceReader(given: string, model: QueryModel): NodeReader | U
   const kind = KINDS.get(name);
   if (kind === undefined)
     return { reason: "not-evaluated", message: `unknown kind ${given}; expected ${[...KINDS.keys()].join(", ")}` };
+  if (name === NATIVE) return { reason: "not-evaluated", message: "Native has no fields; use a path" };
   const family = familyOf(rootsOf(model));
   if (family === undefined)
     return { reason: "not-in-model", message: "the device's managed modules are of no model family" };

@@ -3,7 +3,7 @@ import { appendTo, grouped } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath, isWithin, segmentKey } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { CORE_KINDS } from "../kinds.ts";
-import type { AclSpec } from "../kinds/acl.ts";
+import { type AclSpec, matchesAll } from "../kinds/acl.ts";
 import { findMentions } from "../references/mentions.ts";
 import { definitionOf, filterName } from "../references/named-objects.ts";
 import { specUsers } from "../references/object-users.ts";
@@ -19,6 +19,7 @@ import { reservedAddressWarnings } from "./interface-effects.ts";
 import { changedFilterPaths, filterEffects, foreignRouteEffects, newPeerEffects } from "./route-filters.ts";
 import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.ts";
 import { labelOf, when } from "./wording.ts";
+import { interruptedVnis } from "./fabric-effects.ts";
 
 export interface Effect {
   readonly kind: string;
@@ -38,18 +39,24 @@ interface Pair<Spec = unknown> {
 }
 
 type Sentence = Omit<Effect, "kind">;
-type FilterKind = "ACL" | "PrefixList" | "RoutingPolicy";
+const FILTER_KINDS = ["ACL", "PrefixList", "CommunityList", "ASPathList", "RoutingPolicy"] as const;
+type FilterKind = (typeof FILTER_KINDS)[number];
+
+function isFilterKind(kind: KindName): kind is FilterKind {
+  return FILTER_KINDS.some((each) => each === kind);
+}
 
 export function findEffects(change: ConfigChange): readonly Effect[] {
   return (Object.keys(CORE_KINDS) as KindName[]).flatMap((kind) => {
     const { hasFailed, differences } = change.touched(kind);
     const sentences = hasFailed
       ? causedBy(when(differences.length > 0, `the effect on ${kind} resources is unknown`), () => differences)
-      : kind === "ACL" || kind === "PrefixList" || kind === "RoutingPolicy"
+      : isFilterKind(kind)
         ? filterSentences(change, kind)
         : pairsOf(change, kind).flatMap((pair) => objectSentences(change, kind, pair));
     const warnings = kind === "Interface" ? addressWarnings(change) : [];
-    return [...sentences, ...warnings].map((sentence) => ({ kind, ...sentence }));
+    const tunnels = kind === "VTEP" && sentences.length > 0 ? causedBy(interruptedVnis(change), () => differences) : [];
+    return [...sentences, ...warnings, ...tunnels].map((sentence) => ({ kind, ...sentence }));
   });
 }
 
@@ -154,16 +161,14 @@ function filterUses(tree: DataTree, kind: FilterKind, filters: readonly DeviceOb
 
 /** Is the path at or below a change that the reading of peers or policies met? */
 function metByReferrers(change: ConfigChange, kind: FilterKind): (path: InstancePath) => boolean {
-  const differences = kind === "ACL" ? [] : change.of(kind === "PrefixList" ? "RoutingPolicy" : "BGPPeer").differences;
+  const differences =
+    kind === "ACL" ? [] : change.of(kind === "RoutingPolicy" ? "BGPPeer" : "RoutingPolicy").differences;
   const met = new Set(differences.map(formatInstancePath));
   return (path) => isWithin(formatInstancePath(path), met);
 }
 
 function permitsAll(acl: AclSpec | undefined): boolean {
-  const decisive = acl?.entries.find(
-    ({ action, protocol, source, destination }) =>
-      action === "deny" || (protocol ?? source ?? destination) === undefined,
-  );
+  const decisive = acl?.entries.find((entry) => entry.action === "deny" || matchesAll(entry));
   return (decisive?.action ?? acl?.otherwise) === "permit";
 }
 

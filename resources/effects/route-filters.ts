@@ -2,8 +2,8 @@
 import { grouped } from "../../model/grouped.ts";
 import type { InstancePath } from "../../model/path.ts";
 import { OTHER_PROTOCOLS, type RouteFilter } from "../kinds/bgp.ts";
-import { type IpVersion, ipVersionOf } from "../kinds/fields.ts";
-import { type PolicyStatement, lengthRange } from "../kinds/policy.ts";
+import { type IpVersion, allOf, ipVersionOf } from "../kinds/fields.ts";
+import { type PolicyStatement, type PrefixEntry, lengthRange } from "../kinds/policy.ts";
 import { subjectKey } from "../read-resources.ts";
 import type { ConfigChange, DeviceObject, KindName, Side, SpecOf } from "./config-change.ts";
 import { IP_NAMES, when } from "./wording.ts";
@@ -101,6 +101,8 @@ function passed(change: ConfigChange, side: Side, filter: RouteFilter): Passed {
     const policy = change.of("RoutingPolicy")[side].get(subjectKey("RoutingPolicy", { name }))?.spec;
     if (policy === undefined) return "some";
     for (const statement of policy.statements) {
+      if (statement.action === "continue") continue;
+      if (statement.action === "next-policy") return "some";
       if (matchesAll(change, side, statement, filter)) return decided(statement.action);
       actions.add(statement.action);
     }
@@ -116,11 +118,15 @@ function matchesAll(
   { family, direction }: RouteFilter,
 ): boolean {
   // Redistributed routes may still be advertised after a statement has rejected those of BGP.
-  const isEveryProtocol = match?.protocol === "bgp" && (direction === "import" || action === "accept");
+  const isEveryProtocol = allOf(match?.protocol).includes("bgp") && (direction === "import" || action === "accept");
   if (match?.protocol !== undefined && !isEveryProtocol) return false;
-  if (match?.prefixList === undefined) return true;
-  const list = change.of("PrefixList")[side].get(subjectKey("PrefixList", { name: match.prefixList }));
-  const decisive = list?.spec?.entries.find((entry) => {
+  if ((match?.communityList ?? match?.asPathList ?? match?.policy) !== undefined) return false;
+  if (match?.family !== undefined && !allOf(match.family).includes(family)) return false;
+  if ((match?.prefixList ?? match?.prefixes) === undefined) return true;
+  const entries =
+    match?.prefixes?.map((each): PrefixEntry => ({ ...each, action: "permit" })) ??
+    change.of("PrefixList")[side].get(subjectKey("PrefixList", { name: match?.prefixList ?? "" }))?.spec?.entries;
+  const decisive = entries?.find((entry) => {
     const { from, to } = lengthRange(entry);
     const isEverything = from === 0 && to === (family === "ipv4" ? 32 : 128) && ipVersionOf(entry.prefix) === family;
     return isEverything || entry.action === "deny";

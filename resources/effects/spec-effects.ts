@@ -1,20 +1,37 @@
 /** For each kind, what an object loses or opens when its spec changes. */
 import type { InstancePath } from "../../model/path.ts";
 import type { AclSpec } from "../kinds/acl.ts";
-import type { BgpSpec, PeerSpec } from "../kinds/bgp.ts";
-import type { IpVersion } from "../kinds/fields.ts";
+import { type AddressFamily, type BgpSpec, DIRECTIONS, type PeerDocument } from "../kinds/bgp.ts";
+import { allOf } from "../kinds/fields.ts";
 import type { OspfSpec, RouteSpec } from "../kinds/routing.ts";
 import type { DeviceObject, KindName, SpecOf } from "./config-change.ts";
 import { interfaceEffects } from "./interface-effects.ts";
 import { IP_NAMES, missing, replaced, shutdown, when } from "./wording.ts";
+import { evpnEffects, isisEffects, lostAdjacencies, lostVni, targetEffects } from "./fabric-effects.ts";
+import { nameList } from "../mapping/whole-objects.ts";
 
 type Compare<Spec> = (before: Spec, after: Spec, label: string) => readonly string[];
 
 const SPEC_EFFECTS: { readonly [Kind in KindName]?: Compare<SpecOf<Kind>> } = {
-  VRF: (before, after, label) => [
-    ...replaced(label, "route distinguisher", before.routeDistinguisher, after.routeDistinguisher),
-    ...replaced(label, "import target", before.importTarget, after.importTarget),
-    ...replaced(label, "export target", before.exportTarget, after.exportTarget),
+  VRF: targetEffects,
+  VTEP: (before, after, label) => replaced(label, "source", before.sourceInterface, after.sourceInterface),
+  EVPNInstance: evpnEffects,
+  ISIS: isisEffects,
+  // Its dynamic peers have no effects of their own.
+  BGPGroup: (before, after, label) => [
+    ...peerEffects(before, after, label),
+    ...DIRECTIONS.flatMap((each) =>
+      replaced(
+        label,
+        `${each} policy`,
+        nameList(allOf(before[`${each}Policy`])) ?? "none",
+        nameList(allOf(after[`${each}Policy`])) ?? "none",
+      ),
+    ),
+  ],
+  BGPDynamicPeer: (before, after, label) => [
+    ...replaced(label, "group", before.group, after.group),
+    ...replaced(label, "allowed AS numbers", before.allowedAs?.join(", "), after.allowedAs?.join(", ")),
   ],
   LAG: (before, after, label) => [
     ...missing(before.members, after.members).map((member) => `${label} loses member ${member}`),
@@ -76,6 +93,8 @@ function serverEffects(before: Servers, after: Servers, label: string): string[]
 }
 
 export function removalEffects(kind: KindName, label: string, spec: SpecOf<KindName> | undefined): readonly string[] {
+  if (spec !== undefined && "vni" in spec) return [lostVni(spec)];
+  if (spec !== undefined && "net" in spec) return [`${label} is removed`, ...lostAdjacencies(spec)];
   if (spec === undefined || !("servers" in spec)) return [`${label} is removed`];
   return specEffects(kind, label, spec, {
     ...spec,
@@ -108,14 +127,24 @@ function attachmentsOf(acl: DeviceObject<AclSpec> | undefined): ReadonlyMap<stri
 }
 
 function routeEffects(before: RouteSpec, after: RouteSpec, label: string): string[] {
-  if (before.discard !== after.discard) return [`${label} ${after.discard ? "now" : "no longer"} discards its traffic`];
+  if (!before.nextHops !== !after.nextHops)
+    return [`${label} ${after.nextHops ? "no longer" : "now"} discards its traffic`];
   const [old, now] = [before, after].map(({ nextHops }) =>
     nextHops?.map((hop) => [hop.address, hop.interface].filter((part) => part !== undefined).join(" on ")),
   );
   return [
     ...missing(old, now).map((hop) => `${label} loses next hop ${hop}`),
-    ...when(before.preference !== after.preference, `${label} changes its preference`),
+    ...when(changesPreference(before, after), `${label} changes its preference`),
   ];
+}
+
+function changesPreference(before: RouteSpec, after: RouteSpec): boolean {
+  const pairs = (before.nextHops ?? []).flatMap((old) =>
+    (after.nextHops ?? [])
+      .filter((hop) => hop.address === old.address && hop.interface === old.interface)
+      .map((hop) => [old.preference, hop.preference]),
+  );
+  return (pairs.length > 0 ? pairs : [[]]).some(([old = before.preference, now = after.preference]) => old !== now);
 }
 
 function ospfEffects(before: OspfSpec, after: OspfSpec, label: string): string[] {
@@ -152,12 +181,15 @@ function bgpEffects(before: BgpSpec, after: BgpSpec, label: string): string[] {
   ];
 }
 
-function peerEffects(before: PeerSpec, after: PeerSpec, label: string): string[] {
+function peerEffects(before: Partial<PeerDocument>, after: Partial<PeerDocument>, label: string): string[] {
   const toggled = (old: boolean, now: boolean, state: string): string[] =>
     when(old !== now, `${label} is ${now ? "now" : "no longer"} ${state}`);
   return [
     ...shutdown(label, before.enabled, after.enabled),
     ...replaced(label, "AS number", before.peerAs, after.peerAs),
+    ...replaced(label, "group", before.group, after.group),
+    ...when(before.localAs !== after.localAs, `${label} changes its local AS number`),
+    ...toggled(before.bfd === true, after.bfd === true, "monitored by BFD"),
     ...replaced(label, "local address", before.localAddress, after.localAddress),
     ...replaced(label, "multihop TTL", before.multihop, after.multihop),
     ...toggled(before.password !== undefined, after.password !== undefined, "authenticated"),
@@ -166,7 +198,7 @@ function peerEffects(before: PeerSpec, after: PeerSpec, label: string): string[]
   ];
 }
 
-function familyEffects(label: string, before?: readonly IpVersion[], after?: readonly IpVersion[]): string[] {
+function familyEffects(label: string, before?: readonly AddressFamily[], after?: readonly AddressFamily[]): string[] {
   return [
     ...missing(before, after).map((family) => `${label} no longer exchanges ${IP_NAMES[family]} routes`),
     ...missing(after, before).map((family) => `${label} now exchanges ${IP_NAMES[family]} routes`),

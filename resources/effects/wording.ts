@@ -7,6 +7,13 @@ const NOUNS: Readonly<Partial<Record<KindName, string>>> = {
   StaticRoute: "static route",
   PrefixList: "prefix list",
   RoutingPolicy: "routing policy",
+  CommunityList: "community list",
+  ASPathList: "AS path list",
+  ISIS: "IS-IS",
+  VTEP: "the VTEP",
+  EVPNInstance: "EVPN instance",
+  BGPGroup: "BGP group",
+  BGPDynamicPeer: "dynamic peer",
   BGPPeer: "peer",
   Syslog: "syslog",
   User: "user",
@@ -19,7 +26,7 @@ export function labelOf(kind: KindName, { name, vrf }: StatusSubject): string {
   return `${name === "" || kind === "BGP" ? noun : `${noun} ${name}`}${vrf === undefined ? "" : ` in VRF ${vrf}`}`;
 }
 
-export const IP_NAMES = { ipv4: "IPv4", ipv6: "IPv6" } as const;
+export const IP_NAMES = { ipv4: "IPv4", ipv6: "IPv6", evpn: "EVPN", vpnv4: "VPNv4", vpnv6: "VPNv6" } as const;
 
 export function when(condition: boolean, sentence: string): string[] {
   return condition ? [sentence] : [];

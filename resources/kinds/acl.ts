@@ -73,9 +73,12 @@ const entry = z
       )
       .optional(),
     source: addresses,
+    sourcePrefixList: name.optional(),
     sourcePort: ports,
     destination: addresses,
+    destinationPrefixList: name.optional(),
     destinationPort: ports,
+    established: z.boolean().optional(),
     icmpType: z
       .union([integer(0, 255), z.enum(ICMP_TYPE_NAMES)], `expected 0 to 255, or ${ICMP_TYPE_NAMES.join(", ")}`)
       .optional(),
@@ -99,6 +102,14 @@ const entry = z
     path: ["icmpCode"],
     error: "icmpCode needs icmpType",
   })
+  .refine(({ protocol, established }) => established !== true || protocol === "tcp", {
+    path: ["protocol"],
+    error: "established needs the protocol tcp",
+  })
+  .refine(
+    (each) => !(each.source && each.sourcePrefixList) && !(each.destination && each.destinationPrefixList),
+    "expected either an address or a prefix list",
+  )
   .transform(({ icmpType, ...rest }): typeof rest & { icmpType?: number | undefined } =>
     icmpType === undefined ? rest : { ...rest, icmpType: icmpTypeNumber(rest.protocol, icmpType) },
   );
@@ -121,7 +132,7 @@ const acl = z.strictObject({
     .refine(hasDistinctNames, "two entries have the same name")
     .describe(
       "List of { action, protocol, source, sourcePort, destination, destinationPort, icmpType, icmpCode, log, " +
-        "description, name, sequence }. The first match decides: permit or deny.",
+        "established, sourcePrefixList, destinationPrefixList, description, name, sequence }. The first match decides: permit or deny.",
     ),
   otherwise: z
     .enum(["deny", "permit"])
@@ -153,8 +164,16 @@ export function withoutAny<Entry extends AclEntry>(each: Entry): Entry {
   return { ...each, source: unlessAny(each.source), destination: unlessAny(each.destination) };
 }
 
-export function matchesAll({ protocol, source, destination }: AclEntry): boolean {
-  return (protocol ?? unlessAny(source) ?? unlessAny(destination)) === undefined;
+export function matchesAll({
+  protocol,
+  source,
+  destination,
+  sourcePrefixList,
+  destinationPrefixList,
+}: AclEntry): boolean {
+  return (
+    (protocol ?? sourcePrefixList ?? destinationPrefixList ?? unlessAny(source) ?? unlessAny(destination)) === undefined
+  );
 }
 
 /** One of the entries that `neighborDiscovery` stands for. */

@@ -4,6 +4,7 @@ import { peerSubject } from "../status.ts";
 import {
   IP_VERSIONS,
   type IpVersion,
+  allOf,
   asNumber,
   description,
   enabled,
@@ -30,26 +31,58 @@ const bgp = z.strictObject({
     .describe("List of connected, static."),
 });
 
-const peer = z.strictObject({
-  address: ipAddress,
-  peerAs: asNumber,
-  vrf,
-  description,
-  enabled,
+export const VPN_FAMILIES = ["evpn", "vpnv4", "vpnv6"] as const;
+export const ADDRESS_FAMILIES = [...IP_VERSIONS, ...VPN_FAMILIES] as const;
+export type VpnFamily = (typeof VPN_FAMILIES)[number];
+export type AddressFamily = (typeof ADDRESS_FAMILIES)[number];
+
+const policies = z.union([text, listOf(text).min(1)], "expected a policy or a list of policies").optional();
+
+/** A peer inherits these from its group. */
+export const SESSION_FIELDS = {
+  localAs: asNumber.optional().describe("The AS number that the peer sees, if not that of the process."),
   localAddress: ipAddress.optional().describe("Source address of the session."),
   password: secret.optional().describe("TCP MD5 key, as { secretRef: REF }."),
   holdTime: integer(3, 65_535).optional().describe("Seconds. The keepalive interval is a third of it."),
   multihop: integer(2, 255).optional().describe("TTL of an eBGP session."),
+  bfd: z.boolean().optional(),
   routeReflectorClient: z.boolean().optional(),
-  addressFamilies: addressFamilies.optional().describe("List of ipv4, ipv6 (unicast). Default: that of the address."),
-  importPolicy: text.optional().describe("An existing policy or route map. Default: accept all routes."),
-  exportPolicy: text
+  addressFamilies: listOf(z.enum(ADDRESS_FAMILIES))
+    .min(1)
     .optional()
-    .describe("An existing policy or route map. Default: advertise BGP and redistributed routes."),
+    .describe("List of ipv4, ipv6, evpn, vpnv4, vpnv6. Default: the group's, else that of the address."),
+  importPolicy: policies.describe(
+    "An existing policy or route map, or a list as the whole chain. Default: accept all routes.",
+  ),
+  exportPolicy: policies.describe("Likewise. Default: advertise BGP and redistributed routes."),
+};
+
+const peer = z.strictObject({
+  address: ipAddress,
+  group: text.optional().describe("An existing BGPGroup. Its settings take the place of the defaults below."),
+  peerAs: asNumber.optional().describe("Required, unless the group has it."),
+  vrf,
+  description,
+  enabled,
+  ...SESSION_FIELDS,
 });
 
 export type BgpSpec = z.output<typeof bgp>;
-export type PeerSpec = z.output<typeof peer>;
+export type PeerDocument = z.output<typeof peer>;
+
+/** A peer as families map it: single policies and unicast families have rules of their own. */
+export interface PeerSpec extends PeerDocument {
+  peerAs: number;
+  /** The document omits `peerAs`, so it must not be written. */
+  inheritsAs?: boolean;
+  addressFamilies?: IpVersion[] | undefined;
+  /** Undefined leaves them as they are. */
+  vpnFamilies?: VpnFamily[] | undefined;
+  importPolicy?: string | undefined;
+  exportPolicy?: string | undefined;
+  importChain?: string[] | undefined;
+  exportChain?: string[] | undefined;
+}
 
 export const bgpKind: Kind<BgpSpec> = {
   schema: bgp,
@@ -58,15 +91,41 @@ export const bgpKind: Kind<BgpSpec> = {
   identify: (spec) => named(String(spec.asn), spec.vrf),
 };
 
-export const peerKind: Kind<PeerSpec> = {
-  schema: peer.refine((spec) => ipVersionOf(spec.localAddress ?? spec.address) === ipVersionOf(spec.address), {
-    path: ["localAddress"],
-    error: "expected the IP version of address",
-  }),
+export const peerDocumentKind: Kind<PeerDocument> = {
+  normal: withJoinedChains,
+  schema: peer
+    .refine((spec) => (spec.peerAs ?? spec.group) !== undefined, {
+      path: ["peerAs"],
+      error: "expected peerAs or group",
+    })
+    .refine((spec) => ipVersionOf(spec.localAddress ?? spec.address) === ipVersionOf(spec.address), {
+      path: ["localAddress"],
+      error: "expected the IP version of address",
+    }),
   lists: { addressFamilies: { hasDefault: true }, importPolicy: {}, exportPolicy: {} },
-  defaults: ({ address }) => ({ enabled: true, addressFamilies: [ipVersionOf(address)] }),
+  defaults: ({ address, group }) => ({
+    enabled: true,
+    ...(group === undefined && { addressFamilies: [ipVersionOf(address)] }),
+  }),
   identify: (spec) => ({ ...peerSubject(spec.address, spec.vrf), ...(spec.enabled === false && { disabled: true }) }),
 };
+
+/** For readers. They give no chains or VPN families. */
+export const peerKind = {
+  ...peerDocumentKind,
+  schema: peerDocumentKind.schema.refine(({ peerAs }) => peerAs !== undefined, {
+    path: ["peerAs"],
+    error: "it has no AS number",
+  }),
+} as Kind<PeerSpec>;
+
+/** Their order counts. */
+export function withJoinedChains<Spec extends Pick<PeerDocument, "importPolicy" | "exportPolicy">>(spec: Spec): Spec {
+  const [importPolicy, exportPolicy] = [spec.importPolicy, spec.exportPolicy].map(
+    (each) => each && allOf(each).join(", "),
+  );
+  return { ...spec, importPolicy, exportPolicy };
+}
 
 export const DIRECTIONS = ["import", "export"] as const;
 export type Direction = (typeof DIRECTIONS)[number];
@@ -102,7 +161,7 @@ export interface PeerPolicy {
   readonly policy: string;
 }
 
-export function keepaliveOf({ holdTime }: PeerSpec): number | undefined {
+export function keepaliveOf({ holdTime }: Pick<PeerSpec, "holdTime">): number | undefined {
   return holdTime === undefined ? undefined : Math.floor(holdTime / 3);
 }
 
@@ -115,6 +174,6 @@ export function peerPolicies(spec: PeerSpec): PeerPolicy[] {
 }
 
 /** Names the BGP instance of a peer in messages. */
-export function instanceLabel(spec: PeerSpec): string {
+export function instanceLabel(spec: Pick<PeerSpec, "vrf">): string {
   return spec.vrf === undefined ? "BGP" : `BGP in VRF ${spec.vrf}`;
 }

@@ -87,3 +87,21 @@ export function splitPrefix(prefix: string): { readonly address: string; readonl
   const [address = "", length] = prefix.split("/");
   return { address, length: Number(length) };
 }
+
+/** One value, or a list of several. A list of one becomes that value. */
+export function oneOrMany<Item extends z.ZodType<string>>(
+  item: Item,
+  error: string,
+): z.ZodType<z.output<Item> | z.output<Item>[]> {
+  return z
+    .union([item, listOf(item).min(1)], error)
+    .transform((given) => oneOrList(allOf<z.output<Item>>(given)) ?? []);
+}
+
+export function allOf<Item extends string>(given: Item | readonly Item[] | undefined): Item[] {
+  return typeof given === "string" ? [given] : [...(given ?? [])];
+}
+
+export function oneOrList<Item>(items: readonly Item[]): Item | Item[] | undefined {
+  return items.length > 1 ? [...items] : items[0];
+}

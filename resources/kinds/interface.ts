@@ -38,6 +38,18 @@ const fields = z.strictObject({
   vrf,
   vlan: vlanId.optional().describe("802.1Q tag of subinterface PORT.N. Default: its present tag, else N."),
   switchport: switchport.optional().describe("{ mode: access, vlan } or { mode: trunk, vlans, nativeVlan }."),
+  anycastGateway: z
+    .strictObject({
+      mac: z
+        .string()
+        .regex(/^[\da-f][02468ace](?::[\da-f]{2}){5}$/iu, "expected a unicast MAC address such as 00:00:5e:00:01:01")
+        .toLowerCase(),
+      addresses: listOf(z.union([ipv4Prefix, ipv6Prefix]))
+        .min(1)
+        .optional(),
+    })
+    .optional()
+    .describe("{ mac, addresses }: other leaves have the same addresses (default: all) and MAC address."),
 });
 
 export type InterfaceSpec = z.output<typeof fields>;
@@ -48,6 +60,17 @@ export const ALL_VLANS: readonly number[] = Array.from({ length: 4094 }, (_, ind
 
 export const interfaceKind: Kind<InterfaceSpec> = {
   schema: fields
+    .refine(
+      (spec) =>
+        spec.anycastGateway === undefined ||
+        (ianaTypeOf(spec.name) === "l3ipvlan" &&
+          anycastAddresses(spec).length > 0 &&
+          anycastAddresses(spec).every((each) => [...spec.ipv4, ...spec.ipv6].includes(each))),
+      {
+        path: ["anycastGateway"],
+        error: "expected a VLAN interface that lists the gateway's addresses in ipv4 or ipv6",
+      },
+    )
     .refine((spec) => spec.switchport === undefined || !(isRouted(spec) || splitName(spec.name).unit > 0), {
       path: ["switchport"],
       error: "a switchport cannot have addresses or a VRF, or be a subinterface",
@@ -80,6 +103,10 @@ export const interfaceKind: Kind<InterfaceSpec> = {
     }),
   identify: (spec) => ({ name: spec.name, ...(spec.enabled === false && { disabled: true }) }),
 };
+
+export function anycastAddresses({ anycastGateway, ipv4, ipv6 }: InterfaceSpec): readonly string[] {
+  return anycastGateway === undefined ? [] : (anycastGateway.addresses ?? [...ipv4, ...ipv6]);
+}
 
 export function isRouted(spec: InterfaceSpec): boolean {
   return spec.ipv4.length > 0 || spec.ipv6.length > 0 || spec.vrf !== undefined;

@@ -6,7 +6,7 @@ import { plainCommunity } from "./notation.ts";
 
 const vlan = z.strictObject({ id: vlanId.describe("1 to 4094."), name: name.optional() });
 
-const community = z
+export const vpnNumber = z
   .string()
   .regex(/^(?:\d{1,10}|\d{1,5}\.\d{1,5}|\d{1,3}(?:\.\d{1,3}){3}):\d{1,10}$/u, "expected ASN:NUMBER or ADDRESS:NUMBER")
   .transform(plainCommunity)
@@ -15,9 +15,9 @@ const community = z
 const vrf = z.strictObject({
   name: name.refine((given) => given !== "default", "the default VRF always exists; omit this resource"),
   description,
-  routeDistinguisher: community.describe("ASN:NUMBER or ADDRESS:NUMBER."),
-  importTarget: community.describe("Route target to import."),
-  exportTarget: community.describe("Route target to export."),
+  routeDistinguisher: vpnNumber.describe("ASN:NUMBER or ADDRESS:NUMBER."),
+  importTarget: vpnNumber.describe("Route target to import."),
+  exportTarget: vpnNumber.describe("Route target to export."),
 });
 
 export type VlanSpec = z.output<typeof vlan>;

@@ -6,7 +6,12 @@ import { areaId } from "./notation.ts";
 
 const nextHop = z
   .strictObject(
-    { address: ipAddress.optional(), interface: name.optional() },
+    {
+      address: ipAddress.optional(),
+      interface: name.optional(),
+      preference: integer(1, 255).optional(),
+      tag: integer(1, 4_294_967_295).optional(),
+    },
     "expected a map such as { address: 192.0.2.1 }",
   )
   .refine((hop) => hop.address !== undefined || hop.interface !== undefined, "expected an address or an interface");
@@ -17,9 +22,14 @@ const route = z.strictObject({
   nextHops: listOf(nextHop, (hop) => `${hop.address ?? ""} ${hop.interface ?? ""}`)
     .min(1)
     .optional()
-    .describe("List of { address, interface }. They replace the route's other next hops, unless exclusive is false."),
+    .describe(
+      "List of { address, interface, preference, tag }. They replace the route's other next hops, unless exclusive is false.",
+    ),
   discard: z.literal(true).optional().describe("true drops the traffic, in place of nextHops."),
-  preference: integer(1, 255).optional().describe("Administrative distance."),
+  reject: z.literal(true).optional().describe("Like discard, and answers with ICMP unreachable."),
+  preference: integer(1, 255)
+    .optional()
+    .describe("Administrative distance of the next hops that have none of their own."),
   description,
 });
 
@@ -57,12 +67,17 @@ export const routeKind: Kind<RouteSpec> = {
   lists: { nextHops: { key: ["address", "interface"], isWatched: true } },
   normal: (spec) => ({
     ...spec,
-    nextHops: spec.nextHops?.map((hop) => ({ ...hop, interface: hop.interface && withoutUnitZero(hop.interface) })),
+    preference: spec.nextHops === undefined ? spec.preference : undefined,
+    nextHops: spec.nextHops?.map((hop) => ({
+      ...hop,
+      preference: hop.preference ?? spec.preference,
+      interface: hop.interface && withoutUnitZero(hop.interface),
+    })),
   }),
   schema: route
-    .refine((spec) => (spec.nextHops === undefined) !== (spec.discard === undefined), {
+    .refine((spec) => [spec.nextHops, spec.discard, spec.reject].filter(Boolean).length === 1, {
       path: ["nextHops"],
-      error: "expected either nextHops or discard: true",
+      error: "expected either nextHops or discard: true or reject: true",
     })
     .refine(
       ({ prefix, nextHops = [] }) =>

@@ -6,8 +6,9 @@ import type { ConfigNode } from "./config-node.ts";
 import { type Numbering, type Place, entryName, meaningOf, nameEntries, numberEntries } from "./entry-places.ts";
 import type { Scalar } from "./location.ts";
 import { readNeighborDiscovery, withNeighborDiscovery } from "./neighbor-discovery.ts";
-import { checked } from "./whole-objects.ts";
+import { checked, obstacles } from "./whole-objects.ts";
 import { warnOfHiddenEntries } from "./hidden-rules.ts";
+import { requireList } from "./list-members.ts";
 
 /** The nodes of an entry that state some of its fields. */
 export interface EntryPart {
@@ -34,6 +35,22 @@ export function leafPart<Field extends keyof AclEntry>(
       else refuse(`the device's modules have no ${path} for ${field}`);
     },
   };
+}
+
+/** A field that is the key of one list entry. */
+export function listPart(field: "sourcePrefixList" | "destinationPrefixList", path: string): EntryPart {
+  return {
+    fields: [field],
+    nodes: new RegExp(`^${path}$`, "u"),
+    write(node, { [field]: key }) {
+      if (key !== undefined) node.at(path, key).create();
+    },
+  };
+}
+
+export function requirePacketLists({ entries }: AclSpec, listOf: (name: string) => ConfigNode): void {
+  for (const name of entries.flatMap((each) => [each.sourcePrefixList, each.destinationPrefixList]))
+    if (name !== undefined) requireList(listOf(name), `prefix list ${name} with forPackets`);
 }
 
 /** For a model whose entries have no description. */
@@ -116,8 +133,12 @@ export function readAcl(
     ...(neighborDiscovery && { neighborDiscovery }),
     ...(attached.length > 0 && { attach: attached.map(({ at }) => at) }),
   };
-  const problem = stored.find((each) => each.problem !== undefined)?.problem;
-  const reason = obstacle ?? problem ?? (stored.length === 0 ? "it has no entries" : undefined);
+
+  const reason = obstacles(
+    obstacle,
+    ...stored.map(({ problem }) => problem),
+    stored.length === 0 && "it has no entries",
+  );
   return checked(aclKind, spec, [acl, ...attached.map(({ node }) => node)], reason);
 }
 
@@ -184,7 +205,7 @@ export function ensureEntries(request: ResourceRequest<AclSpec>, format: AclForm
     const reason =
       entry.icmpType !== undefined && !canMatchTypes
         ? "the device's modules have no ICMP type"
-        : writeEntry(list.at(format.list, key).create(), entry, parts, source);
+        : (unwritten(entry, parts) ?? writeEntry(list.at(format.list, key).create(), entry, parts, source));
     const position = spec.entries.indexOf(entry);
     if (reason === undefined || position < 0 || isRefused) continue;
     root.refuse("UnsupportedField", `entries.${String(position)}`, `entry ${String(key)}: ${reason}`);
@@ -194,6 +215,13 @@ export function ensureEntries(request: ResourceRequest<AclSpec>, format: AclForm
   for (const remark of remarks)
     if (!keys.has(remark.key)) copy(remark, list.at(format.list, remark.key).create(), () => "own");
     else root.warn("entries", `entry ${remark.key} replaces the remark with that number; omit sequence to keep it`);
+}
+
+function unwritten(entry: AclEntry, parts: readonly EntryPart[]): string | undefined {
+  const field = (["established", "sourcePrefixList", "destinationPrefixList"] as const).find(
+    (each) => (entry[each] ?? false) !== false && parts.every(({ fields }) => !fields.includes(each)),
+  );
+  return field && `the device's model has no ${field}`;
 }
 
 function placesOf(

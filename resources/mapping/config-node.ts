@@ -14,6 +14,7 @@ import type { ConfigView, FieldMeaning, Mapping, ResourceItem } from "./mapping.
 import type { ResourceError } from "./errors.ts";
 import type { EntryFilter } from "../../model/exclusive-list.ts";
 import { entryFilter } from "./exclusive.ts";
+import { isUserOrdered } from "../../model/tree.ts";
 
 type LeafValue = Scalar | { readonly secretRef: string };
 
@@ -72,6 +73,16 @@ export class ConfigNode {
 
   get path(): Location["path"] {
     return "reason" in this.#at ? [] : this.#at.path;
+  }
+
+  /** Undefined at the root, and if the device's modules lack the node. */
+  get schema(): Location["schema"] {
+    return "reason" in this.#at ? undefined : this.#at.schema;
+  }
+
+  /** The device reported it as a default in effect. */
+  get isDefault(): boolean {
+    return "text" in this.#at && this.#mapping.desired.get(this.#at)?.isDefault === true;
   }
 
   /** The path as text. */
@@ -165,6 +176,12 @@ export class ConfigNode {
     return found.filter(({ text }) => text.endsWith("]")).map((each) => this.#node(each));
   }
 
+  /** The values of a leaf-list, the first keys of a list, or the value of a leaf. */
+  values(path = ""): string[] {
+    const value = this.value(path);
+    return value === undefined ? this.entries(path).map(({ key }) => key) : [value];
+  }
+
   /** Every node that exists directly below this one. */
   children(): ConfigNode[] {
     return "reason" in this.#at ? [] : this.#mapping.desired.children(this.#at).map((each) => this.#node(each));
@@ -194,6 +211,18 @@ export class ConfigNode {
   setFirst(path: string, value: Scalar): void {
     const item = this.at(path).#item(value);
     this.#yield("text" in item ? { ...item, insert: { where: "first" } } : item);
+  }
+
+  /** Makes these the only values of this leaf or leaf-list, in this order. */
+  setAll(values: readonly Scalar[]): void {
+    const { schema } = this.only();
+    if (schema?.kind === "leaf" && values.length > 1)
+      this.refuse("UnsupportedField", this.#field, `the device takes one ${this.name}`);
+    let anchor: string | undefined;
+    for (const item of values.map((value) => this.#item(value))) {
+      this.#own("text" in item && anchor !== undefined ? { ...item, insert: { where: "after", anchor } } : item);
+      if ("text" in item && isUserOrdered(item.schema)) anchor = item.path.slice(-1).map(segmentKey).join();
+    }
   }
 
   /** Owns an entry of this leaf-list, and places it before the entry `next`. */

@@ -1,6 +1,7 @@
 /** A static route's preference is one number, but each platform ranks the routing protocols differently. */
 import type { ResourceRequest } from "../family.ts";
 import type { RouteSpec } from "../kinds/routing.ts";
+import type { ConfigNode } from "./config-node.ts";
 
 type Distances = Readonly<Record<"OSPF" | "external OSPF" | "eBGP" | "iBGP", number>>;
 
@@ -20,8 +21,12 @@ const DISTANCES = {
 export type Platform = keyof typeof DISTANCES;
 
 /** Without a platform, the rank is known only if all platforms agree on it. */
-export function stateRank({ root, spec: { preference } }: ResourceRequest<RouteSpec>, platform?: Platform): void {
-  if (preference === undefined) return;
+export function stateRank({ root, spec }: ResourceRequest<RouteSpec>, platform?: Platform): void {
+  for (const preference of new Set([spec, ...(spec.nextHops ?? [])].flatMap((each) => each.preference ?? [])))
+    stateOne(root, preference, platform);
+}
+
+function stateOne(root: ConfigNode, preference: number, platform: Platform | undefined): void {
   const tables = platform === undefined ? Object.values(DISTANCES) : [DISTANCES[platform]];
   const [rank = "", ...others] = new Set(tables.map((distances) => rankOf(preference, distances)));
   const effect = others.length === 0 ? rank : "has an unknown rank against BGP and OSPF";

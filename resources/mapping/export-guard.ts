@@ -41,6 +41,8 @@ export function foreignProtocols(rules: readonly PolicyRule[], isExpected: (prot
  */
 export function needsGuard({ spec, present, existing, isRepair }: ResourceRequest<PeerSpec>): boolean {
   if (isAddedPolicy(spec.exportPolicy ?? "")) return false;
+  // A new member of a group is to behave like the other members.
+  if ((spec.vpnFamilies ?? []).length > 0 || (spec.group !== undefined && existing === undefined)) return false;
   if (present === undefined) return true;
   const { filters, session } = present;
   // The routes of other address families, such as EVPN, have protocols of their own.

@@ -13,7 +13,7 @@ export function warnOfHiddenEntries(request: ResourceRequest<AclSpec>): void {
 
 export function warnOfHiddenStatements(request: ResourceRequest<PolicySpec>): void {
   warnOfHidden(request, "statements", ({ statements }) =>
-    from(statements, ({ match = {} }) => unlessEmpty(match) === undefined),
+    from(statements, ({ match = {}, action }) => action !== "continue" && unlessEmpty(match) === undefined),
   );
 }
 

@@ -37,7 +37,7 @@ export interface ResourceItem {
   readonly absent?: true;
   readonly exclusive?: Exclusion;
   readonly scope?: "subtree";
-  readonly insert?: { readonly where: "first" | "before"; readonly anchor?: string };
+  readonly insert?: { readonly where: "first" | "before" | "after"; readonly anchor?: string };
   /** It is written, and the service does not own it afterwards. */
   readonly once?: true;
   /** With `once`: the previous document asked for it too, so only a repair writes it. */

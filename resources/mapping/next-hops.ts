@@ -3,6 +3,7 @@ import type { ResourceRequest } from "../family.ts";
 import { type NextHop, type RouteSpec, withoutUnitZero } from "../kinds/routing.ts";
 import { common } from "./common-value.ts";
 import type { ConfigNode } from "./config-node.ts";
+import { nameList } from "./whole-objects.ts";
 
 type Request = ResourceRequest<RouteSpec>;
 
@@ -39,7 +40,9 @@ interface Hops {
 
 /** A route cannot both forward and discard, so one replaces the other in any case. */
 export function addsHops({ exclusive, spec, present }: Request): boolean {
-  return exclusive === false && spec.nextHops !== undefined && present?.spec?.discard !== true;
+  return (
+    exclusive === false && spec.nextHops !== undefined && (present?.spec?.discard ?? present?.spec?.reject) !== true
+  );
 }
 
 /** Then the route is not the resource's to delete. */
@@ -91,7 +94,7 @@ function warnOfSharedPreference({ root, spec, present }: Request, others: readon
   const names = others.map(({ hop }) => keyOf(hop)).join(", ");
   root.warn(
     "preference",
-    `a route has one preference, so this also changes it for ${names}; a backup next hop needs a rule`,
+    `a route has one preference, so this also changes it for ${names}; give a backup next hop its own`,
   );
 }
 
@@ -105,4 +108,35 @@ function includes(hops: readonly NextHop[], hop: NextHop): boolean {
 
 function keyOf({ address, interface: port }: NextHop): string {
   return [address, port && withoutUnitZero(port)].filter((each) => each !== undefined).join(" ");
+}
+
+/** A preference that all next hops share is the route's. */
+export function rankedHops(hops: readonly NextHop[]): Pick<RouteSpec, "nextHops" | "preference"> {
+  const preference = common(hops.map((hop) => hop.preference));
+  return {
+    preference,
+    nextHops: hops.map((hop) => (preference === undefined ? hop : { ...hop, preference: undefined })),
+  };
+}
+
+/** The value that the document gives a next hop. A value that no document gave `isInherited` from the next hops before. */
+export function hopValue(
+  { spec, previous }: Request,
+  { hop, isListed }: WantedHop,
+  field: "preference" | "tag",
+): { value: number | undefined; isInherited: boolean } {
+  const shared = (route: RouteSpec | undefined): number | undefined =>
+    field === "preference" ? route?.preference : undefined;
+  const earlier = previous?.nextHops?.find((each) => keyOf(each) === keyOf(hop));
+  const wasGiven = (earlier === undefined && isListed ? (previous?.nextHops ?? []) : [earlier]).some(
+    (each) => each?.[field] !== undefined,
+  );
+  const value = (isListed ? hop[field] : undefined) ?? shared(spec);
+  return { value, isInherited: (value ?? shared(previous)) === undefined && !wasGiven };
+}
+
+export function refuseHopFields({ root, spec }: Request, ...fields: readonly ("preference" | "tag")[]): void {
+  const given = nameList(fields.filter((field) => spec.nextHops?.some((hop) => hop[field] !== undefined)));
+  if (given !== undefined)
+    root.refuse("UnsupportedField", "nextHops", `the device's model has no ${given} for one next hop`);
 }

@@ -2,6 +2,7 @@
 import type { DeviceObject, KindName, SpecOf } from "../effects/config-change.ts";
 import { type InterfaceSpec, carriedVlans, ianaTypeOf } from "../kinds/interface.ts";
 import type { NamedKind } from "./named-objects.ts";
+import { allOf } from "../kinds/fields.ts";
 
 type Names = readonly (string | number | undefined)[];
 type UsedBy<Spec> = readonly [field: string, target: NamedKind, names: (spec: Spec, object: DeviceObject) => Names];
@@ -20,16 +21,38 @@ const USES: { readonly [Kind in KindName]?: readonly UsedBy<SpecOf<Kind>>[] } = 
     ["switchport", "VLAN", ({ switchport }) => (switchport === undefined ? [] : carriedVlans(switchport))],
     ["vlan", "VLAN", (spec) => [routedVlan(spec)]],
   ],
-  ACL: [["attach", "Interface", ({ attach = [] }) => attach.map((each) => each.interface)]],
+  ACL: [
+    ["attach", "Interface", ({ attach = [] }) => attach.map((each) => each.interface)],
+    [
+      "entries",
+      "PrefixList",
+      ({ entries }) => entries.flatMap((each) => [each.sourcePrefixList, each.destinationPrefixList]),
+    ],
+  ],
   StaticRoute: [VRF, ["nextHops", "Interface", ({ nextHops = [] }) => nextHops.map((hop) => hop.interface)]],
   OSPF: [VRF, ["areas", "Interface", ({ areas }) => areas.flatMap((area) => area.interfaces.map(({ name }) => name))]],
-  RoutingPolicy: [["statements", "PrefixList", ({ statements }) => statements.map(({ match }) => match?.prefixList)]],
+  RoutingPolicy: [
+    ["statements", "PrefixList", ({ statements }) => statements.map(({ match }) => match?.prefixList)],
+    [
+      "statements",
+      "CommunityList",
+      ({ statements }) =>
+        statements.flatMap(({ match, set }) =>
+          [match?.communityList, set?.communityList, set?.addCommunityList, set?.removeCommunityList].flat(),
+        ),
+    ],
+    ["statements", "ASPathList", ({ statements }) => statements.flatMap(({ match }) => match?.asPathList)],
+    ["statements", "RoutingPolicy", ({ statements }) => statements.map(({ match }) => match?.policy)],
+  ],
+  ISIS: [["interfaces", "Interface", ({ interfaces }) => interfaces.map(({ name }) => name)]],
+  VTEP: [["sourceInterface", "Interface", ({ sourceInterface }) => [sourceInterface]]],
+  BGPGroup: [["localAddress", "address", ({ localAddress }) => [localAddress]]],
   BGP: [VRF],
   BGPPeer: [
     VRF,
     ["localAddress", "address", ({ localAddress }) => [localAddress]],
-    ["importPolicy", "RoutingPolicy", (spec, peer) => [spec.importPolicy, ...policiesOf(peer, "import")]],
-    ["exportPolicy", "RoutingPolicy", (spec, peer) => [spec.exportPolicy, ...policiesOf(peer, "export")]],
+    ["importPolicy", "RoutingPolicy", (spec, peer) => [...allOf(spec.importPolicy), ...policiesOf(peer, "import")]],
+    ["exportPolicy", "RoutingPolicy", (spec, peer) => [...allOf(spec.exportPolicy), ...policiesOf(peer, "export")]],
   ],
   NTP: [VRF, SOURCE],
   DNS: [VRF],

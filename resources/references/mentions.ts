@@ -22,6 +22,8 @@ const REFERRERS: Readonly<Record<NamedKind, RegExp>> = {
   address: /source|local|update/u,
   ACL: /acl|access-(?:list|group|class)|filter/u,
   PrefixList: /prefix-(?:list|set)|route-filter/u,
+  CommunityList: /communit|comm-list/u,
+  ASPathList: /as-path(?!.*(?:prepend|expand|length))|filter-list/u,
   RoutingPolicy: /^(?!.*(?:prefix-(?:list|set)|route-filter)).*(?:polic|route-?map|import|export)/u,
 };
 const FREE_TEXT = /^(?:description|remark|comment|seq.*)$/u;

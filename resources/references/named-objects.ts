@@ -7,7 +7,16 @@ import { splitPrefix } from "../kinds/fields.ts";
 import { parseVlans } from "../kinds/notation.ts";
 import { subjectKey } from "../read-resources.ts";
 
-export const NAMED_KINDS = ["VRF", "VLAN", "Interface", "ACL", "PrefixList", "RoutingPolicy"] as const;
+export const NAMED_KINDS = [
+  "VRF",
+  "VLAN",
+  "Interface",
+  "ACL",
+  "PrefixList",
+  "CommunityList",
+  "ASPathList",
+  "RoutingPolicy",
+] as const;
 
 /** An address is a part of an Interface. */
 export type NamedKind = (typeof NAMED_KINDS)[number] | "address";

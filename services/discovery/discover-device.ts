@@ -8,10 +8,14 @@ import type { DesiredDevice } from "../desired-state.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
 import { SubmissionView } from "../resources/desired-view.ts";
 import { definitionCandidates } from "./definition/definition-candidates.ts";
-import type { Findings, Proved, Skipped, UnreadField } from "./findings.ts";
+import type { Findings, Proved, Skipped, UnreadField, Subject } from "./findings.ts";
 import { omittedNodes } from "./omitted-nodes.ts";
-import { type Candidate, type DiscoveryTarget, type ProofOptions, prove } from "./prove.ts";
+import { type Candidate, type DiscoveryTarget, type Proof, type ProofOptions, prove } from "./prove.ts";
 import { type ReadObjects, type ResourceSource, readObjects, resourceCandidate } from "./resource-candidates.ts";
+import { NATIVE } from "../../resources/kinds/native.ts";
+import { type PresentObject, featureObjects, nativeCandidates } from "./native-candidates.ts";
+import { formatInstancePath } from "../../model/path.ts";
+import { grouped } from "../../model/grouped.ts";
 
 export interface DiscoveryOptions extends ProofOptions {
   /** Default: all. With a definition, its instances are found instead. */
@@ -29,8 +33,8 @@ interface Search {
   readonly candidates: readonly Candidate[];
   readonly skipped: readonly Skipped[];
   readonly unreadFields?: readonly UnreadField[];
-  /** Those of all resources of the device. Absent for a definition, whose instances claim no whole objects. */
-  readonly subtrees?: readonly string[];
+  /** All objects of the device. Absent for a definition, whose instances claim no whole objects. */
+  readonly objects?: readonly PresentObject[];
 }
 
 /** The kinds of a comma-separated list, in which case does not matter. */
@@ -52,23 +56,71 @@ export async function discoverDevice(target: DiscoveryTarget, options: Discovery
     candidates,
     skipped,
     unreadFields = [],
-    subtrees,
+    objects,
   }: Search = definition === undefined
     ? await resourceCandidates(resources, options)
     : await definitionCandidates(definition, { rules: { ...config, isSecret }, resources, scope, breathe });
-  const proof = await prove(candidates, target, options);
-  const stated = proof.proved.flatMap((each) => each.stated);
+  const portable = await prove(candidates, target, options);
+  const proof = await withNative(
+    { ...portable, skipped: [...skipped, ...portable.skipped] },
+    objects ?? [],
+    target,
+    options,
+  );
+  const stated = proof.proved.flatMap((each) => each.stated.map(({ text }) => text));
+  const subtrees = objects?.flatMap(({ nodes }) => nodes.map(({ path }) => formatInstancePath(path)));
   const bySubtree = subtrees && omittedNodes({ schema, desired, isSecret, subtrees, stated });
-  const proved = proof.proved.map(({ kind, name, head, body, nodes, stated: own }): Proved => {
+  const proved = proof.proved.map(({ kind, name, head, body, nodes, stated: own, obstacles }): Proved => {
     const omitted = [...new Set(nodes)].flatMap((root) => bySubtree?.get(root) ?? []);
-    return { kind, name, head, body, nodes: own.length, ...(omitted.length > 0 && { omitted }) };
+    return {
+      kind,
+      name,
+      head,
+      body,
+      nodes: own.length,
+      ...(obstacles && { obstacles }),
+      ...(omitted.length > 0 && { omitted }),
+    };
   });
   const findings = {
     proved,
-    skipped: [...skipped, ...proof.skipped],
+    skipped: proof.skipped,
     ...(unreadFields.length > 0 && { unreadFields }),
   };
   return withoutFingerprints(findings, desired);
+}
+
+/** Tries a Native document for each skipped object. */
+async function withNative(
+  { proved, skipped }: Proof,
+  objects: readonly PresentObject[],
+  target: DiscoveryTarget,
+  options: ProofOptions,
+): Promise<Proof> {
+  const keyOf = ({ kind, name }: Subject): string => `${kind} ${name}`;
+  const bySubject = new Map([...grouped(objects, keyOf)].map(([key, all]) => [key, [...all]]));
+  // Of two objects with one name, the one that was not read comes first.
+  const objectOf = new Map(skipped.map((each) => [each, bySubject.get(keyOf(each))?.shift()]));
+  const wanted = new Map<PresentObject, string>();
+  for (const [{ reason, message }, object] of objectOf)
+    if (object !== undefined && reason !== "owned" && reason !== "error") wanted.set(object, message);
+  const owned = new Set(
+    proved.flatMap(({ stated }) => stated.flatMap(({ text, relation }) => (relation === "owns" ? text : []))),
+  );
+  const native = await prove(nativeCandidates({ objects, wanted, owned }, target), target, options);
+  const covered = new Set([...proved, ...native.proved].map(({ nodes }) => nodes[0]));
+  const refusals = new Map(native.skipped.map((each) => [keyOf(each), each]));
+  return {
+    proved: [...proved, ...native.proved],
+    skipped: skipped.flatMap((each): Skipped | [] => {
+      if (each.reason !== "owned" && covered.has(objectOf.get(each)?.nodes[0]?.text ?? "")) return [];
+      const refusal = refusals.get(keyOf(each));
+      if (refusal === undefined) return each;
+      return refusal.reason === "owned"
+        ? refusal
+        : { ...each, message: `${each.message}; as Native: ${refusal.message}` };
+    }),
+  };
 }
 
 async function resourceCandidates(source: ResourceSource | undefined, options: DiscoveryOptions): Promise<Search> {
@@ -82,11 +134,18 @@ async function resourceCandidates(source: ResourceSource | undefined, options: D
     all.push(read);
     if (options.kinds?.includes(kind) ?? true) wanted.push(read);
   }
+  const features = featureObjects(source);
+  const uncovered =
+    options.kinds?.includes(NATIVE) === false
+      ? []
+      : features.map(
+          ({ kind, name }): Skipped => ({ kind, name, reason: "unread", message: `no kind covers ${kind}` }),
+        );
   return {
     candidates: wanted.flatMap(({ objects }) => objects.map(resourceCandidate)),
-    skipped: wanted.flatMap(({ skipped }) => skipped),
+    skipped: [...wanted.flatMap(({ skipped }) => skipped), ...uncovered],
     unreadFields: wanted.flatMap(({ unreadFields }) => unreadFields),
-    subtrees: all.flatMap(({ subtrees }) => subtrees),
+    objects: [...all.flatMap(({ present }) => present), ...features],
   };
 }
 
@@ -122,7 +181,11 @@ function withoutFingerprints(findings: Findings, { items }: DesiredDevice): Find
   return {
     proved: findings.proved
       .filter((each) => !leaking.has(each))
-      .map((each) => (each.omitted ? { ...each, omitted: each.omitted.map(redact) } : each)),
+      .map((each) => ({
+        ...each,
+        ...(each.omitted && { omitted: each.omitted.map(redact) }),
+        ...(each.obstacles && { obstacles: each.obstacles.map(redact) }),
+      })),
     ...(findings.unreadFields && {
       unreadFields: findings.unreadFields.map((each) => ({
         ...each,

@@ -13,6 +13,8 @@ export interface Draft extends Subject {
   readonly head: string;
   /** The lines after `targets`. */
   readonly body: string;
+  /** Only for a Native document: why `kind` cannot express the object. */
+  readonly obstacles?: readonly string[] | undefined;
 }
 
 export interface Proved extends Draft {

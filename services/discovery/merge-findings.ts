@@ -5,14 +5,14 @@ import { appendTo, getOrCreate, grouped } from "../../model/grouped.ts";
 import { SERVICE_LIMITS } from "../limits.ts";
 import { documentText } from "./document-text.ts";
 import { type ExactSelector, exactSelector } from "./exact-selector.ts";
-import type { Findings, Proved, Skipped, Subject, UnreadField } from "./findings.ts";
-import { type OmittedNode, omittedComment } from "./omitted-comment.ts";
+import type { Findings, Proved, Skipped, Subject, UnreadField, Draft } from "./findings.ts";
+import { type OmittedNode, obstacleComment, omittedComment } from "./omitted-comment.ts";
 
 export interface DeviceFindings extends Findings {
   readonly device: string;
 }
 
-export interface DiscoveredService extends Subject {
+export interface DiscoveredService extends Subject, Pick<Draft, "obstacles"> {
   readonly service: string;
   readonly targets: readonly string[];
   /** Selects exactly the targets of a shared service. */
@@ -190,7 +190,7 @@ function named(
 }
 
 function written({ draft, service, targets, selector, nodes, omitted: byPath }: Named, layout: Layout): Written {
-  const { kind, name } = draft;
+  const { kind, name, obstacles } = draft;
   const omitted = [...byPath].map(([path, devices]) => ({ path, devices }));
   const document =
     selector !== undefined && layout.selectors === true
@@ -205,13 +205,14 @@ function written({ draft, service, targets, selector, nodes, omitted: byPath }: 
       name,
       targets,
       ...(selector && { selector: selector.text }),
+      ...(obstacles && { obstacles }),
       ...(omitted.length > 0 && { omitted }),
     },
     stem:
       targets.length > 1
         ? `shared/${slug(kind)}`
         : `devices/${device}${layout.byKind === true ? `-${slug(kind)}` : ""}`,
-    text: omittedComment(omitted, targets) + document,
+    text: obstacleComment(draft) + omittedComment(omitted, targets) + document,
     nodes,
   };
 }
@@ -257,8 +258,9 @@ function chunks<T>(all: readonly T[], measures: readonly (readonly [(each: T) =>
 
 function slug(text: string): string {
   return text
-    .replace(/^BGPPeer/u, "bgp-peer")
-    .replace(/^(Static|Prefix|Routing)(?=[A-Z])/u, "$1-")
+    .replace(/^(?:BGP|EVPN|ASPath|Static|Prefix|Routing|Community)\w+/u, (kind) =>
+      kind.replace(/(?=[A-Z][a-z])/gu, "-"),
+    )
     .toLowerCase()
     .replace(/[^a-z0-9]+/gu, "-")
     .replace(/^-|-$/gu, "");

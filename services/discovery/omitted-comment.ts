@@ -3,6 +3,7 @@ import { grouped } from "../../model/grouped.ts";
 import { schemaPathOf } from "../../model/path.ts";
 import { namesOf } from "../compile/device-results.ts";
 import { escapedText } from "./document-text.ts";
+import type { Draft } from "./findings.ts";
 
 export interface OmittedNode {
   readonly path: string;
@@ -21,4 +22,10 @@ export function omittedComment(omitted: readonly OmittedNode[], targets: readonl
     return `#   ${escapedText(path + more + (devices.length < targets.length ? ` (on ${namesOf(devices)})` : ""))}\n`;
   });
   return lines.length === 0 ? "" : `# Configured, but not in this document:\n${lines.join("")}`;
+}
+
+export function obstacleComment({ kind, obstacles }: Draft): string {
+  return obstacles === undefined
+    ? ""
+    : `# ${kind} in the device's own model, because:\n${obstacles.map((each) => `#   ${escapedText(each)}\n`).join("")}`;
 }

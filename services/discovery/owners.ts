@@ -5,6 +5,7 @@ import { subjectKey } from "../../resources/read-resources.ts";
 import type { DesiredDevice, ServiceLink } from "../desired-state.ts";
 import type { ResourceSummary } from "../instance-details.ts";
 import type { PutInstance } from "../ownership/propose.ts";
+import { NATIVE } from "../../resources/kinds/native.ts";
 
 /** An existing service on one device. */
 export interface PresentService {
@@ -28,7 +29,11 @@ export class Owners {
       links.filter(({ relation, absent }) => relation === "owns" && absent !== true),
       ({ path }) => path,
     );
-    this.#resourceDocuments = new Set(services.flatMap(({ name, isResource }) => (isResource ? name : [])));
+    this.#resourceDocuments = new Set(
+      services.flatMap(({ name, isResource, resources: [first] }) =>
+        isResource && first?.kind !== NATIVE ? name : [],
+      ),
+    );
   }
 
   /**

@@ -21,6 +21,7 @@ import { differencesByService } from "./differences.ts";
 import { documentText } from "./document-text.ts";
 import { type Draft, type Objection, type Skipped, defect } from "./findings.ts";
 import { Owners, type PresentService } from "./owners.ts";
+import type { Yield } from "../compile/yield.ts";
 
 export interface Candidate extends Draft {
   /** Paths of the subtrees in which another owner counts. */
@@ -30,8 +31,8 @@ export interface Candidate extends Draft {
 }
 
 export interface Proof {
-  /** Each with the paths of the data nodes that it owns or depends on. */
-  readonly proved: readonly (Candidate & { readonly stated: readonly string[] })[];
+  /** Each with the data nodes that it owns or depends on. */
+  readonly proved: readonly (Candidate & { readonly stated: readonly Yield[] })[];
   readonly skipped: readonly Skipped[];
 }
 
@@ -80,7 +81,7 @@ class Prover {
   readonly #options: ProofOptions;
   readonly #owners: Owners;
   readonly #skipped: Skipped[] = [];
-  readonly #stated = new Map<string, readonly string[]>();
+  readonly #stated = new Map<string, readonly Yield[]>();
 
   constructor(target: DiscoveryTarget, options: ProofOptions) {
     this.#target = target;
@@ -153,7 +154,7 @@ class Prover {
       const yields = put.yields.get(target.id) ?? [];
       this.#stated.set(
         put.name,
-        yields.flatMap(({ text, implied, exclusive }) => (implied || exclusive ? [] : text)),
+        yields.filter(({ implied, exclusive }) => !implied && !exclusive),
       );
       const objection = this.#obstacle(put, byName.get(put.name));
       if (objection !== undefined) objections.set(put.name, objection);
@@ -164,7 +165,7 @@ class Prover {
   }
 
   #obstacle(put: PutInstance, trial: Trial | undefined): Objection | undefined {
-    const isResource = trial?.prepared.instance.ownDefinition !== undefined;
+    const isResource = trial?.prepared.instance.ownDefinition !== undefined && trial.candidate.obstacles === undefined;
     const owners = this.#owners.of(put, trial?.candidate.nodes ?? [], isResource);
     if (owners.length > 0) return { reason: "owned", message: `already owned by service ${owners.join(", ")}` };
     const secret = put.yields.get(this.#target.id)?.find(({ value }) => value?.kind === "sealed");

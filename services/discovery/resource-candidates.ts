@@ -10,6 +10,8 @@ import type { StatusSubject } from "../../resources/status.ts";
 import { entriesOf, fieldText, isCollection } from "./document-text.ts";
 import { type Skipped, type Subject, type UnreadField, defect } from "./findings.ts";
 import type { Candidate } from "./prove.ts";
+import type { PresentObject } from "./native-candidates.ts";
+import { isAddedPolicy } from "../../resources/mapping/policy-chain.ts";
 
 export interface ResourceSource {
   readonly family: ModelFamily;
@@ -20,6 +22,7 @@ export interface ResourceSource {
 export interface ReadObject extends Subject {
   /** Output of the kind's schema. */
   readonly spec: unknown;
+  readonly redundant?: readonly string[];
   /** Paths of the subtrees that make it up. */
   readonly nodes: readonly string[];
 }
@@ -28,36 +31,39 @@ export interface ReadObjects {
   readonly objects: readonly ReadObject[];
   readonly skipped: readonly Skipped[];
   readonly unreadFields: readonly UnreadField[];
-  /** Of the objects that were read, and of those that were skipped. */
-  readonly subtrees: readonly string[];
+  /** The objects that were read, and those that were skipped. */
+  readonly present: readonly PresentObject[];
 }
 
 export function readObjects(kind: string, { family, config, providerConfig }: ResourceSource): ReadObjects {
   const objects: ReadObject[] = [];
   const skipped: Skipped[] = [];
   const unreadFields = fieldsOf({ kind, name: "" }, capabilitiesOf(family).get(kind)?.unsupported);
-  const subtrees: string[] = [];
+  const present: PresentObject[] = [];
   try {
     const { found, unread } = readResources(kind, family, config, providerConfig);
-    for (const each of unread) {
+    // The documents of BGP and its peers keep these up to date.
+    const isAdded = (name: string): boolean => kind === "RoutingPolicy" && isAddedPolicy(name);
+    for (const each of unread.filter(({ name }) => !isAdded(name))) {
       skipped.push({ kind, name: labelOf(each), reason: "unread", message: each.reason });
-      for (const path of pathsOf(each)) subtrees.push(path);
+      present.push({ kind, name: labelOf(each), nodes: each.nodes });
     }
     for (const each of found.values()) {
       const { spec } = each;
       const subject = { kind, name: labelOf(subjectOf(kind, spec)) };
+      if (isAdded(subject.name)) continue;
       const nodes = pathsOf(each);
-      for (const path of nodes) subtrees.push(path);
+      present.push({ ...subject, nodes: each.nodes });
       unreadFields.push(...fieldsOf(subject, each.unreadFields));
       const parsed = KINDS.get(kind)?.schema.safeParse(spec, PLAIN_MESSAGES);
       const issues = parsed?.error?.issues.map(({ path, message }) => `${["spec", ...path].join(".")}: ${message}`);
       if (issues !== undefined) skipped.push({ ...subject, reason: "invalid", message: issues.join("; ") });
-      else objects.push({ ...subject, spec: parsed?.data, nodes });
+      else objects.push({ ...subject, spec: parsed?.data, nodes, redundant: each.redundant?.() ?? [] });
     }
   } catch (error) {
     skipped.push({ kind, name: "", ...defect(error) });
   }
-  return { objects, skipped, unreadFields, subtrees };
+  return { objects, skipped, unreadFields, present };
 }
 
 function pathsOf({ nodes }: Pick<Found, "nodes">): string[] {
@@ -68,7 +74,8 @@ function fieldsOf(subject: Subject, reasons: Readonly<Record<string, string>> = 
   return Object.entries(reasons).map(([field, message]) => ({ ...subject, field, message }));
 }
 
-export function resourceCandidate({ kind, name, spec, nodes }: ReadObject): Candidate {
+export function resourceCandidate({ kind, name, spec: whole, nodes, redundant = [] }: ReadObject): Candidate {
+  const spec = escapedSpec(Object.fromEntries(entriesOf(whole).filter(([field]) => !redundant.includes(field))));
   const short = written(spec, "without-empty-lists");
   const isValid = KINDS.get(kind)?.schema.safeParse(short).success === true;
   const stated = isValid ? short : written(spec);
@@ -93,8 +100,15 @@ function labelOf({ name, vrf }: StatusSubject): string {
 }
 
 /** Every string of a spec is a template, in which `$$` is one dollar sign. */
-function written(value: unknown, form?: "without-empty-lists"): unknown {
+export function escapedSpec(value: unknown): unknown {
   if (typeof value === "string") return /\$[${]/u.test(value) ? value.replaceAll("$", () => "$$") : value;
+  if (Array.isArray(value)) return value.map(escapedSpec);
+  return isCollection(value)
+    ? Object.fromEntries(entriesOf(value).map(([key, each]) => [key, escapedSpec(each)]))
+    : value;
+}
+
+function written(value: unknown, form?: "without-empty-lists"): unknown {
   if (Array.isArray(value)) return value.map((each) => written(each, form));
   if (!isCollection(value)) return value;
   return Object.fromEntries(

@@ -17,6 +17,7 @@ import { createdNodes, isCreation, leavingNodes } from "./leaving-nodes.ts";
 import { type StartSources, Starts } from "./edit-starts.ts";
 import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
 import { inChain } from "../nested/chain.ts";
+import { ruleAdditions, withoutAdditions } from "./rule-additions.ts";
 
 export interface DeviceSubmission {
   readonly resources: readonly ExpandedResource[];
@@ -48,7 +49,11 @@ export function mapDevice(submission: DeviceSubmission, context: MappingContext)
  * Maps on the configuration as it is. If that leaves nodes of the services unstated, maps again without them, so that
  * no mapping relies on a node, or is obstructed by one, that the same put deletes.
  */
-function mapEdits(submission: DeviceSubmission, context: MappingContext): Result<readonly MappedResource[]> {
+function mapEdits(
+  submission: DeviceSubmission,
+  context: MappingContext,
+  additions?: ReadonlySet<string>,
+): Result<readonly MappedResource[]> {
   const { resources, replaced, desired } = submission;
   const { family, target } = context;
   const [schema, services] = [target.schema, new Set(replaced.keys())];
@@ -81,9 +86,12 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
     });
   let mapped: MappedResource[] = [];
   for (const each of mapWithout([])) {
-    if (target.budget?.takeItem(each.yields.length) === false) return tooManyItems(each.resource);
+    if (additions === undefined && target.budget?.takeItem(each.yields.length) === false)
+      return tooManyItems(each.resource);
     mapped.push(each);
   }
+  const added = additions === undefined ? ruleAdditions(mapped, submission) : undefined;
+  if (added !== undefined && added.size > 0) return mapEdits(withoutAdditions(submission, added), context, added);
   const items = new Set(
     mapped.flatMap(({ edit }) => [...(edit?.earlierItems.keys() ?? [])].filter((path) => !edit?.listItems.has(path))),
   );
@@ -95,6 +103,8 @@ function mapEdits(submission: DeviceSubmission, context: MappingContext): Result
     for (const path of leavingWith(mapped)) hidden.add(path);
     if (hidden.size === before) break;
   }
+  if (additions !== undefined)
+    mapped = mapped.map((each) => (each.edit ? { ...each, edit: { ...each.edit, additions } } : each));
   const errors = mapped.flatMap(errorsOf);
   return errors.length > 0 ? failure(errors) : ok(withoutSuperseded(withDeletedItems(mapped, submission, schema)));
 }

@@ -35,7 +35,7 @@ export function readBack(
         getOrCreate(readers, asStated, () =>
           cachedReader(
             family,
-            { schema: draft.schema, desired: resultView(draft, asStated) },
+            { schema: draft.schema, desired: resultView(draft, asStated, edit.additions) },
             changes.flatMap(({ edits }) => edits.map((each) => each.resource.summary)),
           ),
         );
@@ -71,8 +71,9 @@ function refusal({ resource }: ResourceEdit, { field, message }: ResourceNote, r
   return { ...resourceError(resource, { reason: "ReadBackDiffers", field, message }), remedy };
 }
 
-function lostGroup({ succeeds }: ResourceEdit): readonly ResourceNote[] {
-  if (succeeds?.kind !== "BGPPeer" || succeeds.origin === "created") return [];
+function lostGroup({ succeeds, resource }: ResourceEdit): readonly ResourceNote[] {
+  if (valuesAt(resource.spec, "group").length > 0 || succeeds?.kind !== "BGPPeer" || succeeds.origin === "created")
+    return [];
   const message = `it is a new peer, and takes over no group, template or inherited policy from ${succeeds.name}`;
   return [{ field: "address", message }];
 }
@@ -85,11 +86,17 @@ function unknownPrevious({ predecessors, unlisted }: ResourceEdit): readonly Res
 }
 
 /** A service's overridden nodes are read as it states them. The plan lists those overrides itself. */
-function resultView(draft: DeviceDraft, overridden: DeviceChange | undefined): SubmissionView {
+function resultView(
+  draft: DeviceDraft,
+  overridden: DeviceChange | undefined,
+  additions: Iterable<string> = [],
+): SubmissionView {
   const touched = draft.touched();
   const { yields = [], held } = overridden ?? {};
   const stated = pathsAndAncestors(yields.flatMap(({ text, absent }) => (absent ? [] : text)));
-  const foreign = [...(held?.roots ?? [])].flatMap((root) => (stated.has(root) ? [] : draft.subtree(root)));
+  const foreign = [...(held?.roots ?? [])]
+    .flatMap((root) => (stated.has(root) ? [] : draft.subtree(root)))
+    .concat([...additions]);
   const view = new SubmissionView(
     draft.schema,
     { items: draft.base.items, links: [] },

@@ -41,6 +41,8 @@ export interface ResourceEdit extends Pick<Edit, "dropped" | "previous"> {
   readonly yields: readonly Yield[];
   /** Paths of the subtrees to delete. */
   readonly drops: readonly string[];
+  /** Paths of the nodes that rules add to the entries of the submission's filters. */
+  readonly additions?: ReadonlySet<string>;
   readonly deviations: readonly string[];
   readonly meanings: readonly FieldMeaning[];
   readonly warnings: readonly ResourceNote[];

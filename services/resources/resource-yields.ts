@@ -1,6 +1,6 @@
 /** Turns one resource into yields, and the errors of its family into diagnostics with positions. */
 import { positionAt } from "../../codec/yaml/read-yaml.ts";
-import { type Diagnostic, type Result, type SourcePosition, mapOk, ok } from "../../model/diagnostic.ts";
+import { type Diagnostic, type Result, type SourcePosition, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { parentPathText, segmentKey } from "../../model/path.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import { KINDS } from "../../resources/families.ts";
@@ -18,6 +18,7 @@ import { fieldName, specError } from "./resource-spec.ts";
 import type { ProviderConfig } from "../documents/document-types.ts";
 import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 import { chainText } from "../nested/chain-text.ts";
+import { NATIVE } from "../../resources/kinds/native.ts";
 
 export interface MappedResource {
   readonly service: string;
@@ -123,6 +124,18 @@ function yieldOf(
     writer: positionOf(resource, field),
     ...(resource.chain && { chain: resource.chain }),
   };
+  // Plans print the spec.
+  const stated = item.schema.kind === "list" ? item.schema.keys : value === undefined ? [] : [item.schema];
+  const secret =
+    resource.rule.kind === NATIVE && !item.absent ? stated.find((each) => target.isSecret(each)) : undefined;
+  if (secret !== undefined)
+    return failure([
+      resourceError(resource, {
+        reason: "InvalidArgument",
+        field,
+        message: `${secret.name} is a secret; expected { secretRef: env:NAME }`,
+      }),
+    ]);
   if (item.secretRef === undefined) return ok(made);
   const leaf = { path: item.text, isSecret: target.isSecret(item.schema) };
   return mapOk(checkedReference(item.secretRef, leaf, made.writer), () => made);

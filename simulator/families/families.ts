@@ -118,7 +118,7 @@ export const families: Readonly<Record<FamilyName, Family>> = {
   }),
   "arista-eos": {
     // Identities are compared without their prefix, and one default breaks its own rule.
-    dialectMusts: /= '(?:IPV4_UNICAST|DEFAULT_INSTANCE)'|match-set-options/u,
+    dialectMusts: /= '(?:IPV4_UNICAST|DEFAULT_INSTANCE|oc-isis-types:IPV6)'|match-set-options/u,
     offer: {
       writableRunning: "offered",
       confirmedCommit: "none",
@@ -151,7 +151,7 @@ export const families: Readonly<Record<FamilyName, Family>> = {
   "nokia-srlinux": {
     // Identities are compared without their prefix, an absent leaf is unequal to any value, and a false leaf is false.
     dialectMusts:
-      /afi-safi-name='|type != '|current\(\) and|= ?(?:true|false)\(\)|false\(\) = |encapsulate-header != |and \.\.\/lacp\)/u,
+      /afi-safi-name='|type != ['"]|unnumbered\/admin-state != |current\(\) and|= ?(?:true|false)\(\)|false\(\) = |encapsulate-header != |and \.\.\/lacp\)/u,
     offer: {
       startup: "offered",
       yangLibrary: "1.1",

@@ -13,6 +13,7 @@ import type { Session } from "../session.ts";
 import { adoptedFiles } from "./adopted-files.ts";
 import { type DiscoveryReport, discoveryLines } from "./discovery-text.ts";
 import { writeNewFiles } from "./write-new-files.ts";
+import { objectCounts } from "../../../services/discovery/object-counts.ts";
 
 interface DiscoverOptions extends SavedOptions {
   readonly kind?: readonly string[];
@@ -96,6 +97,7 @@ async function discover(call: CommandCall<DiscoverOptions>): Promise<ExitCode> {
     skipped,
     unreadFields,
     drifted,
+    counts: objectCounts(all),
   };
   session.result(report, () =>
     discoveryLines(report, { usesSelectors: selectors === true, isOffline: from !== undefined }),

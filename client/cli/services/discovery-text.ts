@@ -4,6 +4,7 @@ import { namesOf } from "../../../services/compile/device-results.ts";
 import type { Difference } from "../../../services/discovery/findings.ts";
 import type { DiscoveredFile, DiscoveredService, Discovery } from "../../../services/discovery/merge-findings.ts";
 import type { SharedMatch } from "../../../services/discovery/shared-services.ts";
+import type { KindCount } from "../../../services/discovery/object-counts.ts";
 
 /** The `--json` output of `tenure discover`. */
 export interface DiscoveryReport extends Pick<Discovery, "skipped" | "unreadFields"> {
@@ -15,6 +16,7 @@ export interface DiscoveryReport extends Pick<Discovery, "skipped" | "unreadFiel
   readonly matches: readonly SharedMatch[];
   /** Devices whose last check found drift. */
   readonly drifted: readonly string[];
+  readonly counts: readonly KindCount[];
 }
 
 interface Mode {
@@ -37,6 +39,8 @@ export function discoveryLines(report: DiscoveryReport, mode: Mode): TextLine[] 
     matches.length === 0
       ? []
       : [{ style: "heading", text: "Equal to an existing service:" }, ...matches.map(matchLine)],
+    countLines(report.counts),
+    nativeLines(services),
     skipped.length === 0 ? [] : [{ style: "heading", text: "Skipped:" }, ...skippedSection(skipped)],
     unreadFields.length === 0 ? [] : [{ style: "heading", text: "Fields not read:" }, ...unreadFields.map(unreadLine)],
     drifted.length === 0 ? [] : [{ style: "warning", text: driftWarning(drifted) }],
@@ -49,6 +53,27 @@ export function discoveryLines(report: DiscoveryReport, mode: Mode): TextLine[] 
 function foundLine({ targets, kind, name, omitted }: DiscoveredService): TextLine {
   const rest = omitted === undefined ? "" : ` (${counted(omitted.length, "setting")} without a field)`;
   return `  ${namesOf(targets)}: ${`${kind} ${name}`.trim()}${rest}`;
+}
+
+function countLines(counts: readonly KindCount[]): TextLine[] {
+  const width = Math.max(4, ...counts.map(({ kind }) => kind.length));
+  const row = (kind: string, ...cells: readonly (string | number)[]): string =>
+    kind.padEnd(width) + cells.map((cell) => String(cell).padStart(10)).join("");
+  return counts.length === 0
+    ? []
+    : [
+        { style: "heading", text: row("KIND", "PORTABLE", "NATIVE", "UNREAD", "OWNED") },
+        ...counts.map(({ kind, portable, native, unread, owned }) => row(kind, portable, native, unread, owned)),
+      ];
+}
+
+function nativeLines(services: readonly DiscoveredService[]): TextLine[] {
+  const lines = services.flatMap(({ targets, kind, name, obstacles }) =>
+    obstacles === undefined
+      ? []
+      : [`  ${namesOf(targets)}: ${kind} ${name}`.trimEnd(), ...obstacles.map((each) => `    ${each}`)],
+  );
+  return lines.length === 0 ? [] : [{ style: "heading", text: "Native, because no kind can express them:" }, ...lines];
 }
 
 function matchLine({ devices, service, path, untargeted }: SharedMatch): TextLine {

@@ -16,11 +16,17 @@ const PAGE = 50;
 /** The type keeps this complete. The kinds themselves would bring their schemas into the bundle. */
 const KINDS: Readonly<Record<keyof typeof CORE_KINDS, string>> = {
   ACL: "ACL",
+  ASPathList: "ASPathList",
   Banner: "Banner",
   BGP: "BGP",
+  BGPDynamicPeer: "BGPDynamicPeer",
+  BGPGroup: "BGPGroup",
   BGPPeer: "BGPPeer",
+  CommunityList: "CommunityList",
   DNS: "DNS",
+  EVPNInstance: "EVPNInstance",
   Interface: "Interface",
+  ISIS: "ISIS",
   LAG: "LAG",
   LLDP: "LLDP",
   NTP: "NTP",
@@ -33,6 +39,7 @@ const KINDS: Readonly<Record<keyof typeof CORE_KINDS, string>> = {
   User: "User",
   VLAN: "VLAN",
   VRF: "VRF",
+  VTEP: "VTEP",
 };
 
 export function SearchPage(): ReactNode {

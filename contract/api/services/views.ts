@@ -261,6 +261,7 @@ export const deviceDiscovery = schemaOf<Findings & { readonly device: string; re
         head: z.string().describe("The YAML lines of the document before `name` and `targets`."),
         body: z.string().describe("The YAML lines after them."),
         nodes: z.int().describe("The number of data nodes that it owns or depends on."),
+        obstacles: strings.optional().describe("Only for a Native document: why its kind cannot express the object."),
         omitted: strings.optional().describe("Paths of the configuration in the object that no document states."),
       }),
     ),

@@ -15,6 +15,7 @@ import type { ConfigNode } from "../../mapping/config-node.ts";
 import { plainPrefix } from "./native.ts";
 import { leavesOf } from "./values.ts";
 import { ICMP_MESSAGES, PORTS, PROTOCOLS, keywordOf, numberOf } from "./acl-keywords.ts";
+import { nameList } from "../../mapping/whole-objects.ts";
 
 export type AclType = "standard" | "extended" | "named-acl";
 
@@ -69,13 +70,14 @@ export function readRule(rule: ConfigNode, type: AclType): AclEntry | string | u
   const destination = type === "standard" ? "any" : readAddress(take, DESTINATIONS[type]);
   const [sourcePort, destinationPort] = [readPorts(take, "src"), readPorts(take, "dst")];
   const log = take("log") !== undefined;
+  const established = take("established") === undefined ? undefined : true;
   const message = take("named-msg-type");
   const [icmpType, icmpCode] = (
     message === undefined
       ? [take(ICMP_TYPE), take("msg-code")]
       : (ICMP_MESSAGES[versionOf(type)][message] ?? message).split("/")
   ).map((text) => (text === undefined ? undefined : Number(text)));
-  const [other] = leaves.keys();
+  const other = nameList([...leaves.keys()]);
   if (other !== undefined) return other;
   if (action !== "permit" && action !== "deny") return "no action";
   if (protocol !== undefined && !(protocol >= 1 && protocol <= 254)) return `protocol ${keyword}`;
@@ -93,6 +95,7 @@ export function readRule(rule: ConfigNode, type: AclType): AclEntry | string | u
     destinationPort,
     icmpType,
     icmpCode,
+    established,
     log,
   };
 }
@@ -202,6 +205,9 @@ function extendedParts(type: Exclude<AclType, "standard">): EntryPart[] {
       if (keyword !== undefined) return;
       ace.set(ICMP_TYPE, icmpType);
       ace.set("msg-code", icmpCode);
+    }),
+    part(["established"], "established", (ace, { established }) => {
+      if (established === true) ace.set("established", true);
     }),
     part(["log"], "log", (ace, { log }) => {
       if (log === true) ace.set("log", true);

@@ -12,17 +12,21 @@ import { interfaceCapability } from "./kinds/interface.ts";
 import { lagCapability } from "./kinds/lag.ts";
 import { vlanCapability } from "./kinds/vlan.ts";
 import { vrfCapability } from "./kinds/vrf.ts";
-import { bgpCapability } from "./kinds/bgp.ts";
+import { VPN_NAMES, bgpCapability } from "./kinds/bgp.ts";
 import { ospfCapability } from "./kinds/ospf.ts";
 import { peerCapability } from "./kinds/bgp-peer.ts";
 import { routeCapability } from "./kinds/static-route.ts";
 import { syslogCapability } from "./kinds/syslog.ts";
 import { dnsCapability } from "./kinds/dns.ts";
 import { ntpCapability } from "./kinds/ntp.ts";
+import { asPathListCapability, communityListCapability } from "./kinds/bgp-lists.ts";
+import { dynamicPeerCapability, groupCapability } from "./kinds/bgp-group.ts";
+import { isisCapability } from "./kinds/isis.ts";
+import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const iosxe: ModelFamily = {
   name: "iosxe",
-  version: 4,
+  version: 5,
   recognises: ({ module }) => module === "Cisco-IOS-XE-native",
   kinds: {
     VRF: vrfCapability,
@@ -35,7 +39,17 @@ export const iosxe: ModelFamily = {
     PrefixList: prefixListCapability,
     RoutingPolicy: policyCapability,
     BGP: bgpCapability,
-    BGPPeer: peerCapability,
+    BGPGroup: groupCapability,
+    BGPPeer: peerDocuments({
+      peers: peerCapability,
+      groups: groupCapability,
+      vpnNames: VPN_NAMES,
+      activatesEach: true,
+    }),
+    BGPDynamicPeer: dynamicPeerCapability,
+    CommunityList: communityListCapability,
+    ASPathList: asPathListCapability,
+    ISIS: isisCapability,
     NTP: ntpCapability,
     DNS: dnsCapability,
     Syslog: syslogCapability,
@@ -43,6 +57,11 @@ export const iosxe: ModelFamily = {
     SNMP: snmpCapability,
     LLDP: lldpCapability,
     Banner: bannerCapability,
+  },
+  nativeFeatures: {
+    EVPN: ["native/l2vpn"],
+    Multicast: ["native/ip/pim", "native/ip/multicast-routing", "native/ip/igmp"],
+    MPLS: ["native/mpls"],
   },
   vendorKinds: { CDP: cdpKind },
   configSchema,

@@ -1,6 +1,6 @@
 /** Reads BGP neighbors, with the settings that they inherit from peer groups and templates. */
 import type { Found, Unread } from "../../family.ts";
-import { DIRECTIONS, type Direction, type PeerSpec, type RouteFilter } from "../../kinds/bgp.ts";
+import { type AddressFamily, DIRECTIONS, type Direction, type PeerSpec, type RouteFilter } from "../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion, ipAddress, ipVersionOf } from "../../kinds/fields.ts";
 import { named } from "../../kinds/kind.ts";
 import { asPlain, plainAddress } from "../../kinds/notation.ts";
@@ -10,20 +10,23 @@ import { peerSubject } from "../../status.ts";
 import { chosenInterface, native, sourceAddressOf } from "./native.ts";
 import { common } from "../../mapping/common-value.ts";
 import { inexpressible } from "../../mapping/unread-fields.ts";
-import { addressFamily, isActiveByDefault, unreadScopes, vrfsOf } from "./kinds/bgp.ts";
+import { VPN_NAMES, addressFamily, isActiveByDefault, unreadScopes, vrfsOf } from "./kinds/bgp.ts";
+import { keyWith } from "../../mapping/policy-fields.ts";
 
 /** A global neighbor has one entry for the session and one in each address family. A VRF neighbor has only the latter. */
 export interface Neighbor {
   readonly bgp: ConfigNode;
   readonly address: string;
   readonly vrf: string | undefined;
+  /** The one that a put gives it. */
+  readonly group?: string | undefined;
 }
 
 /** An entry, then those that it inherits from. */
 export type Chain = readonly [own: ConfigNode, ...inherited: ConfigNode[]];
 
 export const INOUT = { import: "in", export: "out" } as const;
-const GROUP = "peer-group/peer-group-name";
+export const GROUP = "peer-group/peer-group-name";
 /** IOS-XE nests no more session templates. */
 const TEMPLATE_DEPTH = 8;
 
@@ -33,7 +36,7 @@ function entryIn(parent: ConfigNode, address: string): ConfigNode {
   return parent.for("address").at("neighbor", parent.spelledKey("neighbor", address, plainAddress));
 }
 
-export function familyEntryOf({ bgp, address, vrf }: Neighbor, version: IpVersion): ConfigNode {
+export function familyEntryOf({ bgp, address, vrf }: Neighbor, version: AddressFamily): ConfigNode {
   return entryIn(addressFamily(bgp, version, vrf), address);
 }
 
@@ -46,16 +49,16 @@ export function sessionEntries(neighbor: Neighbor, versions: readonly IpVersion[
 }
 
 /** Older releases keep peer groups in the list of neighbors. */
-function groupsIn(parents: readonly ConfigNode[], name: string | undefined): ConfigNode[] {
+export function groupsIn(parents: readonly ConfigNode[], name: string | undefined): ConfigNode[] {
   if (name === undefined) return [];
   return parents
     .flatMap((parent) => [parent.at("peer-group/neighbor", name), parent.at("neighbor", name)])
     .filter((group) => group.exists());
 }
 
-export function sessionChain({ bgp, vrf }: Neighbor, entry: ConfigNode): Chain {
+export function sessionChain({ bgp, vrf, group }: Neighbor, entry: ConfigNode): Chain {
   const parents = vrf === undefined ? [] : IP_VERSIONS.map((version) => addressFamily(bgp, version, vrf));
-  const inherited = groupsIn([...parents, bgp], entry.value(GROUP));
+  const inherited = groupsIn([...parents, bgp], group ?? entry.value(GROUP));
   let template = entry.value("inherit/peer-session");
   for (let depth = 0; template !== undefined && depth < TEMPLATE_DEPTH; depth++) {
     const node = bgp.at("template/peer-session", template);
@@ -65,13 +68,13 @@ export function sessionChain({ bgp, vrf }: Neighbor, entry: ConfigNode): Chain {
   return [entry, ...inherited];
 }
 
-export function familyChain(neighbor: Neighbor, version: IpVersion): Chain {
+export function familyChain(neighbor: Neighbor, version: AddressFamily): Chain {
   return chainIn(neighbor, addressFamily(neighbor.bgp, version, neighbor.vrf));
 }
 
 function chainIn(neighbor: Neighbor, family: ConfigNode): Chain {
   const entry = entryIn(family, neighbor.address);
-  const group = sessionEntries(neighbor)[0]?.value(GROUP);
+  const group = neighbor.group ?? sessionEntries(neighbor)[0]?.value(GROUP);
   const template = entry.value("inherit/peer-policy");
   const templates = template === undefined ? [] : [neighbor.bgp.at("template/peer-policy", template)];
   return [entry, ...groupsIn([family], group), ...templates];
@@ -164,6 +167,10 @@ function readPeer(root: ConfigNode, neighbor: Neighbor, others: readonly ConfigN
   if (peerAs === undefined) return { ...peerSubject(address, vrf), nodes, reason: "it has no remote AS" };
   const versions = activeFamilies(neighbor);
   const chains = versions.map((version) => familyChain(neighbor, version));
+  const active = others
+    .map((family) => ({ name: family.name, chain: chainIn(neighbor, family) }))
+    .filter(({ chain }) => chain[0].exists() && chain.some((each) => each.exists("activate")));
+  const vpnChains = active.flatMap(({ name, chain }) => (keyWith(VPN_NAMES, name) ? [chain] : []));
   const policy = (direction: Direction): string | undefined =>
     common(chains.map((chain) => firstIn(chain, (node) => routeMapOf(node, direction))));
   const atLeast = (min: number, value = 0): number | undefined => (value >= min ? value : undefined);
@@ -171,6 +178,9 @@ function readPeer(root: ConfigNode, neighbor: Neighbor, others: readonly ConfigN
     address,
     peerAs,
     vrf,
+    group: common(entries.map((entry) => entry.value(GROUP))),
+    localAs: session((node) => asPlain(node.value("local-as/as-no"))),
+    bfd: session((node) => node.exists("fall-over/bfd") || undefined),
     description: common(entries.map((entry) => entry.value("description"))),
     enabled: common(sessions.map((chain) => !chain.some((node) => node.exists("shutdown")))),
     localAddress: sourceAddressOf(root, session(updateSourceOf), ipVersionOf(address)),
@@ -180,20 +190,20 @@ function readPeer(root: ConfigNode, neighbor: Neighbor, others: readonly ConfigN
       session((node) => node.number("timers/holdtime")),
     ),
     multihop: atLeast(2, session(multihopOf)),
-    routeReflectorClient: common(chains.map((chain) => chain.some((node) => node.exists("route-reflector-client")))),
+    routeReflectorClient: common(
+      [...chains, ...vpnChains].map((chain) => chain.some((node) => node.exists("route-reflector-client"))),
+    ),
     addressFamilies: versions.length === 0 ? undefined : versions,
     importPolicy: policy("import"),
     exportPolicy: policy("export"),
   };
-  const active = others
-    .map((family) => ({ name: family.name, chain: chainIn(neighbor, family) }))
-    .filter(({ chain }) => chain[0].exists() && chain.some((each) => each.exists("activate")));
+
   return {
     spec,
     nodes,
     filters: versions.flatMap((version) => filtersOf(neighbor, version)),
     session: {
-      localAs: session((node) => asPlain(node.value("local-as/as-no"))) ?? asPlain(bgp.key),
+      localAs: spec.localAs ?? asPlain(bgp.key),
       otherFamilies: active.flatMap(({ name, chain }) => filtersIn(bgp, chain, name)),
     },
     unreadFields: unreadOf(spec, bgp, sessions.flat(), [...chains, ...active.map(({ chain }) => chain)].flat()),

@@ -1,13 +1,19 @@
 /** One term of a firewall filter. Junos accepts in a term without an action. */
 import { type AclEntry, type Ports, ipProtocol, portsOf, protocolNumber } from "../../kinds/acl.ts";
 import type { IpVersion } from "../../kinds/fields.ts";
-import { type EntryPart, leafPart, noDescription } from "../../mapping/acl-entries.ts";
+import { type EntryPart, leafPart, listPart, noDescription } from "../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { keysOf, plainPrefix, unknownStatement } from "./reading.ts";
+import { OBSTACLE_SEPARATOR, obstacles } from "../../mapping/whole-objects.ts";
 
 const SIDES = ["source", "destination"] as const;
 const PROTOCOL_LISTS = ["protocol", "payload-protocol", "next-header"];
-const MATCHES = [...SIDES.flatMap((side) => [`${side}-address`, `${side}-port`]), "icmp-type", "icmp-code"];
+const MATCHES = [
+  ...SIDES.flatMap((side) => [`${side}-address`, `${side}-port`, `${side}-prefix-list`]),
+  "tcp-established",
+  "icmp-type",
+  "icmp-code",
+];
 const KNOWN = new RegExp(
   `^(?:from/(?:${[...PROTOCOL_LISTS, ...MATCHES].join("|")})|then/(?:accept|discard|log|syslog|count))$`,
   "u",
@@ -63,7 +69,7 @@ const ICMP_CODES = {
 /** The entry, or why the kind cannot express it. */
 export function readTerm(term: ConfigNode, version: IpVersion): AclEntry | string {
   const unknown = unknownStatement(term, KNOWN);
-  if (unknown !== undefined) return `term ${term.key}: ${unknown}`;
+
   const problems: string[] = [];
   const single = <T>(lists: readonly string[], convert: (text: string) => T): T | undefined => {
     const [text, other] = lists.flatMap((list) => keysOf(term, `from/${list}`));
@@ -79,11 +85,15 @@ export function readTerm(term: ConfigNode, version: IpVersion): AclEntry | strin
     sourcePort: single(["source-port"], readPorts),
     destination: single(["destination-address"], plainPrefix),
     destinationPort: single(["destination-port"], readPorts),
+    sourcePrefixList: single(["source-prefix-list"], String),
+    destinationPrefixList: single(["destination-prefix-list"], String),
+    established: term.exists("from/tcp-established") || undefined,
     icmpType: single(["icmp-type"], (text) => ICMP_TYPES[version].get(text) ?? Number(text)),
     icmpCode: single(["icmp-code"], (text) => ICMP_CODES[version].get(text) ?? Number(text)),
     log: term.exists("then/syslog") || term.exists("then/log") || undefined,
   };
-  return problems[0] === undefined ? entry : `term ${term.key} matches ${problems[0]}`;
+  const others = unknown?.split(OBSTACLE_SEPARATOR).map((each) => `term ${term.key}: ${each}`) ?? [];
+  return obstacles(...others, ...problems.map((each) => `term ${term.key} matches ${each}`)) ?? entry;
 }
 
 function readPorts(text: string): Ports {
@@ -113,7 +123,9 @@ export function termParts(version: IpVersion): EntryPart[] {
         },
       },
       leafPart(`${side}Port`, `from/${side}-port`),
+      listPart(`${side}PrefixList`, `from/${side}-prefix-list`),
     ]),
+    leafPart("established", "from/tcp-established", (isSet) => (isSet === true ? true : undefined)),
     leafPart("icmpType", "from/icmp-type"),
     leafPart("icmpCode", "from/icmp-code"),
     {

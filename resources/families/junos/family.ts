@@ -18,10 +18,16 @@ import { snmpCapability } from "./kinds/snmp.ts";
 import { routeCapability } from "./kinds/static-route.ts";
 import { syslogCapability } from "./kinds/syslog.ts";
 import { userCapability } from "./kinds/user.ts";
+import { INSTANCE } from "./network.ts";
+import { asPathListCapability, communityListCapability } from "./kinds/bgp-lists.ts";
+import { dynamicPeerCapability, groupCapability } from "./kinds/bgp-group.ts";
+import { evpnCapability, vtepCapability } from "./kinds/evpn.ts";
+import { isisCapability } from "./kinds/isis.ts";
+import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const junos: ModelFamily = {
   name: "junos",
-  version: 3,
+  version: 4,
   exportsRoutingTable: true,
   recognises: ({ module }) => /^junos-.*conf-root$/u.test(module),
   kinds: {
@@ -29,7 +35,18 @@ export const junos: ModelFamily = {
     VLAN: vlanCapability,
     Interface: interfaceCapability,
     BGP: bgpCapability,
-    BGPPeer: peerCapability,
+    BGPGroup: groupCapability,
+    BGPPeer: peerDocuments({
+      peers: peerCapability,
+      groups: groupCapability,
+      vpnNames: { evpn: "evpn", vpnv4: "inet-vpn", vpnv6: "inet6-vpn" },
+    }),
+    BGPDynamicPeer: dynamicPeerCapability,
+    CommunityList: communityListCapability,
+    ASPathList: asPathListCapability,
+    ISIS: isisCapability,
+    VTEP: vtepCapability,
+    EVPNInstance: evpnCapability,
     NTP: ntpCapability,
     DNS: dnsCapability,
     Syslog: syslogCapability,
@@ -44,5 +61,14 @@ export const junos: ModelFamily = {
     LLDP: lldpCapability,
     Banner: bannerCapability,
   },
+  nativeFeatures: {
+    Multihoming: ["configuration/interfaces/interface/esi"],
+    Multicast: inProtocols("pim", "igmp", "igmp-snooping", "mld", "mld-snooping", "msdp"),
+    MPLS: inProtocols("mpls", "ldp", "rsvp", "l2circuit"),
+  },
   configSchema,
 };
+
+function inProtocols(...names: readonly string[]): string[] {
+  return ["configuration", INSTANCE].flatMap((instance) => names.map((name) => `${instance}/protocols/${name}`));
+}

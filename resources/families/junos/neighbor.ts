@@ -15,6 +15,7 @@ import { AS_NUMBER, instanceLeaf, unreadInstances } from "./kinds/bgp.ts";
 import { instancesOf } from "./network.ts";
 import { type Read, described, inGroups, inheritedFrom } from "./reading.ts";
 import { INET } from "./switchport.ts";
+import { isAddedGroup } from "../../kinds/bgp-group.ts";
 
 export type Levels = readonly [neighbor: ConfigNode, group: ConfigNode, bgp: ConfigNode];
 
@@ -26,10 +27,10 @@ interface Process {
   readonly foreign: Map<string, readonly string[]>;
 }
 
-const STATEMENTS = [
+export const STATEMENTS = [
   ...DIRECTIONS,
   ...["type", "peer-as", "local-as", "family", "shutdown", "disable", "cluster", "defaults"],
-  ...["local-address", "authentication-key", "hold-time", "multihop"],
+  ...["local-address", "authentication-key", "hold-time", "multihop", "bfd-liveness-detection"],
 ];
 
 export function readPeers(root: ConfigNode, names?: ReadonlySet<string>): Read<PeerSpec>[] {
@@ -50,13 +51,19 @@ export function readPeers(root: ConfigNode, names?: ReadonlySet<string>): Read<P
 }
 
 function dynamicPeers(group: ConfigNode, vrf: string | undefined): Unread[] {
-  return ["allow", "dynamic-neighbor"].flatMap((list) =>
-    group.entries(list).map((node) => ({
-      ...named(node.key, vrf),
-      nodes: [node],
-      reason: `it stands for dynamic sessions (${list} in group ${group.key})`,
-    })),
-  );
+  return dynamicEntries(group).map((node) => ({
+    ...named(node.key, vrf),
+    nodes: [node],
+    reason: `it stands for dynamic sessions (${node.name} in group ${group.key})`,
+  }));
+}
+
+/** The prefixes and interfaces on which a group accepts sessions. */
+export function dynamicEntries(group: ConfigNode): ConfigNode[] {
+  return [group, ...group.entries("dynamic-neighbor")].flatMap((each) => [
+    ...each.entries("allow"),
+    ...each.entries("peer-auto-discovery/interface"),
+  ]);
 }
 
 /** The neighbors that exist only in a configuration group. */
@@ -122,7 +129,7 @@ function filterOf(levels: Levels, vrf: string | undefined, direction: Direction)
   return { direction, policies, otherwise: rejects ? "reject" : "accept" };
 }
 
-function isExpression(policy: string): boolean {
+export function isExpression(policy: string): boolean {
   return /[(!&|]/u.test(policy);
 }
 
@@ -144,6 +151,9 @@ function readPeer({ root, vrf, asn, foreign }: Process, levels: Levels): Read<Pe
       address,
       peerAs: asPlain(isInternal(levels) ? (peer.value("peer-as") ?? localAs) : valueOf(levels, "peer-as")),
       vrf,
+      group: isAddedGroup(levels[1].key) ? undefined : levels[1].key,
+      localAs: asPlain(valueOf(levels, "local-as/as-number")),
+      bfd: nearest(levels, "bfd-liveness-detection") && true,
       description: peer.value("description"),
       enabled: !levels.some(isDown),
       localAddress: valueOf(levels, "local-address"),

@@ -1,4 +1,6 @@
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { grouped } from "../../../model/grouped.ts";
+import { splitName } from "../../kinds/interface.ts";
 
 export const INSTANCE = "configuration/routing-instances/instance";
 export const INTERFACE = "configuration/interfaces/interface";
@@ -37,7 +39,7 @@ export function isVrf(instance: ConfigNode): boolean {
 }
 
 export function requireVlans(root: ConfigNode, ids: readonly number[]): ConfigNode[] {
-  const byId = new Map(root.entries(VLAN).map((each) => [Number(each.value("vlan-id")), each]));
+  const byId = new Map(allVlans(root).map((each) => [Number(each.value("vlan-id")), each]));
   return ids.flatMap((id) => {
     const vlan = byId.get(id);
     if (vlan === undefined) root.at(VLAN).waitFor(`VLAN ${String(id)}`);
@@ -48,4 +50,48 @@ export function requireVlans(root: ConfigNode, ids: readonly number[]): ConfigNo
 
 export function policyStatement(root: ConfigNode, name: string): ConfigNode {
   return root.at("configuration/policy-options/policy-statement", name);
+}
+
+export function unitOf(root: ConfigNode, name: string): ConfigNode {
+  const { port, unit } = splitName(name);
+  return root.at(INTERFACE, port).at("unit", unit);
+}
+
+export function isMacVrf(instance: ConfigNode): boolean {
+  return instance.value("instance-type") === "mac-vrf";
+}
+
+/** Those of the default switch, and those of MAC-VRFs whose name and ID no other VLAN has. */
+export function allVlans(root: ConfigNode): ConfigNode[] {
+  const [own, others] = [
+    root.entries(VLAN),
+    root
+      .entries(INSTANCE)
+      .filter(isMacVrf)
+      .flatMap((each) => each.entries("vlans/vlan")),
+  ];
+  if (others.length === 0) return own;
+  const [ids, names] = [
+    grouped([...own, ...others], (each) => each.value("vlan-id") ?? ""),
+    grouped([...own, ...others], ({ key }) => key),
+  ];
+  return [
+    ...own,
+    ...others.filter((each) => ids.get(each.value("vlan-id") ?? "")?.length === 1 && names.get(each.key)?.length === 1),
+  ];
+}
+
+export function vlanNamed(root: ConfigNode, name: string): ConfigNode {
+  const own = root.at(VLAN, name);
+  return own.exists() || /^\d/u.test(name) ? own : (allVlans(root).find(({ key }) => key === name) ?? own);
+}
+
+export function findVlan(root: ConfigNode, id: number): ConfigNode | undefined {
+  return allVlans(root).find((each) => each.value("vlan-id") === String(id));
+}
+
+/** The name of a VLAN's MAC-VRF. Undefined in the default switch. */
+export function macVrfOf({ path }: ConfigNode): string | undefined {
+  const instance = path.at(-3);
+  return instance?.kind === "entry" ? instance.keys[0]?.value : undefined;
 }

@@ -6,6 +6,7 @@ import type { Kind } from "../../kinds/kind.ts";
 import { plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import type { StatusSubject } from "../../status.ts";
+import { obstacles, schemaObstacles } from "../../mapping/whole-objects.ts";
 
 export type Read<Spec> = Found<Spec> | Unread;
 
@@ -21,8 +22,7 @@ export function described<Spec>(kind: Kind<Spec>, { subject, nodes, obstacle }: 
   if (obstacle !== undefined) return { ...subject, nodes, reason: obstacle };
   const parsed = kind.schema.safeParse(withoutUndefined(fields));
   if (parsed.success) return { spec: parsed.data, nodes };
-  const reasons = parsed.error.issues.slice(0, 1).map(({ path, message }) => `${path.join(".")}: ${message}`);
-  return { ...subject, nodes, reason: reasons.join() };
+  return { ...subject, nodes, reason: schemaObstacles(parsed.error) };
 }
 
 function withoutUndefined(value: unknown): unknown {
@@ -53,16 +53,15 @@ export function resourceName(unit: string): string {
   return unit.replace(/^([a-z].*)\.0$/u, "$1");
 }
 
-/** Names the first statement below `node` whose path, without keys, `known` does not match. */
+/** Names the statements below `node` whose paths, without keys, `known` does not match. */
 export function unknownStatement(node: ConfigNode, known: RegExp, prefix = ""): string | undefined {
-  for (const child of node.children()) {
-    const path = prefix + child.name;
-    const isEnd = child.children().length === 0;
-    const reason = isEnd ? undefined : unknownStatement(child, known, `${path}/`);
-    if (reason !== undefined) return reason;
-    if (isEnd && !known.test(path)) return `the kind has no field for "${path.replaceAll("/", " ")}"`;
-  }
-  return undefined;
+  return obstacles(
+    ...node.children().map((child) => {
+      const path = prefix + child.name;
+      if (child.children().length > 0) return unknownStatement(child, known, `${path}/`);
+      return !known.test(path) && `the kind has no field for "${path.replaceAll("/", " ")}"`;
+    }),
+  );
 }
 
 /** Matches the shell wildcards of groups and interface ranges. In a range, `[10-12]` is a span of numbers. */

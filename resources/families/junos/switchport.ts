@@ -1,12 +1,12 @@
 /** `family ethernet-switching` on unit 0. */
 import type { ResourceRequest } from "../../family.ts";
 import { IP_VERSIONS } from "../../kinds/fields.ts";
-import { type InterfaceSpec, type Switchport, ALL_VLANS, addsToTrunk } from "../../kinds/interface.ts";
+import { ALL_VLANS, type InterfaceSpec, type Switchport, addsToTrunk, carriedVlans } from "../../kinds/interface.ts";
 import { parseVlans } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { deletedList, editEntries, editTrunk, trunkOf } from "../../mapping/trunk-vlans.ts";
-import { VLAN, requireVlans } from "./network.ts";
-import { keysOf, unknownStatement } from "./reading.ts";
+import { INSTANCE, VLAN, allVlans, isMacVrf, macVrfOf, requireVlans, vlanNamed } from "./network.ts";
+import { keysOf, unitName, unknownStatement } from "./reading.ts";
 import { releaseUnit } from "./unit-references.ts";
 
 export const INET = { ipv4: "inet", ipv6: "inet6" } as const;
@@ -14,7 +14,7 @@ export const SWITCHING = "family/ethernet-switching";
 
 /** A member is the name of a VLAN, an ID or a range. */
 function idsOf(root: ConfigNode, member: string): number[] | undefined {
-  const vlan = root.at(VLAN, member);
+  const vlan = vlanNamed(root, member);
   if (!vlan.exists()) return member === "default" ? [1] : parseVlans(member);
   return parseVlans(vlan.value("vlan-id") ?? keysOf(vlan, "vlan-id-list").join());
 }
@@ -113,7 +113,7 @@ function setTrunkVlans(request: ResourceRequest<InterfaceSpec>, port: ConfigNode
   }
   const list = switching.at("vlan/members");
   for (const { node, ids } of entries)
-    if (ids.some((id) => edit.wanted.has(id))) root.at(VLAN, node.key).dependOn("vlan-id");
+    if (ids.some((id) => edit.wanted.has(id))) vlanNamed(root, node.key).dependOn("vlan-id");
   const missing = editEntries(request, edit, { list, entries, separator: "-" });
   for (const { key } of requireVlans(root, missing)) list.set("", key);
 }
@@ -126,7 +126,7 @@ function setAccessVlan(root: ConfigNode, switching: ConfigNode, vlan: number | u
   const kept = members.find(({ key }) => isVlan(key));
   for (const member of members) if (member !== kept) member.remove();
   if (vlan === undefined || (switching.exists() && members.length === 0 && isVlan("default"))) return;
-  if (kept !== undefined) root.at(VLAN, kept.key).dependOn("vlan-id");
+  if (kept !== undefined) vlanNamed(root, kept.key).dependOn("vlan-id");
   for (const { key } of kept ? [kept] : requireVlans(root, [vlan])) switching.set("vlan/members", key);
 }
 
@@ -138,4 +138,48 @@ export function removeFactoryUnit(root: ConfigNode, port: ConfigNode, unit: Conf
   if (isFactory) unit.remove();
   if (isFactory && unit.key === "0") releaseUnit(root, port.key, field);
   return isFactory;
+}
+
+/** The MAC-VRFs of a switchport's VLANs, with undefined for the default switch. */
+export function switchesOf(root: ConfigNode, switchport: Switchport | undefined): (string | undefined)[] {
+  if (switchport === undefined || !root.entries(INSTANCE).some(isMacVrf)) return [];
+  const ids = new Set(carriedVlans(switchport));
+  return [
+    ...new Set(
+      allVlans(root)
+        .filter((vlan) => ids.has(vlan.number("vlan-id") ?? 0))
+        .map(macVrfOf),
+    ),
+  ];
+}
+
+/** A unit is switched in one instance. `present` is its entry in any. */
+export function joinMacVrf(
+  { root, spec, exclusive, dropped, present: before }: ResourceRequest<InterfaceSpec>,
+  present: { readonly instance: ConfigNode; readonly entry: ConfigNode } | undefined,
+): void {
+  const [wanted, old] = [spec.switchport, before?.spec?.switchport];
+  const kept =
+    wanted?.mode === "trunk" && old?.mode === "trunk" && exclusive !== true
+      ? carriedVlans(old).filter((id) => !dropped("switchport.vlans").includes(String(id)))
+      : [];
+  const switches = switchesOf(root, wanted && { mode: "trunk", vlans: [...carriedVlans(wanted), ...kept] });
+  const [name] = switches;
+  if (switches.length > 1)
+    root.refuse(
+      "UnsupportedField",
+      "switchport",
+      "its VLANs are in several MAC-VRFs or switches; Junos needs a unit for each, which a Native resource can state",
+    );
+  if (switches.length === 0) return;
+  if (present !== undefined && isMacVrf(present.instance) && present.instance.key !== name)
+    present.entry.for("switchport").remove();
+  if (name !== undefined)
+    root
+      .for("switchport")
+      .at(INSTANCE, name)
+      .require(`MAC-VRF ${name}`, "instance-type")
+      .at("interface", unitName(spec.name))
+      .create()
+      .item();
 }

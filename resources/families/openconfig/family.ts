@@ -17,17 +17,28 @@ import { lagCapability } from "./kinds/lag.ts";
 import { interfaceCapability } from "./kinds/interface.ts";
 import { vlanCapability } from "./kinds/vlan.ts";
 import { vrfCapability } from "./kinds/vrf.ts";
+import { FAMILY_NAMES } from "./protocols.ts";
+import { INSTANCES } from "./network.ts";
+import { asPathListCapability, communityListCapability } from "./kinds/bgp-lists.ts";
+import { dynamicPeerCapability, groupCapability } from "./kinds/bgp-group.ts";
+import { isisCapability } from "./kinds/isis.ts";
+import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const openconfig: ModelFamily = {
   name: "openconfig",
-  version: 4,
+  version: 5,
   recognises: ({ module }) => /^openconfig-(interfaces|network-instance|system|vlan)$/u.test(module),
   kinds: {
     VRF: vrfCapability,
     VLAN: vlanCapability,
     Interface: interfaceCapability,
     BGP: bgpCapability,
-    BGPPeer: peerCapability,
+    BGPGroup: groupCapability,
+    BGPPeer: peerDocuments({ peers: peerCapability, groups: groupCapability, vpnNames: FAMILY_NAMES }),
+    BGPDynamicPeer: dynamicPeerCapability,
+    CommunityList: communityListCapability,
+    ASPathList: asPathListCapability,
+    ISIS: isisCapability,
     NTP: ntpCapability,
     DNS: dnsCapability,
     Syslog: syslogCapability,
@@ -40,6 +51,11 @@ export const openconfig: ModelFamily = {
     User: userCapability,
     LLDP: lldpCapability,
     Banner: bannerCapability,
+  },
+  nativeFeatures: {
+    EVPN: [`${INSTANCES}/network-instance/evpn`],
+    Multihoming: ["ethernet-segments/ethernet-segment"],
+    MPLS: [`${INSTANCES}/network-instance/mpls`],
   },
   configSchema,
 };

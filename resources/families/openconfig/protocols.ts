@@ -20,3 +20,12 @@ export function allProtocols(
 export function staticName(root: ConfigNode, instance: ConfigNode): string {
   return protocolsIn(instance, "STATIC")[0]?.keys[1] ?? (isEos(root) ? "STATIC" : "DEFAULT");
 }
+
+/** In upper case, these are the identities. */
+export const FAMILY_NAMES = {
+  ipv4: "ipv4_unicast",
+  ipv6: "ipv6_unicast",
+  evpn: "l2vpn_evpn",
+  vpnv4: "l3vpn_ipv4_unicast",
+  vpnv6: "l3vpn_ipv6_unicast",
+} as const;

@@ -91,3 +91,12 @@ export function rulesOf(root: ConfigNode, chain: readonly string[]): PolicyRule[
 export function foreignIn(root: ConfigNode, vrf: string | undefined, chain: readonly string[]): string[] {
   return foreignProtocols(rulesOf(root, chain), (each) => each.startsWith("bgp") || isExported(root, vrf, each));
 }
+
+/** The policy that passes all BGP routes. */
+export function openPolicy(root: ConfigNode, vrf: string | undefined, direction: Direction): string {
+  return (
+    direction === "import"
+      ? root.at(POLICY, ACCEPT_ALL).share().share(OTHERWISE, "accept")
+      : exportRoutes(root, vrf, "bgp")
+  ).key;
+}

@@ -18,10 +18,17 @@ import { snmpCapability } from "./kinds/snmp.ts";
 import { routeCapability } from "./kinds/static-route.ts";
 import { syslogCapability } from "./kinds/syslog.ts";
 import { userCapability } from "./kinds/user.ts";
+import { FAMILY_NAMES } from "./values.ts";
+import { INSTANCE } from "./network.ts";
+import { asPathListCapability, communityListCapability } from "./kinds/bgp-lists.ts";
+import { dynamicPeerCapability, groupCapability } from "./kinds/bgp-group.ts";
+import { evpnCapability, vtepCapability } from "./kinds/evpn.ts";
+import { isisCapability } from "./kinds/isis.ts";
+import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const srlinux: ModelFamily = {
   name: "srlinux",
-  version: 3,
+  version: 4,
   exportsRoutingTable: true,
   recognises: ({ module }) => module.startsWith("srl_nokia-"),
   kinds: {
@@ -35,7 +42,14 @@ export const srlinux: ModelFamily = {
     PrefixList: prefixListCapability,
     RoutingPolicy: policyCapability,
     BGP: bgpCapability,
-    BGPPeer: peerCapability,
+    BGPGroup: groupCapability,
+    BGPPeer: peerDocuments({ peers: peerCapability, groups: groupCapability, vpnNames: FAMILY_NAMES }),
+    BGPDynamicPeer: dynamicPeerCapability,
+    CommunityList: communityListCapability,
+    ASPathList: asPathListCapability,
+    ISIS: isisCapability,
+    VTEP: vtepCapability,
+    EVPNInstance: evpnCapability,
     NTP: ntpCapability,
     DNS: dnsCapability,
     Syslog: syslogCapability,
@@ -43,6 +57,13 @@ export const srlinux: ModelFamily = {
     SNMP: snmpCapability,
     LLDP: lldpCapability,
     Banner: bannerCapability,
+  },
+  nativeFeatures: {
+    Multihoming: [
+      "srl_nokia-system:system/network-instance/protocols/evpn/ethernet-segments/bgp-instance/ethernet-segment",
+    ],
+    Multicast: ["pim", "igmp", "igmp-snooping", "mld", "mld-snooping"].map((name) => `${INSTANCE}/protocols/${name}`),
+    MPLS: ["srl_nokia-system:system/mpls", `${INSTANCE}/mpls`, `${INSTANCE}/protocols/ldp`],
   },
   configSchema,
 };

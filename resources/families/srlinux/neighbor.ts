@@ -13,6 +13,7 @@ import { inexpressible } from "../../mapping/unread-fields.ts";
 import { foreignIn, isOpen } from "./export-policies.ts";
 import { INSTANCE, vrfOf } from "./network.ts";
 import { isEnabled } from "./values.ts";
+import { isAddedGroup } from "../../kinds/bgp-group.ts";
 
 export type Levels = readonly [peer: ConfigNode, group: ConfigNode, bgp: ConfigNode];
 
@@ -24,6 +25,7 @@ export interface Neighbor {
 
 export const GROUP = "tenure";
 export const KEEPALIVE = "timers/keepalive-interval";
+export const BFD = "failure-detection/enable-bfd";
 const PASSWORD = "authentication/password";
 export const PEER_FIELDS = plainFields({ description: textLeaf("description"), password: secretLeaf(PASSWORD) });
 
@@ -69,6 +71,9 @@ function readPeer(neighbor: Neighbor, foreignOf: (chain: readonly string[]) => s
     address,
     peerAs,
     vrf,
+    group: isAddedGroup(group.key) ? undefined : group.key,
+    localAs: number("local-as/as-number"),
+    bfd: inherited(levels, BFD) === "true" || undefined,
     ...PEER_FIELDS.read(peer),
     enabled: isEnabled(peer) && isEnabled(group),
     localAddress: local !== undefined && ipVersionOf(local) === ipVersionOf(address) ? local : undefined,
@@ -134,7 +139,7 @@ export function ownerOf(levels: readonly ConfigNode[], path: string): ConfigNode
   return levels.find((level) => level.value(path) !== undefined);
 }
 
-function inherited(levels: readonly ConfigNode[], path: string): string | undefined {
+export function inherited(levels: readonly ConfigNode[], path: string): string | undefined {
   return ownerOf(levels, path)?.value(path);
 }
 

@@ -1,4 +1,5 @@
 import type { ConfigNode } from "../../mapping/config-node.ts";
+import { nameList } from "../../mapping/whole-objects.ts";
 
 export function adminState(isEnabled: boolean | undefined): string | undefined {
   return isEnabled === undefined ? undefined : isEnabled ? "enable" : "disable";
@@ -16,7 +17,15 @@ export function leafsOf(node: ConfigNode, prefix = ""): [path: string, value: st
   });
 }
 
-/** The path of a leaf below the node that is not one of `known`. */
+/** The paths of the leafs below the node that are not `known`. */
 export function unknownLeaf(node: ConfigNode, known: RegExp): string | undefined {
-  return leafsOf(node).find(([path]) => !known.test(path))?.[0];
+  return nameList(leafsOf(node).flatMap(([path]) => (known.test(path) ? [] : path)));
 }
+
+export const FAMILY_NAMES = {
+  ipv4: "ipv4-unicast",
+  ipv6: "ipv6-unicast",
+  evpn: "evpn",
+  vpnv4: "l3vpn-ipv4-unicast",
+  vpnv6: "l3vpn-ipv6-unicast",
+} as const;

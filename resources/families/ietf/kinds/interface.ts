@@ -57,7 +57,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
   delete: ownedNodesOnly,
   status: interfaceStatus,
   notes: { vrf: "an existing network instance" },
-  unsupported: { vlan: NO_VLANS, switchport: NO_VLANS },
+  unsupported: { anycastGateway: "EVPN is not mapped for this family", vlan: NO_VLANS, switchport: NO_VLANS },
 };
 
 function prefixesOf(port: ConfigNode, version: IpVersion): string[] {

@@ -39,6 +39,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
       set.at(PREFIXES, entry.prefix, from, to).create().item();
     }
   },
+  lacks: { forPackets: "ACLs of this family take no prefix list" },
   delete: (request) => [prefixSet(request)],
   notes: { entries: "permit only, without sequence" },
 };

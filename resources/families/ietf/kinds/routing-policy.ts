@@ -1,9 +1,10 @@
 import type { Capability } from "../../../family.ts";
 import { type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { checked, localValue, unknownSetting, unlessEmpty } from "../../../mapping/whole-objects.ts";
+import { checked, localValue, obstacles, unknownSetting, unlessEmpty } from "../../../mapping/whole-objects.ts";
 import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { SETS } from "./prefix-list.ts";
+import { hasOnly } from "../../../mapping/policy-fields.ts";
 
 const POLICIES = "ietf-routing-policy:routing-policy/policy-definitions/policy-definition";
 const STATEMENTS = "statements/statement";
@@ -14,7 +15,8 @@ const OPTIONS = "conditions/match-prefix-set/match-set-options";
 const PROTOCOL = "conditions/source-protocol";
 const RESULT = "actions/policy-result";
 const SOURCES = { connected: "direct", static: "static" } as const;
-const KNOWN = [PREFIX_SET, `${OPTIONS}=any`, `${PROTOCOL}=direct`, `${PROTOCOL}=static`, RESULT];
+const CALL = "conditions/call-policy";
+const KNOWN = [CALL, PREFIX_SET, `${OPTIONS}=any`, `${PROTOCOL}=direct`, `${PROTOCOL}=static`, RESULT];
 
 export const policyCapability: Capability<PolicySpec> = {
   read: ({ root }) =>
@@ -22,11 +24,12 @@ export const policyCapability: Capability<PolicySpec> = {
       const entries = policy.entries(STATEMENTS);
       const last = lastAction(policy);
       const statements = (last === undefined ? entries : entries.slice(0, -1)).map(readStatement);
-      const [problem] = entries.flatMap((each) => problemOf(each) ?? []);
+      const problem = obstacles(...entries.map(problemOf));
       return checked(policyKind, { name: policy.key, statements, otherwise: last ?? "continue" }, [policy], problem);
     }),
   ensure(request) {
     const { root, spec, exclusive } = request;
+    if (!hasOnly(request, ["match.policy"])) return;
     warnOfHiddenStatements(request);
     const policy = root.at(POLICIES, spec.name).for("statements");
     policy.at("statements").only();
@@ -38,7 +41,7 @@ export const policyCapability: Capability<PolicySpec> = {
       else statements.push({ name: LAST, action: otherwise });
     }
     if (exclusive === true && statements.length === 0) policy.exclusive([STATEMENTS]);
-    for (const { name, match: { prefixList, protocol } = {}, set = {}, action } of statements) {
+    for (const { name, match: { prefixList, protocol, policy: called } = {}, set = {}, action } of statements) {
       if (unlessEmpty(set) !== undefined)
         root.refuse("UnsupportedField", "statements", "RFC 9067 cannot set BGP attributes");
       const entry = policy.at(STATEMENTS, name).create().item();
@@ -50,7 +53,8 @@ export const policyCapability: Capability<PolicySpec> = {
       entry.set(PREFIX_SET, prefixList);
       if (prefixList !== undefined && entry.value(OPTIONS) === "any") entry.set(OPTIONS, "any");
       if (protocol === "bgp") root.refuse("UnsupportedField", "statements", "the IETF modules have no protocol bgp");
-      else entry.set(PROTOCOL, protocol && SOURCES[protocol]);
+      else if (protocol === "connected" || protocol === "static") entry.set(PROTOCOL, SOURCES[protocol]);
+      entry.set(CALL, called && root.for("statements").at(POLICIES, called).require(`policy ${called}`).key);
       entry.set(RESULT, `${action}-route`);
     }
   },
@@ -58,11 +62,11 @@ export const policyCapability: Capability<PolicySpec> = {
   notes: { statements: "without set or protocol bgp", otherwise: `a statement named ${LAST}` },
 };
 
-function lastAction(policy: ConfigNode): PolicyStatement["action"] | undefined {
+function lastAction(policy: ConfigNode): PolicySpec["otherwise"] {
   const entry = policy.entries(STATEMENTS).at(-1);
   if (entry?.key !== LAST || problemOf(entry) !== undefined) return undefined;
   const { match, action } = readStatement(entry);
-  return match === undefined ? action : undefined;
+  return match === undefined && action !== "next-policy" ? action : undefined;
 }
 
 function problemOf(entry: ConfigNode): string | undefined {
@@ -75,7 +79,7 @@ function readStatement(entry: ConfigNode): PolicyStatement {
   const protocol = (["connected", "static"] as const).find((each) => SOURCES[each] === localValue(entry, PROTOCOL));
   return {
     name: entry.key,
-    match: unlessEmpty({ prefixList: entry.value(PREFIX_SET), protocol }),
+    match: unlessEmpty({ prefixList: entry.value(PREFIX_SET), protocol, policy: entry.value(CALL) }),
     action: entry.value(RESULT) === "accept-route" ? "accept" : "reject",
   };
 }

@@ -3,17 +3,34 @@ import { IP_VERSIONS, ipVersionOf } from "../../../kinds/fields.ts";
 import { type NextHop, type RouteSpec, routeKind } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { stateRank } from "../../../mapping/distances.ts";
-import { type PresentHop, editHops, inheritLeaf, keepsOtherHops, takeIndex } from "../../../mapping/next-hops.ts";
+import {
+  type PresentHop,
+  editHops,
+  hopValue,
+  inheritLeaf,
+  keepsOtherHops,
+  rankedHops,
+  takeIndex,
+} from "../../../mapping/next-hops.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { requireInterface } from "../interface.ts";
 import { unsupported, protocols, protocolEntry } from "../routing.ts";
+import { keyWith } from "../../../mapping/policy-fields.ts";
 
 const HOPS = "next-hop-list/next-hop";
+const DROPS = { discard: "blackhole", reject: "unreachable" } as const;
 const TARGET = [
   ["address", "next-hop-address"],
   ["interface", "outgoing-interface"],
 ] as const;
-const FIELD_LEAFS = ["next-hop-address", "outgoing-interface", "preference", "special-next-hop", "next-hop-list"];
+const FIELD_LEAFS = [
+  "next-hop-address",
+  "outgoing-interface",
+  "preference",
+  "tag",
+  "special-next-hop",
+  "next-hop-list",
+];
 
 export const routeCapability: Capability<RouteSpec> = {
   read: ({ root }) =>
@@ -21,30 +38,27 @@ export const routeCapability: Capability<RouteSpec> = {
       .flatMap((protocol) => IP_VERSIONS.flatMap((version) => protocol.entries(`static-routes/${version}/route`)))
       .map((route) => {
         const special = route.value("next-hop/special-next-hop");
-        const hops = hopsOf(route);
-        const preferences = new Set(hops.map((each) => each.number("preference")));
+        const hops = hopsOf(route).map((each) => ({
+          ...readHop(each),
+          preference: each.number("preference"),
+          tag: each.number("tag") === 0 ? undefined : each.number("tag"),
+        }));
+        const drop = keyWith(DROPS, special);
         const spec = {
           prefix: route.key,
-          ...(special === undefined ? { nextHops: hops.map(readHop) } : { discard: true as const }),
-          preference: hops[0]?.number("preference"),
+          ...(drop === undefined ? rankedHops(hops) : { [drop]: true }),
           description: route.value("description"),
         };
-        if (preferences.size > 1) return checked(routeKind, spec, [route], "its next hops differ in preference");
-        return checked(
-          routeKind,
-          spec,
-          [route],
-          special === "blackhole" ? undefined : special && `its next hop is ${special}`,
-        );
+        return checked(routeKind, spec, [route], drop ? undefined : special && `its next hop is ${special}`);
       }),
   ensure(request) {
     const { root, spec } = request;
     const route = routeEntry(request).share();
     route.set("description", spec.description, "description");
     const parent = route.for(spec.discard ? "discard" : "nextHops").at("next-hop");
-    if (spec.discard) parent.only().set("special-next-hop", "blackhole");
+    if (spec.nextHops === undefined) parent.only().set("special-next-hop", DROPS[spec.reject ? "reject" : "discard"]);
     else setNextHops(request, route.for("nextHops"));
-    if (spec.discard && spec.preference !== undefined)
+    if (spec.nextHops === undefined && spec.preference !== undefined)
       root.refuse("UnsupportedField", "preference", "the IETF modules give a discard route no preference");
     stateRank(request);
   },
@@ -60,7 +74,7 @@ export const routeCapability: Capability<RouteSpec> = {
 };
 
 function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): void {
-  const { root, spec, previous, present, exclusive } = request;
+  const { root, present, exclusive } = request;
   const parent = route.at("next-hop");
   const withHops = (of: ConfigNode): PresentHop[] => hopsOf(of).map((node) => ({ hop: readHop(node), node }));
   const [now, before] = [withHops(route), present?.nodes?.flatMap(withHops) ?? []];
@@ -80,9 +94,12 @@ function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): vo
       else if (hop[field] !== undefined && !entry.exists()) entry.carry(leaf, hop[field]);
     }
     if (isListed && hop.interface !== undefined) requireInterface(root.for("nextHops"), hop.interface);
-    entry.set("preference", spec.preference, "preference");
-    if ((spec.preference ?? previous?.preference) === undefined) inheritLeaf(entry, "preference", wanted, edit);
-    if (!entry.exists()) inheritLeaf(entry, "tag", wanted, edit);
+    for (const field of ["preference", "tag"] as const) {
+      const { value, isInherited } = hopValue(request, wanted, field);
+      entry.set(field, value, field === "tag" ? "nextHops" : field);
+      if (isInherited && (field === "preference" || !entry.exists() || entry.exists(field)))
+        inheritLeaf(entry, field, wanted, edit);
+    }
     for (const setting of entry.children()) if (!FIELD_LEAFS.includes(setting.name)) setting.disown();
     return entry.text;
   });

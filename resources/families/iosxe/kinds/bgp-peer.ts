@@ -1,17 +1,18 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
-import { type PeerSpec, instanceLabel, keepaliveOf, peerPolicies } from "../../../kinds/bgp.ts";
+import { DIRECTIONS, type PeerSpec, VPN_FAMILIES, instanceLabel, peerPolicies } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
-import { type ConfigNode, EXISTING_SECRET } from "../../../mapping/config-node.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { keptPolicies, mayInherit } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { IGNORED_MATCH, IGNORED_PREPEND, matchesOtherVersion, prepends } from "../kinds/routing-policy.ts";
-import { chooseInterface, interfaceWith, native } from "../native.ts";
+import { native } from "../native.ts";
 import { peerStatus } from "../status.ts";
-import { addressFamily, asShown, hasFamily, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
+import { VPN_NAMES, addressFamily, hasFamily, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
 import {
   type Chain,
+  GROUP,
   INOUT,
   type Neighbor,
   activeFamilies,
@@ -20,14 +21,15 @@ import {
   familyEntryOf,
   filtersOf,
   firstIn,
-  multihopOf,
   otherFamilies,
   readPeers,
   routeMapOf,
   sessionChain,
   sessionEntries,
-  updateSourceOf,
 } from "../neighbor.ts";
+import { UNSENT_COMMUNITIES, setsCommunities } from "../route-map-bgp.ts";
+import { keyWith } from "../../../mapping/policy-fields.ts";
+import { sendCommunities, setFamilyPolicies, setFlag, setSession } from "../session.ts";
 
 type Request = ResourceRequest<PeerSpec>;
 
@@ -48,7 +50,7 @@ const SESSION_IN_FAMILY =
 export const peerCapability: Capability<PeerSpec> = {
   read: ({ root, names }) => readPeers(root, names),
   ensure(given) {
-    const request = peerRequest(given);
+    const request = withRouteMaps(peerRequest(given));
     const { root, spec, existing } = request;
     requireBgpVrf(request, spec.vrf);
     const entries = entriesOf(request);
@@ -67,18 +69,29 @@ export const peerCapability: Capability<PeerSpec> = {
     refuseUnfilteredFamilies(request, (version) => filtersOf(neighbor, version));
     if (spec.addressFamilies === undefined && activeFamilies(neighbor).length === 0 && peerPolicies(spec).length > 0)
       root.refuse("InvalidArgument", "addressFamilies", "the peer has no unicast address family; list one");
-    for (const session of sessions) setSession(sessionChain(neighbor, session), request);
+    for (const session of sessions) setNeighbor(neighbor, session, request);
+    setVpnFamilies(neighbor, request);
     for (const version of written) setFamily(neighbor, version, request);
     for (const entry of dropped.map((version) => familyEntryOf(neighbor, version).for("addressFamilies")))
       if (existing === undefined) entry.drop();
       else entry.remove();
+    // An entry that leaves with the service's links is no longer seen as active.
+    for (const version of request.present?.spec?.addressFamilies ?? [])
+      if (existing && spec.addressFamilies?.includes(version) === false && !dropped.includes(version))
+        familyEntryOf(neighbor, version).for("addressFamilies").remove();
   },
   delete(request) {
-    const entries = entriesOf(peerRequest(request));
+    const entries = entriesOf(withRouteMaps(peerRequest(request)));
     if (entries === undefined) return [];
     const { neighbor, sessions, written, dropped } = entries;
     const { bgp, address, vrf } = neighbor;
-    const others = entriesIn(otherFamilies(bgp, vrf), address);
+    // `setVpnFamilies` states or deletes its own.
+    const isManaged = ({ name }: ConfigNode): boolean =>
+      request.spec.vpnFamilies !== undefined && keyWith(VPN_NAMES, name) !== undefined;
+    const others = entriesIn(
+      otherFamilies(bgp, vrf).filter((each) => !isManaged(each)),
+      address,
+    );
     if (vrf !== undefined) return [...sessions, ...others];
     const unwritten = IP_VERSIONS.filter((version) => !written.includes(version) && !dropped.includes(version));
     const inactive = entriesIn(
@@ -88,14 +101,20 @@ export const peerCapability: Capability<PeerSpec> = {
     return [...sessions, ...written.map((version) => familyEntryOf(neighbor, version)), ...inactive, ...others];
   },
   status: peerStatus,
-  notes: { localAddress: "as its interface", addressFamilies: "without ipv4: needs `no bgp default ipv4-unicast`" },
+  notes: {
+    importPolicy: "one",
+    exportPolicy: "one",
+    bfd: "the interface needs BFD timers too",
+    localAddress: "as its interface",
+    addressFamilies: "without ipv4: needs `no bgp default ipv4-unicast`",
+  },
 };
 
 function entriesOf({ root, spec, existing, leaving }: PeerRequest): Entries | undefined {
   // While a put changes the AS number, the new process is the last.
   const bgp = native(root).entries("router/bgp").at(-1);
   if (bgp === undefined) return undefined;
-  const neighbor = { bgp, address: spec.address, vrf: spec.vrf };
+  const neighbor = { bgp, address: spec.address, vrf: spec.vrf, group: spec.group };
   const active = existing === undefined ? [] : activeFamilies(neighbor);
   const wanted = spec.addressFamilies ?? active;
   const written = wanted.filter((version) => {
@@ -117,22 +136,6 @@ function entriesOf({ root, spec, existing, leaving }: PeerRequest): Entries | un
   return { neighbor, sessions, written, dropped };
 }
 
-/** The peer has no value of its own and inherits this one. */
-function inherits<Value>(
-  [own, ...parents]: Chain,
-  read: (node: ConfigNode) => Value | undefined,
-  value: Value,
-): boolean {
-  return read(own) === undefined && firstIn(parents, read) === value;
-}
-
-function setFlag([own, ...parents]: Chain, path: string, isSet: boolean | undefined, field: string): void {
-  const parent = parents.find((node) => node.exists(path));
-  if (parent !== undefined && isSet === false)
-    own.refuse("InvalidArgument", field, `the peer inherits ${path} from ${parent.key}; change it there`);
-  else if (parent === undefined || own.exists(path)) own.toggle(path, isSet, field);
-}
-
 function setFamily(neighbor: Neighbor, version: IpVersion, request: Request): void {
   const { root, spec } = request;
   if (!hasFamily(neighbor.bgp, version, spec.vrf))
@@ -152,6 +155,8 @@ function setFamily(neighbor: Neighbor, version: IpVersion, request: Request): vo
     const map = native(root).for(field).at("route-map", policy);
     if (map.exists() || firstIn(chain, read) !== policy) map.require(`route map ${policy}`);
     if (spec.peerAs === asPlain(neighbor.bgp.key) && prepends(map)) root.warn(field, IGNORED_PREPEND);
+    if (direction === "export" && setsCommunities(map) && !chain.some((each) => each.exists("send-community")))
+      root.warn(field, UNSENT_COMMUNITIES);
     const isInUse = firstIn(chain, read) === policy && activeFamilies(neighbor).includes(version);
     if (!isInUse && matchesOtherVersion(map, version))
       root.refuse(
@@ -165,39 +170,55 @@ function setFamily(neighbor: Neighbor, version: IpVersion, request: Request): vo
   }
 }
 
-function setSession(chain: Chain, { root, spec, providerConfig }: Request): void {
-  const [peer] = chain;
-  if (!inherits(chain, (node) => asPlain(node.value("remote-as")), spec.peerAs))
-    peer.set("remote-as", peer.spelled("remote-as", asShown(root, spec.peerAs), asPlain), "peerAs");
-  peer.set("description", spec.description, "description");
+/** A chain of one is that route map. */
+function withRouteMaps(request: PeerRequest): PeerRequest {
+  const spec = { ...request.spec };
+  for (const direction of DIRECTIONS) {
+    const [first, second] = spec[`${direction}Chain`] ?? [];
+    if (second !== undefined)
+      request.root.refuse("UnsupportedField", `${direction}Policy`, "the device takes one route map");
+    spec[`${direction}Policy`] ??= first;
+  }
+  return { ...request, spec };
+}
+
+function setNeighbor(neighbor: Neighbor, entry: ConfigNode, { root, spec, providerConfig }: Request): void {
+  const chain = sessionChain(neighbor, entry);
+  if (spec.group !== undefined) {
+    const group = chain[1]?.key === spec.group ? chain[1] : neighbor.bgp.at("peer-group/neighbor", spec.group);
+    group.for("group").require(`BGP group ${spec.group}`, "peer-group");
+    if ((entry.value(GROUP) ?? spec.group) !== spec.group)
+      root.refuse("InvalidArgument", "group", "IOS-XE cannot move a neighbor to another group; remove the peer first");
+    entry.set(GROUP, spec.group, "group");
+  } else if (!entry.at(GROUP).isUnowned) {
+    // Deleting this line would delete the neighbor.
+    entry.keepPresent(GROUP);
+  }
+  setSession(root, chain, { ...spec, peerAs: spec.inheritsAs === true ? undefined : spec.peerAs });
+  if (spec.bfd !== false && configSchema.parse(providerConfig).bfd) entry.at("fall-over/bfd").create();
   setFlag(chain, "shutdown", spec.enabled === undefined ? undefined : !spec.enabled, "enabled");
-  peer.set("password/text", spec.password, "password");
-  // With a type of 7 left in place, the device would read the new password as ciphertext.
-  if ((spec.password ?? EXISTING_SECRET).secretRef !== EXISTING_SECRET.secretRef && peer.exists("password/enctype"))
-    peer.set("password/enctype", 0, "password");
-  if (!inherits(chain, (node) => node.number("timers/holdtime"), spec.holdTime)) setTimers(peer.for("holdTime"), spec);
-  if (!inherits(chain, multihopOf, spec.multihop)) setMultihop(peer.for("multihop"), spec);
-  if (configSchema.parse(providerConfig).bfd) peer.at("fall-over/bfd").create();
-  if (spec.localAddress === undefined) return;
-  const context = { field: "localAddress", vrf: spec.vrf, present: firstIn(chain, updateSourceOf) };
-  const source = interfaceWith(root, spec.localAddress, context);
-  if (inherits(chain, updateSourceOf, source)) return;
-  const choice = peer.for("localAddress").at("update-source");
-  chooseInterface(updateSourceOf(peer) === source ? choice : choice.only().firstOf("interface", ""), source);
 }
 
-/** The statement without its number allows 255 hops, so it leaves with the field. */
-function setMultihop(peer: ConfigNode, { multihop }: PeerSpec): void {
-  if (multihop === undefined) return;
-  const statement = peer.at("ebgp-multihop").item();
-  if (!statement.exists("max-hop") && multihopOf(peer) === multihop) statement.create();
-  else statement.set("max-hop", multihop);
-}
-
-/** An unchanged hold time keeps its keepalive interval. */
-function setTimers(peer: ConfigNode, spec: PeerSpec): void {
-  if (spec.holdTime === undefined) return;
-  const isUnchanged = peer.number("timers/holdtime") === spec.holdTime;
-  peer.set("timers/keepalive-interval", isUnchanged ? peer.number("timers/keepalive-interval") : keepaliveOf(spec));
-  peer.set("timers/holdtime", spec.holdTime);
+function setVpnFamilies(neighbor: Neighbor, { root, spec, present }: Request): void {
+  if (spec.vpnFamilies === undefined) {
+    // Then the field is about the unicast families only.
+    if (present?.session?.otherFamilies.length) root.deviates("routeReflectorClient");
+    return;
+  }
+  if (spec.vrf !== undefined && spec.vpnFamilies.length > 0)
+    root.refuse("InvalidArgument", "addressFamilies", "a peer in a VRF has no VPN family");
+  for (const family of spec.vrf === undefined ? VPN_FAMILIES : []) {
+    const chain = familyChain(neighbor, family);
+    const entry = chain[0].for("addressFamilies");
+    const isActive = entry.exists() && chain.some((each) => each.exists("activate"));
+    if (spec.vpnFamilies.includes(family)) {
+      shareFamily(neighbor.bgp, family, undefined);
+      entry.create("subtree");
+      if (!isActive || entry.exists("activate")) entry.set("activate", true);
+      sendCommunities(chain);
+      setFamilyPolicies(root, chain, spec);
+    } else if (isActive || present?.session?.otherFamilies.some((each) => each.family === VPN_NAMES[family]))
+      entry.remove();
+    else if (entry.exists()) entry.create("subtree");
+  }
 }

@@ -1,5 +1,5 @@
 import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
-import type { BgpSpec } from "../../../kinds/bgp.ts";
+import type { BgpSpec, AddressFamily } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import {
@@ -121,20 +121,24 @@ export function hasFamily(bgp: ConfigNode, version: IpVersion, vrf: string | und
   return familyEntry(bgp, version, vrf).exists() || isActiveByDefault(bgp, version, vrf);
 }
 
-function familyEntry(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): ConfigNode {
+export const VPN_NAMES = { evpn: "l2vpn-evpn", vpnv4: "vpnv4-unicast", vpnv6: "vpnv6-unicast" } as const;
+
+function familyEntry(bgp: ConfigNode, version: AddressFamily, vrf: string | undefined): ConfigNode {
   const families = bgp.for("addressFamilies").at("address-family");
+  if (version === "evpn") return families.at("no-vrf/l2vpn", version);
   return vrf === undefined
     ? families.at(`no-vrf/${version}`, "unicast")
     : families.at(`with-vrf/${version}`, "unicast").at("vrf", vrf);
 }
 
-export function addressFamily(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): ConfigNode {
-  return familyEntry(bgp, version, vrf).at(`${version}-unicast`);
+export function addressFamily(bgp: ConfigNode, version: AddressFamily, vrf: string | undefined): ConfigNode {
+  return familyEntry(bgp, version, vrf).at(version === "evpn" ? VPN_NAMES.evpn : `${version}-unicast`);
 }
 
-export function shareFamily(bgp: ConfigNode, version: IpVersion, vrf: string | undefined): ConfigNode {
+export function shareFamily(bgp: ConfigNode, version: AddressFamily, vrf: string | undefined): ConfigNode {
   if (vrf !== undefined) bgp.for("addressFamilies").at(`address-family/with-vrf/${version}`, "unicast").share();
-  return familyEntry(bgp, version, vrf).share().at(`${version}-unicast`);
+  familyEntry(bgp, version, vrf).share();
+  return addressFamily(bgp, version, vrf);
 }
 
 /** With `bgp asnotation dot`, the device shows a four-octet number as HIGH.LOW. */

@@ -100,6 +100,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     "switchport.vlans",
     ...(primary === undefined || ipv4.includes(primary) ? [] : ["ipv4"]),
   ],
+  unsupported: { anycastGateway: "EVPN is not mapped for this family" },
   delete: ownedNodesOnly,
   status: interfaceStatus,
 };

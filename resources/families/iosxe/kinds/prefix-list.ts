@@ -101,6 +101,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
     if (ip.supports(FLAT)) ip.exclusive([FLAT], { leaf: "name", values: [spec.name] });
     else ip.at(NESTED, spec.name).exclusive(["seq"]);
   },
+  lacks: { forPackets: "ACLs of this family take no prefix list" },
   delete: ({ root, spec }) =>
     [containerOf(root, listVersion(spec)).at(DESCRIPTION, spec.name)].filter((each) => each.exists()),
 };

@@ -4,14 +4,17 @@ import { asPlain } from "../../../kinds/notation.ts";
 import { PROTOCOLS, type PolicySpec, type PolicyStatement } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { meaningOf, numberEntries } from "../../../mapping/entry-places.ts";
-import { unlessEmpty } from "../../../mapping/whole-objects.ts";
+import { nameList, obstacles, unlessEmpty } from "../../../mapping/whole-objects.ts";
 import { native } from "../native.ts";
 import { asShown } from "../kinds/bgp.ts";
-import { readPeers } from "../neighbor.ts";
+import { familyChain, readPeers } from "../neighbor.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { leavesOf } from "../values.ts";
 import { ENTRY_PATH, dependOnList, listVersions } from "./prefix-list.ts";
+import { BGP_FEATURES, UNSENT_COMMUNITIES, isBgpNode, readBgpFields, writeBgpFields } from "../route-map-bgp.ts";
+import { hasOnly } from "../../../mapping/policy-fields.ts";
+import { LIST_MEMBER } from "../../../mapping/list-members.ts";
 
 /** A statement whose name is its sequence number. */
 type Clause = Omit<PolicyStatement, "name"> & { readonly sequence?: number };
@@ -39,6 +42,7 @@ export const policyCapability: Capability<PolicySpec> = {
       .map((map) => readMap(root, map)),
   ensure(request) {
     const { root, spec, present } = request;
+    if (!hasOnly(request, BGP_FEATURES)) return;
     warnOfHiddenStatements(request);
     const map = native(root).for("name").at("route-map", spec.name).create().for("statements").only();
     const { otherwise } = spec;
@@ -86,8 +90,10 @@ export const policyCapability: Capability<PolicySpec> = {
     if (lost.size > 0) root.warn("statements", `deletes the description of entry ${[...lost].join(", ")}`);
     for (const version of added) if (version !== undefined) refuseOtherVersion(root, spec.name, version);
     if (spec.statements.some(({ set }) => set?.prepend !== undefined)) warnOfInternalPeers(root, spec.name);
+    if (spec.statements.some(({ set }) => set?.communities ?? set?.addCommunities))
+      warnOfUnsentCommunities(root, spec.name);
   },
-  needsAnyEntry: ENTRY_PATH,
+  needsAnyEntry: new RegExp(`${ENTRY_PATH.source}|${LIST_MEMBER.source}`, "u"),
   delete: ownedNodesOnly,
   notes: {
     statements: "names are ascending numbers; with a prefix list, only for peers of its IP version",
@@ -129,6 +135,22 @@ function warnOfInternalPeers(root: ConfigNode, name: string): void {
     if ("reason" in peer || peer.spec.peerAs !== asPlain(localAs(root))) continue;
     if (peer.filters?.some(({ policies }) => policies.includes(name)) === true)
       root.warn("statements", `peer ${peer.spec.address} uses ${name}, and ${IGNORED_PREPEND}`);
+  }
+}
+
+function warnOfUnsentCommunities(root: ConfigNode, name: string): void {
+  const [bgp] = native(root).entries("router/bgp");
+  for (const peer of readPeers(root)) {
+    if ("reason" in peer || bgp === undefined) continue;
+    const { address, vrf } = peer.spec;
+    const uses =
+      peer.filters?.filter(({ direction, policies }) => direction === "export" && policies.includes(name)) ?? [];
+    if (
+      uses.some(
+        ({ family }) => !familyChain({ bgp, address, vrf }, family).some((each) => each.exists("send-community")),
+      )
+    )
+      root.warn("statements", `peer ${address} uses ${name}, and ${UNSENT_COMMUNITIES}`);
   }
 }
 
@@ -176,7 +198,8 @@ function writeClause(
   node.set("description", old?.value("description"));
   for (const { key } of old?.entries("descriptions") ?? []) node.at("descriptions", key).create();
   if (version !== undefined) write(MATCH_LIST[version], match?.prefixList);
-  if (match?.protocol !== undefined) {
+  writeBgpFields(root.for("statements"), node, { match, set }, old);
+  if (typeof match?.protocol === "string") {
     const source = node.at(SOURCE).create();
     if (match.protocol !== "bgp") source.set(match.protocol, true);
     else if (localAs(root) === undefined) native(root).for("statements").waitFor("BGP");
@@ -196,8 +219,10 @@ function asPath(text: string): (number | undefined)[] {
 /** The clause, or the setting that the kind cannot express. */
 function readClause(root: ConfigNode, node: ConfigNode): Clause | string {
   const leaves = [...leavesOf(node)];
-  const unknown = leaves.find(([path]) => !UNDERSTOOD.test(path));
-  if (unknown !== undefined) return unknown[0];
+  const unknown = nameList(
+    leaves.flatMap(([path, values]) => (UNDERSTOOD.test(path) || isBgpNode(path, values) ? [] : path)),
+  );
+  if (unknown !== undefined) return unknown;
   const valuesAt = (pattern: RegExp): string[] => [
     ...new Set(leaves.flatMap(([path, values]) => (pattern.test(path) ? values : []))),
   ];
@@ -214,8 +239,10 @@ function readClause(root: ConfigNode, node: ConfigNode): Clause | string {
   const asn = common(path);
   if (path.length > 0 && asn === undefined) return "different AS numbers to prepend";
   const [preference] = valuesAt(/local-preference$/u);
-  const match = { prefixList, protocol: protocols[0] };
+  const bgp = readBgpFields(node);
+  const match = { prefixList, protocol: protocols[0], ...bgp.match };
   const set = {
+    ...bgp.set,
     localPreference: preference === undefined ? undefined : Number(preference),
     med: node.number(MED),
     prepend: asn === undefined ? undefined : { asn, count: path.length },
@@ -241,7 +268,7 @@ function clausesOf(root: ConfigNode, map: ConfigNode): { clauses: Clause[]; prob
 
 function readMap(root: ConfigNode, map: ConfigNode): Found<PolicySpec> | Unread {
   const { clauses, problems } = clausesOf(root, map);
-  const reason = problems[0] ?? (clauses.length === 0 ? "it has no entries" : undefined);
+  const reason = obstacles(...problems) ?? (clauses.length === 0 ? "it has no entries" : undefined);
   if (reason !== undefined) return { name: map.key, nodes: [map], reason };
   const endsOpen = means(clauses.at(-1), ACCEPT_ALL) && !means(clauses.at(-2), ACCEPT_ALL);
   const statements = (endsOpen ? clauses.slice(0, -1) : clauses).map(({ sequence, ...rest }) => ({

@@ -10,14 +10,17 @@ import {
   type PresentHop,
   addsHops,
   editHops,
+  hopValue,
   inheritLeaf,
   keepsOtherHops,
+  rankedHops,
 } from "../../../mapping/next-hops.ts";
 import { interfaceNamed, native, plainPrefix } from "../native.ts";
 import { requireVrf } from "../network.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { leavesOf, setUnlessDefault } from "../values.ts";
 import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
+import { nameList } from "../../../mapping/whole-objects.ts";
 
 const MODELS = {
   ipv4: { routes: "ip/route", list: "ip-route-interface-forwarding-list", hops: "fwd-list", distance: "metric" },
@@ -64,11 +67,13 @@ export const routeCapability: Capability<RouteSpec> = {
         interfaceNamed(root, hop.interface, "nextHops")?.require(`interface ${hop.interface}`);
       const entry = node ?? newHop(route, version, hop).succeeds(was);
       if (isListed) entry.create().item();
-      setUnlessDefault(entry.for("preference").at(distance), spec.preference, 1);
+      const [preference, tag] = [hopValue(request, wanted, "preference"), hopValue(request, wanted, "tag")];
+      setUnlessDefault(entry.for("preference").at(distance), preference.value, 1);
+      entry.set("tag", tag.value);
       entry.set("name", name, "description");
-      if ((spec.preference ?? previous?.preference) === undefined) inheritLeaf(entry, distance, wanted, edit);
+      if (preference.isInherited) inheritLeaf(entry, distance, wanted, edit);
       if ((name ?? previous?.description) === undefined) inheritLeaf(entry, "name", wanted, edit);
-      if (node === undefined) inheritLeaf(entry, "tag", wanted, edit);
+      if (node === undefined && tag.isInherited) inheritLeaf(entry, "tag", wanted, edit);
     }
     const listed = new Set(edit.wanted.flatMap(({ node, isListed }) => (isListed ? node?.text : [])));
     // An interface goes with its last address.
@@ -88,6 +93,7 @@ export const routeCapability: Capability<RouteSpec> = {
   },
   delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request.root, request.spec)]),
   replaces: () => ["nextHops"],
+  lacks: { reject: "IOS-XE decides on ICMP for all routes to Null0; use discard" },
   notes: { description: "one word" },
 };
 
@@ -133,15 +139,20 @@ function readRoute(route: ConfigNode, version: IpVersion, vrf: string | undefine
   const length = maskLength(route.keys[1]);
   const prefix = version === "ipv6" ? plainPrefix(route.key) : `${route.key}/${String(length ?? route.keys[1])}`;
   const unread = (reason: string): Unread => ({ ...named(prefix, vrf), nodes: [route], reason });
-  const unknown = [...leavesOf(route).keys()].find((path) => !UNDERSTOOD.test(path));
+  const unknown = nameList([...leavesOf(route).keys()].filter((path) => !UNDERSTOOD.test(path)));
   const hops = hopsOf(route, version);
   if (hops.length === 0 || unknown !== undefined)
     return unread(hops.length === 0 ? "it has no plain next hop" : `it has ${unknown ?? ""}`);
-  const preference = common(hops.map(({ node }) => node.number(MODELS[version].distance) ?? 1));
-  if (preference === undefined) return unread("its next hops have different distances");
+  const { nextHops, preference } = rankedHops(
+    hops.map(({ hop, node }) => ({
+      ...hop,
+      preference: node.number(MODELS[version].distance) ?? 1,
+      tag: node.number("tag"),
+    })),
+  );
   const discards = hops.some(({ hop }) => hop.interface === DISCARD);
   if (discards && hops.length > 1) return unread("it both forwards and discards");
-  const target = discards ? { discard: true as const } : { nextHops: hops.map(({ hop }) => hop) };
+  const target = discards ? { discard: true as const } : { nextHops };
   const description = common(hops.map(({ node }) => node.value("name")));
   return unreadIfAbsent(
     { spec: { prefix, vrf, ...target, preference, description }, nodes: [route] },

@@ -9,6 +9,7 @@ import {
   ensureEntries,
   plainLast,
   readAcl,
+  requirePacketLists,
   unreadAcl,
 } from "../../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
@@ -18,6 +19,9 @@ import { readTerm, termParts } from "../acl-term.ts";
 import { INTERFACE } from "../network.ts";
 import { inheritedFrom, interfaceTemplates, keysOf, refuseInherited, resourceName } from "../reading.ts";
 import { INET, SWITCHING } from "../switchport.ts";
+import { OPTIONS } from "./prefix-list.ts";
+import { obstacles } from "../../../mapping/whole-objects.ts";
+import { LIST_MEMBER } from "../../../mapping/list-members.ts";
 
 const FIREWALL = "configuration/firewall";
 /** New filters go into the first list. */
@@ -46,10 +50,12 @@ export const aclCapability: Capability<AclSpec> = {
     const { root, spec } = request;
     const filter = filterEntry(request).only();
     refuseInherited(root, filter);
+    requirePacketLists(spec, (name) => root.for("entries").at(`${OPTIONS}/prefix-list`, name));
     if (filter.exists("interface-specific")) filter.carry("interface-specific", true);
     ensureEntries(request, formatOf(spec.version), filter);
     for (const attachment of spec.attach ?? []) attach(root.for("attach"), spec, attachment);
   },
+  needsAnyEntry: LIST_MEMBER,
   delete: (request) => [filterEntry(request)],
   notes: {
     entries:
@@ -136,10 +142,11 @@ function readFilter(
 ): Found<AclSpec> | Unread {
   const uses = all.filter((use) => use.filter === filter.key);
   const other = filter.children().find(({ name }) => name !== "term" && name !== "interface-specific");
-  const obstacle =
-    inheritedFrom(root, filter) ??
-    (other && `the kind has no field for "${other.name}"`) ??
-    (uses.some(({ at }) => !at) ? "it is attached in a list of filters, an interface-range or a group" : undefined);
+  const obstacle = obstacles(
+    inheritedFrom(root, filter),
+    other && `the kind has no field for "${other.name}"`,
+    uses.some(({ at }) => !at) && "it is attached in a list of filters, an interface-range or a group",
+  );
   const attached = uses.flatMap(({ at, node }) => (at === undefined ? [] : { at, node }));
   return { ...readAcl(format, filter, attached, obstacle), nodes: [filter, ...uses.map(({ node }) => node)] };
 }

@@ -1,6 +1,14 @@
 import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
-import { type InterfaceSpec, ianaTypeOf, interfaceKind, isRouted, splitName, tagOf } from "../../../kinds/interface.ts";
+import {
+  type InterfaceSpec,
+  anycastAddresses,
+  ianaTypeOf,
+  interfaceKind,
+  isRouted,
+  splitName,
+  tagOf,
+} from "../../../kinds/interface.ts";
 import { named } from "../../../kinds/kind.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import {
@@ -12,10 +20,19 @@ import {
 } from "../../../mapping/interface-addresses.ts";
 import { unreadFields, unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
-import { INSTANCE, INTERFACE, VLAN, isVrf, requireVlans, routingInstance } from "../network.ts";
+import { INSTANCE, INTERFACE, VLAN, allVlans, isVrf, requireVlans, routingInstance } from "../network.ts";
 import { type Read, described, inGroups, inheritedFrom, keysOf, plainPrefix, rangeOf, unitName } from "../reading.ts";
 import { interfaceStatus } from "../status.ts";
-import { INET, SWITCHING, isTrunk, readSwitchport, removeFactoryUnit, setSwitchport } from "../switchport.ts";
+import {
+  INET,
+  SWITCHING,
+  isTrunk,
+  joinMacVrf,
+  readSwitchport,
+  removeFactoryUnit,
+  setSwitchport,
+  switchesOf,
+} from "../switchport.ts";
 import { leaveSpanningTree, warnOfProtocols } from "../unit-references.ts";
 import { bundleOf } from "./lag.ts";
 import { onlyInGroups } from "../system.ts";
@@ -94,11 +111,13 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
         leaveSpanningTree(root, name);
     }
     if (spec.switchport !== undefined || spec.vrf !== undefined) setVrf(request);
+    if (spec.switchport !== undefined) joinMacVrf(request, instancesByUnit(root).get(unitName(spec.name)));
     if (!isRouted(spec)) return;
     // Switches ship with this family on every port, and it excludes all others.
     if (number === 0) unit.toggle(SWITCHING, false, "name");
     if (spec.vrf === undefined || unit.exists() || request.existing?.spec?.vrf !== spec.vrf) unit.share();
     setAddresses(unit, request);
+    setAnycast(unit, spec);
   },
   exclusive(request, field) {
     const { root, spec } = request;
@@ -109,7 +128,11 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
   },
   delete: ownedNodesOnly,
   status: interfaceStatus,
-  notes: { mtu: "port mtu + 14 (trunk: 18)", switchport: "ELS syntax, unless the port has port-mode" },
+  notes: {
+    anycastGateway: "the mac of an IRB unit, for all its addresses",
+    mtu: "port mtu + 14 (trunk: 18)",
+    switchport: "ELS syntax, unless the port has port-mode",
+  },
 };
 
 /** The ports that only a group or an interface range configures. */
@@ -139,7 +162,7 @@ function instancesByUnit(root: ConfigNode): References["instances"] {
 }
 
 function vlansByUnit(root: ConfigNode): References["vlans"] {
-  return new Map(root.entries(VLAN).map((vlan) => [vlan.value("l3-interface"), vlan]));
+  return new Map(allVlans(root).map((vlan) => [vlan.value("l3-interface"), vlan]));
 }
 
 function inheritance(root: ConfigNode, port: ConfigNode, unit: ConfigNode): string | undefined {
@@ -185,10 +208,13 @@ function readPort(
   const unit = port.at("unit", 0);
   const member = instances.get(`${port.key}.0`);
   const vrf = member && isVrf(member.instance) ? member.instance.key : undefined;
-  const switchport =
-    member !== undefined && vrf === undefined && unit.exists(SWITCHING)
-      ? `it is switched in instance ${member.instance.key}`
-      : readSwitchport(root, port);
+  const switching = readSwitchport(root, port);
+  const isElsewhere =
+    member !== undefined &&
+    vrf === undefined &&
+    typeof switching === "object" &&
+    switchesOf(root, switching).join() !== member.instance.key;
+  const switchport = isElsewhere ? `it is switched in instance ${member.instance.key}` : switching;
   const frame = port.number("mtu");
   const obstacle =
     inheritance(root, port, unit) ??
@@ -217,6 +243,7 @@ function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, referenc
   const name = `${port.key}.${unit.key}`;
   const member = references.instances.get(name);
   const vlan = references.vlans.get(name);
+  const addresses = IP_VERSIONS.flatMap((version) => addressesOf(unit, version));
   const nodes = [unit, member?.entry, vlan?.at("l3-interface")].filter((each) => each !== undefined);
   const obstacle =
     inheritance(root, port, unit) ??
@@ -234,6 +261,10 @@ function readUnit(root: ConfigNode, port: ConfigNode, unit: ConfigNode, referenc
       ipv6: addressesOf(unit, "ipv6"),
       vrf: member && isVrf(member.instance) ? member.instance.key : undefined,
       vlan: (vlan ?? unit).number("vlan-id"),
+      anycastGateway:
+        port.key === "irb" && unit.exists("mac") && addresses.length > 0
+          ? { mac: unit.value("mac"), addresses }
+          : undefined,
     },
   );
   return unreadIfAbsent({ ...found, ...unreadIn(unit) }, { description: inheritedFrom(root, unit, ["description"]) });
@@ -346,4 +377,19 @@ function setAddresses(unit: ConfigNode, request: Request): void {
   if (dynamic !== undefined && newAddresses(request, "ipv4").length > 0)
     unit.warn("ipv4", `${dynamic}, which stays; Junos may refuse a static address until you delete that`);
   warnOfVirtualAddresses(request);
+}
+
+function setAnycast(unit: ConfigNode, spec: InterfaceSpec): void {
+  if (spec.anycastGateway === undefined) return;
+  if (anycastAddresses(spec).length < spec.ipv4.length + spec.ipv6.length)
+    unit.refuse(
+      "UnsupportedField",
+      "anycastGateway",
+      "on Junos all addresses of the unit share its MAC address; omit addresses",
+    );
+  unit.set(
+    "mac",
+    unit.spelled("mac", spec.anycastGateway.mac, (text) => text.toLowerCase()),
+    "anycastGateway",
+  );
 }

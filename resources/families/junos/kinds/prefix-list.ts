@@ -14,16 +14,22 @@ import {
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { definedElsewhere } from "../other-filters.ts";
 import { type Read, described, inheritedFrom, plainPrefix, refuseInherited, unknownStatement } from "../reading.ts";
+import { obstacles } from "../../../mapping/whole-objects.ts";
 
 export const OPTIONS = "configuration/policy-options";
 /** A `prefix-list` has no ranges of lengths, so a new list is a `route-filter-list`. */
 export const LISTS = ["route-filter-list", "prefix-list"] as const;
 
 export const prefixListCapability: Capability<PrefixListSpec> = {
-  read: ({ root }) => [
-    ...LISTS.flatMap((list) => root.at(OPTIONS).entries(list)).map((list) => readPrefixList(root, list)),
-    ...definedElsewhere(root, "policy-options", LISTS),
-  ],
+  read({ root }) {
+    const inFilters = new Set(
+      root.entries(`${OPTIONS}/prefix-list`).length === 0 ? [] : listsIn(root.at("configuration/firewall")),
+    );
+    return [
+      ...LISTS.flatMap((list) => root.at(OPTIONS).entries(list)).map((list) => readPrefixList(root, list, inFilters)),
+      ...definedElsewhere(root, "policy-options", LISTS),
+    ];
+  },
   ensure(request) {
     const { root, spec } = request;
     const list = prefixListEntry(request).only().for("entries");
@@ -37,6 +43,10 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
     if (hidden !== undefined) refuse(`${hidden}; put them into two lists`);
     if (spec.entries.some(({ sequence }) => sequence !== undefined)) root.deviates("entries.sequence");
     const isPlain = list.name === "prefix-list";
+    if (spec.forPackets && !isPlain)
+      root.refuse("InvalidArgument", "forPackets", `${spec.name} exists as a route-filter-list; choose another name`);
+    // Only its use shows it.
+    if (spec.forPackets) root.deviates("forPackets");
     const items = list.entries(isPlain ? "prefix-list-item" : "rf_list");
     const present = new Map(items.map((item) => [meaningOf(readEntry(item)), item]));
     for (const entry of spec.entries) {
@@ -48,12 +58,36 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
   },
   delete: (request) => [prefixListEntry(request)],
   notes: {
+    forPackets: "a prefix-list",
     entries: "a route-filter-list; permit only; sequence is not stored; no entry may hide part of a shorter one",
   },
 };
 
 function prefixListEntry({ root, spec }: ResourceRequest<PrefixListSpec>): ConfigNode {
-  return listNamed(root.at(OPTIONS).for("name"), spec.name);
+  const options = root.at(OPTIONS).for("name");
+  const list = listNamed(options, spec.name);
+  return spec.forPackets && !list.exists() ? options.at("prefix-list", spec.name) : list;
+}
+
+function listsIn(node: ConfigNode): string[] {
+  return node.name.endsWith("prefix-list") ? [node.key] : node.children().flatMap(listsIn);
+}
+
+/** The `route-filter` of a term for an entry, in its present spelling. */
+export function routeFilter(from: ConfigNode, entry: PrefixEntry): ConfigNode {
+  return (
+    from.entries("route-filter").find((each) => meaningOf(readEntry(each)) === meaningOf(entry)) ??
+    from.at("route-filter", entry.prefix, ...matchTypeOf(entry))
+  );
+}
+
+/** `obstacle` says why the entries do not mean what the items do. */
+export function readPrefixes(items: readonly ConfigNode[]): { entries: PrefixEntry[]; obstacle: string | undefined } {
+  const entries = items.flatMap((item) => readEntry(item) ?? []);
+  return {
+    entries,
+    obstacle: entries.length < items.length ? "it matches by through or address-mask" : hiddenEntry(entries),
+  };
 }
 
 export function listNamed(parent: ConfigNode, name: string): ConfigNode {
@@ -89,7 +123,7 @@ function readEntry(item: ConfigNode): PrefixEntry | undefined {
 }
 
 /** Junos tries only the entries with the longest prefix that contains a route, even if their lengths do not match. */
-function hiddenEntry(entries: readonly PrefixEntry[]): string | undefined {
+export function hiddenEntry(entries: readonly PrefixEntry[]): string | undefined {
   const byBits = grouped(entries, (entry) => {
     const { address, length } = splitPrefix(entry.prefix);
     return addressBits(address).slice(0, length);
@@ -108,12 +142,20 @@ function hiddenEntry(entries: readonly PrefixEntry[]): string | undefined {
   return undefined;
 }
 
-function readPrefixList(root: ConfigNode, list: ConfigNode): Read<PrefixListSpec> {
-  const items = [...list.entries("rf_list"), ...list.entries("prefix-list-item")];
-  const entries = items.flatMap((item) => readEntry(item) ?? []);
-  const obstacle =
-    inheritedFrom(root, list) ??
-    unknownStatement(list, /^(?:rf_list|prefix-list-item)$/u) ??
-    (entries.length < items.length ? "it matches by through or address-mask" : hiddenEntry(entries));
-  return described(prefixListKind, { subject: named(list.key), nodes: [list], obstacle }, { name: list.key, entries });
+function readPrefixList(root: ConfigNode, list: ConfigNode, inFilters: ReadonlySet<string>): Read<PrefixListSpec> {
+  const { entries, obstacle: inEntries } = readPrefixes([
+    ...list.entries("rf_list"),
+    ...list.entries("prefix-list-item"),
+  ]);
+  const obstacle = obstacles(
+    inheritedFrom(root, list),
+    unknownStatement(list, /^(?:rf_list|prefix-list-item)$/u),
+    inEntries,
+  );
+  const forPackets = (list.name === "prefix-list" && inFilters.has(list.key)) || undefined;
+  return described(
+    prefixListKind,
+    { subject: named(list.key), nodes: [list], obstacle },
+    { name: list.key, entries, forPackets },
+  );
 }

@@ -9,10 +9,15 @@ import { common } from "../../../mapping/common-value.ts";
 import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { definedElsewhere } from "../other-filters.ts";
 import { levelsBelow } from "../export-policies.ts";
-import { LISTS, OPTIONS, listNamed } from "./prefix-list.ts";
+import { OPTIONS } from "./prefix-list.ts";
+import { type Changes, hasOnly } from "../../../mapping/policy-fields.ts";
+import { TERM_FEATURES, readCommunities, readMatch, setCommunities, setMatch } from "../policy-term.ts";
+import { obstacles, unlessEmpty } from "../../../mapping/whole-objects.ts";
+import { LIST_MEMBER } from "../../../mapping/list-members.ts";
 
 export const SOURCES = { connected: "direct", static: "static" } as const;
-const PROTOCOLS = { ...SOURCES, bgp: "bgp" } as const;
+/** The statement for a `from` and `then` outside any term. */
+const UNNAMED = "unnamed";
 const ACTIONS = ["accept", "reject"] as const;
 const LOCAL_PREFERENCE = "then/local-preference/local-preference";
 const MED = "then/metric/metric";
@@ -20,8 +25,9 @@ const MED = "then/metric/metric";
 const PREPEND = "then/as-path-prepend";
 /** These follow the local AS, as on other families. */
 const EXPAND = "then/as-path-expand/aspath";
+const MATCHES = "protocol|family|community|as-path(?:-group)?|policy|route-filter(?:-list)?|prefix-list(?:-filter)?";
 const KNOWN = new RegExp(
-  `^(?:(?:term/)?then/(?:accept|reject)|term/(?:from/(?:protocol|${LISTS.join("|")})|${LOCAL_PREFERENCE}|${MED}|${PREPEND}|${EXPAND}))$`,
+  `^(?:term/)?(?:then/(?:accept|reject|next|community|next-hop/self)|from/(?:${MATCHES})|${LOCAL_PREFERENCE}|${MED}|${PREPEND}|${EXPAND})$`,
   "u",
 );
 
@@ -32,6 +38,7 @@ export const policyCapability: Capability<PolicySpec> = {
   ],
   ensure(request) {
     const { root, spec, present, exclusive } = request;
+    if (!hasOnly(request, TERM_FEATURES)) return;
     warnOfHiddenStatements(request);
     const policy = policyStatement(root.for("name"), spec.name).only();
     refuseInherited(root, policy);
@@ -39,15 +46,24 @@ export const policyCapability: Capability<PolicySpec> = {
     const last = finalTerm(before)?.key;
     const { otherwise = "reject" } = spec;
     for (const statement of spec.statements) {
-      const term = policy.for("statements").at("term", statement.name).create().item();
+      const staysUnnamed =
+        statement.name === UNNAMED &&
+        statement === spec.statements.at(-1) &&
+        otherwise === "continue" &&
+        hasUnnamedTerm(before);
+      const term = staysUnnamed
+        ? policy.for("statements")
+        : policy.for("statements").at("term", statement.name).create().item();
       setTerm(root.for("statements"), term, statement);
-      setPrepend(request, term, before.at("term", statement.name), statement.set?.prepend);
+      setPrepend(request, term, staysUnnamed ? before : before.at("term", statement.name), statement.set?.prepend);
     }
-    if (exclusive === true && spec.statements.length === 0) policy.for("statements").exclusive(["term"]);
+    if (exclusive === true && spec.statements.every(({ name }) => name === UNNAMED))
+      policy.for("statements").exclusive(["term"]);
     if (otherwise === "continue") return;
     const keepsLast = last !== undefined && spec.statements.every(({ name }) => name !== last);
     (keepsLast ? policy.at("term", last).create() : policy).set(`then/${otherwise}`, true, "otherwise");
   },
+  needsAnyEntry: LIST_MEMBER,
   delete: ({ root, spec }) => [policyStatement(root.for("name"), spec.name)],
   notes: { statements: "prepend is as-path-expand, except for the local AS" },
 };
@@ -59,19 +75,30 @@ function actionOf(term: ConfigNode): (typeof ACTIONS)[number] | undefined {
 /** A last term that only accepts or rejects everything takes the place of the policy's own `then`. */
 function finalTerm(policy: ConfigNode): ConfigNode | undefined {
   const last = policy.entries("term").at(-1);
-  if (last === undefined || policy.exists("then") || actionOf(last) === undefined) return undefined;
+  if (last === undefined || policy.exists("then") || policy.exists("from") || actionOf(last) === undefined)
+    return undefined;
   return unknownStatement(last, /^then\/(?:accept|reject)$/u) === undefined ? last : undefined;
 }
 
-function setTerm(root: ConfigNode, term: ConfigNode, { match, set, action }: PolicyStatement): void {
-  if (match?.prefixList !== undefined) {
-    const list = listNamed(root.at(OPTIONS), match.prefixList).require(`prefix list ${match.prefixList}`);
-    if (list.exists()) term.at(`from/${list.name}`, list.key).create();
-  }
-  term.set("from/protocol", match?.protocol && PROTOCOLS[match.protocol]);
-  term.set(LOCAL_PREFERENCE, set?.localPreference);
-  term.set(MED, set?.med);
-  term.set(`then/${action}`, true);
+function hasUnnamedTerm(policy: ConfigNode): boolean {
+  return (
+    policy.exists("from") ||
+    policy
+      .at("then")
+      .children()
+      .some(({ name }) => name !== "accept" && name !== "reject")
+  );
+}
+
+function setTerm(root: ConfigNode, term: ConfigNode, { match = {}, set = {}, action }: PolicyStatement): void {
+  setMatch(root, term, match);
+  setCommunities(root, term, set);
+  term.set(LOCAL_PREFERENCE, set.localPreference);
+  term.set(MED, set.med);
+  term.set("then/next-hop/self", set.nextHopSelf);
+  if (action === "next-policy") term.set("then/next", "policy");
+  else if (action !== "continue") term.set(`then/${action}`, true);
+  else if (term.exists("then/next") || unlessEmpty({ ...match, ...set }) === undefined) term.set("then/next", "term");
 }
 
 /** `was` is the term before the put. An adopted one keeps its notation, even where that is wrong. */
@@ -109,43 +136,36 @@ function asPath(text: string): (number | undefined)[] {
 }
 
 /** A string says why the kind cannot express the term. */
-function readTerm(root: ConfigNode, term: ConfigNode): object | string {
-  const [list, ...moreLists] = LISTS.flatMap((each) => term.entries(`from/${each}`));
-  const protocols = keysOf(term, "from/protocol");
-  const protocol = Object.entries(PROTOCOLS).find(([, each]) => each === protocols.join())?.[0];
-  const action = actionOf(term);
+function readTerm(root: ConfigNode, term: ConfigNode): PolicyStatement | string {
+  const [name, problems] = [term.name === "term" ? term.key : UNNAMED, [] as string[]];
   const path = asPath(term.value(PREPEND) ?? term.value(EXPAND) ?? "");
-  const prepend = path.length > 0 ? { asn: common(path), count: path.length } : undefined;
-  const set = { localPreference: term.number(LOCAL_PREFERENCE), med: term.number(MED), prepend };
-  if (action === undefined) return `term ${term.key} neither accepts nor rejects`;
-  if (term.exists(PREPEND) && term.exists(EXPAND)) return `term ${term.key} has as-path-prepend and as-path-expand`;
-  if (path.length > 0 && prepend?.asn === undefined) return `term ${term.key} prepends different AS numbers`;
-  const variable = [LOCAL_PREFERENCE, MED].find((leaf) => term.exists(leaf) && term.number(leaf) === undefined);
-  if (variable !== undefined) return `term ${term.key} has no number in ${variable}`;
-  if (moreLists.length > 0) return `term ${term.key} matches several prefix lists`;
-  if (list !== undefined && LISTS.some((each) => root.at(OPTIONS).at(each, list.key).exists() !== (each === list.name)))
-    return `term ${term.key} matches ${list.key}, which is not defined exactly once`;
-  if (protocols.length > 0 && protocol === undefined)
-    return `term ${term.key} matches protocol ${protocols.join(", ")}`;
-  return {
-    name: term.key,
-    match: (list ?? protocol) === undefined ? undefined : { prefixList: list?.key, protocol },
-    set: Object.values(set).some((each) => each !== undefined) ? set : undefined,
-    action,
-  };
+  const asn = common(path);
+  const match = unlessEmpty(readMatch(root, term, problems));
+  const set = unlessEmpty({
+    localPreference: term.number(LOCAL_PREFERENCE),
+    med: term.number(MED),
+    prepend: asn === undefined ? undefined : { asn, count: path.length },
+    nextHopSelf: term.exists("then/next-hop/self") || undefined,
+    ...readCommunities(root, term, problems),
+  } satisfies Changes);
+  if (actionOf(term) !== undefined && term.exists("then/next")) problems.push("has two actions");
+  if (term.exists(PREPEND) && term.exists(EXPAND)) problems.push("has as-path-prepend and as-path-expand");
+  if (path.length > 0 && asn === undefined) problems.push("prepends different AS numbers");
+  for (const leaf of [LOCAL_PREFERENCE, MED])
+    if (term.exists(leaf) && term.number(leaf) === undefined) problems.push(`has no number in ${leaf}`);
+  const action = actionOf(term) ?? (term.value("then/next") === "policy" ? "next-policy" : "continue");
+  return obstacles(...problems.map((each) => `term ${name} ${each}`)) ?? { name, match, set, action };
 }
 
 function readPolicy(root: ConfigNode, policy: ConfigNode): Read<PolicySpec> {
-  const last = finalTerm(policy);
-  const terms = policy.entries("term").filter(({ key }) => key !== last?.key);
+  const [last, hasUnnamed] = [finalTerm(policy), hasUnnamedTerm(policy)];
+  const terms = [...policy.entries("term").filter(({ key }) => key !== last?.key), ...(hasUnnamed ? [policy] : [])];
   const statements = terms.map((term) => readTerm(root, term));
-  const obstacle =
-    inheritedFrom(root, policy) ??
-    unknownStatement(policy, KNOWN) ??
-    statements.find((each) => typeof each === "string");
+  const obstacle = obstacles(inheritedFrom(root, policy), unknownStatement(policy, KNOWN), ...statements);
+  const otherwise = (hasUnnamed ? undefined : actionOf(last ?? policy)) ?? "continue";
   return described(
     policyKind,
     { subject: named(policy.key), nodes: [policy], obstacle },
-    { name: policy.key, statements, otherwise: actionOf(last ?? policy) ?? "continue" },
+    { name: policy.key, statements, otherwise },
   );
 }

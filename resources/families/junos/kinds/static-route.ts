@@ -10,11 +10,14 @@ import { type Instance, routingInstance } from "../network.ts";
 import { type Read, described, inheritedFrom, keysOf, plainPrefix, resourceName, unitName } from "../reading.ts";
 import { instancesWithInherited, onlyInGroups } from "../system.ts";
 import { INET } from "../switchport.ts";
+import { obstacles } from "../../../mapping/whole-objects.ts";
 
 const PREFERENCE = "preference/metric-value";
+const TAG = "tag/metric-value";
 const QUALIFIED = "qualified-next-hop";
 const DEFAULT_PREFERENCE = 5;
-const OTHER_TARGETS = ["reject", "receive", "next-table"];
+const OTHER_TARGETS = ["receive", "next-table"];
+const DROPS = ["discard", "reject"] as const;
 const OTHER_HOPS = ["lsp-next-hop", "static-lsp-next-hop", "p2mp-lsp-next-hop"];
 
 export const routeCapability: Capability<RouteSpec> = {
@@ -23,7 +26,7 @@ export const routeCapability: Capability<RouteSpec> = {
     const { spec, existing } = request;
     const route = routeEntry(request).share();
     setNextHops(request, route.for("nextHops"));
-    if (spec.discard) route.set("discard", true, "discard");
+    for (const drop of DROPS) route.set(drop, spec[drop], drop);
     if (route.exists(PREFERENCE) || spec.preference !== existing?.spec?.preference)
       route.set(PREFERENCE, spec.preference, "preference");
     if (spec.preference === undefined && request.previous?.preference !== undefined) route.drop("preference");
@@ -91,15 +94,20 @@ function hopsOf(route: ConfigNode): PresentHop[] {
 function readRoute(root: ConfigNode, table: ConfigNode, route: ConfigNode, vrf: string | undefined): Read<RouteSpec> {
   const prefix = plainPrefix(route.key);
   const qualified = route.entries(QUALIFIED);
-  const nextHops = hopsOf(route).map(({ hop }) => hop);
+  const nextHops = hopsOf(route).map(({ hop, node }) => ({
+    ...hop,
+    preference: node.number("preference"),
+    tag: node.number("tag") ?? route.number(TAG),
+  }));
   const other =
     OTHER_TARGETS.find((each) => route.exists(each)) ?? OTHER_HOPS.find((each) => keysOf(route, each).length > 0);
-  const isRanked = qualified.some((hop) => hop.exists("preference") || hop.exists("metric"));
-  const obstacle =
-    inheritedFrom(root, route) ??
-    inheritedFrom(root, table, ["defaults"]) ??
-    (other && `the kind has no field for "${other}"`) ??
-    (isRanked ? "a next hop has its own preference or metric" : undefined);
+  const isRanked = qualified.some((hop) => hop.exists("metric"));
+  const obstacle = obstacles(
+    inheritedFrom(root, route),
+    inheritedFrom(root, table, ["defaults"]),
+    other && `the kind has no field for "${other}"`,
+    isRanked && "a next hop has its own metric",
+  );
   return described(
     routeKind,
     { subject: named(prefix, vrf), nodes: [route], obstacle },
@@ -108,6 +116,7 @@ function readRoute(root: ConfigNode, table: ConfigNode, route: ConfigNode, vrf: 
       vrf,
       nextHops: nextHops.length > 0 ? nextHops : undefined,
       discard: route.exists("discard") || undefined,
+      reject: route.exists("reject") || undefined,
       preference: route.number(PREFERENCE) ?? table.number(`defaults/${PREFERENCE}`) ?? DEFAULT_PREFERENCE,
       description: route.value("description"),
     },
@@ -124,7 +133,9 @@ function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): vo
     const qualified = route.at(QUALIFIED, route.spelledKey(QUALIFIED, key, plainHop));
     const unit = address === undefined || port === undefined ? undefined : unitName(port);
     const hasSettings = was?.children().some(({ name }) => name !== "name" && name !== "interface") === true;
-    if (unit === undefined && !hasSettings && !qualified.exists()) {
+    const tag = hop.tag === route.number(TAG) && !qualified.exists("tag") ? undefined : hop.tag;
+    if (tag !== hop.tag) route.at("tag").item().set("metric-value", hop.tag);
+    if ((unit ?? tag ?? hop.preference) === undefined && !hasSettings && !qualified.exists()) {
       const text = route.spelledKey("next-hop", key, plainHop);
       route.item("next-hop", text).set("next-hop", text);
       continue;
@@ -132,11 +143,16 @@ function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): vo
     if (stated.has(qualified.text))
       route.refuse("UnsupportedField", "nextHops", "Junos takes an address as a next hop on one interface only");
     stated.add(qualified.succeeds(was).create().item().text);
+    qualified.set("preference", hop.preference);
+    qualified.set("tag", tag);
+    if (hop.preference === undefined && request.spec.preference !== undefined && was?.exists("preference") === true)
+      qualified.remove("preference");
+    for (const plain of route.entries("next-hop")) if (unit === undefined && plainHop(plain.key) === key) plain.drop();
     if (unit !== undefined) qualified.set("interface", qualified.spelled("interface", unit, unitName));
     else if (qualified.exists("interface") || was?.exists("interface") === true) qualified.remove("interface");
   }
   for (const { node } of edit.unwanted) if (!stated.has(node.text)) node.remove();
   if (!addsHops(request)) for (const list of OTHER_HOPS) route.at(list).only();
-  for (const other of [...OTHER_TARGETS, ...(request.spec.discard ? [] : ["discard"])])
+  for (const other of [...OTHER_TARGETS, ...DROPS.filter((drop) => !request.spec[drop])])
     if (route.exists(other)) route.remove(other);
 }

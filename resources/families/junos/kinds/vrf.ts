@@ -79,12 +79,12 @@ export const vrfCapability: Capability<VrfSpec> = {
 };
 
 /** A policy overrides the target of its direction, which overrides the target for both. */
-function targetOf(vrf: ConfigNode, direction: string): string | undefined {
+export function targetOf(vrf: ConfigNode, direction: string): string | undefined {
   if (keysOf(vrf, `vrf-${direction}`).length > 0) return undefined;
   return plainCommunity(vrf.value(`vrf-target/${direction}`) ?? vrf.value("vrf-target/community"));
 }
 
-function setTarget(vrf: ConfigNode, direction: string, target: string, isSymmetric: boolean): void {
+export function setTarget(vrf: ConfigNode, direction: string, target: string, isSymmetric: boolean): void {
   for (const policy of vrf.entries(`vrf-${direction}`)) {
     const message = `vrf-${direction} ${policy.key} overrides a route target; delete it first`;
     if (policy.key === REJECT) policy.remove();
@@ -97,17 +97,17 @@ function setTarget(vrf: ConfigNode, direction: string, target: string, isSymmetr
   shareCommunity(vrf, `vrf-target/${isForBoth ? "community" : direction}`, `target:${community(target)}`);
 }
 
-function shareCommunity(vrf: ConfigNode, path: string, value: string): void {
+export function shareCommunity(vrf: ConfigNode, path: string, value: string): void {
   vrf.share(path, vrf.spelled(path, value, plainCommunity));
 }
 
-function plainCommunity(text: string | undefined): string | undefined {
+export function plainCommunity(text: string | undefined): string | undefined {
   return text
     ?.replace(/^target:/u, "")
     .replace(/^(\d+(?:\.\d+)?)L?(?=:)/u, (whole, asn: string) => String(asPlain(asn) ?? whole));
 }
 
 /** Junos marks a four-byte AS number with L. */
-function community(text: string): string {
+export function community(text: string): string {
   return text.replace(/^\d+(?=:)/u, (asn) => (Number(asn) > 65_535 ? `${asn}L` : asn));
 }

@@ -128,6 +128,7 @@ function formatOf(version: IpVersion): AclFormat {
     ...["protocol", "source-address", "destination-address"].map((leaf) => `${version}/config/${leaf}`),
     ...ENDS.map((end) => `transport/config/${end}-port`),
     ...["type", "code"].map((leaf) => `${icmpOf(version)}/${leaf}`),
+    ...["detail-mode=BUILTIN", "builtin-detail=TCP_ESTABLISHED"].map((leaf) => `transport/config/${leaf}`),
   ];
   return {
     ...EXPLICIT_LAST_RULE,
@@ -171,6 +172,7 @@ function readEntry(entry: ConfigNode, version: IpVersion): AclEntry | string {
     destinationPort: ports("destination"),
     icmpType: icmpType === undefined ? undefined : Number(icmpType),
     icmpCode: code === undefined ? undefined : codes.indexOf(code),
+    established: entry.exists("transport/config/builtin-detail") || undefined,
     log: localValue(entry, "actions/config/log-action") === "LOG_SYSLOG",
   };
 }
@@ -212,6 +214,10 @@ function entryParts(version: IpVersion): EntryPart[] {
         node.set(`${icmpOf(version)}/code`, code);
       },
     },
+    leafPart("established", "transport/config/builtin-detail", (isSet) =>
+      isSet === true ? "TCP_ESTABLISHED" : undefined,
+    ),
+    leafPart("established", "transport/config/detail-mode", (isSet) => (isSet === true ? "BUILTIN" : undefined)),
     leafPart("action", "actions/config/forwarding-action", (action) => (action === "permit" ? "ACCEPT" : "DROP")),
     leafPart("log", "actions/config/log-action", (log) => (log === true ? "LOG_SYSLOG" : undefined)),
   ];

@@ -7,23 +7,21 @@ import {
   type PeerSession,
   type PeerSpec,
   type RouteFilter,
+  VPN_FAMILIES,
   instanceLabel,
-  keepaliveOf,
   peerKind,
 } from "../../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../../../kinds/fields.ts";
+import { IP_VERSIONS, type IpVersion, allOf, ipVersionOf } from "../../../kinds/fields.ts";
 import { named } from "../../../kinds/kind.ts";
 import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { wantedNeighbors } from "../../../mapping/neighbors.ts";
-import type { Scalar } from "../../../mapping/location.ts";
 import { keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { peerSubject } from "../../../status.ts";
 import {
   ACCEPT_ALL,
   POLICY,
-  acceptAll,
   acceptsAll,
   bgpOf,
   bgpProtocol,
@@ -35,21 +33,30 @@ import {
   unreadProcesses,
 } from "./bgp.ts";
 import { ownedEntry } from "../entries.ts";
-import { addressKey, flag, foundAs, holds, valuesAt, withoutModule } from "../found.ts";
+import { addressKey, foundAs, holds, valuesAt, withoutModule } from "../found.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { inexpressible } from "../../../mapping/unread-fields.ts";
 import { defaultInstance, isEos, networkInstance, routingInstances } from "../network.ts";
 import { peerStatus } from "../status.ts";
+import { FAMILY_NAMES } from "../protocols.ts";
+import {
+  HOLD_TIME,
+  MULTIHOP,
+  PASSWORD,
+  POLICIES,
+  acceptIn,
+  activate,
+  chainLists,
+  inherited,
+  policyConfig,
+  readSession,
+  sendCommunities,
+  setChains,
+  setSession,
+} from "../session.ts";
+import { isSameSpec } from "../../../mapping/whole-objects.ts";
 
 const NEIGHBOR = "neighbors/neighbor";
-const POLICIES = "apply-policy/config";
-const HOLD_TIME = "timers/config/hold-time";
-const KEEPALIVE = "timers/config/keepalive-interval";
-const MULTIHOP = "ebgp-multihop/config/enabled";
-const TTL = "ebgp-multihop/config/multihop-ttl";
-const CLIENT = "route-reflector/config/route-reflector-client";
-const LOCAL_ADDRESS = "transport/config/local-address";
-const PASSWORD = "config/auth-password";
 
 interface Session {
   readonly root: ConfigNode;
@@ -77,15 +84,27 @@ export const peerCapability: Capability<PeerSpec> = {
     const request = peerRequest(given);
     const { spec, existing } = request;
     const session = neighbor(request);
-    setSession(session, request);
+    const { peer, levels, global } = session;
+    setSession(
+      peer,
+      levels,
+      { ...spec, peerAs: spec.inheritsAs === true ? undefined : spec.peerAs },
+      existing === undefined,
+    );
+    peer.set("config/peer-group", spec.group, "group");
+    if (spec.group !== undefined) levels[1]?.for("group").require(`BGP group ${spec.group}`, "config/peer-group-name");
+    if (spec.vpnFamilies !== undefined) activate(global, [peer, ...levels.slice(1)], VPN_FAMILIES, spec.vpnFamilies);
+    if (spec.vpnFamilies?.length && (existing ?? spec.group) === undefined) sendCommunities(peer);
     refuseUnfilteredFamilies(request, (version) => filtersOf(session, version));
     setFamilies(session, request);
     const versions = spec.addressFamilies ?? filteredFamilies(session, true);
     for (const direction of DIRECTIONS) {
       const field = `${direction}Policy` as const;
       const policy = spec[field];
+      setOtherPolicies(session, versions, direction, request);
+      if (spec[`${direction}Chain`] !== undefined || versions.length === 0) continue;
       if (policy !== undefined) setPolicy(session, versions, { direction, field, policy }, request);
-      else if (existing === undefined) acceptEverything(session, versions, direction);
+      else if ((existing ?? spec.group) === undefined) acceptEverything(session, versions, direction);
       else openAddedFamilies(session, versions, direction, request);
       const isClosed = ({ policies, otherwise }: RouteFilter): boolean =>
         policies.length === 0 && otherwise !== "accept";
@@ -102,8 +121,12 @@ export const peerCapability: Capability<PeerSpec> = {
 };
 
 /** EOS keeps the groups of all VRFs in the default instance. */
-function sessionOf(request: ReadRequest, bgp: ConfigNode, peer: ConfigNode): Session {
-  const name = peer.value("config/peer-group");
+function sessionOf(
+  request: ReadRequest,
+  bgp: ConfigNode,
+  peer: ConfigNode,
+  name = peer.value("config/peer-group"),
+): Session {
   const session = { root: request.root, global: bgp.at("global"), peer };
   if (name === undefined) return { ...session, levels: [peer] };
   const own = bgp.at("peer-groups/peer-group", name);
@@ -118,16 +141,12 @@ function neighbor(request: ResourceRequest<PeerSpec>): Session {
   if (existing === undefined) bgp.at("global/config/as").require(instanceLabel(spec));
   protocol.dependOn("config/identifier", "config/name", "bgp/global/config/as");
   const keys = { "neighbor-address": addressKey(bgp, NEIGHBOR, spec.address) };
-  return sessionOf(request, bgp, ownedEntry(bgp.for("address"), NEIGHBOR, keys));
-}
-
-function inherited(levels: readonly ConfigNode[], path: string): string | undefined {
-  return levels.map((level) => level.value(path)).find((value) => value !== undefined);
+  return sessionOf(request, bgp, ownedEntry(bgp.for("address"), NEIGHBOR, keys), spec.group);
 }
 
 function readPeer(session: Session, vrf: string | undefined): Found<PeerSpec> | Unread {
   const { peer, levels } = session;
-  const number = (path: string): number | undefined => levels.find((level) => level.exists(path))?.number(path);
+
   const filters = filteredFamilies(session, false).flatMap((version) => filtersOf(session, version));
   const policy = (direction: Direction): string | undefined =>
     common(
@@ -137,15 +156,10 @@ function readPeer(session: Session, vrf: string | undefined): Found<PeerSpec> | 
     );
   const fields = {
     address: peer.key,
-    peerAs: asPlain(inherited(levels, "config/peer-as")),
+    ...readSession(peer, levels),
     vrf,
-    description: peer.value("config/description"),
+    group: peer.value("config/peer-group"),
     enabled: inherited(levels, "config/enabled") !== "false",
-    localAddress: inherited(levels, LOCAL_ADDRESS),
-    password: peer.value(PASSWORD) === "" ? undefined : peer.secret(PASSWORD),
-    holdTime: number(HOLD_TIME),
-    multihop: !peer.supports(MULTIHOP) || inherited(levels, MULTIHOP) === "true" ? number(TTL) : undefined,
-    routeReflectorClient: flag(inherited(levels, CLIENT)),
     addressFamilies: IP_VERSIONS.filter((version) => isActive(session, version)),
     importPolicy: policy("import"),
     exportPolicy: policy("export"),
@@ -212,12 +226,6 @@ function chainHolder(session: Session, version: string, direction: Direction): C
   return policyLevels(session, version).find((level) => valuesAt(level, `${direction}-policy`).length > 0);
 }
 
-/** Where a resource writes policies. */
-function policyConfig(peer: ConfigNode, version: string): ConfigNode {
-  const config = familyAt(peer, version).at(POLICIES);
-  return config.supports("") ? config : peer.at(POLICIES);
-}
-
 function filtersOf<Family extends string>(session: Session, family: Family): RouteFilter<Family>[] {
   return DIRECTIONS.map((direction) => filterOf(session, family, direction));
 }
@@ -237,44 +245,6 @@ function filterOf<Family extends string>(session: Session, family: Family, direc
   // A vendor's route map ends with a denial. Without one, EOS and NX-OS accept all routes, and IOS-XR only from iBGP.
   if (holder !== undefined) return { family, direction, policies, otherwise: "reject" };
   return { family, direction, policies, otherwise: isEos(session.root) ? "accept" : "unknown" };
-}
-
-function setSession({ peer, levels }: Session, { spec, existing }: PeerRequest): void {
-  /** Writes nothing if the neighbor inherits the value, or if it is `implied`. Tells whether the value is new. */
-  const set = (
-    path: string,
-    value: Scalar | undefined,
-    field: string,
-    meaning: (text: string) => unknown = String,
-    implied?: string,
-  ): boolean => {
-    if (value === undefined) return false;
-    const present = inherited(levels, path) ?? implied;
-    const isNew = present === undefined || meaning(present) !== meaning(String(value));
-    const isDefault = !peer.exists(path) && peer.defaultOf(path) === String(value);
-    // The model's default is in effect only if the group has no other value.
-    if (isDefault && isNew && present !== undefined) peer.for(field).setExplicitly(path, value);
-    else if (isNew || peer.exists(path)) peer.set(path, peer.spelled(path, value, meaning), field);
-    if (isDefault && present === undefined) peer.deviates(field);
-    return isNew;
-  };
-  set("config/peer-as", spec.peerAs, "peerAs", asPlain);
-  peer.set("config/description", spec.description, "description");
-  // Where the model has the default, an existing peer requires it, so that a shutdown is seen.
-  const isStated =
-    existing === undefined ? peer.supports("config/enabled") : peer.effective("config/enabled") === "true";
-  set("config/enabled", spec.enabled, "enabled", String, isStated ? undefined : "true");
-  peer.set(PASSWORD, spec.password, "password");
-  set(LOCAL_ADDRESS, spec.localAddress, "localAddress", plainAddress);
-  const keepalive = keepaliveOf(spec);
-  if (
-    set(HOLD_TIME, spec.holdTime, "holdTime", Number) ||
-    (keepalive !== undefined && holds(peer, KEEPALIVE, keepalive))
-  )
-    peer.set(KEEPALIVE, keepalive, "holdTime");
-  if (spec.multihop !== undefined && peer.supports(MULTIHOP)) set(MULTIHOP, true, "multihop");
-  set(TTL, spec.multihop, "multihop");
-  set(CLIENT, spec.routeReflectorClient, "routeReflectorClient", String, "false");
 }
 
 /** A family that is not listed is switched off wherever the device might activate it. */
@@ -369,7 +339,7 @@ function acceptEverything(session: Session, versions: readonly IpVersion[], dire
   const open = versions.filter(
     (version) => filterOf(session, version, direction).policies.length === 0 || isOpened(session, version, direction),
   );
-  for (const version of open) acceptInFamily(session, version, direction);
+  for (const version of open) acceptIn(session.root, session.peer, version, direction);
   if (repeatsAtNeighbor(session, direction) && open.length === versions.length)
     peer.set(`${POLICIES}/${leaf}`, "ACCEPT_ROUTE");
 }
@@ -384,17 +354,18 @@ function openAddedFamilies(
   if (spec.addressFamilies === undefined) return;
   for (const version of previous?.addressFamilies ?? [])
     if (versions.includes(version) && isOpened(session, version, direction))
-      acceptInFamily(session, version, direction);
+      acceptIn(session.root, session.peer, version, direction);
   const present = (existing?.filters ?? []).filter((each) => each.direction === direction);
   if (present.length === 0 || present.some((each) => each.policies.length > 0 || each.otherwise !== "accept")) return;
   for (const version of versions) {
     const { policies, otherwise } = filterOf(session, version, direction);
     const isAdded = present.every(({ family }) => family !== version) && !familyAt(session.peer, version).exists();
-    if (isAdded && policies.length === 0 && otherwise !== "accept") acceptInFamily(session, version, direction);
+    if (isAdded && policies.length === 0 && otherwise !== "accept")
+      acceptIn(session.root, session.peer, version, direction);
   }
 }
 
-/** By a service, with `acceptInFamily`. */
+/** By a service, with `acceptIn`. */
 function isOpened({ peer }: Session, version: IpVersion, direction: Direction): boolean {
   const config = policyConfig(peer, version);
   const leaf = config.at(`default-${direction}-policy`);
@@ -402,8 +373,21 @@ function isOpened({ peer }: Session, version: IpVersion, direction: Direction): 
   return config.entries(`${direction}-policy`).some(({ key, isUnowned }) => key === ACCEPT_ALL && !isUnowned);
 }
 
-function acceptInFamily({ root, peer }: Session, version: IpVersion, direction: Direction): void {
-  const config = policyConfig(peer, version);
-  if (config.supports(`default-${direction}-policy`)) config.set(`default-${direction}-policy`, "ACCEPT_ROUTE");
-  else if (config.supports(`${direction}-policy`)) config.set(`${direction}-policy`, acceptAll(root));
+/** For a list of policies, and for the VPN families. */
+function setOtherPolicies(
+  session: Session,
+  versions: readonly IpVersion[],
+  direction: Direction,
+  { root, spec, existing }: PeerRequest,
+): void {
+  const { vpnFamilies = [] } = spec;
+  const chain = spec[`${direction}Chain`] ?? allOf(spec[`${direction}Policy`]);
+  const families = [...(spec[`${direction}Chain`] ? versions : []), ...vpnFamilies].filter(
+    (family) =>
+      chainLists(session.peer, [family], direction)[0]?.values().length !== 0 ||
+      !isSameSpec(filterOf(session, FAMILY_NAMES[family], direction).policies, chain),
+  );
+  if (chain.length > 0 && families.length > 0) setChains(root, session.peer, families, { direction, chain });
+  if (chain.length === 0 && (existing ?? spec.group) === undefined)
+    for (const family of vpnFamilies) acceptIn(root, session.peer, family, direction);
 }

@@ -1,6 +1,6 @@
 /** The BGP process of a network instance. */
 import { type Capability, type ReadRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
-import { type BgpSpec, bgpKind } from "../../../kinds/bgp.ts";
+import { type AddressFamily, type BgpSpec, bgpKind } from "../../../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
 import { named } from "../../../kinds/kind.ts";
 import { asPlain } from "../../../kinds/notation.ts";
@@ -17,7 +17,7 @@ import { ownedEntry, sharedEntry } from "../entries.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { flag, foundAs, helper, holds, withoutModule, valuesAt } from "../found.ts";
 import { INSTANCES, isEos, networkInstance, routingInstances } from "../network.ts";
-import { protocolsIn, staticName } from "../protocols.ts";
+import { FAMILY_NAMES, protocolsIn, staticName } from "../protocols.ts";
 
 export const POLICY = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
 export const ACCEPT_ALL = "tenure-accept";
@@ -156,11 +156,11 @@ export function familyAt(parent: ConfigNode, family: string): ConfigNode {
   return parent.at("afi-safis/afi-safi", `${family.toUpperCase()}${/^ipv[46]$/u.test(family) ? "_UNICAST" : ""}`);
 }
 
-export function familyEntry(parent: ConfigNode, version: IpVersion): ConfigNode {
-  return sharedEntry(parent, "afi-safis/afi-safi", { "afi-safi-name": `${version.toUpperCase()}_UNICAST` });
+export function familyEntry(parent: ConfigNode, version: AddressFamily): ConfigNode {
+  return sharedEntry(parent, "afi-safis/afi-safi", { "afi-safi-name": FAMILY_NAMES[version].toUpperCase() });
 }
 
-export function enableFamily(parent: ConfigNode, version: IpVersion): void {
+export function enableFamily(parent: ConfigNode, version: AddressFamily): void {
   helper(familyEntry(parent.for("addressFamilies"), version), "config/enabled", true, true);
 }
 

@@ -116,6 +116,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
     }
   },
   replaces: (_, present) => (trunkOf(present)?.vlans === "all" ? ["switchport.vlans"] : []),
+  unsupported: { anycastGateway: "EVPN is not mapped for this family" },
   delete: ownedNodesOnly,
   status: interfaceStatus,
   notes: { mtu: "IP MTU; port mtu + 14 (trunk: 18), except on EOS and NX-OS" },

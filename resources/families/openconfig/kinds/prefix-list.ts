@@ -50,6 +50,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
       ownedEntry(set, "prefixes/prefix", { "ip-prefix": prefix, "masklength-range": range }).item();
     }
   },
+  lacks: { forPackets: "ACLs of this family take no prefix list" },
   delete: (request) => [prefixSet(request)],
   notes: { entries: "permit only, without sequence" },
 };

@@ -1,12 +1,23 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
-import { isAscending } from "../../../kinds/fields.ts";
-import { PROTOCOLS, type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
+import { allOf, isAscending } from "../../../kinds/fields.ts";
+import { type PolicySpec, type PolicyStatement, type Protocol, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { checked, isSameSpec, localValue, unknownSetting, unlessEmpty } from "../../../mapping/whole-objects.ts";
+import {
+  checked,
+  isSameSpec,
+  localValue,
+  nameList,
+  obstacles,
+  unknownSetting,
+  unlessEmpty,
+} from "../../../mapping/whole-objects.ts";
 import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { ownedEntry } from "../entries.ts";
 import { isEos } from "../network.ts";
 import { PREFIX_SETS } from "./prefix-list.ts";
+import { BGP_FEATURES, BGP_NODES, readBgpFields, writeBgpFields } from "../policy-bgp.ts";
+import { hasOnly, keyWith } from "../../../mapping/policy-fields.ts";
+import { LIST_MEMBER } from "../../../mapping/list-members.ts";
 
 const POLICIES = "openconfig-routing-policy:routing-policy/policy-definitions/policy-definition";
 const STATEMENTS = "statements/statement";
@@ -28,7 +39,13 @@ const QUALIFIERS = [
   { leaf: MED_ACTION, value: "SET", of: MED },
   { leaf: `${BGP}/set-as-path-prepend-type/config/asn-prepend-type`, value: "SINGLE", of: `${PREPEND}/asn` },
 ];
+const CALL = "conditions/config/call-policy";
+const OTHER_SOURCES = { ospf: "OSPF", isis: "ISIS", aggregate: "LOCAL_AGGREGATE" };
+const ALL_SOURCES: Readonly<Partial<Record<Protocol, string>>> = { ...SOURCES, ...OTHER_SOURCES };
 const KNOWN = [
+  CALL,
+  ...BGP_NODES,
+  ...Object.values(OTHER_SOURCES).map((source) => `${PROTOCOL}=${source}`),
   "config/name",
   PREFIX_SET,
   ...QUALIFIERS.map(({ leaf, value }) => `${leaf}=${value}`),
@@ -51,12 +68,14 @@ export const policyCapability: Capability<PolicySpec> = {
       const last = lastAction(policy);
       const statements = (last === undefined ? entries : entries.slice(0, -1)).map(readStatement);
       const unknown = unknownSetting(policy, ["config/name", `${TYPE}=ROUTE_MAP`, "statements"]);
-      const [problem] =
-        unknown === undefined ? entries.flatMap((each) => problemOf(each) ?? []) : [`it has ${unknown}`];
+      const problem = obstacles(unknown && `it has ${unknown}`, ...entries.map(problemOf));
       return checked(policyKind, { name: policy.key, statements, otherwise: last ?? implied(root) }, [policy], problem);
     }),
   ensure(request) {
     const { root, spec, existing, present, exclusive } = request;
+    const protocols = root.supports(`${POLICIES}/${STATEMENTS}/${PROTOCOL}`) ? Object.keys(OTHER_SOURCES) : [];
+    if (!hasOnly(request, [...BGP_FEATURES, "match.policy", ...protocols.map((each) => `match.protocol ${each}`)]))
+      return;
     warnOfHiddenStatements(request);
     const policy = definition(request).for("statements").only();
     const before = present?.nodes?.[0] ?? policy;
@@ -88,6 +107,7 @@ export const policyCapability: Capability<PolicySpec> = {
     }
     if (exclusive === true && statements.length === 0) policy.exclusive([STATEMENTS]);
   },
+  needsAnyEntry: LIST_MEMBER,
   delete: (request) => [definition(request)],
   notes: { statements: "on EOS, named with ascending numbers", otherwise: `statement ${LAST}; no continue on EOS` },
 };
@@ -100,16 +120,20 @@ function implied(root: ConfigNode): "reject" | "continue" {
   return isEos(root) ? "reject" : "continue";
 }
 
-function lastAction(policy: ConfigNode): PolicyStatement["action"] | undefined {
+function lastAction(policy: ConfigNode): PolicySpec["otherwise"] {
   const entry = policy.entries(STATEMENTS).at(-1);
   if (entry?.key !== LAST || problemOf(entry) !== undefined) return undefined;
   const { match, set, action } = readStatement(entry);
-  return (match ?? set) === undefined ? action : undefined;
+  return (match ?? set) === undefined && action !== "next-policy" ? action : undefined;
 }
 
 function problemOf(entry: ConfigNode): string | undefined {
   // A MED can also be relative, or the IGP metric.
-  const unknown = entry.exists(MED) && entry.number(MED) === undefined ? MED : unknownSetting(entry, KNOWN);
+  const unknown = nameList([
+    entry.exists(MED) && entry.number(MED) === undefined ? MED : undefined,
+    unknownSetting(entry, KNOWN),
+    readBgpFields(entry).problem,
+  ]);
   if (unknown !== undefined) return `statement ${entry.key} has ${unknown}`;
   return /^(?:ACCEPT|REJECT)_ROUTE$/u.test(entry.value(RESULT) ?? "")
     ? undefined
@@ -122,13 +146,17 @@ function readStatement(entry: ConfigNode): PolicyStatement {
     localValue(entry, `${INSTANCE}/protocol-identifier`) ??
     entry.value(`${INSTANCE}/protocol-name`);
   const [asn, count] = [entry.number(`${PREPEND}/asn`), entry.number(`${PREPEND}/repeat-n`)];
+  const bgp = readBgpFields(entry);
   return {
     name: entry.key,
     match: unlessEmpty({
       prefixList: entry.value(PREFIX_SET),
-      protocol: PROTOCOLS.find((each) => SOURCES[each] === source),
+      protocol: keyWith(ALL_SOURCES, source),
+      policy: entry.value(CALL),
+      ...bgp.match,
     }),
     set: unlessEmpty({
+      ...bgp.set,
       localPreference: entry.number(`${BGP}/config/set-local-pref`),
       med: entry.number(MED),
       // Without a number the device prepends its own, which the kind cannot say: it refuses AS 0.
@@ -154,7 +182,10 @@ function setStatement(root: ConfigNode, entry: ConfigNode, was: ConfigNode, stat
   const byInstance = [`${INSTANCE}/protocol-identifier`, `${INSTANCE}/protocol-name`];
   const used = [PROTOCOL, ...byInstance].filter((leaf) => was.exists(leaf));
   for (const leaf of used.length > 0 ? used : entry.supports(PROTOCOL) ? [PROTOCOL] : byInstance)
-    entry.set(leaf, protocol && SOURCES[protocol]);
+    for (const each of allOf(protocol)) entry.set(leaf, ALL_SOURCES[each]);
+  for (const name of allOf(statement.match?.policy))
+    entry.set(CALL, root.for("statements").at(POLICIES, name).require(`policy ${name}`, "config/name").key);
+  writeBgpFields(root.for("statements"), entry, was, statement);
   entry.set(`${BGP}/config/set-local-pref`, localPreference);
   if (med !== undefined && entry.supports(MED_ACTION) && (!was.exists(MED) || was.exists(MED_ACTION)))
     entry.set(MED_ACTION, "SET");

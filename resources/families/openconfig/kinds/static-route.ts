@@ -7,8 +7,11 @@ import {
   type PresentHop,
   type WantedHop,
   editHops,
+  hopValue,
   inheritLeaf,
   keepsOtherHops,
+  rankedHops,
+  refuseHopFields,
   takeIndex,
 } from "../../../mapping/next-hops.ts";
 import { checked, isSameSpec, localValue } from "../../../mapping/whole-objects.ts";
@@ -18,9 +21,11 @@ import { platformOf } from "../platforms.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
 import { allProtocols, protocolsIn, staticName } from "../protocols.ts";
 import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
+import { common } from "../../../mapping/common-value.ts";
 
 const ROUTES = "static-routes/static";
 const HOPS = "next-hops/next-hop";
+const TAG = "config/set-tag";
 const DROP = "DROP";
 
 export const routeCapability: Capability<RouteSpec> = {
@@ -29,12 +34,19 @@ export const routeCapability: Capability<RouteSpec> = {
       protocol.entries(ROUTES).map((route) => {
         const entries = route.entries(HOPS);
         const hops = entries.map(readHop);
+        const { nextHops, preference } = rankedHops(
+          entries.map((each) => ({
+            ...readHop(each),
+            preference: each.number("config/preference"),
+            tag: route.number(TAG) === 0 ? undefined : route.number(TAG),
+          })),
+        );
         const description = route.value("config/description");
         const spec = {
           prefix: plainPrefix(route.key),
           vrf,
-          ...(isSameSpec(hops, [{ address: DROP }]) ? { discard: true as const } : { nextHops: hops }),
-          preference: entries[0]?.number("config/preference"),
+          ...(isSameSpec(hops, [{ address: DROP }]) ? { discard: true as const } : { nextHops }),
+          preference,
           description: description === "" ? undefined : description,
         };
         return unreadIfAbsent(checked(routeKind, spec, [route], problemOf(entries)), {
@@ -49,12 +61,15 @@ export const routeCapability: Capability<RouteSpec> = {
     })),
   ],
   ensure(request) {
-    const { root, spec, previous, present } = request;
+    const { root, spec, present } = request;
     const route = routeEntry(request);
     route.set("config/description", spec.description, "description");
     const parent = route.for(spec.discard ? "discard" : "nextHops");
     const [now, before] = [hopsOf(parent), present?.nodes?.flatMap(hopsOf) ?? []];
     const edit = editHops(request, { now, before, discard: { address: DROP } });
+    const tag = common(edit.wanted.map(({ hop, isListed }) => (isListed ? hop.tag : route.number(TAG))));
+    if (tag === undefined) refuseHopFields(request, "tag");
+    route.set(TAG, tag, "nextHops");
     const taken = new Set([...now, ...before].map(({ node }) => node.key));
     const stated = edit.wanted.map((wanted) => {
       const { hop, node, was, isListed } = wanted;
@@ -63,9 +78,9 @@ export const routeCapability: Capability<RouteSpec> = {
       const entry = isListed ? ownedEntry(parent, HOPS, { index }).item().succeeds(was) : parent.at(HOPS, index);
       if (isListed) setHop(root, entry, wanted);
       if (node === undefined && hop.address === DROP) entry.only();
-      entry.set("config/preference", spec.preference, "preference");
-      if ((spec.preference ?? previous?.preference) === undefined)
-        inheritLeaf(entry, "config/preference", wanted, edit);
+      const preference = hopValue(request, wanted, "preference");
+      entry.set("config/preference", preference.value, "preference");
+      if (preference.isInherited) inheritLeaf(entry, "config/preference", wanted, edit);
       for (const leaf of ["config/metric", "config/recurse"]) inheritLeaf(entry, leaf, wanted, edit);
       return entry.key;
     });
@@ -77,7 +92,12 @@ export const routeCapability: Capability<RouteSpec> = {
   },
   delete: (request) => (keepsOtherHops(request) ? [] : [routeEntry(request)]),
   replaces: () => ["nextHops"],
-  notes: { preference: "not in older modules", description: "not in older modules or on EOS" },
+  lacks: { reject: "OpenConfig has no such next hop; use discard" },
+  notes: {
+    nextHops: "one tag for all",
+    preference: "not in older modules",
+    description: "not in older modules or on EOS",
+  },
 };
 
 function setHop(root: ConfigNode, entry: ConfigNode, { hop, node, was }: WantedHop): void {
@@ -129,10 +149,8 @@ function readHop(entry: ConfigNode): NextHop {
 }
 
 function problemOf(hops: readonly ConfigNode[]): string | undefined {
-  const ranks = new Set(
-    hops.map((each) => [each.value("config/preference"), each.number("config/metric") ?? 0].join()),
-  );
-  if (ranks.size > 1) return "its next hops differ in preference or metric";
+  const ranks = new Set(hops.map((each) => each.number("config/metric") ?? 0));
+  if (ranks.size > 1) return "its next hops differ in metric";
   const leaks = hops.some((each) =>
     each
       .at("config")

@@ -15,20 +15,24 @@ import {
   type EntryPart,
   ensureEntries,
   leafPart,
+  listPart,
   plainLast,
   readAcl,
+  requirePacketLists,
   unreadAcl,
 } from "../../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { ACL, attachFilter, bindingsByFilter } from "../acl-binding.ts";
 import { leafsOf, unknownLeaf } from "../values.ts";
+import { packetList } from "./prefix-list.ts";
+import { LIST_MEMBER } from "../../../mapping/list-members.ts";
 
 const LAST = 65_535;
 const SIDES = ["source", "destination"] as const;
 /** The filters of these names have a fixed purpose. */
 const RESERVED = /^(?:system|capture)$/u;
 const ENTRY_LEAFS =
-  /^(?:sequence-id|description|action\/(?:(?:accept\/|drop\/)?log|collect-stats)|match\/(?:ipv[46]\/|transport\/)?(?:protocol|next-header|icmp6?\/(?:type|code)|\w+-ip\/prefix|\w+-port\/.*))$/u;
+  /^(?:sequence-id|description|action\/(?:(?:accept\/|drop\/)?log|collect-stats)|match\/(?:ipv[46]\/|transport\/)?(?:protocol|next-header|icmp6?\/(?:type|code)|tcp-flags|\w+-ip\/prefix(?:-list)?|\w+-port\/.*))$/u;
 
 export const aclCapability: Capability<AclSpec> = {
   read({ root }) {
@@ -49,9 +53,11 @@ export const aclCapability: Capability<AclSpec> = {
     const { root, spec } = request;
     const { name, version } = spec;
     if (RESERVED.test(name)) root.refuse("InvalidArgument", "name", `SR Linux reserves ${name}; choose another name`);
+    requirePacketLists(spec, (list) => packetList(root.for("entries"), version, list));
     ensureEntries(request, formatOf(root, version), filterEntry(root, spec));
     attachFilter(root.for("attach"), filterEntry(root, spec).for("attach"), spec);
   },
+  needsAnyEntry: LIST_MEMBER,
   delete: ({ root, spec }) => [filterEntry(root, spec)],
   notes: { entries: "no name", otherwise: "deny is entry 65535", attach: "to a subinterface; PORT means PORT.0" },
 };
@@ -136,7 +142,13 @@ function readEntry(entry: ConfigNode, paths: Paths): AclEntry | string {
   const [sourcePort, destinationPort] = ports.map(readPorts);
   const codes = entry.entries(`${paths.icmp}/code`).map(({ key }) => Number(key));
   if (codes.length > 1) return "matches several ICMP codes";
+  const flags = entry.value(`${paths.transport}/tcp-flags`);
+  if (flags !== undefined && !/^(?:ack\|rst|rst\|ack)$/u.test(flags.replace(/[()]/gu, "")))
+    return `matches the TCP flags ${flags}`;
   return {
+    established: flags === undefined ? undefined : true,
+    sourcePrefixList: ip.values("source-ip/prefix-list")[0],
+    destinationPrefixList: ip.values("destination-ip/prefix-list")[0],
     description: entry.value("description"),
     action: action === "accept" ? "permit" : "deny",
     protocol: protocol === undefined ? undefined : ipProtocol(protocol),
@@ -177,10 +189,12 @@ function entryParts(paths: Paths): EntryPart[] {
     leafPart("protocol", `${paths.ip}/protocol|next-header`, (protocol) =>
       protocol === "icmpv6" ? "icmp6" : protocol,
     ),
+    leafPart("established", `${paths.transport}/tcp-flags`, (isSet) => (isSet === true ? "ack|rst" : undefined)),
     leafPart("icmpType", `${paths.icmp}/type`),
     leafPart("icmpCode", `${paths.icmp}/code`),
     ...SIDES.flatMap((side): EntryPart[] => [
       leafPart(side, `${paths.ip}/${side}-ip/prefix`),
+      listPart(`${side}PrefixList`, `${paths.ip}/${side}-ip/prefix-list`),
       {
         fields: [`${side}Port`],
         nodes: new RegExp(`/${side}-port/`, "u"),

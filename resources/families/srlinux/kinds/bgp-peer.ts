@@ -5,33 +5,32 @@
 import type { Capability, ResourceRequest } from "../../../family.ts";
 import {
   DIRECTIONS,
+  type Direction,
   type PeerPolicy,
   type PeerSpec,
+  VPN_FAMILIES,
   instanceLabel,
-  keepaliveOf,
   peerPolicies,
 } from "../../../kinds/bgp.ts";
-import { IP_VERSIONS, type IpVersion } from "../../../kinds/fields.ts";
+import { IP_VERSIONS, type IpVersion, allOf } from "../../../kinds/fields.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { guardName, needsGuard, warnOfExports, warnOfOpenEnd, warnOfNewGuard } from "../../../mapping/export-guard.ts";
-import type { Scalar } from "../../../mapping/location.ts";
 import { keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
-import { ACCEPT_ALL, ensureGuard, exportRoutes, foreignIn, isOpen, rulesOf, takesGuard } from "../export-policies.ts";
+import { ensureGuard, foreignIn, isOpen, openPolicy, rulesOf, takesGuard } from "../export-policies.ts";
 import {
   GROUP,
-  KEEPALIVE,
   type Levels,
   type Neighbor,
-  PEER_FIELDS,
   acceptsByDefault,
   activeFamilies,
   addressFamily,
   chainOf,
   filtersOf,
   isActive,
+  levelsOf,
   otherFamilies,
   ownerOf,
   policiesAt,
@@ -39,12 +38,14 @@ import {
   policyOwner,
   policyScopes,
   readPeers,
-  levelsOf,
 } from "../neighbor.ts";
 import { networkInstance } from "../network.ts";
 import { peerStatus } from "../status.ts";
-import { adminState, isEnabled } from "../values.ts";
+import { FAMILY_NAMES, adminState, isEnabled } from "../values.ts";
 import { POLICY } from "./routing-policy.ts";
+import { NEEDS_POLICY, activate, override, setSession } from "../session.ts";
+import { isSameSpec } from "../../../mapping/whole-objects.ts";
+import { setWholeChain } from "../../../mapping/bgp-groups.ts";
 
 export const peerCapability: Capability<PeerSpec> = {
   read: ({ root, names }) => readPeers(root, names),
@@ -56,12 +57,35 @@ export const peerCapability: Capability<PeerSpec> = {
     const levels = [peer, peerGroup(request, bgp, peer), bgp] as const;
     const neighbor = { root, vrf: spec.vrf, levels };
     peer.set("peer-group", levels[1].key);
-    setSession(levels, spec, existing !== undefined);
+    setSession(
+      root,
+      levels,
+      { ...spec, peerAs: spec.inheritsAs === true ? undefined : spec.peerAs },
+      (existing ?? spec.group) !== undefined,
+    );
+    setEnabled(levels, spec, existing !== undefined);
     setFamilies(levels, request);
     refuseUnfilteredFamilies(request, (family) => filtersOf(neighbor, spec.peerAs, family));
-    for (const version of policyScopes(spec.addressFamilies ?? activeFamilies(levels))) {
+    const versions = spec.addressFamilies ?? activeFamilies(levels);
+    const vpn = (spec.vpnFamilies ?? []).map((each) => FAMILY_NAMES[each]);
+    for (const direction of DIRECTIONS) {
+      const chain = spec[`${direction}Chain`];
+      const single = allOf(spec[`${direction}Policy`]);
+      // The session's policy covers the VPN families that have none of their own.
+      const scopes = chain
+        ? [...vpn, ...(vpn.length > 0 ? versions : policyScopes(versions))]
+        : vpn.filter((each) => single.length > 0 && policiesAt(addressFamily(peer, each), direction).length > 0);
+      for (const family of scopes) setPolicies(neighbor, family, { direction, chain: chain ?? single }, request);
+    }
+    if (
+      vpn.length > 0 &&
+      (existing ?? spec.group ?? spec.exportPolicy ?? spec.exportChain) === undefined &&
+      !acceptsByDefault(levels, spec.peerAs, "export")
+    )
+      root.warn("exportPolicy", NEEDS_POLICY);
+    for (const version of policyScopes(versions)) {
       const written = peerPolicies(spec).map((wanted) => setPolicy(neighbor, version, wanted, request));
-      if (version === undefined) continue;
+      if (version === undefined || spec.exportChain !== undefined) continue;
       const chain = (spec.exportPolicy && written.at(-1)) || chainOf(levels, version, "export");
       const policies = chain.filter((name) => name !== guardName(spec.vrf));
       warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), chain[0] === guardName(spec.vrf));
@@ -69,6 +93,7 @@ export const peerCapability: Capability<PeerSpec> = {
   },
   delete: (request) => [bgpOf(request).for("address").at("neighbor", request.spec.address)],
   status: peerStatus,
+  notes: { bfd: "the subinterface needs BFD too", importPolicy: "23.3: one" },
 };
 
 /** Gives the resulting chain. */
@@ -87,7 +112,7 @@ function setPolicy(
   const isInherited = owner.path[peer.path.length - 1]?.name !== peer.name;
   if (
     isInherited &&
-    request.existing !== undefined &&
+    (request.existing ?? request.spec.group) !== undefined &&
     mayInherit(request, wanted, common(chain) === policy ? chain : policies)
   )
     return chain;
@@ -134,61 +159,58 @@ function peerGroup(
   bgp: ConfigNode,
   peer: ConfigNode,
 ): ConfigNode {
-  const name = configSchema.parse(providerConfig).peerGroup ?? (existing && peer.value("peer-group")) ?? GROUP;
+  const name =
+    spec.group ?? configSchema.parse(providerConfig).peerGroup ?? (existing && peer.value("peer-group")) ?? GROUP;
   const group = bgp.at("group", name);
   const isIntact = DIRECTIONS.every((direction) =>
     isOpen(root, spec.vrf, direction, common(policiesAt(group, direction))),
   );
   if (name !== GROUP || (existing !== undefined && group.exists() && !isIntact))
     return group.require(`BGP group ${name}`);
-  const acceptAll = root.at(POLICY, ACCEPT_ALL).share().share("default-action/policy-result", "accept");
-  return group
-    .share()
-    .share("import-policy", acceptAll.key)
-    .share("export-policy", exportRoutes(root, spec.vrf, "bgp").key);
+  for (const direction of DIRECTIONS) group.share().share(`${direction}-policy`, openPolicy(root, spec.vrf, direction));
+  return group;
 }
 
-/** Sets a leaf of the first level, unless an existing peer inherits that value. */
-function override(
-  levels: readonly ConfigNode[],
-  isExisting: boolean,
-  path: string,
-  value: Scalar | undefined,
-  field: string,
-): void {
-  const owner = ownerOf(levels, path);
-  if (value === undefined) return;
-  if (isExisting && owner !== levels[0] && owner?.value(path) === String(value)) owner.for(field).dependOn(path);
-  else levels[0]?.set(path, value, field);
-}
-
-function setSession(levels: Levels, spec: PeerSpec, isExisting: boolean): void {
-  const [peer, group] = levels;
-  const set = (path: string, value: Scalar | undefined, field: string): void => {
-    override(levels, isExisting, path, value, field);
-  };
-  set("peer-as", spec.peerAs, "peerAs");
-  PEER_FIELDS.write(peer, spec);
+function setEnabled([peer, group]: Levels, spec: PeerSpec, isExisting: boolean): void {
   if (isEnabled(group) || !isExisting || (spec.enabled === false && !isEnabled(peer)))
     peer.set("admin-state", adminState(spec.enabled), "enabled");
   else if (spec.enabled === true)
     peer.refuse("InvalidArgument", "enabled", `BGP group ${group.key} is disabled; enable it first`);
   else if (spec.enabled === false) group.dependOn("admin-state");
-  set("transport/local-address", spec.localAddress, "localAddress");
-  set("timers/hold-time", spec.holdTime, "holdTime");
-  // Without the leaf, the keepalive interval is a third of the hold time.
-  if (!isExisting || ownerOf(levels, KEEPALIVE) !== undefined) set(KEEPALIVE, keepaliveOf(spec), "holdTime");
-  if (spec.multihop !== undefined) set("multihop/admin-state", "enable", "multihop");
-  set("multihop/maximum-hops", spec.multihop, "multihop");
-  if (spec.routeReflectorClient === true || ownerOf(levels, "route-reflector/client") !== undefined)
-    set("route-reflector/client", spec.routeReflectorClient, "routeReflectorClient");
+}
+
+/** For a list of policies, or for the policy of a VPN family. `family` is undefined for the session. */
+function setPolicies(
+  neighbor: Neighbor,
+  family: string | undefined,
+  { direction, chain }: { readonly direction: Direction; readonly chain: readonly string[] },
+  request: PeerRequest,
+): void {
+  const { vrf, levels } = neighbor;
+  const [root, [peer], owner] = [
+    neighbor.root.for(`${direction}Policy`),
+    levels,
+    policyOwner(levels, family, direction),
+  ];
+  const isInherited = owner.path[peer.path.length - 1]?.name !== peer.name;
+  if (isInherited && isSameSpec(policiesOf(neighbor, family, direction), chain)) return;
+  const list = (isInherited ? peer : owner).for(`${direction}Policy`).at(`${direction}-policy`);
+  const isGuarded =
+    direction === "export" && (list.values()[0] === guardName(vrf) || (takesGuard(root) && needsGuard(request)));
+  setWholeChain(list, chain, (name) => root.at(POLICY, name), isGuarded ? ensureGuard(root, vrf) : undefined);
+  if (direction === "export" && family?.startsWith("ipv") === true)
+    warnOfExports(root, chain, foreignIn(root, vrf, chain), isGuarded);
 }
 
 /** A neighbor inherits every address family that it does not disable. */
-function setFamilies(levels: Levels, { spec: { addressFamilies }, existing, leaving }: PeerRequest): void {
+function setFamilies(
+  levels: Levels,
+  { spec: { addressFamilies, vpnFamilies, group: chosen }, existing, leaving }: PeerRequest,
+): void {
   if (addressFamilies === undefined) return;
   const [peer, group, bgp] = levels;
-  const isExisting = existing !== undefined;
+  const isExisting = (existing ?? chosen) !== undefined;
+  if (vpnFamilies !== undefined) activate(levels, VPN_FAMILIES, vpnFamilies);
   for (const version of IP_VERSIONS) {
     const families = levels.map((level) => addressFamily(level, version));
     const isListed = addressFamilies.includes(version);
@@ -198,5 +220,7 @@ function setFamilies(levels: Levels, { spec: { addressFamilies }, existing, leav
       override(families, isExisting, "admin-state", adminState(isListed), "addressFamilies");
   }
   if (!isExisting && group.key === GROUP)
-    for (const family of otherFamilies([bgp])) addressFamily(peer, family).set("admin-state", "disable");
+    for (const family of otherFamilies([bgp]))
+      if (!vpnFamilies?.some((each) => FAMILY_NAMES[each] === family))
+        addressFamily(peer, family).set("admin-state", "disable");
 }

@@ -27,6 +27,7 @@ import {
 } from "../switchport.ts";
 import { adminState, isEnabled } from "../values.ts";
 import { MEMBER_OF } from "./lag.ts";
+import { readAnycast, setAnycast } from "../anycast.ts";
 
 const PLAIN = plainFields({ description: textLeaf("description") });
 
@@ -64,6 +65,7 @@ export const interfaceCapability: Capability<InterfaceSpec> = {
       port.drop("vlan-tagging");
     for (const version of IP_VERSIONS)
       setAddresses(request, subinterface.share().for(version).at(version), spec[version]);
+    setAnycast(subinterface.for("anycastGateway"), request);
     warnOfVirtualAddresses(request);
     joinVrf(root, spec.vrf, nameIn(port, subinterface), previous?.vrf !== undefined);
   },
@@ -117,7 +119,10 @@ function readPort(port: ConfigNode, mtu: PortMtu, instances: Instances): (Found<
     const vlan = ianaTypeOf(port.key) === "l3ipvlan" ? instances.vlanOf(name) : each.number(TAG);
     const hasOtherTags = vlan === undefined && each.exists("vlan/encap") && !each.exists("vlan/encap/untagged");
     const unread = unreadFields({ ...otherAddresses(each), vlan: hasOtherTags && "it matches several tags, or two" });
-    if (!isBridged(each)) return [{ spec: { ...spec, mtu: mtu.readIp(each), vlan }, nodes, ...unread }];
+    if (!isBridged(each))
+      return [
+        { spec: { ...spec, mtu: mtu.readIp(each), vlan, anycastGateway: readAnycast(each, spec) }, nodes, ...unread },
+      ];
     if (switchport === undefined || (switchport.mode === "trunk" && trunkVlan(port, each, instances) === undefined))
       return [{ name, nodes, reason: "it is bridged, but not as one VLAN of a switchport" }];
     return spec.description === undefined && spec.enabled ? [] : [{ spec, nodes }];

@@ -1,22 +1,60 @@
 import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
-import { type PolicySpec, type PolicyStatement, policyKind } from "../../../kinds/policy.ts";
+import { type PolicySpec, type PolicyStatement, type Protocol, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { checked } from "../../../mapping/whole-objects.ts";
+import { checked, obstacles, unlessEmpty } from "../../../mapping/whole-objects.ts";
 import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
-import { leafsOf, unknownLeaf } from "../values.ts";
+import { FAMILY_NAMES, leafsOf, unknownLeaf } from "../values.ts";
 import { PREFIX_SET } from "./prefix-list.ts";
+import { COMMUNITY_SET, PATH_SET, addCommunitySet, addedMembers } from "./bgp-lists.ts";
+import { type Changes, type Match, hasOnly, keyWith } from "../../../mapping/policy-fields.ts";
+import { allOf, oneOrList } from "../../../kinds/fields.ts";
+import { LIST_MEMBER, requireList } from "../../../mapping/list-members.ts";
 
 export const POLICY = "srl_nokia-routing-policy:routing-policy/policy";
 const OTHERWISE = "default-action/policy-result";
 const PREPEND = "action/bgp/as-path/prepend";
 const PREFIX_MATCHES = ["match/prefix-set", "match/prefix/prefix-set"] as const;
 const STATEMENT_LEAFS =
-  /^(?:name|match\/(?:protocol|prefix-set|prefix\/prefix-set)|action\/(?:policy-result|bgp\/(?:(?:local-preference|med)\/set|as-path\/prepend\/.*)))$/u;
+  /^(?:name|match\/(?:protocol|family|call-policy|(?:prefix\/)?prefix-set|bgp\/(?:community-set|(?:as-path\/)?as-path-set))|action\/(?:policy-result|bgp\/(?:(?:local-preference|med|next-hop)\/set|communities\/\w+|as-path\/prepend\/.*)))$/u;
+
+const PATH_MATCHES = ["match/bgp/as-path-set", "match/bgp/as-path/as-path-set"] as const;
+const COMMUNITIES = "action/bgp/communities";
+const NEXT_HOP = "action/bgp/next-hop/set";
+const RESULTS = {
+  accept: "accept",
+  reject: "reject",
+  continue: "next-statement",
+  "next-policy": "next-policy",
+} as const;
+const PROTOCOL_NAMES: Readonly<Partial<Record<Protocol, string>>> = {
+  static: "static",
+  bgp: "bgp",
+  ospf: "ospfv2",
+  isis: "isis",
+  aggregate: "aggregate",
+  evpn: "bgp-evpn",
+  "connected-subnet": "local",
+  "connected-host": "host",
+};
+const FEATURES = [
+  ...[
+    "family",
+    "communityList",
+    "asPathList",
+    "policy",
+    ...Object.keys(PROTOCOL_NAMES).map((each) => `protocol ${each}`),
+  ].map((each) => `match.${each}`),
+  ...["nextHopSelf", "communities", "communityList", "addCommunities", "addCommunityList", "removeCommunityList"].map(
+    (each) => `set.${each}`,
+  ),
+  ...["several match.family", "action continue", "action next-policy"],
+];
 
 export const policyCapability: Capability<PolicySpec> = {
-  read: ({ root }) => root.entries(POLICY).map(readPolicy),
+  read: ({ root }) => root.entries(POLICY).map((policy) => readPolicy(root, policy)),
   ensure(request) {
     const { root, spec, exclusive } = request;
+    if (!hasOnly(request, FEATURES)) return;
     warnOfHiddenStatements(request);
     const policy = root.for("name").at(POLICY, spec.name).create().for("statements").only();
     const names: string[] = [];
@@ -28,7 +66,7 @@ export const policyCapability: Capability<PolicySpec> = {
               [name, "local"],
               [hostName(name), "host"],
             ] as const)
-          : ([[name, match?.protocol]] as const);
+          : ([[name, allOf(match?.protocol).map((each) => PROTOCOL_NAMES[each])[0]]] as const);
       for (const [key, protocol] of parts) {
         names.push(key);
         setStatement(root.for("statements"), policy.at("statement", key).create().item(), statement).set(
@@ -48,6 +86,7 @@ export const policyCapability: Capability<PolicySpec> = {
     if (spec.otherwise !== "continue") policy.set(OTHERWISE, spec.otherwise, "otherwise");
     else if (present?.startsWith("next-") === true) policy.set(OTHERWISE, present, "otherwise");
   },
+  needsAnyEntry: LIST_MEMBER,
   delete: ownedNodesOnly,
   notes: { statements: "connected is two statements, for local and host routes" },
 };
@@ -61,22 +100,22 @@ function hostName(name: string): string {
   return `${name}-host`;
 }
 
-function readPolicy(policy: ConfigNode): Found<PolicySpec> | Unread {
+function readPolicy(root: ConfigNode, policy: ConfigNode): Found<PolicySpec> | Unread {
   const unread = (reason: string): Unread => ({ name: policy.key, nodes: [policy], reason });
   if (!policy.supports(OTHERWISE)) return unread("the modules have no policy-result");
   const extra = unknownLeaf(policy.at("default-action"), /^policy-result$|\/method$/u);
-  if (extra !== undefined) return unread(`its default action has ${extra}`);
+  const problems = [extra && `its default action has ${extra}`];
   const statements: PolicyStatement[] = [];
   const entries = policy.entries("statement");
   for (const [index, entry] of entries.entries()) {
     if (isConnectedPair(entries[index - 1], entry)) continue;
-    const statement = readStatement(entry, isConnectedPair(entry, entries[index + 1]));
-    if (typeof statement === "string") return unread(`statement ${entry.key} ${statement}`);
-    statements.push(statement);
+    const statement = readStatement(root, entry, isConnectedPair(entry, entries[index + 1]));
+    if (typeof statement === "string") problems.push(statement);
+    else statements.push(statement);
   }
   const result = policy.value(OTHERWISE);
   const otherwise = result === "accept" || result === "reject" ? result : "continue";
-  return checked(policyKind, { name: policy.key, statements, otherwise }, [policy]);
+  return checked(policyKind, { name: policy.key, statements, otherwise }, [policy], obstacles(...problems));
 }
 
 /** Connected routes are `local`, but those of loopback addresses are `host`. */
@@ -96,28 +135,80 @@ function isConnectedPair(local: ConfigNode | undefined, host: ConfigNode | undef
 }
 
 /** The statement, or why the kind cannot express it. */
-function readStatement(entry: ConfigNode, isConnected: boolean): PolicyStatement | string {
-  const extra = leafsOf(entry).find((leaf) => !STATEMENT_LEAFS.test(leaf[0]) && !isQualifier(leaf));
-  if (extra !== undefined) return `has ${extra[0]}`;
-  const action = entry.value("action/policy-result");
-  if (action !== "accept" && action !== "reject") return "neither accepts nor rejects";
+function readStatement(root: ConfigNode, entry: ConfigNode, isConnected: boolean): PolicyStatement | string {
+  const action = keyWith(RESULTS, entry.value("action/policy-result"));
   const source = entry.effective("match/protocol");
-  const protocol = isConnected ? "connected" : source === "static" || source === "bgp" ? source : undefined;
-  if (source !== undefined && protocol === undefined) return `matches the protocol ${source}`;
-  const [prefixList, second] = PREFIX_MATCHES.flatMap((path) => entry.value(path) ?? []);
-  if (second !== undefined) return "matches two prefix sets";
-  const [med, asn] = [entry.number("action/bgp/med/set"), entry.number(`${PREPEND}/as-number`)];
-  const count = entry.number(`${PREPEND}/repeat-n`) ?? 1;
-  if (med === undefined && entry.exists("action/bgp/med/set")) return "sets the MED from the IGP";
-  if (asn === undefined && entry.exists(`${PREPEND}/as-number`)) return "prepends the AS number auto";
-  const localPreference = entry.number("action/bgp/local-preference/set");
-  const prepend = asn === undefined ? undefined : { asn, count };
-  return {
-    name: entry.key,
-    ...((prefixList ?? protocol) !== undefined && { match: { prefixList, protocol } }),
-    ...((localPreference ?? med ?? prepend) !== undefined && { set: { localPreference, med, prepend } }),
-    action,
+  const families = entry.values("match/family").map((each) => keyWith(FAMILY_NAMES, each.replace(/^.*:/u, "")));
+  const [prefixLists = [], pathLists = []] = [PREFIX_MATCHES, PATH_MATCHES].map((paths) =>
+    paths.flatMap((path) => entry.values(path)),
+  );
+  const asn = entry.number(`${PREPEND}/as-number`);
+  const [replaced, added] = ["replace", "add"].map((verb) => {
+    const list = entry.value(`${COMMUNITIES}/${verb}`);
+    const members = list === undefined ? undefined : addedMembers(root.at(COMMUNITY_SET, list));
+    return members ? { members } : { list };
+  });
+  const match: Match = {
+    prefixList: prefixLists[0],
+    family: oneOrList(families.filter((each) => each !== undefined)),
+    protocol: isConnected ? "connected" : keyWith(PROTOCOL_NAMES, source),
+    communityList: entry.value("match/bgp/community-set"),
+    asPathList: pathLists[0],
+    policy: entry.values("match/call-policy")[0],
   };
+  const set: Changes = {
+    localPreference: entry.number("action/bgp/local-preference/set"),
+    med: entry.number("action/bgp/med/set"),
+    prepend: asn === undefined ? undefined : { asn, count: entry.number(`${PREPEND}/repeat-n`) ?? 1 },
+    nextHopSelf: entry.value(NEXT_HOP) === "self" || undefined,
+    communities: replaced?.members,
+    communityList: replaced?.list,
+    removeCommunityList: entry.value(`${COMMUNITIES}/remove`),
+    addCommunityList: added?.list,
+    addCommunities: added?.members,
+  };
+  const problems = [
+    ...leafsOf(entry).flatMap((leaf) => (STATEMENT_LEAFS.test(leaf[0]) || isQualifier(leaf) ? [] : `has ${leaf[0]}`)),
+    action === undefined && "neither accepts nor rejects",
+    source !== undefined && match.protocol === undefined && `matches the protocol ${source}`,
+    families.includes(undefined) && "matches another address family",
+    (prefixLists.length > 1 || pathLists.length > 1) && "matches two sets of one type",
+    set.med === undefined && entry.exists("action/bgp/med/set") && "sets the MED from the IGP",
+    asn === undefined && entry.exists(`${PREPEND}/as-number`) && "prepends the AS number auto",
+    !set.nextHopSelf && entry.exists(NEXT_HOP) && "sets the address of the next hop",
+  ];
+  return (
+    obstacles(...problems.map((each) => each && `statement ${entry.key} ${each}`)) ?? {
+      name: entry.key,
+      match: unlessEmpty(match),
+      set: unlessEmpty(set),
+      action: action ?? "reject",
+    }
+  );
+}
+
+function setReferences(root: ConfigNode, entry: ConfigNode, match: Match, set: Changes): void {
+  const refer = (leaf: ConfigNode, names: Match["communityList"], list: string, label: string): void => {
+    for (const name of allOf(names)) leaf.set("", requireList(root.at(list, name), `${label} ${name}`).key);
+  };
+  refer(entry.at("match/bgp/community-set"), match.communityList, COMMUNITY_SET, "community list");
+  refer(
+    entry.exists(PATH_MATCHES[1]) ? entry.at(PATH_MATCHES[1]) : entry.firstOf(...PATH_MATCHES),
+    match.asPathList,
+    PATH_SET,
+    "AS path list",
+  );
+  refer(entry.at("match/call-policy"), match.policy, POLICY, "policy");
+  if (set.addCommunities && set.addCommunityList)
+    root.refuse("UnsupportedField", "statements", "SR Linux takes either addCommunities or addCommunityList");
+  for (const [verb, names] of Object.entries({
+    replace: set.communityList,
+    remove: set.removeCommunityList,
+    add: set.addCommunityList,
+  }))
+    refer(entry.at(`${COMMUNITIES}/${verb}`), names, COMMUNITY_SET, "community list");
+  for (const [verb, members] of Object.entries({ replace: set.communities, add: set.addCommunities }))
+    entry.set(`${COMMUNITIES}/${verb}`, members && addCommunitySet(root, members));
 }
 
 function setStatement(root: ConfigNode, entry: ConfigNode, { match, set, action }: PolicyStatement): ConfigNode {
@@ -131,7 +222,10 @@ function setStatement(root: ConfigNode, entry: ConfigNode, { match, set, action 
       path.startsWith("match/prefix/") && match?.prefixList === undefined && entry.exists(PREFIX_MATCHES[1]);
     if (value !== entry.defaultOf(path) && !losesSet) entry.set(path, value);
   }
-  entry.set("action/policy-result", action);
+  entry.set("action/policy-result", RESULTS[action]);
+  setReferences(root, entry, match ?? {}, set ?? {});
+  for (const family of allOf(match?.family)) entry.set("match/family", FAMILY_NAMES[family]);
+  entry.set(NEXT_HOP, set?.nextHopSelf && "self");
   entry.set("action/bgp/local-preference/set", set?.localPreference);
   entry.set("action/bgp/med/set", set?.med);
   const isOnceByDefault = set?.prepend?.count === 1 && entry.exists(PREPEND) && !entry.exists(`${PREPEND}/repeat-n`);

@@ -10,6 +10,7 @@ import {
   addsHops,
   editHops,
   keepsOtherHops,
+  refuseHopFields,
   takeIndex,
 } from "../../../mapping/next-hops.ts";
 import { INSTANCE, networkInstance, vrfOf } from "../network.ts";
@@ -19,7 +20,9 @@ const ROUTE = "static-routes/route";
 const GROUP = "next-hop-groups/group";
 const HOP_LEAFS = /^(?:index|ip-address|admin-state|resolve|failure-detection\/.*)$/u;
 
-type Target = Pick<RouteSpec, "nextHops" | "discard">;
+const ICMP = "blackhole/generate-icmp";
+
+type Target = Pick<RouteSpec, "nextHops" | "discard" | "reject">;
 
 /** Routes may share a next-hop group. If its next hops change, such a route gets a group of its own. */
 export const routeCapability: Capability<RouteSpec> = {
@@ -31,6 +34,7 @@ export const routeCapability: Capability<RouteSpec> = {
     const route = instance.for("prefix").at(ROUTE, spec.prefix).share();
     if (spec.nextHops?.some((hop) => hop.interface !== undefined) === true)
       root.refuse("UnsupportedField", "nextHops", "an SR Linux next hop is an address; omit interface");
+    refuseHopFields(request, "preference", "tag");
     if (!isEnabled(instance.at("static-routes")))
       root.refuse("InvalidArgument", "prefix", `static routes are disabled in ${instance.key}; enable them first`);
     if (route.exists("admin-state")) route.set("admin-state", "enable");
@@ -47,7 +51,7 @@ export const routeCapability: Capability<RouteSpec> = {
       : [networkInstance(request.root, request.spec.vrf).for("prefix").at(ROUTE, request.spec.prefix)],
   replaces: () => ["nextHops"],
   unsupported: { description: "an SR Linux static route has no description" },
-  notes: { nextHops: "addresses only; group tenure-PREFIX" },
+  notes: { nextHops: "addresses only, without preference or tag; group tenure-PREFIX" },
 };
 
 function readRoute(instance: ConfigNode, route: ConfigNode): Found<RouteSpec> | Unread {
@@ -69,7 +73,7 @@ function groupOf(instance: ConfigNode, route: ConfigNode): ConfigNode | undefine
 /** Where a group sends traffic, or why the kind cannot express that. */
 function readTarget(group: ConfigNode | undefined, prefix: string): Target | string {
   if (group === undefined || !isEnabled(group)) return "it has no enabled next-hop group";
-  if (group.exists("blackhole")) return { discard: true };
+  if (group.exists("blackhole")) return group.value(ICMP) === "true" ? { reject: true } : { discard: true };
   const hops = group.entries("nexthop").filter(isEnabled);
   const [extra] = hops.flatMap((hop) => unknownLeaf(hop, HOP_LEAFS) ?? []);
   if (extra !== undefined) return `a next hop has ${extra}`;
@@ -100,7 +104,10 @@ function nextHopGroup(request: ResourceRequest<RouteSpec>, instance: ConfigNode,
   const edit = editHops(request, { now: hopsOf(present), before: hopsOf(earlier) });
   if (present !== undefined) {
     const hasHops = edit.leaving.length + edit.unwanted.length === 0 && edit.wanted.every(({ node }) => node);
-    const isSame = hasHops && present.exists("blackhole") === (spec.discard === true);
+    const isSame =
+      hasHops &&
+      present.exists("blackhole") === (spec.nextHops === undefined) &&
+      (present.value(ICMP) === "true") === sendsIcmp(request);
     if (isSame || otherUser(instance, present, route) === undefined) return setHops(request, present.share(), edit);
   }
   const own = instance.at(GROUP, `tenure-${spec.prefix}`);
@@ -127,14 +134,23 @@ function setHops(request: ResourceRequest<RouteSpec>, group: ConfigNode, edit: H
     else entry.create("subtree").set("ip-address", address);
     return entry.text;
   });
-  const startsDiscarding = spec.discard === true && !group.exists("blackhole");
+  const startsDiscarding = spec.nextHops === undefined && !group.exists("blackhole");
   for (const { key } of startsDiscarding ? group.entries("nexthop") : leaving.map(({ node }) => node)) {
     const entry = group.at("nexthop", key);
     if (stated.includes(entry.text) || !entry.exists()) continue;
     if (addsHops(request)) entry.drop();
     else entry.remove();
   }
-  if (spec.discard) group.for("discard").share("blackhole");
+  if (spec.reject) group.for("reject").share(ICMP, true);
+  else if (sendsIcmp(request))
+    group.deviates("discard", "the route also sends ICMP unreachable; write reject: true for that");
+  else if (spec.discard && group.value(ICMP) === "true") group.for("discard").remove(ICMP);
+  if (spec.nextHops === undefined) group.for("discard").share("blackhole");
   else if (group.exists("blackhole")) group.remove("blackhole");
   return group;
+}
+
+/** Before `reject`, such a route was discovered with `discard`. */
+function sendsIcmp({ spec, previous, present }: ResourceRequest<RouteSpec>): boolean {
+  return (spec.reject ?? (spec.discard && previous?.discard && present?.spec?.reject)) === true;
 }

@@ -4,6 +4,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { plainFields, textLeaf } from "../../../mapping/plain-fields.ts";
 import { INSTANCE, isBridge } from "../network.ts";
 import { withUnread } from "../../../mapping/unread-fields.ts";
+import { DIRECTIONS } from "../../../kinds/bgp.ts";
 
 const PLAIN = plainFields({ description: textLeaf("description") });
 
@@ -18,15 +19,7 @@ export const vrfCapability: Capability<VrfSpec> = {
       .filter((vrf) => vrf.key !== "default" && vrf.effective("type") === "ip-vrf")
       .map((vrf) => {
         const vpn = vpnOf(vrf);
-        const pair = (path: string): string | undefined =>
-          /^(?:target:)?([\d.]+:\d+)$/u.exec(vpn.value(path) ?? "")?.[1];
-        const spec = {
-          name: vrf.key,
-          ...PLAIN.read(vrf),
-          routeDistinguisher: pair("route-distinguisher/rd"),
-          importTarget: pair("route-target/import-rt"),
-          exportTarget: pair("route-target/export-rt"),
-        };
+        const spec = { name: vrf.key, ...PLAIN.read(vrf), ...readVpn(vpn) };
         const several = vrf.entries("protocols/bgp-vpn/bgp-instance").length > 1 && "it has several BGP-VPN instances";
         const [importTarget, exportTarget] = ["import-policy", "export-policy"].map((policy) =>
           vpn.children().some(({ name }) => name === policy) ? `its targets are in an ${policy}` : several,
@@ -37,12 +30,26 @@ export const vrfCapability: Capability<VrfSpec> = {
     const vrf = root.for("name").at(INSTANCE, spec.name).share().share("type", "ip-vrf");
     if (isBridge(vrf)) root.refuse("InvalidArgument", "name", `${spec.name} is a MAC-VRF; choose another name`);
     PLAIN.write(vrf, spec);
-    const vpn = (field: string): ConfigNode => vpnOf(vrf.for(field));
-    vpn("routeDistinguisher").set("route-distinguisher/rd", spec.routeDistinguisher);
-    for (const direction of ["import", "export"] as const) {
-      const target = spec[`${direction}Target`];
-      if (target !== undefined) vpn(`${direction}Target`).set(`route-target/${direction}-rt`, `target:${target}`);
-    }
+    setVpn(vpnOf(vrf.for("routeDistinguisher")), spec);
   },
   delete: ownedNodesOnly,
 };
+
+type VpnFields = Pick<VrfSpec, "routeDistinguisher" | "importTarget" | "exportTarget">;
+
+export function readVpn(vpn: ConfigNode): VpnFields {
+  const pair = (path: string): string | undefined => /^(?:target:)?([\d.]+:\d+)$/u.exec(vpn.value(path) ?? "")?.[1];
+  return {
+    routeDistinguisher: pair("route-distinguisher/rd"),
+    importTarget: pair("route-target/import-rt"),
+    exportTarget: pair("route-target/export-rt"),
+  };
+}
+
+export function setVpn(vpn: ConfigNode, spec: VpnFields): void {
+  vpn.set("route-distinguisher/rd", spec.routeDistinguisher, "routeDistinguisher");
+  for (const direction of DIRECTIONS) {
+    const target = spec[`${direction}Target`];
+    vpn.set(`route-target/${direction}-rt`, target && `target:${target}`, `${direction}Target`);
+  }
+}

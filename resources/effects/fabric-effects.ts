@@ -1,0 +1,65 @@
+/** The adjacencies and VNIs that a change loses. */
+import { ConfigChange } from "./config-change.ts";
+import type { EvpnSpec } from "../kinds/evpn.ts";
+import type { IsisSpec } from "../kinds/isis.ts";
+import type { VrfSpec } from "../kinds/network.ts";
+import { listed } from "../spec-differences.ts";
+import { replaced, when } from "./wording.ts";
+
+export function lostAdjacencies({ interfaces }: IsisSpec, after?: IsisSpec): string[] {
+  const remaining = new Map(after?.interfaces.map((each) => [each.name, each]));
+  return interfaces.flatMap(({ name, passive = false, pointToPoint = false }) => {
+    const now = remaining.get(name);
+    if (passive)
+      return now === undefined
+        ? `IS-IS no longer advertises ${name}`
+        : when(now.passive !== true, `${name} is no longer passive in IS-IS`);
+    if (now === undefined || now.passive === true) return `IS-IS loses its adjacencies on ${name}`;
+    return when(
+      pointToPoint !== (now.pointToPoint ?? false),
+      `IS-IS loses its adjacencies on ${name} until the neighbor has the same circuit type`,
+    );
+  });
+}
+
+export function isisEffects(before: IsisSpec, after: IsisSpec, label: string): string[] {
+  const resets = [
+    ...replaced(label, "NET", before.net, after.net),
+    ...replaced(label, "level", before.level, after.level),
+  ];
+  const active = before.interfaces.flatMap(({ name, passive }) => (passive === true ? [] : name));
+  return [
+    ...resets.map((each) =>
+      active.length === 0 ? each : `${each}, which resets its adjacencies on ${listed(active)}`,
+    ),
+    ...when(before.ipv6 !== after.ipv6, `${label} ${after.ipv6 === true ? "now" : "no longer"} routes IPv6`),
+    ...lostAdjacencies(before, after),
+  ];
+}
+
+export function lostVni({ vni, vlan, vrf = "" }: EvpnSpec): string {
+  return `${vlan === undefined ? `VRF ${vrf}` : `VLAN ${String(vlan)}`} loses VNI ${String(vni)}`;
+}
+
+/** Also for a VRF. */
+export function targetEffects(before: Omit<VrfSpec, "name">, after: Omit<VrfSpec, "name">, label: string): string[] {
+  return [
+    ...replaced(label, "route distinguisher", before.routeDistinguisher, after.routeDistinguisher),
+    ...replaced(label, "import target", before.importTarget, after.importTarget),
+    ...replaced(label, "export target", before.exportTarget, after.exportTarget),
+  ];
+}
+
+export function evpnEffects(before: EvpnSpec, after: EvpnSpec, label: string): string[] {
+  return [
+    ...when(before.vni !== after.vni, lostVni(before)),
+    ...targetEffects(before, after, label),
+    ...replaced(label, "EVI", before.evi, after.evi),
+  ];
+}
+
+/** For a VTEP that is removed or gets another source. */
+export function interruptedVnis(change: ConfigChange): string[] {
+  const vnis = [...change.of("EVPNInstance").before.values()].flatMap(({ spec }) => spec?.vni.toString() ?? []);
+  return when(vnis.length > 0, `the tunnels of VNI ${listed(vnis)} go down`);
+}

@@ -1,0 +1,267 @@
+/** A VLAN-based instance is a MAC-VRF. A VLAN-aware one is a VLAN of the default switch, or of an existing MAC-VRF. */
+import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { DIRECTIONS } from "../../../kinds/bgp.ts";
+import { type EvpnSpec, type VtepSpec, evpnKind, vtepKind } from "../../../kinds/evpn.ts";
+import { INSTANCE, allVlans, findVlan, isMacVrf, macVrfOf, routingInstance, unitOf } from "../network.ts";
+import { type Read, inGroups, inheritedFrom, resourceName, unitName } from "../reading.ts";
+import { checked, obstacles } from "../../../mapping/whole-objects.ts";
+import { community, plainCommunity, setTarget, shareCommunity, targetOf } from "./vrf.ts";
+import { instancesWithInherited } from "../system.ts";
+import { portRange } from "../../../kinds/acl.ts";
+import { primaryFirst } from "../../../mapping/interface-addresses.ts";
+import { refuseUsedVni } from "../../../mapping/fabric-objects.ts";
+import { splitPrefix } from "../../../kinds/fields.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
+
+const SWITCH = "configuration/switch-options";
+const SOURCE = "vtep-source-interface/interface-name";
+const RD = "route-distinguisher/rd-type";
+const ROUTES = "protocols/evpn/ip-prefix-routes";
+const SYMMETRIC = "protocols/evpn/irb-symmetric-routing";
+
+type Request = ResourceRequest<EvpnSpec>;
+
+/** The default switch first. */
+function sourceLeafs(root: ConfigNode): ConfigNode[] {
+  return [root.at(SWITCH), ...root.entries(INSTANCE).filter(isMacVrf)]
+    .map((each) => each.at(SOURCE))
+    .filter((leaf) => leaf.exists());
+}
+
+function addressOf(root: ConfigNode, name: string): string | undefined {
+  const unit = unitOf(root, name);
+  const address = primaryFirst(unit.at("family/inet")).find(({ key }) => !key.startsWith("127."));
+  if (address === undefined) unit.waitFor(`an IPv4 address on ${name}`);
+  return address && splitPrefix(address.key).address;
+}
+
+export const vtepCapability: Capability<VtepSpec> = {
+  read({ root }) {
+    const [source] = sourceLeafs(root);
+    const reason = inheritedFrom(root, root.at(SWITCH), ["vtep-source-interface"]);
+    if (reason !== undefined) return [{ name: "", nodes: inGroups(root, root.at(SWITCH)), reason }];
+    return source === undefined
+      ? []
+      : [checked(vtepKind, { sourceInterface: resourceName(source.value("") ?? "") }, [source])];
+  },
+  ensure({ root, spec, existing }) {
+    const options = root.at(SWITCH);
+    ((existing && sourceLeafs(root)[0]) ?? options.at(SOURCE)).set(
+      "",
+      unitName(spec.sourceInterface),
+      "sourceInterface",
+    );
+    const address = existing ? undefined : addressOf(root.for("sourceInterface"), spec.sourceInterface);
+    if (address === undefined) return;
+    // The default switch needs these even without a VNI of its own.
+    options
+      .share(RD, options.value(RD) ?? `${address}:65535`)
+      .share("vrf-target/community", options.value("vrf-target/community") ?? "target:65535:65535");
+    root.share("configuration/protocols/evpn/encapsulation", "vxlan");
+  },
+  delete: ownedNodesOnly,
+};
+
+function switchOf(root: ConfigNode, vlan: ConfigNode): ConfigNode {
+  const name = macVrfOf(vlan);
+  return name === undefined ? root.at("configuration") : root.at(INSTANCE, name);
+}
+
+function isVlanBased(instance: ConfigNode): boolean {
+  return instance.value("service-type") === "vlan-based";
+}
+
+function carries(instance: ConfigNode, vni: number): boolean {
+  const ranges = instance.values("protocols/evpn/extended-vni-list");
+  const covers = (text: string): boolean =>
+    text === "all" || (portRange(text).from <= vni && vni <= portRange(text).to);
+  return (
+    instance.value("protocols/evpn/encapsulation") === "vxlan" &&
+    (ranges.length === 0 ? isMacVrf(instance) : ranges.some(covers))
+  );
+}
+
+function vniTarget(instance: ConfigNode, vni: number): ConfigNode {
+  return instance.at("protocols/evpn/vni-options/vni", vni);
+}
+
+function vniLeafs(root: ConfigNode): { readonly holder: ConfigNode; readonly leaf: ConfigNode }[] {
+  return instancesWithInherited(root)
+    .flatMap(({ node }) => [
+      ...[node.at("vlans"), ...inGroups(root, node.at("vlans"))]
+        .flatMap((each) => each.entries("vlan"))
+        .map((holder) => ({ holder, leaf: holder.at("vxlan/vni") })),
+      { holder: node, leaf: node.at(`${ROUTES}/vni`) },
+    ])
+    .filter(({ leaf }) => leaf.exists());
+}
+
+export const evpnCapability: Capability<EvpnSpec> = {
+  read({ root }) {
+    const known = new Set(allVlans(root).map(({ text }) => text));
+    return vniLeafs(root).map(({ holder, leaf }) => {
+      const vni = leaf.number("") ?? 0;
+      if (holder.name !== "vlan") {
+        const isVxlan =
+          holder.value(`${ROUTES}/encapsulation`) === "vxlan" && (holder.number(`${SYMMETRIC}/vni`) ?? vni) === vni;
+        return checked(
+          evpnKind,
+          { vrf: holder.key, vni },
+          [holder.at("protocols/evpn")],
+          obstacles(!isVxlan && "it has another encapsulation, or two VNIs"),
+        );
+      }
+      return known.has(holder.text) && holder.number("vlan-id") !== undefined
+        ? readBridged(root, holder, vni)
+        : { name: `VNI ${String(vni)}`, nodes: [holder], reason: "its VLAN cannot be read" };
+    });
+  },
+  ensure(request) {
+    const { root, spec } = request;
+    const own = spec.vlan === undefined ? setRouted(request) : setBridged(request, spec.vlan);
+    refuseUsedVni(
+      request,
+      vniLeafs(root).map(({ holder, leaf }) => ({ name: holder.key, vni: leaf.number("") })),
+      own.key,
+    );
+  },
+  delete: ownedNodesOnly,
+  lacks: { evi: "Junos has no EVI number" },
+  notes: {
+    service: "vlan-based: a MAC-VRF, from 20.4",
+    importTarget: "vlan-aware: equal to exportTarget",
+    routeDistinguisher: "vlan-based only",
+  },
+};
+
+function readBridged(root: ConfigNode, vlan: ConfigNode, vni: number): Read<EvpnSpec> {
+  const instance = switchOf(root, vlan);
+  const [isBased, options] = [isVlanBased(instance), vniTarget(instance, vni)];
+  const [importTarget, exportTarget] = DIRECTIONS.map((each) =>
+    isBased ? targetOf(instance, each) : plainCommunity(options.value("vrf-target/community")),
+  );
+  const routeDistinguisher = isBased ? plainCommunity(instance.value(RD)) : undefined;
+  const spec = {
+    vni,
+    vlan: vlan.number("vlan-id"),
+    service: isBased ? "vlan-based" : "vlan-aware",
+    importTarget,
+    exportTarget,
+    routeDistinguisher,
+  } as const;
+  const obstacle = obstacles(
+    !carries(instance, vni) && "EVPN does not carry its VNI",
+    isBased && options.exists() && "it has vni-options",
+    inheritedFrom(root, vlan, ["vxlan"]),
+  );
+  const nodes = isBased ? [instance, vlan.at("vxlan")] : [vlan.at("vxlan"), ...(options.exists() ? [options] : [])];
+  const reason = "its switch or a policy decides";
+  return unreadIfAbsent(checked(evpnKind, spec, nodes, obstacle), {
+    importTarget: reason,
+    exportTarget: reason,
+    routeDistinguisher: reason,
+  });
+}
+
+function setRouted({ root, spec, existing }: Request): ConfigNode {
+  const vrf = routingInstance(root, spec.vrf);
+  const routes = vrf.for("vni").at(ROUTES).create("subtree");
+  if (existing === undefined) requireVtep(root);
+  if (existing === undefined && vrf.exists() && !vrf.exists("vrf-target"))
+    vrf.waitFor(`a route target of VRF ${vrf.key}`);
+  routes.set("advertise", existing ? routes.value("advertise") : "direct-nexthop");
+  routes.set("encapsulation", "vxlan");
+  routes.set("vni", spec.vni);
+  if (existing === undefined || vrf.exists(SYMMETRIC)) vrf.at(SYMMETRIC).create("subtree").set("vni", spec.vni);
+  return vrf;
+}
+
+function requireVtep(root: ConfigNode): string | undefined {
+  if (root.at(SWITCH).exists(SOURCE))
+    root
+      .at("configuration")
+      .dependOn(`switch-options/${RD}`, "switch-options/vrf-target/community", "protocols/evpn/encapsulation");
+  return (sourceLeafs(root)[0] ?? root.at(SWITCH).at(SOURCE)).require("a VTEP").value("");
+}
+
+function setBridged(request: Request, id: number): ConfigNode {
+  const { root, spec, existing } = request;
+  const present = findVlan(root, id);
+  const instance = present ? switchOf(root, present) : newSwitch(request, id);
+  const isBased = isVlanBased(instance) || !instance.exists();
+  if (spec.service !== undefined && isBased !== (spec.service === "vlan-based"))
+    root.refuse(
+      "InvalidArgument",
+      "service",
+      `VLAN ${String(id)} exists in a ${isBased ? "vlan-based" : "vlan-aware"} switch; give that as service, or remove the VLAN first`,
+    );
+  const vlan = present ?? instance.for("vlan").at("vlans/vlan", `vlan${String(id)}`);
+  // A VLAN resource chooses the name in the default switch.
+  if (instance.keys.length === 0) vlan.for("vlan").require(`VLAN ${String(id)}`, "vlan-id");
+  else vlan.share().share("vlan-id", id);
+  vlan.set("vxlan/vni", spec.vni, "vni");
+  if (isBased) setMacVrf(request, instance);
+  else {
+    if (existing === undefined) requireVtep(root);
+    setVniOptions(request, instance);
+  }
+  return vlan;
+}
+
+function newSwitch({ root, spec }: Request, id: number): ConfigNode {
+  if (spec.service !== "vlan-aware") return root.for("service").at(INSTANCE, `vlan-${String(id)}`);
+  const [only, second] = root.entries(INSTANCE).filter((each) => each.value("service-type") === "vlan-aware");
+  return only && !second && !root.at(SWITCH).exists(SOURCE) ? only : root.at("configuration");
+}
+
+function setMacVrf({ root, spec, existing, previous }: Request, instance: ConfigNode): void {
+  const source = existing ? instance.value(SOURCE) : requireVtep(root);
+  if (!instance.supports("service-type"))
+    root.refuse("UnsupportedField", "service", "the device's modules have no MAC-VRF; give service: vlan-aware");
+  else if (source !== undefined) {
+    instance
+      .create()
+      .share("instance-type", "mac-vrf")
+      .share("service-type", "vlan-based")
+      .share(SOURCE, source)
+      .share("protocols/evpn/encapsulation", "vxlan");
+    if (existing === undefined) instance.set("protocols/evpn/default-gateway", "no-gateway-community");
+    const address =
+      spec.routeDistinguisher !== undefined || (existing && previous?.routeDistinguisher === undefined)
+        ? undefined
+        : addressOf(root, source);
+    const rd = spec.routeDistinguisher ?? (address && `${address}:${String(spec.vlan)}`);
+    if (rd !== undefined) shareCommunity(instance.for("routeDistinguisher"), RD, community(rd));
+    else instance.keepPresent(RD);
+  }
+  if (instance.exists() && !carries(instance, spec.vni)) instance.carry("protocols/evpn/extended-vni-list", spec.vni);
+  for (const direction of DIRECTIONS) {
+    const [field, target] = [`${direction}Target`, spec[`${direction}Target`]];
+    if (target !== undefined)
+      setTarget(instance.for(field), direction, target, spec.importTarget === spec.exportTarget);
+  }
+}
+
+function setVniOptions({ root, spec }: Request, instance: ConfigNode): void {
+  const list = instance.for("vni").at("protocols/evpn/extended-vni-list");
+  if (!carries(instance, spec.vni) || list.values().includes(String(spec.vni))) list.set("", spec.vni);
+  if (spec.routeDistinguisher !== undefined)
+    root.refuse(
+      "UnsupportedField",
+      "routeDistinguisher",
+      "the VLANs of a vlan-aware switch share its route distinguisher",
+    );
+  if (spec.importTarget !== spec.exportTarget)
+    root.refuse(
+      "UnsupportedField",
+      "exportTarget",
+      "a VNI of a vlan-aware switch has one target; give the same in both fields",
+    );
+  if (spec.importTarget === undefined) return;
+  const options = vniTarget(instance.for("importTarget"), spec.vni).create().item();
+  options.set(
+    "vrf-target/community",
+    options.spelled("vrf-target/community", `target:${community(spec.importTarget)}`, plainCommunity),
+  );
+}

@@ -1,0 +1,138 @@
+/** Each VNI is a VXLAN interface of a MAC-VRF or IP-VRF. The source is always `system0.0`. */
+import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { type EvpnSpec, type VtepSpec, evpnKind } from "../../../kinds/evpn.ts";
+import { INSTANCE, Instances, ambiguity, bridgeName, isBridge, networkInstance, subinterfaceOf } from "../network.ts";
+import { checked, obstacles } from "../../../mapping/whole-objects.ts";
+import { isEnabled } from "../values.ts";
+import { readVpn, setVpn } from "./vrf.ts";
+import { refuseUsedVni } from "../../../mapping/fabric-objects.ts";
+import { splitName } from "../../../kinds/interface.ts";
+import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
+import { withoutUnitZero } from "../../../kinds/routing.ts";
+
+const TUNNEL = "srl_nokia-tunnel-interfaces:tunnel-interface";
+const EVPN = "protocols/bgp-evpn/bgp-instance";
+const VPN = "protocols/bgp-vpn/bgp-instance";
+const SOURCE = "system0";
+
+function tunnelOf(root: ConfigNode): ConfigNode {
+  return root.entries(TUNNEL)[0] ?? root.at(TUNNEL, "vxlan0");
+}
+
+export const vtepCapability: Capability<VtepSpec> = {
+  read: ({ root }) => (tunnelOf(root).exists() ? [{ spec: { sourceInterface: SOURCE }, nodes: [tunnelOf(root)] }] : []),
+  ensure({ root, spec, existing }) {
+    if (withoutUnitZero(spec.sourceInterface) !== SOURCE)
+      root.refuse("InvalidArgument", "sourceInterface", `SR Linux uses only ${SOURCE}`);
+    const source = subinterfaceOf(root.for("sourceInterface"), SOURCE);
+    if (existing === undefined && source.entries("ipv4/address").length === 0)
+      source.waitFor(`an IPv4 address on ${SOURCE}`);
+    tunnelOf(root).create();
+  },
+  delete: ownedNodesOnly,
+  notes: { sourceInterface: SOURCE },
+};
+
+function vxlanOf(root: ConfigNode, name: string): ConfigNode {
+  const { port, unit } = splitName(name);
+  return root.at(TUNNEL, port).at("vxlan-interface", unit);
+}
+
+function defaultEvi({ vni, vlan }: EvpnSpec): number | undefined {
+  return vni <= 65_535 ? vni : vlan;
+}
+
+export const evpnCapability: Capability<EvpnSpec> = {
+  read({ root }) {
+    const all = root
+      .entries(INSTANCE)
+      .filter((each) => each.entries(EVPN).length + each.entries("vxlan-interface").length > 0);
+    const instances = all.length === 0 ? undefined : new Instances(root);
+    return all.map((instance) => readInstance(root, instance, instances?.idOf(instance)));
+  },
+  ensure(request) {
+    const { root, spec, existing, previous } = request;
+    if (spec.service === "vlan-aware")
+      root.refuse("UnsupportedField", "service", "an SR Linux MAC-VRF has one VLAN; omit service");
+    const instance = spec.vlan === undefined ? networkInstance(root, spec.vrf) : bridgeOf(root.for("vlan"), spec.vlan);
+    const others = root.entries(INSTANCE).filter(({ key }) => key !== instance.key);
+    refuseUsedVni(
+      request,
+      others.flatMap((each) =>
+        each
+          .values("vxlan-interface")
+          .map((name) => ({ name: each.key, vni: vxlanOf(root, name).number("ingress/vni") })),
+      ),
+      instance.key,
+    );
+    if (instance.entries(EVPN).length > 1)
+      root.refuse("InvalidArgument", "vni", `${instance.key} has two EVPN instances; use a Native resource`);
+    const name = instance.values("vxlan-interface")[0] ?? freeInterface(tunnelOf(root), spec.vni);
+    root.at(TUNNEL, splitName(name).port).require("a VTEP");
+    const vxlan = vxlanOf(root.for("vni"), name).create("subtree");
+    vxlan.set("type", spec.vlan === undefined ? "routed" : "bridged");
+    vxlan.set("ingress/vni", spec.vni);
+    instance.at("vxlan-interface", name).create("subtree");
+    const id = instance.values(EVPN)[0] ?? instance.values(VPN)[0] ?? 1;
+    const [evpn, vpn] = [instance.at(EVPN, id).create("subtree"), instance.at(VPN, id).share()];
+    const evi =
+      spec.evi ?? (existing && previous?.evi === undefined ? evpn.number("evi") : undefined) ?? defaultEvi(spec);
+    const rival = others.find((each) => each.entries(EVPN).some((one) => one.number("evi") === evi));
+    if (evi === undefined || rival !== undefined)
+      root.refuse(
+        "InvalidArgument",
+        "evi",
+        `${rival ? `${rival.key} has the same EVI` : "the VNI is too large for an EVI"}; give a free number as evi`,
+      );
+    evpn.set("evi", evi, "evi");
+    evpn.set("vxlan-interface", name);
+    if (existing === undefined) evpn.set("ecmp", 8);
+    if (existing === undefined && spec.vrf !== undefined && instance.exists() && !vpn.exists("route-target"))
+      vpn.waitFor(`a route target of VRF ${spec.vrf}`);
+    setVpn(vpn, spec);
+  },
+  delete: ownedNodesOnly,
+  notes: { service: "vlan-based" },
+};
+
+function bridgeOf(root: ConfigNode, id: number): ConfigNode {
+  const [name = bridgeName(id), other] = new Instances(root).candidates(id);
+  if (other !== undefined) root.refuse("InvalidArgument", "vlan", ambiguity(id, [name, other]));
+  return root.at(INSTANCE, name).share().share("type", "mac-vrf");
+}
+
+function freeInterface(tunnel: ConfigNode, vni: number): string {
+  let index = vni;
+  while (tunnel.at("vxlan-interface", index).exists()) index += 1;
+  return `${tunnel.key}.${String(index)}`;
+}
+
+function readInstance(root: ConfigNode, instance: ConfigNode, vlan: number | undefined): Found<EvpnSpec> | Unread {
+  const [[evpn, ...more], [member]] = [instance.entries(EVPN), instance.entries("vxlan-interface")];
+  const vxlan = member && vxlanOf(root, member.key);
+  const nodes = [evpn, ...more, vxlan, member].filter((each) => each !== undefined);
+  if (evpn === undefined || vxlan === undefined || (isBridge(instance) && vlan === undefined))
+    return {
+      name: instance.key,
+      nodes,
+      reason: evpn && vxlan ? "its MAC-VRF has no VLAN ID of its own" : "it is not EVPN with VXLAN",
+    };
+  const vpn = instance.at(VPN, evpn.key);
+  const spec: EvpnSpec = {
+    vni: vxlan.number("ingress/vni") ?? 0,
+    evi: evpn.number("evi"),
+    ...(vlan === undefined ? { vrf: instance.key } : { vlan, service: "vlan-based", ...readVpn(vpn) }),
+  };
+  const obstacle = obstacles(
+    more.length > 0 && "it has two EVPN instances",
+    !isEnabled(evpn) && "it is disabled",
+    (evpn.number("routes/bridge-table/vlan-aware-bundle-eth-tag") ?? 0) > 0 && "it has an Ethernet tag",
+  );
+  const reason = vlan !== undefined && "the device derives it, or a policy decides";
+  const found = unreadIfAbsent(checked(evpnKind, spec, vlan === undefined ? nodes : [...nodes, vpn], obstacle), {
+    importTarget: reason,
+    exportTarget: reason,
+  });
+  return { ...found, redundant: () => (spec.evi === defaultEvi(spec) ? ["evi"] : []) };
+}

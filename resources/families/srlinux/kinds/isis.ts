@@ -1,0 +1,78 @@
+import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
+import type { ConfigNode } from "../../../mapping/config-node.ts";
+import { INSTANCE, networkInstance, referredName, subinterfaceName, subinterfaceOf, vrfOf } from "../network.ts";
+import { ISIS_LEVELS, type IsisLevel, type IsisSpec, levelNumbers } from "../../../kinds/isis.ts";
+import { adminState, isEnabled } from "../values.ts";
+import { otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
+const ISIS = "protocols/isis/instance";
+const LEVELS = { 1: "L1", 2: "L2", "1-2": "L1L2" } as const;
+
+function levelOf(isis: ConfigNode): IsisLevel | undefined {
+  return ISIS_LEVELS.find((each) => LEVELS[each] === isis.effective("level-capability"));
+}
+
+function levelsOn(entry: ConfigNode, level: IsisLevel | undefined): ConfigNode[] {
+  return levelNumbers(level)
+    .map((each) => entry.at("level", each))
+    .filter((each) => each.value("disable") !== "true");
+}
+
+export const isisCapability: Capability<IsisSpec> = {
+  read: ({ root }) =>
+    root
+      .entries(INSTANCE)
+      .flatMap((instance) =>
+        instance
+          .entries(ISIS)
+          .map((isis, _, all) =>
+            vrfOf(instance) === undefined && all.length === 1 ? readProcess(isis) : otherIsis(isis, vrfOf(instance)),
+          ),
+      ),
+  ensure({ root, spec }) {
+    const instance = networkInstance(root, undefined);
+    const [isis = instance.at(ISIS, "tenure"), second] = instance.entries(ISIS);
+    if (second !== undefined || isis.value("admin-state") === "disable")
+      root.refuse("InvalidArgument", "net", "IS-IS is disabled or has several instances; use a Native resource");
+    isis.create().set("admin-state", "enable");
+    isis
+      .for("net")
+      .at("net")
+      .setAll([isis.spelledKey("net", spec.net, (text) => text.toLowerCase())]);
+    isis.set("level-capability", spec.level && LEVELS[spec.level], "level");
+    isis.set("ipv6-unicast/admin-state", adminState(spec.ipv6), "ipv6");
+    const keys = new Map(isis.entries("interface").map((each) => [referredName(each), each.key]));
+    for (const { name, passive, metric, pointToPoint } of spec.interfaces) {
+      const full = subinterfaceName(name);
+      subinterfaceOf(root.for("interfaces"), full).require(`subinterface ${full}`);
+      const entry = isis
+        .for("interfaces")
+        .at("interface", keys.get(full) ?? full)
+        .create()
+        .item();
+      if (entry.exists("admin-state")) entry.set("admin-state", "enable");
+      entry.set("passive", passive);
+      if (pointToPoint !== undefined) entry.set("circuit-type", pointToPoint ? "point-to-point" : "broadcast");
+      for (const level of levelsOn(entry, spec.level ?? levelOf(isis))) level.set("metric", metric);
+    }
+  },
+  delete: ownedNodesOnly,
+};
+
+function readProcess(isis: ConfigNode): Found<IsisSpec> | Unread {
+  const level = levelOf(isis);
+  const circuits = isis
+    .entries("interface")
+    .filter(isEnabled)
+    .map((entry) => ({
+      name: referredName(entry),
+      passive: entry.value("passive") === "true",
+      pointToPoint: entry.exists("circuit-type") ? entry.value("circuit-type") === "point-to-point" : undefined,
+      metrics: levelsOn(entry, level).map((each) => each.number("metric")),
+    }));
+  const isOff = !isEnabled(isis) || !isEnabled(isis.at("ipv4-unicast"));
+  return readIsis(
+    { nets: isis.values("net"), level, ipv6: isEnabled(isis.at("ipv6-unicast")), circuits },
+    [isis],
+    isOff && "it is disabled, at least for IPv4",
+  );
+}

@@ -1,0 +1,55 @@
+/** What the mappings of ISIS and EVPNInstance share. */
+import type { ConfigNode } from "./config-node.ts";
+import type { EvpnSpec } from "../kinds/evpn.ts";
+import type { Found, ResourceRequest, Unread } from "../family.ts";
+import { type IsisInterface, type IsisSpec, isisKind } from "../kinds/isis.ts";
+import { checked, obstacles } from "./whole-objects.ts";
+import { common } from "./common-value.ts";
+import { named } from "../kinds/kind.ts";
+import { withUnread } from "./unread-fields.ts";
+import { withoutUnitZero } from "../kinds/routing.ts";
+
+export interface ReadCircuit extends Omit<IsisInterface, "metric"> {
+  /** One for each of its levels. */
+  readonly metrics: readonly (number | undefined)[];
+}
+
+export function readIsis(
+  fields: Pick<IsisSpec, "level" | "ipv6"> & {
+    readonly nets: readonly string[];
+    readonly circuits: readonly ReadCircuit[];
+  },
+  nodes: readonly ConfigNode[],
+  obstacle?: string | false,
+): Found<IsisSpec> | Unread {
+  const { nets, circuits, ...rest } = fields;
+  const interfaces = circuits.map(({ metrics, ...each }) => ({
+    ...each,
+    name: withoutUnitZero(each.name),
+    metric: common(metrics),
+  }));
+  const problem = obstacles(obstacle, nets.length !== 1 && "it has no single NET");
+  return withUnread(checked(isisKind, { net: nets[0] ?? "", ...rest, interfaces }, nodes, problem), {
+    "interfaces.metric":
+      circuits.some(({ metrics }) => new Set(metrics).size > 1) && "the levels have different metrics",
+    ipv6: rest.ipv6 === undefined && "only some interfaces route IPv6",
+  });
+}
+
+export function otherIsis(process: ConfigNode, vrf: string | undefined): Unread {
+  return {
+    ...named(process.keys.at(-1) ?? "", vrf),
+    nodes: [process],
+    reason: "the kind covers one process, in the default VRF",
+  };
+}
+
+/** `all` are the device's instances. */
+export function refuseUsedVni(
+  { root, spec }: ResourceRequest<EvpnSpec>,
+  all: readonly { readonly vni: number | undefined; readonly name: string }[],
+  own: string,
+): void {
+  const other = all.find(({ vni, name }) => vni === spec.vni && name !== own);
+  if (other !== undefined) root.refuse("InvalidArgument", "vni", `${other.name} already has VNI ${String(spec.vni)}`);
+}

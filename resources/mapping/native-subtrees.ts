@@ -1,0 +1,185 @@
+/** Converts between data nodes and the spec of a Native resource. It is the same for every family. */
+import { type Capability, ownedNodesOnly } from "../family.ts";
+import { type ConfigNode, EXISTING_SECRET } from "./config-node.ts";
+import { type DataSchemaNode, type Schema, isParentSchema } from "../../model/schema.ts";
+import type { NativeSpec, NativeValue } from "../kinds/native.ts";
+import type { Scalar } from "./location.ts";
+import { childNamed } from "./local-names.ts";
+import { formatSegment } from "../../model/path.ts";
+import { isUserOrdered } from "../../model/tree.ts";
+import { scanPath } from "../../model/paths/spelled-path.ts";
+import { patternSteps } from "../../model/paths/path-pattern.ts";
+
+export const nativeCapability: Capability<NativeSpec> = {
+  read: () => [],
+  ensure({ root, spec, exclusive }) {
+    // The document is the configuration, so there is nothing to read back.
+    root.deviates("");
+    for (const [index, { path, value = {} }] of spec.subtrees.entries()) {
+      const field = `subtrees.${String(index)}`;
+      const { node, member } = locate(root.for(`${field}.path`), path, `${field}.path`);
+      if (node === undefined) continue;
+      if (exclusive === true && member === undefined) node.only();
+      write(node, member === undefined ? value : [member], `${field}.value`);
+    }
+  },
+  delete: ownedNodesOnly,
+};
+
+/** `member` is the value in the path of a leaf-list entry. */
+function locate(root: ConfigNode, path: string, field: string): { node?: ConfigNode; member?: string } {
+  const spelled = scanPath(path, "short");
+  if (spelled.kind === "error") {
+    root.refuse("InvalidArgument", field, spelled.diagnostics.map(({ message }) => message).join("; "));
+    return {};
+  }
+  let node = root;
+  for (const segment of spelled.value.segments) {
+    const { qualifier, name, predicate } = segment;
+    const step = qualifier === undefined ? name : `${qualifier}:${name}`;
+    const child = node.at(step);
+    if (predicate?.kind === "value" && child.schema?.kind === "leaf-list" && segment === spelled.value.segments.at(-1))
+      return { node: child, member: predicate.value };
+    const given = predicate?.kind === "keys" ? predicate.keys : [];
+    const names = keyNames(child);
+    const keys = names.flatMap((key) => given.find((each) => each.name === key)?.value ?? []);
+    const fits =
+      names.length === 0 ? predicate === undefined : keys.length === names.length && given.length === names.length;
+    if (child.schema !== undefined && !fits) {
+      root.refuse("InvalidArgument", field, `expected ${name}${names.map((key) => `[${key}=..]`).join("")}`);
+      return {};
+    }
+    node = node.at(step, ...keys);
+  }
+  return { node };
+}
+
+function keyNames({ schema }: ConfigNode): string[] {
+  return schema?.kind === "list" ? schema.keys.map(({ name }) => name) : [];
+}
+
+function isList(value: NativeValue): value is readonly NativeValue[] {
+  return Array.isArray(value);
+}
+
+function membersOf(value: NativeValue): ReadonlyMap<string, NativeValue> | undefined {
+  return typeof value === "object" && !isList(value) ? new Map(Object.entries(value)) : undefined;
+}
+
+function write(at: ConfigNode, value: NativeValue, field: string): void {
+  const [node, { schema }, members] = [at.for(field), at, membersOf(value)];
+  const expect = (form: string): void => {
+    node.refuse("InvalidArgument", field, `expected ${form} for ${node.name}`);
+  };
+  const secretRef = members?.size === 1 ? members.get("secretRef") : undefined;
+  // This reports why the node cannot be found.
+  if (schema === undefined) node.create();
+  else if (schema.kind === "leaf-list") {
+    for (const each of isList(value) ? value : [value])
+      if (typeof each === "object") expect("a list of values");
+      else node.item("", each).set("", each);
+  } else if (schema.kind === "leaf") {
+    if (schema.isKey) expect("only the path of the entry");
+    else if (typeof value !== "object") node.set("", value);
+    else if (typeof secretRef === "string") node.set("", { secretRef });
+    else expect("one value");
+  } else if (members === undefined || !isParentSchema(schema)) expect("a map");
+  else {
+    if (schema.kind === "list" || schema.presence) node.create().item();
+    for (const [name, member] of members) writeMember(node.for(`${field}.${name}`), name, member, `${field}.${name}`);
+  }
+}
+
+function writeMember(parent: ConfigNode, name: string, value: NativeValue, field: string): void {
+  const names = keyNames(parent.at(name));
+  if (!/^[\w.:-]+$/u.test(name)) parent.refuse("InvalidArgument", field, "expected the name of one node");
+  else if (names.length === 0) write(parent.at(name), value, field);
+  else {
+    const seen = new Set<string>();
+    for (const [index, item] of (isList(value) ? value : [value]).entries()) {
+      const [members, place] = [membersOf(item) ?? new Map<string, NativeValue>(), `${field}.${String(index)}`];
+      // Junos has keys that are mostly empty.
+      const keys = names
+        .map((key, at) => members.get(key) ?? (at > 0 ? "" : {}))
+        .filter((key) => typeof key !== "object");
+      const entry = parent.for(place).at(name, ...keys);
+      if (keys.length < names.length)
+        parent.refuse("InvalidArgument", place, `an entry of ${name} needs ${names.join(", ")}`);
+      else if (entry.text !== "" && seen.has(entry.text))
+        parent.refuse("InvalidArgument", place, "an entry is listed twice");
+      else write(entry, Object.fromEntries([...members].filter(([key]) => !names.includes(key))), place);
+      seen.add(entry.text);
+    }
+  }
+}
+
+export interface NativeReading {
+  readonly schema: Schema;
+  readonly isSecret: (node: DataSchemaNode) => boolean;
+  /** The node belongs to another document. */
+  readonly isOmitted: (path: string) => boolean;
+}
+
+/** Undefined if a document can state nothing of it. */
+export function nativeSubtree(node: ConfigNode, reading: NativeReading): NativeSpec["subtrees"][number] | undefined {
+  const along = patternSteps(reading.schema, node.path).map((step) => step.node);
+  const value = along.every((each) => isWritable(each, reading)) ? valueOf(node, reading) : undefined;
+  if (value === undefined) return undefined;
+  const steps = node.path.map((segment, at) => {
+    const isPlain = along[at] !== undefined && stepName(along[at], reading) === segment.name;
+    return `/${formatSegment(segment, isPlain ? segment.module : undefined)}`;
+  });
+  const isBare = node.schema?.kind === "leaf-list" || membersOf(value)?.size === 0;
+  return { path: steps.join(""), ...(!isBare && { value }) };
+}
+
+function stepName(node: DataSchemaNode, { schema }: NativeReading): string {
+  return childNamed(schema, node.parent, node.name) === node ? node.name : node.id;
+}
+
+function isWritable(node: DataSchemaNode, { isSecret }: NativeReading): boolean {
+  if (node.status === "obsolete") return false;
+  return node.kind === "list"
+    ? !node.keys.some(isSecret)
+    : node.kind === "leaf-list"
+      ? !isSecret(node)
+      : node.kind === "leaf" || node.kind === "container";
+}
+
+function scalar(text: string): Scalar {
+  return /^(?:0|[1-9]\d{0,14})$/u.test(text)
+    ? Number(text)
+    : text === "true" || text === "false"
+      ? text === "true"
+      : text;
+}
+
+function valueOf(node: ConfigNode, reading: NativeReading): NativeValue | undefined {
+  const { schema } = node;
+  if (schema === undefined || !node.exists() || node.isDefault) return undefined;
+  if ("type" in schema)
+    return reading.isSecret(schema) ? EXISTING_SECRET : schema.type.kind === "empty" || scalar(node.value("") ?? "");
+  const members: [string, NativeValue][] = [];
+  for (const child of new Set(node.children().flatMap((each) => each.schema ?? []))) {
+    if (!isWritable(child, reading) || (child.kind === "leaf" && child.isKey)) continue;
+    const [name, isMany] = [stepName(child, reading), child.kind === "list" || child.kind === "leaf-list"];
+    const nodes = (isMany ? node.entries(name) : [node.at(name)]).filter(({ text }) => !reading.isOmitted(text));
+    if (!isUserOrdered(child) && nodes.every(({ key }) => /^\d+$/u.test(key)))
+      nodes.sort((a, b) => Number(a.key) - Number(b.key));
+    const values = nodes
+      .map((each) => (child.kind === "list" ? entryOf(each, reading) : valueOf(each, reading)))
+      .filter((each) => each !== undefined);
+    if (values[0] !== undefined) members.push([name, isMany ? values : values[0]]);
+  }
+  return members.length === 0 && schema.kind === "container" && !schema.presence
+    ? undefined
+    : Object.fromEntries(members);
+}
+
+function entryOf(entry: ConfigNode, reading: NativeReading): NativeValue {
+  const keys = keyNames(entry).map((name, at) => [name, scalar(entry.keys[at] ?? "")] as const);
+  return Object.fromEntries([
+    ...keys.filter(([, key], at) => at === 0 || key !== ""),
+    ...(membersOf(valueOf(entry, reading) ?? {}) ?? []),
+  ]);
+}

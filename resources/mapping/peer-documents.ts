@@ -1,0 +1,115 @@
+/** Converts between a BGPPeer's document and the spec that a family maps. */
+import type { Capability, Found, ReadRequest, ResourceRequest } from "../family.ts";
+import { DIRECTIONS } from "./route-targets.ts";
+import type { GroupSpec } from "../kinds/bgp-group.ts";
+import { type PeerDocument, type PeerSpec, SESSION_FIELDS, VPN_FAMILIES, type VpnFamily } from "../kinds/bgp.ts";
+import { ipVersionOf, oneOrList } from "../kinds/fields.ts";
+import { isSameSpec } from "./whole-objects.ts";
+
+export interface PeerModel {
+  readonly peers: Capability<PeerSpec>;
+  readonly groups: Capability<GroupSpec>;
+  /** As `session.otherFamilies` names them. */
+  readonly vpnNames: Readonly<Record<VpnFamily, string>>;
+  /** A group does not activate the address families of its members. */
+  readonly activatesEach?: true;
+}
+
+export function peerDocuments(model: PeerModel): Capability<PeerDocument> {
+  const { peers } = model;
+  return {
+    ...(peers as Pick<Capability, "status" | "notes" | "unsupported">),
+    read: (request) => peers.read(request).map((each) => ("reason" in each ? each : asDocument(each, model, request))),
+    ensure(request) {
+      const { root, spec, present } = request;
+      const mapped = asSpecs(request, model);
+      if (mapped.spec.peerAs === 0 && groupOf(spec, model, request) !== undefined)
+        root.refuse("InvalidArgument", "peerAs", `group ${spec.group ?? ""} has no peerAs, so the peer needs one`);
+      const staying =
+        mapped.spec.vpnFamilies === undefined && spec.addressFamilies !== undefined ? vpnIn(present?.spec) : [];
+      if (staying.length > 0 && request.exclusive === true)
+        root.deviates("addressFamilies", `${staying.join(", ")} stays active; add it to addressFamilies to manage it`);
+      peers.ensure(mapped);
+    },
+    delete: (request) => peers.delete(asSpecs(request, model)),
+  };
+}
+
+function groupOf({ group, vrf }: PeerDocument, { groups }: PeerModel, request: ReadRequest): GroupSpec | undefined {
+  if (group === undefined) return undefined;
+  const all = groups.read({ ...request, names: new Set([group]) }).flatMap((each) => ("spec" in each ? each.spec : []));
+  return all.find((each) => each.name === group && each.vrf === vrf);
+}
+
+function vpnIn(spec: Pick<PeerDocument, "addressFamilies"> | undefined): VpnFamily[] {
+  return VPN_FAMILIES.filter((family) => spec?.addressFamilies?.includes(family));
+}
+
+function asDocument(found: Found<PeerSpec>, model: PeerModel, request: ReadRequest): Found<PeerDocument> {
+  const others = (found.session?.otherFamilies ?? []).filter(({ family }) =>
+    Object.values(model.vpnNames).includes(family),
+  );
+  const vpn = VPN_FAMILIES.filter((name) => others.some(({ family }) => family === model.vpnNames[name]));
+  const spec: PeerDocument = {
+    ...found.spec,
+    ...(vpn.length > 0 && { addressFamilies: [...(found.spec.addressFamilies ?? []), ...vpn] }),
+  };
+  const partial: string[] = [];
+  for (const direction of DIRECTIONS) {
+    const filters = [...(vpn.length > 0 && !found.spec.addressFamilies ? [] : (found.filters ?? [])), ...others].filter(
+      (each) => each.direction === direction,
+    );
+    const chain = filters[0]?.policies ?? [];
+    if (filters.some(({ policies }) => !isSameSpec(policies, chain))) partial.push(`${direction}Policy`);
+    else if (chain.length > 0 && filters.every(({ otherwise }) => otherwise !== "unknown"))
+      spec[`${direction}Policy`] = oneOrList(chain);
+  }
+  const redundant = (): string[] => {
+    const group = groupOf(spec, model, request);
+    const inherited = ["peerAs", ...Object.keys(SESSION_FIELDS)].filter(
+      (field) =>
+        group !== undefined &&
+        !(model.activatesEach && field === "addressFamilies") &&
+        isSameSpec(Reflect.get(spec, field) ?? false, Reflect.get(group, field) ?? false),
+    );
+    return [...partial, ...inherited];
+  };
+  return { ...found, spec, redundant };
+}
+
+function asSpec({ peerAs = 0, addressFamilies, importPolicy, exportPolicy, ...rest }: PeerDocument): PeerSpec {
+  return {
+    ...rest,
+    peerAs,
+    addressFamilies: addressFamilies?.filter((family) => family === "ipv4" || family === "ipv6"),
+    ...(Array.isArray(importPolicy) ? { importChain: importPolicy } : { importPolicy }),
+    ...(Array.isArray(exportPolicy) ? { exportChain: exportPolicy } : { exportPolicy }),
+  };
+}
+
+function asSpecs(request: ResourceRequest<PeerDocument>, model: PeerModel): ResourceRequest<PeerSpec> {
+  const { spec, previous, present, existing, exclusive } = request;
+  const group = groupOf(spec, model, request);
+  const implied =
+    model.activatesEach && existing === undefined ? (group?.addressFamilies ?? [ipVersionOf(spec.address)]) : undefined;
+  const document = { ...spec, addressFamilies: spec.addressFamilies ?? implied };
+  // A document from before the VPN families lists none, and must not switch them off.
+  const knowsVpn = spec.group !== undefined || vpnIn(spec).length + vpnIn(previous).length > 0;
+  const kept = exclusive === false ? vpnIn(present?.spec).filter((family) => !vpnIn(previous).includes(family)) : [];
+  const found = ({ spec: read, ...rest }: Partial<Found<PeerDocument>>): Partial<Found<PeerSpec>> => ({
+    ...rest,
+    ...(read && { spec: asSpec(read) }),
+  });
+  return {
+    ...request,
+    spec: {
+      ...asSpec(document),
+      peerAs: spec.peerAs ?? group?.peerAs ?? existing?.spec?.peerAs ?? 0,
+      inheritsAs: spec.peerAs === undefined,
+      vpnFamilies: knowsVpn && document.addressFamilies ? [...new Set([...vpnIn(document), ...kept])] : undefined,
+    },
+    previous: previous && asSpec(previous),
+    present: present && found(present),
+    existing: existing && found(existing),
+  };
+}
