@@ -1,12 +1,13 @@
-# Add a waiver for an anycast address, or leave its interfaces out with `where`.
+# Add a waiver for any other anycast address, or leave its interfaces out with `where`.
 kind: compliance
 name: unique-addresses
-description: No interface address is used twice in a VRF, whatever its prefix length. Link-local addresses may repeat.
+description: No interface address is used twice in a VRF, whatever its prefix length. Link-local addresses and anycast gateways may repeat.
 devices: "*"
 resource: Interface
 unique: true
 uniqueBy: >-
   (value.ipv4 + value.ipv6)
+  .filter(prefix, !(prefix in value.anycastAddresses))
   .map(prefix, cidrAddress(prefix))
   .filter(address, !address.startsWith("169.254.") && !address.startsWith("fe80:"))
   .map(address, has(value.vrf) ? address + " in VRF " + value.vrf : address)

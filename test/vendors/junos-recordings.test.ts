@@ -1,34 +1,13 @@
 /** Resources on recorded Junos configurations. */
-import { existsSync, readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { dataFromXml } from "../../codec/xml/data-from-xml.ts";
-import { parseXml } from "../../codec/xml/read-xml.ts";
 import { expectAdoptable } from "../support/resources/junos-suite.ts";
 import { ResourceLab } from "../support/resources/lab.ts";
-import { RESOURCE_MODULES, compileSet } from "../support/resources/module-set.ts";
-import { valueOf } from "../support/results.ts";
-import { readConfiguration, vendorPath } from "./recordings.ts";
-import { junosQfxModules } from "./vendor-devices.ts";
+import { junosRecordings, lacksJunosRecordings } from "./junos-recordings.ts";
 
-const paths = junosQfxModules.map(vendorPath);
-const recordings = vendorPath("Juniper/junos-terraform/examples/evpn-vxlan-dc");
-
-test.skipIf(![...paths, recordings].every((path) => existsSync(path)))(
-  "ensuring what was read changes nothing in the recorded configurations",
-  async () => {
-    const schema = await compileSet({ paths, implement: RESOURCE_MODULES.junos });
-    const files = readdirSync(recordings, { recursive: true, encoding: "utf8" }).filter((each) =>
-      each.endsWith(".xml"),
-    );
-    expect(files.length).toBeGreaterThan(10);
-    const xmlDialect = { namespaces: [""], keywordKeys: { keyword: "choice-ident", value: "choice-value" } };
-    for (const file of files) {
-      const xml = /<configuration.*<\/configuration>/su.exec(readConfiguration(`${recordings}/${file}`))![0];
-      const root = parseXml(xml.replaceAll(/ junos:[\w-]+="[^"]*"/gu, ""));
-      const options = { unknown: "warn", nodes: "config", defaultsMode: "explicit", encoding: { xmlDialect } } as const;
-      const lab = new ResourceLab(schema);
-      lab.load(valueOf(dataFromXml(schema, [root.kind === "failed" ? expect.fail(file) : root.value], options)));
-      expect(await expectAdoptable(lab), file).toBeGreaterThan(5);
-    }
-  },
-);
+test.skipIf(lacksJunosRecordings)("ensuring what was read changes nothing in the recorded configurations", async () => {
+  for await (const tree of junosRecordings()) {
+    const lab = new ResourceLab(tree.schema);
+    lab.load(tree);
+    expect(await expectAdoptable(lab)).toBeGreaterThan(5);
+  }
+});

@@ -36,7 +36,7 @@ for (const vendor of recorded) {
     const tree = createDevice(await simulatedDevice(vendor, xml), () => undefined).read("running", []);
     const lab = new ResourceLab(tree.schema);
     lab.load(tree);
-    const { proved } = await lab.discover();
+    const proved = (await lab.discover()).proved.filter(({ obstacles }) => obstacles === undefined);
     const drafts = [...grouped(proved, ({ kind }) => kind).values()].flatMap((all) =>
       all.length > ALL_UP_TO ? [...grouped(all, shapeKey).values()].map(([first]) => first!) : all,
     );

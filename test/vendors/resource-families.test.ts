@@ -19,6 +19,7 @@ import { srlinuxSuite } from "../support/resources/srlinux-suite.ts";
 import { OPENCONFIG_SETS } from "./openconfig-sets.ts";
 import { vendorPath } from "./recordings.ts";
 import { ietfModules, junosQfxModules } from "./vendor-devices.ts";
+import { fabricSuite } from "../support/resources/fabric-suite.ts";
 
 const junos18 = "Juniper/junos-terraform/examples/yang/18.2/18.2R3";
 const eos = {
@@ -183,6 +184,7 @@ for (const each of cases) {
       systemLaws(set);
       editSuite(set);
       portLaws(set);
+      fabricSuite(set);
       if (each.title === "junos-24.4") junosSuite(set);
       if (each.title === "srlinux-24.10") srlinuxSuite(set);
       if (WITH_EFFECTS.includes(each.title))

@@ -27,7 +27,11 @@ const cases: readonly Omit<FamilyCase, "implement">[] = [
       "SNMP",
     ],
     // These `when` expressions have wrong paths or lack the prefix of an identity.
-    moduleFaults: [/^when (?:oc-if:type|interface-mode) =/u, /^when .* = '(?:BGP|STATIC|L3VRF)'/u],
+    moduleFaults: [
+      /^when (?:oc-if:type|interface-mode) =/u,
+      /^when .* = '(?:BGP|STATIC|L3VRF|ISIS)'/u,
+      /^when \S*method=/u,
+    ],
     yanglint: "getconfig",
   },
   {

@@ -423,7 +423,7 @@ async function fabricLeaf(schema: Schema, family: Exclude<FamilyName, "ietf">): 
   return lab;
 }
 
-function xmlOf(tree: DataTree): string {
+export function xmlOf(tree: DataTree): string {
   return valueOf(dataToXml(tree))
     .map(formatXml)
     .map((xml) => (xml.kind === "failed" ? expect.fail(xml.error.message) : xml.value))

@@ -246,8 +246,8 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     const second = { action: "deny", protocol: "udp", destinationPort: 161 };
     expect(await put("ACL", { name: "web", entries: [first, second] })).toContain("dst-eq snmp");
     expect(specs("ACL")).toMatchObject([{ entries: [first, second], otherwise: "permit" }]);
-    await lab.configure({ ...rule(30, { action: "permit", protocol: "tcp", established: undefined }) });
-    expect(reasons("ACL")).toEqual(["entry 30 has established"]);
+    await lab.configure({ ...rule(30, { action: "permit", protocol: "tcp", syn: undefined }) });
+    expect(reasons("ACL")).toEqual(["entry 30 has syn"]);
   });
 
   test("a numbered standard ACL matches only sources", async () => {

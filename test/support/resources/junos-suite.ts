@@ -265,20 +265,20 @@ export function junosSuite(set: ModuleSet): void {
     });
 
     test.each([
-      ["ACL", [`${FILTER}/term[a]/from/tcp-established`], "tcp-established"],
+      ["ACL", [`${FILTER}/term[a]/from/tcp-established`], "established needs"],
       ["ACL", [`${FILTER}/term[a]/from/source-address[10.0.0.0/8]/except`], "except"],
       ["ACL", [`${FILTER}/term[a]/from/protocol{tcp}`, `${FILTER}/term[a]/from/protocol{udp}`], "several"],
       ["ACL", [`${FILTER}/term[a]/then/next=term`], "next"],
-      ["RoutingPolicy", [`${POLICY}[p]/term[a]/then/metric/metric=5`], "neither"],
-      ["RoutingPolicy", [`${POLICY}[p]/from/protocol{static}`, `${POLICY}[p]/then/accept`], "from protocol"],
+      ["RoutingPolicy", [`${POLICY}[p]/term[a]/then/metric/add=5`], "metric add"],
+      ["RoutingPolicy", [`${POLICY}[p]/from/tag{5}`, `${POLICY}[p]/then/accept`], "from tag"],
       ["PrefixList", ["policy-options/prefix-list[l]/apply-path=a <*>"], "apply-path"],
-      ["StaticRoute", ["routing-options/static/route[10.0.0.0/8]/reject"], "reject"],
+      ["StaticRoute", ["routing-options/static/route[10.0.0.0/8]/receive"], "receive"],
     ])("%s %j is not read", async (kind, lines, reason) => {
       expect(reasons(await labWith(...lines), kind).join()).toContain(reason);
     });
 
     test("the action of an unnamed term with a match is not taken for the last rule", async () => {
-      const lab = await labWith(`${POLICY}[p]/from/protocol{static}`, `${POLICY}[p]/then/accept`);
+      const lab = await labWith(`${POLICY}[p]/from/tag{5}`, `${POLICY}[p]/then/accept`);
       expect(await refusal(lab, "RoutingPolicy", { name: "p", statements: [] })).toContain("state otherwise");
     });
 

@@ -18,12 +18,12 @@ export interface ModuleSet {
 
 export const RESOURCE_MODULES = {
   openconfig:
-    /^(?:iana-if-type|openconfig-(?:interfaces|if-(?:ip|ethernet|aggregate)|vlan|network-instance|routing-policy|bgp-policy|acl|lacp|lldp|system|system-logging|(?:aaa-|ospf-|packet-match-|bgp-|policy-|network-instance-|vlan-)?types))$/u,
+    /^(?:iana-if-type|openconfig-(?:interfaces|if-(?:ip|ethernet|aggregate)|vlan|network-instance|routing-policy|bgp-policy|acl|lacp|lldp|system|system-logging|(?:aaa-|ospf-|isis-|packet-match-|bgp-|policy-|network-instance-|vlan-)?types))$/u,
   iosxe:
-    /^Cisco-IOS-XE-(?:native|features|bgp|vlan|ntp|switch|cdp|vtp|acl|route-map|ospf|ethernet|lldp|snmp|bgp-oper|interfaces-oper)$/u,
+    /^Cisco-IOS-XE-(?:native|features|bgp|vlan|ntp|switch|cdp|vtp|acl|route-map|ospf|isis|ethernet|lldp|snmp|bgp-oper|interfaces-oper)$/u,
   srlinux: /^srl_nokia-(?!tools)/u,
   junos:
-    /conf-(?:root|interfaces|system|vlans|protocols|routing-options|routing-instances|policy-options|firewall|snmp|chassis)$/u,
+    /conf-(?:root|interfaces|system|vlans|protocols|routing-options|routing-instances|policy-options|firewall|snmp|chassis|switch-options)$/u,
   ietf: /^(?:iana-if-type|ietf-(?:interfaces|ip|system|syslog|network-instance|ntp|access-control-list|routing|ipv[46]-unicast-routing|rib-extension|routing-policy|ospf))$/u,
 } as const;
 

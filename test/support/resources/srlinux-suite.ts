@@ -160,7 +160,7 @@ export function srlinuxSuite(set: ModuleSet): void {
     const before = lab.text();
     expect([...lab.read("BGPPeer").found.values()]).toMatchObject([
       {
-        spec: { peerAs: 32_833_083, holdTime: 30, importPolicy: "in", addressFamilies: ["ipv4"] },
+        spec: { peerAs: 32_833_083, holdTime: 30, importPolicy: "in", addressFamilies: ["ipv4", "evpn"] },
         filters: [
           { direction: "import", policies: ["in"], otherwise: "reject" },
           { direction: "export", policies: [], otherwise: "accept" },
@@ -187,7 +187,9 @@ export function srlinuxSuite(set: ModuleSet): void {
     const both = { address: "192.0.2.1", peerAs: 32_833_083, addressFamilies: ["ipv4", "ipv6"] };
     expect(await refusal(lab, "BGPPeer", both)).toContain("give exportPolicy");
     await put(lab, "BGPPeer", { ...both, exportPolicy: "in" });
-    expect(specs(lab, "BGPPeer")).toMatchObject([{ ...both, exportPolicy: "in" }]);
+    expect(specs(lab, "BGPPeer")).toMatchObject([
+      { ...both, addressFamilies: ["ipv4", "ipv6", "evpn"], exportPolicy: "in" },
+    ]);
   });
 
   test("an OSPF instance that is disabled is not started", async () => {
@@ -233,16 +235,17 @@ export function srlinuxSuite(set: ModuleSet): void {
         "policy[name='p']/statement[name='1']/action/policy-result": "accept",
       }),
     });
-    expect(lab.read("ACL").unread).toMatchObject([{ reason: "entry 5 has match/transport/tcp-flags" }]);
-    expect(lab.read("RoutingPolicy").unread).toMatchObject([{ reason: "statement 1 matches the protocol local" }]);
+    expect(lab.read("ACL").unread).toMatchObject([{ reason: "entry 5 matches the TCP flags syn" }]);
+    expect(specs(lab, "RoutingPolicy")).toMatchObject([{ statements: [{ match: { protocol: "connected-subnet" } }] }]);
   });
 
   test("an entry that matches a prefix list is not read as matching every address", async () => {
     const lab = await labWith({
       ...ssh,
       ...filter({ "entry[sequence-id='5']/match/ipv4/source-ip/prefix-list[name='noc']": undefined }),
+      "/acl/match-list/ipv4-prefix-list[name='noc']/prefix[ipv4-prefix='192.0.2.0/24']": undefined,
     });
-    expect(lab.read("ACL").unread).toMatchObject([{ reason: "entry 5 has match/ipv4/source-ip/prefix-list" }]);
+    expect(specs(lab, "ACL")).toMatchObject([{ entries: [{ sourcePrefixList: "noc" }] }]);
   });
 
   test("a policy gets the listed statements in the listed order", async () => {

@@ -11,6 +11,7 @@ import { resourceJsonSchema } from "../../support/schemas/resource-schema.ts";
 import { resource } from "../../support/resources/lab.ts";
 import { samplesFor } from "../../support/resources/samples.ts";
 import { valueOf } from "../../support/results.ts";
+import { fabricSamples } from "../../support/resources/fabric-samples.ts";
 
 const file = (path: string): URL => new URL(`../../../${path}`, import.meta.url);
 const read = (path: string): string => readFileSync(file(path), "utf8");
@@ -33,7 +34,7 @@ function section(title: string, head: readonly string[], rows: readonly (readonl
 
 function support(capability: Capability | undefined, field: string): string {
   if (capability === undefined) return "-";
-  if (capability.unsupported?.[field] !== undefined) return "no";
+  if ((capability.unsupported?.[field] ?? capability.lacks?.[field]) !== undefined) return "no";
   return ["yes"].concat(capability.notes?.[field] ?? []).join("; ");
 }
 
@@ -80,7 +81,12 @@ test("the published schema is that of the code, and accepts exactly the valid do
   expect(isValid(resource("VLAN", "v", { id: "ten" }))).toBe(false);
 });
 
-test.each([...KINDS])("the samples of the family tests use every field of %s", (kind, { schema }) => {
-  const used = samplesFor("iosxe").flatMap((each) => (each.kind === kind ? Object.keys(each.spec) : []));
-  expect(new Set(used)).toEqual(new Set(fieldsOf(schema).map(({ name }) => name)));
-});
+test.each([...KINDS].filter(([kind]) => kind !== "Native"))(
+  "the samples of the family tests use every field of %s",
+  (kind, { schema }) => {
+    const used = [...samplesFor("iosxe"), ...fabricSamples("srlinux")].flatMap((each) =>
+      each.kind === kind ? Object.keys(each.spec) : [],
+    );
+    expect(new Set(used)).toEqual(new Set(fieldsOf(schema).map(({ name }) => name)));
+  },
+);

@@ -6,7 +6,7 @@ import { SampleEdits, samplesOf } from "./sample-edits.ts";
 import { Tally } from "./tally.ts";
 
 /** Full runs. Without any, each kind gets a brief one. */
-const RUNS = Number(process.env["TENURE_EDIT_RUNS"] ?? runCount(0, 10));
+export const RUNS = Number(process.env["TENURE_EDIT_RUNS"] ?? runCount(0, 10));
 
 export function editSuite(set: FamilyCase): void {
   describe("edits", () => {

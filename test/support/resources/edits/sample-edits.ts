@@ -21,9 +21,20 @@ import { type Limits, Trial, changesOf, newFindings, refusalOf, specOf } from ".
 const DRAWS = 8;
 const SETTINGS = 4;
 /** The kinds that others refer to. */
-const REFERRED = new Set(["VRF", "VLAN", "LAG", "Interface", "PrefixList", "BGP"]);
+const REFERRED = new Set([
+  "VRF",
+  "VLAN",
+  "LAG",
+  "Interface",
+  "PrefixList",
+  "CommunityList",
+  "ASPathList",
+  "BGP",
+  "BGPGroup",
+  "VTEP",
+]);
 /** A filter states all its entries, whatever `exclusive` says. */
-const WHOLE_LISTS = new Set(["entries", "statements"]);
+const WHOLE_LISTS = new Set(["entries", "statements", "members", "patterns"]);
 
 /** A Junos BGP process has address families only in its redistribution, and a port without settings has no entry. */
 export const UNSTORED: Readonly<Record<string, readonly string[]>> = {
@@ -75,13 +86,17 @@ export class SampleEdits {
       random,
     );
     const { proved, skipped } = await lab.discover({ kinds: [kind] });
-    const draft = proved.find((each) => keyOf(kind, specOf(each)) === key);
+    const draft = proved.find((each) => !each.obstacles && keyOf(kind, specOf(each)) === key);
     const adopted = new Trial(lab, kind, this.#set, settings);
     // Drawn settings may contradict each other in a way that the schema does not forbid.
-    const differing = skipped.filter(({ reason }) => reason === "differs");
+    const differing = proved
+      .flatMap(({ obstacles = [] }) => obstacles)
+      .filter((each) => each.startsWith("would change"));
     if (draft === undefined && settings.length > 0 && differing.length > 0)
       return void tally.count("refused", `not discovered\n    ${JSON.stringify([settings, differing])}`);
-    adopted.require(draft !== undefined, "an object that is read is discovered", lab, [JSON.stringify(skipped)]);
+    adopted.require(draft !== undefined, "an object that is read is discovered", lab, [
+      JSON.stringify([skipped, proved.map(({ obstacles }) => obstacles)]),
+    ]);
     await adopted.adopt(draft!);
     await editAdopted(adopted, { shape, random, tally, isBrief });
   }
@@ -145,7 +160,7 @@ export class SampleEdits {
         path,
         spec,
         replaced: path === "attach" ? add.spec : spec,
-        added: WHOLE_LISTS.has(path) ? spec : add.spec,
+        added: kind !== "LAG" && WHOLE_LISTS.has(path) ? spec : add.spec,
       };
     });
     if (lists.length === 0) return;

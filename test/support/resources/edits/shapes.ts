@@ -21,6 +21,9 @@ export interface Names {
   readonly addresses: readonly string[];
   readonly vlans: readonly number[];
   readonly vrfs: readonly string[];
+  /** Fields that a group or a next hop overrides, so that the object does not read as the edit states them. */
+  readonly overridden: readonly string[];
+  readonly groups: readonly string[];
   readonly policies: readonly string[];
   readonly prefixLists: readonly string[];
 }
@@ -48,7 +51,12 @@ export function namesOn(lab: ResourceLab, spec: Spec): Names {
     vlans: specs("VLAN")
       .map(({ id }) => Number(id))
       .slice(0, ENOUGH),
+    overridden: [
+      ...(spec["group"] || (spec["name"] && !spec["addressFamilies"]) ? ["addressFamilies"] : []),
+      ...((spec["nextHops"] as Spec[] | undefined)?.some(({ preference }) => preference) ? ["preference"] : []),
+    ],
     vrfs: names("VRF"),
+    groups: names("BGPGroup"),
     policies: names("RoutingPolicy").filter((name) => !name.startsWith("tenure-")),
     prefixLists: names("PrefixList"),
   };
@@ -69,6 +77,18 @@ const sshKey = (end: string): string => `ssh-rsa AAAAB3NzaC1yc2EAAAADAQABAAAACQD
 export function shapeOf(kind: string, names: Names, lacks: readonly string[] = []): Shape {
   const sourceAddress = [...names.addresses, NONE];
   const ospfInterfaces = names.routed.map((name) => ({ name }));
+  const session = {
+    peerAs: [65071, 65072],
+    description,
+    localAs: [65073, NONE],
+    localAddress: sourceAddress,
+    password: [...secret, NONE],
+    holdTime: [33, 66, NONE],
+    multihop: [7, NONE],
+    bfd: [true, false, NONE],
+    importPolicy: [...names.policies, NONE],
+    exportPolicy: [...names.policies, NONE],
+  };
   const shapes: Record<string, Shape> = {
     VRF: {
       fields: {
@@ -118,6 +138,7 @@ export function shapeOf(kind: string, names: Names, lacks: readonly string[] = [
             destinationPort: [7401, "7500-7599"],
             destination: ["198.18.2.0/24", "2001:db8:72::/48"],
             log: [true, NONE],
+            established: [true, NONE],
           },
         },
         attach: {
@@ -173,6 +194,7 @@ export function shapeOf(kind: string, names: Names, lacks: readonly string[] = [
             "match.prefixList": names.prefixLists,
             "set.localPreference": [71, 72, NONE],
             "set.med": [73, NONE],
+            "set.addCommunities": [["65001:71"], ["65001:71", "65001:72"], NONE],
             "set.prepend": [{ asn: 65001, count: 3 }, NONE],
           },
         },
@@ -182,20 +204,29 @@ export function shapeOf(kind: string, names: Names, lacks: readonly string[] = [
       fields: { routerId: ["10.0.0.71"], maximumPaths: [2, 8, NONE] },
       lists: { addressFamilies: families, redistribute: { items: ["connected", "static"] } },
     },
-    BGPPeer: {
-      fields: {
-        peerAs: [65071, 65072],
-        description,
-        enabled: [true, false],
-        localAddress: sourceAddress,
-        password: [...secret, NONE],
-        holdTime: [33, 66, NONE],
-        multihop: [7, NONE],
-        importPolicy: [...names.policies, NONE],
-        exportPolicy: [...names.policies, NONE],
+    CommunityList: { lists: { members: { items: ["65001:71", "65001:72", "no-export"] } } },
+    ASPathList: { lists: { patterns: { items: ["65071 .*", ".* 65072", "()"] } } },
+    ISIS: {
+      fields: { net: ["49.0071.0000.0000.0071.00"], level: [1, 2, "1-2"], ipv6: [true, false] },
+      lists: {
+        interfaces: {
+          items: ospfInterfaces,
+          fields: { metric: [71, 72, NONE], passive: [true, false, NONE], pointToPoint: [true, false, NONE] },
+        },
       },
-      lists: { addressFamilies: families },
     },
+    VTEP: {},
+    EVPNInstance: {
+      fields: {
+        vni: [7100, 7200],
+        importTarget: ["65001:73"],
+        exportTarget: ["65001:74"],
+        routeDistinguisher: ["192.0.2.7:72", NONE],
+      },
+    },
+    BGPDynamicPeer: { fields: { group: names.groups } },
+    BGPGroup: { fields: session, lists: { addressFamilies: { items: ["ipv4", "ipv6", "evpn"] } } },
+    BGPPeer: { fields: { ...session, enabled: [true, false] }, lists: { addressFamilies: families } },
     NTP: { fields: { sourceAddress }, lists: { servers: { items: SERVERS, fields: { prefer: [true, false, NONE] } } } },
     DNS: {
       lists: {
@@ -225,7 +256,11 @@ export function shapeOf(kind: string, names: Names, lacks: readonly string[] = [
   const shape = shapes[kind];
   if (shape === undefined) throw new RangeError(`add the fields of ${kind} to shapes.ts`);
   const supported = <T>(all: Readonly<Record<string, T>> = {}): Record<string, T> =>
-    Object.fromEntries(Object.entries(all).filter(([path]) => !lacks.includes(`${kind}.${path.split(".")[0]!}`)));
+    Object.fromEntries(
+      Object.entries(all).filter(
+        ([path]) => !names.overridden.includes(path) && !lacks.includes(`${kind}.${path.split(".")[0]!}`),
+      ),
+    );
   return { fields: supported(shape.fields), lists: supported(shape.lists) };
 }
 

@@ -24,6 +24,8 @@ export interface Limits {
   readonly lossy?: readonly string[] | undefined;
   /** `KIND.FIELD` that the model does not always store. */
   readonly unstored?: readonly string[] | undefined;
+  /** Routes are read with the preference in each next hop. */
+  readonly ranksHops?: boolean;
   readonly ignoresOrder?: boolean;
   /** Match the `must` and `when` expressions that valid configuration fails. */
   readonly moduleFaults?: readonly (RegExp | undefined)[] | undefined;
@@ -41,13 +43,27 @@ export class Violation extends Error {
 /** Objects of these kinds share settings with the kind that is edited, so they may read differently afterwards. */
 const RELATED: Readonly<Record<string, readonly string[]>> = {
   LAG: ["Interface"],
-  Interface: ["NTP", "Syslog", "BGPPeer"],
+  ACL: ["PrefixList"],
+  Interface: ["NTP", "Syslog", "BGPPeer", "BGPGroup"],
+  BGPGroup: ["BGPPeer"],
   BGP: ["BGP", "BGPPeer", "OSPF"],
   OSPF: ["BGP"],
   DNS: ["DNS"],
   Syslog: ["Syslog"],
 };
-const DELETED_WHOLE = new Set(["BGPPeer", "VLAN", "ACL", "PrefixList", "RoutingPolicy", "StaticRoute", "User"]);
+const DELETED_WHOLE = new Set([
+  "BGPPeer",
+  "VLAN",
+  "ACL",
+  "PrefixList",
+  "RoutingPolicy",
+  "StaticRoute",
+  "User",
+  "CommunityList",
+  "ASPathList",
+  "BGPDynamicPeer",
+  "EVPNInstance",
+]);
 /** The edited entry, and one that has to make room or belongs to the same item. */
 const ENTRIES_AN_EDIT = 2;
 const SERVICE = "subject";
@@ -164,6 +180,9 @@ export class Trial {
   /** The object, as its family reads it. */
   read(lab: ResourceLab = this.lab): unknown {
     const read = readingOf(lab, this.kind).get(resourceKey(this.kind, this.#parsed(this.spec)));
+    const { preference, nextHops, ...route } = (read ?? {}) as Spec;
+    if (this.#limits.ranksHops && Array.isArray(nextHops))
+      return { ...route, nextHops: nextHops.map((hop) => ({ ...hop, preference: hop.preference ?? preference })) };
     const needsNoEntry = this.kind === "Interface" && this.#limits.unstored?.includes("Interface.name") === true;
     return read ?? (needsNoEntry ? this.#parsed({ name: this.spec["name"], enabled: true }) : undefined);
   }
@@ -260,7 +279,8 @@ export class Trial {
       for (const [key, spec] of readingOf(before, kind)) {
         if (isDeepStrictEqual(spec, after.get(key)) || (kind === this.kind && key === own)) continue;
         // The helper policies and unit interfaces of a family come and go with the resource.
-        if (!after.has(key) && String(valueAt(spec, "name")).startsWith("tenure-")) continue;
+        if ((!after.has(key) || kind === "RoutingPolicy") && String(valueAt(spec, "name")).startsWith("tenure-"))
+          continue;
         this.require(false, `another object stays (${kind})`, before, [
           `${JSON.stringify(spec)} became ${JSON.stringify(after.get(key))}`,
         ]);

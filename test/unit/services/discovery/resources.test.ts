@@ -78,17 +78,20 @@ test("an object is owned if a rule owns one of its values, but not if a rule own
 });
 
 test.each([
-  [{ mtu: 1500 }, { reason: "differs", differences: [{ change: "update", before: "9000", after: "1500" }] }],
-  [{ description: "new" }, { reason: "differs", differences: [{ change: "create", after: "new" }] }],
-  [{ mtu: 1 }, { reason: "invalid", message: "spec.mtu: expected an integer from 68 to 65535" }],
-  [{ mtu: 9999 }, { reason: "refused", message: expect.stringContaining("spec.mtu: ") as string }],
-  [{ vrf: "blue" }, { reason: "waiting", message: expect.stringContaining("blue") as string }],
-])("an object that is read as %j is listed, and the others are proved", async (wrong, listed) => {
+  [{ mtu: 1500 }, "would change 1 data node"],
+  [{ description: "new" }, "would change 1 data node"],
+  [{ mtu: 1 }, "spec.mtu: expected an integer from 68 to 65535"],
+  [{ mtu: 9999 }, "spec.mtu: "],
+  [{ vrf: "blue" }, "blue"],
+])("an object that is read as %j becomes native, and the others are portable", async (wrong, obstacle) => {
   const lab = await imported(port("eth0"), port("eth1"), port("eth2"));
   misread(({ name }) => (name === "eth1" ? wrong : {}));
   const { proved, skipped } = await lab.discover();
-  expect(labels(proved)).toEqual(["Interface eth0", "Interface eth2"]);
-  expect(skipped).toMatchObject([{ name: "eth1", ...listed }]);
+  expect(labels(proved)).toEqual(["Interface eth0", "Interface eth2", "Interface eth1"]);
+  expect([skipped, proved.map(({ obstacles }) => obstacles?.join())]).toEqual([
+    [],
+    [undefined, undefined, expect.stringContaining(obstacle)],
+  ]);
 });
 
 test("another order of a user-ordered list is a difference", async () => {
@@ -129,7 +132,7 @@ test("a fingerprint that a family reads as text is not written", async () => {
   );
   misread(() => ({ description: "test:env:HIDDEN" }));
   const found = await lab.discover();
-  expect(found.skipped).toMatchObject([{ name: "eth0" }]);
+  expect(found.proved.filter(({ obstacles }) => obstacles)).toMatchObject([{ name: "eth0" }]);
   expect(JSON.stringify(found)).not.toContain("HIDDEN");
 });
 
@@ -178,7 +181,16 @@ test("fields that a family or an object does not show are listed once for all de
     ["r1", "r2"].map((device) => ({ device, ...found })),
     [],
   );
-  const report = { devices: ["r1", "r2"], files: [], submissions: [], matches: [], drifted: [], skipped, unreadFields };
+  const report = {
+    devices: ["r1", "r2"],
+    files: [],
+    submissions: [],
+    matches: [],
+    drifted: [],
+    counts: [],
+    skipped,
+    unreadFields,
+  };
   expect(discoveryLines(report, {})).toContain("  r1, r2: Interface eth0: mtu: a template sets it");
   const junos = FAMILIES.find(({ name }) => name === "junos")!;
   const config = { schema, desired: treeView(lab.tree()) };

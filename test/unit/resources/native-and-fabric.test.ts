@@ -1,0 +1,118 @@
+import { describe, expect, test } from "vitest";
+import { documentText } from "../../../services/discovery/document-text.ts";
+import { objectCounts } from "../../../services/discovery/object-counts.ts";
+import { ciSet } from "../../support/resources/ci-sets.ts";
+import { changesOf, refusalOf, specOf } from "../../support/resources/edits/trial.ts";
+import { changeOf, configured } from "../../support/resources/effects.ts";
+import { fabricSamples } from "../../support/resources/fabric-samples.ts";
+import { ResourceLab, resource } from "../../support/resources/lab.ts";
+import { compileSet } from "../../support/resources/module-set.ts";
+
+const schema = await compileSet(ciSet("junos"));
+const POLICY = "/configuration/policy-options/policy-statement[name='p']";
+const policy = (statement) =>
+  resource("RoutingPolicy", "p", { name: "p", statements: [{ name: "a", action: "accept", ...statement }] });
+
+describe("a policy that no kind can express", () => {
+  async function adopted() {
+    const lab = new ResourceLab(schema);
+    await lab.configure({
+      [`${POLICY}/term[name='b']/then/tag/tag`]: 7,
+      [`${POLICY}/term[name='a']/then/metric/add`]: 5,
+    });
+    const [before, findings] = [lab.fork(), await lab.discover()];
+    await lab.put(documentText(findings.proved[0], "p", ["r1"]));
+    expect(changesOf(before, lab)).toEqual([]);
+    return { lab, findings, subtree: specOf(findings.proved[0]).subtrees[0] };
+  }
+
+  test("is native, with all its obstacles, and is removed whole", async () => {
+    const { lab, findings } = await adopted();
+    expect(objectCounts([findings])).toEqual([{ kind: "RoutingPolicy", portable: 0, native: 1, unread: 0, owned: 0 }]);
+    expect(findings.proved[0].obstacles).toHaveLength(2);
+    expect(await lab.discover()).toMatchObject({ proved: [], skipped: [{ reason: "owned" }] });
+    lab.remove("p");
+    expect(lab.text()).toBe("");
+  });
+
+  test.for([true, undefined])("follows its edits, with exclusive: %s", async (exclusive) => {
+    const {
+      lab,
+      subtree: { path, value },
+    } = await adopted();
+    const [first, second] = value.term;
+    for (const term of [
+      [second, first],
+      [second, { name: "c", from: { tag: [2, 1] } }, first],
+      [{ name: "c", from: { tag: [1] } }],
+      [first],
+    ]) {
+      const [fresh, document] = [
+        new ResourceLab(schema),
+        resource("Native", "p", { subtrees: [{ path, value: { term } }] }, { exclusive }),
+      ];
+      await Promise.all([lab, fresh].map((each) => each.put([document])));
+      expect(lab.text()).toBe(fresh.text());
+      expect(lab.text().match(/(?<=term )\w/gu)).toEqual(term.map(({ name }) => name));
+    }
+  });
+});
+
+test.for([
+  [POLICY, { term: [{ from: {} }] }, "needs name"],
+  [POLICY, { trem: [] }, "trem"],
+  ["/configuration/policy-options/policy-statement", {}, "expected policy-statement[name=..]"],
+  ["/configuration/protocols/bgp", { "authentication-key": "hunter2" }, "is a secret"],
+])("Native refuses %s with %j", async ([path, value, says]) => {
+  const refusal = await refusalOf(new ResourceLab(schema), [resource("Native", "n", { subtrees: [{ path, value }] })]);
+  expect(refusal).toContain(says);
+  expect(refusal).not.toContain("hunter2");
+});
+
+test.for(["together", "later"])(
+  "a rule that is put %s adds to a statement, and the addition survives its edits",
+  async (when) => {
+    const lab = new ResourceLab(schema);
+    const rule = [
+      {
+        kind: "definition",
+        name: "tag",
+        version: "1",
+        rules: [{ path: `${POLICY}/term[name='a']/then/tag/tag`, value: 7 }],
+      },
+      { kind: "service", name: "tag", definition: "tag", targets: ["r1"] },
+    ];
+    for (const documents of when === "later" ? [[policy({})], rule] : [[policy({}), ...rule]]) await lab.put(documents);
+    await lab.put([policy({ set: { med: 5 } })]);
+    expect(lab.text()).toMatch(/metric 5\s+tag tag 7/u);
+    expect([lab.status("p"), lab.status("tag")]).toEqual(["consistent", "consistent"]);
+  },
+);
+
+test("a list in use can be replaced, and is never left empty", async () => {
+  const lab = new ResourceLab(schema);
+  const list = (member) => resource("CommunityList", "l", { name: "l", members: [member] });
+  await lab.put([list("1:1"), policy({ match: { communityList: "l" } })]);
+  await lab.put([list("2:2")]);
+  expect([lab.text().match(/members .*/gu), lab.status("p")]).toEqual([["members 2:2"], "consistent"]);
+  lab.remove("l");
+  expect(lab.text()).toContain("members 2:2");
+  lab.remove("p");
+  expect(lab.text()).toBe("");
+});
+
+test("effects name the lost adjacencies and VNIs", async () => {
+  const treeOf = (...names) =>
+    configured(
+      schema,
+      fabricSamples("junos").flatMap(({ kind, name, spec }) => (names.includes(name) ? [[kind, spec]] : [])),
+    );
+  const base = ["loopback", "uplink", "red"];
+  const { effects } = changeOf(await treeOf(...base, "isis", "vtep", "bridged", "routed"), await treeOf(...base));
+  for (const sentence of [
+    "IS-IS loses its adjacencies on et-0/0/1",
+    "VLAN 10 loses VNI 10010",
+    "VRF red loses VNI 5000",
+  ])
+    expect(JSON.stringify(effects)).toContain(sentence);
+});
