@@ -11,9 +11,15 @@ import { definitionCandidates } from "./definition/definition-candidates.ts";
 import type { Findings, Proved, Skipped, UnreadField, Subject } from "./findings.ts";
 import { omittedNodes } from "./omitted-nodes.ts";
 import { type Candidate, type DiscoveryTarget, type Proof, type ProofOptions, prove } from "./prove.ts";
-import { type ReadObjects, type ResourceSource, readObjects, resourceCandidate } from "./resource-candidates.ts";
+import {
+  type PresentObject,
+  type ReadObjects,
+  type ResourceSource,
+  readObjects,
+  resourceCandidate,
+} from "./resource-candidates.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
-import { type PresentObject, featureObjects, nativeCandidates } from "./native-candidates.ts";
+import { featureObjects, nativeCandidates } from "./native-candidates.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import { grouped } from "../../model/grouped.ts";
 

@@ -5,15 +5,10 @@ import { KINDS } from "../../resources/families.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import { type NativeReading, nativeSubtree } from "../../resources/mapping/native-subtrees.ts";
 import { OBSTACLE_SEPARATOR } from "../../resources/mapping/whole-objects.ts";
-import { type ResourceSource, escapedSpec } from "./resource-candidates.ts";
-import type { Subject } from "./findings.ts";
+import { type PresentObject, type ResourceSource, escapedSpec } from "./resource-candidates.ts";
 import { fieldText } from "./document-text.ts";
 import { grouped } from "../../model/grouped.ts";
 import { newMapping } from "../../resources/mapping/mapping.ts";
-
-export interface PresentObject extends Subject {
-  readonly nodes: readonly ConfigNode[];
-}
 
 export interface Leftovers {
   /** Of all kinds, whether or not they could be read. */

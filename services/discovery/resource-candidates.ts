@@ -10,8 +10,8 @@ import type { StatusSubject } from "../../resources/status.ts";
 import { entriesOf, fieldText, isCollection } from "./document-text.ts";
 import { type Skipped, type Subject, type UnreadField, defect } from "./findings.ts";
 import type { Candidate } from "./prove.ts";
-import type { PresentObject } from "./native-candidates.ts";
 import { isAddedPolicy } from "../../resources/mapping/policy-chain.ts";
+import type { ConfigNode } from "../../resources/mapping/config-node.ts";
 
 export interface ResourceSource {
   readonly family: ModelFamily;
@@ -122,4 +122,8 @@ function ranges(ids: readonly unknown[]): (string | number)[] {
   return vlanRanges(ids.map(Number))
     .split(",")
     .map((part) => (part.includes("-") ? part : Number(part)));
+}
+
+export interface PresentObject extends Subject {
+  readonly nodes: readonly ConfigNode[];
 }

@@ -1,17 +1,21 @@
 /** A filter resource states its entries whole, but a rule may add nodes to one. The resource is mapped and read without them. */
-import type { DeviceSubmission } from "./device-resources.ts";
 import { KINDS } from "../../resources/families.ts";
 import type { MappedResource } from "./resource-yields.ts";
-import type { ServiceLink } from "../desired-state.ts";
+import type { ServiceLink, DesiredDevice } from "../desired-state.ts";
 import type { Yield } from "../compile/yield.ts";
 import { changedItems } from "../../codec/packed-items.ts";
 import { isWithin, parentPathText } from "../../model/path.ts";
 import { pathsAndAncestors } from "./leaving-nodes.ts";
 
+interface Stated {
+  readonly replaced: ReadonlyMap<string, readonly Yield[]>;
+  readonly desired: Pick<DesiredDevice, "items" | "links">;
+}
+
 /** Their paths, and those of their ancestors within the entry that the resource does not state. */
 export function ruleAdditions(
   mapped: readonly MappedResource[],
-  { replaced, desired: { links } }: DeviceSubmission,
+  { replaced, desired: { links } }: Stated,
 ): ReadonlySet<string> {
   const additions = new Set<string>();
   const filters = mapped.filter(({ resource: { rule } }) => KINDS.get(rule.kind)?.isFilter === true);
@@ -21,15 +25,10 @@ export function ruleAdditions(
   const own = filters.flatMap(({ yields }) =>
     yields.filter((each) => isOwned(each) && !each.once).map(({ text }) => text),
   );
-  const [roots, stated, services] = [
-    new Set(own),
-    pathsAndAncestors(own),
-    new Set(filters.map(({ service }) => service)),
-  ];
+  const [roots, services] = [new Set(own), new Set(filters.map(({ service }) => service))];
   // An ACL entry that cannot be read with the addition is not stated under its present key.
-  const earlier = links
-    .filter((link) => isOwned(link) && link.scope === undefined && services.has(link.service))
-    .map(({ path }) => path);
+  const earlier = links.filter((link) => isOwned(link) && services.has(link.service)).map(({ path }) => path);
+  const stated = pathsAndAncestors([...own, ...earlier.map(parentPathText)]);
   const entries = new Set(
     [...own, ...earlier].filter((path) => path.endsWith("]") && isWithin(parentPathText(path), roots)),
   );
@@ -47,7 +46,10 @@ export function ruleAdditions(
   return additions;
 }
 
-export function withoutAdditions(submission: DeviceSubmission, additions: ReadonlySet<string>): DeviceSubmission {
+export function withoutAdditions<Submission extends Stated>(
+  submission: Submission,
+  additions: ReadonlySet<string>,
+): Submission {
   const {
     replaced,
     desired: { items, links },

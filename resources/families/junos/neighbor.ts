@@ -13,7 +13,7 @@ import { peerSubject } from "../../status.ts";
 import { foreignIn, userPolicies } from "./export-policies.ts";
 import { AS_NUMBER, instanceLeaf, unreadInstances } from "./kinds/bgp.ts";
 import { instancesOf } from "./network.ts";
-import { type Read, described, inGroups, inheritedFrom } from "./reading.ts";
+import { type Read, described, inGroups, inheritedFrom, isExpression } from "./reading.ts";
 import { INET } from "./switchport.ts";
 import { isAddedGroup } from "../../kinds/bgp-group.ts";
 
@@ -127,10 +127,6 @@ function filterOf(levels: Levels, vrf: string | undefined, direction: Direction)
   if (policies.some(isExpression)) return { direction, policies, otherwise: "unknown" };
   const rejects = chain.length === 0 && rejectsWithoutPolicy(levels, direction);
   return { direction, policies, otherwise: rejects ? "reject" : "accept" };
-}
-
-export function isExpression(policy: string): boolean {
-  return /[(!&|]/u.test(policy);
 }
 
 function readPeer({ root, vrf, asn, foreign }: Process, levels: Levels): Read<PeerSpec> {

@@ -5,9 +5,9 @@ import { LISTS, OPTIONS, hiddenEntry, listNamed, readPrefixes, routeFilter } fro
 import { PATH_LISTS, addCommunity, addedMembers, communityNamed, pathListNamed } from "./kinds/bgp-lists.ts";
 import type { PrefixEntry, Protocol } from "../../kinds/policy.ts";
 import { allOf, oneOrList } from "../../kinds/fields.ts";
-import { isExpression } from "./neighbor.ts";
 import { policyStatement } from "./network.ts";
 import { requireList } from "../../mapping/list-members.ts";
+import { isExpression } from "./reading.ts";
 
 const PROTOCOL_NAMES: Readonly<Partial<Record<Protocol, string>>> = {
   connected: "direct",

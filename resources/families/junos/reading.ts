@@ -171,3 +171,7 @@ export function choose(node: ConfigNode, chosen: string, all: readonly string[],
   node.set(chosen, true, field);
   for (const other of all) if (other !== chosen && node.exists(other)) node.for(field).remove(other);
 }
+
+export function isExpression(policy: string): boolean {
+  return /[(!&|]/u.test(policy);
+}

@@ -5,7 +5,7 @@ import { ALL_VLANS, type InterfaceSpec, type Switchport, addsToTrunk, carriedVla
 import { parseVlans } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { deletedList, editEntries, editTrunk, trunkOf } from "../../mapping/trunk-vlans.ts";
-import { INSTANCE, VLAN, allVlans, isMacVrf, macVrfOf, requireVlans, vlanNamed } from "./network.ts";
+import { INSTANCE, allVlans, isMacVrf, macVrfOf, requireVlans, vlanNamed } from "./network.ts";
 import { keysOf, unitName, unknownStatement } from "./reading.ts";
 import { releaseUnit } from "./unit-references.ts";
 

@@ -116,3 +116,31 @@ test("effects name the lost adjacencies and VNIs", async () => {
   ])
     expect(JSON.stringify(effects)).toContain(sentence);
 });
+
+test("a rule's addition stays on its ACL entry", async () => {
+  const lab = new ResourceLab(schema);
+  const acl = (...ports) =>
+    resource("ACL", "acl", {
+      name: "f",
+      entries: ports.map((destinationPort) => ({ action: "deny", protocol: "tcp", destinationPort })),
+    });
+  await lab.put([acl(22)]);
+  await lab.put([
+    {
+      kind: "definition",
+      name: "q",
+      version: "1",
+      rules: [
+        {
+          path: "/configuration/firewall/family/inet/filter[name='f']/term[name='10']/then/forwarding-class",
+          value: "nc",
+        },
+      ],
+    },
+    { kind: "service", name: "q", definition: "q", targets: ["r1"] },
+  ]);
+  const before = lab.fork();
+  await lab.put([acl(80, 22)]);
+  expect(changesOf(before, lab).filter(({ path }) => path.includes("term[name='10']"))).toEqual([]);
+  expect([lab.status("acl"), lab.status("q")]).toEqual(["consistent", "consistent"]);
+});

@@ -11,7 +11,6 @@ import { native } from "../native.ts";
 import { peerStatus } from "../status.ts";
 import { VPN_NAMES, addressFamily, hasFamily, isActiveByDefault, requireBgpVrf, shareFamily } from "./bgp.ts";
 import {
-  type Chain,
   GROUP,
   INOUT,
   type Neighbor,

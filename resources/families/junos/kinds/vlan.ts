@@ -3,7 +3,7 @@ import { named } from "../../../kinds/kind.ts";
 import { type VlanSpec, vlanKind } from "../../../kinds/network.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { described } from "../reading.ts";
-import { INSTANCE, VLAN, allVlans, findVlan, macVrfOf } from "../network.ts";
+import { INSTANCE, allVlans, findVlan, macVrfOf } from "../network.ts";
 import { onlyInGroups } from "../system.ts";
 
 export const vlanCapability: Capability<VlanSpec> = {
