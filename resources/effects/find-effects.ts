@@ -114,8 +114,10 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
     const attachments = isRead ? attachmentEffects(label, acls[0], acls[1]) : [];
     const wasUsed = old.length > 0 || known.has(name) || (oldAcl?.attach ?? []).length > 0;
     const isUsed = now.length > 0 || stillKnown.has(name) || (acl?.attach ?? []).length > 0;
+    // A control plane filter is in effect without being named.
+    const mayBeUsed = kind === "ACL" && before !== undefined && before.spec === undefined && !wasUsed;
     const changed = [before, after]
-      .flatMap((each) => (each !== undefined && wasUsed && isUsed ? definitionOf(kind, each) : []))
+      .flatMap((each) => (each !== undefined && ((wasUsed && isUsed) || mayBeUsed) ? definitionOf(kind, each) : []))
       .filter((path) => change.changesAt(path));
     const outcome =
       after === undefined
@@ -132,7 +134,10 @@ function filterSentences(change: ConfigChange, kind: FilterKind): Sentence[] {
       ...attachments.map((each) =>
         each.paths.some((path) => change.changesAt(path)) ? each : { ...each, paths: differences() },
       ),
-      ...causedBy(when(changed.length > 0, `${label}, which is in use, ${outcome}`), () => changed),
+      ...causedBy(
+        when(changed.length > 0, `${label}, which ${mayBeUsed ? "may be" : "is"} in use, ${outcome}`),
+        () => changed,
+      ),
       ...causedBy(
         when(
           otherUses.length > 0 && attachments.length === 0,

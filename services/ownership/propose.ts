@@ -34,6 +34,7 @@ import { type DeviceChange, type Repairs, applyChanges, changesOn, effectiveYiel
 import { type DeviceRequest, type DeviceWish, type Effect, effectOf, wishOf } from "./device-wish.ts";
 import { instancesEqual } from "./instance-differences.ts";
 import { brokenDocuments, decisionFinder, statusWrites } from "./put-statuses.ts";
+import { remnantErrors } from "../resources/remnants.ts";
 
 export type { Change, PutInstance, RemoveInstance } from "./change.ts";
 
@@ -120,7 +121,7 @@ export function* proposeInSteps(
   const findings = mergedDiagnostics(
     yield* mapInSteps(drafts, ([id, draft]) => [
       draft.base.name,
-      readBack(draft, on(id), applied.get(id)?.explanations),
+      [...readBack(draft, on(id), applied.get(id)?.explanations), ...remnantErrors(draft, on(id), state.services)],
     ]),
   );
   const differing = findings.filter(({ severity }) => severity === "error");

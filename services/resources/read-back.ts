@@ -86,7 +86,7 @@ function unknownPrevious({ predecessors, unlisted }: ResourceEdit): readonly Res
 }
 
 /** A service's overridden nodes are read as it states them. The plan lists those overrides itself. */
-function resultView(
+export function resultView(
   draft: DeviceDraft,
   overridden: DeviceChange | undefined,
   additions: Iterable<string> = [],

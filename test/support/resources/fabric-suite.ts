@@ -75,7 +75,8 @@ export function fabricSuite(set: FamilyCase): void {
 
     test.each(["first", "last"])("removal from the %s on keeps the rest valid and leaves nothing", (start) => {
       const lab = full.fork();
-      for (const { name } of start === "first" ? samples : samples.toReversed()) {
+      const groupsLast = samples.toSorted((a, b) => Number(a.kind === "BGPGroup") - Number(b.kind === "BGPGroup"));
+      for (const { name } of start === "first" ? groupsLast : samples.toReversed()) {
         lab.remove(name);
         expect(newFindings(empty, lab, set), name).toEqual([]);
       }
@@ -105,6 +106,13 @@ export function fabricSuite(set: FamilyCase): void {
           );
           expect(paths.sort()).toEqual(originals.map((path) => path.replace(spec["address"], "10.99.0.1")).sort());
         }
+      });
+
+    if (set.family !== "ietf")
+      test("a group cannot leave its members", () => {
+        expect(() => full.fork().remove(samples.find(({ spec }) => spec.group).spec.group)).toThrow(
+          "inherits its settings",
+        );
       });
 
     test("edits keep the laws", async () => {

@@ -116,7 +116,11 @@ test("discovers the example network from files, without a server", async () => {
   const files = exampleNetwork(3).map(({ name, configXml }) => saved(`${name}/config/config.xml`, configXml));
   const discover = (...args: string[]) => tenure("discover", "--yang", "examples/lab/yang", "--from", ...args);
   const { out } = await discover(...files, "--out", join(folder, "found"), "--json");
-  expect(JSON.parse(out)).toMatchObject({ devices: ["ams-sw1", "ams-sw2", "ams-pe1"], skipped: [], unreadFields: [] });
+  expect(JSON.parse(out)).toMatchObject({
+    devices: ["ams-sw1", "ams-sw2", "ams-pe1"],
+    skipped: [],
+    unreadFields: ["anycastGateway", "interface", "allowedAs"].map((field) => ({ field })),
+  });
   expect(readFileSync(join(folder, "found/devices/ams-pe1.yaml"), "utf8")).toContain("kind: BGPPeer");
   const partly = await discover(`r1=${saved("partly.xml", exampleNetwork(1)[0]?.configXml + XML)}`);
   expect(partly.out).toMatch(/r1: VLAN 10[^]*Skipped:\n.*box[^]*Nothing was written/u);

@@ -143,4 +143,26 @@ test("a rule's addition stays on its ACL entry", async () => {
   await lab.put([acl(80, 22)]);
   expect(changesOf(before, lab).filter(({ path }) => path.includes("term[name='10']"))).toEqual([]);
   expect([lab.status("acl"), lab.status("q")]).toEqual(["consistent", "consistent"]);
+  expect(() => lab.remove("acl")).toThrow("only the settings of service q");
+  for (const name of ["q", "acl"]) lab.remove(name);
+  expect(lab.text()).toBe("");
+});
+
+test("a Native entry cannot leave while another service owns a part of it", async () => {
+  const [lab, path] = [new ResourceLab(schema), "/configuration/routing-instances/instance[name=i]"];
+  await lab.put([
+    resource("Native", "outer", { subtrees: [{ path, value: { "instance-type": "evpn" } }] }),
+    resource("Native", "inner", { subtrees: [{ path: `${path}/protocols/evpn` }] }),
+  ]);
+  expect(() => lab.remove("outer")).toThrow("only the settings of service inner");
+});
+
+test("removing an ACL that cannot be read has an effect", async () => {
+  const subtrees = [{ path: "/configuration/firewall/filter[name=f]/term[name=t]/then/next", value: "term" }];
+  const vlan = ["VLAN", { id: 5 }];
+  const { effects } = changeOf(
+    await configured(schema, [vlan, ["Native", { subtrees }]]),
+    await configured(schema, [vlan]),
+  );
+  expect(JSON.stringify(effects)).toContain("which may be in use, is removed");
 });

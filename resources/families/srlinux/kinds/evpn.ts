@@ -114,7 +114,7 @@ function readInstance(root: ConfigNode, instance: ConfigNode, vlan: number | und
   const nodes = [evpn, ...more, vxlan, member].filter((each) => each !== undefined);
   if (evpn === undefined || vxlan === undefined || (isBridge(instance) && vlan === undefined))
     return {
-      name: instance.key,
+      name: vxlan ? `${instance.key} (VNI ${vxlan.value("ingress/vni") ?? "none"})` : instance.key,
       nodes,
       reason: evpn && vxlan ? "its MAC-VRF has no VLAN ID of its own" : "it is not EVPN with VXLAN",
     };

@@ -157,7 +157,12 @@ export class Trial {
   remove(): Outcome {
     const before = this.lab.fork();
     this.#steps.push("remove the service");
-    this.lab.remove(SERVICE);
+    try {
+      this.lab.remove(SERVICE);
+    } catch (error) {
+      if (this.kind === "BGPGroup" && String(error).includes("inherits its settings")) return "refused";
+      throw error;
+    }
     const named = (kind: string): string[] =>
       this.lab.explanations.flatMap((each) => (each.kind === kind ? each.path : []));
     const [kept, deleted] = [named("kept"), [...named("swept"), ...named("removed")]];

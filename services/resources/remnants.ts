@@ -1,0 +1,110 @@
+/** Refuses to remove a resource whose rest would mean something else, such as a filter entry without its match and action. */
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import { isAtOrBelow, isWithin, parentPathText } from "../../model/path.ts";
+import { KINDS, familyOf } from "../../resources/families.ts";
+import { valuesAt } from "../../resources/lists.ts";
+import { type Reading, readResources, subjectKey } from "../../resources/read-resources.ts";
+import type { DesiredState, ServiceLink } from "../desired-state.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import type { DeviceChange } from "../ownership/apply-changes.ts";
+import { DeviceDraft } from "../ownership/draft/device-draft.ts";
+import { NATIVE } from "../../resources/kinds/native.ts";
+import type { ResourceSummary } from "../instance-details.ts";
+import { SubmissionView } from "./desired-view.ts";
+import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
+import { pathsAndAncestors } from "./leaving-nodes.ts";
+import { resultView } from "./read-back.ts";
+
+type Read = (kind: string, side: "before" | "after") => Reading;
+
+/** Needs a draft with the changes applied. */
+export function remnantErrors(
+  draft: DeviceDraft,
+  changes: readonly DeviceChange[],
+  services: DesiredState["services"],
+): readonly Diagnostic[] {
+  const keyOf = (each: ResourceSummary): string => `${each.kind} ${subjectKey(each.kind, each)}`;
+  const stated = new Set(changes.flatMap(({ edits }) => edits.map(({ resource }) => keyOf(resource.summary))));
+  const read = readerOf(draft);
+  return changes.flatMap((change) => {
+    const all =
+      services.get(change.service)?.details?.resources?.find(({ device }) => device === draft.base.device)?.resources ??
+      [];
+    return all
+      .filter((each) => !stated.has(keyOf(each)))
+      .flatMap((summary): Diagnostic | [] => {
+        const { kind, name } = summary;
+        let problem: string | undefined;
+        if (kind === "BGPGroup") problem = strandedPeer(draft, read, summary);
+        else if (kind === NATIVE && all.length === 1) problem = strandedEntry(draft, change, () => true);
+        else if (KINDS.get(kind)?.isFilter === true)
+          problem = strandedEntry(draft, change, (entry) =>
+            isWithin(parentPathText(entry), rootsOf(read(kind, "before"))),
+          );
+        if (problem === undefined) return [];
+        return {
+          code: "conflict",
+          severity: "error",
+          places: [{ kind: "field", path: change.service }],
+          message: `${kind} ${name} cannot be removed: ${problem}`,
+          remedy: "remove that first or in the same put, or keep the configuration with tenure service remove --keep",
+        };
+      });
+  });
+}
+
+function readerOf(draft: DeviceDraft): Read {
+  const readings = new Map<string, Reading>();
+  return (kind, side) =>
+    getOrCreate(readings, `${kind} ${side}`, (): Reading => {
+      const { schema, base } = draft;
+      const family = familyOf([...schema.roots.values()]);
+      const desired = side === "after" ? resultView(draft, undefined) : new SubmissionView(schema, base);
+      return family === undefined ? { found: new Map(), unread: [] } : readResources(kind, family, { schema, desired });
+    });
+}
+
+function rootsOf({ found, unread }: Reading): ReadonlySet<string> {
+  return new Set([...found.values(), ...unread].flatMap(({ nodes }) => nodes[0]?.text ?? []));
+}
+
+/** An entry that loses settings of the service, and stays only because another service owns a part of it. */
+function strandedEntry(
+  draft: DeviceDraft,
+  { service, before }: DeviceChange,
+  counts: (entry: string) => boolean,
+): string | undefined {
+  const owns = ({ relation, implied, absent }: ServiceLink): boolean => relation === "owns" && !implied && !absent;
+  const own = before.filter(owns).map(({ path }) => path);
+  const shrunk = pathsAndAncestors(own.filter((path) => draft.item(path) === undefined && draft.base.items.has(path)));
+  for (const entry of own.filter((path) => shrunk.has(path) && draft.item(path)?.item.kind === "entry")) {
+    const inside = [...draft.links()].filter((link) => owns(link) && isAtOrBelow(link.path, entry));
+    if (
+      inside[0] !== undefined &&
+      inside.every((link) => link.path !== entry && link.service !== service) &&
+      counts(entry)
+    )
+      return `${entry} would stay with only the settings of service ${inside[0].service}`;
+  }
+  return undefined;
+}
+
+function strandedPeer(draft: DeviceDraft, read: Read, group: ResourceSummary): string | undefined {
+  const [old, now] = (["before", "after"] as const).map(
+    (side) => read(group.kind, side).found.get(subjectKey(group.kind, group))?.spec,
+  );
+  const isMember = (spec: unknown): boolean =>
+    valuesAt(spec, "group")[0] === group.name && valuesAt(spec, "vrf")[0] === group.vrf;
+  // Without the group's AS number, a member can no longer be read.
+  for (const kind of isSameSpec(old, now) ? [] : ["BGPPeer", "BGPDynamicPeer"])
+    for (const [
+      key,
+      {
+        spec,
+        nodes: [entry],
+      },
+    ] of read(kind, "before").found)
+      if (entry && draft.item(entry.text) && isMember(read(kind, "after").found.get(key)?.spec ?? spec))
+        return `peer ${entry.key} inherits its settings`;
+  return undefined;
+}
