@@ -6,7 +6,12 @@ import type { ConfigNode } from "./config-node.ts";
 type Request = ResourceRequest<PeerSpec>;
 
 export function isAddedPolicy(name: string): boolean {
-  return /^tenure-(?:accept|accept-bgp|import|(?:export|guard)-.*)$/u.test(name);
+  return /^tenure-(?:accept|accept-bgp|import)$/u.test(name) || followsRedistribution(name);
+}
+
+/** A BGP resource keeps these policies up to date, so no other document may state them. */
+export function followsRedistribution(name: string): boolean {
+  return /^tenure-(?:export|guard)-/u.test(name);
 }
 
 /**

@@ -10,7 +10,7 @@ import type { StatusSubject } from "../../resources/status.ts";
 import { entriesOf, fieldText, isCollection } from "./document-text.ts";
 import { type Skipped, type Subject, type UnreadField, defect } from "./findings.ts";
 import type { Candidate } from "./prove.ts";
-import { isAddedPolicy } from "../../resources/mapping/policy-chain.ts";
+import { followsRedistribution } from "../../resources/mapping/policy-chain.ts";
 import type { ConfigNode } from "../../resources/mapping/config-node.ts";
 
 export interface ResourceSource {
@@ -42,8 +42,7 @@ export function readObjects(kind: string, { family, config, providerConfig }: Re
   const present: PresentObject[] = [];
   try {
     const { found, unread } = readResources(kind, family, config, providerConfig);
-    // The documents of BGP and its peers keep these up to date.
-    const isAdded = (name: string): boolean => kind === "RoutingPolicy" && isAddedPolicy(name);
+    const isAdded = (name: string): boolean => kind === "RoutingPolicy" && followsRedistribution(name);
     for (const each of unread.filter(({ name }) => !isAdded(name))) {
       skipped.push({ kind, name: labelOf(each), reason: "unread", message: each.reason });
       present.push({ kind, name: labelOf(each), nodes: each.nodes });

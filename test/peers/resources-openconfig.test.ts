@@ -55,7 +55,13 @@ describePeer("resources on existing OpenConfig configuration", missing, () => {
   ])("case 210: a peer keeps %s filters", async (_, values) => {
     const lab = await labWith(schema, values);
     const { spec, filters } = first(lab, "BGPPeer");
-    expect(spec).toEqual({ ...peer, group: "g", enabled: true, addressFamilies: ["ipv4"], importPolicy: "CUST-IN" });
+    expect(spec).toEqual({
+      ...peer,
+      group: values[`${PEER}/config/peer-group`],
+      enabled: true,
+      addressFamilies: ["ipv4"],
+      importPolicy: "CUST-IN",
+    });
     expect(filters).toEqual([
       { family: "ipv4", direction: "import", policies: ["CUST-IN"], otherwise: "reject" },
       { family: "ipv4", direction: "export", policies: [], otherwise: "reject" },

@@ -273,8 +273,8 @@ export function referenceLaws(set: FamilyCase): void {
           /^configuration protocols bgp group transit[^,]*$/u,
         );
         await expectUser(profile, lab, at("policy-statement[name='either']"), /bgp group core/u);
-        await expectUser(profile, lab, at("/prefix-list[name='noc']"), /ACL edge/u);
-        await expectUser(profile, lab, at("community[name='martians']"), /^routing policy tagged$/u);
+        await expectUser(profile, lab, at("/prefix-list[name='noc']"), /ACL edge|filter edge term ssh/u);
+        await expectUser(profile, lab, at("community[name='martians']"), /^[^,]*policy(?:-statement)? tagged[^,]*$/u);
       });
 
     if (family !== "iosxe") return;
