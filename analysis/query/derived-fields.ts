@@ -5,6 +5,7 @@ import type { BgpSpec, RouteFilter, PeerDocument } from "../../resources/kinds/b
 import { type Reading, subjectOf } from "../../resources/read-resources.ts";
 import type { UnreadFields } from "./subject.ts";
 import { type InterfaceSpec, anycastAddresses } from "../../resources/kinds/interface.ts";
+import { valuesAt } from "../../resources/lists.ts";
 
 interface Derived {
   readonly fields?: object;
@@ -64,8 +65,36 @@ const port: DerivedFields = {
     ({ spec }) => ({ fields: { anycastAddresses: anycastAddresses(spec as InterfaceSpec) } }),
 };
 
+/** A rule must not take the absence of these fields for the default. */
+const route: DerivedFields = {
+  schema: z.object({}),
+  of:
+    () =>
+    ({ spec }) => ({
+      fields: {},
+      unread: valuesAt(spec, "nextHops.preference").length > 0 ? { preference: "a next hop has its own" } : {},
+    }),
+};
+
+const acl: DerivedFields = {
+  schema: z.object({}),
+  of:
+    () =>
+    ({ spec }) => {
+      const listed = ["entries.source", "entries.destination"].filter(
+        (field) => valuesAt(spec, `${field}PrefixList`).length > 0,
+      );
+      return {
+        fields: {},
+        unread: Object.fromEntries(listed.map((field) => [field, "an entry matches a prefix list"])),
+      };
+    },
+};
+
 export const DERIVED_FIELDS: ReadonlyMap<string, DerivedFields> = new Map([
   ["Interface", port],
+  ["ACL", acl],
+  ["StaticRoute", route],
   ["BGP", bgp],
   ["BGPPeer", peer],
 ]);

@@ -22,12 +22,16 @@ export function lostAdjacencies({ interfaces }: IsisSpec, after?: IsisSpec): str
   });
 }
 
+export function activeInterfaces({ interfaces }: IsisSpec): string[] {
+  return interfaces.flatMap(({ name, passive }) => (passive === true ? [] : name));
+}
+
 export function isisEffects(before: IsisSpec, after: IsisSpec, label: string): string[] {
   const resets = [
     ...replaced(label, "NET", before.net, after.net),
     ...replaced(label, "level", before.level, after.level),
   ];
-  const active = before.interfaces.flatMap(({ name, passive }) => (passive === true ? [] : name));
+  const active = activeInterfaces(before);
   return [
     ...resets.map((each) =>
       active.length === 0 ? each : `${each}, which resets its adjacencies on ${listed(active)}`,

@@ -19,7 +19,8 @@ import { reservedAddressWarnings } from "./interface-effects.ts";
 import { changedFilterPaths, filterEffects, foreignRouteEffects, newPeerEffects } from "./route-filters.ts";
 import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.ts";
 import { labelOf, when } from "./wording.ts";
-import { interruptedVnis } from "./fabric-effects.ts";
+import { activeInterfaces, interruptedVnis } from "./fabric-effects.ts";
+import { listed } from "../spec-differences.ts";
 
 export interface Effect {
   readonly kind: string;
@@ -77,7 +78,11 @@ function objectSentences(change: ConfigChange, kind: KindName, pair: Pair<SpecOf
   if (before.spec === undefined || after.spec === undefined || unreadInItems(before) !== unreadInItems(after)) {
     const changed = [...before.paths, ...after.paths].filter((path) => change.changesAt(path));
     const isChanged = changed.length > 0 || before.spec !== after.spec;
-    return causedBy(when(isChanged, `${label} changes`), () => (changed.length > 0 ? changed : differences()));
+    const risk =
+      before.spec && "net" in before.spec && !after.spec
+        ? `, and may lose its adjacencies on ${listed(activeInterfaces(before.spec))}`
+        : "";
+    return causedBy(when(isChanged, `${label} changes${risk}`), () => (changed.length > 0 ? changed : differences()));
   }
   const vlanPaths = (before.vlanPaths ?? []).filter((path) => change.changesAt(path));
   return [

@@ -53,3 +53,14 @@ export function refuseUsedVni(
   const other = all.find(({ vni, name }) => vni === spec.vni && name !== own);
   if (other !== undefined) root.refuse("InvalidArgument", "vni", `${other.name} already has VNI ${String(spec.vni)}`);
 }
+
+/** A document that adds interfaces to a running process must not take its NET away from the others when it is removed. */
+export function joinsProcess({ spec, existing, present, dropped, exclusive }: ResourceRequest<IsisSpec>): boolean {
+  const own = new Set([...spec.interfaces.map(({ name }) => name), ...dropped("interfaces")].map(withoutUnitZero));
+  return (
+    existing !== undefined &&
+    exclusive !== true &&
+    present?.spec?.net === spec.net &&
+    present.spec.interfaces.some(({ name }) => !own.has(name))
+  );
+}

@@ -23,6 +23,7 @@ export function remnantErrors(
   changes: readonly DeviceChange[],
   services: DesiredState["services"],
 ): readonly Diagnostic[] {
+  if (draft.touched().length === 0) return [];
   const keyOf = (each: ResourceSummary): string => `${each.kind} ${subjectKey(each.kind, each)}`;
   const stated = new Set(changes.flatMap(({ edits }) => edits.map(({ resource }) => keyOf(resource.summary))));
   const read = readerOf(draft);
@@ -31,11 +32,12 @@ export function remnantErrors(
       services.get(change.service)?.details?.resources?.find(({ device }) => device === draft.base.device)?.resources ??
       [];
     return all
-      .filter((each) => !stated.has(keyOf(each)))
+      .filter((each) => each.kind === "BGPGroup" || !stated.has(keyOf(each)))
       .flatMap((summary): Diagnostic | [] => {
         const { kind, name } = summary;
         let problem: string | undefined;
         if (kind === "BGPGroup") problem = strandedPeer(draft, read, summary);
+        else if (kind === "EVPNInstance") problem = strandedPort(draft, read, summary);
         else if (kind === NATIVE && all.length === 1) problem = strandedEntry(draft, change, () => true);
         else if (KINDS.get(kind)?.isFilter === true)
           problem = strandedEntry(draft, change, (entry) =>
@@ -46,7 +48,7 @@ export function remnantErrors(
           code: "conflict",
           severity: "error",
           places: [{ kind: "field", path: change.service }],
-          message: `${kind} ${name} cannot be removed: ${problem}`,
+          message: `${kind} ${name} cannot ${stated.has(keyOf(summary)) ? "lose its peerAs" : "be removed"}: ${problem}`,
           remedy: "remove that first or in the same put, or keep the configuration with tenure service remove --keep",
         };
       });
@@ -74,7 +76,6 @@ function strandedEntry(
   { service, before }: DeviceChange,
   counts: (entry: string) => boolean,
 ): string | undefined {
-  const owns = ({ relation, implied, absent }: ServiceLink): boolean => relation === "owns" && !implied && !absent;
   const own = before.filter(owns).map(({ path }) => path);
   const shrunk = pathsAndAncestors(own.filter((path) => draft.item(path) === undefined && draft.base.items.has(path)));
   for (const entry of own.filter((path) => shrunk.has(path) && draft.item(path)?.item.kind === "entry")) {
@@ -90,13 +91,17 @@ function strandedEntry(
 }
 
 function strandedPeer(draft: DeviceDraft, read: Read, group: ResourceSummary): string | undefined {
-  const [old, now] = (["before", "after"] as const).map(
-    (side) => read(group.kind, side).found.get(subjectKey(group.kind, group))?.spec,
+  const [old, now] = (["before", "after"] as const).map((side) =>
+    read(group.kind, side).found.get(subjectKey(group.kind, group)),
   );
+  const settings = (spec: unknown): object => Object.assign({}, spec, { description: undefined });
+  if (isSameSpec(settings(old?.spec), settings(now?.spec))) return undefined;
+  const isEdit = [...draft.links()].some((link) => owns(link) && link.path === old?.nodes[0]?.text);
+  if (isEdit && valuesAt(now?.spec, "peerAs").length >= valuesAt(old?.spec, "peerAs").length) return undefined;
   const isMember = (spec: unknown): boolean =>
     valuesAt(spec, "group")[0] === group.name && valuesAt(spec, "vrf")[0] === group.vrf;
   // Without the group's AS number, a member can no longer be read.
-  for (const kind of isSameSpec(old, now) ? [] : ["BGPPeer", "BGPDynamicPeer"])
+  for (const kind of ["BGPPeer", "BGPDynamicPeer"])
     for (const [
       key,
       {
@@ -104,7 +109,26 @@ function strandedPeer(draft: DeviceDraft, read: Read, group: ResourceSummary): s
         nodes: [entry],
       },
     ] of read(kind, "before").found)
-      if (entry && draft.item(entry.text) && isMember(read(kind, "after").found.get(key)?.spec ?? spec))
+      if (
+        entry &&
+        draft.item(entry.text) &&
+        !(isEdit && read(kind, "after").found.has(key)) &&
+        isMember(read(kind, "after").found.get(key)?.spec ?? spec)
+      )
         return `peer ${entry.key} inherits its settings`;
   return undefined;
+}
+
+/** On Junos the instance is the MAC-VRF, which its ports would keep without its mandatory settings. */
+function strandedPort(draft: DeviceDraft, read: Read, instance: ResourceSummary): string | undefined {
+  const key = subjectKey(instance.kind, instance);
+  const port = read(instance.kind, "before")
+    .found.get(key)
+    ?.nodes[0]?.entries("interface")
+    .find(({ text }) => draft.item(text));
+  return port && !read(instance.kind, "after").found.has(key) ? `port ${port.key} is in its MAC-VRF` : undefined;
+}
+
+function owns({ relation, implied, absent }: ServiceLink): boolean {
+  return relation === "owns" && !implied && !absent;
 }

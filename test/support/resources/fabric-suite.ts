@@ -13,6 +13,7 @@ import { type FamilyCase, xmlOf } from "./family-suite.ts";
 import { ResourceLab, resource } from "./lab.ts";
 import { compileSet, yanglintErrors } from "./module-set.ts";
 import { policyService } from "./samples.ts";
+import { ruleResult } from "./rule-result.ts";
 
 const EDITED = [
   "CommunityList",
@@ -28,6 +29,7 @@ const EDITED = [
 ];
 /** With one member, all and any are the same. The EVI of a created instance follows its VNI. */
 const LOSSY = ["CommunityList.match", "EVPNInstance.evi"];
+const WITH_MEMBERS = new Set(["BGPGroup", "EVPNInstance"]);
 const documentOf = ({ kind, name, spec }) => resource(kind, name, spec);
 
 export function fabricSuite(set: FamilyCase): void {
@@ -75,8 +77,8 @@ export function fabricSuite(set: FamilyCase): void {
 
     test.each(["first", "last"])("removal from the %s on keeps the rest valid and leaves nothing", (start) => {
       const lab = full.fork();
-      const groupsLast = samples.toSorted((a, b) => Number(a.kind === "BGPGroup") - Number(b.kind === "BGPGroup"));
-      for (const { name } of start === "first" ? groupsLast : samples.toReversed()) {
+      const usedLast = samples.toSorted((a, b) => Number(WITH_MEMBERS.has(a.kind)) - Number(WITH_MEMBERS.has(b.kind)));
+      for (const { name } of start === "first" ? usedLast : samples.toReversed()) {
         lab.remove(name);
         expect(newFindings(empty, lab, set), name).toEqual([]);
       }
@@ -113,6 +115,50 @@ export function fabricSuite(set: FamilyCase): void {
         expect(() => full.fork().remove(samples.find(({ spec }) => spec.group).spec.group)).toThrow(
           "inherits its settings",
         );
+      });
+
+    const specNamed = (wanted) => samples.find(({ name }) => name === wanted)?.spec;
+
+    if (set.family !== "ietf")
+      test("a service that only adds to a running process or group leaves it as it was", async () => {
+        const [lab, isis, group] = [imported.fork(), specNamed("isis"), specNamed("servers")];
+        const documents = [
+          isis &&
+            resource(
+              "ISIS",
+              "more",
+              { net: isis.net, interfaces: [{ name: specNamed("spare").name }] },
+              { exclusive: false },
+            ),
+          group && resource("BGPGroup", "note", { name: group.name, description: "hi" }),
+        ].filter(Boolean);
+        await lab.put(documents);
+        for (const { name } of documents) lab.remove(name);
+        expect(lab.text()).toBe(full.text());
+      });
+
+    if (set.family === "iosxe")
+      test.for([
+        [{ addressFamilies: ["ipv6"] }, "would stay active in ipv4"],
+        [{ peerAs: undefined }, "cannot lose its peerAs"],
+      ])("a group with members refuses %j", async ([edit, says]) => {
+        expect(
+          await refusalOf(full.fork(), [resource("BGPGroup", "transit", { ...specNamed("transit"), ...edit })]),
+        ).toContain(says);
+      });
+
+    if (set.family === "srlinux")
+      test("a VNI moves to another VLAN", async () => {
+        const lab = full.fork();
+        for (const vlan of [30, 31])
+          await lab.put([resource("EVPNInstance", "e", { vlan, vni: 130, importTarget: "1:1", exportTarget: "1:1" })]);
+        expect(lab.text().match(/vni 130/gu)).toHaveLength(1);
+      });
+
+    if (set.family === "junos")
+      test("a rule does not take a prefix list or the preference of a next hop for the default", () => {
+        expect(ruleResult(full, "StaticRoute", "!has(value.preference) || value.preference < 100")).toBe("unknown");
+        expect(ruleResult(full, "ACL", "value.entries.all(e, !has(e.source))")).toBe("unknown");
       });
 
     test("edits keep the laws", async () => {

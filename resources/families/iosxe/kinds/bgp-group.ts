@@ -10,7 +10,15 @@ import { asPlain } from "../../../kinds/notation.ts";
 import { checked, obstacles } from "../../../mapping/whole-objects.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { groupFamilies, readGroup, refuseUnfilteredAdditions, wantedGroups } from "../../../mapping/bgp-groups.ts";
-import { multihopOf, routeMapOf, updateSourceOf } from "../neighbor.ts";
+import {
+  GROUP,
+  type Neighbor,
+  activeFamilies,
+  familyEntryOf,
+  multihopOf,
+  routeMapOf,
+  updateSourceOf,
+} from "../neighbor.ts";
 import { named } from "../../../kinds/kind.ts";
 import { native, plainPrefix, sourceAddressOf } from "../native.ts";
 import { sendCommunities, setFamilyPolicies, setSession } from "../session.ts";
@@ -57,16 +65,20 @@ export const groupCapability: Capability<GroupSpec> = {
     const { root, spec, present } = request;
     const bgp = processOf(root);
     if (bgp === undefined) return;
-    const group = bgp.for("name").at(GROUPS, spec.name).create("subtree");
-    if (request.existing === undefined || group.exists("peer-group")) group.set("peer-group", true);
+    const group = bgp.for("name").at(GROUPS, spec.name).create();
+    if (request.existing === undefined) group.set("peer-group", true);
+    else group.keepPresent("peer-group");
     setSession(root, [group], spec);
     const before = present?.spec?.addressFamilies ?? [];
     const families = groupFamilies(request) ?? before;
     if (families.length === 0 && (spec.importPolicy ?? spec.exportPolicy ?? spec.routeReflectorClient) !== undefined)
       root.refuse("InvalidArgument", "addressFamilies", "the group has no address family; list one");
+    checkMembers(bgp, spec.name, before, families);
     for (const family of families) {
       shareFamily(bgp, family, undefined);
-      const entry = entryIn(bgp, family, spec.name).create().item();
+      const entry = entryIn(bgp, family, spec.name);
+      if (spec.addressFamilies?.includes(family) === true) entry.create().item();
+      else entry.keepPresent("");
       sendCommunities([entry]);
       setFamilyPolicies(root, [entry], spec);
     }
@@ -102,6 +114,33 @@ export const groupCapability: Capability<GroupSpec> = {
     exportPolicy: "one",
   },
 };
+
+/** A member that stays active in a deleted family would lose its route maps. */
+function checkMembers(
+  bgp: ConfigNode,
+  name: string,
+  before: readonly AddressFamily[],
+  after: readonly AddressFamily[],
+): void {
+  const members = bgp
+    .entries("neighbor")
+    .filter((each) => each.value(GROUP) === name)
+    .map(({ key }) => ({ bgp, address: key, vrf: undefined }));
+  for (const family of ADDRESS_FAMILIES.filter((each) => before.includes(each) !== after.includes(each))) {
+    const isActive = (member: Neighbor): boolean =>
+      familyEntryOf(member, family).exists("activate") || activeFamilies(member).some((each) => each === family);
+    const other = members.find((member) => isActive(member) !== after.includes(family));
+    if (other === undefined) continue;
+    if (after.includes(family))
+      bgp.warn("addressFamilies", `peer ${other.address} gets ${family} only when its own addressFamilies lists it`);
+    else
+      bgp.refuse(
+        "InvalidArgument",
+        "addressFamilies",
+        `peer ${other.address} would stay active in ${family}, without the group's policies; change its addressFamilies first`,
+      );
+  }
+}
 
 function readOne(root: ConfigNode, bgp: ConfigNode, group: ConfigNode): Found<GroupSpec> | Unread {
   const addressFamilies = familiesOf(bgp, group.key);

@@ -6,7 +6,7 @@ import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { enableIpRouting } from "./bgp.ts";
 import { obstacles } from "../../../mapping/whole-objects.ts";
-import { otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
+import { joinsProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
 
 const LEVELS = { 1: "level-1", 2: "level-2-only", "1-2": "level-1-2" } as const;
 const PASSIVE = "passive-interface/interface";
@@ -54,15 +54,18 @@ export const isisCapability: Capability<IsisSpec> = {
         "the device has several IS-IS processes, or passive-interface default; use a Native resource",
       );
     enableIpRouting(request);
-    isis.create().for("net").at("net").only();
-    isis
-      .for("net")
-      .at(
-        "net",
-        isis.spelledKey("net", spec.net, (text) => text.toLowerCase()),
-      )
-      .create()
-      .item();
+    if (joinsProcess(request)) for (const net of isis.entries("net")) net.keepPresent("");
+    else {
+      isis.create().for("net").at("net").only();
+      isis
+        .for("net")
+        .at(
+          "net",
+          isis.spelledKey("net", spec.net, (text) => text.toLowerCase()),
+        )
+        .create()
+        .item();
+    }
     if (existing === undefined) isis.at("metric-style/wide").create();
     const level = levelLeaf(isis).for("level");
     if (spec.level === "1-2" && level.value("") !== LEVELS["1-2"]) level.remove();

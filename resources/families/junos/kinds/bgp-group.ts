@@ -45,7 +45,8 @@ export const groupCapability: Capability<GroupSpec> = {
       : spec.peerAs !== undefined && spec.peerAs === (spec.localAs ?? asPlain(asn.value("")))
         ? "internal"
         : "external";
-    if (existing === undefined || group.exists("type") || type !== before) group.set("type", type, "peerAs");
+    if (existing === undefined || type !== before) group.set("type", type, "peerAs");
+    else group.keepPresent("type");
     const peerAs = type === "internal" && !group.exists("peer-as") ? undefined : spec.peerAs;
     setSession(levels, { ...spec, peerAs }, spec.bfd === true ? configSchema.parse(providerConfig).bfd : undefined);
     setReflector(levels, root, spec);

@@ -52,6 +52,15 @@ export const vtepCapability: Capability<VtepSpec> = {
       unitName(spec.sourceInterface),
       "sourceInterface",
     );
+    if (
+      sourceLeafs(root)
+        .slice(1)
+        .some((leaf) => leaf.value("") !== unitName(spec.sourceInterface))
+    )
+      root.warn(
+        "sourceInterface",
+        "existing MAC-VRFs keep their own vtep-source-interface; refresh their services, or change it with tenure set",
+      );
     const address = existing ? undefined : addressOf(root.for("sourceInterface"), spec.sourceInterface);
     if (address === undefined) return;
     // The default switch needs these even without a VNI of its own.

@@ -5,7 +5,7 @@ import { type IsisInterface, type IsisSpec, levelNumbers } from "../../../kinds/
 import { type Read, inGroups, inheritedFrom, resourceName, unitName } from "../reading.ts";
 import { instancesWithInherited } from "../system.ts";
 import { obstacles } from "../../../mapping/whole-objects.ts";
-import { otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
+import { joinsProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
 import { unitOf } from "../network.ts";
 
 const ISIS = "protocols/isis";
@@ -27,24 +27,34 @@ export const isisCapability: Capability<IsisSpec> = {
       if (![isis, ...inGroups(root, isis)].some((each) => each.exists())) return others;
       return [vrf === undefined ? readProcess(root, isis) : otherIsis(isis, vrf), ...others];
     }),
-  ensure({ root, spec, existing, present, dropped }) {
+  ensure(request) {
+    const { root, spec, existing, present, dropped } = request;
     const isis = root.at(`configuration/${ISIS}`);
     if (isis.exists("disable"))
       root.refuse("InvalidArgument", "interfaces", "IS-IS is disabled; delete its disable first");
     const loopback = unitOf(root.for("net"), "lo0");
-    loopback.at(NETS).only();
-    loopback
-      .at(
-        NETS,
-        loopback.spelledKey(NETS, spec.net, (text) => text.toLowerCase()),
-      )
-      .create()
-      .item();
+    if (joinsProcess(request)) for (const net of loopback.entries(NETS)) net.keepPresent("");
+    else {
+      loopback.at(NETS).only();
+      loopback
+        .at(
+          NETS,
+          loopback.spelledKey(NETS, spec.net, (text) => text.toLowerCase()),
+        )
+        .create()
+        .item();
+    }
     const levels = levelNumbers(spec.level ?? existing?.spec?.level);
     for (const level of spec.level === undefined ? [] : levelNumbers("1-2")) {
       const [entry, isOn] = [isis.at("level", level), levels.includes(level)];
       entry.toggle("disable", !isOn, "level");
       if (isOn && existing === undefined) entry.set("wide-metrics-only", true);
+      else if (
+        isOn &&
+        !levelNumbers(present?.spec?.level).includes(level) &&
+        isis.entries("level").some((each) => each.exists("wide-metrics-only"))
+      )
+        entry.carry("wide-metrics-only", true);
     }
     isis.toggle("no-ipv6-routing", spec.ipv6 === undefined ? undefined : !spec.ipv6, "ipv6");
     for (const each of spec.interfaces)

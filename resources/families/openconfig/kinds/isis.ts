@@ -5,7 +5,7 @@ import type { Scalar } from "../../../mapping/location.ts";
 import { allProtocols, protocolsIn } from "../protocols.ts";
 import { flag, helper } from "../found.ts";
 import { networkInstance } from "../network.ts";
-import { otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
+import { joinsProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
 import { withoutUnitZero } from "../../../kinds/routing.ts";
@@ -58,10 +58,13 @@ export const isisCapability: Capability<IsisSpec> = {
       name: first?.keys[1] ?? "DEFAULT",
     }).at("isis");
     const [global, level] = [isis.at("global"), spec.level ?? levelOf(isis)];
-    global
-      .for("net")
-      .at("config/net")
-      .setAll([global.spelledKey("config/net", spec.net, (text) => text.toLowerCase())]);
+    if (joinsProcess(request)) for (const net of global.entries("config/net")) net.keepPresent("");
+    else {
+      global
+        .for("net")
+        .at("config/net")
+        .setAll([global.spelledKey("config/net", spec.net, (text) => text.toLowerCase())]);
+    }
     global.set("config/level-capability", spec.level && LEVELS[spec.level], "level");
     const ipv6 = spec.ipv6 ?? (previous?.ipv6 === undefined && existing?.spec?.ipv6 === true);
     /** An adopted entry gets only what the edit adds. */

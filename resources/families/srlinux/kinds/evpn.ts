@@ -68,7 +68,7 @@ export const evpnCapability: Capability<EvpnSpec> = {
     );
     if (instance.entries(EVPN).length > 1)
       root.refuse("InvalidArgument", "vni", `${instance.key} has two EVPN instances; use a Native resource`);
-    const name = instance.values("vxlan-interface")[0] ?? freeInterface(tunnelOf(root), spec.vni);
+    const name = instance.values("vxlan-interface")[0] ?? interfaceFor(tunnelOf(root), spec.vni);
     root.at(TUNNEL, splitName(name).port).require("a VTEP");
     const vxlan = vxlanOf(root.for("vni"), name).create("subtree");
     vxlan.set("type", spec.vlan === undefined ? "routed" : "bridged");
@@ -102,7 +102,9 @@ function bridgeOf(root: ConfigNode, id: number): ConfigNode {
   return root.at(INSTANCE, name).share().share("type", "mac-vrf");
 }
 
-function freeInterface(tunnel: ConfigNode, vni: number): string {
+function interfaceFor(tunnel: ConfigNode, vni: number): string {
+  const same = tunnel.entries("vxlan-interface").find((each) => each.number("ingress/vni") === vni);
+  if (same !== undefined) return `${tunnel.key}.${same.key}`;
   let index = vni;
   while (tunnel.at("vxlan-interface", index).exists()) index += 1;
   return `${tunnel.key}.${String(index)}`;

@@ -3,7 +3,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { INSTANCE, networkInstance, referredName, subinterfaceName, subinterfaceOf, vrfOf } from "../network.ts";
 import { ISIS_LEVELS, type IsisLevel, type IsisSpec, levelNumbers } from "../../../kinds/isis.ts";
 import { adminState, isEnabled } from "../values.ts";
-import { otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
+import { joinsProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
 const ISIS = "protocols/isis/instance";
 const LEVELS = { 1: "L1", 2: "L2", "1-2": "L1L2" } as const;
 
@@ -28,16 +28,21 @@ export const isisCapability: Capability<IsisSpec> = {
             vrfOf(instance) === undefined && all.length === 1 ? readProcess(isis) : otherIsis(isis, vrfOf(instance)),
           ),
       ),
-  ensure({ root, spec }) {
+  ensure(request) {
+    const { root, spec } = request;
     const instance = networkInstance(root, undefined);
     const [isis = instance.at(ISIS, "tenure"), second] = instance.entries(ISIS);
     if (second !== undefined || isis.value("admin-state") === "disable")
       root.refuse("InvalidArgument", "net", "IS-IS is disabled or has several instances; use a Native resource");
-    isis.create().set("admin-state", "enable");
-    isis
-      .for("net")
-      .at("net")
-      .setAll([isis.spelledKey("net", spec.net, (text) => text.toLowerCase())]);
+    if (joinsProcess(request))
+      for (const node of [isis.at("admin-state"), ...isis.entries("net")]) node.keepPresent("");
+    else {
+      isis.create().set("admin-state", "enable");
+      isis
+        .for("net")
+        .at("net")
+        .setAll([isis.spelledKey("net", spec.net, (text) => text.toLowerCase())]);
+    }
     isis.set("level-capability", spec.level && LEVELS[spec.level], "level");
     isis.set("ipv6-unicast/admin-state", adminState(spec.ipv6), "ipv6");
     const keys = new Map(isis.entries("interface").map((each) => [referredName(each), each.key]));

@@ -160,7 +160,7 @@ export class Trial {
     try {
       this.lab.remove(SERVICE);
     } catch (error) {
-      if (this.kind === "BGPGroup" && String(error).includes("inherits its settings")) return "refused";
+      if (/inherits its settings|is in its MAC-VRF/u.test(String(error))) return "refused";
       throw error;
     }
     const named = (kind: string): string[] =>
