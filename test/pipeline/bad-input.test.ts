@@ -95,7 +95,7 @@ describe.concurrent("a device that cannot be added", () => {
     const unknown = failureOf(await site.add({ ...place, provider: "telepathy" }));
     expect(unknown.message).toContain("telepathy");
     expect(unknown.diagnostics).toMatchObject([
-      { message: "known: gnmi, netconf, restconf", places: [{ kind: "field", path: "provider" }] },
+      { message: "known: cli, gnmi, netconf, restconf", places: [{ kind: "field", path: "provider" }] },
     ]);
     expect(failureOf(await site.add({ ...place, profile: "no-such-profile" })).message).toContain("no-such-profile");
     expect(await site.refusal(site.api.post("/devices", { ...place, credentials: "in clear" }))).toMatchObject({
