@@ -15,6 +15,10 @@ export interface Found extends Hit {
   readonly text: string;
 }
 
+export interface FoundNode extends Found {
+  readonly path: string;
+}
+
 type ValueAt = (path: string) => Value | undefined;
 
 export type NodeSearch =

@@ -1,7 +1,7 @@
 /** `GET /v1/search`. It counts every match and keeps the closest. */
 import { QUERY_LIMITS } from "../../analysis/query/limits.ts";
 import { type Gap, type QueryModel, unmanagedGaps } from "../../analysis/query/subject.ts";
-import { type Found, type NodeSearch, nodeSearches } from "../../analysis/search/node-search.ts";
+import { type Found, type FoundNode, type NodeSearch, nodeSearches } from "../../analysis/search/node-search.ts";
 import { type FoundParameter, searchParameters } from "../../analysis/search/parameter-search.ts";
 import { type TextMatcher, textMatcher } from "../../analysis/search/text-matcher.ts";
 import type { SearchQuery } from "../../contract/api/queries/requests.ts";
@@ -26,13 +26,16 @@ import { type Fleet, fleetAt } from "./fleet-at.ts";
 import { ownersOf } from "./query-rows.ts";
 import { driftNotes } from "./run-query.ts";
 import { notImported, queryTurns } from "./scan-fleet.ts";
+import { type LineSearch, lineSearch } from "../../analysis/search/line-search.ts";
 
 const MAX_TEXT = 1000;
 const DEVICES_A_READ = 20;
 const NODES_A_STEP = 1000;
 
-type Searches = (schemaPath: string) => NodeSearch;
-type FoundNode = Found & { readonly path: string };
+interface Searches {
+  readonly nodes: (schemaPath: string) => NodeSearch;
+  readonly lines: LineSearch | undefined;
+}
 
 interface Run {
   readonly fleet: Fleet;
@@ -120,12 +123,19 @@ async function* candidates(
   for (let start = 0; start < devices.length; start += DEVICES_A_READ) {
     const batch = devices.slice(start, start + DEVICES_A_READ).map(({ record, model }) => ({
       device: record,
-      searches: model && getOrCreate(byModel, model, () => nodeSearches(model, matcher)),
+      searches:
+        model &&
+        getOrCreate(byModel, model, () => ({ nodes: nodeSearches(model, matcher), lines: lineSearch(model, matcher) })),
     }));
     const filters = batch.flatMap(({ device, searches }) =>
       searches === undefined
         ? []
-        : [[device.id, (schemaPath: string) => filterOf(searches(schemaPath), matcher)] as const],
+        : [
+            [
+              device.id,
+              (schemaPath: string) => (searches.lines ? {} : filterOf(searches.nodes(schemaPath), matcher)),
+            ] as const,
+          ],
     );
     const items = await store.itemsWhere(new Map(filters), { revision });
     for (const each of batch) yield { ...each, items: items.get(each.device.id) ?? [] };
@@ -153,12 +163,17 @@ function* foundIn(items: readonly Item[], searches: Searches): Steps<{ found: Fo
   for (const [index, item] of items.entries()) {
     if (index % NODES_A_STEP === 0) yield;
     const schemaPath = schemaPathOf(item.path);
-    const search = searches(schemaPath);
+    const search = searches.nodes(schemaPath);
     if (search.kind === "unread") unread.add(`${schemaPath} ${search.why}, and was not searched`);
     const hit = "find" in search ? search.find(valueOf(item), item.path, (path) => values.get(path)) : undefined;
     if (hit !== undefined) found.push({ match: hit.match, rank: hit.rank, text: hit.text, path: item.path });
   }
-  return { found, gaps: [...unread].map((message) => ({ reason: "not-evaluated", message })) };
+  const lines = searches.lines ? yield* searches.lines(items, found) : [];
+  if (lines === undefined) unread.add("the configuration does not fit its dialect, so only its values were searched");
+  return {
+    found: found.concat(lines ?? []),
+    gaps: [...unread].map((message) => ({ reason: "not-evaluated", message })),
+  };
 }
 
 async function searchServices(

@@ -50,6 +50,11 @@ test("show, search, query, blame, drift and diff work on lines, without secrets"
   expect(shown + (await site.goal("read"))).not.toMatch(/hidden-word|only-a-test/u);
   expect(await cli.ok("load read @ --replace /", shown)).toMatch(/no changes/iu);
   expect(await cli.ok("search 192.0.2.1")).toContain("GigabitEthernet0/1");
+  const found = async (text) => JSON.parse(await cli.ok(["search", text, "--json"])).rows.map((row) => row.text);
+  expect(await found("description upl")).toEqual(["description uplink"]);
+  expect(await found("uplink")).toEqual(["uplink"]);
+  expect(await found("snmp-server community")).toEqual(["snmp-server community"]);
+  expect(await found("community secret")).toEqual([]);
   expect(await cli.ok("query read /interface/description")).toContain("uplink");
   expect(await cli.ok("blame read /hostname")).toContain("import");
   const { revision } = (await site.status()).health;

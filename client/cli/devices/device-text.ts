@@ -126,7 +126,7 @@ const COMMIT_CLASSES = {
 } as const;
 
 const SAVE_METHODS = {
-  "copy-config": "saved after each change, by copy-config to startup",
+  "copy-config": "saved after each change, to the startup configuration",
   rpc: "saved after each change, by the vendor's RPC",
   "by-commit": "saved by each commit",
   none: "not saved: Tenure knows no way to save on this device, so a reboot may lose changes",

@@ -12,7 +12,7 @@ export function commandLine(site) {
   const tenure = async (line, text = "") => {
     const file = join(site.folder, `input-${(files += 1)}.${/^(?:kind|checks):/u.test(text) ? "yaml" : "cfg"}`);
     writeFileSync(file, text, { mode: 0o600 });
-    const words = line.split(" ").map((word) => word.replace(/@$/u, file));
+    const words = (Array.isArray(line) ? line : line.split(" ")).map((word) => word.replace(/@$/u, file));
     const { code, out, err } = await runInProcess(words, { TENURE_HOME: site.folder, TENURE_ACTOR: "operator1" });
     return { code, out, text: out + err };
   };
