@@ -108,12 +108,9 @@ export async function runProgram(name: string, args: readonly string[]): Promise
   }
 }
 
-/** In a smaller one, the nodes of a large device outlive two collections and must be moved. Forks inherit it. */
-const YOUNG_GENERATION = "--max-semi-space-size=32";
-
 async function runOnce(file: string, args: readonly string[]): Promise<{ code: number | null; wasStopped: boolean }> {
   // The channel carries nothing; that it closes tells the program that this process is gone, however it ended.
-  const child = spawn(process.execPath, [YOUNG_GENERATION, file, ...args], {
+  const child = spawn(process.execPath, [file, ...args], {
     stdio: ["inherit", "inherit", "inherit", "ipc"],
   });
   // Ctrl-C reaches both, a signal to this process alone only this one: it is passed on either way, and this one waits
