@@ -59,8 +59,8 @@ export function claimsOf({ answer }: JudgedDevice): readonly Claim[] {
   return answer.kind === "nodes" ? answer.claims : [];
 }
 
-function claimId({ path, key }: Claim): string {
-  return JSON.stringify([path, key]);
+function claimId({ path, key, isShared }: Claim): string {
+  return JSON.stringify([path, key, isShared]);
 }
 
 /**

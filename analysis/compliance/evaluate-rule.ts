@@ -3,7 +3,7 @@ import { compareText } from "../../model/compare-text.ts";
 import { type SelectableDevice, selects } from "../../model/device-selector.ts";
 import { appendTo } from "../../model/grouped.ts";
 import { isInSubtree } from "../../model/path.ts";
-import { type JudgedNodes, judgeNodes, shortened, unreadFieldReasons } from "./judge-nodes.ts";
+import { type Claim, type JudgedNodes, judgeNodes, shortened, unreadFieldReasons } from "./judge-nodes.ts";
 import type {
   ComplianceRule,
   DeviceResult,
@@ -25,6 +25,9 @@ interface Holder {
   readonly device: string;
   readonly path: string;
 }
+
+/** By value: all nodes that have it, and those that do not share it. */
+type Holders = Readonly<Record<"all" | "sole", Map<string, Holder[]>>>;
 
 export function appliesTo({ devices }: Pick<ComplianceRule, "devices">, device: SelectableDevice): boolean {
   return devices.some((each) => selects(each, device));
@@ -65,11 +68,14 @@ export function* evaluateInSteps(
   devices: readonly JudgedDevice[],
   now: number,
 ): Steps<readonly DeviceResult[]> {
-  const holders = new Map<string, Holder[]>();
+  const holders: Holders = { all: new Map(), sole: new Map() };
   for (const { device, answer } of devices) {
     yield;
-    for (const { path, key } of answer.kind === "nodes" ? answer.claims : [])
-      appendTo(holders, key, { device: device.name, path });
+    for (const { path, key, isShared } of answer.kind === "nodes" ? answer.claims : []) {
+      const holder = { device: device.name, path };
+      appendTo(holders.all, key, holder);
+      if (rule.shared !== undefined && !isShared) appendTo(holders.sole, key, holder);
+    }
   }
   const results: DeviceResult[] = [];
   for (const each of devices) results.push(yield* resultOf(rule, each, holders, now));
@@ -79,7 +85,7 @@ export function* evaluateInSteps(
 function* resultOf(
   rule: ComplianceRule,
   { device, answer }: JudgedDevice,
-  holders: ReadonlyMap<string, readonly Holder[]>,
+  holders: Holders,
   now: number,
 ): Steps<DeviceResult> {
   yield;
@@ -87,7 +93,7 @@ function* resultOf(
   if (answer.kind !== "nodes")
     return { device: name, result: answer.kind, reason: answer.reason, violations: [], unknown: [] };
   const { matched, incomplete, coverTest = subtreeTest } = answer;
-  const duplicates = answer.claims.flatMap(({ path, key }) => duplicate({ device: name, path }, key, holders));
+  const duplicates = answer.claims.flatMap((claim) => duplicate(name, claim, holders));
   const isMissing = rule.required && matched + answer.violations.length === 0 && incomplete === undefined;
   const waivers = rule.waivers.filter((each) => appliesTo(each, device));
 
@@ -125,9 +131,12 @@ function subtreeTest(nodePath: string): (waiverPath: string) => boolean {
   return (waiverPath) => isInSubtree(nodePath, waiverPath);
 }
 
-function duplicate(own: Holder, key: string, holders: ReadonlyMap<string, readonly Holder[]>): readonly Violation[] {
-  const all = holders.get(key) ?? [];
-  const other = all.find(({ device, path }) => device !== own.device || path !== own.path);
+function duplicate(name: string, own: Claim, holders: Holders): readonly Violation[] {
+  const { key, isShared } = own;
+  const all = holders.all.get(key) ?? [];
+  const other = (isShared ? holders.sole.get(key) : all)?.find(
+    ({ device, path }) => device !== name || path !== own.path,
+  );
   if (other === undefined) return [];
   const text = shortened(key);
   const more = all.length > 2 ? ` and ${String(all.length - 2)} more` : "";
@@ -139,7 +148,7 @@ function duplicate(own: Holder, key: string, holders: ReadonlyMap<string, readon
 
 function missing(rule: ComplianceRule): Violation {
   const path = subjectText(rule);
-  const message = `no ${path} is configured${rule.where === undefined ? "" : ` where ${shortened(rule.where)}`}`;
+  const message = `no ${"lines" in rule.subject ? "matching block" : path} is configured${rule.where === undefined ? "" : ` where ${shortened(rule.where)}`}`;
   return { kind: "missing", path, text: "", message, identity: "missing" };
 }
 

@@ -5,6 +5,7 @@ import { type Selection, WHOLE_VALUE, selectionOf } from "../query/selection.ts"
 import type { UnreadFields } from "../query/subject.ts";
 import { unlessUnread, unreadFieldGaps } from "../query/unread-fields.ts";
 import {
+  EXPRESSION_FIELDS,
   type Expression,
   type Outcome,
   namedPart,
@@ -20,6 +21,8 @@ import type { WorkBudget } from "../../services/cost/work-budget.ts";
 export interface Claim {
   readonly path: string;
   readonly key: string;
+  /** It conflicts only with claims that are not shared. */
+  readonly isShared?: true;
 }
 
 export interface JudgedNodes {
@@ -40,6 +43,7 @@ interface Programs {
   readonly where: Program | undefined;
   readonly condition: Program | undefined;
   readonly uniqueBy: Program | undefined;
+  readonly shared: Program | undefined;
   readonly names: ReadonlySet<string>;
   readonly selection: Selection;
 }
@@ -47,6 +51,7 @@ interface Programs {
 const MAX_TEXT = 200;
 const CLAIM_STEPS = 100;
 const IDENTITY: Program = { evaluate: (value) => ({ value }), selection: WHOLE_VALUE };
+const NO_KEYS: ReadonlySet<string> = new Set();
 const compiled = new WeakMap<ComplianceRule, Programs>();
 
 /** A node for which the answer depends on an unread field is no violation. The caller must not let its device pass. */
@@ -55,7 +60,7 @@ export function* judgeNodes(
   { nodes, unreadFields: unread }: Pick<FoundNodes, "nodes" | "unreadFields">,
   work: WorkBudget,
 ): Steps<JudgedNodes> {
-  const { where, condition, uniqueBy, names } = programsOf(rule);
+  const { where, condition, uniqueBy, shared, names } = programsOf(rule);
   const violations: Violation[] = [];
   const claims: Claim[] = [];
   let matched = 0;
@@ -93,16 +98,24 @@ export function* judgeNodes(
     if (holds("condition", condition) === false)
       report("condition", (text) => `${text === "{}" ? "the node" : text} does not satisfy ${conditionText(rule)}`);
     if (!rule.unique) continue;
-    const outcome = outcomeOf("uniqueBy", uniqueBy ?? IDENTITY);
-    if (outcome === undefined) continue;
-    if ("problem" in outcome) report("unknown", () => `cannot evaluate uniqueBy: ${outcome.problem}`);
-    else {
-      const keys: readonly unknown[] = Array.isArray(outcome.value) ? outcome.value : [outcome.value];
-      work.trySpend(CLAIM_STEPS * keys.length);
-      for (const key of new Set(keys.map(valueLine))) claims.push({ path, key });
-    }
+    const keysOf = (field: string, expression: Program): ReadonlySet<string> | undefined => {
+      const outcome = outcomeOf(field, expression);
+      if (outcome && "problem" in outcome) report("unknown", () => `cannot evaluate ${field}: ${outcome.problem}`);
+      return outcome && "value" in outcome ? claimedKeys(outcome.value, work) : undefined;
+    };
+    const keys = keysOf("uniqueBy", uniqueBy ?? IDENTITY);
+    const common = keys && (shared ? keysOf("shared", shared) : NO_KEYS);
+    if (keys === undefined || common === undefined) continue;
+    for (const key of keys) if (!common.has(key)) claims.push({ path, key });
+    for (const key of common) claims.push({ path, key, isShared: true });
   }
   return { matched, violations, claims, ...(limit && { limit }) };
+}
+
+function claimedKeys(result: unknown, work: WorkBudget): ReadonlySet<string> {
+  const values: readonly unknown[] = Array.isArray(result) ? result : [result];
+  work.trySpend(CLAIM_STEPS * values.length);
+  return new Set(values.map(valueLine));
 }
 
 /** One for each unread field that the rule reads. */
@@ -112,11 +125,12 @@ export function unreadFieldReasons(rule: ComplianceRule, unread: UnreadFields | 
 
 function programsOf(rule: ComplianceRule): Programs {
   return getOrCreate(compiled, rule, () => {
-    const texts = [rule.where, rule.condition, rule.uniqueBy].filter((text) => text !== undefined);
+    const texts = EXPRESSION_FIELDS.flatMap((field) => rule[field] ?? []);
     return {
       where: programOf(rule.where),
       condition: programOf(rule.condition),
       uniqueBy: programOf(rule.uniqueBy),
+      shared: programOf(rule.shared),
       names: namesIn(texts),
       selection: rule.unique && rule.uniqueBy === undefined ? WHOLE_VALUE : selectionOf(texts),
     };

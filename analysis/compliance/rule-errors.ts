@@ -63,7 +63,8 @@ export function ruleErrors(rule: ComplianceRule, inventory: readonly ModelledDev
 export function expressionErrors(rule: ComplianceRule, shape: ValueShape): readonly Diagnostic[] {
   return EXPRESSION_FIELDS.flatMap((field) => {
     const text = rule[field];
-    const mistake = text && (field === "uniqueBy" ? expressionMistake : conditionMistake)(text, shape);
+    const mistake =
+      text && (field === "where" || field === "condition" ? conditionMistake : expressionMistake)(text, shape);
     return mistake
       ? sourceError(
           "compliance-expression" satisfies RuleDiagnosticCode,

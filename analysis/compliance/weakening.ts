@@ -25,6 +25,7 @@ export function weakenings(
     where: after.where !== undefined,
     condition: before.condition !== undefined,
     uniqueBy: before.unique && after.unique,
+    shared: before.unique && after.unique,
   };
   for (const field of EXPRESSION_FIELDS)
     if (before[field] !== after[field] && (isAtStake[field] || (field === "where" && after.required)))

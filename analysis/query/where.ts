@@ -5,6 +5,7 @@ import type { StateValue } from "../../services/compile/condition.ts";
 import { type Selection, selectionOf } from "./selection.ts";
 import { QueryLimitError } from "./limits.ts";
 import { WorkBudget } from "../../services/cost/work-budget.ts";
+import { NODE_NAMES } from "../../services/documents/rules/rule-expression.ts";
 
 /** A string says why there is no result. */
 export type Verdict = boolean | string;
@@ -12,7 +13,7 @@ export type Verdict = boolean | string;
 const REMEMBERED_VALUES = 10_000;
 
 export function readWhere(expression: string, costLimit: number): Where | CelProblem {
-  const program = readCel(expression, { variables: new Set(["value"]), parameters: undefined });
+  const program = readCel(expression, NODE_NAMES);
   return typeof program === "function" ? new Where(program, costLimit, selectionOf([expression])) : program;
 }
 

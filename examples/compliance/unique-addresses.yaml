@@ -7,8 +7,11 @@ resource: Interface
 unique: true
 uniqueBy: >-
   (value.ipv4 + value.ipv6)
-  .filter(prefix, !(prefix in value.anycastAddresses))
   .map(prefix, cidrAddress(prefix))
   .filter(address, !address.startsWith("169.254.") && !address.startsWith("fe80:"))
+  .map(address, has(value.vrf) ? address + " in VRF " + value.vrf : address)
+shared: >-
+  value.anycastAddresses
+  .map(prefix, cidrAddress(prefix))
   .map(address, has(value.vrf) ? address + " in VRF " + value.vrf : address)
 severity: error

@@ -95,9 +95,9 @@ async function syncStates(
 }
 
 function ruleView(rule: StoredRule, waiverView = waiverTerms): RuleView {
-  const { name, description, severity, devices, subject, where, condition, required, unique, uniqueBy } = rule;
+  const { name, description, severity, devices, subject, where, condition, required, unique, uniqueBy, shared } = rule;
   return {
-    ...{ name, description, severity, devices, where, condition, required, unique, uniqueBy },
+    ...{ name, description, severity, devices, where, condition, required, unique, uniqueBy, shared },
     ...("kind" in subject ? { resource: subject.kind } : subject),
     waivers: rule.waivers.map(waiverView),
   };

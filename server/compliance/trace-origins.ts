@@ -9,6 +9,8 @@ export interface Member {
   readonly group: string;
   /** Distinct in the fleet, and the same at every revision. */
   readonly id: string;
+  /** A group of only such members is no violation. */
+  readonly isShared?: boolean;
 }
 
 export interface DeviceMembers {
@@ -61,8 +63,9 @@ export async function traceOrigins(trace: Trace): Promise<ReadonlyMap<string, Or
     const touched = devices.flatMap((device) => fleet.replace(device, before.get(device)?.members ?? []));
     for (const group of new Set(touched)) {
       const members = fleet.membersOf(group);
+      const isViolation = !trace.isUnique || (members.size > 1 && [...members.values()].includes(false));
       for (const { id, device } of open.get(group) ?? []) {
-        if (origins.has(id) || (members.has(id) && (!trace.isUnique || members.size > 1))) continue;
+        if (origins.has(id) || (members.has(id) && isViolation)) continue;
         const isDoubtful = members.has(id) ? doubtful.size > 0 : doubtful.has(device);
         origins.set(id, isDoubtful ? { reason: "not-evaluated", since: revision } : { revision });
       }
@@ -83,15 +86,16 @@ function steps({ devices, writes, revision, oldest }: Trace): readonly (readonly
 }
 
 class Groups {
-  readonly #members: ReadonlyMap<string, Set<string>>;
+  /** By group and id, whether the member is shared. */
+  readonly #members: ReadonlyMap<string, Map<string, boolean>>;
   readonly #byDevice = new Map<string, readonly Member[]>();
 
   constructor(watched: ReadonlySet<string>) {
-    this.#members = new Map([...watched].map((group) => [group, new Set()]));
+    this.#members = new Map([...watched].map((group) => [group, new Map()]));
   }
 
-  membersOf(group: string): ReadonlySet<string> {
-    return this.#members.get(group) ?? new Set();
+  membersOf(group: string): ReadonlyMap<string, boolean> {
+    return this.#members.get(group) ?? new Map();
   }
 
   /** Returns the groups that may have lost a member. */
@@ -99,7 +103,7 @@ class Groups {
     const earlier = this.#byDevice.get(device) ?? [];
     const members = all.filter(({ group }) => this.#members.has(group));
     for (const { group, id } of earlier) this.#members.get(group)?.delete(id);
-    for (const { group, id } of members) this.#members.get(group)?.add(id);
+    for (const { group, id, isShared = false } of members) this.#members.get(group)?.set(id, isShared);
     this.#byDevice.set(device, members);
     return earlier.map(({ group }) => group);
   }

@@ -89,9 +89,9 @@ function goneAt({ decommissionedAt, removedAfter = Infinity }: DeviceRecord): nu
   return decommissionedAt ?? removedAfter + 1;
 }
 
-function memberOf(device: string, node: Pick<Violation, "path" | "key">): Member {
+function memberOf(device: string, node: Pick<Violation, "path" | "key"> & Pick<Member, "isShared">): Member {
   const id = violationId(device, node);
-  return { id, group: node.key ?? id };
+  return { id, group: node.key ?? id, isShared: node.isShared === true };
 }
 
 /** Waived or not. */

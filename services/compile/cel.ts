@@ -15,6 +15,8 @@ export interface KnownNames {
   readonly variables: ReadonlySet<string>;
   /** Names of the parameters; undefined: the definition does not say. */
   readonly parameters: ReadonlySet<string> | undefined;
+  /** Fields that hold a string or a list. Comparing the list with a string is an error, where CEL would say "unequal". */
+  readonly oneOrMany?: ReadonlySet<string>;
 }
 
 export interface CelProblem {
@@ -74,7 +76,7 @@ export function readCel(expression: string, names: KnownNames): CelProgram | Cel
     const { ast } = environment.parse(expression);
     const wrong = firstUnknownName(ast, names);
     if (wrong !== undefined) return wrong;
-    const run = meteredCel(ast);
+    const run = meteredCel(ast, names.oneOrMany);
     return (context, budget, calls = new AllocateCalls(undefined)) =>
       outcomeOf(() => run(context, { budget, calls }), budget);
   } catch (error) {

@@ -33,8 +33,8 @@ function purse(): Purse {
   return current;
 }
 
-export function meteredCel(ast: ASTNode): MeteredCel {
-  const rewriter = new Rewriter();
+export function meteredCel(ast: ASTNode, oneOrMany: ReadonlySet<string> = new Set()): MeteredCel {
+  const rewriter = new Rewriter(oneOrMany);
   const text = rewriter.text(ast);
   const run = environment.parse(text);
   // The library would repeat a failed type check at each evaluation.
@@ -154,6 +154,7 @@ const environment = new Environment({
   .registerFunction("__join(list<dyn>, string): string", join)
   .registerFunction("__range(list<dyn>): list<dyn>", range)
   .registerFunction("__search(string, list<dyn>): dyn", search)
+  .registerFunction("__compare(string, string, list<dyn>): bool", compare)
   .registerFunction("__matches(string, string): bool", matches)
   .registerFunction("fail(string): dyn", fail)
   .registerFunction("__allocate(list<dyn>): dyn", (args: readonly unknown[]) => purse().calls.call(args));
@@ -197,7 +198,29 @@ function range(bounds: readonly unknown[]): readonly bigint[] {
   return numbers;
 }
 
-const searches = new Map<string, ParseResult>();
+const parsed = new Map<string, ParseResult>();
+
+/** `a` names the arguments. */
+function evaluated(expression: string, a: readonly unknown[]): unknown {
+  return getOrCreate(parsed, expression, () => environment.parse(expression))({ a });
+}
+
+function compare(field: string, operator: string, operands: readonly unknown[]): unknown {
+  const [left, right] = operands;
+  const isString = (each: unknown): boolean => typeof each === "string";
+  const isMixed =
+    operator === "in"
+      ? Array.isArray(left) && Array.isArray(right) && right.every(isString)
+      : operands.some(Array.isArray) && operands.some(isString);
+  if (isMixed)
+    throw new TypeError(`${field} is a list here, and is compared with a string; test for that with type(..) == list`);
+  return evaluated(`a[0] ${operator} a[1]`, operands);
+}
+
+function fieldName(ast: ASTNode): string {
+  if (ast.op === ".") return ast.args[1];
+  return ast.op === "[]" && ast.args[1].op === "value" ? String(ast.args[1].args) : "";
+}
 
 /** A search may compare the whole needle at each position. */
 function search(method: string, args: readonly unknown[]): unknown {
@@ -210,7 +233,7 @@ function search(method: string, args: readonly unknown[]): unknown {
     .slice(1)
     .map((_, index) => `a[${String(index + 1)}]`)
     .join()})`;
-  return getOrCreate(searches, call, () => environment.parse(call))({ a: args });
+  return evaluated(call, args);
 }
 
 function matches(text: string, pattern: string): boolean {
@@ -224,8 +247,10 @@ class Rewriter {
   steps = 0;
   /** The number of enclosing loops. */
   readonly #depth: number;
+  readonly #oneOrMany: ReadonlySet<string>;
 
-  constructor(depth = 0) {
+  constructor(oneOrMany: ReadonlySet<string>, depth = 0) {
+    this.#oneOrMany = oneOrMany;
     this.#depth = depth;
   }
 
@@ -265,8 +290,16 @@ class Rewriter {
       case "[?]":
         throw new Error("optional access is not supported; use has(..)");
       default:
-        return `(${this.#paid(ast.args[0])} ${ast.op} ${this.#paid(ast.args[1])})`;
+        return this.#binary(ast.op, ...ast.args);
     }
+  }
+
+  #binary(operator: string, left: ASTNode, right: ASTNode): string {
+    const [a, b] = [this.#paid(left), this.#paid(right)];
+    const field = [left, right].map(fieldName).find((name) => this.#oneOrMany.has(name));
+    return field !== undefined && ["==", "!=", "in"].includes(operator)
+      ? `__compare("${field}", "${operator}", [${a}, ${b}])`
+      : `(${a} ${operator} ${b})`;
   }
 
   #operands({ args: [left, right] }: { readonly args: readonly [ASTNode, ASTNode] }, operator: string): string {
@@ -296,7 +329,7 @@ class Rewriter {
   }
 
   #body(loop: string, ast: ASTNode): string {
-    const body = new Rewriter(this.#depth + 1);
+    const body = new Rewriter(this.#oneOrMany, this.#depth + 1);
     const priced = `${body.text(ast)}, ${String(body.steps + STEPS.node)}`;
     return loop === "all" || loop === "exists"
       ? `__guard(${priced}, ${String(loop === "exists")})`

@@ -229,6 +229,7 @@ export const complianceSchema = z
     uniqueBy: expression.describe(
       "A CEL expression for the part of `value` that must be unique, or a list of such parts.",
     ),
+    shared: expression.describe("Like `uniqueBy`, for values that may repeat if every node that has them shares them."),
     severity: z.enum(["error", "warning"]).default("error").describe("A plan that adds an error is refused."),
     waivers: z.array(waiver).max(1000).optional(),
   })

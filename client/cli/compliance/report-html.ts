@@ -93,6 +93,7 @@ function ruleFields(rule: RuleView): readonly Html[] {
     Condition: condition,
     Required: required === true ? "yes" : undefined,
     Unique: unique ? uniqueBy : undefined,
+    Shared: rule.shared,
   };
   return Object.entries(fields).flatMap(([name, value]) =>
     value === undefined ? [] : [html`<dt>${name}</dt><dd><code>${words.oneLine(value)}</code></dd>`],

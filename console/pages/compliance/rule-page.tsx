@@ -69,6 +69,7 @@ function Rule({ rule }: { readonly rule: RuleView }): ReactNode {
           Condition: rule.condition && <Code>{rule.condition}</Code>,
           Required: rule.required === true ? "a device without a match fails" : undefined,
           Unique: rule.unique ? <Code>{rule.uniqueBy ?? "value"}</Code> : undefined,
+          Shared: rule.shared === undefined ? undefined : <Code>{rule.shared}</Code>,
         }}
       />
     </Card>

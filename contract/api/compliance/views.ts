@@ -71,6 +71,7 @@ export const ruleView = z
     required: z.boolean().optional(),
     unique: z.boolean(),
     uniqueBy: z.string().optional(),
+    shared: z.string().optional(),
     waivers: z.array(waiver),
   })
   .meta({ id: "ComplianceRule" });

@@ -27,6 +27,7 @@ export function ruleDefinition(value: PositionedValue, data: RuleData): Result<D
     required: data.required === true,
     unique: data.unique === true,
     ...(uniqueBy !== undefined && { uniqueBy }),
+    ...(data.shared !== undefined && { shared: data.shared }),
     waivers: (data.waivers ?? []).map(waiverOf),
     positionOf: (field) => positionAt(value, field),
   };
@@ -71,6 +72,7 @@ function linesErrors(data: RuleData, { positionOf }: ComplianceRule): readonly D
     "condition",
     "unique",
     "uniqueBy",
+    "shared",
     ...(data.forbidden === true ? ["required"] : []),
   ];
   return others
@@ -93,7 +95,8 @@ function formErrors({ path, resource, forbidden }: RuleData, rule: ComplianceRul
   if (rule.condition !== undefined && rule.unique)
     wrong(["unique"], "a rule with a condition cannot be unique", "two rules, or `where` to limit the unique nodes");
   if (forbidden !== undefined) wrong(["forbidden"], "only lines can be forbidden", 'condition: "false"');
-  if (rule.uniqueBy !== undefined && !rule.unique) wrong(["uniqueBy"], "uniqueBy has no effect", "unique: true");
+  for (const field of ["uniqueBy", "shared"] as const)
+    if (rule[field] !== undefined && !rule.unique) wrong([field], `${field} has no effect`, "unique: true");
   return errors;
 }
 

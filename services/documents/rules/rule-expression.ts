@@ -1,13 +1,29 @@
 /** The CEL expressions of a rule, and the part of a value that they read. */
 import { compareText } from "../../../model/compare-text.ts";
-import { type CelProblem, readCel } from "../../compile/cel.ts";
+import { type CelProblem, type KnownNames, readCel } from "../../compile/cel.ts";
 import { CompileBudget } from "../../compile/compile-budget.ts";
 import { type StateValue, isList } from "../../compile/condition.ts";
 import { withoutStrings } from "../../compile/expression-names.ts";
 import type { WorkBudget } from "../../cost/work-budget.ts";
 import { RULE_LIMITS } from "./rule-budget.ts";
 
-export const EXPRESSION_FIELDS = ["where", "condition", "uniqueBy"] as const;
+export const EXPRESSION_FIELDS = ["where", "condition", "uniqueBy", "shared"] as const;
+
+/** For the expressions of rules and queries. */
+export const NODE_NAMES: KnownNames = {
+  variables: new Set(["value"]),
+  parameters: undefined,
+  oneOrMany: new Set([
+    "importPolicy",
+    "exportPolicy",
+    "family",
+    "protocol",
+    "communityList",
+    "asPathList",
+    "addCommunityList",
+    "removeCommunityList",
+  ]),
+};
 
 export type Outcome = { readonly value: unknown } | { readonly problem: string; readonly isLimit?: true };
 export type Expression = (value: StateValue, work: WorkBudget) => Outcome;
@@ -18,7 +34,7 @@ const RESULT_FACTOR = 8;
 const GROWTH = { freeSteps: 16, freeFactor: 2, price: 2_000 } as const;
 
 export function readExpression(text: string): Expression | CelProblem {
-  const program = readCel(text, { variables: new Set(["value"]), parameters: undefined });
+  const program = readCel(text, NODE_NAMES);
   if (typeof program !== "function") return program;
   if (/\ballocate\s*\(/u.test(withoutStrings(text)))
     return { kind: "name", message: "a compliance rule cannot call allocate()" };

@@ -44,6 +44,8 @@ export interface ComplianceRule {
   readonly unique: boolean;
   /** The part of a value that must be unique. Absent: the whole value. */
   readonly uniqueBy?: string;
+  /** Values that may repeat among the nodes that all give them here. */
+  readonly shared?: string;
   readonly waivers: readonly Waiver[];
   /** The location of a field in the document, such as `["waivers", 0, "path"]`. */
   readonly positionOf: (field: readonly (string | number)[]) => SourcePosition;

@@ -186,6 +186,16 @@ async function openResourceLab(): Promise<ServiceLab> {
   return lab;
 }
 
+test("a change cannot stop sharing a value that others have", async () => {
+  const lab = await openResourceLab();
+  const shared = "value.description == 'anycast' ? value.ipv4 : []";
+  await lab.record(yaml(rule({ resource: "Interface", unique: true, uniqueBy: "value.ipv4", shared })));
+  const port = (name, description) =>
+    yaml({ kind: "Interface", name, targets: [name], spec: { name: "eth1", description, ipv4: ["192.0.2.1/24"] } });
+  for (const device of ["o1", "o2"]) await lab.record(port(device, "anycast"));
+  expect(JSON.stringify(await errorsOf(lab.compile(port("o2", "host"))))).toContain("is also on o1");
+});
+
 test("two changes cannot take one address under a rule on a resource kind", async () => {
   const lab = await openResourceLab();
   await lab.record(yaml(rule({ resource: "Interface", unique: true, uniqueBy: "value.ipv4.map(a, cidrAddress(a))" })));

@@ -198,6 +198,24 @@ test("unique compares whole values, the elements of a list, or a map", () => {
   expect(unique("{'v': value.v, 'n': value.n}", ...pairs)).toEqual(["fail", "fail", "pass", "unknown"]);
 });
 
+test("a shared value may repeat until one node has it without sharing it", () => {
+  const rule = { unique: true, uniqueBy: "value.all", shared: "value.anycast" };
+  const [gateway, host] = [nodes({ all: ["a"], anycast: ["a"] }), nodes({ all: ["a"], anycast: [] })];
+  expect(results(rule, [gateway, gateway])).toEqual(["pass", "pass"]);
+  expect(results(rule, [gateway, gateway, host])).toEqual(["fail", "fail", "fail"]);
+  expect(results(rule, [nodes({ all: ["a"] })])).toEqual(["unknown"]);
+});
+
+test.for([
+  ["value.importPolicy != 'open'", "unknown"],
+  ["!('open' == value['importPolicy'])", "unknown"],
+  ["!(value.importPolicy in ['open'])", "unknown"],
+  ["type(value.importPolicy) == list ? !('open' in value.importPolicy) : value.importPolicy != 'open'", "fail"],
+])("a chain is not just unequal to a name: %s", ([condition, chain]) => {
+  const peers = ["open", "strict", ["open", "strict"]].map((importPolicy) => nodes({ importPolicy }));
+  expect(results({ condition }, peers)).toEqual(["fail", "pass", chain]);
+});
+
 const schema = valueOf(
   compileYang(
     [
