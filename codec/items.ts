@@ -38,25 +38,40 @@ export type ItemDiagnosticCode =
  */
 export function itemsOf(tree: DataTree): Item[] {
   const items: Item[] = [];
-  collect(tree.roots, "", undefined, items);
+  collect(tree.roots, "", undefined, (item) => items.push(item));
   return items;
 }
 
-function collect(children: Children, above: string, parentModule: string | undefined, items: Item[]): void {
-  const orders = new Map<DataSchemaNode, string[]>();
-  for (const [key, node] of children) {
-    if (!isUserOrdered(node.schema)) continue;
-    appendTo(orders, node.schema, key);
-  }
-  for (const [schema, order] of orders) {
+/** The same items, in one group for each schema node. */
+export function itemsBySchemaNode(tree: DataTree): Item[][] {
+  const groups = new Map<DataSchemaNode, Item[]>();
+  collect(tree.roots, "", undefined, (item, schema) => {
+    appendTo(groups, schema, item);
+  });
+  return [...groups.values()];
+}
+
+function collect(
+  children: Children,
+  above: string,
+  parentModule: string | undefined,
+  add: (item: Item, schema: DataSchemaNode) => void,
+): void {
+  // Flat, so that comparing the paths below does not join their parts again for each.
+  const start = [above, ""].join("/");
+  let orders: Map<DataSchemaNode, string[]> | undefined;
+  children.forEach(({ schema }, key) => {
+    if (isUserOrdered(schema)) appendTo((orders ??= new Map<DataSchemaNode, string[]>()), schema, key);
+  });
+  for (const [schema, order] of orders ?? []) {
     const segment: PathSegment = { kind: "node", module: schema.module, name: schema.name };
-    items.push({ kind: "order", path: `${above}/${formatSegment(segment, parentModule)}`, order });
+    add({ kind: "order", path: start + formatSegment(segment, parentModule), order }, schema);
   }
   for (const node of children.values()) {
-    const path = `${above}/${formatSegment(segmentOf(node), parentModule)}`;
+    const path = start + formatSegment(segmentOf(node), parentModule);
     const item = itemOf(node, path);
-    if (item !== undefined) items.push(item);
-    if (node.kind === "container" || node.kind === "entry") collect(node.children, path, node.schema.module, items);
+    if (item !== undefined) add(item, node.schema);
+    if (node.kind === "container" || node.kind === "entry") collect(node.children, path, node.schema.module, add);
   }
 }
 

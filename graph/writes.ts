@@ -25,6 +25,7 @@ import { conditionId } from "./apply/forms.ts";
 import { GroupCommit, type Prepare } from "./journal/group-commit.ts";
 import type { DecisionValue } from "../contract/transaction-record.ts";
 import { changesText, metadataChanges } from "../model/metadata-changes.ts";
+import type { Columns } from "./baseline/columns.ts";
 
 /** What changed since a body was computed. Empty: the basis still holds. */
 export type CheckBasis = (state: DesiredState, basis: RevisionBasis) => readonly string[];
@@ -39,6 +40,8 @@ export interface CommitRequest {
   readonly key: string;
   readonly actor: string;
   readonly cause: RevisionCause;
+  /** All nodes of a first import. They take the place of the puts of the body's only device. */
+  readonly columns?: Columns | undefined;
   /** The body's statuses build on those of this revision: it is stale if one of these services changed since. */
   readonly statusesAt?: number | undefined;
   /** A further check of the basis. No write runs between it and the commit. */
@@ -320,9 +323,9 @@ export function createWrites(options: WritesOptions): Writes {
         };
       }),
 
-    commitRevision: async ({ body, key, actor, cause, statusesAt, staleReasons }) => {
+    commitRevision: async ({ body, key, actor, cause, columns, statusesAt, staleReasons }) => {
       // Stored while earlier writes still run; the place in the queue is that of the call.
-      const stored = storedBody(body, cause.kind).then(async (content) => {
+      const stored = storedBody(body, cause.kind, columns).then(async (content) => {
         const text = await canonicalJsonInTurns(content);
         await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
         return { content, digest: await documents.put(text) };

@@ -85,13 +85,25 @@ export function decodeColumn(column: string, { sign, value: accept, node }: Colu
   return versions;
 }
 
+/** Whether `decodeColumn` gives every node, each once and in order. It builds none of them. */
+export function isIntact(column: string): boolean {
+  const [dictionary = "", listed = "", keys = ""] = column.split("\t");
+  const [shapes, values] = JSON.parse(dictionary) as Dictionary;
+  const [codes, paths] = [JSON.parse(listed) as readonly number[], decodePaths(keys)];
+  return (
+    codes.length === paths.length &&
+    codes.every((code) => shapes[values[code]?.[0] ?? -1] !== undefined) &&
+    paths.every((path, at) => at === 0 || (paths[at - 1] ?? "") < path)
+  );
+}
+
 function valueWith(shape: Shape | undefined, text: string): Value | undefined {
   const blank = shape?.form && valueOf(shape.form.item);
   return blank?.kind === "plain" ? { kind: blank.kind, text, type: blank.type } : blank;
 }
 
 export function shapesOf(column: string): readonly Shape[] {
-  return dictionaryOf(column)[0];
+  return JSON.parse(column.slice(1, shapesEnd(column))) as readonly Shape[];
 }
 
 /** The number of its nodes. */
@@ -105,13 +117,17 @@ export function columnSize(column: string): number {
 
 /** The same nodes, as created by this revision. Needs: they all have one `from` and one `since`. */
 export function createdAt(column: string, revision: number): string {
-  const [shapes, values] = dictionaryOf(column);
-  const created = shapes.map(({ form }) => ({ from: revision, form: form && { ...form, since: revision } }));
-  return ascii(`[${canonicalJson(created)},${JSON.stringify(values)}]`) + column.slice(column.indexOf("\t"));
+  const created = shapesOf(column).map(({ form }) => ({ from: revision, form: form && { ...form, since: revision } }));
+  return `[${ascii(canonicalJson(created))}${column.slice(shapesEnd(column))}`;
 }
 
-function dictionaryOf(column: string): Dictionary {
-  return JSON.parse(column.slice(0, column.indexOf("\t"))) as Dictionary;
+/** Each shape ends with its `from`. No string holds this text, because a string escapes its quotes. */
+const LAST_SHAPE = /[{,]"from":\d+\}\](?=,\[\[0,")/u;
+
+/** Most of a dictionary is values, which then need not be parsed. */
+function shapesEnd(column: string): number {
+  const last = LAST_SHAPE.exec(column);
+  return last === null ? 0 : last.index + last[0].length;
 }
 
 export function valueOf(item: Item): Value | undefined {
@@ -119,7 +135,7 @@ export function valueOf(item: Item): Value | undefined {
 }
 
 /** Needs distinct paths. */
-export function byPath(a: NodeVersion, b: NodeVersion): number {
+export function byPath(a: Pick<Item, "path">, b: Pick<Item, "path">): number {
   return a.path < b.path ? -1 : 1;
 }
 

@@ -14,12 +14,18 @@ export type FilterOf = (schemaPath: string) => ColumnFilter | undefined;
 /** About 20 ms. */
 const NODES_A_TURN = 20_000;
 
-export async function encodeColumns(versions: readonly NodeVersion[]): Promise<Columns> {
+export function encodeColumns(versions: readonly NodeVersion[]): Promise<Columns> {
+  return encodeGroups(bySchemaPath(versions));
+}
+
+export async function encodeGroups(
+  groups: Iterable<readonly [schemaPath: string, nodes: readonly NodeVersion[]]>,
+): Promise<Columns> {
   const columns: Columns[number][] = [];
-  const pause = pauses();
-  for (const [schemaPath, nodes] of bySchemaPath(versions)) {
+  const isDue = pauses();
+  for (const [schemaPath, nodes] of groups) {
     columns.push([schemaPath, encodeColumn(nodes)]);
-    await pause(nodes.length);
+    if (isDue(nodes.length)) await nextTurn();
   }
   return columns.sort(byKey);
 }
@@ -27,13 +33,13 @@ export async function encodeColumns(versions: readonly NodeVersion[]): Promise<C
 /** Sorted within each schema path. */
 export async function decodeColumns(columns: Columns, filterOf: FilterOf = () => ({})): Promise<NodeVersion[]> {
   const versions: NodeVersion[] = [];
-  const pause = pauses();
+  const isDue = pauses();
   for (const [schemaPath, column] of columns) {
     const filter = filterOf(schemaPath);
     if (filter === undefined) continue;
     const nodes = decodeColumn(column, filter);
     for (const node of nodes) versions.push(node);
-    await pause(nodes.length);
+    if (isDue(nodes.length)) await nextTurn();
   }
   return versions;
 }
@@ -49,11 +55,14 @@ export async function prunedColumns(
   linked: ReadonlySet<string>,
 ): Promise<Columns> {
   const written = bySchemaPath(newer);
-  const changed = new Set(
-    columns.filter(([path, column]) => written.has(path) || shapesOf(column).some(({ form }) => form === undefined)),
-  );
-  const nodes = prunedNodes(overlaid(await decodeColumns([...changed]), newer), linked);
-  return [...columns.filter((each) => !changed.has(each)), ...(await encodeColumns(nodes))].sort(byKey);
+  const kept: Columns[number][] = [];
+  const groups = new Map(written);
+  for (const [path, column] of columns) {
+    if (!written.has(path) && shapesOf(column).every(({ form }) => form !== undefined)) kept.push([path, column]);
+    else groups.set(path, overlaid(await decodeColumns([[path, column]]), written.get(path) ?? []));
+  }
+  const pruned = [...groups].map(([path, nodes]) => [path, prunedNodes(nodes, linked)] as const);
+  return [...kept, ...(await encodeGroups(pruned.filter(([, nodes]) => nodes.length > 0)))].sort(byKey);
 }
 
 export function prunedNodes(versions: readonly NodeVersion[], linked: ReadonlySet<string>): NodeVersion[] {
@@ -89,13 +98,11 @@ function bySchemaPath(versions: readonly NodeVersion[]): ReadonlyMap<string, rea
   return groups;
 }
 
-/** Counts nodes, and lets other work run after every `NODES_A_TURN`. */
-function pauses(): (nodes: number) => Promise<void> {
+/** Counts nodes, and says when other work should run. Each `await` would let other devices' nodes pile up. */
+function pauses(): (nodes: number) => boolean {
   let done = 0;
-  return async (nodes) => {
-    done += nodes;
-    if (done < NODES_A_TURN) return;
-    done = 0;
-    await nextTurn();
+  return (nodes) => {
+    done = done + nodes < NODES_A_TURN ? done + nodes : 0;
+    return done === 0 && nodes > 0;
   };
 }

@@ -211,7 +211,7 @@ async function scanRecords(retention: Retention, journal: Journal, from: number)
 
 /**
  * Takes a snapshot again from what it says. Errors: `snapshot-differs` when that gives another one; `document-missing`,
- * `document-damaged`.
+ * `document-damaged`. A prune gives the image that it `loaded`; its columns are copies, and are not encoded again.
  */
 export async function proveSnapshot(
   snapshot: SnapshotEntry,
@@ -223,7 +223,7 @@ export async function proveSnapshot(
   const { keysSince, deviceFormat } = await readFormat<SnapshotManifest>(read, snapshot.manifest, "tenure-snapshot/1");
   const store = (text: string) => Promise.resolve(digestOf(text));
   const { record, digest } = snapshot;
-  const encoding = deviceFormat === undefined ? "listed" : "encoded";
+  const encoding = deviceFormat === undefined ? "listed" : loaded === undefined ? "encoded" : "checked";
   const again = await takeSnapshot({ image, times, documents, record, digest, keysSince, encoding, store });
   if (again.manifest === snapshot.manifest) return;
   const message = `snapshot ${snapshot.manifest} of record ${record} reads back as ${again.manifest}`;

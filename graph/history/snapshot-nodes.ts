@@ -1,15 +1,15 @@
 /** The data nodes of one device in a snapshot: the present ones, and the deleted ones that a link names. */
 import { readColumns } from "../baseline/baseline.ts";
-import { type Shape, byPath, shapesOf } from "../baseline/column.ts";
+import { type Shape, byPath, isIntact, shapesOf } from "../baseline/column.ts";
 import { type Columns, encodeColumns, prunedColumns, prunedNodes } from "../baseline/columns.ts";
 import { type NodeStore, newestOfDevice, versionsAfterBaseline } from "../baseline/node-store.ts";
 import type { SnapshotNodes } from "./snapshot-documents.ts";
 
 /**
- * `copied` reuses the unchanged columns of the baseline. `encoded` gives the same by decoding every node, which verifies
- * them. `listed` gives the form of format versions up to 6.
+ * `copied` reuses the unchanged columns of the baseline. `checked` also leaves out a damaged one, so that the snapshot
+ * differs. `encoded` gives the same by decoding every node. `listed` gives the form of format versions up to 6.
  */
-export type NodeEncoding = "copied" | "encoded" | "listed";
+export type NodeEncoding = "copied" | "checked" | "encoded" | "listed";
 
 export async function snapshotNodes(
   store: NodeStore,
@@ -18,9 +18,10 @@ export async function snapshotNodes(
   encoding: NodeEncoding,
 ): Promise<SnapshotNodes> {
   const format = "tenure-snapshot-device/2";
-  if (encoding === "copied") {
+  if (encoding === "copied" || encoding === "checked") {
     const baseline = store.baselines.at(device);
-    const columns = baseline === undefined ? [] : await readColumns(baseline, store.readParts);
+    const stored = baseline === undefined ? [] : await readColumns(baseline, store.readParts);
+    const columns = encoding === "checked" ? stored.filter(([, column]) => isIntact(column)) : stored;
     return { format, columns: await prunedColumns(columns, await versionsAfterBaseline(store, device), linked) };
   }
   const nodes = prunedNodes(await newestOfDevice(store, device), linked);

@@ -1,7 +1,7 @@
 /** The document that a revision record names. That of a large import holds its nodes as columns. */
 import type { RevisionCause } from "../../contract/activities/transaction.ts";
 import type { DeviceWrites, ItemPut, RevisionBody } from "../../services/desired-state.ts";
-import { byPath } from "../baseline/column.ts";
+import { type NodeVersion, byPath } from "../baseline/column.ts";
 import { type Columns, decodeColumns, encodeColumns, nodeCount } from "../baseline/columns.ts";
 import { canonicalJsonInTurns } from "../canonical-json.ts";
 
@@ -16,25 +16,36 @@ export interface StoredBody extends Omit<RevisionBody, "format" | "devices"> {
   readonly devices: readonly StoredWrites[];
 }
 
-const MIN_COLUMN_NODES = 1000;
+export const MIN_COLUMN_NODES = 1000;
 
 /** Other bodies are documents before their commit, and keep that digest. Error: `not-canonical`. */
-export async function storedBody(body: RevisionBody, cause: RevisionCause["kind"]): Promise<StoredBody> {
-  if (cause !== "import" || body.devices.every(({ put }) => put.length < MIN_COLUMN_NODES)) return body;
+export async function storedBody(
+  body: RevisionBody,
+  cause: RevisionCause["kind"],
+  encoded?: Columns,
+): Promise<StoredBody> {
+  const isLarge = cause === "import" && body.devices.some(({ put }) => put.length >= MIN_COLUMN_NODES);
+  if (!isLarge && encoded === undefined) return body;
   const devices: StoredWrites[] = [];
   for (const writes of body.devices) {
-    const columns = await columnsOfPuts(writes.put);
-    // An escaped surrogate may be unpaired, which canonical JSON refuses.
-    if (columns.some(([, column]) => column.includes("\\ud"))) await canonicalJsonInTurns(writes);
+    const columns = encoded ?? (await columnsOfPuts(writes.put));
+    if (hasSurrogate(columns)) await canonicalJsonInTurns(writes);
     devices.push({ ...writes, put: { columns } });
   }
   return { ...body, format: "tenure-revision/2", devices };
 }
 
 export function columnsOfPuts(put: readonly ItemPut[]): Promise<Columns> {
-  return encodeColumns(
-    put.map(({ item, retained, setBy }) => ({ path: item.path, from: 0, form: { item, retained, setBy, since: 0 } })),
-  );
+  return encodeColumns(put.map(versionOfPut));
+}
+
+export function versionOfPut({ item, retained, setBy }: ItemPut): NodeVersion {
+  return { path: item.path, from: 0, form: { item, retained, setBy, since: 0 } };
+}
+
+/** It may be unpaired, which canonical JSON refuses. */
+export function hasSurrogate(columns: Columns): boolean {
+  return columns.some(([, column]) => column.includes("\\ud"));
 }
 
 /** The body that was committed, from the text of its document. */

@@ -108,9 +108,12 @@ export async function runProgram(name: string, args: readonly string[]): Promise
   }
 }
 
+/** V8 would put the nodes of every device into the old generation once those of one have survived. Forks inherit it. */
+const NO_PRETENURING = "--no-allocation-site-pretenuring";
+
 async function runOnce(file: string, args: readonly string[]): Promise<{ code: number | null; wasStopped: boolean }> {
   // The channel carries nothing; that it closes tells the program that this process is gone, however it ended.
-  const child = spawn(process.execPath, [file, ...args], {
+  const child = spawn(process.execPath, [NO_PRETENURING, file, ...args], {
     stdio: ["inherit", "inherit", "inherit", "ipc"],
   });
   // Ctrl-C reaches both, a signal to this process alone only this one: it is passed on either way, and this one waits

@@ -8,7 +8,7 @@ interface RecordedImport {
   readonly body: RevisionBody;
   readonly revision: number;
   readonly moduleSet: string;
-  /** Digest of the content document of which `items` are all the data nodes. */
+  /** Digest of the content document whose nodes are all imported. `items` are those given to the import. */
   readonly content: string;
   readonly items: readonly Item[];
 }

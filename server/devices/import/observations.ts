@@ -43,6 +43,8 @@ import { admit } from "../../plans/guards.ts";
 import { desiredItemsFor, isReplaced, recordUncompared, replacedRefusal } from "../lifecycle/replacement.ts";
 import { fileOf } from "../../../services/instance-details.ts";
 import { readWholeContent } from "../../../codec/json/content-reader.ts";
+import { type FirstNodes, firstNodes } from "./first-nodes.ts";
+import { nodeCount } from "../../../graph/baseline/columns.ts";
 
 /** Of the configurations that are imported at once: about 20 of 10,000 leafs. An import holds some 50 bytes for each. */
 const MAX_IMPORTED_CHARACTERS = 4 * 1024 * 1024;
@@ -147,7 +149,8 @@ async function importRead(
       ? await changeOfImport(context, key, observed)
       : await recordedChange(context, observed, { key, actor, cause: { kind: "import", submission, observation } });
   const unchanged = changesNothing(body);
-  const { content, items, moduleSet } = observed;
+  const { content, items, columns, moduleSet } = observed;
+  const count = columns === undefined ? items.length : nodeCount(columns);
   if (recorded !== undefined && content !== undefined)
     noteImportedGoal(context.currentGoals, { before, body, revision: recorded, moduleSet, content, items });
   const revision = recorded ?? (await context.store.currentRevision());
@@ -159,9 +162,10 @@ async function importRead(
     await recordImport(context.store, { device, observation, revision, unchanged });
     await recordScope(context.store, device, scope.scopeReport);
   }
-  if (unchanged) return { kind: "unchanged", device, items: observed.items.length, ...scope };
+  if (unchanged) return { kind: "unchanged", device, items: count, ...scope };
   const [schema, record] = [await context.schemaOf(observed.moduleSet), await context.device(device)];
-  const report = importReport(before, schema, body);
+  const listed = importReport(before, schema, body);
+  const report = columns === undefined ? listed : { ...listed, totals: { ...listed.totals, added: count } };
   const changes = redactChanges(report.changes, schema, (node) => context.isSecret(record, node));
   const stored = new Map((await context.store.services()).map((each) => [each.name, each]));
   const services = report.services.map((each) => ({ ...each, ...fileOf(stored.get(each.service)) }));
@@ -169,7 +173,7 @@ async function importRead(
     kind: "imported",
     device,
     revision,
-    items: observed.items.length,
+    items: count,
     changed: report.totals.added + report.totals.changed,
     removed: report.totals.removed + report.totals.unfit,
     retyped: report.totals.retyped,
@@ -268,7 +272,12 @@ async function recordedChange(
   const record = async (): Promise<ImportChange> => {
     const change = await changeOfImport(context, commit.key, observed);
     if (changesNothing(change.body)) return change;
-    const { revision } = await context.store.commitRevision({ ...commit, body: change.body, statusesAt: change.base });
+    const { revision } = await context.store.commitRevision({
+      ...commit,
+      body: change.body,
+      columns: observed.columns,
+      statusesAt: change.base,
+    });
     return { ...change, recorded: revision };
   };
   for (let attempt = 1; ; attempt += 1) {
@@ -295,8 +304,11 @@ async function changeOfImport(context: ServerContext, key: string, observed: Typ
     };
   }
   const state = await stateWith(context, [observed]);
+  const before = state.devices.get(device) ?? (await emptyDevice(context, device));
+  // The activity's retry reads all nodes.
+  if (observed.columns && before.moduleSet !== "") throw new Error(`${before.name} was imported meanwhile`);
   return {
-    before: state.devices.get(device) ?? (await emptyDevice(context, device)),
+    before,
     body: await bodyOfObservation(context, state, [observed], { kind: "import" }),
     recorded: undefined,
     base: state.revision,
@@ -304,13 +316,17 @@ async function changeOfImport(context: ServerContext, key: string, observed: Typ
 }
 
 type TypedObservation = ObservedDevice &
+  FirstNodes &
   Pick<TakenConfiguration, "isExcluded"> & {
     readonly moduleSet: string;
     /** The running configuration, for an import. */
     readonly shown?: DataTree;
-    /** Digest of the running configuration, if `items` are exactly its nodes. */
+    /** Digest of the running configuration, if exactly its nodes are imported. */
     readonly content?: string;
   };
+
+/** One tree at a time dies in the young generation. */
+const firstImports = createMutex();
 
 async function observedDevice(
   context: ServerContext,
@@ -320,24 +336,19 @@ async function observedDevice(
 ): Promise<TypedObservation & { readonly scope: ScopeSummary }> {
   const schema = await context.schemaOf(document.moduleSet);
   const seen = await seenRevision(context.store, device);
-  const shown = readWholeContent(schema, text) ?? treeOfContent(schema, text);
-  const { scopeReport } = document;
+  const { scopeReport, moduleSet, content } = document;
   const { unmanaged = [] } = (await readScopeReport(context.store, scopeReport)) ?? {};
+  const desired = await context.store.desiredDevice(device);
+  const scope = scopeReport === undefined ? {} : { scopeReport, unmanaged: unmanaged.length };
+  const read = { scope, device, observation, moduleSet, ...(seen !== undefined && { seen }) };
+  const parse = (): DataTree => readWholeContent(schema, text) ?? treeOfContent(schema, text);
+  if (desired === undefined) return { ...read, content, ...(await firstImports.run(() => firstNodes(parse()))) };
+  const shown = parse();
   const items = itemsOf(shown);
-  const { tree, ...taken } = isDesired(await context.store.desiredDevice(device), document.moduleSet, items)
+  const { tree, ...taken } = isDesired(desired, moduleSet, items)
     ? { tree: shown }
     : await configurationToImport(context, document, shown, unmanaged);
-  return {
-    ...taken,
-    scope: scopeReport === undefined ? {} : { scopeReport, unmanaged: unmanaged.length },
-    device,
-    items: tree === shown ? items : itemsOf(tree),
-    shown,
-    ...(tree === shown && { content: document.content }),
-    observation,
-    moduleSet: document.moduleSet,
-    ...(seen === undefined ? {} : { seen }),
-  };
+  return { ...taken, ...read, shown, ...(tree === shown ? { items, content } : { items: itemsOf(tree) }) };
 }
 
 /**

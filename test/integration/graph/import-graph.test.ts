@@ -36,10 +36,10 @@ beforeEach(async () => {
 
 afterEach(() => store.close());
 
-async function observation(content: object, modules = moduleSet): Promise<string> {
+async function observation(content: object, modules = moduleSet, device = DEVICE): Promise<string> {
   const document: ObservationDocument = {
     format: "tenure-observation/1",
-    device: DEVICE,
+    device,
     moduleSet: modules,
     profile: "netconf-generic",
     datastore: "running",
@@ -53,6 +53,7 @@ async function observation(content: object, modules = moduleSet): Promise<string
 interface ImportOptions {
   readonly mode?: "record" | "preview";
   readonly moduleSet?: string;
+  readonly device?: string;
   readonly submission?: string;
 }
 
@@ -66,8 +67,8 @@ async function importOf(content: object, options: ImportOptions = {}): Promise<I
   );
   const request = {
     submission: options.submission ?? `s-${String(++submissions)}`,
-    device: DEVICE,
-    observation: await observation(content, options.moduleSet),
+    device: options.device ?? DEVICE,
+    observation: await observation(content, options.moduleSet, options.device),
     actor: "ada",
     mode: options.mode ?? ("record" as const),
     empty: "refuse" as const,
@@ -98,6 +99,22 @@ describe("an import that finds what is known", () => {
       "Seen true",
     ]);
   });
+});
+
+test("a large first import stores every node, and its preview and its retry give the same report", async () => {
+  const device = "d-new";
+  await store.putDevice({
+    device: { ...(await store.device(DEVICE)), id: device, name: "new", port: 1 },
+    actor: "a",
+    key: "new",
+  });
+  const large = ports(...Array.from({ length: 1200 }, (_, at) => ({ name: `p${at}`, mtu: 1000 + at })));
+  const preview = await importOf(large, { device, mode: "preview" });
+  const outcome = await importOf(large, { device, submission: "first" });
+  const { size } = (await store.desiredDevice(device)).items;
+  expect(outcome).toMatchObject({ items: size, changed: size, report: preview.report });
+  expect(await importOf(large, { device, submission: "first" })).toEqual(outcome);
+  expect(await importOf(large, { device })).toEqual({ kind: "unchanged", device, items: size });
 });
 
 test("the goal file has the same bytes whatever was imported before, in whatever order", async () => {

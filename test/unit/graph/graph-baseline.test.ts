@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { schemaPathOf } from "../../../graph/apply/forms.ts";
 import { type Baseline, type Selection, baselineRows, readBaseline } from "../../../graph/baseline/baseline.ts";
-import { type NodeVersion, byPath, createdAt, valueOf } from "../../../graph/baseline/column.ts";
+import { type NodeVersion, byPath, createdAt, isIntact, shapesOf, valueOf } from "../../../graph/baseline/column.ts";
 import { decodeColumns, encodeColumns, nodeCount, prunedColumns } from "../../../graph/baseline/columns.ts";
 import { columnsOfPuts, committedBody, putsOf, storedBody } from "../../../graph/journal/stored-body.ts";
 import { threshold } from "../../../graph/baseline/threshold.ts";
@@ -99,6 +99,25 @@ test("a baseline gives back its nodes, whole or by column and value, and does no
 
 const device = fc.uniqueArray(version, { selector: (each) => each.path, maxLength: 30, size: "max" });
 const RUNS = { seed: testSeed("TENURE_BASELINE_SEED"), numRuns: 60 };
+
+test("a column's shapes are read without its values, and a column that lost a part is not intact", async () => {
+  await fc.assert(
+    fc.asyncProperty(device, async (versions) => {
+      for (const [, column] of await encodeColumns(versions)) {
+        const [dictionary, codes, paths] = column.split("\t").map((field) => JSON.parse(field));
+        expect(shapesOf(column)).toEqual(dictionary[0]);
+        const variants = [
+          [dictionary, codes, paths],
+          [dictionary, codes.slice(1), paths],
+          [[dictionary[0], dictionary[1].slice(1)], codes, paths],
+          [dictionary, [...codes, 0], [...paths, 0, 0, "/"]],
+        ].map((fields) => fields.map((field) => JSON.stringify(field)).join("\t"));
+        expect(variants.map(isIntact)).toEqual([true, false, false, false]);
+      }
+    }),
+    RUNS,
+  );
+});
 
 test("pruning only the changed columns gives the columns of the remaining nodes", async () => {
   await fc.assert(
