@@ -21,6 +21,8 @@ import { attachmentEffects, removalEffects, specEffects } from "./spec-effects.t
 import { labelOf, when } from "./wording.ts";
 import { activeInterfaces, interruptedVnis } from "./fabric-effects.ts";
 import { listed } from "../spec-differences.ts";
+import { NATIVE } from "../kinds/native.ts";
+import { featureEffects } from "./feature-effects.ts";
 
 export interface Effect {
   readonly kind: string;
@@ -48,7 +50,7 @@ function isFilterKind(kind: KindName): kind is FilterKind {
 }
 
 export function findEffects(change: ConfigChange): readonly Effect[] {
-  return (Object.keys(CORE_KINDS) as KindName[]).flatMap((kind) => {
+  const ofKinds = (Object.keys(CORE_KINDS) as KindName[]).flatMap((kind) => {
     const { hasFailed, differences } = change.touched(kind);
     const sentences = hasFailed
       ? causedBy(when(differences.length > 0, `the effect on ${kind} resources is unknown`), () => differences)
@@ -59,6 +61,7 @@ export function findEffects(change: ConfigChange): readonly Effect[] {
     const tunnels = kind === "VTEP" && sentences.length > 0 ? causedBy(interruptedVnis(change), () => differences) : [];
     return [...sentences, ...warnings, ...tunnels].map((sentence) => ({ kind, ...sentence }));
   });
+  return [...ofKinds, ...featureEffects(change).map((sentence) => ({ kind: NATIVE, ...sentence }))];
 }
 
 /** An interface that could not be read before may have had the address already, and is warned of all the same. */

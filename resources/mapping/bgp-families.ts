@@ -15,7 +15,9 @@ export function peerRequest(request: ResourceRequest<PeerSpec>): PeerRequest {
   const { spec, previous, present, existing, exclusive } = request;
   const listed = spec.addressFamilies;
   if (listed === undefined) return { ...request, leaving: [] };
-  const implied = existing === undefined && previous !== undefined ? [ipVersionOf(spec.address)] : [];
+  // A member of a group had the group's families, not that of its address.
+  const implied =
+    existing === undefined && previous !== undefined && previous.group === undefined ? [ipVersionOf(spec.address)] : [];
   const earlier = [...request.dropped("addressFamilies"), ...(previous?.addressFamilies ?? implied)];
   const leaving = IP_VERSIONS.filter((each) => earlier.includes(each) && !listed.includes(each));
   const kept = exclusive === false ? (present?.spec?.addressFamilies ?? []) : [];
@@ -33,15 +35,23 @@ export function refuseUnfilteredFamilies(
 ): void {
   const active = present?.filters?.map(({ family }) => family) ?? [];
   // A peer that the service created has the policies of other services, and its new families accept all routes.
-  const filters =
-    existing?.filters ??
-    (present?.filters ?? []).filter(({ direction, policies }) =>
-      policies.some((name) => name !== previous?.[`${direction}Policy`]),
-    );
+  const unstated = (present?.filters ?? []).filter(({ direction, policies }) =>
+    policies.length === 0
+      ? existing !== undefined
+      : policies.some(
+          (name) => name !== previous?.[`${direction}Policy`] && !previous?.[`${direction}Chain`]?.includes(name),
+        ),
+  );
+  // `existing` has no filters if the edit replaces its only family.
+  const filters = existing?.filters?.length ? existing.filters : unstated;
   const added = (spec.addressFamilies ?? []).filter((family) => !active.includes(family));
   for (const { family, direction, policies, otherwise } of added.flatMap(filtersOf)) {
     const field = `${direction}Policy` as const;
-    if (spec[field] !== undefined || policies.length > 0 || (existing !== undefined && otherwise === "reject"))
+    if (
+      (spec[field] ?? spec[`${direction}Chain`]) !== undefined ||
+      policies.length > 0 ||
+      (existing !== undefined && otherwise === "reject")
+    )
       continue;
     const filtered = filters.find(
       (each) =>

@@ -27,7 +27,7 @@ export const nativeCapability: Capability<NativeSpec> = {
 };
 
 /** `member` is the value in the path of a leaf-list entry. */
-function locate(root: ConfigNode, path: string, field: string): { node?: ConfigNode; member?: string } {
+export function locate(root: ConfigNode, path: string, field: string): { node?: ConfigNode; member?: string } {
   const spelled = scanPath(path, "short");
   if (spelled.kind === "error") {
     root.refuse("InvalidArgument", field, spelled.diagnostics.map(({ message }) => message).join("; "));

@@ -9,6 +9,7 @@ import { type PresentObject, type ResourceSource, escapedSpec } from "./resource
 import { fieldText } from "./document-text.ts";
 import { grouped } from "../../model/grouped.ts";
 import { newMapping } from "../../resources/mapping/mapping.ts";
+import { featureName } from "../../resources/effects/feature-effects.ts";
 
 export interface Leftovers {
   /** Of all kinds, whether or not they could be read. */
@@ -29,10 +30,7 @@ export function featureObjects({ family, config }: ResourceSource): PresentObjec
   return Object.entries(family.nativeFeatures ?? {}).flatMap(([kind, paths]) =>
     paths
       .flatMap((path) => path.split("/").reduce(below, [root]))
-      .map((node) => {
-        const keys = node.path.flatMap((step) => (step.kind === "entry" ? step.keys.map(({ value }) => value) : []));
-        return { kind, name: [node.name, ...keys].join(" "), nodes: [node] };
-      }),
+      .map((node) => ({ kind, name: featureName(node.path), nodes: [node] })),
   );
 }
 

@@ -14,6 +14,10 @@ import { SubmissionView } from "./desired-view.ts";
 import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
 import { pathsAndAncestors } from "./leaving-nodes.ts";
 import { resultView } from "./read-back.ts";
+import { isOwned } from "./rule-additions.ts";
+import { locate } from "../../resources/mapping/native-subtrees.ts";
+import { ConfigNode } from "../../resources/mapping/config-node.ts";
+import { newMapping } from "../../resources/mapping/mapping.ts";
 
 type Read = (kind: string, side: "before" | "after") => Reading;
 
@@ -35,14 +39,7 @@ export function remnantErrors(
       .filter((each) => each.kind === "BGPGroup" || !stated.has(keyOf(each)))
       .flatMap((summary): Diagnostic | [] => {
         const { kind, name } = summary;
-        let problem: string | undefined;
-        if (kind === "BGPGroup") problem = strandedPeer(draft, read, summary);
-        else if (kind === "EVPNInstance") problem = strandedPort(draft, read, summary);
-        else if (kind === NATIVE && all.length === 1) problem = strandedEntry(draft, change, () => true);
-        else if (KINDS.get(kind)?.isFilter === true)
-          problem = strandedEntry(draft, change, (entry) =>
-            isWithin(parentPathText(entry), rootsOf(read(kind, "before"))),
-          );
+        const problem = remnantOf(summary, { draft, change, read, all });
         if (problem === undefined) return [];
         return {
           code: "conflict",
@@ -53,6 +50,36 @@ export function remnantErrors(
         };
       });
   });
+}
+
+interface Removal {
+  readonly draft: DeviceDraft;
+  readonly change: DeviceChange;
+  readonly read: Read;
+  /** The service's resources on this device until now. */
+  readonly all: readonly ResourceSummary[];
+}
+
+function remnantOf(summary: ResourceSummary, { draft, change, read, all }: Removal): string | undefined {
+  const { kind, name } = summary;
+  if (kind === "BGPGroup") return strandedPeer(draft, read, summary);
+  if (kind === "EVPNInstance") return strandedPort(draft, read, summary);
+  if (KINDS.get(kind)?.isFilter === true)
+    return strandedEntry(draft, change, (entry) => isWithin(parentPathText(entry), rootsOf(read(kind, "before"))));
+  if (kind !== NATIVE) return undefined;
+  // Only its first subtree is recorded, and the entries of other kinds may stay.
+  const isAllNative = all.every((each) => each.kind === NATIVE);
+  const { schema, base } = draft;
+  const { node } = locate(
+    new ConfigNode(newMapping({ schema, desired: new SubmissionView(schema, base) }, true)),
+    name,
+    "",
+  );
+  return strandedEntry(
+    draft,
+    change,
+    (entry) => isAllNative || (node?.schema !== undefined && isAtOrBelow(entry, node.text)),
+  );
 }
 
 function readerOf(draft: DeviceDraft): Read {
@@ -76,10 +103,10 @@ function strandedEntry(
   { service, before }: DeviceChange,
   counts: (entry: string) => boolean,
 ): string | undefined {
-  const own = before.filter(owns).map(({ path }) => path);
+  const own = before.filter(isOwned).map(({ path }) => path);
   const shrunk = pathsAndAncestors(own.filter((path) => draft.item(path) === undefined && draft.base.items.has(path)));
   for (const entry of own.filter((path) => shrunk.has(path) && draft.item(path)?.item.kind === "entry")) {
-    const inside = [...draft.links()].filter((link) => owns(link) && isAtOrBelow(link.path, entry));
+    const inside = [...draft.links()].filter((link) => isOwned(link) && isAtOrBelow(link.path, entry));
     if (
       inside[0] !== undefined &&
       inside.every((link) => link.path !== entry && link.service !== service) &&
@@ -96,7 +123,7 @@ function strandedPeer(draft: DeviceDraft, read: Read, group: ResourceSummary): s
   );
   const settings = (spec: unknown): object => Object.assign({}, spec, { description: undefined });
   if (isSameSpec(settings(old?.spec), settings(now?.spec))) return undefined;
-  const isEdit = [...draft.links()].some((link) => owns(link) && link.path === old?.nodes[0]?.text);
+  const isEdit = [...draft.links()].some((link) => isOwned(link) && link.path === old?.nodes[0]?.text);
   if (isEdit && valuesAt(now?.spec, "peerAs").length >= valuesAt(old?.spec, "peerAs").length) return undefined;
   const isMember = (spec: unknown): boolean =>
     valuesAt(spec, "group")[0] === group.name && valuesAt(spec, "vrf")[0] === group.vrf;
@@ -127,8 +154,4 @@ function strandedPort(draft: DeviceDraft, read: Read, instance: ResourceSummary)
     ?.nodes[0]?.entries("interface")
     .find(({ text }) => draft.item(text));
   return port && !read(instance.kind, "after").found.has(key) ? `port ${port.key} is in its MAC-VRF` : undefined;
-}
-
-function owns({ relation, implied, absent }: ServiceLink): boolean {
-  return relation === "owns" && !implied && !absent;
 }

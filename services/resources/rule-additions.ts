@@ -12,6 +12,11 @@ interface Stated {
   readonly desired: Pick<DesiredDevice, "items" | "links">;
 }
 
+/** The service states the node itself. */
+export function isOwned({ relation, absent, implied }: Yield | ServiceLink): boolean {
+  return relation === "owns" && !absent && !implied;
+}
+
 /** Their paths, and those of their ancestors within the entry that the resource does not state. */
 export function ruleAdditions(
   mapped: readonly MappedResource[],
@@ -20,8 +25,6 @@ export function ruleAdditions(
   const additions = new Set<string>();
   const filters = mapped.filter(({ resource: { rule } }) => KINDS.get(rule.kind)?.isFilter === true);
   if (filters.length === 0) return additions;
-  const isOwned = ({ relation, absent, implied }: Yield | ServiceLink): boolean =>
-    relation === "owns" && !absent && !implied;
   const own = filters.flatMap(({ yields }) =>
     yields.filter((each) => isOwned(each) && !each.once).map(({ text }) => text),
   );

@@ -123,7 +123,7 @@ function readPorts(take: Take, side: "src" | "dst"): Ports | undefined {
   });
   if (gt !== undefined) return portsOf(gt + 1, 65_535);
   if (lt !== undefined) return portsOf(0, lt - 1);
-  return from === undefined ? eq : portsOf(from, to ?? Number.NaN);
+  return (from ?? to) === undefined ? eq : portsOf(from ?? Number.NaN, to ?? Number.NaN);
 }
 
 export function ruleParts(type: AclType): EntryPart[] {

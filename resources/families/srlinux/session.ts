@@ -8,8 +8,9 @@ import type { Scalar } from "../../mapping/location.ts";
 
 type Hierarchy = readonly [own: ConfigNode, ...above: ConfigNode[]];
 
-export const NEEDS_POLICY =
-  "over eBGP, SR Linux exchanges only the VPN routes that a policy accepts; give importPolicy and exportPolicy";
+export function needsPolicy(fields: string): string {
+  return `over eBGP, SR Linux exchanges only the VPN routes that a policy accepts; give ${fields}`;
+}
 
 /** Sets a leaf of the first level, unless it `mayInherit` that value and does. */
 export function override(

@@ -27,8 +27,6 @@ const EDITED = [
   "BGPDynamicPeer",
   "EVPNInstance",
 ];
-/** With one member, all and any are the same. The EVI of a created instance follows its VNI. */
-const LOSSY = ["CommunityList.match", "EVPNInstance.evi"];
 const WITH_MEMBERS = new Set(["BGPGroup", "EVPNInstance"]);
 const documentOf = ({ kind, name, spec }) => resource(kind, name, spec);
 
@@ -137,6 +135,55 @@ export function fabricSuite(set: FamilyCase): void {
         expect(lab.text()).toBe(full.text());
       });
 
+    if (set.family === "junos" || set.family === "openconfig")
+      test("a new level of an adopted process gets the wide metrics of the other", async ({ skip }) => {
+        skip(!/wide.metric/iu.test(full.text()), "the modules have no metric style");
+        const lab = imported.fork();
+        for (const level of [2, "1-2", "1-2"])
+          await lab.put([resource("ISIS", "own", { ...specNamed("isis"), level })]);
+        expect(lab.text().match(/wide.metric/giu)).toHaveLength(2);
+      });
+
+    if (set.family === "junos")
+      test("a MAC-VRF follows an edited VTEP at its next put, as the warning says", async ({ skip }) => {
+        skip(specNamed("bridged") === undefined, "the modules have no MAC-VRF");
+        const lab = full.fork();
+        const port = resource("Interface", "second", { name: "lo0.9", ipv4: ["10.0.0.9/32"] });
+        await lab.put([port, resource("VTEP", "vtep", { sourceInterface: "lo0.9" })]);
+        expect(lab.warnings.join()).toContain("MAC-VRFs keep their own");
+        await lab.put([resource("EVPNInstance", "bridged", specNamed("bridged"))]);
+        expect(lab.text().match(/interface-name .?lo0\.9/gu)).toHaveLength(2);
+      });
+
+    if (set.family !== "ietf")
+      test("a member keeps the family of its group when it adds another", async () => {
+        const [lab, peer] = [full.fork(), { address: "10.99.0.1", group: "servers" }];
+        await lab.put([resource("BGPPeer", "member", peer)]);
+        await lab.put([resource("BGPPeer", "member", { ...peer, addressFamilies: ["ipv6"] }, { exclusive: false })]);
+        expect(lab.read("BGPPeer").found.get(` ${peer.address}`).spec.addressFamilies).toEqual(["ipv4", "ipv6"]);
+      });
+
+    if (set.family !== "ietf")
+      test.for(
+        ["created", "adopted"].flatMap((origin) => [
+          [origin, ["ipv6"]],
+          [origin, ["ipv4", "ipv6"]],
+        ]),
+      )(
+        "a member that is %s does not escape its group's policy with the families %j",
+        async ([origin, addressFamilies]) => {
+          const lab = (origin === "created" ? full : imported).fork();
+          const { name, spec } = samples.find((each) => each.spec.group === "transit");
+          await lab.put([resource("BGPPeer", name, { ...spec, addressFamilies: ["ipv4"] })]);
+          const refusal = await refusalOf(lab, [resource("BGPPeer", name, { ...spec, addressFamilies })]);
+          if (refusal !== undefined) expect(refusal).toContain("would not apply to ipv6");
+          const { filters } = lab.read("BGPPeer").found.get(` ${spec.address}`);
+          expect(filters.filter(({ policies, otherwise }) => policies.length === 0 && otherwise !== "reject")).toEqual(
+            [],
+          );
+        },
+      );
+
     if (set.family === "iosxe")
       test.for([
         [{ addressFamilies: ["ipv6"] }, "would stay active in ipv4"],
@@ -163,7 +210,7 @@ export function fabricSuite(set: FamilyCase): void {
 
     test("edits keep the laws", async () => {
       const [edits, tally] = [
-        new SampleEdits({ ...set, ranksHops: set.family !== "junos", lossy: LOSSY }, samples, empty, imported),
+        new SampleEdits({ ...set, ranksHops: set.family !== "junos" }, samples, empty, imported),
         new Tally(),
       ];
       for (const kind of EDITED.filter((each) => samples.some((sample) => sample.kind === each)))

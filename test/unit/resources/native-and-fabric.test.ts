@@ -157,6 +157,43 @@ test("a Native entry cannot leave while another service owns a part of it", asyn
   expect(() => lab.remove("outer")).toThrow("only the settings of service inner");
 });
 
+test("the same holds in a service with other resources", async () => {
+  const [lab, path] = [new ResourceLab(schema), "/configuration/routing-instances/instance[name=i]"];
+  const resources = [
+    { kind: "VLAN", spec: { id: 5 } },
+    { kind: "Native", spec: { subtrees: [{ path, value: { "instance-type": "evpn" } }] } },
+  ];
+  await lab.put([
+    { kind: "definition", name: "d", version: "1", resources },
+    { kind: "service", name: "outer", definition: "d", targets: ["r1"] },
+    resource("Native", "inner", { subtrees: [{ path: `${path}/protocols/evpn` }] }),
+  ]);
+  expect(() => lab.remove("outer")).toThrow("only the settings of service inner");
+});
+
+test("a change to multihoming has an effect, and one beside it has none", async () => {
+  const port = (value) =>
+    configured(schema, [["Native", { subtrees: [{ path: "/configuration/interfaces/interface[name=ae0]", value }] }]]);
+  const esi = { identifier: "00:01" };
+  const effects = async (value) => JSON.stringify(changeOf(await port({ esi }), await port(value)).effects);
+  expect(await effects({})).toContain("Multihoming configuration esi ae0 is removed");
+  expect(await effects({ esi: { identifier: "00:02" } })).toContain("esi ae0 changes");
+  expect(await effects({ esi, description: "x" })).not.toContain("esi");
+});
+
+test("the copy of a peer does not state the family that its address implies", async () => {
+  const [lab, group] = [new ResourceLab(schema), "/configuration/protocols/bgp/group[name='g']"];
+  await lab.configure({
+    "/configuration/routing-options/autonomous-system/as-number": "65001",
+    [`${group}/type`]: "external",
+    [`${group}/neighbor[name='192.0.2.1']/peer-as`]: "65002",
+  });
+  const [peer] = (await lab.discover({ kinds: ["BGPPeer"] })).proved;
+  await lab.put([resource("BGPPeer", "copy", { ...specOf(peer), address: "192.0.2.2" })]);
+  expect(lab.text()).toContain("192.0.2.2");
+  expect(lab.text()).not.toContain("family");
+});
+
 test("removing an ACL that cannot be read has an effect", async () => {
   const subtrees = [{ path: "/configuration/firewall/filter[name=f]/term[name=t]/then/next", value: "term" }];
   const vlan = ["VLAN", { id: 5 }];

@@ -52,7 +52,7 @@ export const peerCapability: Capability<PeerSpec> = {
     if (spec.addressFamilies !== undefined)
       setFamilies(levels, [...spec.addressFamilies, ...(spec.vpnFamilies ?? [])], {
         among: spec.vpnFamilies === undefined ? IP_VERSIONS : ADDRESS_FAMILIES,
-        implied: request.existing?.spec && ipVersionOf(spec.address),
+        implied: (request.existing?.spec ?? spec.group) === undefined ? undefined : ipVersionOf(spec.address),
         isExisting: request.existing !== undefined,
       });
     setReflector(levels, root, spec);

@@ -9,6 +9,8 @@ import { joinsProcess, otherIsis, readIsis } from "../../../mapping/fabric-objec
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
 import { withoutUnitZero } from "../../../kinds/routing.ts";
+
+const [STYLE, WIDE] = ["config/metric-style", "WIDE_METRIC"];
 const LEVELS = { 1: "LEVEL_1", 2: "LEVEL_2", "1-2": "LEVEL_1_2" } as const;
 const INTERFACES = "interfaces/interface";
 
@@ -77,7 +79,8 @@ export const isisCapability: Capability<IsisSpec> = {
     };
     setFamilies(global, existing === undefined);
     for (const number of existing === undefined ? levelNumbers(level) : [])
-      helper(enable(isis, "levels/level", { "level-number": number }), "config/metric-style", "WIDE_METRIC", true);
+      helper(enable(isis, "levels/level", { "level-number": number }), STYLE, WIDE, true);
+    if (existing !== undefined) addLevels(isis, levelNumbers(present?.spec?.level), levelNumbers(level));
     for (const each of spec.interfaces) {
       const entry = setInterface(root.for("interfaces"), isis.for("interfaces"), each, level);
       setFamilies(entry, !entry.exists());
@@ -85,6 +88,18 @@ export const isisCapability: Capability<IsisSpec> = {
   },
   delete: ownedNodesOnly,
 };
+
+/** A level that an adopted process gains must be on, and have the metric style of the other. */
+function addLevels(isis: ConfigNode, before: readonly number[], after: readonly number[]): void {
+  const isWide = before.some((number) => isis.at("levels/level", number).value(STYLE) === WIDE);
+  for (const number of after.filter((each) => !before.includes(each))) {
+    const entry = isis.for("level").at("levels/level", number);
+    if (!isWide && !entry.exists()) continue;
+    entry.carry().carry("config/level-number", number);
+    if (!isOn(entry) && entry.supports("config/enabled")) entry.carry("config/enabled", true);
+    if (isWide && !entry.exists(STYLE)) entry.carry(STYLE, WIDE);
+  }
+}
 
 function setInterface(
   root: ConfigNode,

@@ -15,7 +15,7 @@ import { type DynamicPeerSpec, type GroupSpec, dynamicPeerKind } from "../../../
 import { FAMILY_NAMES } from "../values.ts";
 import { INSTANCE, Instances, joinVrf, networkInstance, subinterfaceName, subinterfaceOf, vrfOf } from "../network.ts";
 import { IP_VERSIONS, allOf } from "../../../kinds/fields.ts";
-import { NEEDS_POLICY, activate, setSession } from "../session.ts";
+import { needsPolicy, activate, setSession } from "../session.ts";
 import { POLICY } from "./routing-policy.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { foreignIn, openPolicy } from "../export-policies.ts";
@@ -87,7 +87,8 @@ export const groupCapability: Capability<GroupSpec> = {
         });
       else if (policiesAt(bgp, direction).length === 0) {
         if (hasUnicast) group.set(`${direction}-policy`, openPolicy(root, spec.vrf, direction));
-        if (hasVpn && spec.peerAs !== (spec.localAs ?? bgp.number("autonomous-system"))) root.warn(field, NEEDS_POLICY);
+        if (hasVpn && spec.peerAs !== (spec.localAs ?? bgp.number("autonomous-system")))
+          root.warn(field, needsPolicy(field));
       }
     }
     if (hasUnicast)

@@ -43,7 +43,7 @@ import { networkInstance } from "../network.ts";
 import { peerStatus } from "../status.ts";
 import { FAMILY_NAMES, adminState, isEnabled } from "../values.ts";
 import { POLICY } from "./routing-policy.ts";
-import { NEEDS_POLICY, activate, override, setSession } from "../session.ts";
+import { needsPolicy, activate, override, setSession } from "../session.ts";
 import { isSameSpec } from "../../../mapping/whole-objects.ts";
 import { setWholeChain } from "../../../mapping/bgp-groups.ts";
 
@@ -82,7 +82,7 @@ export const peerCapability: Capability<PeerSpec> = {
       (existing ?? spec.group ?? spec.exportPolicy ?? spec.exportChain) === undefined &&
       !acceptsByDefault(levels, spec.peerAs, "export")
     )
-      root.warn("exportPolicy", NEEDS_POLICY);
+      root.warn("exportPolicy", needsPolicy("importPolicy and exportPolicy"));
     for (const version of policyScopes(versions)) {
       const written = peerPolicies(spec).map((wanted) => setPolicy(neighbor, version, wanted, request));
       if (version === undefined || spec.exportChain !== undefined) continue;

@@ -124,7 +124,12 @@ export class SampleEdits {
     // An edit can take the native VLAN off a trunk, but a first put adds it.
     const [native, vlans] = ["nativeVlan", "vlans"].map((field) => valueAt(edited.read(), `switchport.${field}`));
     const lacksNative = native !== undefined && Array.isArray(vlans) && !vlans.includes(native);
-    if (!lacksNative && (await put(direct, edited.spec, "create"))) {
+    // With `exclusive: false`, the families that it got by default stay beside those that a later document lists.
+    const addsFamilies = mode === false && !sample["addressFamilies"] && edited.spec["addressFamilies"];
+    const last = addsFamilies
+      ? { ...edited.spec, addressFamilies: valueAt(edited.read(), "addressFamilies") }
+      : edited.spec;
+    if (!lacksNative && (await put(direct, last, "create"))) {
       const hasOrder = (list: string): boolean =>
         isOrdered(kind, list) && !this.#set.lossy?.includes(`${kind}.${list}`);
       const [read, alone] = [edited, direct].map((trial) => comparable(hasOrder, withoutPlaces(trial.read())));

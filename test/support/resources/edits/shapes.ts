@@ -21,8 +21,6 @@ export interface Names {
   readonly addresses: readonly string[];
   readonly vlans: readonly number[];
   readonly vrfs: readonly string[];
-  /** Fields that a group or a next hop overrides, so that the object does not read as the edit states them. */
-  readonly overridden: readonly string[];
   readonly groups: readonly string[];
   readonly policies: readonly string[];
   readonly prefixLists: readonly string[];
@@ -51,10 +49,6 @@ export function namesOn(lab: ResourceLab, spec: Spec): Names {
     vlans: specs("VLAN")
       .map(({ id }) => Number(id))
       .slice(0, ENOUGH),
-    overridden: [
-      ...(spec["group"] || (spec["name"] && !spec["addressFamilies"]) ? ["addressFamilies"] : []),
-      ...((spec["nextHops"] as Spec[] | undefined)?.some(({ preference }) => preference) ? ["preference"] : []),
-    ],
     vrfs: names("VRF"),
     groups: names("BGPGroup"),
     policies: names("RoutingPolicy").filter((name) => !name.startsWith("tenure-")),
@@ -256,11 +250,7 @@ export function shapeOf(kind: string, names: Names, lacks: readonly string[] = [
   const shape = shapes[kind];
   if (shape === undefined) throw new RangeError(`add the fields of ${kind} to shapes.ts`);
   const supported = <T>(all: Readonly<Record<string, T>> = {}): Record<string, T> =>
-    Object.fromEntries(
-      Object.entries(all).filter(
-        ([path]) => !names.overridden.includes(path) && !lacks.includes(`${kind}.${path.split(".")[0]!}`),
-      ),
-    );
+    Object.fromEntries(Object.entries(all).filter(([path]) => !lacks.includes(`${kind}.${path.split(".")[0]!}`)));
   return { fields: supported(shape.fields), lists: supported(shape.lists) };
 }
 

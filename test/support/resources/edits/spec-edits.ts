@@ -19,8 +19,7 @@ export interface Edit {
 export function drawEdits(kind: string, spec: Spec, shape: Shape, random: Random): Edit[] {
   const { schema } = KINDS.get(kind)!;
   const present = schema.safeParse(spec).data;
-  // A route map cannot be empty, so it would read as one statement.
-  const all = editsOf(spec, shape, random).filter((each) => valueAt(each.spec, "statements.length") !== 0);
+  const all = editsOf(spec, shape, random);
   return OPERATIONS.flatMap((operation) => {
     const open = all.filter((each) => each.operation === operation);
     while (open.length > 0) {

@@ -16,6 +16,7 @@ import { waitingConditions } from "../../../../services/resources/conditions.ts"
 import { type ResourceLab, resource } from "../lab.ts";
 import { type Spec, comparable, differences, isOrdered, readingOf } from "./read-back.ts";
 import { valueAt, withValue } from "./shapes.ts";
+import { followsEdit, inFormOf, withRankedHops } from "./equivalents.ts";
 
 export type Outcome = "exact" | "warned" | "refused";
 
@@ -43,7 +44,6 @@ export class Violation extends Error {
 /** Objects of these kinds share settings with the kind that is edited, so they may read differently afterwards. */
 const RELATED: Readonly<Record<string, readonly string[]>> = {
   LAG: ["Interface"],
-  ACL: ["PrefixList"],
   Interface: ["NTP", "Syslog", "BGPPeer", "BGPGroup"],
   BGPGroup: ["BGPPeer"],
   BGP: ["BGP", "BGPPeer", "OSPF"],
@@ -134,7 +134,7 @@ export class Trial {
     this.#steps.push(...warnings.map((each) => `warning: ${each}`));
     const previous = this.#spec;
     this.#spec = spec;
-    this.#checkReading(reads, previous, before);
+    this.#checkReading(reads, previous, before, exclusive);
     const changes = changesOf(before, this.lab);
     // The plan explains these: the other case of a choice.
     const ended = after.explanations.flatMap((each) => (each.kind === "case-ended" ? each.path : []));
@@ -185,9 +185,7 @@ export class Trial {
   /** The object, as its family reads it. */
   read(lab: ResourceLab = this.lab): unknown {
     const read = readingOf(lab, this.kind).get(resourceKey(this.kind, this.#parsed(this.spec)));
-    const { preference, nextHops, ...route } = (read ?? {}) as Spec;
-    if (this.#limits.ranksHops && Array.isArray(nextHops))
-      return { ...route, nextHops: nextHops.map((hop) => ({ ...hop, preference: hop.preference ?? preference })) };
+    if (this.#limits.ranksHops && read?.nextHops) return withRankedHops(read);
     const needsNoEntry = this.kind === "Interface" && this.#limits.unstored?.includes("Interface.name") === true;
     return read ?? (needsNoEntry ? this.#parsed({ name: this.spec["name"], enabled: true }) : undefined);
   }
@@ -200,13 +198,19 @@ export class Trial {
     throw new Violation(law, [...this.#steps, ...shown, ...details.map((each) => `! ${each}`)]);
   }
 
-  #checkReading(spec: Spec, previous: Spec | undefined, before: ResourceLab): void {
+  #checkReading(spec: Spec, previous: Spec | undefined, before: ResourceLab, exclusive?: boolean): void {
     const read = this.read();
+    const earlier = previous && this.read(before);
     const versions = { wanted: this.#parsed(spec), previous: previous && this.#parsed(previous), read };
     // An omitted list is left alone, although its schema makes it an empty one.
     for (const [field, value] of Object.entries(versions.wanted))
       if (spec[field] === undefined && Array.isArray(value))
         versions.wanted = withValue(versions.wanted, field, undefined);
+    versions.wanted = inFormOf(read, versions.wanted, {
+      previous,
+      earlier,
+      exclusive,
+    });
     // A new native VLAN is added to the trunk.
     const [native, vlans] = ["nativeVlan", "vlans"].map((field) => valueAt(versions.wanted, `switchport.${field}`));
     const carries = (each: unknown): boolean => [valueAt(each, "switchport.vlans")].flat().includes(native);
@@ -229,7 +233,7 @@ export class Trial {
     this.require(wrong.length === 0, `it reads back as the document (${wrong.join(", ")})`, before, [
       `read ${JSON.stringify(read)}`,
     ]);
-    const earlier = previous && this.read(before);
+    const found = (lab) => lab.read(this.kind, "tree").found.get(resourceKey(this.kind, this.#parsed(spec)));
     const touched = Object.keys(earlier ?? {}).filter(
       (field) =>
         (spec[field] ?? previous?.[field]) === undefined &&
@@ -239,7 +243,8 @@ export class Trial {
         !isDeepStrictEqual(
           comparable(hasOrder, valueAt(earlier, field) ?? []),
           comparable(hasOrder, valueAt(read, field) ?? []),
-        ),
+        ) &&
+        !followsEdit(field, found(before), found(this.lab)),
     );
     this.require(touched.length === 0, `an omitted field stays (${touched.join(", ")})`, before, [
       `read ${JSON.stringify(read)}`,
@@ -283,9 +288,12 @@ export class Trial {
       const after = readingOf(this.lab, kind);
       for (const [key, spec] of readingOf(before, kind)) {
         if (isDeepStrictEqual(spec, after.get(key)) || (kind === this.kind && key === own)) continue;
+        // A prefix list reads as one for packets while an ACL uses it.
+        const unused = (each) => ({ ...each, forPackets: undefined });
+        if (this.kind === "ACL" && isDeepStrictEqual(unused(spec), unused(after.get(key)))) continue;
         // The helper policies and unit interfaces of a family come and go with the resource.
-        if ((!after.has(key) || kind === "RoutingPolicy") && String(valueAt(spec, "name")).startsWith("tenure-"))
-          continue;
+        const isHelper = String(valueAt(spec, "name")).startsWith("tenure-");
+        if (isHelper && (!after.has(key) || (kind === "RoutingPolicy" && this.kind === "BGP"))) continue;
         this.require(false, `another object stays (${kind})`, before, [
           `${JSON.stringify(spec)} became ${JSON.stringify(after.get(key))}`,
         ]);
@@ -294,7 +302,8 @@ export class Trial {
   }
 
   #parsed(spec: Spec): Spec {
-    return KINDS.get(this.kind)!.schema.parse(spec) as Spec;
+    const parsed = KINDS.get(this.kind)!.schema.parse(spec) as Spec;
+    return this.#limits.ranksHops && parsed["nextHops"] ? withRankedHops(parsed) : parsed;
   }
 }
 

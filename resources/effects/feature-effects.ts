@@ -1,0 +1,41 @@
+/** Changes to the features that no kind covers, such as multihoming. */
+import { type InstancePath, localName } from "../../model/path.ts";
+import { type Children, childrenIn, segmentOf } from "../../model/tree.ts";
+import type { ConfigChange } from "./config-change.ts";
+
+interface Changed {
+  readonly path: InstancePath;
+  readonly isRemoved: boolean;
+}
+
+export function featureEffects(change: ConfigChange): { message: string; paths: readonly InstancePath[] }[] {
+  const { before, after } = change.trees;
+  return Object.entries(change.side("before").family.nativeFeatures ?? {}).flatMap(([feature, subtrees]) =>
+    subtrees
+      .flatMap((subtree) => unshared(before.roots, after.roots, subtree.split("/").map(localName), []))
+      .filter(({ path }) => change.changesAt(path))
+      .map(({ path, isRemoved }) => ({
+        message: `${feature} configuration ${featureName(path)} ${isRemoved ? "is removed" : "changes"}`,
+        paths: [path],
+      })),
+  );
+}
+
+export function featureName(path: InstancePath): string {
+  const keys = path.flatMap((step) => (step.kind === "entry" ? step.keys.map(({ value }) => value) : []));
+  return [path.at(-1)?.name ?? "", ...keys].join(" ");
+}
+
+function unshared(
+  before: Children,
+  after: Children,
+  [name, ...rest]: readonly string[],
+  above: InstancePath,
+): Changed[] {
+  return [...before].flatMap(([key, node]) => {
+    const other = after.get(key);
+    if (node === other || node.schema.name !== name) return [];
+    const path = [...above, segmentOf(node)];
+    return rest.length === 0 ? { path, isRemoved: !other } : unshared(childrenIn(node), childrenIn(other), rest, path);
+  });
+}
