@@ -10,10 +10,14 @@ import {
 } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { numberEntries } from "../../../mapping/entry-places.ts";
+import { isSameSpec } from "../../../mapping/whole-objects.ts";
 import { native, plainPrefix } from "../native.ts";
 import { leavesOf } from "../values.ts";
 
-/** Newer releases have one list of all entries, keyed by name and number. Older ones nest the entries in their list. */
+/**
+ * Newer releases have one list of all entries, keyed by name and number. Older ones nest the entries in their list.
+ * Those in between show each entry in both forms.
+ */
 const FLAT = "prefix-lists/prefixes";
 const NESTED = "prefix-list/prefixes";
 const UNNUMBERED = "prefix-lists/name-only-prefixes";
@@ -50,8 +54,9 @@ export function dependOnList(root: ConfigNode, version: IpVersion, name: string)
     if (children.length === 0 || node.keys.length > 0) node.dependOn("");
     children.forEach(dependOn);
   };
-  const first = entryNodes(listNodes(root, version, name)).find((node) => !node.isDeleted && readEntry(node));
-  if (first !== undefined) dependOn(first);
+  const entries = entryNodes(listNodes(root, version, name)).filter((node) => !node.isDeleted && readEntry(node));
+  const [first = []] = grouped(entries, (node) => String(sequenceOf(node))).values();
+  first.forEach(dependOn);
 }
 
 export const prefixListCapability: Capability<PrefixListSpec> = {
@@ -65,12 +70,13 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
     const ip = containerOf(root.for("entries"), listVersion(spec));
     const nodes = listNodes(root.for("entries"), listVersion(spec), spec.name);
     for (const node of nodes) node.only();
-    const list = ip.supports(FLAT) ? undefined : ip.at(NESTED, spec.name).create();
+    const earlier = present?.nodes?.[0]?.path[1]?.name === ip.name ? present.nodes : nodes;
+    const isMirrored = hasBothForms(earlier);
+    const list = ip.supports(FLAT) && !isMirrored ? undefined : ip.at(NESTED, spec.name).create();
     list?.set("description", list.value("description"));
     // The list changes its IP version.
     if (nodes.length === 0 && previous !== undefined && present?.nodes?.some((node) => node.exists("description")))
       root.warn("entries", "deletes the description of the list, which is of the other IP version");
-    const earlier = present?.nodes?.[0]?.path[1]?.name === ip.name ? present.nodes : nodes;
     const before = new Map(entryNodes(earlier).map((node) => [sequenceOf(node), node]));
     const { places, warning, refusal, duplicate } = numberEntries<PrefixEntry>(
       [...before.values()].flatMap((node) => readEntry(node) ?? []),
@@ -94,12 +100,13 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
       // A release with the flat list may still show the nested one.
       const isNested = list !== undefined || was?.name === "seq";
       writeEntry(isNested ? ip.at(NESTED, spec.name).at("seq", key) : ip.at(FLAT, spec.name, key), entry, was);
+      if (isMirrored) writeEntry(ip.at(FLAT, spec.name, key), entry, was);
     }
   },
   exclusive({ root, spec }) {
     const ip = containerOf(root, listVersion(spec));
     if (ip.supports(FLAT)) ip.exclusive([FLAT], { leaf: "name", values: [spec.name] });
-    else ip.at(NESTED, spec.name).exclusive(["seq"]);
+    if (!ip.supports(FLAT) || ip.at(NESTED, spec.name).exists()) ip.at(NESTED, spec.name).exclusive(["seq"]);
   },
   lacks: { forPackets: "ACLs of this family take no prefix list" },
   delete: ({ root, spec }) =>
@@ -143,6 +150,11 @@ function entryNodes(nodes: readonly ConfigNode[]): ConfigNode[] {
     .sort((a, b) => sequenceOf(a) - sequenceOf(b));
 }
 
+function hasBothForms(nodes: readonly ConfigNode[]): boolean {
+  const entries = entryNodes(nodes);
+  return new Set(entries.map(sequenceOf)).size < entries.length;
+}
+
 function hasUnnumbered(nodes: readonly ConfigNode[]): boolean {
   return nodes.some((node) => node.children().some(({ name }) => name === "permit" || name === "deny"));
 }
@@ -160,8 +172,9 @@ function readEntry(node: ConfigNode): PrefixEntry | undefined {
 
 function readList(name: string, nodes: readonly ConfigNode[]): Found<PrefixListSpec> | Unread {
   const all = entryNodes(nodes);
-  const entries = all.flatMap((node) => readEntry(node) ?? []);
-  if (entries.length < all.length || hasUnnumbered(nodes))
+  const shown = all.flatMap((node) => readEntry(node) ?? []);
+  const entries = shown.filter((entry, at) => !isSameSpec(entry, shown[at - 1]));
+  if (shown.length < all.length || hasUnnumbered(nodes))
     return { name, nodes, reason: "an entry lacks its number or prefix, or has not exactly one action" };
   return entries.length === 0 ? { name, nodes, reason: "it has no entries" } : { spec: { name, entries }, nodes };
 }
