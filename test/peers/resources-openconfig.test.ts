@@ -70,6 +70,20 @@ describePeer("resources on existing OpenConfig configuration", missing, () => {
     await expectNoChange(lab, "BGPPeer", spec);
   });
 
+  test("tag sets and neighbor sets are discovered as Native resources", async () => {
+    const lab = await labWith(schema, {
+      "/routing-policy/defined-sets/tag-sets/tag-set[name='blue']/config/tag-value": 7,
+      "/routing-policy/defined-sets/neighbor-sets/neighbor-set[name='core']/config/address": "192.0.2.1",
+    });
+    const { proved } = await lab.discover({ kinds: ["Native"] });
+    expect(proved.map(({ name }) => name)).toEqual(["tag-set blue", "neighbor-set core"]);
+  });
+
+  test("an omitted optional field is not listed as an obstacle", async () => {
+    const lab = await labWith(schema, { ...process, [`${PEER}/config/description`]: "no AS" });
+    expect(lab.read("BGPPeer").unread[0]!.reason).not.toContain("addressFamilies");
+  });
+
   test("case 210: a peer and a port that are shut down stay so", async () => {
     const lab = await labWith(schema, {
       ...filtered(PEER),

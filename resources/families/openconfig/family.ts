@@ -56,6 +56,8 @@ export const openconfig: ModelFamily = {
     EVPN: [`${INSTANCES}/network-instance/evpn`],
     Multihoming: ["ethernet-segments/ethernet-segment"],
     MPLS: [`${INSTANCES}/network-instance/mpls`],
+    TagSet: ["openconfig-routing-policy:routing-policy/defined-sets/tag-sets/tag-set"],
+    NeighborSet: ["openconfig-routing-policy:routing-policy/defined-sets/neighbor-sets/neighbor-set"],
   },
   configSchema,
 };

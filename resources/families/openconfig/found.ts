@@ -25,7 +25,9 @@ export function foundAs<Spec>(
   );
   const reasons = Object.fromEntries(invalid.map(([field]) => [field, "the kind does not allow its value"]));
   if (rest.success) return withUnread({ spec: rest.data, nodes }, reasons);
-  return { ...subject, nodes, reason: issues.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ") };
+  const fatal = issues.filter(({ path }) => rest.error.issues.some((each) => each.path[0] === path[0]));
+  const shown = fatal.length > 0 ? fatal : issues;
+  return { ...subject, nodes, reason: shown.map(({ path, message }) => `${path.join(".")}: ${message}`).join("; ") };
 }
 
 export function flag(text: string | undefined): boolean | undefined {
