@@ -130,7 +130,7 @@ function programsOf(rule: ComplianceRule): Programs {
       where: programOf(rule.where),
       condition: programOf(rule.condition),
       uniqueBy: programOf(rule.uniqueBy),
-      shared: programOf(rule.shared),
+      shared: withoutBoolean(programOf(rule.shared)),
       names: namesIn(texts),
       selection: rule.unique && rule.uniqueBy === undefined ? WHOLE_VALUE : selectionOf(texts),
     };
@@ -144,6 +144,17 @@ function programOf(text: string | undefined): Program | undefined {
     evaluate: typeof read === "object" ? () => ({ problem: read.message }) : read,
     selection: selectionOf([text]),
   };
+}
+
+function withoutBoolean(program: Program | undefined): Program | undefined {
+  if (program === undefined) return undefined;
+  const evaluate: Expression = (value, work) => {
+    const outcome = program.evaluate(value, work);
+    return "value" in outcome && typeof outcome.value === "boolean"
+      ? { problem: "expected values, not true or false" }
+      : outcome;
+  };
+  return { ...program, evaluate };
 }
 
 function problemOf(outcome: Outcome): string {

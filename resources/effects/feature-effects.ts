@@ -15,7 +15,7 @@ export function featureEffects(change: ConfigChange): { message: string; paths: 
       .flatMap((subtree) => unshared(before.roots, after.roots, subtree.split("/").map(localName), []))
       .filter(({ path }) => change.changesAt(path))
       .map(({ path, isRemoved }) => ({
-        message: `${feature} configuration ${featureName(path)} ${isRemoved ? "is removed" : "changes"}`,
+        message: `${featureName(path)} (${feature}) ${isRemoved ? "is removed" : "changes"}`,
         paths: [path],
       })),
   );

@@ -139,8 +139,10 @@ const set = z
     "communities and communityList replace all communities, so each must be the only change to them",
   );
 
+const statementName = z.string().regex(/^[!-~](?:[ -~]{0,253}[!-~])?$/u, "expected a name without outer spaces");
+
 const statement = z.strictObject({
-  name: z.union([name, integer(0, 65_535)]).transform(String),
+  name: z.union([statementName, integer(0, 65_535)]).transform(String),
   match: match.optional(),
   set: set.optional(),
   action: z.enum(["accept", "reject", "continue", "next-policy"]),

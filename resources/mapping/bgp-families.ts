@@ -45,14 +45,15 @@ export function refuseUnfilteredFamilies(
   // `existing` has no filters if the edit replaces its only family.
   const filters = existing?.filters?.length ? existing.filters : unstated;
   const added = (spec.addressFamilies ?? []).filter((family) => !active.includes(family));
+  const ofGroup = spec.group === undefined ? [] : IP_VERSIONS.flatMap(filtersOf);
   for (const { family, direction, policies, otherwise } of added.flatMap(filtersOf)) {
     const field = `${direction}Policy` as const;
-    if (
-      (spec[field] ?? spec[`${direction}Chain`]) !== undefined ||
-      policies.length > 0 ||
-      (existing !== undefined && otherwise === "reject")
-    )
-      continue;
+    if ((spec[field] ?? spec[`${direction}Chain`]) !== undefined || policies.length > 0) continue;
+    // Other members may be the same, so this is no refusal.
+    const [policy] = ofGroup.flatMap((each) => (each.direction === direction ? each.policies : []));
+    if (policy !== undefined)
+      root.warn(field, `the ${direction} policy ${policy} does not apply to ${family}; give ${field}`);
+    if (existing !== undefined && otherwise === "reject") continue;
     const filtered = filters.find(
       (each) =>
         each.direction === direction && (each.policies.length > 0 || !["accept", otherwise].includes(each.otherwise)),

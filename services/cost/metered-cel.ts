@@ -11,6 +11,7 @@ import type { AllocateCalls } from "../pools/allocate-call.ts";
 import { matchWithin } from "./metered-pattern.ts";
 import { slotsOf } from "./value-sizes.ts";
 import { addressWithin } from "./metered-address.ts";
+import { noteList, refuseListForString } from "./one-or-many.ts";
 
 export const LOOPS: ReadonlySet<string> = new Set(["all", "exists", "exists_one", "map", "filter"]);
 const SEARCHES: ReadonlySet<string> = new Set(["contains", "indexOf", "lastIndexOf", "split"]);
@@ -34,7 +35,7 @@ function purse(): Purse {
 }
 
 export function meteredCel(ast: ASTNode, oneOrMany: ReadonlySet<string> = new Set()): MeteredCel {
-  const rewriter = new Rewriter(oneOrMany);
+  const rewriter = new Rewriter(new Set([...oneOrMany].filter((name) => ast.input.includes(name))));
   const text = rewriter.text(ast);
   const run = environment.parse(text);
   // The library would repeat a failed type check at each evaluation.
@@ -154,7 +155,11 @@ const environment = new Environment({
   .registerFunction("__join(list<dyn>, string): string", join)
   .registerFunction("__range(list<dyn>): list<dyn>", range)
   .registerFunction("__search(string, list<dyn>): dyn", search)
-  .registerFunction("__compare(string, string, list<dyn>): bool", compare)
+  .registerFunction("__compare(string, list<dyn>): bool", compare)
+  .registerFunction(
+    "__several(ast, ast): dyn",
+    macro("same", (evaluate, [field]) => noteList(evaluate(), String(field))),
+  )
   .registerFunction("__matches(string, string): bool", matches)
   .registerFunction("fail(string): dyn", fail)
   .registerFunction("__allocate(list<dyn>): dyn", (args: readonly unknown[]) => purse().calls.call(args));
@@ -205,21 +210,9 @@ function evaluated(expression: string, a: readonly unknown[]): unknown {
   return getOrCreate(parsed, expression, () => environment.parse(expression))({ a });
 }
 
-function compare(field: string, operator: string, operands: readonly unknown[]): unknown {
-  const [left, right] = operands;
-  const isString = (each: unknown): boolean => typeof each === "string";
-  const isMixed =
-    operator === "in"
-      ? Array.isArray(left) && Array.isArray(right) && right.every(isString)
-      : operands.some(Array.isArray) && operands.some(isString);
-  if (isMixed)
-    throw new TypeError(`${field} is a list here, and is compared with a string; test for that with type(..) == list`);
+function compare(operator: string, operands: readonly unknown[]): unknown {
+  refuseListForString(operator, operands);
   return evaluated(`a[0] ${operator} a[1]`, operands);
-}
-
-function fieldName(ast: ASTNode): string {
-  if (ast.op === ".") return ast.args[1];
-  return ast.op === "[]" && ast.args[1].op === "value" ? String(ast.args[1].args) : "";
 }
 
 /** A search may compare the whole needle at each position. */
@@ -265,9 +258,9 @@ class Rewriter {
         this.steps += this.#depth >> 2;
         return ast.args;
       case ".":
-        return `(${this.text(ast.args[0])}).${ast.args[1]}`;
+        return this.#marked(ast.args[1], `(${this.text(ast.args[0])}).${ast.args[1]}`);
       case "[]":
-        return `(${this.text(ast.args[0])})[${this.#paid(ast.args[1], "__scalar")}]`;
+        return this.#marked(ast.args[1].args, `(${this.text(ast.args[0])})[${this.#paid(ast.args[1], "__scalar")}]`);
       case "call":
         return this.#call(...ast.args);
       case "rcall":
@@ -294,11 +287,14 @@ class Rewriter {
     }
   }
 
+  #marked(field: unknown, text: string): string {
+    return typeof field === "string" && this.#oneOrMany.has(field) ? `__several(${text}, "${field}")` : text;
+  }
+
   #binary(operator: string, left: ASTNode, right: ASTNode): string {
     const [a, b] = [this.#paid(left), this.#paid(right)];
-    const field = [left, right].map(fieldName).find((name) => this.#oneOrMany.has(name));
-    return field !== undefined && ["==", "!=", "in"].includes(operator)
-      ? `__compare("${field}", "${operator}", [${a}, ${b}])`
+    return this.#oneOrMany.size > 0 && ["==", "!=", "in"].includes(operator)
+      ? `__compare("${operator}", [${a}, ${b}])`
       : `(${a} ${operator} ${b})`;
   }
 

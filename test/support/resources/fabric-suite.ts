@@ -184,6 +184,17 @@ export function fabricSuite(set: FamilyCase): void {
         },
       );
 
+    if (set.family !== "ietf")
+      test("a new member gets a warning for each filter that its group's policies do not cover", async () => {
+        const [lab, address] = [full.fork(), "10.99.0.1"];
+        await lab.put([resource("BGPPeer", "new", { address, group: "transit", addressFamilies: ["ipv4", "ipv6"] })]);
+        const bare = lab
+          .read("BGPPeer")
+          .found.get(` ${address}`)
+          .filters.filter(({ policies }) => policies.length === 0);
+        expect(lab.warnings.filter((each) => each.includes("does not apply to ipv6"))).toHaveLength(bare.length);
+      });
+
     if (set.family === "iosxe")
       test.for([
         [{ addressFamilies: ["ipv6"] }, "would stay active in ipv4"],

@@ -37,6 +37,12 @@ test("a list whose forms differ is native", async () => {
   expect(proved).toMatchObject([{ head: "kind: Native\n" }]);
 });
 
+test("a list with an entry in only one form is not read", async () => {
+  const path = `/native/ip/${FORMS[0]}[no='3']`;
+  await lab.configure({ [`${path}/action`]: "permit", [`${path}/ip`]: "10.3.0.0/16" });
+  expect(lab.read("PrefixList").unread).toMatchObject([{ reason: "its flat and nested forms differ" }]);
+});
+
 test("edits, dependencies and removal apply to both forms", async () => {
   await lab.put([list(1, 2)]);
   await lab.put([list(2, 3)]);

@@ -89,6 +89,12 @@ test.for(["together", "later"])(
   },
 );
 
+test("a statement with a space in its name is portable", async () => {
+  const lab = new ResourceLab(schema);
+  await lab.configure({ [`${POLICY}/term[name='from peers']/then/metric/metric`]: 5 });
+  expect(objectCounts([await lab.discover()])).toMatchObject([{ portable: 1 }]);
+});
+
 test("a list in use can be replaced, and is never left empty", async () => {
   const lab = new ResourceLab(schema);
   const list = (member) => resource("CommunityList", "l", { name: "l", members: [member] });
@@ -176,8 +182,8 @@ test("a change to multihoming has an effect, and one beside it has none", async 
     configured(schema, [["Native", { subtrees: [{ path: "/configuration/interfaces/interface[name=ae0]", value }] }]]);
   const esi = { identifier: "00:01" };
   const effects = async (value) => JSON.stringify(changeOf(await port({ esi }), await port(value)).effects);
-  expect(await effects({})).toContain("Multihoming configuration esi ae0 is removed");
-  expect(await effects({ esi: { identifier: "00:02" } })).toContain("esi ae0 changes");
+  expect(await effects({})).toContain("esi ae0 (Multihoming) is removed");
+  expect(await effects({ esi: { identifier: "00:02" } })).toContain("esi ae0 (Multihoming) changes");
   expect(await effects({ esi, description: "x" })).not.toContain("esi");
 });
 

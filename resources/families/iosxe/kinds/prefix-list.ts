@@ -98,7 +98,7 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
     for (const { entry, key } of places) {
       const was = before.get(key);
       // A release with the flat list may still show the nested one.
-      const isNested = list !== undefined || was?.name === "seq";
+      const isNested = list !== undefined || (was ?? [...before.values()][0])?.name === "seq";
       writeEntry(isNested ? ip.at(NESTED, spec.name).at("seq", key) : ip.at(FLAT, spec.name, key), entry, was);
       if (isMirrored) writeEntry(ip.at(FLAT, spec.name, key), entry, was);
     }
@@ -176,5 +176,7 @@ function readList(name: string, nodes: readonly ConfigNode[]): Found<PrefixListS
   const entries = shown.filter((entry, at) => !isSameSpec(entry, shown[at - 1]));
   if (shown.length < all.length || hasUnnumbered(nodes))
     return { name, nodes, reason: "an entry lacks its number or prefix, or has not exactly one action" };
+  if (hasBothForms(nodes) && shown.length !== 2 * entries.length)
+    return { name, nodes, reason: "its flat and nested forms differ" };
   return entries.length === 0 ? { name, nodes, reason: "it has no entries" } : { spec: { name, entries }, nodes };
 }

@@ -203,13 +203,18 @@ test("a shared value may repeat until one node has it without sharing it", () =>
   const [gateway, host] = [nodes({ all: ["a"], anycast: ["a"] }), nodes({ all: ["a"], anycast: [] })];
   expect(results(rule, [gateway, gateway])).toEqual(["pass", "pass"]);
   expect(results(rule, [gateway, gateway, host])).toEqual(["fail", "fail", "fail"]);
-  expect(results(rule, [nodes({ all: ["a"] })])).toEqual(["unknown"]);
+  expect(results(rule, [nodes({ all: ["a"] }), nodes({ all: ["b"], anycast: true })])).toEqual(["unknown", "unknown"]);
 });
 
 test.for([
   ["value.importPolicy != 'open'", "unknown"],
   ["!('open' == value['importPolicy'])", "unknown"],
   ["!(value.importPolicy in ['open'])", "unknown"],
+  ["!(value.importPolicy in {'open': 1})", "unknown"],
+  ["!('open' in [value.importPolicy])", "unknown"],
+  ["(has(value.importPolicy) ? value.importPolicy : '') != 'open'", "unknown"],
+  ["[value.importPolicy].all(p, p != 'open')", "unknown"],
+  ["value.importPolicy != '' && value.importPolicy == ['open', 'strict'] || value.importPolicy == 'strict'", "pass"],
   ["type(value.importPolicy) == list ? !('open' in value.importPolicy) : value.importPolicy != 'open'", "fail"],
 ])("a chain is not just unequal to a name: %s", ([condition, chain]) => {
   const peers = ["open", "strict", ["open", "strict"]].map((importPolicy) => nodes({ importPolicy }));
