@@ -87,6 +87,14 @@ rules:
 `;
 const RULE = { kind: "compliance", name: "min-mtu", devices: "*", path: mtuPath("eth0"), condition: "value >= 1500" };
 
+const NATIVE = `kind: Native
+name: native
+targets: [r1]
+spec: { subtrees: [{ path: "/interfaces/interface[name=eth0]/enabled", value: false }] }
+---
+{ kind: compliance, name: own-mtu, devices: "*", path: "${mtuPath("eth0")}", unique: true, shared: "[1400, 9000]" }
+`;
+
 /** Two commits with the same files. The second is applied. */
 function writeRepository(): void {
   mkdirSync("network");
@@ -117,6 +125,7 @@ function writeInputs(checkout: string): void {
   writeFileSync("other-resolver.yaml", JSON.stringify(OTHER_RESOLVER));
   writeFileSync("adopted.yaml", typeService("adopted", "r1"));
   writeFileSync("released.yaml", typeService("released", "r2"));
+  writeFileSync("native.yaml", NATIVE);
   writeFileSync("pooled.yaml", POOLED);
   writeFileSync("checks.yaml", JSON.stringify(CHECKS));
   for (const name of Object.keys(PORTS)) writeFileSync(`${name}.xml`, TWO_PORTS + SECRET);

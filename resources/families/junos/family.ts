@@ -27,7 +27,7 @@ import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const junos: ModelFamily = {
   name: "junos",
-  version: 4,
+  version: 5,
   exportsRoutingTable: true,
   recognises: ({ module }) => /^junos-.*conf-root$/u.test(module),
   kinds: {
