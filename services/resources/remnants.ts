@@ -4,7 +4,7 @@ import { isAtOrBelow, isWithin, parentPathText } from "../../model/path.ts";
 import { KINDS, familyOf } from "../../resources/families.ts";
 import { valuesAt } from "../../resources/lists.ts";
 import { type Reading, readResources, subjectKey } from "../../resources/read-resources.ts";
-import type { DesiredState, ServiceLink } from "../desired-state.ts";
+import type { DesiredState } from "../desired-state.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { DeviceChange } from "../ownership/apply-changes.ts";
 import { DeviceDraft } from "../ownership/draft/device-draft.ts";

@@ -92,7 +92,7 @@ name: native
 targets: [r1]
 spec: { subtrees: [{ path: "/interfaces/interface[name=eth0]/enabled", value: false }] }
 ---
-{ kind: compliance, name: own-mtu, devices: "*", path: "${mtuPath("eth0")}", unique: true, shared: "[1400, 9000]" }
+{ kind: compliance, name: own-mtu, devices: "*", path: "${mtuPath("eth0")}", unique: true, shared: "[1500, 9000]" }
 `;
 
 /** Two commits with the same files. The second is applied. */
