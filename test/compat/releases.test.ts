@@ -7,10 +7,13 @@ import { Installation } from "./installation.ts";
 import type { StepResult } from "./steps.ts";
 import { commandLines, fieldsOf, missingFrom, routeLines } from "./surface.ts";
 import { type UpgradeResults, runUpgrade } from "./upgrade.ts";
+import { PATIENCE_MS } from "../support/eventually.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
 /** These two lie between format versions, and later fixtures hold the same kinds of data. `--long` opens them too. */
 const INTERMEDIATE = process.env["TENURE_TEST_LONG"] === undefined ? ["17381fe", "99205e8"] : [];
+/** An upgrade runs over a hundred commands. */
+const UPGRADE_MS = 5 * PATIENCE_MS;
 
 interface Recorded {
   readonly index: number;
@@ -60,7 +63,7 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
         online: steps("online"),
         offline: steps("offline"),
       });
-    });
+    }, UPGRADE_MS);
 
     test.each(recorded("stored"))("$step reads the same from data directory and backup", ({ index, code, value }) => {
       expect(results.stored[index]).toMatchObject({ code, value });

@@ -44,7 +44,7 @@ let count = 0;
 beforeAll(async () => {
   site = await startSite({ skipsPauses: true });
   cli = commandLine(site);
-}, 60_000);
+});
 afterAll(() => site.stop());
 
 /** `fault` also gets the device. */

@@ -21,7 +21,7 @@ describe.skipIf(lacksRouters)("three FRR routers", { timeout: 180_000 }, () => {
     await r2.connect(r3);
     await r1.vtysh("configure\ninterface to-r2\ndescription by hand\nip ospf retransmit-interval 3");
     for (const router of [r1, r2, r3]) await cli.add(router.name, router.port, router.login);
-  }, 120_000);
+  });
   afterAll(() => Promise.all([site, r1, r2, r3].map((each) => each?.stop())));
 
   test("a service brings up OSPF and eBGP, and a ping crosses the routers", async () => {

@@ -28,7 +28,7 @@ let site, cli;
 beforeAll(async () => {
   site = await startSite({ skipsPauses: true });
   cli = commandLine(site);
-}, 60_000);
+});
 afterAll(() => site.stop());
 
 async function start(platform = "ios", config = CONFIG) {

@@ -43,7 +43,7 @@ beforeAll(async () => {
   site.atEnd(receiver.stop);
   for (const forge of Object.values(forges)) site.atEnd(() => forge.close());
   cli = new DirectoryLab(site, "plain");
-}, 60_000);
+});
 afterAll(() => site.stop());
 
 const service = (name: string, mtu: number, ...targets: string[]) =>
