@@ -11,7 +11,7 @@ import { filledNode, plainTextOf, shapesEqual } from "../../codec/item-shape.ts"
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Item } from "../../model/item.ts";
 import type { Value } from "../../model/value.ts";
-import type { ItemForm } from "../apply/forms.ts";
+import { type ItemForm, schemaPathOf } from "../apply/forms.ts";
 import { canonicalJson, digestOf } from "../canonical-json.ts";
 
 /** A data node from revision `from` on. Without a form, it was deleted then. */
@@ -85,13 +85,14 @@ export function decodeColumn(column: string, { sign, value: accept, node }: Colu
   return versions;
 }
 
-/** Whether `decodeColumn` gives every node, each once and in order. It builds none of them. */
-export function isIntact(column: string): boolean {
+/** Whether `decodeColumn` gives every node, each once and in order, and the first and last have this schema path. */
+export function isIntact(schemaPath: string, column: string): boolean {
   const [dictionary = "", listed = "", keys = ""] = column.split("\t");
   const [shapes, values] = JSON.parse(dictionary) as Dictionary;
   const [codes, paths] = [JSON.parse(listed) as readonly number[], decodePaths(keys)];
   return (
     codes.length === paths.length &&
+    [paths[0], paths.at(-1)].every((path) => path !== undefined && schemaPathOf(path) === schemaPath) &&
     codes.every((code) => shapes[values[code]?.[0] ?? -1] !== undefined) &&
     paths.every((path, at) => at === 0 || (paths[at - 1] ?? "") < path)
   );

@@ -57,9 +57,14 @@ export async function prunedColumns(
   const written = bySchemaPath(newer);
   const kept: Columns[number][] = [];
   const groups = new Map(written);
+  const isDue = pauses();
   for (const [path, column] of columns) {
     if (!written.has(path) && shapesOf(column).every(({ form }) => form !== undefined)) kept.push([path, column]);
-    else groups.set(path, overlaid(await decodeColumns([[path, column]]), written.get(path) ?? []));
+    else {
+      const nodes = decodeColumn(column);
+      groups.set(path, overlaid(nodes, written.get(path) ?? []));
+      if (isDue(nodes.length)) await nextTurn();
+    }
   }
   const pruned = [...groups].map(([path, nodes]) => [path, prunedNodes(nodes, linked)] as const);
   return [...kept, ...(await encodeGroups(pruned.filter(([, nodes]) => nodes.length > 0)))].sort(byKey);

@@ -21,7 +21,7 @@ export async function snapshotNodes(
   if (encoding === "copied" || encoding === "checked") {
     const baseline = store.baselines.at(device);
     const stored = baseline === undefined ? [] : await readColumns(baseline, store.readParts);
-    const columns = encoding === "checked" ? stored.filter(([, column]) => isIntact(column)) : stored;
+    const columns = encoding === "checked" ? stored.filter((each) => isIntact(...each)) : stored;
     return { format, columns: await prunedColumns(columns, await versionsAfterBaseline(store, device), linked) };
   }
   const nodes = prunedNodes(await newestOfDevice(store, device), linked);

@@ -103,7 +103,7 @@ const RUNS = { seed: testSeed("TENURE_BASELINE_SEED"), numRuns: 60 };
 test("a column's shapes are read without its values, and a column that lost a part is not intact", async () => {
   await fc.assert(
     fc.asyncProperty(device, async (versions) => {
-      for (const [, column] of await encodeColumns(versions)) {
+      for (const [path, column] of await encodeColumns(versions)) {
         const [dictionary, codes, paths] = column.split("\t").map((field) => JSON.parse(field));
         expect(shapesOf(column)).toEqual(dictionary[0]);
         const variants = [
@@ -112,7 +112,8 @@ test("a column's shapes are read without its values, and a column that lost a pa
           [[dictionary[0], dictionary[1].slice(1)], codes, paths],
           [dictionary, [...codes, 0], [...paths, 0, 0, "/"]],
         ].map((fields) => fields.map((field) => JSON.stringify(field)).join("\t"));
-        expect(variants.map(isIntact)).toEqual([true, false, false, false]);
+        expect(variants.map((each) => isIntact(path, each))).toEqual([true, false, false, false]);
+        expect(isIntact(`${path}/other`, column)).toBe(false);
       }
     }),
     RUNS,
