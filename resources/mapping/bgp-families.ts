@@ -45,6 +45,7 @@ export function refuseUnfilteredFamilies(
   // `existing` has no filters if the edit replaces its only family.
   const filters = existing?.filters?.length ? existing.filters : unstated;
   const added = (spec.addressFamilies ?? []).filter((family) => !active.includes(family));
+  if (added.length === 0) return;
   const ofGroup = spec.group === undefined ? [] : IP_VERSIONS.flatMap(filtersOf);
   for (const { family, direction, policies, otherwise } of added.flatMap(filtersOf)) {
     const field = `${direction}Policy` as const;

@@ -35,11 +35,14 @@ export function remnantErrors(
     const all =
       services.get(change.service)?.details?.resources?.find(({ device }) => device === draft.base.device)?.resources ??
       [];
+    let stranded: readonly StrandedEntry[] | undefined;
+    const strandedEntry: Removal["strandedEntry"] = (counts) =>
+      (stranded ??= strandedEntries(draft, change)).find(({ entry }) => counts(entry))?.problem;
     return all
       .filter((each) => each.kind === "BGPGroup" || !stated.has(keyOf(each)))
       .flatMap((summary): Diagnostic | [] => {
         const { kind, name } = summary;
-        const problem = remnantOf(summary, { draft, change, read, all });
+        const problem = remnantOf(summary, { draft, strandedEntry, read, all });
         if (problem === undefined) return [];
         return {
           code: "conflict",
@@ -54,18 +57,19 @@ export function remnantErrors(
 
 interface Removal {
   readonly draft: DeviceDraft;
-  readonly change: DeviceChange;
+  /** The problem of the first stranded entry that counts. */
+  readonly strandedEntry: (counts: (entry: string) => boolean) => string | undefined;
   readonly read: Read;
   /** The service's resources on this device until now. */
   readonly all: readonly ResourceSummary[];
 }
 
-function remnantOf(summary: ResourceSummary, { draft, change, read, all }: Removal): string | undefined {
+function remnantOf(summary: ResourceSummary, { draft, strandedEntry, read, all }: Removal): string | undefined {
   const { kind, name } = summary;
   if (kind === "BGPGroup") return strandedPeer(draft, read, summary);
   if (kind === "EVPNInstance") return strandedPort(draft, read, summary);
   if (KINDS.get(kind)?.isFilter === true)
-    return strandedEntry(draft, change, (entry) => isWithin(parentPathText(entry), rootsOf(read(kind, "before"))));
+    return strandedEntry((entry) => isWithin(parentPathText(entry), rootsOf(read(kind, "before"))));
   if (kind !== NATIVE) return undefined;
   // Only its first subtree is recorded, and the entries of other kinds may stay.
   const isAllNative = all.every((each) => each.kind === NATIVE);
@@ -75,11 +79,7 @@ function remnantOf(summary: ResourceSummary, { draft, change, read, all }: Remov
     name,
     "",
   );
-  return strandedEntry(
-    draft,
-    change,
-    (entry) => isAllNative || (node?.schema !== undefined && isAtOrBelow(entry, node.text)),
-  );
+  return strandedEntry((entry) => isAllNative || (node?.schema !== undefined && isAtOrBelow(entry, node.text)));
 }
 
 function readerOf(draft: DeviceDraft): Read {
@@ -98,23 +98,21 @@ function rootsOf({ found, unread }: Reading): ReadonlySet<string> {
 }
 
 /** An entry that loses settings of the service, and stays only because another service owns a part of it. */
-function strandedEntry(
-  draft: DeviceDraft,
-  { service, before }: DeviceChange,
-  counts: (entry: string) => boolean,
-): string | undefined {
+interface StrandedEntry {
+  readonly entry: string;
+  readonly problem: string;
+}
+
+function strandedEntries(draft: DeviceDraft, { service, before }: DeviceChange): StrandedEntry[] {
   const own = before.filter(isOwned).map(({ path }) => path);
   const shrunk = pathsAndAncestors(own.filter((path) => draft.item(path) === undefined && draft.base.items.has(path)));
-  for (const entry of own.filter((path) => shrunk.has(path) && draft.item(path)?.item.kind === "entry")) {
+  const entries = own.filter((path) => shrunk.has(path) && draft.item(path)?.item.kind === "entry");
+  return entries.flatMap((entry) => {
     const inside = [...draft.links()].filter((link) => isOwned(link) && isAtOrBelow(link.path, entry));
-    if (
-      inside[0] !== undefined &&
-      inside.every((link) => link.path !== entry && link.service !== service) &&
-      counts(entry)
-    )
-      return `${entry} would stay with only the settings of service ${inside[0].service}`;
-  }
-  return undefined;
+    return inside[0] !== undefined && inside.every((link) => link.path !== entry && link.service !== service)
+      ? { entry, problem: `${entry} would stay with only the settings of service ${inside[0].service}` }
+      : [];
+  });
 }
 
 function strandedPeer(draft: DeviceDraft, read: Read, group: ResourceSummary): string | undefined {

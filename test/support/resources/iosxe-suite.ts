@@ -250,6 +250,13 @@ export function iosxeSuite(release: "16.9" | "16.12" | "17.15", paths: readonly 
     expect(reasons("ACL")).toEqual(["entry 30 has syn"]);
   });
 
+  test("an ACL with only the end of a port range is not read", async () => {
+    const rule = "/native/ip/access-list/extended[name='half']/access-list-seq-rule[sequence='10']/ace-rule";
+    const leafs = { action: "permit", protocol: "tcp", any: undefined, "dst-any": undefined, "dst-range2": 90 };
+    await given(Object.fromEntries(Object.entries(leafs).map(([leaf, value]) => [`${rule}/${leaf}`, value])));
+    expect(reasons("ACL")).toEqual(["entry 10 has unknown ports"]);
+  });
+
   test("a numbered standard ACL matches only sources", async () => {
     const entries = [
       { action: "permit", source: "192.0.2.0/24" },

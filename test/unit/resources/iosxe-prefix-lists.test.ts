@@ -17,13 +17,25 @@ const prefixes = (): string | undefined =>
     .match(/10\.\d+/gu)
     ?.join(" ");
 
-beforeEach(async () => {
+async function startWith(forms: readonly string[]): Promise<void> {
   lab = new ResourceLab(await compileSet({ paths, implement: RESOURCE_MODULES.iosxe }));
-  for (const form of FORMS)
+  for (const form of forms)
     for (const no of [1, 2]) {
       const path = `/native/ip/${form}[no='${no}']`;
       await lab.configure({ [`${path}/action`]: "permit", [`${path}/ip`]: `10.${no}.0.0/16` });
     }
+}
+
+beforeEach(() => startWith(FORMS));
+
+test.for(FORMS)("a new entry takes the only form of its list: %s", async (form) => {
+  await startWith([form]);
+  await lab.put([list(1, 2, 3)]);
+  const edited = lab.text();
+  await startWith([form]);
+  const path = `/native/ip/${form}[no='3']`;
+  await lab.configure({ [`${path}/action`]: "permit", [`${path}/ip`]: "10.3.0.0/16" });
+  expect(edited).toBe(lab.text());
 });
 
 test("a list in both forms is portable", async () => {

@@ -54,9 +54,9 @@ export function dependOnList(root: ConfigNode, version: IpVersion, name: string)
     if (children.length === 0 || node.keys.length > 0) node.dependOn("");
     children.forEach(dependOn);
   };
-  const entries = entryNodes(listNodes(root, version, name)).filter((node) => !node.isDeleted && readEntry(node));
-  const [first = []] = grouped(entries, (node) => String(sequenceOf(node))).values();
-  first.forEach(dependOn);
+  const entries = entryNodes(listNodes(root, version, name)).filter((node) => !node.isDeleted);
+  const first = entries.find(readEntry);
+  if (first !== undefined) entries.filter((node) => sequenceOf(node) === sequenceOf(first)).forEach(dependOn);
 }
 
 export const prefixListCapability: Capability<PrefixListSpec> = {
@@ -95,10 +95,11 @@ export const prefixListCapability: Capability<PrefixListSpec> = {
           `${ALL_REPLACED}, so old and new entries would be equal meanwhile; keep one number`,
         );
     }
+    const [first] = before.values();
     for (const { entry, key } of places) {
       const was = before.get(key);
       // A release with the flat list may still show the nested one.
-      const isNested = list !== undefined || (was ?? [...before.values()][0])?.name === "seq";
+      const isNested = list !== undefined || (was ?? first)?.name === "seq";
       writeEntry(isNested ? ip.at(NESTED, spec.name).at("seq", key) : ip.at(FLAT, spec.name, key), entry, was);
       if (isMirrored) writeEntry(ip.at(FLAT, spec.name, key), entry, was);
     }

@@ -125,7 +125,8 @@ export class SampleEdits {
     const [native, vlans] = ["nativeVlan", "vlans"].map((field) => valueAt(edited.read(), `switchport.${field}`));
     const lacksNative = native !== undefined && Array.isArray(vlans) && !vlans.includes(native);
     // With `exclusive: false`, the families that it got by default stay beside those that a later document lists.
-    const addsFamilies = mode === false && !sample["addressFamilies"] && edited.spec["addressFamilies"];
+    const isInGroup = kind === "BGPGroup" || sample["group"] !== undefined;
+    const addsFamilies = isInGroup && mode === false && !sample["addressFamilies"] && edited.spec["addressFamilies"];
     const last = addsFamilies
       ? { ...edited.spec, addressFamilies: valueAt(edited.read(), "addressFamilies") }
       : edited.spec;

@@ -2,19 +2,23 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Member, traceOrigins } from "../../../../server/compliance/trace-origins.ts";
 
-/** The values of each device, from revision 1 on. */
+/** The values of each device, from revision 1 on. A negative one is shared. */
 type History = readonly Readonly<Record<string, readonly number[]>>[];
 const DEVICES = ["a", "b", "c"];
 
 function lab(history: History, isUnique: boolean) {
   const membersAt = (device: string, revision: number): Member[] =>
-    (history[revision - 1]?.[device] ?? []).map((value) => {
+    (history[revision - 1]?.[device] ?? []).map((signed) => {
+      const value = Math.abs(signed);
       const id = `${device} ${String(value)}`;
-      return { id, group: isUnique ? String(value) : id };
+      return { id, group: isUnique ? String(value) : id, isShared: signed < 0 };
     });
   const violationsAt = (revision: number) => {
     const all = DEVICES.flatMap((device) => membersAt(device, revision).map((each) => ({ ...each, device })));
-    return all.filter(({ group }) => !isUnique || all.filter((other) => other.group === group).length > 1);
+    return all.filter(({ group }) => {
+      const members = all.filter((other) => other.group === group);
+      return !isUnique || (members.length > 1 && members.some(({ isShared }) => !isShared));
+    });
   };
   const changes = (device: string): number[] =>
     history.flatMap((now, index) =>
@@ -35,7 +39,7 @@ function lab(history: History, isUnique: boolean) {
 }
 
 test("the origin is the start of the last unbroken run, as a check of every revision finds it", async () => {
-  const values = fc.subarray([1, 2]);
+  const values = fc.oneof(fc.subarray([1, 2]), fc.subarray([-1, 2]));
   const histories = fc.array(fc.record({ a: values, b: values, c: values }), { minLength: 1, maxLength: 8 });
   await fc.assert(
     fc.asyncProperty(histories, fc.boolean(), fc.nat(8), async (history, isUnique, pruned) => {
