@@ -4,7 +4,7 @@ import type { DataSchemaNode } from "../model/schema.ts";
 import type { CORE_KINDS } from "./kinds.ts";
 import type { ConfigNode } from "./mapping/config-node.ts";
 import type { StatusKind, StatusReader, StatusSubject } from "./status.ts";
-import type { PeerSession, RouteFilter } from "./kinds/bgp.ts";
+import type { AddressFamily, PeerSession, RouteFilter } from "./kinds/bgp.ts";
 import type { Kind } from "./kinds/kind.ts";
 
 export interface ReadRequest {
@@ -38,8 +38,10 @@ export interface Found<Spec = unknown> {
   readonly spec: Spec;
   /** The subtrees that make up the object. The first is its own entry. In an ACL, one for each of `attach` follows. */
   readonly nodes: readonly ConfigNode[];
-  /** Only for a BGPPeer: one for each active address family and direction. */
+  /** Only for a BGPPeer: one for each active unicast family and direction. */
   readonly filters?: readonly RouteFilter[];
+  /** The same with the VPN families. `peerDocuments` adds it. */
+  readonly allFilters?: readonly RouteFilter<AddressFamily>[];
   /** Only for a BGPPeer. */
   readonly session?: PeerSession;
   /** The fields that `spec` may lack or understate for this object, each with the reason. */

@@ -6,6 +6,8 @@ import { type Reading, subjectOf } from "../../resources/read-resources.ts";
 import type { UnreadFields } from "./subject.ts";
 import { type InterfaceSpec, anycastAddresses } from "../../resources/kinds/interface.ts";
 import { valuesAt } from "../../resources/lists.ts";
+import { allOf } from "../../resources/kinds/fields.ts";
+import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
 
 interface Derived {
   readonly fields?: object;
@@ -23,15 +25,15 @@ function withoutPolicy(filters: readonly RouteFilter<string>[]): string[] {
   return filters.flatMap(({ family, direction, policies }) => (policies.length === 0 ? `${family} ${direction}` : []));
 }
 
-function peerFields({ spec, filters = [], session }: Found): Derived {
+function peerFields({ spec, filters = [], allFilters = [], session }: Found): Derived {
   const missing = withoutPolicy([...filters, ...(session?.otherFamilies ?? [])]);
   const [possible] = missing.length === 0 ? withoutPolicy(session?.possibleFamilies ?? []) : [];
   const unread: Record<string, string> = {};
   if (possible !== undefined) unread["withoutPolicy"] = `${possible} has no policy, and the family may be active`;
   if (session?.localAs === undefined) unread["localAs"] = "its BGP process has no AS number";
-  for (const { direction, policies } of [...filters, ...(session?.otherFamilies ?? [])]) {
+  for (const { direction, policies } of [...allFilters, ...(session?.otherFamilies ?? [])]) {
     const field = `${direction}Policy` as const;
-    if (policies.length > 0 && (spec as PeerDocument)[field] === undefined)
+    if (!isSameSpec(policies, allOf((spec as PeerDocument)[field])))
       unread[field] = "the peer does not have the same policies in each address family";
   }
   return { fields: { localAs: session?.localAs, withoutPolicy: missing }, unread };

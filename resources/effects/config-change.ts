@@ -15,7 +15,7 @@ import {
 import type { z } from "zod";
 import type { Found, ModelFamily } from "../family.ts";
 import type { CORE_KINDS } from "../kinds.ts";
-import type { RouteFilter } from "../kinds/bgp.ts";
+import type { AddressFamily, RouteFilter } from "../kinds/bgp.ts";
 import type { ConfigView } from "../mapping/mapping.ts";
 import { type NodeFinder, nodeFinder, treeView } from "../mapping/tree-view.ts";
 import { readResources, subjectKey, subjectOf } from "../read-resources.ts";
@@ -33,7 +33,7 @@ export interface DeviceObject<Spec = unknown> extends StatusSubject {
   readonly spec: Spec | undefined;
   /** Its own entry comes first. */
   readonly paths: readonly InstancePath[];
-  readonly filters?: readonly RouteFilter[] | undefined;
+  readonly filters?: readonly RouteFilter<AddressFamily>[] | undefined;
   readonly foreignProtocols?: readonly string[] | undefined;
   readonly vlanPaths?: readonly InstancePath[];
   /** Why it has no spec. */
@@ -117,7 +117,7 @@ export class ConfigChange {
   #read(kind: KindName, desired: ConfigView): Objects<unknown> {
     const { found, unread } = readResources(kind, this.#family, { schema: this.trees.before.schema, desired });
     const objects = new Map<string, DeviceObject>();
-    for (const [key, { spec, nodes, filters, session, vlanNodes = [], unreadFields }] of found)
+    for (const [key, { spec, nodes, allFilters: filters, session, vlanNodes = [], unreadFields }] of found)
       objects.set(key, {
         ...subjectOf(kind, spec),
         spec,

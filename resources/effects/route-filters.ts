@@ -1,8 +1,8 @@
 /** Which routes a BGP session lets through, before and after a change. */
 import { grouped } from "../../model/grouped.ts";
 import type { InstancePath } from "../../model/path.ts";
-import { OTHER_PROTOCOLS, type RouteFilter } from "../kinds/bgp.ts";
-import { type IpVersion, allOf, ipVersionOf } from "../kinds/fields.ts";
+import { type AddressFamily, OTHER_PROTOCOLS, type RouteFilter } from "../kinds/bgp.ts";
+import { allOf, ipVersionOf } from "../kinds/fields.ts";
 import { type PolicyStatement, type PrefixEntry, lengthRange } from "../kinds/policy.ts";
 import { subjectKey } from "../read-resources.ts";
 import type { ConfigChange, DeviceObject, KindName, Side, SpecOf } from "./config-change.ts";
@@ -11,6 +11,8 @@ import { IP_NAMES, when } from "./wording.ts";
 /** `some` includes the case that nothing is known. */
 type Passed = "all" | "none" | "some";
 
+type Filter = RouteFilter<AddressFamily>;
+
 const VERBS = { import: "accepts", export: "advertises" } as const;
 
 export function newPeerEffects(change: ConfigChange, label: string, { filters = [] }: DeviceObject): string[] {
@@ -18,7 +20,9 @@ export function newPeerEffects(change: ConfigChange, label: string, { filters = 
   const verbs = (["import", "export"] as const).flatMap((direction) => {
     const families = open.filter((each) => each.direction === direction).map(({ family }) => family);
     const isEvery = families.length === filters.filter((each) => each.direction === direction).length;
-    return families.length === 0 ? [] : `${VERBS[direction]} all ${routesOf(isEvery ? undefined : families[0])}`;
+    return families.length === 0
+      ? []
+      : `${VERBS[direction]} all ${isEvery ? "routes" : families.map(routesOf).join(", ")}`;
   });
   return verbs.length === 0 ? [] : [`new ${label} ${verbs.join(" and ")}`];
 }
@@ -31,7 +35,7 @@ export function filterEffects(
   after: DeviceObject,
 ): string[] {
   return [...grouped(after.filters ?? [], ({ direction }) => direction).values()].flatMap((filters) => {
-    const sentence = (filter: RouteFilter, family?: IpVersion): string | undefined => {
+    const sentence = (filter: Filter, family?: AddressFamily): string | undefined => {
       const old = before.filters?.find((each) => each.direction === filter.direction && each.family === filter.family);
       return filterSentence(change, old, filter, family);
     };
@@ -68,9 +72,9 @@ export function changedFilterPaths(change: ConfigChange, { filters = [] }: Devic
 
 function filterSentence(
   change: ConfigChange,
-  before: RouteFilter | undefined,
-  after: RouteFilter,
-  family: IpVersion | undefined,
+  before: Filter | undefined,
+  after: Filter,
+  family: AddressFamily | undefined,
 ): string | undefined {
   const { direction } = after;
   const [old, now] = [before === undefined ? "none" : passed(change, "before", before), passed(change, "after", after)];
@@ -88,11 +92,11 @@ function filterSentence(
   return `now uses ${direction} policy ${names}${oldNames === "" ? "" : ` in place of ${oldNames}`}${scope}`;
 }
 
-function routesOf(family: IpVersion | undefined): string {
+function routesOf(family: AddressFamily | undefined): string {
   return family === undefined ? "routes" : `${IP_NAMES[family]} routes`;
 }
 
-function passed(change: ConfigChange, side: Side, filter: RouteFilter): Passed {
+function passed(change: ConfigChange, side: Side, filter: Filter): Passed {
   const { policies, otherwise } = filter;
   const actions = new Set<string>();
   const decided = (last: string): Passed =>
@@ -115,7 +119,7 @@ function matchesAll(
   change: ConfigChange,
   side: Side,
   { match, action }: PolicyStatement,
-  { family, direction }: RouteFilter,
+  { family, direction }: Filter,
 ): boolean {
   // Redistributed routes may still be advertised after a statement has rejected those of BGP.
   const isEveryProtocol = allOf(match?.protocol).includes("bgp") && (direction === "import" || action === "accept");

@@ -78,6 +78,8 @@ export interface PeerSpec extends PeerDocument {
   addressFamilies?: IpVersion[] | undefined;
   /** Undefined leaves them as they are. */
   vpnFamilies?: VpnFamily[] | undefined;
+  /** Those that the peer does not have yet, from the document or from its new group. */
+  newVpnFamilies?: VpnFamily[];
   importPolicy?: string | undefined;
   exportPolicy?: string | undefined;
   importChain?: string[] | undefined;

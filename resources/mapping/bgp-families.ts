@@ -1,6 +1,6 @@
 /** The address families of a BGP process or peer during a put. */
 import type { ResourceRequest } from "../family.ts";
-import type { BgpSpec, PeerSpec, RouteFilter } from "../kinds/bgp.ts";
+import { ADDRESS_FAMILIES, type AddressFamily, type BgpSpec, type PeerSpec, type RouteFilter } from "../kinds/bgp.ts";
 import { IP_VERSIONS, type IpVersion, ipVersionOf } from "../kinds/fields.ts";
 
 const SOURCES = ["connected", "static"] as const;
@@ -31,11 +31,11 @@ export function peerRequest(request: ResourceRequest<PeerSpec>): PeerRequest {
  */
 export function refuseUnfilteredFamilies(
   { root, spec, previous, present, existing }: ResourceRequest<PeerSpec>,
-  filtersOf: (family: IpVersion) => readonly RouteFilter[],
+  filtersOf: (family: AddressFamily) => readonly RouteFilter<string>[],
 ): void {
-  const active = present?.filters?.map(({ family }) => family) ?? [];
+  const active = present?.allFilters?.map(({ family }) => family) ?? [];
   // A peer that the service created has the policies of other services, and its new families accept all routes.
-  const unstated = (present?.filters ?? []).filter(({ direction, policies }) =>
+  const unstated = (present?.allFilters ?? []).filter(({ direction, policies }) =>
     policies.length === 0
       ? existing !== undefined
       : policies.some(
@@ -43,11 +43,14 @@ export function refuseUnfilteredFamilies(
         ),
   );
   // `existing` has no filters if the edit replaces its only family.
-  const filters = existing?.filters?.length ? existing.filters : unstated;
-  const added = (spec.addressFamilies ?? []).filter((family) => !active.includes(family));
+  const filters = existing?.allFilters?.length ? existing.allFilters : unstated;
+  const added = [...(spec.addressFamilies ?? []), ...(spec.vpnFamilies ?? [])].filter(
+    (family) => !active.includes(family),
+  );
   if (added.length === 0) return;
-  const ofGroup = spec.group === undefined ? [] : IP_VERSIONS.flatMap(filtersOf);
-  for (const { family, direction, policies, otherwise } of added.flatMap(filtersOf)) {
+  const ofGroup = spec.group === undefined ? [] : ADDRESS_FAMILIES.flatMap(filtersOf);
+  const gained = added.flatMap((family) => filtersOf(family).map((filter) => ({ ...filter, family })));
+  for (const { family, direction, policies, otherwise } of gained) {
     const field = `${direction}Policy` as const;
     if ((spec[field] ?? spec[`${direction}Chain`]) !== undefined || policies.length > 0) continue;
     // Other members may be the same, so this is no refusal.

@@ -7,7 +7,7 @@ import { type GroupSpec, groupKind, isAddedGroup } from "../kinds/bgp-group.ts";
 import { allOf, ipAddress, oneOrList } from "../kinds/fields.ts";
 import { checked, isSameSpec } from "./whole-objects.ts";
 import { inexpressible, withUnread } from "./unread-fields.ts";
-import { isAddedPolicy } from "./policy-chain.ts";
+import { isAddedPolicy, refuseLostPolicies } from "./policy-chain.ts";
 
 export function wantedGroups(entries: readonly ConfigNode[], names: ReadRequest["names"]): ConfigNode[] {
   return entries.filter(({ key }) => !isAddedGroup(key) && names?.has(key) !== false);
@@ -25,6 +25,12 @@ export function groupFamilies({
       ? (present?.spec?.addressFamilies ?? []).filter((each) => !dropped("addressFamilies").includes(each))
       : [];
   return spec.addressFamilies && [...new Set([...spec.addressFamilies, ...kept])];
+}
+
+/** The whole chain that the group gets. Empty leaves it as it is. */
+export function groupChain(request: ResourceRequest<GroupSpec>, direction: Direction): readonly string[] {
+  refuseLostPolicies(request, direction);
+  return allOf(request.spec[`${direction}Policy`]);
 }
 
 /** `chainsOf` gives the chain of each address family. */

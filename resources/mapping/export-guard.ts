@@ -52,6 +52,18 @@ export function needsGuard({ spec, present, existing, isRepair }: ResourceReques
   return existing === undefined && (isChanged || (isRepair === true && (session.foreignProtocols ?? []).length > 0));
 }
 
+/** A guard would reject the device's own VPN routes, and deleting it would advertise more unicast routes. */
+export function keepsGuard({ root, spec }: ResourceRequest<PeerSpec>, chain: readonly string[]): boolean {
+  const [guard, family] = [guardName(spec.vrf), spec.newVpnFamilies?.[0]];
+  if (chain[0] === guard && family !== undefined)
+    root.refuse(
+      "InvalidArgument",
+      "addressFamilies",
+      `${guard} in the peer's export chain would reject the device's own ${family} routes; use another peer for ${family}, or remove this one first`,
+    );
+  return chain[0] === guard;
+}
+
 /** `foreign` is the result of `foreignProtocols` for the chain behind the guard, if there is one. */
 export function warnOfExports(
   root: ConfigNode,

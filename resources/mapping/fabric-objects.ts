@@ -54,13 +54,22 @@ export function refuseUsedVni(
   if (other !== undefined) root.refuse("InvalidArgument", "vni", `${other.name} already has VNI ${String(spec.vni)}`);
 }
 
-/** A document that adds interfaces to a running process must not take its NET away from the others when it is removed. */
-export function joinsProcess({ spec, existing, present, dropped, exclusive }: ResourceRequest<IsisSpec>): boolean {
+/**
+ * A document that adds interfaces to a running process must not take its NETs away from the others when it is removed.
+ * True for such a document, which then depends on the `nets` and on the `essentials` that its adjacencies need.
+ */
+export function joinProcess(
+  { spec, existing, present, dropped, exclusive }: ResourceRequest<IsisSpec>,
+  nets: readonly ConfigNode[],
+  essentials: readonly ConfigNode[],
+): boolean {
   const own = new Set([...spec.interfaces.map(({ name }) => name), ...dropped("interfaces")].map(withoutUnitZero));
-  return (
+  const joins =
     existing !== undefined &&
     exclusive !== true &&
-    present?.spec?.net === spec.net &&
-    present.spec.interfaces.some(({ name }) => !own.has(name))
-  );
+    (present?.spec === undefined
+      ? nets.some(({ key }) => key.toLowerCase() === spec.net.toLowerCase())
+      : present.spec.net === spec.net && present.spec.interfaces.some(({ name }) => !own.has(name)));
+  if (joins) for (const node of [...nets, ...essentials]) node.keepPresent("");
+  return joins;
 }

@@ -9,19 +9,22 @@ import { formatSegment } from "../../model/path.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import { scanPath } from "../../model/paths/spelled-path.ts";
 import { patternSteps } from "../../model/paths/path-pattern.ts";
+import { type StatedNode, ownStated } from "./native-ownership.ts";
 
 export const nativeCapability: Capability<NativeSpec> = {
   read: () => [],
   ensure({ root, spec, exclusive }) {
     // The document is the configuration, so there is nothing to read back.
     root.deviates("");
+    const stated: StatedNode[] = [];
     for (const [index, { path, value = {} }] of spec.subtrees.entries()) {
       const field = `subtrees.${String(index)}`;
       const { node, member } = locate(root.for(`${field}.path`), path, `${field}.path`);
       if (node === undefined) continue;
       if (exclusive === true && member === undefined) node.only();
-      write(node, member === undefined ? value : [member], `${field}.value`);
+      collect(node, member === undefined ? value : [member], `${field}.value`, stated);
     }
+    ownStated(stated, exclusive === true);
   },
   delete: ownedNodesOnly,
 };
@@ -66,7 +69,7 @@ function membersOf(value: NativeValue): ReadonlyMap<string, NativeValue> | undef
   return typeof value === "object" && !isList(value) ? new Map(Object.entries(value)) : undefined;
 }
 
-function write(at: ConfigNode, value: NativeValue, field: string): void {
+function collect(at: ConfigNode, value: NativeValue, field: string, stated: StatedNode[]): void {
   const [node, { schema }, members] = [at.for(field), at, membersOf(value)];
   const expect = (form: string): void => {
     node.refuse("InvalidArgument", field, `expected ${form} for ${node.name}`);
@@ -77,23 +80,30 @@ function write(at: ConfigNode, value: NativeValue, field: string): void {
   else if (schema.kind === "leaf-list") {
     for (const each of isList(value) ? value : [value])
       if (typeof each === "object") expect("a list of values");
-      else node.item("", each).set("", each);
+      else stated.push({ node, value: each });
   } else if (schema.kind === "leaf") {
     if (schema.isKey) expect("only the path of the entry");
-    else if (typeof value !== "object") node.set("", value);
-    else if (typeof secretRef === "string") node.set("", { secretRef });
+    else if (typeof value !== "object") stated.push({ node, value });
+    else if (typeof secretRef === "string") stated.push({ node, value: { secretRef } });
     else expect("one value");
   } else if (members === undefined || !isParentSchema(schema)) expect("a map");
   else {
-    if (schema.kind === "list" || schema.presence) node.create().item();
-    for (const [name, member] of members) writeMember(node.for(`${field}.${name}`), name, member, `${field}.${name}`);
+    if (schema.kind === "list" || schema.presence) stated.push({ node, hasContent: members.size > 0 });
+    for (const [name, member] of members)
+      collectMember(node.for(`${field}.${name}`), name, member, `${field}.${name}`, stated);
   }
 }
 
-function writeMember(parent: ConfigNode, name: string, value: NativeValue, field: string): void {
+function collectMember(
+  parent: ConfigNode,
+  name: string,
+  value: NativeValue,
+  field: string,
+  stated: StatedNode[],
+): void {
   const names = keyNames(parent.at(name));
   if (!/^[\w.:-]+$/u.test(name)) parent.refuse("InvalidArgument", field, "expected the name of one node");
-  else if (names.length === 0) write(parent.at(name), value, field);
+  else if (names.length === 0) collect(parent.at(name), value, field, stated);
   else {
     const seen = new Set<string>();
     for (const [index, item] of (isList(value) ? value : [value]).entries()) {
@@ -107,7 +117,7 @@ function writeMember(parent: ConfigNode, name: string, value: NativeValue, field
         parent.refuse("InvalidArgument", place, `an entry of ${name} needs ${names.join(", ")}`);
       else if (entry.text !== "" && seen.has(entry.text))
         parent.refuse("InvalidArgument", place, "an entry is listed twice");
-      else write(entry, Object.fromEntries([...members].filter(([key]) => !names.includes(key))), place);
+      else collect(entry, Object.fromEntries([...members].filter(([key]) => !names.includes(key))), place, stated);
       seen.add(entry.text);
     }
   }

@@ -59,7 +59,10 @@ export function editHops(request: Request, { now, before, discard }: Hops): HopE
   const unlisted = now.filter(({ hop }) => !includes(listed, hop));
   const leaving = before.filter(({ hop }) => !includes(listed, hop) && !stays(request, hop));
   const staying = unlisted.filter(({ hop }) => stays(request, hop));
-  warnOfSharedPreference(request, staying);
+  warnOfSharedPreference(
+    request,
+    staying.filter(({ hop }) => !hasOwnPreference(request, hop)),
+  );
   const replaced = leaving.map(({ node }) => node);
   return {
     wanted: [
@@ -98,6 +101,10 @@ function warnOfSharedPreference({ root, spec, present }: Request, others: readon
   );
 }
 
+function hasOwnPreference({ present }: Request, hop: NextHop): boolean {
+  return present?.spec?.nextHops?.find((each) => keyOf(each) === keyOf(hop))?.preference !== undefined;
+}
+
 function stays(request: Request, hop: NextHop): boolean {
   return addsHops(request) && !request.dropped("nextHops").some((key) => withoutUnitZero(key) === keyOf(hop));
 }
@@ -121,10 +128,13 @@ export function rankedHops(hops: readonly NextHop[]): Pick<RouteSpec, "nextHops"
 
 /** The value that the document gives a next hop. A value that no document gave `isInherited` from the next hops before. */
 export function hopValue(
-  { spec, previous }: Request,
+  request: Request,
   { hop, isListed }: WantedHop,
   field: "preference" | "tag",
 ): { value: number | undefined; isInherited: boolean } {
+  const { spec, previous } = request;
+  if (field === "preference" && !isListed && hasOwnPreference(request, hop))
+    return { value: undefined, isInherited: true };
   const shared = (route: RouteSpec | undefined): number | undefined =>
     field === "preference" ? route?.preference : undefined;
   const earlier = previous?.nextHops?.find((each) => keyOf(each) === keyOf(hop));

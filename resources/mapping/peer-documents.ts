@@ -5,6 +5,7 @@ import type { GroupSpec } from "../kinds/bgp-group.ts";
 import { type PeerDocument, type PeerSpec, SESSION_FIELDS, VPN_FAMILIES, type VpnFamily } from "../kinds/bgp.ts";
 import { ipVersionOf, oneOrList } from "../kinds/fields.ts";
 import { isSameSpec } from "./whole-objects.ts";
+import { refuseLostPolicies } from "./policy-chain.ts";
 
 export interface PeerModel {
   readonly peers: Capability<PeerSpec>;
@@ -29,6 +30,8 @@ export function peerDocuments(model: PeerModel): Capability<PeerDocument> {
         mapped.spec.vpnFamilies === undefined && spec.addressFamilies !== undefined ? vpnIn(present?.spec) : [];
       if (staying.length > 0 && request.exclusive === true)
         root.deviates("addressFamilies", `${staying.join(", ")} stays active; add it to addressFamilies to manage it`);
+      for (const direction of DIRECTIONS)
+        if (mapped.spec[`${direction}Chain`] !== undefined) refuseLostPolicies(request, direction);
       peers.ensure(mapped);
     },
     delete: (request) => peers.delete(asSpecs(request, model)),
@@ -46,19 +49,18 @@ function vpnIn(spec: Pick<PeerDocument, "addressFamilies"> | undefined): VpnFami
 }
 
 function asDocument(found: Found<PeerSpec>, model: PeerModel, request: ReadRequest): Found<PeerDocument> {
-  const others = (found.session?.otherFamilies ?? []).filter(({ family }) =>
-    Object.values(model.vpnNames).includes(family),
+  const vpnFilters = (found.session?.otherFamilies ?? []).flatMap((filter) =>
+    VPN_FAMILIES.filter((family) => model.vpnNames[family] === filter.family).map((family) => ({ ...filter, family })),
   );
-  const vpn = VPN_FAMILIES.filter((name) => others.some(({ family }) => family === model.vpnNames[name]));
+  const vpn = VPN_FAMILIES.filter((name) => vpnFilters.some(({ family }) => family === name));
+  const allFilters = [...(vpn.length > 0 && !found.spec.addressFamilies ? [] : (found.filters ?? [])), ...vpnFilters];
   const spec: PeerDocument = {
     ...found.spec,
     ...(vpn.length > 0 && { addressFamilies: [...(found.spec.addressFamilies ?? []), ...vpn] }),
   };
   const partial: string[] = [];
   for (const direction of DIRECTIONS) {
-    const filters = [...(vpn.length > 0 && !found.spec.addressFamilies ? [] : (found.filters ?? [])), ...others].filter(
-      (each) => each.direction === direction,
-    );
+    const filters = allFilters.filter((each) => each.direction === direction);
     const chain = filters[0]?.policies ?? [];
     if (filters.some(({ policies }) => !isSameSpec(policies, chain))) partial.push(`${direction}Policy`);
     else if (chain.length > 0 && filters.every(({ otherwise }) => otherwise !== "unknown"))
@@ -74,7 +76,7 @@ function asDocument(found: Found<PeerSpec>, model: PeerModel, request: ReadReque
     );
     return [...partial, ...inherited];
   };
-  return { ...found, spec, redundant };
+  return { ...found, spec, allFilters, redundant };
 }
 
 function asSpec({ peerAs = 0, addressFamilies, importPolicy, exportPolicy, ...rest }: PeerDocument): PeerSpec {
@@ -96,6 +98,8 @@ function asSpecs(request: ResourceRequest<PeerDocument>, model: PeerModel): Reso
   // A document from before the VPN families lists none, and must not switch them off.
   const knowsVpn = spec.group !== undefined || vpnIn(spec).length + vpnIn(previous).length > 0;
   const kept = exclusive === false ? vpnIn(present?.spec).filter((family) => !vpnIn(previous).includes(family)) : [];
+  const joined = present?.spec?.group === spec.group ? undefined : group;
+  const wanted = vpnIn(document.addressFamilies ? document : joined);
   const found = ({ spec: read, ...rest }: Partial<Found<PeerDocument>>): Partial<Found<PeerSpec>> => ({
     ...rest,
     ...(read && { spec: asSpec(read) }),
@@ -107,6 +111,7 @@ function asSpecs(request: ResourceRequest<PeerDocument>, model: PeerModel): Reso
       peerAs: spec.peerAs ?? group?.peerAs ?? existing?.spec?.peerAs ?? 0,
       inheritsAs: spec.peerAs === undefined,
       vpnFamilies: knowsVpn && document.addressFamilies ? [...new Set([...vpnIn(document), ...kept])] : undefined,
+      newVpnFamilies: wanted.filter((family) => !vpnIn(present?.spec).includes(family)),
     },
     previous: previous && asSpec(previous),
     present: present && found(present),

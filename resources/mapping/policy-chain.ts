@@ -1,7 +1,8 @@
 /** A peer's chain of import or export policies during a put. */
 import type { ResourceRequest } from "../family.ts";
-import type { PeerPolicy, PeerSpec } from "../kinds/bgp.ts";
+import type { Direction, PeerDocument, PeerPolicy, PeerSpec } from "../kinds/bgp.ts";
 import type { ConfigNode } from "./config-node.ts";
+import { allOf } from "../kinds/fields.ts";
 
 type Request = ResourceRequest<PeerSpec>;
 
@@ -91,4 +92,21 @@ function refuseOverride(request: Request, wanted: PeerPolicy, inherited: readonl
   if (lost.length === 0) return;
   const message = `the peer would no longer inherit ${wanted.direction} policy ${lost.join(", ")}`;
   request.root.refuse("UnsupportedField", wanted.field, `${message}; change its group, or give exclusive: true`);
+}
+
+/** For a field that states the whole chain. With `exclusive: false` it must name every policy that others put there. */
+export function refuseLostPolicies(
+  { root, spec, previous, present, exclusive }: ResourceRequest<Pick<PeerDocument, `${Direction}Policy`>>,
+  direction: Direction,
+): void {
+  const field = `${direction}Policy` as const;
+  if (exclusive !== false || spec[field] === undefined) return;
+  const known = [...allOf(spec[field]), ...allOf(previous?.[field])];
+  const attached = present?.allFilters?.flatMap((each) => (each.direction === direction ? each.policies : []));
+  const lost = [...new Set(attached ?? allOf(present?.spec?.[field]))].filter((name) => !known.includes(name));
+  const isUnknown = attached === undefined && present?.unreadFields?.[field] !== undefined;
+  if (lost.length === 0 && !isUnknown) return;
+  const replaced = isUnknown ? "policies that are inherited or differ by address family" : lost.join(", ");
+  const remedy = isUnknown ? "remove exclusive: false" : "list the whole chain, or remove exclusive: false";
+  root.refuse("InvalidArgument", field, `${field} would replace ${replaced}; ${remedy}`);
 }

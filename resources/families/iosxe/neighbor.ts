@@ -233,7 +233,7 @@ function unreadOf(
   };
 }
 
-export function filtersOf(neighbor: Neighbor, family: IpVersion): RouteFilter[] {
+export function filtersOf<Family extends AddressFamily>(neighbor: Neighbor, family: Family): RouteFilter<Family>[] {
   return filtersIn(neighbor.bgp, familyChain(neighbor, family), family);
 }
 

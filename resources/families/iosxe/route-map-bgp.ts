@@ -3,7 +3,13 @@ import { type Changes, type Match, plainMember, refuseOtherCommunities } from ".
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import type { PolicyStatement } from "../../kinds/policy.ts";
 import { allOf, oneOrList } from "../../kinds/fields.ts";
-import { communityListNamed, iosMember, pathListNamed, warnOfOldFormat } from "./kinds/bgp-lists.ts";
+import {
+  communityListNamed,
+  iosMember,
+  pathListNamed,
+  warnOfJointMembers,
+  warnOfOldFormat,
+} from "./kinds/bgp-lists.ts";
 import { isStandardCommunity } from "../../kinds/bgp-lists.ts";
 import { requireList } from "../../mapping/list-members.ts";
 
@@ -75,6 +81,7 @@ export function writeBgpFields(
       );
       clause.set(`${path}/delete`, true);
     }
+  for (const name of allOf(set.removeCommunityList)) warnOfJointMembers(root, name);
   const members = set.communities ?? set.addCommunities;
   if (members === undefined) return;
   refuseOtherCommunities(root, "statements", members);

@@ -111,12 +111,16 @@ export function setFamilies(
   const isInherited = holder !== levels[0];
   if (isInherited && among.every((each) => present.includes(each) === listed.includes(each))) return;
   const plain = new RegExp(`^(?:${among.map((each) => FAMILY_NAMES[each]).join("|")})/(?:unicast|signaling)$`, "u");
-  if (isExisting && holder && isInherited && unknownStatement(holder.at("family"), plain) !== undefined)
-    own.refuse(
-      "InvalidArgument",
-      "addressFamilies",
-      `families on the ${own.name} would replace the other family settings of ${levelName(holder)}; change them there`,
-    );
+  if (holder && isInherited && unknownStatement(holder.at("family"), plain) !== undefined) {
+    const replaced = `the other family settings of ${levelName(holder)}`;
+    if (isExisting)
+      own.refuse(
+        "InvalidArgument",
+        "addressFamilies",
+        `families on the ${own.name} would replace ${replaced}; change them there`,
+      );
+    else own.warn("addressFamilies", `with families of its own, the ${own.name} does not inherit ${replaced}`);
+  }
   for (const family of among) {
     const all = familyStatements(own, family);
     const existing = all.filter((each) => each.exists());

@@ -26,7 +26,7 @@ import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const openconfig: ModelFamily = {
   name: "openconfig",
-  version: 5,
+  version: 6,
   recognises: ({ module }) => /^openconfig-(interfaces|network-instance|system|vlan)$/u.test(module),
   kinds: {
     VRF: vrfCapability,
@@ -55,6 +55,7 @@ export const openconfig: ModelFamily = {
   nativeFeatures: {
     EVPN: [`${INSTANCES}/network-instance/evpn`],
     Multihoming: ["ethernet-segments/ethernet-segment"],
+    Multicast: ["pim", "igmp"].map((each) => `${INSTANCES}/network-instance/protocols/protocol/${each}`),
     MPLS: [`${INSTANCES}/network-instance/mpls`],
     TagSet: ["openconfig-routing-policy:routing-policy/defined-sets/tag-sets/tag-set"],
     NeighborSet: ["openconfig-routing-policy:routing-policy/defined-sets/neighbor-sets/neighbor-set"],

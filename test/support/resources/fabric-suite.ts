@@ -14,6 +14,8 @@ import { ResourceLab, resource } from "./lab.ts";
 import { compileSet, yanglintErrors } from "./module-set.ts";
 import { policyService } from "./samples.ts";
 import { ruleResult } from "./rule-result.ts";
+import { peerFilterTests } from "./peer-filter-tests.ts";
+import { additionTests } from "./addition-tests.ts";
 
 const EDITED = [
   "CommunityList",
@@ -52,6 +54,9 @@ export function fabricSuite(set: FamilyCase): void {
       imported = full.fork();
       imported.load(full.tree());
     });
+
+    if (set.family !== "ietf") peerFilterTests(set, () => ({ empty, full, imported }));
+    additionTests(set, () => ({ full, imported, specNamed }));
 
     test("each sample is refused or gives the expected, valid configuration", () => {
       const file = new URL(`../../golden/resources/fabric/${set.golden ?? set.title}.txt`, import.meta.url);

@@ -7,6 +7,7 @@ import { changeOf, configured } from "../../support/resources/effects.ts";
 import { fabricSamples } from "../../support/resources/fabric-samples.ts";
 import { ResourceLab, resource } from "../../support/resources/lab.ts";
 import { compileSet } from "../../support/resources/module-set.ts";
+import { ruleResult } from "../../support/resources/rule-result.ts";
 
 const schema = await compileSet(ciSet("junos"));
 const POLICY = "/configuration/policy-options/policy-statement[name='p']";
@@ -208,4 +209,13 @@ test("removing an ACL that cannot be read has an effect", async () => {
     await configured(schema, [vlan]),
   );
   expect(JSON.stringify(effects)).toContain("which may be in use, is removed");
+});
+
+test.for(["bridge-domains/domain[name='blue']/vxlan", "vxlan"])("the VNI in %s is unread, and native", async (path) => {
+  const lab = new ResourceLab(schema);
+  const instance = "/configuration/routing-instances/instance[name='edge']";
+  await lab.configure({ [`${instance}/instance-type`]: "virtual-switch", [`${instance}/${path}/vni`]: 7030 });
+  expect(lab.read("EVPNInstance").unread).toMatchObject([{ name: "VNI 7030" }]);
+  expect(ruleResult(lab, "EVPNInstance", "value.vni < 7000")).toBe("unknown");
+  expect(objectCounts([await lab.discover({ kinds: ["EVPNInstance"] })])).toMatchObject([{ native: 1 }]);
 });

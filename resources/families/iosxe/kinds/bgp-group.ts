@@ -9,7 +9,13 @@ import { addressFamily, shareFamily, vrfsOf } from "./bgp.ts";
 import { asPlain } from "../../../kinds/notation.ts";
 import { checked, obstacles } from "../../../mapping/whole-objects.ts";
 import { common } from "../../../mapping/common-value.ts";
-import { groupFamilies, readGroup, refuseUnfilteredAdditions, wantedGroups } from "../../../mapping/bgp-groups.ts";
+import {
+  groupChain,
+  groupFamilies,
+  readGroup,
+  refuseUnfilteredAdditions,
+  wantedGroups,
+} from "../../../mapping/bgp-groups.ts";
 import {
   GROUP,
   type Neighbor,
@@ -84,7 +90,7 @@ export const groupCapability: Capability<GroupSpec> = {
     }
     for (const family of before.filter((each) => !families.includes(each))) entryIn(bgp, family, spec.name).drop();
     for (const direction of DIRECTIONS) {
-      const [policy] = allOf(spec[`${direction}Policy`]);
+      const [policy] = groupChain(request, direction);
       const mapIn = (family: AddressFamily): string[] => allOf(routeMapOf(entryIn(bgp, family, spec.name), direction));
       if (policy === undefined)
         refuseUnfilteredAdditions(root, direction, {

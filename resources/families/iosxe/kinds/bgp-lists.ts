@@ -50,6 +50,13 @@ function membersIn(text: string): string[] {
     .map(plainMember);
 }
 
+/** `set comm-list delete` needs one community in each entry of a standard list. */
+export function warnOfJointMembers(root: ConfigNode, name: string): void {
+  const list = communityListNamed(root, name);
+  if (list.name.endsWith("standard") && linesOf(list).some((line) => line.split(" ").length > 2))
+    root.warn("statements", `IOS-XE may not remove communities that share an entry; give list ${name} match: any`);
+}
+
 export const communityListCapability: Capability<CommunityListSpec> = {
   read: ({ root }) => [
     ...communityLists(root)

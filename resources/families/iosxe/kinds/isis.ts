@@ -6,7 +6,7 @@ import { allInterfaces, interfaceNamed, nameOf, native } from "../native.ts";
 import { common } from "../../../mapping/common-value.ts";
 import { enableIpRouting } from "./bgp.ts";
 import { obstacles } from "../../../mapping/whole-objects.ts";
-import { joinsProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
+import { joinProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
 
 const LEVELS = { 1: "level-1", 2: "level-2-only", "1-2": "level-1-2" } as const;
 const PASSIVE = "passive-interface/interface";
@@ -54,8 +54,7 @@ export const isisCapability: Capability<IsisSpec> = {
         "the device has several IS-IS processes, or passive-interface default; use a Native resource",
       );
     enableIpRouting(request);
-    if (joinsProcess(request)) for (const net of isis.entries("net")) net.keepPresent("");
-    else {
+    if (!joinProcess(request, isis.entries("net"), [isis.at("metric-style/wide")])) {
       isis.create().for("net").at("net").only();
       isis
         .for("net")

@@ -13,7 +13,7 @@ import { asPlain } from "../../../kinds/notation.ts";
 import { checked, isSameSpec, obstacles } from "../../../mapping/whole-objects.ts";
 import { configSchema } from "../config.ts";
 import { foreignIn, userPolicies } from "../export-policies.ts";
-import { groupFamilies, readGroup, setWholeChain, wantedGroups } from "../../../mapping/bgp-groups.ts";
+import { groupChain, groupFamilies, readGroup, setWholeChain, wantedGroups } from "../../../mapping/bgp-groups.ts";
 import { named } from "../../../kinds/kind.ts";
 import { onlyInGroups } from "../system.ts";
 import { setFamilies, setReflector, setSession, statedFamilies } from "../session.ts";
@@ -54,7 +54,7 @@ export const groupCapability: Capability<GroupSpec> = {
     if (families !== undefined)
       setFamilies(levels, families, { among: ADDRESS_FAMILIES, isExisting: existing !== undefined });
     for (const direction of DIRECTIONS) {
-      const [field, chain] = [`${direction}Policy`, allOf(spec[`${direction}Policy`])];
+      const [field, chain] = [`${direction}Policy`, groupChain(request, direction)];
       if (chain.length > 0)
         setWholeChain(group.for(field).at(direction), chain, (name) => policyStatement(root.for(field), name));
     }

@@ -12,7 +12,14 @@ import { IP_VERSIONS, allOf, ipVersionOf } from "../../../kinds/fields.ts";
 import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import { peerRequest } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { guardName, needsGuard, warnOfExports, warnOfOpenEnd, warnOfNewGuard } from "../../../mapping/export-guard.ts";
+import {
+  guardName,
+  keepsGuard,
+  needsGuard,
+  warnOfExports,
+  warnOfOpenEnd,
+  warnOfNewGuard,
+} from "../../../mapping/export-guard.ts";
 import { isAddedPolicy, keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { ACCEPT_BGP, ensureGuard, foreignIn, rulesOf, userPolicies, levelsBelow } from "../export-policies.ts";
@@ -151,8 +158,7 @@ function setPolicy(levels: Levels, wanted: PeerPolicy, request: ResourceRequest<
     return chain;
   }
   const kept = keptPolicies(request, wanted, userPolicies(own, spec.vrf), true);
-  const isGuarded =
-    direction === "export" && (own[0] === guardName(spec.vrf) || (kept.length === 0 && needsGuard(request)));
+  const isGuarded = direction === "export" && (keepsGuard(request, own) || (kept.length === 0 && needsGuard(request)));
   const head = isGuarded ? [ensureGuard(root.for(field), spec.vrf)] : [];
   if (isGuarded)
     warnOfNewGuard(request, foreignIn(root, spec.vrf, [policy]), () =>
@@ -176,7 +182,7 @@ function setPolicies(levels: Levels, direction: Direction, request: ResourceRequ
   )
     return chain;
   const guard =
-    direction === "export" && (list.values()[0] === guardName(vrf) || needsGuard(request))
+    direction === "export" && (keepsGuard(request, list.values()) || needsGuard(request))
       ? ensureGuard(root, vrf)
       : undefined;
   setWholeChain(list, chain, (name) => policyStatement(root, name), guard);

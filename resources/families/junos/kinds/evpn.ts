@@ -1,5 +1,5 @@
 /** A VLAN-based instance is a MAC-VRF. A VLAN-aware one is a VLAN of the default switch, or of an existing MAC-VRF. */
-import { type Capability, type ResourceRequest, ownedNodesOnly } from "../../../family.ts";
+import { type Capability, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { DIRECTIONS } from "../../../kinds/bgp.ts";
 import { type EvpnSpec, type VtepSpec, evpnKind, vtepKind } from "../../../kinds/evpn.ts";
@@ -16,6 +16,7 @@ import { unreadIfAbsent } from "../../../mapping/unread-fields.ts";
 
 const SWITCH = "configuration/switch-options";
 const SOURCE = "vtep-source-interface/interface-name";
+const DOMAINS = "bridge-domains";
 const RD = "route-distinguisher/rd-type";
 const ROUTES = "protocols/evpn/ip-prefix-routes";
 const SYMMETRIC = "protocols/evpn/irb-symmetric-routing";
@@ -95,13 +96,23 @@ function vniTarget(instance: ConfigNode, vni: number): ConfigNode {
   return instance.at("protocols/evpn/vni-options/vni", vni);
 }
 
-function vniLeafs(root: ConfigNode): { readonly holder: ConfigNode; readonly leaf: ConfigNode }[] {
+interface VniLeaf {
+  readonly holder: ConfigNode;
+  readonly leaf: ConfigNode;
+}
+
+/** Also those that no EVPNInstance expresses: of bridge domains, of a whole instance, and from apply-groups. */
+function vniLeafs(root: ConfigNode): VniLeaf[] {
+  const withGroups = (node: ConfigNode): ConfigNode[] => [node, ...inGroups(root, node)];
   return instancesWithInherited(root)
     .flatMap(({ node }) => [
-      ...[node.at("vlans"), ...inGroups(root, node.at("vlans"))]
-        .flatMap((each) => each.entries("vlan"))
-        .map((holder) => ({ holder, leaf: holder.at("vxlan/vni") })),
-      { holder: node, leaf: node.at(`${ROUTES}/vni`) },
+      ...[
+        ...withGroups(node.at("vlans")).flatMap((each) => each.entries("vlan")),
+        ...(node.supports(DOMAINS) ? withGroups(node.at(DOMAINS)) : []).flatMap((each) => each.entries("domain")),
+      ].map((holder) => ({ holder, leaf: holder.at("vxlan/vni") })),
+      ...withGroups(node).flatMap((holder) =>
+        ["vxlan", ROUTES].map((each) => ({ holder, leaf: holder.at(`${each}/vni`) })),
+      ),
     ])
     .filter(({ leaf }) => leaf.exists());
 }
@@ -111,7 +122,12 @@ export const evpnCapability: Capability<EvpnSpec> = {
     const known = new Set(allVlans(root).map(({ text }) => text));
     return vniLeafs(root).map(({ holder, leaf }) => {
       const vni = leaf.number("") ?? 0;
+      const unread = (reason: string, node = holder): Unread => ({ name: `VNI ${String(vni)}`, nodes: [node], reason });
+      if (holder.name === "domain") return unread("it is in a bridge domain");
       if (holder.name !== "vlan") {
+        if (holder.text !== root.at(INSTANCE, holder.key).text)
+          return unread("it is not set in a routing instance", leaf);
+        if (leaf.path.at(-2)?.name === "vxlan") return unread("its instance has no VLAN list", holder.at("vxlan"));
         const isVxlan =
           holder.value(`${ROUTES}/encapsulation`) === "vxlan" && (holder.number(`${SYMMETRIC}/vni`) ?? vni) === vni;
         return checked(
@@ -123,7 +139,7 @@ export const evpnCapability: Capability<EvpnSpec> = {
       }
       return known.has(holder.text) && holder.number("vlan-id") !== undefined
         ? readBridged(root, holder, vni)
-        : { name: `VNI ${String(vni)}`, nodes: [holder], reason: "its VLAN cannot be read" };
+        : unread("its VLAN cannot be read");
     });
   },
   ensure(request) {

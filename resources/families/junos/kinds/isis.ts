@@ -5,7 +5,7 @@ import { type IsisInterface, type IsisSpec, levelNumbers } from "../../../kinds/
 import { type Read, inGroups, inheritedFrom, resourceName, unitName } from "../reading.ts";
 import { instancesWithInherited } from "../system.ts";
 import { obstacles } from "../../../mapping/whole-objects.ts";
-import { joinsProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
+import { joinProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
 import { unitOf } from "../network.ts";
 
 const ISIS = "protocols/isis";
@@ -33,8 +33,8 @@ export const isisCapability: Capability<IsisSpec> = {
     if (isis.exists("disable"))
       root.refuse("InvalidArgument", "interfaces", "IS-IS is disabled; delete its disable first");
     const loopback = unitOf(root.for("net"), "lo0");
-    if (joinsProcess(request)) for (const net of loopback.entries(NETS)) net.keepPresent("");
-    else {
+    const styles = isis.entries("level").map((each) => each.at("wide-metrics-only"));
+    if (!joinProcess(request, loopback.entries(NETS), styles)) {
       loopback.at(NETS).only();
       loopback
         .at(

@@ -75,6 +75,15 @@ function routeEntry({ root, spec: { vrf, prefix } }: ResourceRequest<RouteSpec>)
   return tables.map(routeIn).find((route) => route.exists()) ?? routeIn(tables[0]);
 }
 
+function defaultTag(
+  { root, spec: { vrf, prefix } }: ResourceRequest<RouteSpec>,
+  route: ConfigNode,
+): number | undefined {
+  return tablesOf({ node: routingInstance(root, vrf), vrf }, ipVersionOf(prefix))
+    .find(({ text }) => route.text.startsWith(`${text}/`))
+    ?.number(`defaults/${TAG}`);
+}
+
 function isAddress(hop: string): boolean {
   return /^[\d.]+$|^[\da-f:.]*:[\da-f.]*$/iu.test(hop) && !/^ae\d+:/u.test(hop);
 }
@@ -97,7 +106,7 @@ function readRoute(root: ConfigNode, table: ConfigNode, route: ConfigNode, vrf: 
   const nextHops = hopsOf(route).map(({ hop, node }) => ({
     ...hop,
     preference: node.number("preference"),
-    tag: node.number("tag") ?? route.number(TAG),
+    tag: node.number("tag") ?? route.number(TAG) ?? table.number(`defaults/${TAG}`),
   }));
   const other =
     OTHER_TARGETS.find((each) => route.exists(each)) ?? OTHER_HOPS.find((each) => keysOf(route, each).length > 0);
@@ -126,6 +135,7 @@ function readRoute(root: ConfigNode, table: ConfigNode, route: ConfigNode, vrf: 
 /** A next hop with both an address and an interface, or with settings of its own, is a qualified one. */
 function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): void {
   const edit = editHops(request, { now: hopsOf(route), before: request.present?.nodes?.flatMap(hopsOf) ?? [] });
+  const inheritedTag = route.number(TAG) ?? defaultTag(request, route);
   const stated = new Set(edit.wanted.flatMap(({ node, isListed }) => (isListed ? [] : node?.text)));
   for (const { hop, was } of edit.wanted.filter(({ isListed }) => isListed)) {
     const { address, interface: port } = hop;
@@ -133,8 +143,11 @@ function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): vo
     const qualified = route.at(QUALIFIED, route.spelledKey(QUALIFIED, key, plainHop));
     const unit = address === undefined || port === undefined ? undefined : unitName(port);
     const hasSettings = was?.children().some(({ name }) => name !== "name" && name !== "interface") === true;
-    const tag = hop.tag === route.number(TAG) && !qualified.exists("tag") ? undefined : hop.tag;
-    if (tag !== hop.tag) route.at("tag").item().set("metric-value", hop.tag);
+    const tag = hop.tag === inheritedTag && !qualified.exists("tag") ? undefined : hop.tag;
+    if (tag !== hop.tag && route.exists(TAG)) {
+      if (keepsOtherHops(request)) route.share(TAG, hop.tag);
+      else route.at("tag").item().set("metric-value", hop.tag);
+    }
     if ((unit ?? tag ?? hop.preference) === undefined && !hasSettings && !qualified.exists()) {
       const text = route.spelledKey("next-hop", key, plainHop);
       route.item("next-hop", text).set("next-hop", text);

@@ -17,7 +17,13 @@ import {
 import { allOf } from "../../../kinds/fields.ts";
 import { bgpOf, bgpProtocol, familyEntry, globalFamilies, isFamilyOn, unreadProcesses } from "./bgp.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
-import { groupFamilies, readGroup, refuseUnfilteredAdditions, wantedGroups } from "../../../mapping/bgp-groups.ts";
+import {
+  groupChain,
+  groupFamilies,
+  readGroup,
+  refuseUnfilteredAdditions,
+  wantedGroups,
+} from "../../../mapping/bgp-groups.ts";
 import { helper } from "../found.ts";
 import { isEos, networkInstance, routingInstances } from "../network.ts";
 import { ownedEntry } from "../entries.ts";
@@ -72,7 +78,7 @@ export const groupCapability: Capability<GroupSpec> = {
     const families = listed ?? before;
     const added = families.filter((each) => !before.includes(each));
     for (const direction of DIRECTIONS) {
-      const chain = allOf(spec[`${direction}Policy`]);
+      const chain = groupChain(request, direction);
       if (chain.length > 0) setChains(root, group, families, { direction, chain });
       else if (existing === undefined) for (const family of families) acceptIn(root, group, family, direction);
       else if (added.length > 0)

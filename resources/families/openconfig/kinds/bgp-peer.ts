@@ -95,7 +95,7 @@ export const peerCapability: Capability<PeerSpec> = {
     if (spec.group !== undefined) levels[1]?.for("group").require(`BGP group ${spec.group}`, "config/peer-group-name");
     if (spec.vpnFamilies !== undefined) activate(global, [peer, ...levels.slice(1)], VPN_FAMILIES, spec.vpnFamilies);
     if (spec.vpnFamilies?.length && (existing ?? spec.group) === undefined) sendCommunities(peer);
-    refuseUnfilteredFamilies(request, (version) => filtersOf(session, version));
+    refuseUnfilteredFamilies(request, (family) => filtersOf(session, FAMILY_NAMES[family]));
     setFamilies(session, request);
     const versions = spec.addressFamilies ?? filteredFamilies(session, true);
     for (const direction of DIRECTIONS) {

@@ -5,7 +5,7 @@ import type { Scalar } from "../../../mapping/location.ts";
 import { allProtocols, protocolsIn } from "../protocols.ts";
 import { flag, helper } from "../found.ts";
 import { networkInstance } from "../network.ts";
-import { joinsProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
+import { joinProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
 import { ownedEntry, sharedEntry } from "../entries.ts";
 import { referToInterface, referredInterface, requireInterface } from "../references.ts";
 import { withoutUnitZero } from "../../../kinds/routing.ts";
@@ -24,6 +24,11 @@ function family(parent: ConfigNode, name: "IPV4" | "IPV6"): ConfigNode {
 
 function isOn(entry: ConfigNode): boolean {
   return entry.exists() && entry.value("config/enabled") !== "false";
+}
+
+/** The levels of the process that an interface does not disable. */
+function levelsOn(entry: ConfigNode, level: IsisLevel | undefined): number[] {
+  return levelNumbers(level).filter((each) => entry.at("levels/level", each).value("config/enabled") !== "false");
 }
 
 /** An entry that is on without its `enabled` leaf stays so. */
@@ -60,8 +65,11 @@ export const isisCapability: Capability<IsisSpec> = {
       name: first?.keys[1] ?? "DEFAULT",
     }).at("isis");
     const [global, level] = [isis.at("global"), spec.level ?? levelOf(isis)];
-    if (joinsProcess(request)) for (const net of global.entries("config/net")) net.keepPresent("");
-    else {
+    const styles = isis
+      .entries("levels/level")
+      .filter(isOn)
+      .flatMap((each) => [STYLE, "config/level-number", "config/enabled"].map((leaf) => each.at(leaf)));
+    if (!joinProcess(request, global.entries("config/net"), styles)) {
       global
         .for("net")
         .at("config/net")
@@ -119,7 +127,7 @@ function setInterface(
   helper(entry, "config/enabled", true, !isOn(entry));
   entry.set("config/passive", passive);
   if (pointToPoint !== undefined) entry.set("config/circuit-type", pointToPoint ? "POINT_TO_POINT" : "BROADCAST");
-  for (const number of levelNumbers(level)) {
+  for (const number of levelsOn(entry, level)) {
     if (present !== undefined && metric === undefined && !isOn(entry.at("levels/level", number))) continue;
     const own = enable(entry, "levels/level", { "level-number": number });
     if (metric !== undefined) enableFamily(own, "IPV4").setExplicitly("config/metric", metric);
@@ -139,7 +147,7 @@ function readProcess(protocol: ConfigNode): Found<IsisSpec> | Unread {
       pointToPoint: entry.exists("config/circuit-type")
         ? entry.value("config/circuit-type") === "POINT_TO_POINT"
         : undefined,
-      metrics: levelNumbers(level)
+      metrics: levelsOn(entry, level)
         .map((each) => family(entry.at("levels/level", each), "IPV4").at("config/metric"))
         .map((leaf) => (leaf.isDefault ? undefined : leaf.number(""))),
     }));

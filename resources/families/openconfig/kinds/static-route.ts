@@ -69,7 +69,8 @@ export const routeCapability: Capability<RouteSpec> = {
     const edit = editHops(request, { now, before, discard: { address: DROP } });
     const tag = common(edit.wanted.map(({ hop, isListed }) => (isListed ? hop.tag : route.number(TAG))));
     if (tag === undefined) refuseHopFields(request, "tag");
-    route.set(TAG, tag, "nextHops");
+    else if (keepsOtherHops(request)) parent.share(TAG, tag);
+    else parent.set(TAG, tag);
     const taken = new Set([...now, ...before].map(({ node }) => node.key));
     const stated = edit.wanted.map((wanted) => {
       const { hop, node, was, isListed } = wanted;

@@ -20,6 +20,7 @@ import { POLICY } from "./routing-policy.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import { foreignIn, openPolicy } from "../export-policies.ts";
 import {
+  groupChain,
   groupFamilies,
   readGroup,
   refuseUnfilteredAdditions,
@@ -74,7 +75,7 @@ export const groupCapability: Capability<GroupSpec> = {
       some.some((each) => families.includes(each)),
     );
     for (const direction of DIRECTIONS) {
-      const [field, chain] = [`${direction}Policy`, allOf(spec[`${direction}Policy`])];
+      const [field, chain] = [`${direction}Policy`, groupChain(request, direction)];
       const chainsOf = (some: readonly AddressFamily[]): string[][] =>
         some.length === 0 ? [] : policyLists(group, some, direction).map((list) => list.values());
       if (chain.length > 0)

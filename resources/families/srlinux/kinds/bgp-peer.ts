@@ -16,7 +16,14 @@ import { IP_VERSIONS, type IpVersion, allOf } from "../../../kinds/fields.ts";
 import { type PeerRequest, peerRequest, refuseUnfilteredFamilies } from "../../../mapping/bgp-families.ts";
 import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { guardName, needsGuard, warnOfExports, warnOfOpenEnd, warnOfNewGuard } from "../../../mapping/export-guard.ts";
+import {
+  guardName,
+  keepsGuard,
+  needsGuard,
+  warnOfExports,
+  warnOfOpenEnd,
+  warnOfNewGuard,
+} from "../../../mapping/export-guard.ts";
 import { keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { ensureGuard, foreignIn, isOpen, openPolicy, rulesOf, takesGuard } from "../export-policies.ts";
@@ -65,7 +72,7 @@ export const peerCapability: Capability<PeerSpec> = {
     );
     setEnabled(levels, spec, existing !== undefined);
     setFamilies(levels, request);
-    refuseUnfilteredFamilies(request, (family) => filtersOf(neighbor, spec.peerAs, family));
+    refuseUnfilteredFamilies(request, (family) => filtersOf(neighbor, spec.peerAs, FAMILY_NAMES[family]));
     const versions = spec.addressFamilies ?? activeFamilies(levels);
     const vpn = (spec.vpnFamilies ?? []).map((each) => FAMILY_NAMES[each]);
     for (const direction of DIRECTIONS) {
@@ -120,7 +127,7 @@ function setPolicy(
   const kept = keptPolicies(request, wanted, isInherited ? [] : policies, holder.value(list) === undefined);
   const isGuarded =
     direction === "export" &&
-    ((!isInherited && chain[0] === guardName(vrf)) ||
+    ((!isInherited && keepsGuard(request, chain)) ||
       (takesGuard(root) &&
         version !== undefined &&
         kept.length === 0 &&
@@ -196,7 +203,7 @@ function setPolicies(
   if (isInherited && isSameSpec(policiesOf(neighbor, family, direction), chain)) return;
   const list = (isInherited ? peer : owner).for(`${direction}Policy`).at(`${direction}-policy`);
   const isGuarded =
-    direction === "export" && (list.values()[0] === guardName(vrf) || (takesGuard(root) && needsGuard(request)));
+    direction === "export" && (keepsGuard(request, list.values()) || (takesGuard(root) && needsGuard(request)));
   setWholeChain(list, chain, (name) => root.at(POLICY, name), isGuarded ? ensureGuard(root, vrf) : undefined);
   if (direction === "export" && family?.startsWith("ipv") === true)
     warnOfExports(root, chain, foreignIn(root, vrf, chain), isGuarded);

@@ -3,7 +3,7 @@ import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { INSTANCE, networkInstance, referredName, subinterfaceName, subinterfaceOf, vrfOf } from "../network.ts";
 import { ISIS_LEVELS, type IsisLevel, type IsisSpec, levelNumbers } from "../../../kinds/isis.ts";
 import { adminState, isEnabled } from "../values.ts";
-import { joinsProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
+import { joinProcess, otherIsis, readIsis } from "../../../mapping/fabric-objects.ts";
 const ISIS = "protocols/isis/instance";
 const LEVELS = { 1: "L1", 2: "L2", "1-2": "L1L2" } as const;
 
@@ -15,6 +15,13 @@ function levelsOn(entry: ConfigNode, level: IsisLevel | undefined): ConfigNode[]
   return levelNumbers(level)
     .map((each) => entry.at("level", each))
     .filter((each) => each.value("disable") !== "true");
+}
+
+/** The nodes that make an interface passive: itself, or all of its levels, or both. */
+function passiveHolders(entry: ConfigNode, level: IsisLevel | undefined): ConfigNode[] {
+  return [[entry], levelsOn(entry, level)]
+    .filter((nodes) => nodes.every((each) => each.value("passive") === "true"))
+    .flat();
 }
 
 export const isisCapability: Capability<IsisSpec> = {
@@ -34,9 +41,7 @@ export const isisCapability: Capability<IsisSpec> = {
     const [isis = instance.at(ISIS, "tenure"), second] = instance.entries(ISIS);
     if (second !== undefined || isis.value("admin-state") === "disable")
       root.refuse("InvalidArgument", "net", "IS-IS is disabled or has several instances; use a Native resource");
-    if (joinsProcess(request))
-      for (const node of [isis.at("admin-state"), ...isis.entries("net")]) node.keepPresent("");
-    else {
+    if (!joinProcess(request, isis.entries("net"), [isis.at("admin-state")])) {
       isis.create().set("admin-state", "enable");
       isis
         .for("net")
@@ -55,7 +60,8 @@ export const isisCapability: Capability<IsisSpec> = {
         .create()
         .item();
       if (entry.exists("admin-state")) entry.set("admin-state", "enable");
-      entry.set("passive", passive);
+      const holders = passiveHolders(entry, spec.level ?? levelOf(isis));
+      for (const holder of holders.length > 0 ? holders : [entry]) holder.set("passive", passive);
       if (pointToPoint !== undefined) entry.set("circuit-type", pointToPoint ? "point-to-point" : "broadcast");
       for (const level of levelsOn(entry, spec.level ?? levelOf(isis))) level.set("metric", metric);
     }
@@ -70,7 +76,7 @@ function readProcess(isis: ConfigNode): Found<IsisSpec> | Unread {
     .filter(isEnabled)
     .map((entry) => ({
       name: referredName(entry),
-      passive: entry.value("passive") === "true",
+      passive: passiveHolders(entry, level).length > 0,
       pointToPoint: entry.exists("circuit-type") ? entry.value("circuit-type") === "point-to-point" : undefined,
       metrics: levelsOn(entry, level).map((each) => each.number("metric")),
     }));

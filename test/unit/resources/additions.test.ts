@@ -1,0 +1,57 @@
+/** A document that adds to an existing object changes nothing else, when it is put or removed. */
+import { expect, test } from "vitest";
+import { ciSet } from "../../support/resources/ci-sets.ts";
+import { changesOf } from "../../support/resources/edits/trial.ts";
+import { ResourceLab, resource } from "../../support/resources/lab.ts";
+import { compileSet } from "../../support/resources/module-set.ts";
+
+const junos = await compileSet(ciSet("junos"));
+const PORT = "/configuration/interfaces/interface[name='et-0/0/1']";
+const TERM = "/configuration/policy-options/policy-statement[name='p']/term[name='a']/from";
+const native = (subtrees: object[], more?: object): object => resource("Native", "own", { subtrees }, more);
+const other = { path: "/configuration/interfaces/interface[name='et-0/0/9']", value: { mtu: 9000 } };
+
+test.for([
+  ["a port", { [`${PORT}/unit[name='0']/description`]: "core" }, { path: PORT, value: { mtu: 9000 } }],
+  ["an empty entry", { [PORT]: undefined }, { path: PORT, value: { mtu: 9000 } }],
+  [
+    "a leaf-list",
+    { [`${TERM}/protocol[.='bgp']`]: undefined },
+    { path: TERM.replace("/from", ""), value: { from: { protocol: ["static"] } } },
+  ],
+])("a Native resource that added to %s leaves it as it was", async ([, given, subtree]) => {
+  const start = new ResourceLab(junos);
+  await start.configure(given);
+  for (const edit of [native([other, subtree]), native([other]), native([other], { exclusive: true })]) {
+    const lab = start.fork();
+    await lab.put([native([other, subtree])]);
+    await lab.put([edit]);
+    lab.remove("own");
+    expect(lab.text()).toBe(start.text());
+  }
+});
+
+test("a Native resource removes an entry whole if it stated all of it", async () => {
+  const lab = new ResourceLab(junos);
+  await lab.configure({ [`${TERM}/protocol[.='bgp']`]: undefined });
+  await lab.put([native([{ path: TERM.replace("/from", ""), value: { from: { protocol: ["bgp"] } } }])]);
+  const running = lab.fork();
+  await running.configure({ [TERM.replace("from", "then/metric/metric")]: 5 });
+  lab.acceptDrift(running);
+  lab.remove("own");
+  expect(lab.text()).not.toContain("term");
+});
+
+test.for(["defaults", "route[name='10.0.0.0/8']"])("a Junos next hop has the tag of %s, and leaves it", async (at) => {
+  const [start, table] = [new ResourceLab(junos), "/configuration/routing-options/static"];
+  await start.configure({
+    [`${table}/route[name='10.0.0.0/8']/next-hop[.='192.0.2.1']`]: undefined,
+    [`${table}/${at}/tag/metric-value`]: 100,
+  });
+  expect([...start.read("StaticRoute").found.values()][0].spec.nextHops).toMatchObject([{ tag: 100 }]);
+  const [lab, nextHops] = [start.fork(), [{ address: "192.0.2.2", tag: 100 }]];
+  await lab.put([resource("StaticRoute", "own", { prefix: "10.0.0.0/8", nextHops }, { exclusive: false })]);
+  expect(lab.text()).not.toContain("qualified");
+  lab.remove("own");
+  expect(changesOf(start, lab)).toEqual([]);
+});
