@@ -28,10 +28,18 @@ export async function plainForm(stored: Uint8Array, digest: Digest): Promise<Uin
 
 async function decompressed(stored: Uint8Array): Promise<Uint8Array | undefined> {
   try {
-    return stored.byteLength <= INLINE_BYTES.compressed ? gunzipSync(stored) : await promisify(gunzip)(stored, POOLED);
+    return stored.byteLength <= INLINE_BYTES.compressed
+      ? gunzipSync(stored, { chunkSize: chunkSizeOf(stored) })
+      : await promisify(gunzip)(stored, POOLED);
   } catch (error) {
     if (error instanceof Error && "code" in error && /^Z_(?:DATA|BUF)_ERROR$/u.test(String(error.code)))
       return undefined;
     throw error;
   }
+}
+
+/** One chunk needs no copy. A gzip stream ends with its plain size, which may be damaged. */
+function chunkSizeOf({ buffer, byteOffset, byteLength }: Uint8Array): number {
+  const size = byteLength < 4 ? 0 : new DataView(buffer, byteOffset).getUint32(byteLength - 4, true);
+  return Math.min(Math.max(size + 1, MIN_BYTES), POOLED.chunkSize);
 }

@@ -23,7 +23,8 @@ export function overlayDocuments(stored: DocumentStore): DocumentStore {
       return digests;
     },
     get,
-    getText: async (digest) => Buffer.from(await get(digest)).toString("utf8"),
+    getText: async (digest) =>
+      added.has(digest) ? Buffer.from(await get(digest)).toString("utf8") : stored.getText(digest),
     has: async (digest) => added.has(digest) || (await stored.has(digest)),
     list: (prefix) => stored.list(prefix),
     removeIfOlder: () => Promise.resolve("kept"),

@@ -34,6 +34,7 @@ import type {
   SnapshotServices,
 } from "./snapshot-documents.ts";
 import { columnsOfSnapshot } from "./snapshot-nodes.ts";
+import { overlapped } from "./overlapped.ts";
 
 export interface LoadedSnapshot {
   readonly manifest: SnapshotManifest;
@@ -67,14 +68,9 @@ export async function loadSnapshot(
     await take(changes, device);
   };
 
-  for (const { document } of manifest.devices) {
-    const device = await readFormat<SnapshotDevice>(
-      read,
-      document,
-      manifest.deviceFormat ?? "tenure-snapshot-device/1",
-    );
-    await takeAll((overflow) => deviceChanges(device, overflow), device.device.id);
-  }
+  const format = manifest.deviceFormat ?? "tenure-snapshot-device/1";
+  const devices = overlapped(manifest.devices, ({ document }) => readFormat<SnapshotDevice>(read, document, format));
+  for await (const device of devices) await takeAll((overflow) => deviceChanges(device, overflow), device.device.id);
   const services = await readFormat<SnapshotServices>(read, manifest.services, "tenure-snapshot-services/1");
   await takeAll((overflow) => serviceChanges(services, overflow));
   const plans = await readFormat<SnapshotPlans>(read, manifest.plans, "tenure-snapshot-plans/1");

@@ -13,6 +13,7 @@ import type { SealedDocuments } from "../documents/sealed-documents.ts";
 import type { ParameterRow } from "../database/ladybug.ts";
 import type { GraphImage } from "../start/image.ts";
 import { findDigests } from "./find-digests.ts";
+import { overlapped } from "./overlapped.ts";
 
 /** What nothing needs and nobody put lately. */
 export interface Unneeded {
@@ -66,7 +67,20 @@ export async function openRetention(documents: DocumentStore, sealedDocuments: S
     return Buffer.from(buffer, byteOffset, byteLength).toString("latin1");
   }
   async function scanWaiting(): Promise<void> {
-    for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) scan(await textOf(next));
+    while (waiting.length > 0) for await (const text of overlapped(waiting.splice(0), textOf)) scan(text);
+  }
+  function* unscannedSince(time: number): Generator<Digest> {
+    for (const { name, modified } of stored.values()) {
+      if (modified < time || mentioned.has(name) || settled.has(name)) continue;
+      settled.add(name);
+      yield name;
+    }
+  }
+  function textIfReadable(digest: Digest): Promise<string> {
+    return textOf(digest).catch((error: unknown) => {
+      if (isBackendError(error)) throw error;
+      return "";
+    });
   }
 
   return {
@@ -89,13 +103,7 @@ export async function openRetention(documents: DocumentStore, sealedDocuments: S
     },
     async unneeded(than) {
       await scanWaiting();
-      for (const { name, modified } of stored.values()) {
-        if (modified < than || mentioned.has(name) || settled.has(name)) continue;
-        settled.add(name);
-        const text = await textOf(name).catch((error: unknown) => {
-          if (isBackendError(error)) throw error;
-          return "";
-        });
+      for await (const text of overlapped(unscannedSince(than), textIfReadable)) {
         if (text.includes(SNAPSHOT)) continue;
         scan(text);
         await scanWaiting();

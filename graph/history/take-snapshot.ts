@@ -29,6 +29,7 @@ import type {
   SnapshotServices,
 } from "./snapshot-documents.ts";
 import { type NodeEncoding, revisionsOfNodes, snapshotNodes } from "./snapshot-nodes.ts";
+import { overlapped } from "./overlapped.ts";
 
 export interface SnapshotInput {
   readonly image: GraphImage;
@@ -66,9 +67,11 @@ export async function takeSnapshot(input: SnapshotInput): Promise<Snapshot> {
   const named = new Set([revision]);
 
   const devices: SnapshotManifest["devices"][number][] = [];
-  for await (const document of deviceDocuments(reader, named)) {
-    devices.push({ device: document.device.id, document: await put(document) });
-  }
+  const stored = overlapped(deviceDocuments(reader, named), async (each) => ({
+    device: each.device.id,
+    document: await put(each),
+  }));
+  for await (const device of stored) devices.push(device);
   const manifest: SnapshotManifest = {
     format: "tenure-snapshot/1",
     record: input.record,
