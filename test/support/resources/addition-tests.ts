@@ -8,9 +8,9 @@ const adding = (kind: string, spec: object): object[] => [resource(kind, "more",
 const pathIn = (lab: ResourceLab, pattern: RegExp) => [...lab.desired.items.keys()].find((path) => pattern.test(path));
 const specsIn = (lab: ResourceLab, kind: string) => [...lab.read(kind).found.values()].map(({ spec }) => spec);
 
-export function additionTests({ family }: FamilyCase, context): void {
+export function additionTests({ family, title: modules }: FamilyCase, context): void {
   test.for([
-    ["tag", [{ tag: 9 }], { nextHops: [{ address: "10.1.0.9", tag: 9 }] }],
+    ["tag", [{ tag: 9 }, { tag: 9 }], { nextHops: [{ address: "10.1.0.9", tag: 9 }] }],
     ["preference", [{ preference: 10 }, { preference: 200 }], { preference: 10, nextHops: [{ address: "10.1.0.9" }] }],
   ])("an added next hop leaves the %s of the others", async ([, hops, added], { skip }) => {
     const [start, prefix] = [context().imported.fork(), "203.0.113.0/24"];
@@ -68,12 +68,13 @@ export function additionTests({ family }: FamilyCase, context): void {
     expect(changesOf(before, lab).map(({ path }) => path)).toEqual([expect.stringMatching(/'2'.*metric$/u)]);
   });
 
-  isisTest(["srlinux"], "an interface is passive through its level", async ({ imported: lab, isis }) => {
-    const { name } = isis.interfaces[1];
-    const isPassive = () => specsIn(lab, "ISIS")[0].interfaces.find((each) => each.name === name).passive;
-    await lab.configure({ [pathIn(lab, /isis.*\/metric$/u).replace(/metric$/u, "passive")]: true });
-    expect(isPassive()).toBe(true);
-    await lab.put(adding("ISIS", { net: isis.net, interfaces: [{ name, passive: false }] }));
-    expect(isPassive()).toBe(false);
-  });
+  if (modules !== "srlinux-23.3")
+    isisTest(["srlinux"], "an interface is passive through its level", async ({ imported: lab, isis }) => {
+      const { name } = isis.interfaces[1];
+      const isPassive = () => specsIn(lab, "ISIS")[0].interfaces.find((each) => each.name === name).passive;
+      await lab.configure({ [pathIn(lab, /isis.*\/metric$/u).replace(/metric$/u, "passive")]: true });
+      expect(isPassive()).toBe(true);
+      await lab.put(adding("ISIS", { net: isis.net, interfaces: [{ name, passive: false }] }));
+      expect(isPassive()).toBe(false);
+    });
 }

@@ -10,8 +10,12 @@ const address = "10.99.0.1";
 const peer = (spec: object, more?: object): object => resource("BGPPeer", "peer", { address, ...spec }, more);
 const BOTH = { addressFamilies: ["ipv4", "evpn"] };
 
-export function peerFilterTests({ family }: FamilyCase, labs: () => Record<"empty" | "full" | "imported", ResourceLab>): void {
-  const hasFamilyPolicies = family === "iosxe" || family === "openconfig";
+export function peerFilterTests(
+  { family, title }: FamilyCase,
+  labs: () => Record<"empty" | "full" | "imported", ResourceLab>,
+): void {
+  // EOS 4.28 has one policy for the session.
+  const hasFamilyPolicies = family === "iosxe" || (family === "openconfig" && title !== "eos-4.28");
 
   async function withPolicy(start = labs().imported): Promise<ResourceLab> {
     const lab = start.fork();
@@ -52,7 +56,9 @@ export function peerFilterTests({ family }: FamilyCase, labs: () => Record<"empt
         "unknown",
       );
     });
-  } else
+  }
+
+  if (family === "junos" || family === "srlinux")
     test.for([["edge"], [["edge"]]])(
       "a peer behind a guard gets no VPN family: %j",
       async ([exportPolicy], { skip }) => {
