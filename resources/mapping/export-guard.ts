@@ -3,9 +3,17 @@
  * first policy of the chain, rejects the routes that are neither BGP routes nor redistributed.
  */
 import type { ResourceRequest } from "../family.ts";
-import { type BgpSpec, type PeerPolicy, type PeerSpec, OTHER_PROTOCOLS } from "../kinds/bgp.ts";
+import {
+  type BgpSpec,
+  type PeerPolicy,
+  type PeerSpec,
+  type VpnFamily,
+  OTHER_PROTOCOLS,
+  VPN_FAMILIES,
+} from "../kinds/bgp.ts";
 import type { ConfigNode } from "./config-node.ts";
 import { isAddedPolicy } from "./policy-chain.ts";
+import type { GroupSpec } from "../kinds/bgp-group.ts";
 
 /** A term of a policy, or its default action. */
 export interface PolicyRule {
@@ -53,15 +61,32 @@ export function needsGuard({ spec, present, existing, isRepair }: ResourceReques
 }
 
 /** A guard would reject the device's own VPN routes, and deleting it would advertise more unicast routes. */
+function refuseBehindGuard(root: ConfigNode, peer: string, family: VpnFamily): void {
+  root.refuse(
+    "InvalidArgument",
+    "addressFamilies",
+    `the export guard of peer ${peer} would reject the device's own ${family} routes; use another peer for ${family}, or remove this one first`,
+  );
+}
+
+/** Whether the peer's own chain starts with a guard. Such a peer is refused a new VPN family. */
 export function keepsGuard({ root, spec }: ResourceRequest<PeerSpec>, chain: readonly string[]): boolean {
-  const [guard, family] = [guardName(spec.vrf), spec.newVpnFamilies?.[0]];
-  if (chain[0] === guard && family !== undefined)
-    root.refuse(
-      "InvalidArgument",
-      "addressFamilies",
-      `${guard} in the peer's export chain would reject the device's own ${family} routes; use another peer for ${family}, or remove this one first`,
-    );
-  return chain[0] === guard;
+  const [isGuarded, family] = [chain[0] === guardName(spec.vrf), spec.newVpnFamilies?.[0]];
+  if (isGuarded && family !== undefined) refuseBehindGuard(root, spec.address, family);
+  return isGuarded;
+}
+
+/** `heirsOf` gives the members that inherit a family; `list` names their export chain. */
+export function refuseGuardedMembers(
+  { root, spec, present }: ResourceRequest<GroupSpec>,
+  list: string,
+  heirsOf: (family: VpnFamily) => readonly ConfigNode[],
+): void {
+  for (const family of VPN_FAMILIES) {
+    if (!spec.addressFamilies?.includes(family) || present?.spec?.addressFamilies?.includes(family)) continue;
+    const guarded = heirsOf(family).find((peer) => peer.values(list)[0] === guardName(spec.vrf));
+    if (guarded !== undefined) refuseBehindGuard(root, guarded.key, family);
+  }
 }
 
 /** `foreign` is the result of `foreignProtocols` for the chain behind the guard, if there is one. */

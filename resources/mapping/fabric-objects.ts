@@ -59,7 +59,7 @@ export function refuseUsedVni(
  * True for such a document, which then depends on the `nets` and on the `essentials` that its adjacencies need.
  */
 export function joinProcess(
-  { spec, existing, present, dropped, exclusive }: ResourceRequest<IsisSpec>,
+  { spec, existing, present, previous, dropped, exclusive }: ResourceRequest<IsisSpec>,
   nets: readonly ConfigNode[],
   essentials: readonly ConfigNode[],
 ): boolean {
@@ -68,7 +68,7 @@ export function joinProcess(
     existing !== undefined &&
     exclusive !== true &&
     (present?.spec === undefined
-      ? nets.some(({ key }) => key.toLowerCase() === spec.net.toLowerCase())
+      ? (previous ?? spec).net === spec.net && nets.some(({ key }) => key.toLowerCase() === spec.net.toLowerCase())
       : present.spec.net === spec.net && present.spec.interfaces.some(({ name }) => !own.has(name)));
   if (joins) for (const node of [...nets, ...essentials]) node.keepPresent("");
   return joins;

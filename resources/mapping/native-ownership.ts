@@ -6,25 +6,45 @@ export interface StatedNode {
   readonly node: ConfigNode;
   /** Undefined for a list entry or presence container. */
   readonly value?: Parameters<ConfigNode["set"]>[1];
-  /** The document states something below it. */
-  readonly hasContent?: boolean;
 }
 
 export function ownStated(stated: readonly StatedNode[], isExclusive: boolean): void {
   const known = new Set(stated.map(({ node, value }) => identityOf(node, value)));
-  for (const { node, value, hasContent } of stated) {
+  const changed = changedAncestors(stated);
+  const isAddedTo = (node: ConfigNode): boolean => node.isUnowned && changed.has(node.text);
+  for (const { node, value } of stated) {
     if (value !== undefined) {
       if (node.schema?.kind === "leaf-list" && typeof value !== "object") node.item("", value);
       node.set("", value);
       continue;
     }
-    const unowned = unownedBelow(node);
-    const addsToEmpty = hasContent === true && node.isUnowned && unowned.length === 0;
-    if (!addsToEmpty && unowned.every((each) => known.has(identityOf(each, each.key)))) node.create().item();
+    const isWhole = [node, ...contentOf(node)].every(
+      (each) => known.has(identityOf(each, each.key)) && !isAddedTo(each),
+    );
+    if (isWhole) node.create().item();
     else if (isExclusive) node.create("subtree");
-    else if (addsToEmpty) node.share();
+    else if (isAddedTo(node)) node.share();
+    // An entry that the service already owns whole keeps that scope.
     else node.create();
   }
+}
+
+/** The paths above the nodes that the document adds or changes, or that already have an owner. */
+function changedAncestors(stated: readonly StatedNode[]): ReadonlySet<string> {
+  const paths = new Set(["/"]);
+  for (const { node } of stated.filter((each) => !isAdopted(each)))
+    for (let at = parentPathText(node.text); !paths.has(at); at = parentPathText(at)) paths.add(at);
+  return paths;
+}
+
+function isAdopted({ node, value }: StatedNode): boolean {
+  const { schema } = node;
+  if (value === undefined || typeof value === "object") return node.isUnowned;
+  if (schema?.kind === "leaf-list")
+    return node.entries("").some((each) => each.key === String(value) && each.isUnowned);
+  return (
+    node.isUnowned && (node.value("") === String(value) || (schema?.kind === "leaf" && schema.type.kind === "empty"))
+  );
 }
 
 /** The same for a leaf-list with a value and for that entry of it. */
@@ -34,11 +54,11 @@ function identityOf(node: ConfigNode, value: StatedNode["value"]): string {
 }
 
 /** Without the nodes that no document states: keys, defaults, obsolete nodes and containers without presence. */
-function unownedBelow(node: ConfigNode): ConfigNode[] {
+function contentOf(node: ConfigNode): ConfigNode[] {
   return node.children().flatMap((child) => {
     const { schema } = child;
     if (child.isDefault || schema?.status === "obsolete" || (schema?.kind === "leaf" && schema.isKey)) return [];
-    const counts = child.isUnowned && (schema?.kind !== "container" || schema.presence);
-    return [...(counts ? [child] : []), ...unownedBelow(child)];
+    const counts = schema?.kind !== "container" || schema.presence;
+    return [...(counts ? [child] : []), ...contentOf(child)];
   });
 }

@@ -88,7 +88,7 @@ function collect(at: ConfigNode, value: NativeValue, field: string, stated: Stat
     else expect("one value");
   } else if (members === undefined || !isParentSchema(schema)) expect("a map");
   else {
-    if (schema.kind === "list" || schema.presence) stated.push({ node, hasContent: members.size > 0 });
+    if (schema.kind === "list" || schema.presence) stated.push({ node });
     for (const [name, member] of members)
       collectMember(node.for(`${field}.${name}`), name, member, `${field}.${name}`, stated);
   }

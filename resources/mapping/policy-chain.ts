@@ -43,7 +43,10 @@ export function keptPolicies(
   return kept;
 }
 
-function presentChains({ present }: Request, { direction }: PeerPolicy): (readonly string[])[] {
+function presentChains(
+  { present }: Pick<ResourceRequest<unknown>, "present">,
+  { direction }: Pick<PeerPolicy, "direction">,
+): (readonly string[])[] {
   const filters = [...(present?.filters ?? []), ...(present?.session?.otherFamilies ?? [])];
   return filters.filter((each) => each.direction === direction).map(({ policies }) => policies);
 }
@@ -102,11 +105,13 @@ export function refuseLostPolicies(
   const field = `${direction}Policy` as const;
   if (exclusive !== false || spec[field] === undefined) return;
   const known = [...allOf(spec[field]), ...allOf(previous?.[field])];
-  const attached = present?.allFilters?.flatMap((each) => (each.direction === direction ? each.policies : []));
+  const attached = present?.filters && presentChains({ present }, { direction }).flat();
   const lost = [...new Set(attached ?? allOf(present?.spec?.[field]))].filter((name) => !known.includes(name));
   const isUnknown = attached === undefined && present?.unreadFields?.[field] !== undefined;
   if (lost.length === 0 && !isUnknown) return;
-  const replaced = isUnknown ? "policies that are inherited or differ by address family" : lost.join(", ");
+  const replaced = isUnknown
+    ? "may replace policies that are inherited or differ by address family"
+    : `would replace ${lost.join(", ")}`;
   const remedy = isUnknown ? "remove exclusive: false" : "list the whole chain, or remove exclusive: false";
-  root.refuse("InvalidArgument", field, `${field} would replace ${replaced}; ${remedy}`);
+  root.refuse("InvalidArgument", field, `${field} ${replaced}; ${remedy}`);
 }

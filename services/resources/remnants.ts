@@ -42,7 +42,7 @@ export function remnantErrors(
       .filter((each) => each.kind === "BGPGroup" || !stated.has(keyOf(each)))
       .flatMap((summary): Diagnostic | [] => {
         const { kind, name } = summary;
-        const problem = remnantOf(summary, { draft, strandedEntry, read, all });
+        const problem = remnantOf(summary, { draft, change, strandedEntry, read, all });
         if (problem === undefined) return [];
         return {
           code: "conflict",
@@ -57,6 +57,7 @@ export function remnantErrors(
 
 interface Removal {
   readonly draft: DeviceDraft;
+  readonly change: DeviceChange;
   /** The problem of the first stranded entry that counts. */
   readonly strandedEntry: (counts: (entry: string) => boolean) => string | undefined;
   readonly read: Read;
@@ -64,7 +65,8 @@ interface Removal {
   readonly all: readonly ResourceSummary[];
 }
 
-function remnantOf(summary: ResourceSummary, { draft, strandedEntry, read, all }: Removal): string | undefined {
+function remnantOf(summary: ResourceSummary, removal: Removal): string | undefined {
+  const { draft, strandedEntry, read, all } = removal;
   const { kind, name } = summary;
   if (kind === "BGPGroup") return strandedPeer(draft, read, summary);
   if (kind === "EVPNInstance") return strandedPort(draft, read, summary);
@@ -79,7 +81,20 @@ function remnantOf(summary: ResourceSummary, { draft, strandedEntry, read, all }
     name,
     "",
   );
-  return strandedEntry((entry) => isAllNative || (node?.schema !== undefined && isAtOrBelow(entry, node.text)));
+  const isOwn = (entry: string): boolean =>
+    isAllNative || (node?.schema !== undefined && isAtOrBelow(entry, node.text));
+  return strandedEntry(isOwn) ?? nestedPeer(removal, isOwn);
+}
+
+/** On Junos a group holds its peers, so it stays for them without the settings that a Native resource adopted. */
+function nestedPeer({ draft, change, read }: Removal, isOwn: (entry: string) => boolean): string | undefined {
+  const lost = change.before.filter((link) => isOwned(link) && link.existedBefore && !draft.item(link.path));
+  if (lost.length === 0) return undefined;
+  const peers = rootsOf(read("BGPPeer", "before"));
+  const shrunk = pathsAndAncestors(lost.map(({ path }) => path).filter((path) => !isWithin(path, peers)));
+  const groups = new Set([...rootsOf(read("BGPGroup", "before"))].filter((each) => shrunk.has(each) && isOwn(each)));
+  const peer = [...peers].find((each) => draft.item(each) && isWithin(each, groups));
+  return peer && `${peer} inherits its settings`;
 }
 
 function readerOf(draft: DeviceDraft): Read {

@@ -57,6 +57,19 @@ export function additionTests({ family, title: modules }: FamilyCase, context): 
     expect(changesOf(imported, lab)).toEqual([]);
   });
 
+  isisTest(
+    ["junos", "iosxe", "openconfig"],
+    "an edit to the second NET deletes the first",
+    async ({ imported: lab, isis }) => {
+      await lab.put(adding("ISIS", isis));
+      const running = lab.fork();
+      await running.configure({ [pathIn(lab, /'49\.0001[\d.]+'\]$/u).replace("49.0001", "49.0002")]: undefined });
+      lab.acceptDrift(running);
+      await lab.put(adding("ISIS", { ...isis, net: isis.net.replace("49.0001", "49.0002") }));
+      expect(lab.text()).not.toContain("49.0001");
+    },
+  );
+
   isisTest(["openconfig"], "a metric enables no level", async ({ full: lab, isis }) => {
     await lab.put([resource("ISIS", "isis", { ...isis, level: "1-2" })]);
     lab.load(lab.tree());

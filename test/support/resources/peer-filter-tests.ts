@@ -71,6 +71,17 @@ export function peerFilterTests(
       },
     );
 
+  if (family === "junos" || family === "srlinux")
+    test("a group with a member behind a guard gets no VPN family", async ({ skip }) => {
+      const lab = labs().imported.fork();
+      await lab.put([peer({ group: "servers" })]);
+      lab.load(lab.tree());
+      await lab.put([peer({ group: "servers", exportPolicy: "edge" })]);
+      skip(!lab.text().includes("tenure-guard"), "the modules have no next-policy");
+      const group = resource("BGPGroup", "own", { name: "servers", ...BOTH });
+      expect(await refusalOf(lab, [group])).toContain(`export guard of peer ${address}`);
+    });
+
   if (family === "junos")
     test("a member's families do not silently replace the prefix limit of its group", async () => {
       const lab = labs().imported.fork();

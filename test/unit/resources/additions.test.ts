@@ -4,6 +4,7 @@ import { ciSet } from "../../support/resources/ci-sets.ts";
 import { changesOf } from "../../support/resources/edits/trial.ts";
 import { ResourceLab, resource } from "../../support/resources/lab.ts";
 import { compileSet } from "../../support/resources/module-set.ts";
+import { documentText } from "../../../services/discovery/document-text.ts";
 
 const junos = await compileSet(ciSet("junos"));
 const PORT = "/configuration/interfaces/interface[name='et-0/0/1']";
@@ -13,6 +14,11 @@ const other = { path: "/configuration/interfaces/interface[name='et-0/0/9']", va
 
 test.for([
   ["a port", { [`${PORT}/unit[name='0']/description`]: "core" }, { path: PORT, value: { mtu: 9000 } }],
+  [
+    "a nested empty container",
+    { [`${PORT}/unit[name='0']/family/inet`]: undefined },
+    { path: PORT, value: { unit: [{ name: 0, family: { inet: { mtu: 1400 } } }] } },
+  ],
   ["an empty entry", { [PORT]: undefined }, { path: PORT, value: { mtu: 9000 } }],
   [
     "a leaf-list",
@@ -28,6 +34,7 @@ test.for([
     await lab.put([edit]);
     lab.remove("own");
     expect(lab.text()).toBe(start.text());
+    expect([...lab.desired.items.values()].filter(({ retained }) => retained)).toEqual([]);
   }
 });
 
@@ -54,4 +61,27 @@ test.for(["defaults", "route[name='10.0.0.0/8']"])("a Junos next hop has the tag
   expect(lab.text()).not.toContain("qualified");
   lab.remove("own");
   expect(changesOf(start, lab)).toEqual([]);
+});
+
+test("a Native resource does not own whole an entry with another service's content", async () => {
+  const lab = new ResourceLab(junos);
+  await lab.put([resource("Interface", "port", { name: "et-0/0/1", description: "core" })]);
+  await lab.put([native([{ path: PORT, value: { mtu: 9000 } }])]);
+  expect(lab.desired.links.filter(({ service }) => service === "own").map(({ scope }) => scope)).toEqual([
+    "node",
+    "node",
+  ]);
+});
+
+test("an adopted Native group cannot leave its peers, but an addition to it can", async () => {
+  const [lab, group] = [new ResourceLab(junos), "/configuration/protocols/bgp/group[name='up']"];
+  await lab.configure({
+    [`${group}/import[.='(a && b)']`]: undefined,
+    [`${group}/neighbor[name='192.0.2.1']/peer-as`]: "64500",
+  });
+  await lab.put([native([{ path: group, value: { "hold-time": 30 } }])]);
+  lab.remove("own");
+  const { proved } = await lab.discover({ kinds: ["BGPGroup"] });
+  await lab.put(documentText(proved[0], "up", ["r1"]));
+  expect(() => lab.remove("up")).toThrow("inherits its settings");
 });

@@ -17,7 +17,7 @@ import { groupChain, groupFamilies, readGroup, setWholeChain, wantedGroups } fro
 import { named } from "../../../kinds/kind.ts";
 import { onlyInGroups } from "../system.ts";
 import { setFamilies, setReflector, setSession, statedFamilies } from "../session.ts";
-import { warnOfExports } from "../../../mapping/export-guard.ts";
+import { refuseGuardedMembers, warnOfExports } from "../../../mapping/export-guard.ts";
 
 const GROUP = "protocols/bgp/group";
 
@@ -50,6 +50,7 @@ export const groupCapability: Capability<GroupSpec> = {
     const peerAs = type === "internal" && !group.exists("peer-as") ? undefined : spec.peerAs;
     setSession(levels, { ...spec, peerAs }, spec.bfd === true ? configSchema.parse(providerConfig).bfd : undefined);
     setReflector(levels, root, spec);
+    refuseGuardedMembers(request, "export", () => group.entries("neighbor").filter((peer) => !peer.exists("family")));
     const families = groupFamilies(request);
     if (families !== undefined)
       setFamilies(levels, families, { among: ADDRESS_FAMILIES, isExisting: existing !== undefined });

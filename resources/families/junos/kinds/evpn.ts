@@ -60,7 +60,7 @@ export const vtepCapability: Capability<VtepSpec> = {
     )
       root.warn(
         "sourceInterface",
-        "existing MAC-VRFs keep their own vtep-source-interface; refresh their services, or change it with tenure set",
+        "existing MAC-VRFs keep their own vtep-source-interface; run tenure service refresh NAME for their services, or change it with tenure set",
       );
     const address = existing ? undefined : addressOf(root.for("sourceInterface"), spec.sourceInterface);
     if (address === undefined) return;

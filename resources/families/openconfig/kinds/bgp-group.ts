@@ -14,7 +14,6 @@ import {
   setChains,
   setSession,
 } from "../session.ts";
-import { allOf } from "../../../kinds/fields.ts";
 import { bgpOf, bgpProtocol, familyEntry, globalFamilies, isFamilyOn, unreadProcesses } from "./bgp.ts";
 import { checked } from "../../../mapping/whole-objects.ts";
 import {

@@ -29,7 +29,7 @@ import {
 } from "../../../mapping/bgp-groups.ts";
 import { isAddedPolicy } from "../../../mapping/policy-chain.ts";
 import { isBridged } from "../switchport.ts";
-import { warnOfExports } from "../../../mapping/export-guard.ts";
+import { refuseGuardedMembers, warnOfExports } from "../../../mapping/export-guard.ts";
 import { withoutUnitZero } from "../../../kinds/routing.ts";
 
 function familiesOf(group: ConfigNode, bgp: ConfigNode): AddressFamily[] {
@@ -70,6 +70,14 @@ export const groupCapability: Capability<GroupSpec> = {
     if (String(spec.holdTime) === group.defaultOf("timers/hold-time")) root.deviates("holdTime");
     const [listed, before] = [groupFamilies(request), present?.spec?.addressFamilies ?? []];
     if (listed !== undefined) activate([group, bgp], ADDRESS_FAMILIES, listed);
+    refuseGuardedMembers(request, "export-policy", (family) =>
+      bgp
+        .entries("neighbor")
+        .filter(
+          (peer) =>
+            peer.value("peer-group") === spec.name && !addressFamily(peer, FAMILY_NAMES[family]).exists("admin-state"),
+        ),
+    );
     const families = listed ?? before;
     const [hasUnicast, hasVpn] = [IP_VERSIONS, VPN_FAMILIES].map((some) =>
       some.some((each) => families.includes(each)),
