@@ -28,6 +28,8 @@ export interface CompiledProposal {
   /** Device ids touched. */
   readonly devices: List<string>;
   readonly services: readonly string[];
+  /** Present if `services` has only the first of many: lock keys that the server expands to all of them. */
+  readonly moreKeys?: readonly string[];
   readonly definitions: readonly string[];
   /** True when desired state would not change at all. */
   readonly empty: boolean;

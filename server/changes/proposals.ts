@@ -33,6 +33,7 @@ import { decryptedSubmission } from "./stored-submission.ts";
 import { redactedRefusal } from "./redacted-refusal.ts";
 import { REDACTED } from "../../services/compile/secret-parameters.ts";
 import type { PlannedInstance } from "../../plan/documents/plan-document.ts";
+import { namedServices } from "../transactions/service-locks.ts";
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
@@ -145,7 +146,7 @@ async function storeProposal(
     proposal: await context.store.documents.put(canonicalText(document)),
     body,
     devices: await storeList(context.store, proposal.devices),
-    services: services.map((write) => write.name).sort(),
+    ...namedServices(services.map((write) => write.name).sort(), body),
     definitions: [
       ...new Set([
         ...definitions.map((each) => each.name),

@@ -10,6 +10,7 @@ import { RefusedError } from "../refused-error.ts";
 import { participantOf } from "./open-transaction.ts";
 import { type ListStore, loadList } from "../../graph/documents/stored-list.ts";
 import { POLL_MS, type StepRuntime } from "../step-runtime.ts";
+import { expandedKeys } from "./service-locks.ts";
 
 type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide"> & ListStore & LossStore;
 
@@ -26,7 +27,8 @@ const REAP_EVERY_MS = 60_000;
 export function lockSteps(options: LockOptions, runtime: StepRuntime): LockActivities {
   const { store, reapEveryMs = REAP_EVERY_MS } = options;
   return {
-    async tryLocks(request) {
+    async tryLocks(listed) {
+      const request = { ...listed, keys: await expandedKeys(store, listed.keys) };
       const answer = await store.locks.request(request);
       if (answer.kind !== "granted") return undefined;
       refuseUnstable(store, request);
@@ -35,7 +37,7 @@ export function lockSteps(options: LockOptions, runtime: StepRuntime): LockActiv
 
     async acquireLocks({ devices = [], ...listed }): Promise<LockGrant> {
       const keys = [...(await loadList(store, devices)).map((device) => `device/${device}`), ...listed.keys];
-      const request = { ...listed, keys };
+      const request = { ...listed, keys: await expandedKeys(store, keys) };
       let nextReap = performance.now() + reapEveryMs;
       for (;;) {
         const answer = await store.locks.request(request);

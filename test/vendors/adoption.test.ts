@@ -61,7 +61,7 @@ for (const vendor of adoptable) {
     expect(await json<DiscoveryReport>("discover", "r1", "--out", out)).toMatchObject({ files: [] });
 
     // Each removal is a plan, and the SR Linux recording has about 4,000 VRFs.
-    const released = services.length <= 50 ? services : files.flatMap((file) => file.services.slice(0, 1));
+    const released = services.length <= 100 ? services : files.flatMap((file) => file.services.slice(0, 1));
     for (const { service } of released) await withoutOperations("remove", service, "--keep");
     const after = await json<CoverageView>("coverage");
     expect(after.total).toBe(total);

@@ -97,12 +97,13 @@ async function readPlan(run: PlanRun, source: Source): Promise<ReadPlan> {
 }
 
 export function changeSource(
-  { proposal, body, devices, services, definitions, empty }: CompiledProposal,
+  { proposal, body, devices, services, moreKeys = [], definitions, empty }: CompiledProposal,
   submission: Submission,
   { test }: PlanOptions,
 ): Extract<Source, { readonly kind: "change" }> {
   const keys = [
     ...services.map((name) => `instance/${name}`),
+    ...moreKeys,
     ...definitions.map((name) => `definition/${name}`),
     ...originLocks(submission.kind === "put" ? submission.commit : undefined),
   ];

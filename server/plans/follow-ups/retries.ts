@@ -12,6 +12,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { loadList, storeList } from "../../../graph/documents/stored-list.ts";
 import { attemptDevices } from "../../transactions/rollout/rollouts.ts";
 import { originLocks } from "../../../contract/commit.ts";
+import { namedServices } from "../../transactions/service-locks.ts";
 
 type ReopenRequest = Omit<Parameters<PlanControl["reopenPlan"]>[0], "devices"> & {
   readonly devices: readonly string[];
@@ -80,8 +81,13 @@ async function reopen(
 
 async function lockKeysOf({ read }: ServerContext, body: string): Promise<readonly string[]> {
   const { basis } = await readFormat<RevisionBody>(read, body, "tenure-revision/1");
+  const { services, moreKeys = [] } = namedServices(
+    basis.services.map(({ name }) => name),
+    body,
+  );
   return [
-    ...basis.services.map(({ name }) => `instance/${name}`),
+    ...services.map((name) => `instance/${name}`),
+    ...moreKeys,
     ...basis.definitions.map(({ name }) => `definition/${name}`),
   ];
 }
