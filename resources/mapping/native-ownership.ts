@@ -32,16 +32,18 @@ export function ownStated(stated: readonly StatedNode[], isExclusive: boolean): 
 /** The paths above the nodes that the document adds or changes, or that already have an owner. */
 function changedAncestors(stated: readonly StatedNode[]): ReadonlySet<string> {
   const paths = new Set(["/"]);
-  for (const { node } of stated.filter((each) => !isAdopted(each)))
+  const lists = new Set(stated.flatMap(({ node }) => (node.schema?.kind === "leaf-list" ? node : [])));
+  const members = [...lists].flatMap((list) => list.entries("")).filter(({ isUnowned }) => isUnowned);
+  const unownedMembers = new Set(members.map((each) => identityOf(each, each.key)));
+  for (const { node } of stated.filter((each) => !isAdopted(each, unownedMembers)))
     for (let at = parentPathText(node.text); !paths.has(at); at = parentPathText(at)) paths.add(at);
   return paths;
 }
 
-function isAdopted({ node, value }: StatedNode): boolean {
+function isAdopted({ node, value }: StatedNode, unownedMembers: ReadonlySet<string>): boolean {
   const { schema } = node;
   if (value === undefined || typeof value === "object") return node.isUnowned;
-  if (schema?.kind === "leaf-list")
-    return node.entries("").some((each) => each.key === String(value) && each.isUnowned);
+  if (schema?.kind === "leaf-list") return unownedMembers.has(identityOf(node, value));
   return (
     node.isUnowned && (node.value("") === String(value) || (schema?.kind === "leaf" && schema.type.kind === "empty"))
   );

@@ -68,6 +68,8 @@ export function peerFilterTests(
         expect(await refusalOf(lab, [peer({ ...spec, ...BOTH })])).toContain(
           "would reject the device's own evpn routes",
         );
+        lab.load(lab.tree());
+        expect(await refusalOf(lab, [peer({ peerAs: 64999, ...BOTH })])).toContain("export guard");
       },
     );
 

@@ -12,14 +12,7 @@ import { IP_VERSIONS, allOf, ipVersionOf } from "../../../kinds/fields.ts";
 import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import { peerRequest } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import {
-  guardName,
-  keepsGuard,
-  needsGuard,
-  warnOfExports,
-  warnOfOpenEnd,
-  warnOfNewGuard,
-} from "../../../mapping/export-guard.ts";
+import { keepsGuard, needsGuard, warnOfExports, warnOfOpenEnd, warnOfNewGuard } from "../../../mapping/export-guard.ts";
 import { isAddedPolicy, keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { ACCEPT_BGP, ensureGuard, foreignIn, rulesOf, userPolicies, levelsBelow } from "../export-policies.ts";
@@ -70,7 +63,7 @@ export const peerCapability: Capability<PeerSpec> = {
         : (setPolicies(levels, direction, request) ?? acceptByDefault(levels, direction, request));
       if (direction === "import" || (spec.addressFamilies ?? familiesOf(levels)).length === 0) continue;
       const policies = userPolicies(chain, spec.vrf);
-      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), chain[0] === guardName(spec.vrf));
+      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), keepsGuard(request, chain));
     }
   },
   delete: (request) => [levelsOf(request)[0]],

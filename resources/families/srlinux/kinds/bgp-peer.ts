@@ -95,7 +95,7 @@ export const peerCapability: Capability<PeerSpec> = {
       if (version === undefined || spec.exportChain !== undefined) continue;
       const chain = (spec.exportPolicy && written.at(-1)) || chainOf(levels, version, "export");
       const policies = chain.filter((name) => name !== guardName(spec.vrf));
-      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), chain[0] === guardName(spec.vrf));
+      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), keepsGuard(request, chain));
     }
   },
   delete: (request) => [bgpOf(request).for("address").at("neighbor", request.spec.address)],

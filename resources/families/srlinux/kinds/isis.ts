@@ -61,7 +61,8 @@ export const isisCapability: Capability<IsisSpec> = {
         .item();
       if (entry.exists("admin-state")) entry.set("admin-state", "enable");
       const holders = passiveHolders(entry, spec.level ?? levelOf(isis));
-      for (const holder of holders.length > 0 ? holders : [entry]) holder.set("passive", passive);
+      const isOnEntry = holders.length === 0 || (passive === true && holders[0] === entry);
+      for (const holder of isOnEntry ? [entry] : holders) holder.set("passive", passive);
       if (pointToPoint !== undefined) entry.set("circuit-type", pointToPoint ? "point-to-point" : "broadcast");
       for (const level of levelsOn(entry, spec.level ?? levelOf(isis))) level.set("metric", metric);
     }
