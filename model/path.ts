@@ -144,6 +144,13 @@ export function isWithin(text: string, paths: ReadonlySet<string>): boolean {
   return false;
 }
 
+/** Without the root. */
+export function pathsAndAncestors(paths: readonly string[]): ReadonlySet<string> {
+  const all = new Set<string>();
+  for (const path of paths) for (let at = path; at !== "/" && !all.has(at); at = parentPathText(at)) all.add(at);
+  return all;
+}
+
 /** A string that is equal exactly for equal segments, always module-qualified; the key of children maps. */
 export function segmentKey(segment: PathSegment): string {
   return formatSegment(segment, undefined);

@@ -1,7 +1,7 @@
 /** What changed instances output before, where their stored links do not tell. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { getOrCreate, grouped } from "../../model/grouped.ts";
-import { listPathText, subtreeRoots } from "../../model/path.ts";
+import { listPathText, subtreeRoots, pathsAndAncestors } from "../../model/path.ts";
 import { sameText } from "../../model/value.ts";
 import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
 import { revisionText } from "../../plan/text/revision-text.ts";
@@ -15,7 +15,6 @@ import { blocksOf, positionsOf } from "../../services/ownership/draft/placement.
 import { linkText, linkedNode } from "../../services/ownership/link-index.ts";
 import type { PutInstance } from "../../services/ownership/propose.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
-import { pathsAndAncestors } from "../../services/resources/leaving-nodes.ts";
 import { reasonsIn } from "../../services/status.ts";
 import { refusal } from "./compile-context.ts";
 import type { LastPuts, PutSources } from "./last-puts.ts";

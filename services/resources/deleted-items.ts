@@ -6,8 +6,8 @@ import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice } from "../desired-state.ts";
 import { ownedIn } from "../ownership/apply-changes.ts";
 import { carriedSettings } from "./carried-settings.ts";
-import { pathsAndAncestors } from "./leaving-nodes.ts";
 import type { MappedResource } from "./resource-yields.ts";
+import { pathsAndAncestors } from "../../model/path.ts";
 
 interface Submitted {
   /** By instance, the yields of its rules. */

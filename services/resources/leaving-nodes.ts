@@ -1,5 +1,5 @@
 /** The stored nodes that a submission takes away on a device, as far as mappings need to know. */
-import { parentPathText } from "../../model/path.ts";
+import { pathsAndAncestors } from "../../model/path.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice, ServiceLink } from "../desired-state.ts";
 import { SortedPaths } from "../ownership/sorted-paths.ts";
@@ -57,10 +57,4 @@ export function createdNodes(
   const created = new Set(links.filter(isCreation).map(({ path }) => path));
   for (const { path, service, kept } of links) if (kept === true || !services.has(service)) created.delete(path);
   return [...created];
-}
-
-export function pathsAndAncestors(paths: readonly string[]): ReadonlySet<string> {
-  const all = new Set<string>();
-  for (const path of paths) for (let at = path; at !== "/" && !all.has(at); at = parentPathText(at)) all.add(at);
-  return all;
 }

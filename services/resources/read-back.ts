@@ -1,7 +1,7 @@
 /** Reads each resource back from the result of a put. A fault in a mapping then refuses the put. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
-import { isWithin } from "../../model/path.ts";
+import { isWithin, pathsAndAncestors } from "../../model/path.ts";
 import { KINDS } from "../../resources/families.ts";
 import { valuesAt } from "../../resources/lists.ts";
 import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
@@ -12,7 +12,6 @@ import type { DeviceChange } from "../ownership/apply-changes.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import type { Explanation } from "../ownership/explanation.ts";
 import { SubmissionView } from "./desired-view.ts";
-import { pathsAndAncestors } from "./leaving-nodes.ts";
 import { lossWarnings } from "./lost-settings.ts";
 import { overrideConflicts } from "./override-conflicts.ts";
 import type { ResourceEdit } from "./resource-edit.ts";

@@ -1,6 +1,6 @@
 /** Refuses to remove a resource whose rest would mean something else, such as a filter entry without its match and action. */
 import type { Diagnostic } from "../../model/diagnostic.ts";
-import { isAtOrBelow, isWithin, parentPathText } from "../../model/path.ts";
+import { isAtOrBelow, isWithin, parentPathText, pathsAndAncestors } from "../../model/path.ts";
 import { KINDS, familyOf } from "../../resources/families.ts";
 import { valuesAt } from "../../resources/lists.ts";
 import { type Reading, readResources, subjectKey } from "../../resources/read-resources.ts";
@@ -12,12 +12,13 @@ import { NATIVE } from "../../resources/kinds/native.ts";
 import type { ResourceSummary } from "../instance-details.ts";
 import { SubmissionView } from "./desired-view.ts";
 import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
-import { pathsAndAncestors } from "./leaving-nodes.ts";
 import { resultView } from "./read-back.ts";
 import { isOwned } from "./rule-additions.ts";
 import { locate } from "../../resources/mapping/native-subtrees.ts";
 import { ConfigNode } from "../../resources/mapping/config-node.ts";
 import { newMapping } from "../../resources/mapping/mapping.ts";
+
+const PEER_KINDS = ["BGPPeer", "BGPDynamicPeer"];
 
 type Read = (kind: string, side: "before" | "after") => Reading;
 
@@ -88,13 +89,16 @@ function remnantOf(summary: ResourceSummary, removal: Removal): string | undefin
 
 /** On Junos a group holds its peers, so it stays for them without the settings that a Native resource adopted. */
 function nestedPeer({ draft, change, read }: Removal, isOwn: (entry: string) => boolean): string | undefined {
-  const lost = change.before.filter((link) => isOwned(link) && link.existedBefore && !draft.item(link.path));
+  const lost = change.before
+    .filter((link) => isOwned(link) && link.existedBefore && !draft.item(link.path))
+    .flatMap(({ path }) => (path.endsWith("/description") ? [] : path));
   if (lost.length === 0) return undefined;
-  const peers = rootsOf(read("BGPPeer", "before"));
-  const shrunk = pathsAndAncestors(lost.map(({ path }) => path).filter((path) => !isWithin(path, peers)));
+  const peers = PEER_KINDS.flatMap((kind) => entriesOf(read(kind, "before")));
+  const peerPaths = new Set(peers.map(({ text }) => text));
+  const shrunk = pathsAndAncestors(lost.filter((path) => !isWithin(path, peerPaths)));
   const groups = new Set([...rootsOf(read("BGPGroup", "before"))].filter((each) => shrunk.has(each) && isOwn(each)));
-  const peer = [...peers].find((each) => draft.item(each) && isWithin(each, groups));
-  return peer && `${peer} inherits its settings`;
+  const peer = peers.find(({ text }) => draft.item(text) && isWithin(text, groups));
+  return peer && `peer ${peer.key} inherits its settings`;
 }
 
 function readerOf(draft: DeviceDraft): Read {
@@ -108,8 +112,12 @@ function readerOf(draft: DeviceDraft): Read {
     });
 }
 
-function rootsOf({ found, unread }: Reading): ReadonlySet<string> {
-  return new Set([...found.values(), ...unread].flatMap(({ nodes }) => nodes[0]?.text ?? []));
+function entriesOf({ found, unread }: Reading): readonly ConfigNode[] {
+  return [...found.values(), ...unread].flatMap(({ nodes }) => nodes[0] ?? []);
+}
+
+function rootsOf(reading: Reading): ReadonlySet<string> {
+  return new Set(entriesOf(reading).map(({ text }) => text));
 }
 
 /** An entry that loses settings of the service, and stays only because another service owns a part of it. */
@@ -141,7 +149,7 @@ function strandedPeer(draft: DeviceDraft, read: Read, group: ResourceSummary): s
   const isMember = (spec: unknown): boolean =>
     valuesAt(spec, "group")[0] === group.name && valuesAt(spec, "vrf")[0] === group.vrf;
   // Without the group's AS number, a member can no longer be read.
-  for (const kind of ["BGPPeer", "BGPDynamicPeer"])
+  for (const kind of PEER_KINDS)
     for (const [
       key,
       {

@@ -4,8 +4,7 @@ import type { MappedResource } from "./resource-yields.ts";
 import type { ServiceLink, DesiredDevice } from "../desired-state.ts";
 import type { Yield } from "../compile/yield.ts";
 import { changedItems } from "../../codec/packed-items.ts";
-import { isWithin, parentPathText } from "../../model/path.ts";
-import { pathsAndAncestors } from "./leaving-nodes.ts";
+import { isWithin, parentPathText, pathsAndAncestors } from "../../model/path.ts";
 
 interface Stated {
   readonly replaced: ReadonlyMap<string, readonly Yield[]>;

@@ -2,7 +2,7 @@
  * `service remove --keep` and `onRemove: keep`: the service's links end and its nodes stay. Afterwards the removal of another service deletes
  * none of these nodes, just as if the service still owned them.
  */
-import { parentPathText } from "../../../model/path.ts";
+import { pathsAndAncestors } from "../../../model/path.ts";
 import type { ServiceLink } from "../../desired-state.ts";
 import type { Explanation } from "../explanation.ts";
 import { itemValue, needsNode } from "./assert-yields.ts";
@@ -48,8 +48,5 @@ function ownersOf(draft: DeviceDraft, path: string): readonly ServiceLink[] {
 }
 
 export function withAncestors(links: readonly ServiceLink[]): ReadonlySet<string> {
-  const paths = new Set<string>();
-  for (const { path } of links)
-    for (let at = path; at !== "/" && !paths.has(at); at = parentPathText(at)) paths.add(at);
-  return paths;
+  return pathsAndAncestors(links.map(({ path }) => path));
 }
