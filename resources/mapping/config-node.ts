@@ -51,6 +51,12 @@ export class ConfigNode {
     return new ConfigNode(this.#mapping, at, this.#field);
   }
 
+  /** The entry of this leaf-list with that value. An invalid value is reported when it is written. */
+  member(value: Scalar): ConfigNode {
+    const item = this.#item(value);
+    return "text" in item ? this.#node(item) : this;
+  }
+
   /** The first of these descendants that the device's modules have. */
   firstOf(newest: string, ...older: readonly string[]): ConfigNode {
     return this.at([newest, ...older].find((path) => this.supports(path)) ?? newest);
@@ -131,6 +137,12 @@ export class ConfigNode {
   value(path: string): string | undefined {
     const at = this.at(path).#at;
     return "text" in at ? this.#mapping.desired.get(at)?.value : undefined;
+  }
+
+  /** It has this value, in any notation of its type. */
+  equals(value: Scalar): boolean {
+    const item = this.#item(value);
+    return "text" in item && this.value("") === item.value?.text;
   }
 
   /** The leaf's value, else its default in the device's modules. An identity comes without its module. */
@@ -359,6 +371,10 @@ export class ConfigNode {
   dependOn(...paths: readonly string[]): void {
     for (const path of paths)
       if (this.exists(path)) this.#yield({ ...this.at(path).#item(undefined), relation: "depends" });
+  }
+
+  dependOnValue(path: string, value: Scalar): void {
+    this.#yield({ ...this.at(path).#item(value), relation: "depends" });
   }
 
   /** Depends on a leaf as it is, and keeps it even if the service created it. */

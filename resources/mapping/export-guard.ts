@@ -65,15 +65,21 @@ function refuseBehindGuard(root: ConfigNode, peer: string, family: VpnFamily): v
   root.refuse(
     "InvalidArgument",
     "addressFamilies",
-    `the export guard of peer ${peer} would reject the device's own ${family} routes; use another peer for ${family}, or remove this one first`,
+    `the export guard of peer ${peer} would reject the device's own ${family} routes; use another peer for ${family}, or remove peer ${peer} first`,
   );
 }
 
-/** Whether the peer's own chain starts with a guard. Such a peer is refused a new VPN family. */
-export function keepsGuard({ root, spec }: ResourceRequest<PeerSpec>, chain: readonly string[]): boolean {
-  const [isGuarded, family] = [chain[0] === guardName(spec.vrf), spec.newVpnFamilies?.[0]];
-  if (isGuarded && family !== undefined) refuseBehindGuard(root, spec.address, family);
-  return isGuarded;
+export function hasGuard(chain: readonly string[], vrf: string | undefined): boolean {
+  return chain[0] === guardName(vrf);
+}
+
+/** `chainOf` gives the present export chain that a family would get. An edit of a chain keeps its guard. */
+export function refuseGuardedPeer(
+  { root, spec }: ResourceRequest<PeerSpec>,
+  chainOf: (family: VpnFamily) => readonly string[],
+): void {
+  const family = spec.newVpnFamilies?.find((each) => hasGuard(chainOf(each), spec.vrf));
+  if (family !== undefined) refuseBehindGuard(root, spec.address, family);
 }
 
 /** `heirsOf` gives the members that inherit a family; `list` names their export chain. */
@@ -84,7 +90,7 @@ export function refuseGuardedMembers(
 ): void {
   for (const family of VPN_FAMILIES) {
     if (!spec.addressFamilies?.includes(family) || present?.spec?.addressFamilies?.includes(family)) continue;
-    const guarded = heirsOf(family).find((peer) => peer.values(list)[0] === guardName(spec.vrf));
+    const guarded = heirsOf(family).find((peer) => hasGuard(peer.values(list), spec.vrf));
     if (guarded !== undefined) refuseBehindGuard(root, guarded.key, family);
   }
 }
@@ -117,7 +123,7 @@ export function warnOfNewGuard(
   chains: () => readonly (readonly string[])[],
 ): void {
   if (present?.spec?.exportPolicy === exportPolicy || !foreign.includes(OTHER_PROTOCOLS)) return;
-  if (chains().some((chain) => chain.includes(exportPolicy) && chain[0] !== guardName(vrf)))
+  if (chains().some((chain) => chain.includes(exportPolicy) && !hasGuard(chain, vrf)))
     root.warn(
       "exportPolicy",
       `export policy ${exportPolicy} may advertise ${OTHER_PROTOCOLS} routes to other peers; this peer gets them only if BGP redistributes them`,

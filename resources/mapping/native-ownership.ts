@@ -1,6 +1,6 @@
 /** A Native resource owns an entry whole only if it states the whole entry. Otherwise its removal leaves the rest. */
 import type { ConfigNode } from "./config-node.ts";
-import { parentPathText } from "../../model/path.ts";
+import { isWithin, parentPathText, pathsAndAncestors } from "../../model/path.ts";
 
 export interface StatedNode {
   readonly node: ConfigNode;
@@ -8,51 +8,41 @@ export interface StatedNode {
   readonly value?: Parameters<ConfigNode["set"]>[1];
 }
 
+/** Needs each entry before its content. */
 export function ownStated(stated: readonly StatedNode[], isExclusive: boolean): void {
-  const known = new Set(stated.map(({ node, value }) => identityOf(node, value)));
-  const changed = changedAncestors(stated);
-  const isAddedTo = (node: ConfigNode): boolean => node.isUnowned && changed.has(node.text);
+  const known = new Set(stated.map(({ node }) => node.text));
+  const parents = ancestorsOf(stated);
+  const changed = ancestorsOf(stated.filter((each) => !isAdopted(each)));
+  // The removal deletes these existing settings. An entry must not stay behind empty: a filter term would accept everything.
+  const taken = pathsAndAncestors(
+    stated.flatMap(({ node }) => (node.isUnowned && !node.isDefault && !parents.has(node.text) ? node.text : [])),
+  );
+  const adopted = new Set<string>();
+  const isUnownedParent = (node: ConfigNode): boolean => node.isUnowned && parents.has(node.text);
   for (const { node, value } of stated) {
     if (value !== undefined) {
-      if (node.schema?.kind === "leaf-list" && typeof value !== "object") node.item("", value);
+      if (node.schema?.kind === "leaf-list") node.item();
       node.set("", value);
       continue;
     }
-    const isWhole = [node, ...contentOf(node)].every(
-      (each) => known.has(identityOf(each, each.key)) && !isAddedTo(each),
-    );
-    if (isWhole) node.create().item();
+    const nodes = [node, ...contentOf(node)];
+    const isStated = nodes.every(({ text }) => known.has(text));
+    if (isStated && taken.has(node.text)) adopted.add(node.text);
+    if (isStated && (isWithin(node.text, adopted) || !nodes.some(isUnownedParent))) node.create().item();
     else if (isExclusive) node.create("subtree");
-    else if (isAddedTo(node)) node.share();
+    else if (changed.has(node.text)) node.share();
     // An entry that the service already owns whole keeps that scope.
     else node.create();
   }
 }
 
-/** The paths above the nodes that the document adds or changes, or that already have an owner. */
-function changedAncestors(stated: readonly StatedNode[]): ReadonlySet<string> {
-  const paths = new Set(["/"]);
-  const lists = new Set(stated.flatMap(({ node }) => (node.schema?.kind === "leaf-list" ? node : [])));
-  const members = [...lists].flatMap((list) => list.entries("")).filter(({ isUnowned }) => isUnowned);
-  const unownedMembers = new Set(members.map((each) => identityOf(each, each.key)));
-  for (const { node } of stated.filter((each) => !isAdopted(each, unownedMembers)))
-    for (let at = parentPathText(node.text); !paths.has(at); at = parentPathText(at)) paths.add(at);
-  return paths;
+function ancestorsOf(stated: readonly StatedNode[]): ReadonlySet<string> {
+  return pathsAndAncestors(stated.map(({ node }) => parentPathText(node.text)));
 }
 
-function isAdopted({ node, value }: StatedNode, unownedMembers: ReadonlySet<string>): boolean {
-  const { schema } = node;
-  if (value === undefined || typeof value === "object") return node.isUnowned;
-  if (schema?.kind === "leaf-list") return unownedMembers.has(identityOf(node, value));
-  return (
-    node.isUnowned && (node.value("") === String(value) || (schema?.kind === "leaf" && schema.type.kind === "empty"))
-  );
-}
-
-/** The same for a leaf-list with a value and for that entry of it. */
-function identityOf(node: ConfigNode, value: StatedNode["value"]): string {
-  if (node.schema?.kind !== "leaf-list" || typeof value === "object") return node.text;
-  return `${parentPathText(node.text)} ${node.schema.id} ${String(value)}`;
+/** It is already so, and no service owns it. */
+function isAdopted({ node, value }: StatedNode): boolean {
+  return node.isUnowned && (value === undefined || typeof value === "object" || node.equals(value));
 }
 
 /** Without the nodes that no document states: keys, defaults, obsolete nodes and containers without presence. */

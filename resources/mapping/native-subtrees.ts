@@ -80,7 +80,7 @@ function collect(at: ConfigNode, value: NativeValue, field: string, stated: Stat
   else if (schema.kind === "leaf-list") {
     for (const each of isList(value) ? value : [value])
       if (typeof each === "object") expect("a list of values");
-      else stated.push({ node, value: each });
+      else stated.push({ node: node.member(each), value: each });
   } else if (schema.kind === "leaf") {
     if (schema.isKey) expect("only the path of the entry");
     else if (typeof value !== "object") stated.push({ node, value });

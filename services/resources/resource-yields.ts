@@ -1,8 +1,6 @@
 /** Turns one resource into yields, and the errors of its family into diagnostics with positions. */
 import { positionAt } from "../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, mapOk, ok } from "../../model/diagnostic.ts";
-import { parentPathText, segmentKey } from "../../model/path.ts";
-import { isUserOrdered } from "../../model/tree.ts";
 import { KINDS } from "../../resources/families.ts";
 import type { ModelFamily } from "../../resources/family.ts";
 import { mapResource } from "../../resources/map-resource.ts";
@@ -19,6 +17,7 @@ import type { ProviderConfig } from "../documents/document-types.ts";
 import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 import { chainText } from "../nested/chain-text.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
+import { inListedOrder } from "./listed-order.ts";
 
 export interface MappedResource {
   readonly service: string;
@@ -64,11 +63,9 @@ export function resourceYields(
   const request = { kind, spec, providerConfig, exclusive, replaced: resource.replaced };
   const start = starts.of(resource, request);
   const { origin, present, ...edit } = start;
+  const { isFilter, isOrdered } = KINDS.get(kind) ?? {};
   // A filter is replaced whole, and may not be readable without some of its nodes.
-  const remaining =
-    origin === "adopted" && KINDS.get(kind)?.isFilter !== true
-      ? objectIn(read(kind, providerConfig), kind, spec)
-      : undefined;
+  const remaining = origin === "adopted" && !isFilter ? objectIn(read(kind, providerConfig), kind, spec) : undefined;
   const existing = origin === "adopted" && remaining?.spec === undefined ? present : remaining;
   const { items, errors, staysDisabled, warnings, deviations, meanings, drops, listItems, successors } = mapResource(
     request,
@@ -79,20 +76,25 @@ export function resourceYields(
   const within = resource.chain === undefined ? "" : `in ${chainText(resource.chain.definitions)}: `;
   const results = items.map((item) => yieldOf(listItems.has(item.text) ? wholeItem(item) : item, resource, target));
   const yields = results.flatMap((each) => (each.kind === "ok" ? each.value : []));
+  const ordered = isOrdered ? inListedOrder(yields, isFilter ? undefined : view) : { yields, warnings: [] };
   const terminal = errors.flatMap((each) =>
     each.reason === "FailedPrecondition" ? [] : resourceError(resource, each),
   );
   return {
     ...{ service, resource },
     summary: { ...summary, ...(staysDisabled === true && { disabled: true }), origin },
-    yields: KINDS.get(kind)?.isOrdered === true ? inListedOrder(yields) : yields,
+    yields: ordered.yields,
     errors: terminal.length > 0 ? terminal : results.flatMap((each) => (each.kind === "error" ? each.diagnostics : [])),
     preconditions: errors.map(({ field, message }) => ({
       message: `${within}${labelOf(resource)}: ${message}`,
       field: fieldName(stepsOf(field)),
       position: positionOf(resource, field),
     })),
-    edit: { ...edit, resource, family, providerConfig, listItems, successors, drops, warnings, deviations, meanings },
+    edit: {
+      ...edit,
+      ...{ resource, family, providerConfig, listItems, successors, drops, deviations, meanings },
+      warnings: [...warnings, ...ordered.warnings],
+    },
   };
 }
 
@@ -139,24 +141,6 @@ function yieldOf(
   if (item.secretRef === undefined) return ok(made);
   const leaf = { path: item.text, isSecret: target.isSecret(item.schema) };
   return mapOk(checkedReference(item.secretRef, leaf, made.writer), () => made);
-}
-
-/** Places each entry of a user-ordered list after the previous one of the resource. */
-function inListedOrder(yields: readonly Yield[]): Yield[] {
-  const previous = new Map<string, string>();
-  const anchors = new Map<string, string | undefined>();
-  return yields.map((each) => {
-    const entry = each.path.at(-1);
-    if (entry === undefined || each.relation !== "owns" || each.absent || !isUserOrdered(each.schema)) return each;
-    const list = `${parentPathText(each.text)} ${each.schema.id}`;
-    // An entry that is yielded again keeps its position.
-    if (!anchors.has(each.text)) {
-      anchors.set(each.text, previous.get(list));
-      previous.set(list, segmentKey(entry));
-    }
-    const anchor = anchors.get(each.text);
-    return anchor === undefined ? each : { ...each, insert: { where: "after", anchor } };
-  });
 }
 
 function labelOf({ summary }: ExpandedResource): string {

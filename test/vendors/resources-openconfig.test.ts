@@ -21,6 +21,7 @@ import {
 import { diagnosticsOf } from "../support/results.ts";
 import { OPENCONFIG_SETS } from "./openconfig-sets.ts";
 import { vendorPath } from "./recordings.ts";
+import { documentText } from "../../services/discovery/document-text.ts";
 
 const process = { [`${BGP}/global/config/as`]: 65001 };
 const peer = { address: "10.1.1.2", peerAs: 65100 };
@@ -47,6 +48,23 @@ function leafsOf(node: DataSchemaNode): DataSchemaNode[] {
 }
 
 on("eos", (schema) => {
+  test.for([
+    ["PIM", "dr-priority", 5],
+    ["IGMP", "version", 2],
+  ])("%s is adopted as a Native resource", async ([protocol, leaf, value]) => {
+    const entry = `${MAIN}/protocols/protocol[identifier='openconfig-policy-types:${protocol}'][name='${protocol}']`;
+    const lab = await labWith(schema(), {
+      [`${port("Ethernet1")}/config/enabled`]: true,
+      [`${entry}/${protocol.toLowerCase()}/interfaces/interface[interface-id='Ethernet1']/config/${leaf}`]: value,
+    });
+    const [before, { proved }] = [lab.text(), await lab.discover({ kinds: ["Multicast"] })];
+    expect(proved).toHaveLength(1);
+    await lab.put(documentText(proved[0], "multicast", ["r1"]));
+    expect(lab.text()).toBe(before);
+    lab.remove("multicast");
+    expect(lab.text()).not.toContain(`${leaf} ${value}`);
+  });
+
   test("an emptied route map keeps its rejecting statement in a second put", async () => {
     const lab = await labWith(schema(), process);
     const statement = "/routing-policy/policy-definitions/policy-definition[name='p']/statements/statement[name='10']";

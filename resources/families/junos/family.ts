@@ -27,7 +27,7 @@ import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const junos: ModelFamily = {
   name: "junos",
-  version: 6,
+  version: 7,
   exportsRoutingTable: true,
   recognises: ({ module }) => /^junos-.*conf-root$/u.test(module),
   kinds: {

@@ -87,7 +87,11 @@ export function additionTests({ family, title: modules }: FamilyCase, context): 
       const isPassive = () => specsIn(lab, "ISIS")[0].interfaces.find((each) => each.name === name).passive;
       await lab.configure({ [pathIn(lab, /isis.*\/metric$/u).replace(/metric$/u, "passive")]: true });
       expect(isPassive()).toBe(true);
-      await lab.put(adding("ISIS", { net: isis.net, interfaces: [{ name, passive: false }] }));
+      const active = adding("ISIS", { net: isis.net, interfaces: [{ name, passive: false }] });
+      await lab.put(active);
       expect(isPassive()).toBe(false);
+      const before = lab.fork();
+      await lab.put(active);
+      expect(changesOf(before, lab)).toEqual([]);
     });
 }

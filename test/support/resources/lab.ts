@@ -89,7 +89,7 @@ export class ResourceLab {
 
   async put(documents: string | readonly object[]): Promise<readonly PutInstance[]> {
     const changes = valueOf(await this.compile(documents));
-    this.#accept(changes);
+    this.#accept(changes.map((change) => this.#withRemoval(change)));
     for (const each of this.#compiled) this.#documents.set(each.instance.name, each);
     return changes;
   }
@@ -209,6 +209,12 @@ export class ResourceLab {
   /** The configuration, indented and without module names. */
   text(): string {
     return outline(this.tree().roots, "");
+  }
+
+  /** The server records `onRemove` among the inputs of a service. */
+  #withRemoval(change: PutInstance): PutInstance {
+    const onRemove = this.#compiled.find(({ instance }) => instance.name === change.name)?.instance.onRemove;
+    return onRemove ? { ...change, details: { ...change.details, inputs: { onRemove } } } : change;
   }
 
   #propose(changes: readonly Change[]): Result<Proposal> {

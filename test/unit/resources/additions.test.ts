@@ -85,3 +85,41 @@ test("an adopted Native group cannot leave its peers, but an addition to it can"
   await lab.put(documentText(proved[0], "up", ["r1"]));
   expect(() => lab.remove("up")).toThrow("inherits its settings");
 });
+
+test("a Native resource that changed only the description of a group can leave its peers", async () => {
+  const [lab, group] = [new ResourceLab(junos), "/configuration/protocols/bgp/group[name='up']"];
+  await lab.configure({ [`${group}/description`]: "old", [`${group}/neighbor[name='192.0.2.1']/peer-as`]: "64500" });
+  await lab.put([native([{ path: group, value: { description: "new" } }])]);
+  lab.remove("own");
+  expect(lab.text()).toContain("group up neighbor 192.0.2.1 peer-as 64500");
+});
+
+test("onRemove: restore, added later, keeps an existing entry that a Native resource owns whole", async () => {
+  const start = new ResourceLab(junos);
+  await start.configure({ [`${PORT}/mtu`]: 1500 });
+  const [lab, subtrees] = [start.fork(), [{ path: PORT, value: { mtu: 9000, description: "core" } }]];
+  await lab.put([native(subtrees)]);
+  expect(lab.desired.links.map(({ scope }) => scope)).toContain("subtree");
+  await lab.put([native(subtrees, { onRemove: "restore" })]);
+  lab.remove("own");
+  expect(changesOf(start, lab)).toEqual([]);
+});
+
+test("a Junos next hop requires the default tag that it relies on", async () => {
+  const [lab, path] = [new ResourceLab(junos), "/configuration/routing-options/static/defaults/tag/metric-value"];
+  await lab.configure({ [path]: 100 });
+  await lab.put([
+    resource("StaticRoute", "route", { prefix: "10.0.0.0/8", nextHops: [{ address: "192.0.2.2", tag: 100 }] }),
+  ]);
+  await lab.put([native([{ path, value: 200 }])]);
+  expect(lab.status("route")).toBe("inconsistent");
+});
+
+test("a DNS server that is listed before an existing one leaves the order of the others", async () => {
+  const lab = new ResourceLab(junos);
+  const [first, second, added] = [1, 2, 9].map((host) => ({ address: `192.0.2.${host}` }));
+  await lab.put([resource("DNS", "dns", { servers: [first, second] })]);
+  lab.forgetServices();
+  await lab.put([resource("DNS", "dns", { servers: [added, first] }, { exclusive: false })]);
+  expect(lab.text().match(/192[\d.]+/gu)).toEqual(["192.0.2.9", "192.0.2.1", "192.0.2.2"]);
+});

@@ -53,7 +53,7 @@ function membersIn(text: string): string[] {
 /** `set comm-list delete` needs one community in each entry of a standard list. */
 export function warnOfJointMembers(root: ConfigNode, name: string): void {
   const list = communityListNamed(root, name);
-  if (list.name.endsWith("standard") && linesOf(list).some((line) => line.split(" ").length > 2))
+  if (list.name.endsWith("standard") && linesOf(list).some((line) => membersIn(line).length > 1))
     root.warn("statements", `IOS-XE may not remove communities that share an entry; give list ${name} match: any`);
 }
 

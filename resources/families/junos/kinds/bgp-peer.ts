@@ -12,7 +12,14 @@ import { IP_VERSIONS, allOf, ipVersionOf } from "../../../kinds/fields.ts";
 import { asPlain, plainAddress } from "../../../kinds/notation.ts";
 import { peerRequest } from "../../../mapping/bgp-families.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { keepsGuard, needsGuard, warnOfExports, warnOfOpenEnd, warnOfNewGuard } from "../../../mapping/export-guard.ts";
+import {
+  hasGuard,
+  refuseGuardedPeer,
+  needsGuard,
+  warnOfExports,
+  warnOfOpenEnd,
+  warnOfNewGuard,
+} from "../../../mapping/export-guard.ts";
 import { isAddedPolicy, keptPolicies, mayInherit, setChain } from "../../../mapping/policy-chain.ts";
 import { configSchema } from "../config.ts";
 import { ACCEPT_BGP, ensureGuard, foreignIn, rulesOf, userPolicies, levelsBelow } from "../export-policies.ts";
@@ -56,6 +63,7 @@ export const peerCapability: Capability<PeerSpec> = {
         isExisting: request.existing !== undefined,
       });
     setReflector(levels, root, spec);
+    refuseGuardedPeer(request, () => namesOf(levels, "export"));
     for (const direction of DIRECTIONS) {
       const wanted = peerPolicies(spec).find((each) => each.direction === direction);
       const chain = wanted
@@ -63,7 +71,7 @@ export const peerCapability: Capability<PeerSpec> = {
         : (setPolicies(levels, direction, request) ?? acceptByDefault(levels, direction, request));
       if (direction === "import" || (spec.addressFamilies ?? familiesOf(levels)).length === 0) continue;
       const policies = userPolicies(chain, spec.vrf);
-      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), keepsGuard(request, chain));
+      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), hasGuard(chain, spec.vrf));
     }
   },
   delete: (request) => [levelsOf(request)[0]],
@@ -151,7 +159,7 @@ function setPolicy(levels: Levels, wanted: PeerPolicy, request: ResourceRequest<
     return chain;
   }
   const kept = keptPolicies(request, wanted, userPolicies(own, spec.vrf), true);
-  const isGuarded = direction === "export" && (keepsGuard(request, own) || (kept.length === 0 && needsGuard(request)));
+  const isGuarded = direction === "export" && (hasGuard(own, spec.vrf) || (kept.length === 0 && needsGuard(request)));
   const head = isGuarded ? [ensureGuard(root.for(field), spec.vrf)] : [];
   if (isGuarded)
     warnOfNewGuard(request, foreignIn(root, spec.vrf, [policy]), () =>
@@ -175,7 +183,7 @@ function setPolicies(levels: Levels, direction: Direction, request: ResourceRequ
   )
     return chain;
   const guard =
-    direction === "export" && (keepsGuard(request, list.values()) || needsGuard(request))
+    direction === "export" && (hasGuard(list.values(), vrf) || needsGuard(request))
       ? ensureGuard(root, vrf)
       : undefined;
   setWholeChain(list, chain, (name) => policyStatement(root, name), guard);

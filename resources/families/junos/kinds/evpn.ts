@@ -126,7 +126,7 @@ export const evpnCapability: Capability<EvpnSpec> = {
       if (holder.name === "domain") return unread("it is in a bridge domain");
       if (holder.name !== "vlan") {
         if (holder.text !== root.at(INSTANCE, holder.key).text)
-          return unread("it is not set in a routing instance", leaf);
+          return unread("it comes from apply-groups, or is outside a routing instance", leaf);
         if (leaf.path.at(-2)?.name === "vxlan") return unread("its instance has no VLAN list", holder.at("vxlan"));
         const isVxlan =
           holder.value(`${ROUTES}/encapsulation`) === "vxlan" && (holder.number(`${SYMMETRIC}/vni`) ?? vni) === vni;

@@ -11,6 +11,7 @@ import { type Read, described, inheritedFrom, keysOf, plainPrefix, resourceName,
 import { instancesWithInherited, onlyInGroups } from "../system.ts";
 import { INET } from "../switchport.ts";
 import { obstacles } from "../../../mapping/whole-objects.ts";
+import { isAtOrBelow } from "../../../../model/path.ts";
 
 const PREFERENCE = "preference/metric-value";
 const TAG = "tag/metric-value";
@@ -66,8 +67,12 @@ function tablesOf({ node, vrf }: Instance, version: IpVersion): readonly [Config
   return version === "ipv4" ? [node.at("routing-options/static"), rib] : [rib];
 }
 
-function routeEntry({ root, spec: { vrf, prefix } }: ResourceRequest<RouteSpec>): ConfigNode {
-  const tables = tablesOf({ node: routingInstance(root, vrf).for(""), vrf }, ipVersionOf(prefix));
+function tablesFor({ root, spec: { vrf, prefix } }: ResourceRequest<RouteSpec>): ReturnType<typeof tablesOf> {
+  return tablesOf({ node: routingInstance(root, vrf).for(""), vrf }, ipVersionOf(prefix));
+}
+
+function routeEntry(request: ResourceRequest<RouteSpec>): ConfigNode {
+  const [tables, { prefix }] = [tablesFor(request), request.spec];
   const routeIn = (table: ConfigNode): ConfigNode => {
     const route = table.for("prefix").at("route", prefix);
     return route.exists() ? route : table.for("prefix").at("route", table.spelledKey("route", prefix, plainPrefix));
@@ -75,13 +80,18 @@ function routeEntry({ root, spec: { vrf, prefix } }: ResourceRequest<RouteSpec>)
   return tables.map(routeIn).find((route) => route.exists()) ?? routeIn(tables[0]);
 }
 
-function defaultTag(
-  { root, spec: { vrf, prefix } }: ResourceRequest<RouteSpec>,
-  route: ConfigNode,
-): number | undefined {
-  return tablesOf({ node: routingInstance(root, vrf), vrf }, ipVersionOf(prefix))
-    .find(({ text }) => route.text.startsWith(`${text}/`))
-    ?.number(`defaults/${TAG}`);
+/** True if the route or its table already gives a next hop this tag. The resource then needs that setting. */
+function inheritTag(request: ResourceRequest<RouteSpec>, route: ConfigNode, tag: number): boolean {
+  const holder = route.exists(TAG)
+    ? route
+    : tablesFor(request)
+        .find(({ text }) => isAtOrBelow(route.text, text))
+        ?.at("defaults");
+  if (holder?.number(TAG) !== tag) return false;
+  if (holder !== route) holder.dependOnValue(TAG, tag);
+  else if (keepsOtherHops(request)) route.share(TAG, tag);
+  else route.at("tag").item().set("metric-value", tag);
+  return true;
 }
 
 function isAddress(hop: string): boolean {
@@ -135,7 +145,6 @@ function readRoute(root: ConfigNode, table: ConfigNode, route: ConfigNode, vrf: 
 /** A next hop with both an address and an interface, or with settings of its own, is a qualified one. */
 function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): void {
   const edit = editHops(request, { now: hopsOf(route), before: request.present?.nodes?.flatMap(hopsOf) ?? [] });
-  const inheritedTag = route.number(TAG) ?? defaultTag(request, route);
   const stated = new Set(edit.wanted.flatMap(({ node, isListed }) => (isListed ? [] : node?.text)));
   for (const { hop, was } of edit.wanted.filter(({ isListed }) => isListed)) {
     const { address, interface: port } = hop;
@@ -143,11 +152,8 @@ function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): vo
     const qualified = route.at(QUALIFIED, route.spelledKey(QUALIFIED, key, plainHop));
     const unit = address === undefined || port === undefined ? undefined : unitName(port);
     const hasSettings = was?.children().some(({ name }) => name !== "name" && name !== "interface") === true;
-    const tag = hop.tag === inheritedTag && !qualified.exists("tag") ? undefined : hop.tag;
-    if (tag !== hop.tag && route.exists(TAG)) {
-      if (keepsOtherHops(request)) route.share(TAG, hop.tag);
-      else route.at("tag").item().set("metric-value", hop.tag);
-    }
+    const tag =
+      hop.tag !== undefined && !qualified.exists("tag") && inheritTag(request, route, hop.tag) ? undefined : hop.tag;
     if ((unit ?? tag ?? hop.preference) === undefined && !hasSettings && !qualified.exists()) {
       const text = route.spelledKey("next-hop", key, plainHop);
       route.item("next-hop", text).set("next-hop", text);

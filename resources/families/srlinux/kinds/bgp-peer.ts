@@ -18,7 +18,8 @@ import { common } from "../../../mapping/common-value.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import {
   guardName,
-  keepsGuard,
+  hasGuard,
+  refuseGuardedPeer,
   needsGuard,
   warnOfExports,
   warnOfOpenEnd,
@@ -73,6 +74,7 @@ export const peerCapability: Capability<PeerSpec> = {
     setEnabled(levels, spec, existing !== undefined);
     setFamilies(levels, request);
     refuseUnfilteredFamilies(request, (family) => filtersOf(neighbor, spec.peerAs, FAMILY_NAMES[family]));
+    refuseGuardedPeer(request, (family) => chainOf(levels, FAMILY_NAMES[family], "export"));
     const versions = spec.addressFamilies ?? activeFamilies(levels);
     const vpn = (spec.vpnFamilies ?? []).map((each) => FAMILY_NAMES[each]);
     for (const direction of DIRECTIONS) {
@@ -95,7 +97,7 @@ export const peerCapability: Capability<PeerSpec> = {
       if (version === undefined || spec.exportChain !== undefined) continue;
       const chain = (spec.exportPolicy && written.at(-1)) || chainOf(levels, version, "export");
       const policies = chain.filter((name) => name !== guardName(spec.vrf));
-      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), keepsGuard(request, chain));
+      warnOfExports(root, policies, foreignIn(root, spec.vrf, policies), hasGuard(chain, spec.vrf));
     }
   },
   delete: (request) => [bgpOf(request).for("address").at("neighbor", request.spec.address)],
@@ -127,7 +129,7 @@ function setPolicy(
   const kept = keptPolicies(request, wanted, isInherited ? [] : policies, holder.value(list) === undefined);
   const isGuarded =
     direction === "export" &&
-    ((!isInherited && keepsGuard(request, chain)) ||
+    ((!isInherited && hasGuard(chain, vrf)) ||
       (takesGuard(root) &&
         version !== undefined &&
         kept.length === 0 &&
@@ -203,7 +205,7 @@ function setPolicies(
   if (isInherited && isSameSpec(policiesOf(neighbor, family, direction), chain)) return;
   const list = (isInherited ? peer : owner).for(`${direction}Policy`).at(`${direction}-policy`);
   const isGuarded =
-    direction === "export" && (keepsGuard(request, list.values()) || (takesGuard(root) && needsGuard(request)));
+    direction === "export" && (hasGuard(list.values(), vrf) || (takesGuard(root) && needsGuard(request)));
   setWholeChain(list, chain, (name) => root.at(POLICY, name), isGuarded ? ensureGuard(root, vrf) : undefined);
   if (direction === "export" && family?.startsWith("ipv") === true)
     warnOfExports(root, chain, foreignIn(root, vrf, chain), isGuarded);

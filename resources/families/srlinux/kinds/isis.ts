@@ -17,11 +17,17 @@ function levelsOn(entry: ConfigNode, level: IsisLevel | undefined): ConfigNode[]
     .filter((each) => each.value("disable") !== "true");
 }
 
-/** The nodes that make an interface passive: itself, or all of its levels, or both. */
-function passiveHolders(entry: ConfigNode, level: IsisLevel | undefined): ConfigNode[] {
+/** The nodes of an interface that have this value of `passive`: itself, or all of its levels, or both. */
+function passiveHolders(entry: ConfigNode, level: IsisLevel | undefined, value = true): ConfigNode[] {
   return [[entry], levelsOn(entry, level)]
-    .filter((nodes) => nodes.every((each) => each.value("passive") === "true"))
+    .filter((nodes) => nodes.every((each) => each.value("passive") === String(value)))
     .flat();
+}
+
+function setPassive(entry: ConfigNode, level: IsisLevel | undefined, passive: boolean): void {
+  const holders = [...passiveHolders(entry, level), ...(passive ? [] : passiveHolders(entry, level, false))];
+  const isOnEntry = holders.length === 0 || (passive && holders[0] === entry);
+  for (const holder of isOnEntry ? [entry] : holders) holder.set("passive", passive);
 }
 
 export const isisCapability: Capability<IsisSpec> = {
@@ -60,9 +66,7 @@ export const isisCapability: Capability<IsisSpec> = {
         .create()
         .item();
       if (entry.exists("admin-state")) entry.set("admin-state", "enable");
-      const holders = passiveHolders(entry, spec.level ?? levelOf(isis));
-      const isOnEntry = holders.length === 0 || (passive === true && holders[0] === entry);
-      for (const holder of isOnEntry ? [entry] : holders) holder.set("passive", passive);
+      if (passive !== undefined) setPassive(entry, spec.level ?? levelOf(isis), passive);
       if (pointToPoint !== undefined) entry.set("circuit-type", pointToPoint ? "point-to-point" : "broadcast");
       for (const level of levelsOn(entry, spec.level ?? levelOf(isis))) level.set("metric", metric);
     }
