@@ -15,6 +15,7 @@ import type { ResourceError } from "./errors.ts";
 import type { EntryFilter } from "../../model/exclusive-list.ts";
 import { entryFilter } from "./exclusive.ts";
 import { isUserOrdered } from "../../model/tree.ts";
+import { otherCases } from "../../model/other-cases.ts";
 
 type LeafValue = Scalar | { readonly secretRef: string };
 
@@ -112,6 +113,11 @@ export class ConfigNode {
   /** It is one of several alternatives in the device's modules. */
   get isInChoice(): boolean {
     return "schema" in this.#at && (this.#at.schema?.cases.length ?? 0) > 0;
+  }
+
+  /** Paths of the nodes and lists that writing this node deletes. */
+  otherCases(): readonly string[] {
+    return otherCases(this.#mapping.schema, this.path).flatMap(({ others }) => others());
   }
 
   /** The local name of the node. */
@@ -299,6 +305,11 @@ export class ConfigNode {
     const item = this.at(path).#item(value);
     if ("text" in item) this.#mapping.listItems.set(item.text, this.#field);
     return this;
+  }
+
+  /** Exempts this entry from the order of the document. */
+  keepPosition(): void {
+    this.#mapping.unordered.add(this.text);
   }
 
   /** Deletes a node with its content in this put, unless another service needs it. It may return later. */

@@ -68,6 +68,8 @@ export interface MappingOutput {
   readonly warnings: ResourceNote[];
   /** By path, the nodes that are items of the document's lists, or belong to one; each with its field. */
   readonly listItems: Map<string, string>;
+  /** Paths of the entries for which the document states no position. */
+  readonly unordered: Set<string>;
   /** Paths of the subtrees to delete in this put. */
   readonly drops: string[];
   /** Paths of nodes, each with that of the node which gets its unowned settings. */
@@ -93,6 +95,7 @@ export function newMapping({ schema, desired }: Pick<Mapping, "schema" | "desire
       errors: [],
       warnings: [],
       listItems: new Map(),
+      unordered: new Set(),
       drops: [],
       successors: [],
       meanings: [],

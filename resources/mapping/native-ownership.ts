@@ -1,6 +1,7 @@
 /** A Native resource owns an entry whole only if it states the whole entry. Otherwise its removal leaves the rest. */
 import type { ConfigNode } from "./config-node.ts";
-import { isWithin, parentPathText, pathsAndAncestors } from "../../model/path.ts";
+import { isWithin, parentPathText, pathsAndAncestors, subtreeRoots } from "../../model/path.ts";
+import { keyTargets } from "../../model/key-targets.ts";
 
 export interface StatedNode {
   readonly node: ConfigNode;
@@ -8,32 +9,43 @@ export interface StatedNode {
   readonly value?: Parameters<ConfigNode["set"]>[1];
 }
 
-/** Needs each entry before its content. */
-export function ownStated(stated: readonly StatedNode[], isExclusive: boolean): void {
-  const known = new Set(stated.map(({ node }) => node.text));
-  const parents = ancestorsOf(stated);
+/** Needs each entry before its content. `roots` are the paths of the document's subtrees. */
+export function ownStated(stated: readonly StatedNode[], roots: ReadonlySet<string>, isExclusive: boolean): void {
+  const whole = wholeEntries(stated);
   const changed = ancestorsOf(stated.filter((each) => !isAdopted(each)));
-  // The removal deletes these existing settings. An entry must not stay behind empty: a filter term would accept everything.
-  const taken = pathsAndAncestors(
-    stated.flatMap(({ node }) => (node.isUnowned && !node.isDefault && !parents.has(node.text) ? node.text : [])),
-  );
-  const adopted = new Set<string>();
-  const isUnownedParent = (node: ConfigNode): boolean => node.isUnowned && parents.has(node.text);
   for (const { node, value } of stated) {
     if (value !== undefined) {
       if (node.schema?.kind === "leaf-list") node.item();
       node.set("", value);
-      continue;
-    }
-    const nodes = [node, ...contentOf(node)];
-    const isStated = nodes.every(({ text }) => known.has(text));
-    if (isStated && taken.has(node.text)) adopted.add(node.text);
-    if (isStated && (isWithin(node.text, adopted) || !nodes.some(isUnownedParent))) node.create().item();
+    } else if (whole.has(node.text)) node.create().item();
     else if (isExclusive) node.create("subtree");
-    else if (changed.has(node.text)) node.share();
-    // An entry that the service already owns whole keeps that scope.
-    else node.create();
+    else {
+      if (roots.has(node.text)) node.keepPosition();
+      if (changed.has(node.text)) node.share();
+      // An entry that the service already owns whole keeps that scope.
+      else node.create();
+    }
   }
+}
+
+/**
+ * The entries that hold nothing but what the document states, except existing ones without settings to which it adds.
+ * One that would lose all its settings must not stay behind: an empty filter term accepts everything.
+ */
+function wholeEntries(stated: readonly StatedNode[]): ReadonlySet<string> {
+  const known = new Set(stated.map(({ node }) => node.text));
+  const parents = ancestorsOf(stated.filter(({ node }) => !isKey(node)));
+  const otherCases = new Set(stated.flatMap(({ node }) => node.otherCases()));
+  const isDisplaced = ({ text }: ConfigNode): boolean => subtreeRoots(text).some((path) => otherCases.has(path));
+  const [whole, emptied] = [new Set<string>(), new Set<string>()];
+  for (const { node } of stated.filter(({ value }) => value === undefined)) {
+    const nodes = [node, ...contentOf(node)];
+    if (!nodes.every((each) => known.has(each.text) || isDisplaced(each))) continue;
+    const unowned = nodes.filter(({ isUnowned }) => isUnowned);
+    if (unowned.some(({ text }) => !parents.has(text))) emptied.add(node.text);
+    if (unowned.length === 0 || isWithin(node.text, emptied)) whole.add(node.text);
+  }
+  return whole;
 }
 
 function ancestorsOf(stated: readonly StatedNode[]): ReadonlySet<string> {
@@ -45,11 +57,18 @@ function isAdopted({ node, value }: StatedNode): boolean {
   return node.isUnowned && (value === undefined || typeof value === "object" || node.equals(value));
 }
 
-/** Without the nodes that no document states: keys, defaults, obsolete nodes and containers without presence. */
+/** A key, or OpenConfig's copy of one. */
+function isKey({ schema }: ConfigNode): boolean {
+  if (schema?.kind !== "leaf") return false;
+  const list = schema.parent?.parent;
+  return schema.isKey || (list?.kind === "list" && keyTargets(list).some(({ leaf }) => leaf === schema));
+}
+
+/** Without the nodes that a document need not state: keys, defaults, obsolete nodes and containers without presence. */
 function contentOf(node: ConfigNode): ConfigNode[] {
   return node.children().flatMap((child) => {
     const { schema } = child;
-    if (child.isDefault || schema?.status === "obsolete" || (schema?.kind === "leaf" && schema.isKey)) return [];
+    if (child.isDefault || schema?.status === "obsolete" || isKey(child)) return [];
     const counts = schema?.kind !== "container" || schema.presence;
     return [...(counts ? [child] : []), ...contentOf(child)];
   });

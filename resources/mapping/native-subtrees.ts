@@ -17,14 +17,16 @@ export const nativeCapability: Capability<NativeSpec> = {
     // The document is the configuration, so there is nothing to read back.
     root.deviates("");
     const stated: StatedNode[] = [];
+    const roots = new Set<string>();
     for (const [index, { path, value = {} }] of spec.subtrees.entries()) {
       const field = `subtrees.${String(index)}`;
       const { node, member } = locate(root.for(`${field}.path`), path, `${field}.path`);
       if (node === undefined) continue;
+      roots.add(node.text);
       if (exclusive === true && member === undefined) node.only();
       collect(node, member === undefined ? value : [member], `${field}.value`, stated);
     }
-    ownStated(stated, exclusive === true);
+    ownStated(stated, roots, exclusive === true);
   },
   delete: ownedNodesOnly,
 };

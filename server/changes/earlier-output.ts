@@ -164,12 +164,12 @@ function unrecordedFinder({ devices }: DesiredState): Unrecorded {
         (at) => at.endsWith("]") && shortened.has(listPathText(at)) && !devices.get(device)?.items.has(at),
       );
     const positions = new Map(blocksOf(yields).flatMap((block) => [...positionsOf(block)]));
-    const isUnrecorded = ({ text: path, value, absent, exclusive }: Yield): boolean => {
+    const isUnrecorded = ({ text: path, relation: wanted, value, absent, exclusive }: Yield): boolean => {
       const link = (relation: LinkKey["relation"]): ServiceLink | undefined =>
         indexOf(device).get(linkText({ service, relation, path }));
-      const owner = link("owns");
-      if (owner !== undefined) return positions.has(path) && owner.insert === undefined;
-      if (details?.resources === undefined || exclusive !== undefined) return false;
+      const stored = link(wanted);
+      if (stored !== undefined) return positions.has(path) && stored.insert === undefined;
+      if (wanted !== "owns" || details?.resources === undefined || exclusive !== undefined) return false;
       const item = devices.get(device)?.items.get(path)?.item;
       if (item === undefined) return link("depends") !== undefined || isReturning(path);
       const present = itemValue(item);
@@ -183,11 +183,9 @@ function unrecordedFinder({ devices }: DesiredState): Unrecorded {
     const foreign = drops
       .filter((path) => !own.has(path))
       .map((text) => ({ text, relation: "owns", value: undefined, absent: true, onRemove: "delete" }) as const);
-    return [...ownedIn(yields).filter(isUnrecorded), ...foreign].map(
-      ({ text: path, relation, value, absent, onRemove }) => ({
-        ...{ service, device, path, relation, value, absent, onRemove, insert: positions.get(path) },
-        ...{ scope: "node", existedBefore: undefined, implied: false },
-      }),
-    );
+    return [...yields.filter(isUnrecorded), ...foreign].map(({ text: path, relation, value, absent, onRemove }) => ({
+      ...{ service, device, path, relation, value, absent, onRemove, insert: positions.get(path) },
+      ...{ scope: "node", existedBefore: undefined, implied: false },
+    }));
   };
 }

@@ -126,7 +126,7 @@ function listYields(
 }
 
 export function inListedOrder(entry: Yield): Yield {
-  return isUserOrdered(entry.schema) ? { ...entry, insert: { where: "listed" } } : entry;
+  return entry.relation === "owns" && isUserOrdered(entry.schema) ? { ...entry, insert: { where: "listed" } } : entry;
 }
 
 function parentYields(

@@ -37,6 +37,8 @@ export interface Yield {
   /** A dependency that keeps a node which the service created. */
   readonly keeps?: true;
   readonly insert?: Placement | undefined;
+  /** If the entry is new, it is inserted before the first of these that exists. No link requires that position. */
+  readonly precedes?: readonly string[];
   /** The content of an anydata or anyxml node. */
   readonly opaque?: Item;
   readonly relation: LinkRelation;

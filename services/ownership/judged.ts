@@ -3,7 +3,7 @@ import { parentPathText } from "../../model/path.ts";
 import { parseCanonicalPath } from "../../model/values/canonical-value.ts";
 import type { DeviceWrites } from "../desired-state.ts";
 import type { DeviceDraft } from "./draft/device-draft.ts";
-import { otherCases } from "./draft/end-other-cases.ts";
+import { otherCases } from "../../model/other-cases.ts";
 import type { WatchedReference } from "./checks/watched-references.ts";
 
 /** On one device. */

@@ -67,34 +67,27 @@ export function resourceYields(
   // A filter is replaced whole, and may not be readable without some of its nodes.
   const remaining = origin === "adopted" && !isFilter ? objectIn(read(kind, providerConfig), kind, spec) : undefined;
   const existing = origin === "adopted" && remaining?.spec === undefined ? present : remaining;
-  const { items, errors, staysDisabled, warnings, deviations, meanings, drops, listItems, successors } = mapResource(
-    request,
-    family,
-    { schema: target.schema, desired: view },
-    { ...start, existing },
-  );
+  const { items, errors, staysDisabled, warnings, deviations, meanings, drops, listItems, successors, unordered } =
+    mapResource(request, family, { schema: target.schema, desired: view }, { ...start, existing });
   const within = resource.chain === undefined ? "" : `in ${chainText(resource.chain.definitions)}: `;
   const results = items.map((item) => yieldOf(listItems.has(item.text) ? wholeItem(item) : item, resource, target));
   const yields = results.flatMap((each) => (each.kind === "ok" ? each.value : []));
-  const ordered = isOrdered ? inListedOrder(yields, isFilter ? undefined : view) : { yields, warnings: [] };
+  const isListed = ({ relation, text }: Yield): boolean =>
+    kind === NATIVE ? !unordered.has(text) : relation === "owns";
   const terminal = errors.flatMap((each) =>
     each.reason === "FailedPrecondition" ? [] : resourceError(resource, each),
   );
   return {
     ...{ service, resource },
     summary: { ...summary, ...(staysDisabled === true && { disabled: true }), origin },
-    yields: ordered.yields,
+    yields: isOrdered ? inListedOrder(yields, isListed) : yields,
     errors: terminal.length > 0 ? terminal : results.flatMap((each) => (each.kind === "error" ? each.diagnostics : [])),
     preconditions: errors.map(({ field, message }) => ({
       message: `${within}${labelOf(resource)}: ${message}`,
       field: fieldName(stepsOf(field)),
       position: positionOf(resource, field),
     })),
-    edit: {
-      ...edit,
-      ...{ resource, family, providerConfig, listItems, successors, drops, deviations, meanings },
-      warnings: [...warnings, ...ordered.warnings],
-    },
+    edit: { ...edit, resource, family, providerConfig, listItems, successors, drops, warnings, deviations, meanings },
   };
 }
 

@@ -10,6 +10,10 @@ const cisco = new RegExp(
 );
 
 export const OPENCONFIG_SETS = {
+  public: {
+    paths: ["openconfig/public/release", "openconfig/public/third_party"],
+    implement: RESOURCE_MODULES.openconfig,
+  },
   eos: { paths: ["aristanetworks/yang/EOS-4.33.1F", ...ietfModules], implement: /^(?:openconfig|arista|iana)-/u },
   iosxr: { paths: ["YangModels/yang/vendor/cisco/xr/2441"], implement: cisco },
   nxos: { paths: ["YangModels/yang/vendor/cisco/nx/10.5-3"], implement: cisco },

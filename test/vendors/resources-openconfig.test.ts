@@ -48,23 +48,6 @@ function leafsOf(node: DataSchemaNode): DataSchemaNode[] {
 }
 
 on("eos", (schema) => {
-  test.for([
-    ["PIM", "dr-priority", 5],
-    ["IGMP", "version", 2],
-  ])("%s is adopted as a Native resource", async ([protocol, leaf, value]) => {
-    const entry = `${MAIN}/protocols/protocol[identifier='openconfig-policy-types:${protocol}'][name='${protocol}']`;
-    const lab = await labWith(schema(), {
-      [`${port("Ethernet1")}/config/enabled`]: true,
-      [`${entry}/${protocol.toLowerCase()}/interfaces/interface[interface-id='Ethernet1']/config/${leaf}`]: value,
-    });
-    const [before, { proved }] = [lab.text(), await lab.discover({ kinds: ["Multicast"] })];
-    expect(proved).toHaveLength(1);
-    await lab.put(documentText(proved[0], "multicast", ["r1"]));
-    expect(lab.text()).toBe(before);
-    lab.remove("multicast");
-    expect(lab.text()).not.toContain(`${leaf} ${value}`);
-  });
-
   test("an emptied route map keeps its rejecting statement in a second put", async () => {
     const lab = await labWith(schema(), process);
     const statement = "/routing-policy/policy-definitions/policy-definition[name='p']/statements/statement[name='10']";
@@ -223,3 +206,22 @@ for (const system of ["iosxr", "nxos"] as const)
       expect(named.filter((path) => !known.has(path))).toEqual([]);
     });
   });
+
+on("public", (schema) => {
+  test.for([
+    ["PIM", "dr-priority", 5],
+    ["IGMP", "version", 2],
+  ])("%s is adopted as a Native resource", async ([protocol, leaf, value]) => {
+    const entry = `${MAIN}/protocols/protocol[identifier='openconfig-policy-types:${protocol}'][name='${protocol}']`;
+    const lab = await labWith(schema(), {
+      [`${port("Ethernet1")}/config/enabled`]: true,
+      [`${entry}/${protocol.toLowerCase()}/interfaces/interface[interface-id='Ethernet1']/config/${leaf}`]: value,
+    });
+    const [before, { proved }] = [lab.text(), await lab.discover({ kinds: ["Native"] })];
+    expect(proved).toHaveLength(1);
+    await lab.put(documentText(proved[0], "multicast", ["r1"]));
+    expect(lab.text()).toBe(before);
+    lab.remove("multicast");
+    expect(lab.text()).not.toContain(`${leaf} ${value}`);
+  });
+});

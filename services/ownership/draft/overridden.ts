@@ -35,13 +35,14 @@ export interface ComparedOutput {
 
 export const NOTHING_OVERRIDDEN: Overridden = { outputs: new Set(), roots: new Set(), positions: new Set() };
 
-/** Needs a draft without changes of configuration. `earlier` are the `owns` links that stand for the earlier output. */
+/** Needs a draft without changes of configuration. `earlierLinks` stand for the earlier output. */
 export function compareOutput(
   draft: DeviceDraft,
   yields: readonly Yield[],
-  earlier: readonly ServiceLink[],
+  earlierLinks: readonly ServiceLink[],
 ): ComparedOutput {
   const owned = yields.filter(({ relation }) => relation === "owns");
+  const earlier = earlierLinks.filter(({ relation }) => relation === "owns");
   const links = grouped(earlier, ({ path }) => path);
   const [outputs, roots] = [new Set<string>(), new Set<string>()];
   const deleted = new Set(earlier.flatMap(({ implied, path }) => (implied && !draft.item(path) ? path : [])));
@@ -62,7 +63,7 @@ export function compareOutput(
   // Writing one node of a deleted entry would create a part of it.
   for (const { text, absent } of deleted.size === 0 ? [] : changed)
     if (absent !== true && isWithin(text, deleted)) outputs.add(text);
-  const { lists, positions } = comparePositions(draft, owned, (path) => links.get(path) ?? []);
+  const { lists, positions } = comparePositions(draft, yields, earlierLinks);
   return {
     requested: changed.filter(({ text, implied }) => implied !== true && !outputs.has(text)),
     lists,
@@ -94,15 +95,19 @@ function missingEntries(draft: DeviceDraft, { path }: Yield): readonly string[] 
 
 function comparePositions(
   draft: DeviceDraft,
-  owned: readonly Yield[],
-  linksAt: (path: string) => readonly ServiceLink[],
+  yields: readonly Yield[],
+  earlier: readonly ServiceLink[],
 ): Pick<ComparedOutput, "lists"> & Pick<Overridden, "positions"> {
   const [lists, positions] = [new Set<string>(), new Set<string>()];
-  for (const block of blocksOf(owned)) {
+  const placed = grouped(
+    earlier.filter(({ insert }) => insert),
+    ({ path }) => path,
+  );
+  for (const block of blocksOf(yields)) {
     const { id, list, keys, insert } = block;
     const entries = keys.map((key) => entryPath(list, key));
     const isSame = [...positionsOf(block)].every(([path, position]) =>
-      linksAt(path).some((link) => placementsEqual(link.insert, position)),
+      placed.get(path)?.some((link) => placementsEqual(link.insert, position)),
     );
     const hasAnchor = insert.anchor === undefined || draft.item(entryPath(list, insert.anchor)) !== undefined;
     if (!isSame) lists.add(list);

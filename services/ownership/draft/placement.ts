@@ -35,6 +35,7 @@ export function placeEntries(
   { held, changed, filters }: PlacementTerms = {},
 ): readonly Diagnostic[] {
   keepLastEntries(draft);
+  for (const each of yields) insertLeader(draft, each, setterOf);
   const all = blocksOf(yields);
   const blocks = all.flatMap((block) => {
     const keys = block.keys.filter((key) => draft.item(entryPath(block.list, key)) !== undefined);
@@ -58,6 +59,20 @@ export function placeEntries(
   return [...new Set(open.map(({ list }) => list))].map((list) => conflict(draft, list, blocks));
 }
 
+/** Left at the end of its list, a new entry would pull the existing ones that follow it past all others. */
+function insertLeader(
+  draft: DeviceDraft,
+  { precedes, path, text, service }: Yield,
+  setterOf: (service: string) => Setter,
+): void {
+  if (precedes === undefined || !draft.isNew(text) || draft.item(text) === undefined) return;
+  const list = listPathText(text);
+  const anchor = precedes.find((key) => draft.item(entryPath(list, key)) && !draft.isNew(entryPath(list, key)));
+  if (anchor === undefined) return;
+  const block: Block = { keys: path.slice(-1).map(segmentKey), insert: { where: "before", anchor } };
+  draft.put({ kind: "order", path: list, order: withBlock(draft.order(list), block, () => true) }, setterOf(service));
+}
+
 /** An entry of a filter follows the one before it. If an override deleted that, it takes that one's position. */
 function pastDeleted(draft: DeviceDraft, block: ListBlock, all: readonly ListBlock[]): Placement {
   const { list, insert } = block;
@@ -75,9 +90,9 @@ export function placedLists(yields: readonly Yield[]): readonly string[] {
 
 export function blocksOf(yields: readonly Yield[]): readonly ListBlock[] {
   const blocks = new Map<string, Omit<ListBlock, "keys"> & { readonly keys: Set<string> }>();
-  for (const { insert, relation, service, writer, path, text } of yields) {
+  for (const { insert, service, writer, path, text } of yields) {
     const entry = path.at(-1);
-    if (insert === undefined || relation !== "owns" || entry === undefined) continue;
+    if (insert === undefined || entry === undefined) continue;
     const list = listPathText(text);
     const id = JSON.stringify([service, list, insert.where, insert.anchor]);
     const block = blocks.get(id) ?? { id, list, insert, service, writer, keys: new Set() };
@@ -149,7 +164,8 @@ function record(draft: DeviceDraft, block: ListBlock, isChanged: boolean): void 
   const isSettled = !isChanged && block.insert.where === "listed" && wasPlaced(draft, block) === true;
   for (const [path, insert] of positionsOf(block)) {
     if (isSettled && draft.ownersBefore(path).some((each) => isOwn(each) && each.insert === undefined)) continue;
-    const link = draft.linksAt(path).find(isOwn);
+    const links = draft.linksAt(path);
+    const link = links.find(isOwn) ?? links.find(({ service }) => service === block.service);
     if (link !== undefined) draft.putLink({ ...link, insert });
   }
 }

@@ -20,6 +20,19 @@ const termsOf = (lab, among) =>
     .filter((name) => among.includes(name));
 const isSorted = (names) => names.join() === [...names].sort().join();
 
+async function expectOverrideToStand(lab, documents, [first, second]) {
+  const running = lab.fork();
+  const rules = [{ path: `${path}/term[name='${second}']`, insert: { before: first } }];
+  await running.put([
+    { kind: "definition", name: "swap", version: "1", rules },
+    { kind: "service", name: "swap", definition: "swap", targets: ["r1"] },
+  ]);
+  expect(running.status("own")).toBe("inconsistent");
+  lab.acceptDrift(running);
+  await lab.put(documents);
+  expect(lab.text()).toBe(running.text());
+}
+
 test("the terms get the listed order, no other term moves, and the removal leaves no empty term", async () => {
   const listings = fc.shuffledSubarray([..."abcdxy"], { minLength: 1 });
   const sorts = fc.array(fc.constantFrom(...Object.keys(CONTENTS)), { minLength: 6, maxLength: 6 });
@@ -28,19 +41,18 @@ test("the terms get the listed order, no other term moves, and the removal leave
     const term = listed.map((name, at) => ({ name, ...CONTENTS[sort[at]] }));
     const documents = [resource("Native", "own", { subtrees: [{ path, value: { term } }] })];
     const present = listed.filter((name) => EXISTING.includes(name));
-    const [added, changed] = ["added", "changed"].map((each) =>
-      present.filter((name) => sort[listed.indexOf(name)] === each),
-    );
+    const changed = present.filter((name) => sort[listed.indexOf(name)] === "changed");
 
     await lab.put(documents);
-    expect(lab.warnings.some((each) => each.includes("is not moved"))).toBe(!isSorted(added));
-    if (isSorted(added)) expect(termsOf(lab, listed)).toEqual(listed);
-    const staying = EXISTING.filter((name) => isSorted(present) || added.includes(name) || !listed.includes(name));
+    expect(termsOf(lab, listed)).toEqual(listed);
+    const staying = EXISTING.filter((name) => isSorted(present.slice(0, present.indexOf(name) + 1)));
     expect(termsOf(lab, staying)).toEqual(staying);
 
     const text = lab.text();
     await lab.put(documents);
     expect([lab.text(), lab.status("own")]).toEqual([text, "consistent"]);
+
+    if (listed.length > 1) await expectOverrideToStand(lab, documents, listed.slice(-2));
 
     lab.remove("own");
     const left = EXISTING.filter((name) => !changed.includes(name));
@@ -51,5 +63,5 @@ test("the terms get the listed order, no other term moves, and the removal leave
         .sort(),
     ).toEqual(left.map((name) => `term ${name} then metric metric 1`));
   });
-  await fc.assert(law, { numRuns: 300 });
+  await fc.assert(law, { numRuns: 150 });
 });

@@ -123,3 +123,30 @@ test("a DNS server that is listed before an existing one leaves the order of the
   await lab.put([resource("DNS", "dns", { servers: [added, first] }, { exclusive: false })]);
   expect(lab.text().match(/192[\d.]+/gu)).toEqual(["192.0.2.9", "192.0.2.1", "192.0.2.2"]);
 });
+
+test("a term whose only action a Native resource replaced does not stay behind empty", async () => {
+  const [lab, path] = [new ResourceLab(junos), TERM.replace("/from", "")];
+  await lab.configure({ [`${path}/then/accept`]: undefined });
+  await lab.put([native([{ path, value: { then: { reject: true } } }])]);
+  lab.remove("own");
+  expect(lab.text()).not.toContain("term");
+});
+
+test.for(["imported", "owned"])("additions to %s terms with their own paths move none", async (origin) => {
+  const lab = new ResourceLab(junos);
+  const terms = (names, value) => names.map((name) => ({ path: TERM.replace("'a']/from", `'${name}']`), value }));
+  await lab.put([resource("Native", "base", { subtrees: terms(["a", "b"], { then: { accept: true } }) })]);
+  if (origin === "imported") lab.forgetServices();
+  await lab.put([native(terms(["b", "a"], { from: { protocol: ["bgp"] } }))]);
+  expect(lab.text().match(/(?<=term )\w/gu)).toEqual(["a", "b"]);
+});
+
+test.for([{}, { "vlan-id": 10 }])("a bare OpenConfig entry outlasts an addition with %j", async (key) => {
+  const start = new ResourceLab(await compileSet(ciSet("openconfig")));
+  await start.put([resource("VLAN", "vlan", { id: 10 })]);
+  start.forgetServices();
+  const [lab, path] = [start.fork(), [...start.desired.items.keys()].find((each) => each.endsWith("'10']"))];
+  await lab.put([native([{ path, value: { config: { ...key, name: "blue" } } }])]);
+  lab.remove("own");
+  expect(changesOf(start, lab)).toEqual([]);
+});

@@ -80,18 +80,13 @@ function routeEntry(request: ResourceRequest<RouteSpec>): ConfigNode {
   return tables.map(routeIn).find((route) => route.exists()) ?? routeIn(tables[0]);
 }
 
-/** True if the route or its table already gives a next hop this tag. The resource then needs that setting. */
-function inheritTag(request: ResourceRequest<RouteSpec>, route: ConfigNode, tag: number): boolean {
-  const holder = route.exists(TAG)
+/** The node whose tag a next hop has without its own: the route, or the defaults of its table. */
+function tagHolder(request: ResourceRequest<RouteSpec>, route: ConfigNode): ConfigNode | undefined {
+  return route.exists(TAG)
     ? route
     : tablesFor(request)
         .find(({ text }) => isAtOrBelow(route.text, text))
         ?.at("defaults");
-  if (holder?.number(TAG) !== tag) return false;
-  if (holder !== route) holder.dependOnValue(TAG, tag);
-  else if (keepsOtherHops(request)) route.share(TAG, tag);
-  else route.at("tag").item().set("metric-value", tag);
-  return true;
 }
 
 function isAddress(hop: string): boolean {
@@ -152,8 +147,13 @@ function setNextHops(request: ResourceRequest<RouteSpec>, route: ConfigNode): vo
     const qualified = route.at(QUALIFIED, route.spelledKey(QUALIFIED, key, plainHop));
     const unit = address === undefined || port === undefined ? undefined : unitName(port);
     const hasSettings = was?.children().some(({ name }) => name !== "name" && name !== "interface") === true;
-    const tag =
-      hop.tag !== undefined && !qualified.exists("tag") && inheritTag(request, route, hop.tag) ? undefined : hop.tag;
+    const holder = hop.tag === undefined || qualified.exists("tag") ? undefined : tagHolder(request, route);
+    const tag = holder?.number(TAG) === hop.tag ? undefined : hop.tag;
+    if (hop.tag !== undefined && tag === undefined) {
+      if (holder !== route) holder?.dependOnValue(TAG, hop.tag);
+      else if (keepsOtherHops(request)) route.share(TAG, hop.tag);
+      else route.at("tag").item().set("metric-value", hop.tag);
+    }
     if ((unit ?? tag ?? hop.preference) === undefined && !hasSettings && !qualified.exists()) {
       const text = route.spelledKey("next-hop", key, plainHop);
       route.item("next-hop", text).set("next-hop", text);

@@ -20,7 +20,7 @@ function levelsOn(entry: ConfigNode, level: IsisLevel | undefined): ConfigNode[]
 /** The nodes of an interface that have this value of `passive`: itself, or all of its levels, or both. */
 function passiveHolders(entry: ConfigNode, level: IsisLevel | undefined, value = true): ConfigNode[] {
   return [[entry], levelsOn(entry, level)]
-    .filter((nodes) => nodes.every((each) => each.value("passive") === String(value)))
+    .filter((nodes) => nodes.every((each) => each.value("passive") === String(value) && !each.at("passive").isDefault))
     .flat();
 }
 
