@@ -19,12 +19,10 @@ export function ownStated(stated: readonly StatedNode[], roots: ReadonlySet<stri
       node.set("", value);
     } else if (whole.has(node.text)) node.create().item();
     else if (isExclusive) node.create("subtree");
-    else {
-      if (roots.has(node.text)) node.keepPosition();
-      if (changed.has(node.text)) node.share();
-      // An entry that the service already owns whole keeps that scope.
-      else node.create();
-    }
+    // An entry that the service already owns whole keeps that scope.
+    else if (!node.isUnowned || !changed.has(node.text)) node.create();
+    else if (roots.has(node.text)) node.share().keepPosition();
+    else node.share();
   }
 }
 

@@ -132,13 +132,31 @@ test("a term whose only action a Native resource replaced does not stay behind e
   expect(lab.text()).not.toContain("term");
 });
 
-test.for(["imported", "owned"])("additions to %s terms with their own paths move none", async (origin) => {
+const terms = (names, value) => [...names].map((name) => ({ path: TERM.replace("'a']/from", `'${name}']`), value }));
+const accepting = (names) => terms(names, { then: { accept: true } });
+const orderIn = (lab) =>
+  lab
+    .text()
+    .match(/(?<=term )\w/gu)
+    .join("");
+
+test.for([
+  ["additions move no term", terms("ba", { from: { protocol: ["bgp"] } }), "ab"],
+  ["a key is an anchor", [...accepting("x"), ...terms("b")], "axb"],
+])("with a path for each imported term, %s", async ([, subtrees, order]) => {
   const lab = new ResourceLab(junos);
-  const terms = (names, value) => names.map((name) => ({ path: TERM.replace("'a']/from", `'${name}']`), value }));
-  await lab.put([resource("Native", "base", { subtrees: terms(["a", "b"], { then: { accept: true } }) })]);
-  if (origin === "imported") lab.forgetServices();
-  await lab.put([native(terms(["b", "a"], { from: { protocol: ["bgp"] } }))]);
-  expect(lab.text().match(/(?<=term )\w/gu)).toEqual(["a", "b"]);
+  await lab.put([native(accepting("ab"))]);
+  lab.forgetServices();
+  await lab.put([native(subtrees)]);
+  expect(orderIn(lab)).toBe(order);
+});
+
+test("a term to which another service added stays in the order of its owner", async () => {
+  const lab = new ResourceLab(junos);
+  await lab.put([native(accepting("abc"))]);
+  await lab.put([resource("Native", "more", { subtrees: terms("b", { from: { protocol: ["bgp"] } }) })]);
+  await lab.put([native(accepting("abxc"))]);
+  expect(orderIn(lab)).toBe("abxc");
 });
 
 test.for([{}, { "vlan-id": 10 }])("a bare OpenConfig entry outlasts an addition with %j", async (key) => {
