@@ -13,7 +13,8 @@ const SHARES = {
   deviceTrees: 10,
   serverTrees: 3,
   replies: 10,
-  serverResults: 20,
+  sections: 2,
+  serverResults: 18,
 } as const;
 
 const SHARE_OF_HEAP = 0.35;

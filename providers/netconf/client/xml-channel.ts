@@ -80,6 +80,7 @@ export class XmlChannel {
     });
     const atEnd = (): void => {
       while (this.#queued !== undefined) this.#deliverQueued();
+      if (this.#state === "ended") return;
       const where = this.#decoder.isBetweenMessages
         ? "the peer closed the session"
         : "the connection closed in the middle of a message";

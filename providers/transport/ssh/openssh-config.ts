@@ -16,8 +16,9 @@ export async function hostSettings(files: OpenSshFiles, host: string): Promise<H
   const path = files.configFile ?? join(files.home, ".ssh", "config");
   const text = await readIfPresent(path);
   if (text === undefined && files.configFile !== undefined) throw invalidConfig(`cannot read ${path}`);
+  if (text === undefined) return () => [];
   try {
-    const settings = compute(await withIncludes(text ?? "", { home: files.home, host, depth: 0 }), host);
+    const settings = compute(await withIncludes(text, { home: files.home, host, depth: 0 }), host);
     return (keyword) => [settings[keyword] ?? []].flat();
   } catch (error) {
     throw invalidConfig(`${path}: ${messageOf(error)}`);
