@@ -19,8 +19,10 @@ export async function knownDrift(context: ServerContext, device: DeviceId): Prom
   if (sync?.status === "true" && sync.describes === "current") return { services: new Set(), reason: "drift" };
   const observation = sync?.status === "unknown" ? undefined : sync?.observation;
   const operations = observation === undefined ? undefined : await differences(context, observation);
-  const owned = ((await store.desiredDevice(device))?.links ?? []).filter(({ relation }) => relation === "owns");
-  const broken = operations === undefined ? owned : brokenLinks(owned, operations);
+  const asserted = ((await store.desiredDevice(device))?.links ?? []).filter(
+    ({ relation, insert }) => relation === "owns" || insert !== undefined,
+  );
+  const broken = operations === undefined ? asserted : brokenLinks(asserted, operations);
   return { services: new Set(broken.map(({ service }) => service)), reason: operations ? "drift" : "unverified" };
 }
 
@@ -41,8 +43,8 @@ function brokenLinks(links: readonly ServiceLink[], operations: readonly Operati
   const containing = new Set([...written].flatMap(subtreeRoots));
   const reordered = new Set(pathsOf(true).map(listPathText));
   const lists = new Set([...written].map(listPathText));
-  return links.filter(({ path, absent, exclusive }) => {
-    if (isWithin(path, written)) return true;
+  return links.filter(({ path, relation, absent, exclusive }) => {
+    if (relation === "owns" && isWithin(path, written)) return true;
     if (exclusive !== undefined) return lists.has(path);
     return absent === true ? containing.has(path) : reordered.has(listPathText(path));
   });

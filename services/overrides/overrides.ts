@@ -14,7 +14,8 @@ export function isRepairable(service: ServiceState, links: readonly ServiceLink[
   const overrides = overridesOf(service);
   const nodes = new Set(overrides.map(linkedNode));
   return (
-    overrides.some(({ exclusive, required }) => exclusive ?? (required && service.details?.resources)) ||
-    links.some((link) => link.relation === "owns" && nodes.has(linkedNode(link)))
+    overrides.some(
+      ({ exclusive, insert, required }) => exclusive ?? insert ?? (required && service.details?.resources),
+    ) || links.some((link) => link.relation === "owns" && nodes.has(linkedNode(link)))
   );
 }
