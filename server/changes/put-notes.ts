@@ -59,7 +59,7 @@ async function withoutFile({ history, store, submission, definitions }: PutDocum
   return [...new Set(lostFiles(history.originFiles.table.definitions, put).map(({ name }) => name))].sort();
 }
 
-function noticesOf(warnings: readonly Diagnostic[]): readonly string[] {
+export function noticesOf(warnings: readonly Diagnostic[]): readonly string[] {
   const shown = warnings
     .slice(0, SHOWN_NOTICES)
     .map(

@@ -5,16 +5,19 @@ import { nestedNames } from "../../services/review/stored-json.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import { type CompileContext, type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
 import { narrowState, proposeNarrowly } from "./narrow-state.ts";
+import { noticesOf } from "./put-notes.ts";
 
 export async function compileRemove(
   context: CompileContext,
   { service, keep }: { readonly service: string; readonly keep?: true },
 ): Promise<CompiledSubmission> {
   const store = await desiredNow(context.store);
-  return proposeNarrowly(store, await narrowState(store, [], [service]), async (state) => {
+  const proposed = await proposeNarrowly(store, await narrowState(store, [], [service]), async (state) => {
     const schemas = await schemasFor(context, state);
     return orRefuse(await inTurns(proposeInSteps(state, schemas, [{ kind: "remove", name: service, keep }], [])));
   });
+  const { warnings } = proposed.proposal;
+  return { ...proposed, ...(warnings && { terms: { notices: noticesOf(warnings) } }) };
 }
 
 export async function compileRemoveDefinition({ store }: CompileContext, name: string): Promise<CompiledSubmission> {

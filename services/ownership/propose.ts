@@ -35,6 +35,7 @@ import { type DeviceRequest, type DeviceWish, type Effect, effectOf, wishOf } fr
 import { instancesEqual } from "./instance-differences.ts";
 import { brokenDocuments, decisionFinder, statusWrites } from "./put-statuses.ts";
 import { remnantErrors } from "../resources/remnants.ts";
+import { missingActionWarnings } from "../resources/missing-actions.ts";
 
 export type { Change, PutInstance, RemoveInstance } from "./change.ts";
 
@@ -121,7 +122,11 @@ export function* proposeInSteps(
   const findings = mergedDiagnostics(
     yield* mapInSteps(drafts, ([id, draft]) => [
       draft.base.name,
-      [...readBack(draft, on(id), applied.get(id)?.explanations), ...remnantErrors(draft, on(id), state.services)],
+      [
+        ...readBack(draft, on(id), applied.get(id)?.explanations),
+        ...remnantErrors(draft, on(id), state.services),
+        ...missingActionWarnings(draft, on(id)),
+      ],
     ]),
   );
   const differing = findings.filter(({ severity }) => severity === "error");

@@ -1,6 +1,7 @@
 /** Adoption, edit and undo of an object that no kind can express, through the command line. */
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
+import { stringify } from "yaml";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { startSite } from "../support/pipeline-site.ts";
@@ -13,14 +14,19 @@ const CONFIG = `<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/roo
   </policy-statement></policy-options>
 </configuration>`;
 
-test("a native policy is adopted without a change, edited and reverted", async () => {
+async function junosSite() {
   const site = await startSite();
   onTestFinished(() => site.stop());
   const [device] = await site.imported(["r1"], {
     modules: await readModules(ciSet("junos").paths),
     initialConfigXml: CONFIG,
   });
-  const [cli, folder, before] = [commandLine(site), `${site.folder}/found`, device.configXml("running")];
+  return { site, device, cli: commandLine(site) };
+}
+
+test("a native policy is adopted without a change, edited and reverted", async () => {
+  const { site, device, cli } = await junosSite();
+  const [folder, before] = [`${site.folder}/found`, device.configXml("running")];
   const file = `${folder}/devices/r1.yaml`;
   expect(await cli.ok(`discover r1 --out ${folder}`)).toMatch(/^RoutingPolicy +0 +1 +0 +0$/mu);
   expect(await cli.apply(`service put ${folder} --adopt`)).toMatch(/^applied/u);
@@ -31,5 +37,46 @@ test("a native policy is adopted without a change, edited and reverted", async (
   await site.apply(plan);
   expect(device.configXml("running")).toBe(before.replace("777", "888"));
   await cli.apply(`plan revert ${plan.plan}`);
+  expect(device.configXml("running")).toBe(before);
+});
+
+const terms = (name, term) =>
+  stringify({
+    ...{ kind: "Native", name, targets: ["r1"] },
+    spec: { subtrees: [{ path: "/configuration/policy-options/policy-statement[name=mark]", value: { term } }] },
+  });
+
+test("the plan of a removal warns of a term that loses its action", async () => {
+  const { cli } = await junosSite();
+  await cli.apply("service put @", terms("own", [{ name: "z", then: { accept: true } }]));
+  expect(await cli.ok("service remove own")).toMatch(/term\[name='z'\]\s+will\s+have\s+no\s+final\s+action/u);
+});
+
+test("the order of terms that a resource only adds to is reported as drift, and repaired after an override", async () => {
+  const { site, device, cli } = await junosSite();
+  const [put, before] = [`service put ${site.folder}/net`, device.configXml("running")];
+  mkdirSync(`${site.folder}/net`);
+  writeFileSync(
+    `${site.folder}/net/own.yaml`,
+    terms("own", [
+      { name: "z", from: { protocol: ["bgp"] } },
+      { name: "a", from: { protocol: ["bgp"] } },
+    ]),
+  );
+  await cli.apply(put);
+  const ordered = device.configXml("running");
+  device.edit(
+    CONFIG.replace(
+      /<term>[^]*<\/term>/u,
+      '<term xmlns:y="urn:ietf:params:xml:ns:yang:1" y:insert="first"><name>a</name></term>',
+    ),
+  );
+  expect(await cli.tenure("drift r1")).toMatchObject({ out: expect.stringContaining("mark") });
+  expect(await cli.ok(put)).toContain("To correct own");
+  await cli.ok("import r1");
+  expect(await cli.ok("service show own")).toContain("--repair own");
+  await cli.apply(`${put} --repair own`);
+  expect(device.configXml("running")).toBe(ordered);
+  await cli.apply("service remove own");
   expect(device.configXml("running")).toBe(before);
 });

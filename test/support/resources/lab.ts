@@ -225,7 +225,7 @@ export class ResourceLab {
     const { body, warnings = [], explanations } = valueOf(this.#propose(changes));
     this.#state = acceptBody(this.#state, body);
     this.warnings = warnings.map(({ message }) => message.replace("on r1: ", ""));
-    this.warnedFields = warnings.map(({ places }) => formatPlace(places[1]!));
+    this.warnedFields = warnings.map(({ places }) => formatPlace(places[1] ?? places[0]!));
     this.explanations = explanations;
   }
 
