@@ -13,8 +13,7 @@ const SHARES = {
   deviceTrees: 10,
   serverTrees: 3,
   replies: 10,
-  sections: 2,
-  serverResults: 18,
+  serverResults: 20,
 } as const;
 
 const SHARE_OF_HEAP = 0.35;

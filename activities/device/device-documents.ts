@@ -22,16 +22,10 @@ import { type DeviceKnowledge, readKnowledge } from "../../graph/documents/devic
 import { SchemaCache, canonicalText, must } from "../../graph/documents/typed-documents.ts";
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
 import { RefusedError } from "../../server/refused-error.ts";
-import {
-  type ParsedSection,
-  type SectionBase,
-  parsedSection,
-  withTrees,
-} from "../../server/transactions/section-base.ts";
+import { type SectionBase, loadSectionBase } from "../../server/transactions/section-base.ts";
 import { type LastRead, LastReads, type StoredRead } from "./last-reads.ts";
 import { treeOfContent } from "../../graph/documents/content-trees.ts";
 import { LRUCache } from "lru-cache";
-import { cacheBytes } from "../../runtime/cache-budget.ts";
 
 /** A read of a device as it was kept. */
 export interface KeptObservation extends StoredRead {
@@ -40,19 +34,15 @@ export interface KeptObservation extends StoredRead {
   readonly read: ConfigRead;
 }
 
-const SECTION_BYTES_PER_CHARACTER = 5;
+const MANY_OPERATIONS = 5000;
 
 export class DeviceDocuments {
   readonly lastReads: LastReads;
   readonly #owner: ServerClient;
   readonly #secrets: SecretBox;
   readonly #schemas: SchemaCache;
-  /** Each step of a transaction needs its section. The trees have their own cache. */
-  readonly #sections = new LRUCache<string, ParsedSection>({
-    maxSize: cacheBytes("sections"),
-    ttl: 60_000,
-    ttlAutopurge: true,
-  });
+  /** Each step of a transaction would parse one again, for seconds. */
+  readonly #largeSections = new LRUCache<string, SectionBase>({ max: 2, ttl: 60_000, ttlAutopurge: true });
 
   constructor(owner: ServerClient, secrets: SecretBox) {
     this.lastReads = new LastReads(secrets);
@@ -191,17 +181,13 @@ export class DeviceDocuments {
   }
 
   async section(digest: string): Promise<SectionBase> {
-    return withTrees((each) => this.get(each), this.#sections.get(digest) ?? (await this.#loadSection(digest)));
-  }
-
-  async #loadSection(digest: string): Promise<ParsedSection> {
+    const known = this.#largeSections.get(digest);
+    if (known !== undefined) return known;
     const bytes = await this.#owner.getDocument(digest);
     const section = must("plan section", parseSectionDocument(bytes, { expected: digest, actual: digestOf(bytes) }));
-    const parsed = await parsedSection((each) => this.get(each), await this.#schemas.get(section.moduleSet), section);
-    // Two of any size fit, because the largest take seconds to parse.
-    const size = Math.min(SECTION_BYTES_PER_CHARACTER * bytes.length, Math.floor(this.#sections.maxSize / 2));
-    this.#sections.set(digest, parsed, { size });
-    return parsed;
+    const base = await loadSectionBase((each) => this.get(each), await this.#schemas.get(section.moduleSet), section);
+    if (base.operations.length >= MANY_OPERATIONS) this.#largeSections.set(digest, base);
+    return base;
   }
 
   async put(content: string): Promise<string> {

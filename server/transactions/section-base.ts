@@ -18,24 +18,18 @@ export interface SectionBase extends DeviceKnowledge {
   readonly plannedContent: string;
 }
 
-export type ParsedSection = Omit<SectionBase, "planned" | "expected">;
-
 export async function loadSectionBase(read: ReadDocument, schema: Schema, section: PlanSection): Promise<SectionBase> {
-  return withTrees(read, await parsedSection(read, schema, section));
-}
-
-export async function parsedSection(read: ReadDocument, schema: Schema, section: PlanSection): Promise<ParsedSection> {
+  const observation = await readObservation(read, section.observation);
+  const planned = await loadTree(read, schema, observation.content);
+  const expected = await loadTree(read, schema, section.expectedState, planned);
+  const knowledge = await readKnowledge(read, section.profile);
   return {
-    ...(await readKnowledge(read, section.profile)),
+    ...knowledge,
     section,
     schema,
     operations: must("operations", operationsFromDocuments(schema, section.operations)),
-    plannedContent: (await readObservation(read, section.observation)).content,
+    planned,
+    expected,
+    plannedContent: observation.content,
   };
-}
-
-export async function withTrees(read: ReadDocument, parsed: ParsedSection): Promise<SectionBase> {
-  const { schema, section, plannedContent } = parsed;
-  const planned = await loadTree(read, schema, plannedContent);
-  return { ...parsed, planned, expected: await loadTree(read, schema, section.expectedState, planned) };
 }
