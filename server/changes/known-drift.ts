@@ -9,7 +9,7 @@ import type { ServerContext } from "../server-context.ts";
 
 export interface KnownDrift {
   readonly services: ReadonlySet<string>;
-  /** `unverified`: the state of the device is unknown, so every service that owns a node on it is named. */
+  /** `unverified`: the state of the device is unknown, so every service that owns or places a node on it is named. */
   readonly reason: "drift" | "unverified";
 }
 

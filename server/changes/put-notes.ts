@@ -67,9 +67,7 @@ export function noticesOf(warnings: readonly Diagnostic[]): readonly string[] {
         `${places.map(formatPlace).join(", ")}: ${[message, remedy ?? []].flat().join("; ")}.`,
     );
   const more = warnings.length - shown.length;
-  return more === 0
-    ? shown
-    : [...shown, `${counted(more, "more warning")} about the documents; put fewer at a time to see them.`];
+  return more === 0 ? shown : [...shown, `${counted(more, "more warning")} not shown; a smaller change shows them.`];
 }
 
 type Override = Inconsistency & { readonly service: string };

@@ -125,7 +125,7 @@ export function* proposeInSteps(
       [
         ...readBack(draft, on(id), applied.get(id)?.explanations),
         ...remnantErrors(draft, on(id), state.services),
-        ...missingActionWarnings(draft, on(id)),
+        ...missingActionWarnings(draft, on(id), applied.get(id)?.explanations, options.configuration),
       ],
     ]),
   );

@@ -31,9 +31,9 @@ test.for([undefined, { from }])("a term that stays for a second owner of %j warn
   expect(lab.warnings).toEqual(WARNING);
 });
 
-test("a missing term that is listed by its key warns", async () => {
+test.for([undefined, { from }])("a missing term that is listed with %j warns", async (value) => {
   const lab = new ResourceLab(junos);
-  await lab.put([term("own")]);
+  await lab.put([term("own", value)]);
   expect(lab.warnings).toEqual(WARNING);
 });
 
@@ -43,5 +43,19 @@ test("a changed action and a deleted term do not warn", async () => {
   await lab.put([term("own", { from, then: { accept: true } })]);
   expect(lab.warnings).toEqual([]);
   lab.remove("own");
+  expect(lab.warnings).toEqual([]);
+});
+
+test("an exclusive resource that omits an existing action warns", async () => {
+  const lab = new ResourceLab(junos);
+  await lab.configure({ [`${path}/then/reject`]: undefined });
+  await lab.put([term("own", { from }, { exclusive: true })]);
+  expect(lab.warnings).toEqual(expect.arrayContaining(WARNING));
+});
+
+test("a policy term that loses `next term` does not warn", async () => {
+  const lab = new ResourceLab(junos);
+  await lab.put([term("own", { from, then: { next: "term" } })]);
+  await lab.put([term("own", { from })]);
   expect(lab.warnings).toEqual([]);
 });
