@@ -307,7 +307,7 @@ export class ConfigNode {
     return this;
   }
 
-  /** Exempts this entry from the order of the document. */
+  /** Exempts this entry from the order of the document, unless the service creates it or owns it whole. */
   keepPosition(): void {
     this.#mapping.unordered.add(this.text);
   }

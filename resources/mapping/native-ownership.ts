@@ -11,7 +11,8 @@ export interface StatedNode {
 
 /** Needs each entry before its content. `roots` are the paths of the document's subtrees. */
 export function ownStated(stated: readonly StatedNode[], roots: ReadonlySet<string>, isExclusive: boolean): void {
-  const whole = wholeEntries(stated);
+  const parents = ancestorsOf(stated.filter(({ node }) => !isKey(node)));
+  const whole = wholeEntries(stated, parents);
   const changed = ancestorsOf(stated.filter((each) => !isAdopted(each)));
   for (const { node, value } of stated) {
     if (value !== undefined) {
@@ -19,10 +20,12 @@ export function ownStated(stated: readonly StatedNode[], roots: ReadonlySet<stri
       node.set("", value);
     } else if (whole.has(node.text)) node.create().item();
     else if (isExclusive) node.create("subtree");
-    // An entry that the service already owns whole keeps that scope.
-    else if (!node.isUnowned || !changed.has(node.text)) node.create();
-    else if (roots.has(node.text)) node.share().keepPosition();
-    else node.share();
+    else {
+      if (roots.has(node.text) && parents.has(node.text)) node.keepPosition();
+      // An entry that the service already owns whole keeps that scope.
+      if (node.isUnowned && changed.has(node.text)) node.share();
+      else node.create();
+    }
   }
 }
 
@@ -30,9 +33,8 @@ export function ownStated(stated: readonly StatedNode[], roots: ReadonlySet<stri
  * The entries that hold nothing but what the document states, except existing ones without settings to which it adds.
  * One that would lose all its settings must not stay behind: an empty filter term accepts everything.
  */
-function wholeEntries(stated: readonly StatedNode[]): ReadonlySet<string> {
+function wholeEntries(stated: readonly StatedNode[], parents: ReadonlySet<string>): ReadonlySet<string> {
   const known = new Set(stated.map(({ node }) => node.text));
-  const parents = ancestorsOf(stated.filter(({ node }) => !isKey(node)));
   const otherCases = new Set(stated.flatMap(({ node }) => node.otherCases()));
   const isDisplaced = ({ text }: ConfigNode): boolean => subtreeRoots(text).some((path) => otherCases.has(path));
   const [whole, emptied] = [new Set<string>(), new Set<string>()];

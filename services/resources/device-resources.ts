@@ -18,6 +18,7 @@ import { type StartSources, Starts } from "./edit-starts.ts";
 import { type MappedResource, type MappingContext, resourceYields } from "./resource-yields.ts";
 import { inChain } from "../nested/chain.ts";
 import { ruleAdditions, withoutAdditions } from "./rule-additions.ts";
+import { foreignEntryTest } from "./listed-order.ts";
 
 export interface DeviceSubmission {
   readonly resources: readonly ExpandedResource[];
@@ -67,11 +68,18 @@ function mapEdits(
     readWithout: readerWithout(createdNodes(desired, services)),
   });
   const starts = new Starts({ ...submission, family, own, config: { schema, desired: stored } });
+  const staying = new Set(resources.map(({ service }) => service));
+  const isForeign = foreignEntryTest(
+    desired,
+    (service) => replaced.get(service)?.length === 0 && !staying.has(service),
+  );
   function* mapWithout(hidden: readonly string[]): Generator<MappedResource> {
     const view = stored.without(hidden);
     for (const yields of replaced.values()) view.add(yields);
     const read = hidden.length === 0 ? starts.read : readerWithout(hidden);
-    for (const each of inOrder(resources, (resource) => resourceYields(resource, { view, read, starts }, context))) {
+    for (const each of inOrder(resources, (resource) =>
+      resourceYields(resource, { view, read, starts, isForeign }, context),
+    )) {
       // An error may be gone in the next pass, once the nodes that these yields replace are hidden.
       view.add(each.yields);
       yield each;

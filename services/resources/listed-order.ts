@@ -3,6 +3,7 @@ import { grouped } from "../../model/grouped.ts";
 import { listPathText, segmentKey } from "../../model/path.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import type { Yield } from "../compile/yield.ts";
+import type { DesiredDevice, ServiceLink } from "../desired-state.ts";
 
 /** Each entry follows the previous one. The positions must not depend on the present order, or a put would undo an override. */
 export function inListedOrder(yields: readonly Yield[], isListed: (entry: Yield) => boolean): Yield[] {
@@ -19,4 +20,20 @@ export function inListedOrder(yields: readonly Yield[], isListed: (entry: Yield)
     }
   }
   return yields.map((each) => (entries.has(each) ? { ...each, ...positions.get(each.text) } : each));
+}
+
+/** The entry existed before the submission, and the service does not own it whole. */
+export type ForeignEntryTest = (entry: string, service: string) => boolean;
+
+/** A service without a link to the entry takes it over from one that `isEnding`, as in a rename. */
+export function foreignEntryTest(
+  { items, links }: Pick<DesiredDevice, "items" | "links">,
+  isEnding: (service: string) => boolean,
+): ForeignEntryTest {
+  let byPath: ReadonlyMap<string, readonly ServiceLink[]> | undefined;
+  return (entry, service) => {
+    const all = (byPath ??= grouped(links, ({ path }) => path)).get(entry) ?? [];
+    const own = all.find((link) => link.service === service) ?? all.find((link) => isEnding(link.service));
+    return items.has(entry) && own?.scope !== "subtree";
+  };
 }

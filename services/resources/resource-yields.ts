@@ -17,7 +17,7 @@ import type { ProviderConfig } from "../documents/document-types.ts";
 import type { ExpandedResource, ResourceEdit } from "./resource-edit.ts";
 import { chainText } from "../nested/chain-text.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
-import { inListedOrder } from "./listed-order.ts";
+import { type ForeignEntryTest, inListedOrder } from "./listed-order.ts";
 
 export interface MappedResource {
   readonly service: string;
@@ -37,6 +37,7 @@ interface Pass {
   /** Reads the configuration without the nodes that the submission takes away. */
   readonly read: ResourceReader;
   readonly starts: Starts;
+  readonly isForeign: ForeignEntryTest;
 }
 
 export interface MappingContext {
@@ -47,7 +48,7 @@ export interface MappingContext {
 
 export function resourceYields(
   resource: ExpandedResource,
-  { view, read, starts }: Pass,
+  { view, read, starts, isForeign }: Pass,
   { target, family, providerConfigs }: MappingContext,
 ): MappedResource {
   const { service, rule, spec, summary } = resource;
@@ -73,7 +74,7 @@ export function resourceYields(
   const results = items.map((item) => yieldOf(listItems.has(item.text) ? wholeItem(item) : item, resource, target));
   const yields = results.flatMap((each) => (each.kind === "ok" ? each.value : []));
   const isListed = ({ relation, text }: Yield): boolean =>
-    kind === NATIVE ? !unordered.has(text) : relation === "owns";
+    kind === NATIVE ? !(unordered.has(text) && isForeign(text, service)) : relation === "owns";
   const terminal = errors.flatMap((each) =>
     each.reason === "FailedPrecondition" ? [] : resourceError(resource, each),
   );

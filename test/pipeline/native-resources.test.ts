@@ -80,3 +80,24 @@ test("the order of terms that a resource only adds to is reported as drift, and 
   await cli.apply("service remove own");
   expect(device.configXml("running")).toBe(before);
 });
+
+test("a renamed owner still orders a term to which another service added", async () => {
+  const { device, cli } = await junosSite();
+  const put = (head, names, value) => {
+    const subtrees = [...names].map((name) => ({
+      path: `/configuration/policy-options/policy-statement[name=new]/term[name=${name}]`,
+      value,
+    }));
+    return cli.apply("service put @", stringify({ kind: "Native", ...head, targets: ["r1"], spec: { subtrees } }));
+  };
+  await put({ name: "own" }, "pqr", { then: { accept: true } });
+  await put({ name: "more" }, "rq", { from: { protocol: ["bgp"] } });
+  const order = () =>
+    device
+      .configXml("running")
+      .match(/(?<=<name>)[pqr](?=<)/gu)
+      .join("");
+  expect(order()).toBe("pqr");
+  await put({ name: "renamed", renamedFrom: "own" }, "qpr", { then: { accept: true } });
+  expect(order()).toBe("qpr");
+});

@@ -15,7 +15,7 @@ import { userCapability } from "./kinds/user.ts";
 /** No VRF: a network instance of RFC 8529 must hold schema-mounted data, which Tenure cannot write. */
 export const ietf: ModelFamily = {
   name: "ietf",
-  version: 5,
+  version: 6,
   recognises: ({ module }) => /^ietf-(interfaces|system|ntp|syslog)$/u.test(module),
   kinds: {
     Interface: interfaceCapability,

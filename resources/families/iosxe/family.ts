@@ -26,7 +26,7 @@ import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const iosxe: ModelFamily = {
   name: "iosxe",
-  version: 7,
+  version: 8,
   recognises: ({ module }) => module === "Cisco-IOS-XE-native",
   kinds: {
     VRF: vrfCapability,

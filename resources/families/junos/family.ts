@@ -27,7 +27,7 @@ import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const junos: ModelFamily = {
   name: "junos",
-  version: 7,
+  version: 8,
   exportsRoutingTable: true,
   recognises: ({ module }) => /^junos-.*conf-root$/u.test(module),
   kinds: {

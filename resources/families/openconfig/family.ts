@@ -26,7 +26,7 @@ import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const openconfig: ModelFamily = {
   name: "openconfig",
-  version: 7,
+  version: 8,
   recognises: ({ module }) => /^openconfig-(interfaces|network-instance|system|vlan)$/u.test(module),
   kinds: {
     VRF: vrfCapability,

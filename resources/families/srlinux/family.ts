@@ -28,7 +28,7 @@ import { peerDocuments } from "../../mapping/peer-documents.ts";
 
 export const srlinux: ModelFamily = {
   name: "srlinux",
-  version: 6,
+  version: 7,
   exportsRoutingTable: true,
   recognises: ({ module }) => module.startsWith("srl_nokia-"),
   kinds: {

@@ -168,3 +168,26 @@ test.for([{}, { "vlan-id": 10 }])("a bare OpenConfig entry outlasts an addition 
   lab.remove("own");
   expect(changesOf(start, lab)).toEqual([]);
 });
+
+test.for(["owned", "adopted later", "already so"])(
+  "additions with their own paths move no term that is %s",
+  async (origin) => {
+    const [lab, from] = [new ResourceLab(junos), { protocol: ["bgp"] }];
+    const base = (more?) => resource("Native", "base", { subtrees: terms("ab", { ...more, then: { accept: true } }) });
+    await lab.put([base(origin === "already so" && { from })]);
+    if (origin !== "owned") lab.forgetServices();
+    await lab.put([native(terms("ba", { from }))]);
+    expect(orderIn(lab)).toMatch(/^a+b+$/u);
+    if (origin === "adopted later") await lab.put([base()]);
+    await lab.put([native(terms("ba", { from: { protocol: ["bgp", "static"] } }))]);
+    expect(orderIn(lab)).toMatch(/^a+b+$/u);
+  },
+);
+
+test("an owner can move a term to which another service added", async () => {
+  const lab = new ResourceLab(junos);
+  await lab.put([native(accepting("abc"))]);
+  await lab.put([resource("Native", "more", { subtrees: terms("b", { from: { protocol: ["bgp"] } }) })]);
+  await lab.put([native(accepting("acb"))]);
+  expect(orderIn(lab)).toBe("acb");
+});
