@@ -18,6 +18,8 @@ import { waitingDevices } from "../../services/resources/conditions.ts";
 import { reasonsIn } from "../../services/status.ts";
 import { refusal } from "./compile-context.ts";
 import type { LastPuts, PutSources } from "./last-puts.ts";
+import { NATIVE } from "../../resources/kinds/native.ts";
+import { placementsEqual } from "../../services/ownership/draft/device-draft.ts";
 
 export async function withEarlierOutput(
   puts: readonly PutInstance[],
@@ -146,7 +148,7 @@ type Unrecorded = (
 /**
  * A resource outputs some nodes only where the device differs, such as `enabled` once a peer was shut down. An item
  * that was deleted may return as another entry of its list, such as one VLAN of a range. Before
- * release 0.5, links did not record the order of listed entries.
+ * release 0.5, links did not record the order of listed entries. The anchors of a Native resource depend on which entries it owns.
  */
 function unrecordedFinder({ devices }: DesiredState): Unrecorded {
   const indexes = new Map<DeviceId, ReadonlyMap<string, ServiceLink>>();
@@ -164,11 +166,18 @@ function unrecordedFinder({ devices }: DesiredState): Unrecorded {
         (at) => at.endsWith("]") && shortened.has(listPathText(at)) && !devices.get(device)?.items.has(at),
       );
     const positions = new Map(blocksOf(yields).flatMap((block) => [...positionsOf(block)]));
+    const isNative =
+      details?.resources?.find((each) => each.device === device)?.resources.some(({ kind }) => kind === NATIVE) ===
+      true;
     const isUnrecorded = ({ text: path, relation: wanted, value, absent, exclusive }: Yield): boolean => {
       const link = (relation: LinkKey["relation"]): ServiceLink | undefined =>
         indexOf(device).get(linkText({ service, relation, path }));
       const stored = link(wanted);
-      if (stored !== undefined) return positions.has(path) && stored.insert === undefined;
+      if (stored !== undefined)
+        return (
+          positions.has(path) &&
+          (stored.insert === undefined || (isNative && !placementsEqual(stored.insert, positions.get(path))))
+        );
       if (wanted !== "owns" || details?.resources === undefined || exclusive !== undefined) return false;
       const item = devices.get(device)?.items.get(path)?.item;
       if (item === undefined) return link("depends") !== undefined || isReturning(path);

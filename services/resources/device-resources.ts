@@ -68,11 +68,7 @@ function mapEdits(
     readWithout: readerWithout(createdNodes(desired, services)),
   });
   const starts = new Starts({ ...submission, family, own, config: { schema, desired: stored } });
-  const staying = new Set(resources.map(({ service }) => service));
-  const isForeign = foreignEntryTest(
-    desired,
-    (service) => replaced.get(service)?.length === 0 && !staying.has(service),
-  );
+  const isForeign = foreignEntryTest(desired.items, links);
   function* mapWithout(hidden: readonly string[]): Generator<MappedResource> {
     const view = stored.without(hidden);
     for (const yields of replaced.values()) view.add(yields);

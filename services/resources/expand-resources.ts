@@ -16,6 +16,8 @@ import type { PreparedInstance } from "../compile/prepare-instances.ts";
 import { type Part, overParts } from "../nested/parts.ts";
 import type { Steps } from "../../model/steps.ts";
 
+type Instance = PreparedInstance["instance"];
+
 interface ResourceTemplate {
   readonly rule: ResourceRule;
   readonly rounds: Rounds;
@@ -43,11 +45,11 @@ export function expandResources(
   prepared: PreparedInstance,
   target: CompileTarget,
 ): Steps<Result<readonly ExpandedResource[]>> {
-  return overParts(prepared, target, (part) => partResources(prepared.instance.name, part, target));
+  return overParts(prepared, target, (part) => partResources(prepared.instance, part, target));
 }
 
 function* partResources(
-  service: string,
+  instance: Instance,
   { definition, parameters }: Part,
   target: CompileTarget,
 ): Steps<Result<readonly ExpandedResource[]>> {
@@ -63,18 +65,23 @@ function* partResources(
         continue;
       }
       const source = scope.kind === "ok" ? spec(scope.value, budget) : scope;
-      const made = source.kind === "ok" ? checked(service, rule, source.value) : source;
+      const made = source.kind === "ok" ? checked(instance, rule, source.value) : source;
       const more = made.kind === "ok" ? 0 : made.diagnostics.length - 1;
       results.push((more > 0 ? runner.count(rounds, more) : undefined) ?? made);
     }
   return allOk(results);
 }
 
-function checked(service: string, rule: ResourceRule, source: PositionedValue): Result<ExpandedResource> {
+function checked(
+  { name, renamedFrom }: Instance,
+  rule: ResourceRule,
+  source: PositionedValue,
+): Result<ExpandedResource> {
   const kind = KINDS.get(rule.kind);
   if (kind === undefined) throw new RangeError(`unknown kind ${rule.kind}`);
   return mapOk(readSpec(kind.schema, source), (spec) => ({
-    service,
+    service: name,
+    renamedFrom: renamedFrom?.name,
     rule,
     source,
     spec,

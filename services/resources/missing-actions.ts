@@ -35,7 +35,7 @@ export function missingActionWarnings(
       code: "resource",
       severity: "warning",
       places: [{ kind: "field", path: service }],
-      message: `${path} will have no final action, so what it matches may be accepted`,
+      message: `${path} will have no final action, so matching packets or routes may be accepted`,
       remedy: "if that is not intended, give it an action or delete it",
     }));
 }

@@ -10,6 +10,7 @@ import type { Chain } from "../nested/chain.ts";
 
 export interface ExpandedResource {
   readonly service: string;
+  readonly renamedFrom?: string | undefined;
   readonly rule: ResourceRule;
   /** The spec with its expressions filled in, for positions. */
   readonly source: PositionedValue;

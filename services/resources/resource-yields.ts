@@ -73,15 +73,15 @@ export function resourceYields(
   const within = resource.chain === undefined ? "" : `in ${chainText(resource.chain.definitions)}: `;
   const results = items.map((item) => yieldOf(listItems.has(item.text) ? wholeItem(item) : item, resource, target));
   const yields = results.flatMap((each) => (each.kind === "ok" ? each.value : []));
-  const isListed = ({ relation, text }: Yield): boolean =>
-    kind === NATIVE ? !(unordered.has(text) && isForeign(text, service)) : relation === "owns";
+  const isListed = ({ relation }: Yield): boolean => kind === NATIVE || relation === "owns";
+  const fixed = new Set([...unordered].filter((entry) => isForeign(entry, resource)));
   const terminal = errors.flatMap((each) =>
     each.reason === "FailedPrecondition" ? [] : resourceError(resource, each),
   );
   return {
     ...{ service, resource },
     summary: { ...summary, ...(staysDisabled === true && { disabled: true }), origin },
-    yields: isOrdered ? inListedOrder(yields, isListed) : yields,
+    yields: isOrdered ? inListedOrder(yields, isListed, fixed) : yields,
     errors: terminal.length > 0 ? terminal : results.flatMap((each) => (each.kind === "error" ? each.diagnostics : [])),
     preconditions: errors.map(({ field, message }) => ({
       message: `${within}${labelOf(resource)}: ${message}`,

@@ -81,23 +81,42 @@ test("the order of terms that a resource only adds to is reported as drift, and 
   expect(device.configXml("running")).toBe(before);
 });
 
-test("a renamed owner still orders a term to which another service added", async () => {
+const termPath = (name) => `/configuration/policy-options/policy-statement[name=new]/term[name=${name}]`;
+const accepting = (names) => [...names].map((name) => ({ path: termPath(name), value: { then: { accept: true } } }));
+const adding = (names) => [...names].map((name) => ({ path: termPath(name), value: { from: { protocol: ["bgp"] } } }));
+const native = (name, subtrees, renamedFrom?) =>
+  stringify({ kind: "Native", name, renamedFrom, targets: ["r1"], spec: { subtrees } });
+const orderOn = (device) =>
+  device
+    .configXml("running")
+    .match(/(?<=<name>)[p-s](?=<)/gu)
+    .join("");
+
+test("the owner of terms orders them, and a service that adds to them does not, also in a rename", async () => {
   const { device, cli } = await junosSite();
-  const put = (head, names, value) => {
-    const subtrees = [...names].map((name) => ({
-      path: `/configuration/policy-options/policy-statement[name=new]/term[name=${name}]`,
-      value,
-    }));
-    return cli.apply("service put @", stringify({ kind: "Native", ...head, targets: ["r1"], spec: { subtrees } }));
+  await cli.apply("service put @", native("own", accepting("pqr")));
+  await cli.apply("service put @", native("more", adding("rq")));
+  expect(orderOn(device)).toBe("pqr");
+  await cli.apply(
+    "service put @",
+    `${native("own2", accepting("qpr"), "own")}---\n${native("more2", adding("rq"), "more")}`,
+  );
+  expect(orderOn(device)).toBe("qpr");
+});
+
+test("a term to which a resource added stays deleted when the resource is edited", async () => {
+  const { site, device, cli } = await junosSite();
+  mkdirSync(`${site.folder}/net`);
+  const put = (last) => {
+    writeFileSync(
+      `${site.folder}/net/own.yaml`,
+      native("own", [...accepting("p"), ...adding("q"), ...accepting(last)]),
+    );
+    return cli.apply(`service put ${site.folder}/net`);
   };
-  await put({ name: "own" }, "pqr", { then: { accept: true } });
-  await put({ name: "more" }, "rq", { from: { protocol: ["bgp"] } });
-  const order = () =>
-    device
-      .configXml("running")
-      .match(/(?<=<name>)[pqr](?=<)/gu)
-      .join("");
-  expect(order()).toBe("pqr");
-  await put({ name: "renamed", renamedFrom: "own" }, "qpr", { then: { accept: true } });
-  expect(order()).toBe("qpr");
+  await cli.apply("service put @", native("base", accepting("q")));
+  await put("r");
+  await cli.apply(`delete r1 ${termPath("q")}`);
+  await put("rs");
+  expect(orderOn(device)).toBe("prs");
 });

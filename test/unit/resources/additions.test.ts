@@ -142,6 +142,7 @@ const orderIn = (lab) =>
 
 test.for([
   ["additions move no term", terms("ba", { from: { protocol: ["bgp"] } }), "ab"],
+  ["a new term goes before an addition", [...accepting("x"), ...terms("b", { from: { protocol: ["bgp"] } })], "axb"],
   ["a key is an anchor", [...accepting("x"), ...terms("b")], "axb"],
 ])("with a path for each imported term, %s", async ([, subtrees, order]) => {
   const lab = new ResourceLab(junos);
