@@ -178,7 +178,7 @@ export function ownershipNote(service: string, line: ServiceLine): Note | undefi
       return line.existedSince === undefined
         ? undefined
         : warning(
-            `deletes ${path}, which existed${value} before service ${service}. With onRemove: restore, a removal brings back what existed.`,
+            `deletes ${path}, which existed${value} before service ${service}. With onRemove: restore, a removal keeps this node.`,
             "nodes that existed before their service are deleted",
           );
     }

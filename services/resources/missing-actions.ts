@@ -5,6 +5,7 @@ import { NATIVE } from "../../resources/kinds/native.ts";
 import { type DeviceChange, filtersOf } from "../ownership/apply-changes.ts";
 import type { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import type { Explanation } from "../ownership/explanation.ts";
+import { pathWords } from "../../plan/review/path-words.ts";
 
 /** The end of the path from a term or policy to its final action, in the Junos, SR Linux, OpenConfig and IETF models. */
 const FINAL_ACTION =
@@ -35,8 +36,8 @@ export function missingActionWarnings(
       code: "resource",
       severity: "warning",
       places: [{ kind: "field", path: service }],
-      message: `${path} will have no final action, so matching packets or routes may be accepted`,
-      remedy: "if that is not intended, give it an action or delete it",
+      message: `${pathWords(path)} will have no final action, so matching packets or routes may be accepted`,
+      remedy: "if that is not intended, give it an action, delete it, or refresh the service that states its action",
     }));
 }
 

@@ -196,7 +196,7 @@ test("a preview keeps the order of new entries, names each cause, and shares a b
       Service ring takes ownership of the existing name, unchanged since revision 2
 
     Warning: r1, r2: overrides mtu 1500 of service old. Cause: service ring.
-    Warning: r1, r2: deletes port a, which existed before service spur. With onRemove: restore, a removal brings back what existed.
+    Warning: r1, r2: deletes port a, which existed before service spur. With onRemove: restore, a removal keeps this node.
     Warning: r1, r2: also deletes port a note, which no service owns.
     Warning: r1, r2: service ring depends on vrf, which does not exist.
 

@@ -298,7 +298,7 @@ describe("the text form", () => {
         Kept: net vrf x (required by service b; net vrf x y is also owned by service c; referenced by net z)
         Default value, set explicitly only in the desired configuration: net enabled true
 
-      Warning: r1: deletes net vrf old, which existed before service web. With onRemove: restore, a removal brings back what existed.
+      Warning: r1: deletes net vrf old, which existed before service web. With onRemove: restore, a removal keeps this node.
       "
     `);
   });

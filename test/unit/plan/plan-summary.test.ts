@@ -166,7 +166,7 @@ describe("the text of a plan", () => {
         Kept: b (referenced by c)
         Kept: interfaces interface eth0 mtu 9000 (also owned by service web)
 
-      Warning: r1: deletes a, which existed with value "x" before service gone. With onRemove: restore, a removal brings back what existed.
+      Warning: r1: deletes a, which existed with value "x" before service gone. With onRemove: restore, a removal keeps this node.
       Warning: r1: overrides interfaces interface eth0 mtu 1500 of service old.
       "
     `);

@@ -192,3 +192,19 @@ test("an owner can move a term to which another service added", async () => {
   await lab.put([native(accepting("acb"))]);
   expect(orderIn(lab)).toBe("acb");
 });
+
+test("additions with their own paths move no term of an adopted portable policy", async () => {
+  const lab = new ResourceLab(junos);
+  await lab.put([
+    native([
+      ...terms("a", { from: { protocol: ["bgp"] }, then: { accept: true } }),
+      ...terms("b", { then: { reject: true } }),
+    ]),
+  ]);
+  lab.forgetServices();
+  const document = documentText((await lab.discover({ kinds: ["RoutingPolicy"] })).proved[0], "policy", ["r1"]);
+  expect(document).toContain("kind: RoutingPolicy");
+  await lab.put(document);
+  await lab.put([native(terms("ba", { then: { metric: { metric: 5 } } }))]);
+  expect([orderIn(lab), lab.status("policy")]).toEqual([expect.stringMatching(/^a+b+$/u), "consistent"]);
+});

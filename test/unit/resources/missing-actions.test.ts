@@ -7,7 +7,7 @@ const junos = await compileSet(ciSet("junos"));
 const path = "/configuration/policy-options/policy-statement[name='p']/term[name='a']";
 const term = (name, value?, more?) => resource("Native", name, { subtrees: [{ path, value }] }, more);
 const from = { protocol: ["bgp"] };
-const WARNING = [expect.stringContaining("term[name='a'] will have no final action")];
+const WARNING = [expect.stringContaining("policy-statement p term a will have no final action")];
 
 test.for([
   ["nothing else", {}, { onRemove: "restore" }],
