@@ -39,6 +39,8 @@ export interface Yield {
   readonly insert?: Placement | undefined;
   /** If the entry is new, it is inserted before the first of these that exists. No link requires that position. */
   readonly precedes?: readonly string[];
+  /** Keys of the entries around it in the document that keep their position. They matter only when it is created. */
+  readonly between?: { readonly earlier: readonly string[]; readonly later: readonly string[] } | undefined;
   /** The content of an anydata or anyxml node. */
   readonly opaque?: Item;
   readonly relation: LinkRelation;

@@ -8,7 +8,7 @@ import type { ExpandedResource } from "./resource-edit.ts";
 
 /**
  * Each entry follows the previous one. The positions must not depend on the present order, or a put would undo an override.
- * A `fixed` entry gets no position, and only tells where to insert new entries that come before it.
+ * A `fixed` entry gets no position, and only tells where to insert new entries.
  */
 export function inListedOrder(
   yields: readonly Yield[],
@@ -16,16 +16,27 @@ export function inListedOrder(
   fixed: ReadonlySet<string>,
 ): Yield[] {
   const entries = new Set(yields.filter((each) => !each.absent && isUserOrdered(each.schema) && isListed(each)));
-  const positions = new Map<string, Pick<Yield, "insert" | "precedes">>();
+  const positions = new Map<string, Pick<Yield, "insert" | "precedes" | "between">>();
   for (const list of grouped(entries, ({ text }) => listPathText(text)).values()) {
     // An entry that is yielded again keeps its position.
     const keys = new Map(list.map(({ text, path }) => [text, path.slice(-1).map(segmentKey).join()]));
+    const keysOf = (isFixed: boolean): string[] =>
+      [...keys].flatMap(([text, key]) => (fixed.has(text) === isFixed ? key : []));
     let anchor: string | undefined;
-    for (const [at, [text, key]] of [...keys].entries()) {
-      if (fixed.has(text)) continue;
-      if (anchor !== undefined) positions.set(text, { insert: { where: "after", anchor } });
-      else if (keys.size > at + 1) positions.set(text, { precedes: [...keys.values()].slice(at + 1) });
-      anchor = key;
+    let earlier: string[] = [];
+    for (const [text, key] of keys) {
+      if (fixed.has(text)) {
+        earlier.push(key);
+        continue;
+      }
+      if (anchor !== undefined)
+        positions.set(text, { insert: { where: "after", anchor }, between: { earlier, later: [] } });
+      else if (keys.size > 1)
+        positions.set(text, {
+          precedes: keysOf(false).slice(1),
+          between: { earlier, later: keysOf(true).slice(earlier.length) },
+        });
+      [anchor, earlier] = [key, []];
     }
   }
   return yields.map((each) => (entries.has(each) ? { ...each, ...positions.get(each.text) } : each));

@@ -116,6 +116,7 @@ test("a term to which a resource added stays deleted when the resource is edited
   };
   await cli.apply("service put @", native("base", accepting("q")));
   await put("r");
+  expect(orderOn(device)).toBe("pqr");
   await cli.apply(`delete r1 ${termPath("q")}`);
   await put("rs");
   expect(orderOn(device)).toBe("prs");

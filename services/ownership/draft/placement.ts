@@ -8,7 +8,7 @@ import type { DeviceDraft } from "./device-draft.ts";
 import type { Explanation } from "../explanation.ts";
 import { type Block, entryPath, indexIn, isBlockPlaced, placementText, withBlock } from "./list-order.ts";
 
-interface ListBlock extends Block, Pick<Yield, "service" | "writer"> {
+interface ListBlock extends Block, Pick<Yield, "service" | "writer" | "between"> {
   readonly id: string;
   readonly list: string;
 }
@@ -49,7 +49,11 @@ export function placeEntries(
   for (let pass = 0; pass < MAX_PASSES && open.length > 0; pass += 1) {
     for (const block of open) {
       const { list, service } = block;
-      const order = withBlock(draft.order(list), block, (key) => pass === 0 && draft.isNew(entryPath(list, key)));
+      const order = withBlock(
+        draft.order(list),
+        pass === 0 ? pastFixed(draft, block) : block,
+        (key) => pass === 0 && draft.isNew(entryPath(list, key)),
+      );
       draft.put({ kind: "order", path: list, order }, setterOf(service));
     }
     open = blocks.filter((block) => !isBlockPlaced(draft.order(block.list), block));
@@ -62,15 +66,32 @@ export function placeEntries(
 /** Left at the end of its list, a new entry would pull the existing ones that follow it past all others. */
 function insertLeader(
   draft: DeviceDraft,
-  { precedes, path, text, service }: Yield,
+  { precedes, between, path, text, service }: Yield,
   setterOf: (service: string) => Setter,
 ): void {
   if (precedes === undefined || !draft.isNew(text) || draft.item(text) === undefined) return;
   const list = listPathText(text);
-  const anchor = precedes.find((key) => draft.item(entryPath(list, key)) && !draft.isNew(entryPath(list, key)));
+  const next = precedes.find((key) => draft.item(entryPath(list, key)) && !draft.isNew(entryPath(list, key)));
+  const [before] = inListOrder(draft, list, [next, ...(between?.later ?? [])]);
+  const anchor = before ?? inListOrder(draft, list, between?.earlier ?? []).at(-1);
   if (anchor === undefined) return;
-  const block: Block = { keys: path.slice(-1).map(segmentKey), insert: { where: "before", anchor } };
+  const block: Block = {
+    keys: path.slice(-1).map(segmentKey),
+    insert: { where: before === undefined ? "after" : "before", anchor },
+  };
   draft.put({ kind: "order", path: list, order: withBlock(draft.order(list), block, () => true) }, setterOf(service));
+}
+
+/** A new entry also follows the entries that are listed between its anchor and itself. */
+function pastFixed(draft: DeviceDraft, block: ListBlock): Block {
+  const { list, keys, insert, between } = block;
+  if (!between?.earlier.length || !keys.every((key) => draft.isNew(entryPath(list, key)))) return block;
+  return { keys, insert: { ...insert, anchor: inListOrder(draft, list, [insert.anchor, ...between.earlier]).at(-1) } };
+}
+
+function inListOrder(draft: DeviceDraft, list: string, keys: readonly (string | undefined)[]): readonly string[] {
+  const wanted = new Set(keys);
+  return draft.order(list).filter((key) => wanted.has(key));
 }
 
 /** An entry of a filter follows the one before it. If an override deleted that, it takes that one's position. */
@@ -90,12 +111,12 @@ export function placedLists(yields: readonly Yield[]): readonly string[] {
 
 export function blocksOf(yields: readonly Yield[]): readonly ListBlock[] {
   const blocks = new Map<string, Omit<ListBlock, "keys"> & { readonly keys: Set<string> }>();
-  for (const { insert, service, writer, path, text } of yields) {
+  for (const { insert, service, writer, between, path, text } of yields) {
     const entry = path.at(-1);
     if (insert === undefined || entry === undefined) continue;
     const list = listPathText(text);
     const id = JSON.stringify([service, list, insert.where, insert.anchor]);
-    const block = blocks.get(id) ?? { id, list, insert, service, writer, keys: new Set() };
+    const block = blocks.get(id) ?? { id, list, insert, service, writer, between, keys: new Set() };
     block.keys.add(segmentKey(entry));
     blocks.set(id, block);
   }

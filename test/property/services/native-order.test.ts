@@ -65,3 +65,29 @@ test("the terms get the listed order, no other term moves, and the removal leave
   });
   await fc.assert(law, { numRuns: 150 });
 });
+
+test("with a path for each term, an addition moves nothing, and new terms go where they are listed", async () => {
+  const withPaths = (name, names, valueOf) =>
+    resource("Native", name, {
+      subtrees: names.map((each, at) => ({ path: `${path}/term[name='${each}']`, value: valueOf(at) })),
+    });
+  const adopted = start.fork();
+  await adopted.put([withPaths("base", EXISTING, () => ({ then: { metric: { metric: 1 } } }))]);
+  const listings = fc.shuffledSubarray([..."abcdxyz"], { minLength: 1 });
+  const sorts = fc.array(fc.constantFrom("added", "added", "named", "changed"), { minLength: 7, maxLength: 7 });
+  const law = fc.asyncProperty(fc.boolean(), listings, sorts, async (isOwned, listed, sort) => {
+    const lab = (isOwned ? adopted : start).fork();
+    const documents = [withPaths("own", listed, (at) => CONTENTS[sort[at]])];
+    await lab.put(documents);
+
+    const agrees = isSorted(listed.filter((name) => EXISTING.includes(name)));
+    const staying = EXISTING.filter((name) => agrees || (sort[listed.indexOf(name)] ?? "added") === "added");
+    const ordered = listed.filter((name) => agrees || !staying.includes(name));
+    expect([termsOf(lab, staying), termsOf(lab, ordered)]).toEqual([staying, ordered]);
+
+    const text = lab.text();
+    await lab.put(documents);
+    expect([lab.text(), lab.status("own")]).toEqual([text, "consistent"]);
+  });
+  await fc.assert(law, { numRuns: 300 });
+});

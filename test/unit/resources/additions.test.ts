@@ -143,6 +143,11 @@ const orderIn = (lab) =>
 test.for([
   ["additions move no term", terms("ba", { from: { protocol: ["bgp"] } }), "ab"],
   ["a new term goes before an addition", [...accepting("x"), ...terms("b", { from: { protocol: ["bgp"] } })], "axb"],
+  [
+    "a new term pulls no anchor along",
+    [...accepting("x"), ...terms("b", { from: { protocol: ["bgp"] } }), ...terms("a")],
+    "xab",
+  ],
   ["a key is an anchor", [...accepting("x"), ...terms("b")], "axb"],
 ])("with a path for each imported term, %s", async ([, subtrees, order]) => {
   const lab = new ResourceLab(junos);
