@@ -139,3 +139,7 @@ export function documentsOf({
 }): readonly UsedDocument[] {
   return [definition, ...(details?.documents ?? [])];
 }
+
+export function resourcesOn(details: InstanceDetails | undefined, device: string): readonly ResourceSummary[] {
+  return details?.resources?.find((each) => each.device === device)?.resources ?? [];
+}

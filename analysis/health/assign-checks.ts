@@ -5,6 +5,7 @@ import { type StatusSubject, peerSubject } from "../../resources/status.ts";
 import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
 import type { CheckSpec } from "../../services/documents/checks/check-spec.ts";
 import type { AssignedCheck } from "./plan-checks.ts";
+import { resourcesOn } from "../../services/instance-details.ts";
 
 export { selects };
 
@@ -46,7 +47,7 @@ export interface MonitoredResource extends StatusSubject {
 
 /** The resources of a service that have a status. */
 export function monitoredResources({ details }: Service, device: DeviceId): readonly MonitoredResource[] {
-  const resources = details?.resources?.find((each) => each.device === device)?.resources ?? [];
+  const resources = resourcesOn(details, device);
   return resources.flatMap(({ kind, name, vrf, disabled }): readonly MonitoredResource[] => {
     const enabled = disabled !== true;
     if (kind === "Interface") return [{ kind, name, enabled }];

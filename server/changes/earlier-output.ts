@@ -20,6 +20,7 @@ import { refusal } from "./compile-context.ts";
 import type { LastPuts, PutSources } from "./last-puts.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import { placementsEqual } from "../../services/ownership/draft/device-draft.ts";
+import { resourcesOn } from "../../services/instance-details.ts";
 
 export async function withEarlierOutput(
   puts: readonly PutInstance[],
@@ -166,9 +167,7 @@ function unrecordedFinder({ devices }: DesiredState): Unrecorded {
         (at) => at.endsWith("]") && shortened.has(listPathText(at)) && !devices.get(device)?.items.has(at),
       );
     const positions = new Map(blocksOf(yields).flatMap((block) => [...positionsOf(block)]));
-    const isNative =
-      details?.resources?.find((each) => each.device === device)?.resources.some(({ kind }) => kind === NATIVE) ===
-      true;
+    const isNative = positions.size > 0 && resourcesOn(details, device).some(({ kind }) => kind === NATIVE);
     const isUnrecorded = ({ text: path, relation: wanted, value, absent, exclusive }: Yield): boolean => {
       const link = (relation: LinkKey["relation"]): ServiceLink | undefined =>
         indexOf(device).get(linkText({ service, relation, path }));

@@ -9,7 +9,7 @@ import { getOrCreate } from "../../model/grouped.ts";
 import type { DeviceChange } from "../ownership/apply-changes.ts";
 import { DeviceDraft } from "../ownership/draft/device-draft.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
-import type { ResourceSummary } from "../instance-details.ts";
+import { type ResourceSummary, resourcesOn } from "../instance-details.ts";
 import { SubmissionView } from "./desired-view.ts";
 import { isSameSpec } from "../../resources/mapping/whole-objects.ts";
 import { resultView } from "./read-back.ts";
@@ -33,9 +33,7 @@ export function remnantErrors(
   const stated = new Set(changes.flatMap(({ edits }) => edits.map(({ resource }) => keyOf(resource.summary))));
   const read = readerOf(draft);
   return changes.flatMap((change) => {
-    const all =
-      services.get(change.service)?.details?.resources?.find(({ device }) => device === draft.base.device)?.resources ??
-      [];
+    const all = resourcesOn(services.get(change.service)?.details, draft.base.device);
     let stranded: readonly StrandedEntry[] | undefined;
     const strandedEntry: Removal["strandedEntry"] = (counts) =>
       (stranded ??= strandedEntries(draft, change)).find(({ entry }) => counts(entry))?.problem;

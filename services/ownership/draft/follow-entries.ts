@@ -7,6 +7,7 @@ import { isAtOrBelow, parentPathText } from "../../../model/path.ts";
 import { FAMILIES, capabilitiesOf } from "../../../resources/families.ts";
 import type { DesiredState, ServiceLink } from "../../desired-state.ts";
 import type { DeviceDraft } from "./device-draft.ts";
+import { resourcesOn } from "../../instance-details.ts";
 
 /** By the kind of the dependant. */
 const PATTERNS = FAMILIES.flatMap((family) =>
@@ -21,8 +22,8 @@ export function followEntries(draft: DeviceDraft, services: DesiredState["servic
   );
   for (const { kind, pattern } of dependencies.length === 0 ? [] : PATTERNS)
     for (const { service, path: entry } of dependencies.filter(({ path }) => pattern.test(path))) {
-      const here = services.get(service)?.details?.resources?.find(({ device }) => device === draft.base.device);
-      if (here?.resources.some((each) => each.kind === kind) !== true) continue;
+      const here = resourcesOn(services.get(service)?.details, draft.base.device);
+      if (!here.some((each) => each.kind === kind)) continue;
       if (!draft.touched().some((path) => isAtOrBelow(path, entry))) continue;
       const links = dependencies.filter((link) => link.service === service && isAtOrBelow(link.path, entry));
       moveLinks(draft, entry, links);
