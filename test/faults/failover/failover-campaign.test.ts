@@ -257,7 +257,8 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
 
     expect(after.epoch).toBeGreaterThan(epoch);
     if (failure !== restartDatabase) expect(after.standby).toBe(leader);
-    expect(devices.map(writesTo)).toEqual(writes);
+    const requests = devices.map((device) => device.rpcs().map(({ role, operation }) => role ?? operation));
+    expect(devices.map(writesTo), requests.join("\n")).toEqual(writes);
     expect(await cluster.sharedEpochs()).toEqual([]);
     await expectTrueOutcomes(ended, devices, point);
     expect(ended.approvals).toHaveLength(1);
