@@ -37,10 +37,8 @@ export interface Yield {
   /** A dependency that keeps a node which the service created. */
   readonly keeps?: true;
   readonly insert?: Placement | undefined;
-  /** If the entry is new, it is inserted before the first of these that exists. No link requires that position. */
-  readonly precedes?: readonly string[];
-  /** Keys of the entries around it in the document that keep their position. They matter only when it is created. */
-  readonly between?: { readonly earlier: readonly string[]; readonly later: readonly string[] } | undefined;
+  /** Says where to insert the entry if it is new. No link requires that position. */
+  readonly listing?: Listing;
   /** The content of an anydata or anyxml node. */
   readonly opaque?: Item;
   readonly relation: LinkRelation;
@@ -65,4 +63,11 @@ export interface CompileTarget {
   readonly acceptsLiteral?: (node: DataSchemaNode) => boolean;
   /** Shared by what is compiled for one submission; without it this device has one of its own. */
   readonly budget?: CompileBudget;
+}
+
+/** The entries of one user-ordered list as a document lists them, by segment key. */
+export interface Listing {
+  readonly keys: readonly string[];
+  /** Those that keep their position. */
+  readonly fixed: ReadonlySet<string>;
 }

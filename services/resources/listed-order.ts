@@ -16,27 +16,19 @@ export function inListedOrder(
   fixed: ReadonlySet<string>,
 ): Yield[] {
   const entries = new Set(yields.filter((each) => !each.absent && isUserOrdered(each.schema) && isListed(each)));
-  const positions = new Map<string, Pick<Yield, "insert" | "precedes" | "between">>();
+  const positions = new Map<string, Pick<Yield, "insert" | "listing">>();
   for (const list of grouped(entries, ({ text }) => listPathText(text)).values()) {
     // An entry that is yielded again keeps its position.
     const keys = new Map(list.map(({ text, path }) => [text, path.slice(-1).map(segmentKey).join()]));
-    const keysOf = (isFixed: boolean): string[] =>
-      [...keys].flatMap(([text, key]) => (fixed.has(text) === isFixed ? key : []));
+    const listing = {
+      keys: [...keys.values()],
+      fixed: new Set([...keys].flatMap(([text, key]) => (fixed.has(text) ? key : []))),
+    };
     let anchor: string | undefined;
-    let earlier: string[] = [];
     for (const [text, key] of keys) {
-      if (fixed.has(text)) {
-        earlier.push(key);
-        continue;
-      }
-      if (anchor !== undefined)
-        positions.set(text, { insert: { where: "after", anchor }, between: { earlier, later: [] } });
-      else if (keys.size > 1)
-        positions.set(text, {
-          precedes: keysOf(false).slice(1),
-          between: { earlier, later: keysOf(true).slice(earlier.length) },
-        });
-      [anchor, earlier] = [key, []];
+      if (fixed.has(text)) continue;
+      positions.set(text, { listing, ...(anchor !== undefined && { insert: { where: "after", anchor } }) });
+      anchor = key;
     }
   }
   return yields.map((each) => (entries.has(each) ? { ...each, ...positions.get(each.text) } : each));

@@ -1,14 +1,16 @@
 /** Places the entries of user-ordered lists, after all of them have been appended to the draft. */
 import type { Diagnostic } from "../../../model/diagnostic.ts";
+import { grouped } from "../../../model/grouped.ts";
 import { isWithin, listPathText, segmentKey } from "../../../model/path.ts";
 import { ruleProblem } from "../../compile/rule-problem.ts";
-import type { Yield } from "../../compile/yield.ts";
+import type { Listing, Yield } from "../../compile/yield.ts";
 import type { Placement, ServiceLink, Setter } from "../../desired-state.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 import type { Explanation } from "../explanation.ts";
+import { insertionPoint } from "./insertion-point.ts";
 import { type Block, entryPath, indexIn, isBlockPlaced, placementText, withBlock } from "./list-order.ts";
 
-interface ListBlock extends Block, Pick<Yield, "service" | "writer" | "between"> {
+interface ListBlock extends Block, Pick<Yield, "service" | "writer"> {
   readonly id: string;
   readonly list: string;
 }
@@ -35,7 +37,11 @@ export function placeEntries(
   { held, changed, filters }: PlacementTerms = {},
 ): readonly Diagnostic[] {
   keepLastEntries(draft);
-  for (const each of yields) insertLeader(draft, each, setterOf);
+  const created = yields.filter(({ listing, text }) => listing && draft.isNew(text) && draft.item(text));
+  const byPath = grouped(created, ({ text }) => text);
+  const listingsOf = (path: string): Listing[] => byPath.get(path)?.flatMap(({ listing }) => listing ?? []) ?? [];
+  for (const each of created)
+    if (each.insert === undefined) insertLeader(draft, each, listingsOf(each.text), setterOf(each.service));
   const all = blocksOf(yields);
   const blocks = all.flatMap((block) => {
     const keys = block.keys.filter((key) => draft.item(entryPath(block.list, key)) !== undefined);
@@ -51,7 +57,7 @@ export function placeEntries(
       const { list, service } = block;
       const order = withBlock(
         draft.order(list),
-        pass === 0 ? pastFixed(draft, block) : block,
+        pass === 0 ? pastFixed(draft, block, listingsOf) : block,
         (key) => pass === 0 && draft.isNew(entryPath(list, key)),
       );
       draft.put({ kind: "order", path: list, order }, setterOf(service));
@@ -64,34 +70,24 @@ export function placeEntries(
 }
 
 /** Left at the end of its list, a new entry would pull the existing ones that follow it past all others. */
-function insertLeader(
-  draft: DeviceDraft,
-  { precedes, between, path, text, service }: Yield,
-  setterOf: (service: string) => Setter,
-): void {
-  if (precedes === undefined || !draft.isNew(text) || draft.item(text) === undefined) return;
-  const list = listPathText(text);
-  const next = precedes.find((key) => draft.item(entryPath(list, key)) && !draft.isNew(entryPath(list, key)));
-  const [before] = inListOrder(draft, list, [next, ...(between?.later ?? [])]);
-  const anchor = before ?? inListOrder(draft, list, between?.earlier ?? []).at(-1);
-  if (anchor === undefined) return;
-  const block: Block = {
-    keys: path.slice(-1).map(segmentKey),
-    insert: { where: before === undefined ? "after" : "before", anchor },
-  };
-  draft.put({ kind: "order", path: list, order: withBlock(draft.order(list), block, () => true) }, setterOf(service));
+function insertLeader(draft: DeviceDraft, { path, text }: Yield, listings: readonly Listing[], setter: Setter): void {
+  const [list, key] = [listPathText(text), path.slice(-1).map(segmentKey).join()];
+  const insert = insertionPoint(draft, { list, key, listings });
+  if (insert === undefined) return;
+  draft.put(
+    { kind: "order", path: list, order: withBlock(draft.order(list), { keys: [key], insert }, () => true) },
+    setter,
+  );
 }
 
-/** A new entry also follows the entries that are listed between its anchor and itself. */
-function pastFixed(draft: DeviceDraft, block: ListBlock): Block {
-  const { list, keys, insert, between } = block;
-  if (!between?.earlier.length || !keys.every((key) => draft.isNew(entryPath(list, key)))) return block;
-  return { keys, insert: { ...insert, anchor: inListOrder(draft, list, [insert.anchor, ...between.earlier]).at(-1) } };
-}
-
-function inListOrder(draft: DeviceDraft, list: string, keys: readonly (string | undefined)[]): readonly string[] {
-  const wanted = new Set(keys);
-  return draft.order(list).filter((key) => wanted.has(key));
+/** A new entry also follows the fixed entries that are listed before it. */
+function pastFixed(draft: DeviceDraft, block: ListBlock, listingsOf: (path: string) => readonly Listing[]): Block {
+  const { list, keys, insert } = block;
+  const [key = ""] = keys;
+  const listings = listingsOf(entryPath(list, key));
+  if (insert.where !== "after" || listings.every(({ fixed }) => fixed.size === 0)) return block;
+  if (!keys.every((each) => draft.isNew(entryPath(list, each)))) return block;
+  return { keys, insert: insertionPoint(draft, { list, key, listings }, insert.anchor) ?? insert };
 }
 
 /** An entry of a filter follows the one before it. If an override deleted that, it takes that one's position. */
@@ -111,12 +107,12 @@ export function placedLists(yields: readonly Yield[]): readonly string[] {
 
 export function blocksOf(yields: readonly Yield[]): readonly ListBlock[] {
   const blocks = new Map<string, Omit<ListBlock, "keys"> & { readonly keys: Set<string> }>();
-  for (const { insert, service, writer, between, path, text } of yields) {
+  for (const { insert, service, writer, path, text } of yields) {
     const entry = path.at(-1);
     if (insert === undefined || entry === undefined) continue;
     const list = listPathText(text);
     const id = JSON.stringify([service, list, insert.where, insert.anchor]);
-    const block = blocks.get(id) ?? { id, list, insert, service, writer, between, keys: new Set() };
+    const block = blocks.get(id) ?? { id, list, insert, service, writer, keys: new Set() };
     block.keys.add(segmentKey(entry));
     blocks.set(id, block);
   }

@@ -85,9 +85,36 @@ test("with a path for each term, an addition moves nothing, and new terms go whe
     const ordered = listed.filter((name) => agrees || !staying.includes(name));
     expect([termsOf(lab, staying), termsOf(lab, ordered)]).toEqual([staying, ordered]);
 
+    const present = listed.filter((name) => EXISTING.includes(name));
+    const without = (isOwned ? adopted : start).fork();
+    if (present.length > 0)
+      await without.put([withPaths("own", present, (at) => CONTENTS[sort[listed.indexOf(present[at])]])]);
+    const order = termsOf(without, EXISTING);
+    await without.put(documents);
+    expect([termsOf(lab, EXISTING), termsOf(without, EXISTING)], "a new term moves no other").toEqual([order, order]);
+
     const text = lab.text();
     await lab.put(documents);
     expect([lab.text(), lab.status("own")]).toEqual([text, "consistent"]);
   });
   await fc.assert(law, { numRuns: 300 });
+});
+
+// One string for each service. A capital is a term to which it only adds.
+test.for([
+  [["aExbc"], "axbcde"],
+  [["CxdA"], "abcxde"],
+  [["Cx", "Ax"], "abcxde"],
+  [["aCx", "ax"], "abcxde"],
+  [["axb", "aEx"], "axbcde"],
+])("the listings %j give %s", async ([listings, order]) => {
+  const subtreeOf = (letter) => ({
+    path: `${path}/term[name='${letter.toLowerCase()}']`,
+    value: /[A-Z]/u.test(letter) ? CONTENTS.added : CONTENTS.changed,
+  });
+  for (const services of [listings, [...listings].reverse()]) {
+    const lab = start.fork();
+    await lab.put(services.map((each, at) => resource("Native", `s${at}`, { subtrees: [...each].map(subtreeOf) })));
+    expect(termsOf(lab, order).join("")).toBe(order);
+  }
 });
