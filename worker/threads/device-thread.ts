@@ -7,6 +7,7 @@ import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { releaseCachesWhenFull } from "../process/release-caches.ts";
 import { createRegistry } from "../providers.ts";
 import { type MainFunctions, type ThreadFunctions, type ThreadSettings, monotonicMs } from "./device-threads.ts";
+import { blockAfterStalls } from "./stall-guard.ts";
 import { connect } from "./thread-calls.ts";
 
 const { providers, secretKeys, keyId } = workerData as ThreadSettings;
@@ -53,17 +54,7 @@ const functions: ThreadFunctions = {
 const main = connect<MainFunctions>(parentPort, functions);
 const activities = createDeviceActivities({ registry, secrets, owner: main });
 
-// A frozen leader may have been replaced. After a stall, its sessions continue only once it has checked that.
-const STALL_MS = 1000;
-let lastTick = performance.now();
-setInterval(() => {
-  if (performance.now() - lastTick > STALL_MS) {
-    const flag = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-    void main.catchUp(flag);
-    Atomics.wait(flag, 0, 0);
-  }
-  lastTick = performance.now();
-}, STALL_MS / 2);
+blockAfterStalls(main.catchUp);
 
 function loggerOf(call: number): Logger {
   const log: Logger["log"] = (...entry) => void main.log(call, ...entry);

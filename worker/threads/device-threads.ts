@@ -14,6 +14,7 @@ import { type Group, groupBy } from "../../model/grouped.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import { variable } from "../../runtime/environment.ts";
 import { packageRoot } from "../../runtime/package-root.ts";
+import { unblockIfLeading } from "./stall-guard.ts";
 import { connect } from "./thread-calls.ts";
 
 export interface ThreadSettings {
@@ -36,7 +37,7 @@ export interface MainFunctions extends ServerClient {
 }
 
 interface Owner extends ServerClient {
-  /** Ends the process if it was the leader and no longer is. */
+  /** Rejects unless the server is known to lead. */
   readonly confirmLead?: (() => Promise<void>) | undefined;
 }
 
@@ -129,13 +130,7 @@ class DeviceThread {
     });
     this.#remote = connect<ThreadFunctions>(this.#worker, {
       ...owner,
-      catchUp: async (flag) => {
-        await owner.confirmLead?.().catch(() => undefined);
-        setTimeout(() => {
-          Atomics.store(flag, 0, 1);
-          Atomics.notify(flag, 0);
-        });
-      },
+      catchUp: (flag) => unblockIfLeading(flag, owner.confirmLead),
       heartbeat: (call, details) => {
         this.#watchdog.refresh();
         Object.assign(this.#calls.get(call)?.details ?? {}, details);

@@ -8,15 +8,16 @@ import {
   touchedMismatches,
 } from "../../../plan/apply/verify-change.ts";
 import type { Change } from "../../../providers/write.ts";
-import type { Snapshot } from "./device-attempt.ts";
+import { FencedError, type Snapshot } from "./device-attempt.ts";
 import { StepError } from "./step-error.ts";
-import type { WriteSession } from "./write-session.ts";
+import { type WriteSession, lockTargets } from "./write-session.ts";
 
 /**
  * Discards what an earlier session of this transaction left in the candidate. Returns a description of anybody else's
  * edits, which stay. Undefined: the candidate equals running, or there is none.
  */
-export async function foreignEdits({ attempt, writer }: WriteSession, running: Snapshot): Promise<string | undefined> {
+export async function foreignEdits(session: WriteSession, running: Snapshot): Promise<string | undefined> {
+  const { attempt, writer } = session;
   if (writer.candidate === undefined) return undefined;
   const { base, progress } = attempt;
   const candidate = attempt.snapshot(await writer.candidate.read(base.schema));
@@ -30,6 +31,7 @@ export async function foreignEdits({ attempt, writer }: WriteSession, running: S
       (tree) => tree !== undefined,
     );
     if (isOwnCandidate(base, { candidate, running: running.tree, own })) {
+      await requireCandidate(session);
       await writer.candidate.discard();
       return undefined;
     }
@@ -63,11 +65,10 @@ export async function checkStaged(
 }
 
 /** Needs the locks, held since the candidate was found clean. */
-export async function discardOwn(
-  { attempt, writer }: WriteSession,
-  facts: Pick<DeviceFacts, "rehearsed"> = {},
-): Promise<void> {
+export async function discardOwn(session: WriteSession, facts: Pick<DeviceFacts, "rehearsed"> = {}): Promise<void> {
+  const { attempt, writer } = session;
   if (writer.candidate === undefined) return;
+  await requireCandidate(session);
   await writer.candidate.discard();
   if (attempt.progress.state === "intended") await attempt.report({ ...facts, edited: false });
 }
@@ -80,4 +81,13 @@ export async function discardingOnError(session: WriteSession, work: () => Promi
     await discardOwn(session).catch(() => undefined);
     throw error;
   }
+}
+
+/** Where the candidate is never locked, it may hold the edit of an attempt that has replaced this one. */
+async function requireCandidate(session: WriteSession): Promise<void> {
+  if (lockTargets(session).includes("candidate")) return;
+  await session.attempt.requireClaim().catch((error: unknown) => {
+    // While the server is down, our edit must not stay for somebody else to commit.
+    if (error instanceof FencedError) throw error;
+  });
 }

@@ -4,6 +4,7 @@ import type { Operation } from "../../../plan/operation.ts";
 import { checkStaged, discardingOnError, foreignEdits, stage } from "./candidate.ts";
 import type { Snapshot } from "./device-attempt.ts";
 import { verdictOn } from "./evidence.ts";
+import { freshAnswer } from "./fresh-answer.ts";
 import { awaitLateCommit } from "./pending-commit.ts";
 import { StepError, hasErrorTag } from "./step-error.ts";
 import type { WriteSession } from "./write-session.ts";
@@ -60,11 +61,14 @@ async function writeInverse(
   if (foreign !== undefined) throw new StepError("busy", `cannot compensate while ${foreign}`);
   const change = await attempt.change(operations, running);
   await attempt.fence("undo");
-  if (count === 1) await attempt.report({ compensations: 0, seen: await attempt.keep(running) });
+  if (count === 1) {
+    const seen = await attempt.keep(running);
+    await freshAnswer(() => attempt.report({ compensations: 0, seen }));
+  }
   await discardingOnError(session, async () => {
     await stage(session, change);
     await checkStaged(session, rebased({ ...attempt.base, operations }, running.tree));
-    if (count !== undefined) await attempt.report({ compensations: count });
+    await freshAnswer(() => attempt.report(count === undefined ? {} : { compensations: count }));
     attempt.noteWarnings(await writer.commit(change));
   });
 }

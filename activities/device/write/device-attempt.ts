@@ -25,6 +25,7 @@ import { readObservation } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceDocuments } from "../device-documents.ts";
 import { type Revealer, revealer } from "../reveal-secrets.ts";
 import type { SectionBase } from "../../../server/transactions/section-base.ts";
+import { freshAnswer } from "./fresh-answer.ts";
 import { liveTree, storedContent } from "./live-tree.ts";
 
 export interface WriteServices {
@@ -123,13 +124,22 @@ export class DeviceAttempt {
 
   /** Call right before the write. Throws FencedError. */
   async fence(write: WriteKind): Promise<void> {
-    this.#progress = granted(
-      await this.services.owner.fence({ ...this.#claim, token: this.request.token, write }),
-    ).progress;
+    const question = { ...this.#claim, token: this.request.token, write };
+    await freshAnswer(
+      async () => {
+        this.#progress = granted(await this.services.owner.fence(question)).progress;
+      },
+      // Passing the fence again would journal a second write.
+      () => this.#checkClaim(),
+    );
   }
 
   /** The fence of a write that needs no journal entry. Throws if this attempt, or its server, has been replaced. */
-  async requireClaim(): Promise<void> {
+  requireClaim(): Promise<void> {
+    return freshAnswer(() => this.#checkClaim());
+  }
+
+  async #checkClaim(): Promise<void> {
     granted(await this.services.owner.report(this.#claim, {}));
   }
 

@@ -7,6 +7,7 @@ import { isProviderError } from "../../../providers/error.ts";
 import { type Saving, type WriteReply, writerOf } from "../../../providers/write.ts";
 import { withDevice, withOverrides } from "../device-session.ts";
 import type { WriteServices } from "./device-attempt.ts";
+import { freshAnswer } from "./fresh-answer.ts";
 import type { WriteSession } from "./write-session.ts";
 
 const NOT_SAVED = "not saved, the change will not survive a reboot";
@@ -38,7 +39,7 @@ export async function saveRunning(
 ): Promise<SaveResult> {
   const { profile } = await services.documents.knowledgeOf(device);
   return withDevice({ ...services, device, profile }, async (connection) =>
-    token === undefined || (await services.owner.holdsLock({ device: device.id, token }))
+    token === undefined || (await freshAnswer(() => services.owner.holdsLock({ device: device.id, token })))
       ? save(device, writerOf(connection, withOverrides(profile, device))?.saving ?? { method: "none" })
       : {
           kind: "failed",

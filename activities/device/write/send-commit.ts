@@ -8,6 +8,7 @@ import { type ProviderError, ProviderErrorCode, isProviderError } from "../../..
 import type { Change } from "../../../providers/write.ts";
 import { compensate } from "./compensate.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
+import { freshAnswer } from "./fresh-answer.ts";
 import { cancelPending, pendingId } from "./pending-commit.ts";
 import { StepError, hasErrorTag, isTimeout } from "./step-error.ts";
 import { firstReadFacts } from "./verify.ts";
@@ -18,7 +19,7 @@ export async function sendCommit(session: WriteSession, change: Change): Promise
   const { attempt, writer } = session;
   await attempt.fence("commit");
   const seconds = Math.ceil(attempt.job.timing.confirmWindowMs / 1000);
-  const onStart = (commitId: string): Promise<void> => attempt.report({ commitId });
+  const onStart = (commitId: string): Promise<void> => freshAnswer(() => attempt.report({ commitId }));
   const timer = attempt.progress.commitClass === "direct" ? undefined : { seconds, id: pendingId(attempt), onStart };
   const parts: PartAnswer[] = [];
   try {

@@ -3,10 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { MessageChannel } from "node:worker_threads";
 import { asyncLocalStorage } from "@temporalio/activity";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { ServerError } from "../../../runtime/api/server-client.ts";
 import { fromPieces, toPieces } from "../../../runtime/in-pieces.ts";
 import { DeviceThreads } from "../../../worker/threads/device-threads.ts";
+import { unblockIfLeading } from "../../../worker/threads/stall-guard.ts";
 import { connect } from "../../../worker/threads/thread-calls.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 
@@ -49,4 +50,17 @@ test("large data arrives whole in pieces", async () => {
   const data = { blocks: [{ lines, brief: undefined }, { lines: lines.slice(0, 2) }], count: 0 };
   const pieces = structuredClone(toPieces(data));
   expect([pieces.parts.length, await fromPieces(pieces)]).toEqual([3, data]);
+});
+
+test("a stalled thread stays blocked until the server is known to lead", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => vi.useRealTimers());
+  const flag = new Int32Array(new SharedArrayBuffer(4));
+  const confirmLead = vi.fn().mockRejectedValue(new Error("the database is unavailable"));
+  await unblockIfLeading(flag, confirmLead);
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(flag[0]).toBe(0);
+  confirmLead.mockResolvedValue(undefined);
+  await vi.advanceTimersByTimeAsync(1000);
+  expect([flag[0], vi.getTimerCount()]).toEqual([1, 0]);
 });
