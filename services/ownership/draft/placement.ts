@@ -3,11 +3,11 @@ import type { Diagnostic } from "../../../model/diagnostic.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { isWithin, listPathText, segmentKey } from "../../../model/path.ts";
 import { ruleProblem } from "../../compile/rule-problem.ts";
-import type { Listing, Yield } from "../../compile/yield.ts";
+import type { Yield } from "../../compile/yield.ts";
 import type { Placement, ServiceLink, Setter } from "../../desired-state.ts";
 import type { DeviceDraft } from "./device-draft.ts";
 import type { Explanation } from "../explanation.ts";
-import { insertionPoint } from "./insertion-point.ts";
+import { type ListingsOf, insertionPoint } from "./insertion-point.ts";
 import { type Block, entryPath, indexIn, isBlockPlaced, placementText, withBlock } from "./list-order.ts";
 
 interface ListBlock extends Block, Pick<Yield, "service" | "writer"> {
@@ -39,9 +39,9 @@ export function placeEntries(
   keepLastEntries(draft);
   const created = yields.filter(({ listing, text }) => listing && draft.isNew(text) && draft.item(text));
   const byPath = grouped(created, ({ text }) => text);
-  const listingsOf = (path: string): Listing[] => byPath.get(path)?.flatMap(({ listing }) => listing ?? []) ?? [];
+  const listingsOf: ListingsOf = (path) => byPath.get(path)?.flatMap(({ listing }) => listing ?? []) ?? [];
   for (const each of created)
-    if (each.insert === undefined) insertLeader(draft, each, listingsOf(each.text), setterOf(each.service));
+    if (each.insert === undefined) insertLeader(draft, each, listingsOf, setterOf(each.service));
   const all = blocksOf(yields);
   const blocks = all.flatMap((block) => {
     const keys = block.keys.filter((key) => draft.item(entryPath(block.list, key)) !== undefined);
@@ -70,9 +70,9 @@ export function placeEntries(
 }
 
 /** Left at the end of its list, a new entry would pull the existing ones that follow it past all others. */
-function insertLeader(draft: DeviceDraft, { path, text }: Yield, listings: readonly Listing[], setter: Setter): void {
+function insertLeader(draft: DeviceDraft, { path, text }: Yield, listingsOf: ListingsOf, setter: Setter): void {
   const [list, key] = [listPathText(text), path.slice(-1).map(segmentKey).join()];
-  const insert = insertionPoint(draft, { list, key, listings });
+  const insert = insertionPoint(draft, { list, key, listingsOf });
   if (insert === undefined) return;
   draft.put(
     { kind: "order", path: list, order: withBlock(draft.order(list), { keys: [key], insert }, () => true) },
@@ -81,13 +81,11 @@ function insertLeader(draft: DeviceDraft, { path, text }: Yield, listings: reado
 }
 
 /** A new entry also follows the fixed entries that are listed before it. */
-function pastFixed(draft: DeviceDraft, block: ListBlock, listingsOf: (path: string) => readonly Listing[]): Block {
+function pastFixed(draft: DeviceDraft, block: ListBlock, listingsOf: ListingsOf): Block {
   const { list, keys, insert } = block;
   const [key = ""] = keys;
-  const listings = listingsOf(entryPath(list, key));
-  if (insert.where !== "after" || listings.every(({ fixed }) => fixed.size === 0)) return block;
-  if (!keys.every((each) => draft.isNew(entryPath(list, each)))) return block;
-  return { keys, insert: insertionPoint(draft, { list, key, listings }, insert.anchor) ?? insert };
+  if (insert.where !== "after" || !keys.every((each) => draft.isNew(entryPath(list, each)))) return block;
+  return { keys, insert: insertionPoint(draft, { list, key, listingsOf }, insert.anchor) ?? insert };
 }
 
 /** An entry of a filter follows the one before it. If an override deleted that, it takes that one's position. */

@@ -104,6 +104,11 @@ test("with a path for each term, an addition moves nothing, and new terms go whe
 test.for([
   [["aExbc"], "axbcde"],
   [["CxdA"], "abcxde"],
+  [["EaxB"], "axbcde"],
+  [["Eabx"], "abxcde"],
+  [["yx", "xb"], "ayxbcde"],
+  [["yx", "AxB"], "ayxbcde"],
+  [["axy", "Cx", "yb"], "axybcde"],
   [["Cx", "Ax"], "abcxde"],
   [["aCx", "ax"], "abcxde"],
   [["axb", "aEx"], "axbcde"],
