@@ -27,10 +27,8 @@ export interface CompiledProposal {
   readonly body: string;
   /** Device ids touched. */
   readonly devices: List<string>;
+  /** For the search attribute. Of many, only the first. */
   readonly services: readonly string[];
-  /** Present if `services` has only the first of many: lock keys that the server expands to all of them. */
-  readonly moreKeys?: readonly string[];
-  readonly definitions: readonly string[];
   /** True when desired state would not change at all. */
   readonly empty: boolean;
   /** Present if only a repair needs some of the devices. */

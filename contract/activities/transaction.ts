@@ -13,8 +13,13 @@ import type { TestFindings, TestProbe } from "../../plan/device-test/report.ts";
 import type { PutCommit } from "../commit.ts";
 
 export type LockRequest = LockLine["request"];
-/** As a workflow asks: `devices` holds the ids of further devices to lock. */
-export type ListedLockRequest = LockRequest & { readonly devices?: List<string> };
+/** As a workflow asks. */
+export type ListedLockRequest = LockRequest & {
+  /** The ids of further devices to lock. */
+  readonly devices?: List<string>;
+  /** Digest of the revision body that the holder will commit. The server adds the locks that it needs. */
+  readonly body?: string | undefined;
+};
 export interface LockGrant {
   readonly token: number;
 }
@@ -47,7 +52,7 @@ export interface LockActivities {
   /** Waits (heartbeating) until every key is granted together. Idempotent by `request`. */
   acquireLocks(request: ListedLockRequest): Promise<LockGrant>;
   /** Does not wait. Undefined: the request is queued. */
-  tryLocks(request: LockRequest): Promise<LockGrant | undefined>;
+  tryLocks(request: ListedLockRequest): Promise<LockGrant | undefined>;
   /** Token 0 gives up a wait, whether or not it was granted meanwhile. */
   releaseLocks(request: { readonly request: string; readonly token: number }): Promise<void>;
   /** Compare-and-set in the journal: the first value stands and is returned. */

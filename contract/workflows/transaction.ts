@@ -27,7 +27,7 @@ export interface ApplyTransactionInput {
   /** What the revision is for, where there is a body. */
   readonly direction: PlanDirection;
   readonly devices: readonly TransactionDevice[];
-  /** Lock keys beside the devices: `instance/<name>`, `definition/<name>`. */
+  /** Lock keys beside those of the devices and the body, such as that of a Git origin. */
   readonly keys: readonly string[];
   /** Revision body that becomes desired state at the decision; undefined when none does. */
   readonly body: string | undefined;

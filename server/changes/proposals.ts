@@ -33,7 +33,9 @@ import { decryptedSubmission } from "./stored-submission.ts";
 import { redactedRefusal } from "./redacted-refusal.ts";
 import { REDACTED } from "../../services/compile/secret-parameters.ts";
 import type { PlannedInstance } from "../../plan/documents/plan-document.ts";
-import { namedServices } from "../transactions/service-locks.ts";
+
+/** More than a search attribute holds. */
+const MAX_NAMED_SERVICES = 400;
 
 export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
@@ -110,7 +112,7 @@ async function storeProposal(
   compiled: CompiledSubmission & { readonly judged: readonly JudgedDevice[] },
 ): Promise<CompiledProposal> {
   const { proposal, state, judged } = compiled;
-  const { services, definitions, removedDefinitions = [] } = proposal.body;
+  const { services } = proposal.body;
   const instances = await redactedInstanceChanges(context, proposal.body, state.services);
   const body = await storeBody(context, proposal.body, instances);
   const names = new Map([...state.devices.values()].map((device) => [device.device, device.name]));
@@ -146,15 +148,10 @@ async function storeProposal(
     proposal: await context.store.documents.put(canonicalText(document)),
     body,
     devices: await storeList(context.store, proposal.devices),
-    ...namedServices(services.map((write) => write.name).sort(), body),
-    definitions: [
-      ...new Set([
-        ...definitions.map((each) => each.name),
-        ...removedDefinitions,
-        ...proposal.body.basis.definitions.map((each) => each.name),
-        ...services.flatMap((write) => (write.kind === "put" ? [write.definition.name] : [])),
-      ]),
-    ].sort(),
+    services: services
+      .map((write) => write.name)
+      .sort()
+      .slice(0, MAX_NAMED_SERVICES),
     empty: changesNothing(proposal.body, state),
     ...(proposal.repairOnly && { hasOptionalDevices: true }),
   };

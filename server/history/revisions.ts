@@ -19,6 +19,7 @@ import { planContents, unlessPruned } from "../plans/stored-plan.ts";
 import { storedSubmission } from "../changes/stored-submission.ts";
 import { recordFiles } from "../origins/record-files.ts";
 import { changedDevices } from "../plans/unfinished-plans.ts";
+import { commitWritten } from "./commit-written.ts";
 
 export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
   return {
@@ -26,7 +27,12 @@ export function revisionSteps(context: ServerContext): Pick<GraphActivities, "co
   };
 }
 
-export async function commitBody(context: ServerContext, request: CommitRequest): Promise<CommitResult> {
+interface BodyCommit extends CommitRequest {
+  /** A transaction has written the change to its devices. */
+  readonly isWritten?: true;
+}
+
+export async function commitBody(context: ServerContext, request: BodyCommit): Promise<CommitResult> {
   const body = request.body === undefined ? emptyBody : (JSON.parse(await context.read(request.body)) as RevisionBody);
   const { cause } = request;
   const record = cause.kind === "change" ? (await context.store.plan(cause.plan))?.plan : undefined;
@@ -49,12 +55,15 @@ export async function commitBody(context: ServerContext, request: CommitRequest)
   const documents = [request.body ?? [], body.definitions.map(({ document }) => document)].flat();
   for (const digest of documents) await context.store.documents.storeInClear(digest);
   try {
-    const { revision } = await context.store.commitRevision({
+    const entry = {
       body: whole,
       key: request.key,
       actor: request.actor,
       cause: { ...cause, ...(commit && { commit: commit.link }), ...(await requestOf(context, submission)) },
-    });
+    };
+    const { revision } = await (request.isWritten
+      ? commitWritten(context.store, entry)
+      : context.store.commitRevision(entry));
     if (commit !== undefined) await recordApplied(context.store, commit, revision);
     const unsent = cause.kind === "record" ? { revision, devices: changedDevices(body) } : undefined;
     await recordFiles(context, submission, { unsent });

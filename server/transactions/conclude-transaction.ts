@@ -50,6 +50,7 @@ async function commitRevision(context: ServerContext, record: TransactionRecord)
       body,
       adopted,
       actor,
+      isWritten: true,
       key: body === undefined ? `adopted/${transaction}` : `plan/${plan}/revision`,
       cause: { kind: body === undefined ? "adopted" : kind, plan },
     });

@@ -1,5 +1,11 @@
 /** Locks and decisions. For an open transaction, none of them waits for the graph database. */
-import type { DecideRequest, LockActivities, LockGrant, LockRequest } from "../../contract/activities/transaction.ts";
+import type {
+  DecideRequest,
+  ListedLockRequest,
+  LockActivities,
+  LockGrant,
+  LockRequest,
+} from "../../contract/activities/transaction.ts";
 import { FailureType } from "../../contract/failure.ts";
 import type { DecisionValue } from "../../contract/transaction-record.ts";
 import type { LockEntry } from "../../graph/locks/lock-table.ts";
@@ -10,7 +16,9 @@ import { RefusedError } from "../refused-error.ts";
 import { participantOf } from "./open-transaction.ts";
 import { type ListStore, loadList } from "../../graph/documents/stored-list.ts";
 import { POLL_MS, type StepRuntime } from "../step-runtime.ts";
-import { expandedKeys } from "./service-locks.ts";
+import { revisionLocks } from "./revision-locks.ts";
+import { sharedDocument } from "../../graph/documents/shared-documents.ts";
+import type { RevisionBody } from "../../services/desired-state.ts";
 
 type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide"> & ListStore & LossStore;
 
@@ -28,16 +36,15 @@ export function lockSteps(options: LockOptions, runtime: StepRuntime): LockActiv
   const { store, reapEveryMs = REAP_EVERY_MS } = options;
   return {
     async tryLocks(listed) {
-      const request = { ...listed, keys: await expandedKeys(store, listed.keys) };
+      const request = await withAllKeys(store, listed);
       const answer = await store.locks.request(request);
       if (answer.kind !== "granted") return undefined;
       refuseUnstable(store, request);
       return { token: answer.token };
     },
 
-    async acquireLocks({ devices = [], ...listed }): Promise<LockGrant> {
-      const keys = [...(await loadList(store, devices)).map((device) => `device/${device}`), ...listed.keys];
-      const request = { ...listed, keys: await expandedKeys(store, keys) };
+    async acquireLocks(listed): Promise<LockGrant> {
+      const request = await withAllKeys(store, listed);
       let nextReap = performance.now() + reapEveryMs;
       for (;;) {
         const answer = await store.locks.request(request);
@@ -67,6 +74,15 @@ export function lockSteps(options: LockOptions, runtime: StepRuntime): LockActiv
       return { decision, touched: touched.map(participantOf) };
     },
   };
+}
+
+/** Workflows name devices and the revision body by digest, because thousands of keys do not fit into a Temporal payload. */
+async function withAllKeys(store: ListStore, listed: ListedLockRequest): Promise<LockRequest> {
+  const { devices = [], body, ...request } = listed;
+  const read = (digest: string): Promise<string> => store.documents.getText(digest);
+  const ofDevices = (await loadList(store, devices)).map((device) => `device/${device}`);
+  const ofBody = body === undefined ? [] : revisionLocks(await sharedDocument<RevisionBody>(read, body));
+  return { ...request, keys: [...new Set([...ofDevices, ...request.keys, ...ofBody])] };
 }
 
 async function decide(store: LockStore, asked: DecideRequest): Promise<DecisionValue> {

@@ -118,6 +118,7 @@ async function commitUnderLocks(
   const request = {
     request: `${plan}/revision`,
     devices,
+    body,
     keys: made.keys,
     workflowId: workflowInfo().workflowId,
     transaction: undefined,

@@ -52,6 +52,7 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     const request = {
       request: `record/${input.submissionId}`,
       devices: compiled.devices,
+      body: compiled.body,
       keys: source.keys,
       workflowId: workflowInfo().workflowId,
       transaction: undefined,

@@ -13,7 +13,14 @@ export async function decommission(run: PlanRun, made: MadePlan, devices: readon
   await enter(run, PlanState.applying);
   const { plan } = run.input;
   const keys = [...devices.map((device) => `device/${device}`), ...made.keys];
-  const request = { request: plan, keys, workflowId: workflowInfo().workflowId, transaction: undefined, plan };
+  const request = {
+    request: plan,
+    keys,
+    body: made.body,
+    workflowId: workflowInfo().workflowId,
+    transaction: undefined,
+    plan,
+  };
   const verdict = await withLocks(request, async () => {
     run.unstarted = 0;
     return isCancelRequested(run) ? undefined : await graph.decommissionDevices({ plan });

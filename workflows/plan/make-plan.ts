@@ -43,11 +43,10 @@ export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
     );
 
   let body = source.kind === "change" ? source.body : undefined;
-  let keys = source.kind === "change" ? source.keys : [];
+  const keys = source.kind === "change" ? source.keys : [];
   if (source.kind === "drift" && source.direction === "accept") {
     const compiled = await graph.compileAccept({ plan: input.plan, devices: accepted });
     body = compiled.empty ? undefined : compiled.body;
-    keys = compiled.definitions.map((name) => `definition/${name}`);
   }
   const stored = await graph.storePlan({
     plan: input.plan,
@@ -97,15 +96,10 @@ async function readPlan(run: PlanRun, source: Source): Promise<ReadPlan> {
 }
 
 export function changeSource(
-  { proposal, body, devices, services, moreKeys = [], definitions, empty }: CompiledProposal,
+  { proposal, body, devices, empty }: CompiledProposal,
   submission: Submission,
   { test }: PlanOptions,
 ): Extract<Source, { readonly kind: "change" }> {
-  const keys = [
-    ...services.map((name) => `instance/${name}`),
-    ...moreKeys,
-    ...definitions.map((name) => `definition/${name}`),
-    ...originLocks(submission.kind === "put" ? submission.commit : undefined),
-  ];
+  const keys = originLocks(submission.kind === "put" ? submission.commit : undefined);
   return { kind: "change", proposal, body: empty || test !== undefined ? undefined : body, devices, keys, submission };
 }

@@ -91,7 +91,7 @@ export async function runTransaction(
 /** A cancel ends the wait at once. */
 function lock(
   state: TransactionState,
-  { transaction, plan, devices, keys }: ApplyTransactionInput,
+  { transaction, plan, devices, keys, body }: ApplyTransactionInput,
 ): Promise<LockGrant> {
   enterStep(state, "waiting for locks");
   const waiting = new CancellationScope({ cancellable: true });
@@ -100,7 +100,7 @@ function lock(
   });
   const all = [...devices.map(({ device }) => `device/${device}`), ...keys];
   return waiting.run(() =>
-    acquireLocks({ request: transaction, keys: all, workflowId: workflowInfo().workflowId, transaction, plan }),
+    acquireLocks({ request: transaction, keys: all, body, workflowId: workflowInfo().workflowId, transaction, plan }),
   );
 }
 

@@ -27,7 +27,7 @@ const lockLine = z
     request: z.object({
       /** Idempotency key of the request; the transaction, import or commit it is for. */
       request: z.string(),
-      keys: strings.describe("`device/ID`, `instance/NAME`, `definition/NAME` or `host/NAME`."),
+      keys: strings.describe("`device/ID`, `instance/NAME`, `definition/NAME`, `target/ID` or `host/NAME`."),
       /** Workflow whose end frees the lock when it forgot to. */
       workflowId: z.string(),
       /** Set when the holder is a transaction. If its workflow ends early, recovery frees the locks. */

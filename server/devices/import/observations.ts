@@ -81,7 +81,6 @@ export function observationSteps(
         body: digest,
         devices: body.devices.map((each) => each.device),
         services: [],
-        definitions: body.basis.definitions.map(({ name }) => name),
         empty: changesNothing(body),
       };
     },

@@ -5,14 +5,11 @@ import { retryScope } from "./retry-scope.ts";
 import { committedRevision, planCommit, planContents, planWindow, storedPlan } from "../stored-plan.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import type { RevisionBody } from "../../../services/desired-state.ts";
-import { readFormat } from "../../../graph/documents/typed-documents.ts";
 import { RefusedError } from "../../refused-error.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { loadList, storeList } from "../../../graph/documents/stored-list.ts";
 import { attemptDevices } from "../../transactions/rollout/rollouts.ts";
 import { originLocks } from "../../../contract/commit.ts";
-import { namedServices } from "../../transactions/service-locks.ts";
 
 type ReopenRequest = Omit<Parameters<PlanControl["reopenPlan"]>[0], "devices"> & {
   readonly devices: readonly string[];
@@ -44,10 +41,7 @@ export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPla
         stored: storedPlan(view.plan, { unreachable: unreachable.length }),
         sections: await storeList(store, await attemptDevices(store, { plan, retry: { id: request.retry, devices } })),
         body,
-        keys:
-          body === undefined
-            ? []
-            : [...(await lockKeysOf(context, body)), ...originLocks(await planCommit(store, view.plan))],
+        keys: body === undefined ? [] : originLocks(await planCommit(store, view.plan)),
         revision,
         window: await planWindow(store, plan),
         others: {
@@ -77,17 +71,4 @@ async function reopen(
     reason: `retried by ${actor}`,
     revision: view.latest.revision,
   });
-}
-
-async function lockKeysOf({ read }: ServerContext, body: string): Promise<readonly string[]> {
-  const { basis } = await readFormat<RevisionBody>(read, body, "tenure-revision/1");
-  const { services, moreKeys = [] } = namedServices(
-    basis.services.map(({ name }) => name),
-    body,
-  );
-  return [
-    ...services.map((name) => `instance/${name}`),
-    ...moreKeys,
-    ...basis.definitions.map(({ name }) => `definition/${name}`),
-  ];
 }
