@@ -11,6 +11,15 @@ const withWorkflows = { globalSetup: ["./test/support/global-setup.ts"] };
 /** Loading the product takes seconds, so the files of most projects share a process. */
 const shared = { ...withWorkflows, isolate: false };
 
+/** The first tier must pass on a machine without peers, so it sees none on any machine. */
+const firstTier = {
+  env: { TENURE_TEST_TIER: "first", TENURE_PEERS_DIR: join(import.meta.dirname, ".cache", "no-peers") },
+};
+
+const withoutTemporal = { setupFiles: ["./test/safety/workflow-stand-in.ts"] };
+
+const MAIN_MODEL = ["test/model/model.test.ts"];
+
 /** These set up Temporal's runtime, which is process-wide. */
 const OWN_PROCESS = [
   "test/integration/workflows/*.test.ts",
@@ -80,16 +89,18 @@ export default defineConfig({
     hookTimeout: PATIENCE_MS * 2,
     expect: { poll: { timeout: PATIENCE_MS, interval: 50 } },
     projects: [
-      project("unit", ["unit", "property", "golden"], { isolate: false }),
-      project("stories", ["stories"], shared),
-      project("pipeline", ["pipeline"], shared),
-      project("model", ["model"], shared),
+      project("unit", ["unit", "golden"], { ...firstTier, isolate: false }),
+      project("stories", ["stories"], { ...firstTier, ...shared }),
+      project("model", [], { ...firstTier, ...shared, include: MAIN_MODEL }),
+      project("safety", [], { ...firstTier, ...withoutTemporal, include: ["test/safety/*.test.ts"] }),
+      project("property", ["property"], { isolate: false }),
+      project("sweeps", ["safety/sweeps"], withoutTemporal),
+      project("pipeline", ["pipeline", "model"], { ...shared, exclude: MAIN_MODEL }),
       project("integration", ["integration"], { ...shared, exclude: OWN_PROCESS }),
       project("workflows", [], { ...withWorkflows, include: OWN_PROCESS }),
       project("compat", ["compat"], withWorkflows),
       project("vendors", ["vendors"], shared),
       project("faults", ["faults"], { ...withWorkflows, maxConcurrency: 1000 }),
-      project("safety", ["safety"], { setupFiles: ["./test/safety/workflow-stand-in.ts"] }),
       project("peers", ["peers"], shared),
       project("crash", [], { ...withWorkflows, include: SHORT_CRASH_TESTS }),
       project("crash-campaign", ["crash"], { ...withWorkflows, exclude: SHORT_CRASH_TESTS }),

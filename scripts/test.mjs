@@ -16,16 +16,28 @@ const FIRST_TIER = { projects: ["unit", "safety", "stories", "model"], needs: ["
 
 /** What `npm run test:all` adds to it. */
 const SECOND_TIER = {
-  projects: ["pipeline", "integration", "workflows", "compat", "vendors", "faults", "crash", "postgres", "peers"],
+  projects: [
+    "property",
+    "sweeps",
+    "pipeline",
+    "integration",
+    "workflows",
+    "compat",
+    "vendors",
+    "faults",
+    "crash",
+    "postgres",
+    "peers",
+  ],
   needs: ["temporal", "tests", "yang"],
 };
 
 const kinds = {
   all: { ...SECOND_TIER, projects: [...FIRST_TIER.projects, ...SECOND_TIER.projects] },
-  quick: { projects: ["unit"], needs: [] },
+  quick: { projects: ["unit", "property"], needs: [] },
   peers: { projects: ["peers"], needs: ["temporal", "tests", "yang"] },
   site: {
-    projects: ["unit", "site"],
+    projects: ["unit", "property", "site"],
     files: [
       "test/golden/site.",
       "test/property/hosts/site-",

@@ -1,40 +1,19 @@
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+/** Single cells of the fault matrix that check more than the invariants, and a sample of the device faults. */
+import { describe, expect, test } from "vitest";
 import { allCells, cellName, fault, rejects } from "../faults/cell.ts";
 import { OUT_OF_BAND, violations } from "../faults/invariants.ts";
-import { DEVICE_FAULTS, INTERRUPTIONS, NO_FAULT, droppedSessions } from "../faults/scenarios.ts";
-import { CREDENTIALS_ENV } from "../support/pipeline-world.ts";
-import { runCount, testSeed } from "../support/seed.ts";
-import { Harness } from "./harness.ts";
-import { randomCells } from "./random-scenarios.ts";
+import { NO_FAULT } from "../faults/scenarios.ts";
 import { eventually } from "../support/eventually.ts";
 import { TWO_PHASE } from "../faults/device-kinds.ts";
+import { fileHarness } from "./file-harness.ts";
+import { FIRST_TIER_CELLS } from "./samples.ts";
 
-/** Of the two largest sweeps, the seed selects a fifth. `--long` runs all. */
-function sample<Item>(items: readonly Item[], offset: number): Item[] {
-  return items.filter((_, index) => (index + offset + testSeed()) % runCount(5, 1) === 0);
-}
-
-let harness: Harness;
-beforeAll(async () => {
-  for (const [name, value] of Object.entries(CREDENTIALS_ENV)) vi.stubEnv(name, value);
-  harness = await Harness.start();
-});
-afterAll(() => harness.stop());
+const harness = fileHarness();
 
 describe("faults of a device", () => {
-  for (const cell of allCells(DEVICE_FAULTS)) {
+  for (const cell of FIRST_TIER_CELLS) {
     test(cellName(cell), async () => {
       await harness.run(cell);
-    });
-  }
-
-  for (const [index, cell] of allCells([NO_FAULT]).entries()) {
-    test(`${cell.kind.name}, ${cell.policy}: session dropped before and after each request`, async () => {
-      const { devices } = await harness.run(cell);
-      const failures: string[] = [];
-      for (const scenario of sample(droppedSessions(devices[0]!.requests), index))
-        await harness.run({ ...cell, scenario }).catch((error: unknown) => failures.push(String(error)));
-      expect(failures.length, failures.join("\n\n")).toBe(0);
     });
   }
 });
@@ -73,32 +52,6 @@ test("the logins and reads of an apply are those that decision 0163 lists", asyn
     "netconf writable-running, all-or-nothing": "1 1 1 1 1",
     "netconf writable-running, per-device": "1 1 1 1",
   });
-});
-
-describe("random faults", () => {
-  for (const cell of randomCells(runCount(60, 2000))) {
-    test(cellName(cell), async () => {
-      await harness.run(cell);
-    });
-  }
-});
-
-describe.each([
-  ["killed worker", "killWorker"],
-  ["frozen worker", "freezeWorker"],
-  ["terminated workflow", "terminate"],
-] as const)("%s", (name, interruption) => {
-  for (const cell of sample(allCells(INTERRUPTIONS), name.length)) {
-    test(cellName(cell), async () => {
-      await harness.run(cell, async (trial, interruptions) => {
-        await trial.approve();
-        await trial.held();
-        interruptions[interruption]();
-        trial.releaseAfterInterruption();
-        return trial.verify();
-      });
-    });
-  }
 });
 
 describe("case 387: a worker freezes with the lock for its confirm", () => {

@@ -6,6 +6,9 @@ import { describe, expect, it } from "vitest";
  * test; elsewhere the suite is one skipped test whose name gives the reason.
  */
 export function describePeer(name: string, missing: string | undefined, suite: () => void): void {
+  // Also where the peer is installed, so that the mistake shows on every machine.
+  if (process.env["TENURE_TEST_TIER"] === "first")
+    throw new Error(`"${name}" needs a peer, which \`npm test\` does not install. Move it to test/peers.`);
   if (missing === undefined) {
     describe(name, suite);
     return;

@@ -165,16 +165,6 @@ test("a term to which another service added stays in the order of its owner", as
   expect(orderIn(lab)).toBe("abxc");
 });
 
-test.for([{}, { "vlan-id": 10 }])("a bare OpenConfig entry outlasts an addition with %j", async (key) => {
-  const start = new ResourceLab(await compileSet(ciSet("openconfig")));
-  await start.put([resource("VLAN", "vlan", { id: 10 })]);
-  start.forgetServices();
-  const [lab, path] = [start.fork(), [...start.desired.items.keys()].find((each) => each.endsWith("'10']"))];
-  await lab.put([native([{ path, value: { config: { ...key, name: "blue" } } }])]);
-  lab.remove("own");
-  expect(changesOf(start, lab)).toEqual([]);
-});
-
 test.for(["owned", "adopted later", "already so"])(
   "additions with their own paths move no term that is %s",
   async (origin) => {

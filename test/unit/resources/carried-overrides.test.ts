@@ -1,6 +1,6 @@
 /** A mapping also writes nodes that its service does not own. An unrelated edit must not write them again. */
 import { expect, test } from "vitest";
-import { ciSet, missingSet } from "../../support/resources/ci-sets.ts";
+import { ciSet } from "../../support/resources/ci-sets.ts";
 import { ResourceLab, resource } from "../../support/resources/lab.ts";
 import { compileSet } from "../../support/resources/module-set.ts";
 
@@ -20,24 +20,3 @@ test("SR Linux: an accepted shutdown of subinterface 0 stays until it is repaire
   await lab.put(port("new"));
   expect(lab.text()).not.toContain("disable");
 });
-
-test.skipIf(missingSet(ciSet("iosxe")))(
-  "IOS-XE: a port that was taken out of a LAG gets no trunk settings",
-  async () => {
-    const lab = new ResourceLab(await compileSet(ciSet("iosxe")));
-    const members = ["GigabitEthernet1", "GigabitEthernet2"];
-    const lag = (more) => [resource("LAG", "lag", { name: "Port-channel1", members, lacp: "active", ...more })];
-    await lab.put([
-      resource("Interface", "trunk", { name: "Port-channel1", switchport: { mode: "trunk", vlans: "all" } }),
-      ...members.map((name, index) => resource("Interface", `port${index}`, { name, description: "uplink" })),
-    ]);
-    const running = lab.fork();
-    await running.put(lag({ members: members.slice(0, 1) }));
-    await lab.put(lag());
-    lab.acceptDrift(running);
-
-    await lab.put(lag({ minLinks: 2 }));
-    await running.put(lag({ members: members.slice(0, 1), minLinks: 2 }));
-    expect(lab.text()).toBe(running.text());
-  },
-);

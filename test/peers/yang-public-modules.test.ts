@@ -5,9 +5,9 @@
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import type { YangSource } from "../../../model/yang/compile-yang.ts";
-import { describePeer } from "../../support/peer-suite.ts";
-import { compiled, leafAt, leafListAt, listAt, nodeAt, paths } from "./yang-fixture.ts";
+import type { YangSource } from "../../model/yang/compile-yang.ts";
+import { describePeer } from "../support/peer-suite.ts";
+import { compiled, leafAt, leafListAt, listAt, nodeAt, paths } from "../unit/model/yang-fixture.ts";
 
 const FOLDERS = [
   "/usr/share/yuma/modules/ietf",

@@ -1,0 +1,15 @@
+import { describe, test } from "vitest";
+import { cellName } from "../../faults/cell.ts";
+import { runCount } from "../../support/seed.ts";
+import { fileHarness } from "../file-harness.ts";
+import { randomCells } from "../random-scenarios.ts";
+
+const harness = fileHarness();
+
+describe("random faults", () => {
+  for (const cell of randomCells(runCount(60, 2000))) {
+    test(cellName(cell), async () => {
+      await harness.run(cell);
+    });
+  }
+});
