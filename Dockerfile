@@ -11,9 +11,9 @@ RUN npm ci \
  && mv node_modules package/
 
 FROM ${NODE_IMAGE}
-# Temporal's worker library reads the system's CA certificates, and LadybugDB links against OpenSSL.
+# Temporal's worker library reads the system's CA certificates, and LadybugDB links against OpenSSL. `tenure ci` runs Git.
 RUN apt-get update \
- && apt-get install --yes --no-install-recommends ca-certificates libssl3 \
+ && apt-get install --yes --no-install-recommends ca-certificates git libssl3 \
  && rm -rf /var/lib/apt/lists/* \
  && install -d -o node -g node -m 0700 /var/lib/tenure /var/backups/tenure
 COPY --from=build /src/package /opt/tenure

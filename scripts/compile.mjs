@@ -27,11 +27,25 @@ const common = {
 const bundled = { ...common, bundle: true, packages: "external" };
 // Reading a plan needs a small part of zod. Bundled, that part loads ten times faster than the package.
 const alias = { "zod/mini": fileURLToPath(import.meta.resolve("zod/mini")) };
+// The CLI that the server offers for download contains its packages. The CommonJS ones need `require`.
+const standalone = {
+  ...common,
+  entryPoints: {
+    "cli/main": "client/cli/main.ts",
+    "runtime/schema/compile-worker": "runtime/schema/compile-worker.ts",
+  },
+  outdir: "dist/standalone",
+  bundle: true,
+  sourcemap: false,
+  minifyWhitespace: true,
+  banner: { js: 'const require = process.getBuiltinModule("module").createRequire(import.meta.url);' },
+};
 
 const builds = await Promise.all([
   build({ ...common, entryPoints: sources, outbase: ".", outdir: "dist" }),
   build({ ...bundled, entryPoints: ["worker/main.ts", "worker/threads/device-thread.ts"], outdir: "dist/worker" }),
   build({ ...bundled, entryPoints: ["client/cli/main.ts"], outdir: "dist/cli", splitting: true, alias }),
+  build(standalone),
 ]);
 
 // The names of its chunks change with their content.

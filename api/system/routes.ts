@@ -16,6 +16,10 @@ import { addMonitoringRoutes } from "./monitoring-routes.ts";
 import { temporalAlerts } from "../../server/system/temporal-outage.ts";
 import type { OriginService } from "../../server/origins/origin-service.ts";
 import { addOriginMetrics } from "../../server/origins/origin-metrics.ts";
+import { cliInstaller } from "../../server/system/cli-installer.ts";
+import type { CacheKind } from "../../server/caches.ts";
+
+const INSTALLER: CacheKind<Buffer> = { name: "cli-installer", bytes: (script) => script.length };
 
 export interface SystemOptions {
   readonly logger: Logger;
@@ -40,6 +44,10 @@ export function addSystemRoutes(
   addUpkeepMetrics(monitor.metrics, upkeep);
   addRequestMetrics(monitor.metrics, app);
   addMonitoringRoutes(app, monitor, logger);
+  route(app, "GET /cli/install.mjs", async () => {
+    const script = await context.caches.load(INSTALLER, context.version, () => cliInstaller(context.version));
+    return script.toString();
+  });
   route(app, "GET /v1/health", () => serverHealth(context));
   route(app, "GET /v1/status", async ({ query }) => ({
     alerts: await currentAlerts(monitor),

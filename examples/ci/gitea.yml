@@ -1,6 +1,6 @@
 # Copy to .gitea/workflows/tenure.yml. Replace `network` with the directory of your services, and `main` with the
 # protected branch. Add the secrets TENURE_URL and TENURE_TOKEN (an operator's token).
-# The runner needs the `tenure` command and a route to the Tenure server.
+# The runner needs a route to the Tenure server, from which each job gets the CLI.
 name: Tenure
 
 on:
@@ -13,8 +13,36 @@ jobs:
   plan:
     # A pull request from a fork gets no secrets; see forks.yml.
     if: github.event_name == 'pull_request' && github.event.pull_request.head.repo.full_name == github.repository
-    runs-on: self-hosted
+    runs-on: ubuntu-latest
     steps:
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - name: Install the server's release of the CLI
+        env:
+          TENURE_URL: ${{ secrets.TENURE_URL }}
+        run: |
+          cli=$(mktemp -d "${RUNNER_TEMP:-/tmp}/tenure.XXXXXX")
+          node --input-type=module - "${TENURE_URL:?is not set for this job}" "$cli/install.mjs" <<'END'
+          import { writeFileSync } from "node:fs";
+          for (const server of process.argv[2].split(",")) {
+            try {
+              const url = new URL("/cli/install.mjs", server);
+              const isPrivate = url.protocol === "https:" || /^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname);
+              if (!isPrivate && process.env.TENURE_API_PLAINTEXT !== "true") throw new Error("use https");
+              const reply = await fetch(url, { redirect: "error", signal: AbortSignal.timeout(60000) });
+              if (!reply.ok) throw new Error(`HTTP ${reply.status}`);
+              writeFileSync(process.argv[3], await reply.text());
+              process.exit(0);
+            } catch (error) {
+              console.error(`Cannot get the CLI from ${server}: ${error.cause?.message || error.message}`);
+            }
+          }
+          console.error("Check TENURE_URL. For a private CA, set NODE_EXTRA_CA_CERTS.");
+          process.exit(1);
+          END
+          node "$cli/install.mjs" "$cli/tenure"
+          echo "$cli/tenure/bin" >> "$GITHUB_PATH"
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
@@ -32,12 +60,40 @@ jobs:
 
   apply:
     if: github.event_name == 'push'
-    # Gitea 1.25 ignores `concurrency`. There, give this label to one runner only, with a capacity of 1.
-    runs-on: self-hosted
+    # Gitea 1.25 ignores `concurrency`. There, use a label that only one runner has, with a capacity of 1.
+    runs-on: ubuntu-latest
     concurrency:
       group: tenure-apply
       cancel-in-progress: false
     steps:
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - name: Install the server's release of the CLI
+        env:
+          TENURE_URL: ${{ secrets.TENURE_URL }}
+        run: |
+          cli=$(mktemp -d "${RUNNER_TEMP:-/tmp}/tenure.XXXXXX")
+          node --input-type=module - "${TENURE_URL:?is not set for this job}" "$cli/install.mjs" <<'END'
+          import { writeFileSync } from "node:fs";
+          for (const server of process.argv[2].split(",")) {
+            try {
+              const url = new URL("/cli/install.mjs", server);
+              const isPrivate = url.protocol === "https:" || /^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname);
+              if (!isPrivate && process.env.TENURE_API_PLAINTEXT !== "true") throw new Error("use https");
+              const reply = await fetch(url, { redirect: "error", signal: AbortSignal.timeout(60000) });
+              if (!reply.ok) throw new Error(`HTTP ${reply.status}`);
+              writeFileSync(process.argv[3], await reply.text());
+              process.exit(0);
+            } catch (error) {
+              console.error(`Cannot get the CLI from ${server}: ${error.cause?.message || error.message}`);
+            }
+          }
+          console.error("Check TENURE_URL. For a private CA, set NODE_EXTRA_CA_CERTS.");
+          process.exit(1);
+          END
+          node "$cli/install.mjs" "$cli/tenure"
+          echo "$cli/tenure/bin" >> "$GITHUB_PATH"
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0

@@ -1,6 +1,7 @@
 # For `apply: before-merge`. Append to the content of gitlab.yml, and make the same replacements.
 # Start this job to apply a reviewed merge request.
 tenure-apply-head:
+  extends: .tenure
   rules:
     - if: $CI_MERGE_REQUEST_EVENT_TYPE == "merge_train"
       when: never

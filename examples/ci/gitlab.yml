@@ -1,19 +1,48 @@
 # Copy to .gitlab-ci.yml. Replace `network` with the directory of your services, and `main` with the protected branch.
 # Add the masked variables TENURE_URL and TENURE_TOKEN (an operator's token). Merge requests get no protected variables.
-# The runner needs the `tenure` command and a route to the Tenure server.
+# The runner needs a route to the Tenure server, from which each job gets the CLI.
 variables:
   GIT_DEPTH: "0"
 
+.tenure:
+  # Any image with Git and Node 20.20 or newer will do.
+  image: node:24-bookworm
+  before_script:
+    - |
+      if [ "$CI_PROJECT_ID" != "${CI_MERGE_REQUEST_PROJECT_ID:-$CI_PROJECT_ID}" ]; then
+        echo "This pipeline runs in a fork. A member of the parent project must select Run pipeline." >&2
+        exit 1
+      fi
+    # Installs the server's release of the CLI.
+    - |
+      cli=$(mktemp -d "${RUNNER_TEMP:-/tmp}/tenure.XXXXXX")
+      node --input-type=module - "${TENURE_URL:?is not set for this job}" "$cli/install.mjs" <<'END'
+      import { writeFileSync } from "node:fs";
+      for (const server of process.argv[2].split(",")) {
+        try {
+          const url = new URL("/cli/install.mjs", server);
+          const isPrivate = url.protocol === "https:" || /^(localhost|127(\.\d+){3}|\[::1\])$/.test(url.hostname);
+          if (!isPrivate && process.env.TENURE_API_PLAINTEXT !== "true") throw new Error("use https");
+          const reply = await fetch(url, { redirect: "error", signal: AbortSignal.timeout(60000) });
+          if (!reply.ok) throw new Error(`HTTP ${reply.status}`);
+          writeFileSync(process.argv[3], await reply.text());
+          process.exit(0);
+        } catch (error) {
+          console.error(`Cannot get the CLI from ${server}: ${error.cause?.message || error.message}`);
+        }
+      }
+      console.error("Check TENURE_URL. For a private CA, set NODE_EXTRA_CA_CERTS.");
+      process.exit(1);
+      END
+      node "$cli/install.mjs" "$cli/tenure"
+      export PATH="$cli/tenure/bin:$PATH"
+
 tenure-plan:
+  extends: .tenure
   rules:
     - if: $CI_PIPELINE_SOURCE == "merge_request_event" && $CI_MERGE_REQUEST_TARGET_BRANCH_NAME == "main"
   interruptible: true
   script:
-    - |
-      if [ "$CI_PROJECT_ID" != "$CI_MERGE_REQUEST_PROJECT_ID" ]; then
-        echo "This pipeline runs in a fork. A member of the parent project must select Run pipeline." >&2
-        exit 1
-      fi
     # A repeated job gets the same merged result, which may be old. A merge train's commit is planned as it is.
     - |
       if [ "$CI_MERGE_REQUEST_EVENT_TYPE" != merge_train ]; then
@@ -25,6 +54,7 @@ tenure-plan:
     - tenure ci plan network
 
 tenure-apply:
+  extends: .tenure
   rules:
     - if: $CI_PIPELINE_SOURCE == "push" && $CI_COMMIT_BRANCH == "main"
   # One at a time. Set the group's process mode to oldest_first to keep the order of the merges.

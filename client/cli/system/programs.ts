@@ -5,7 +5,7 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { SITE_NAME, SITE_NAME_FORM } from "../../../contract/temporal/task-queue.ts";
 import { DEPOSED_EXIT_CODE } from "../../../runtime/deposed.ts";
-import { packageRoot } from "../../../runtime/package-root.ts";
+import { isClone, packageRoot } from "../../../runtime/package-root.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { refuseRemote } from "../../remote/server-access.ts";
@@ -99,7 +99,10 @@ export async function runOnJournal(
 export async function runProgram(name: string, args: readonly string[]): Promise<ExitCode> {
   const file = join(packageRoot, "dist", "worker", `${name}.js`);
   if (!existsSync(file)) {
-    throw new CliError({ code: "not-built", message: `${file} is missing`, remedy: "build it: npm run build" });
+    const remedy = isClone()
+      ? "build it: npm run build"
+      : "install Tenure's package; the CLI from a server lacks this program";
+    throw new CliError({ code: "not-built", message: `${file} is missing`, remedy });
   }
   for (;;) {
     const { code, wasStopped } = await runOnce(file, args);

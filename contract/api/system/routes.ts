@@ -8,6 +8,11 @@ export const systemRoutes = {
   "GET /": { role: "public", summary: "Redirect to the console", status: 302 },
   "GET /console": { role: "public", summary: "Redirect to the console", status: 302 },
   "GET /console/*": { role: "public", summary: "Get a page or file of the console" },
+  "GET /cli/install.mjs": {
+    role: "public",
+    summary: "Get a Node script that installs the CLI of this release",
+    media: ["text/javascript"],
+  },
   "GET /healthz": { role: "public", summary: "Check liveness", reply: z.object({ status: z.literal("ok") }) },
   "GET /readyz": { role: "public", summary: "Check readiness; the status is 503 if a check fails", reply: readiness },
   "GET /metrics": { role: "viewer", summary: "Get Prometheus metrics", media: ["text/plain; version=0.0.4"] },

@@ -15,7 +15,7 @@ const READERS = ["viewer", "operator", "approver", "admin", "local"];
 
 /** The first match counts. */
 const ALLOWED: readonly [RegExp, readonly string[]][] = [
-  [/ \/(console.*|healthz|readyz|v1\/session|v1\/oidc\/.*)?$/, CALLERS],
+  [/ \/(console.*|cli\/install.mjs|healthz|readyz|v1\/session|v1\/oidc\/.*)?$/, CALLERS],
   [/ \/v1\/sources\/:source\/webhook$/, CALLERS],
   [/ \/internal\//, ["local", "worker"]],
   [/ \/v1\/(users|policy|webhooks|backups|store|history\/prune|runs\/upkeep)/, ["admin", "local"]],

@@ -33,7 +33,9 @@ export function actionsJob(
   const { on, jobs } = workflow(file);
   const job = Object.values(jobs).find((each) => github.event_name in on && value(each.if));
   if (job === undefined) return undefined;
-  const [checkout, ...steps] = job.steps.filter((step) => value(step.if));
+  const all = job.steps.filter((step) => value(step.if));
+  // The steps before the checkout install the CLI. stock-runner.ts runs those too.
+  const [checkout, ...steps] = all.slice(all.findIndex(({ uses }) => uses?.startsWith("actions/checkout")));
   const path = join(mkdtempSync(join(forge.folder, "event-")), "event.json");
   writeFileSync(path, JSON.stringify(github.event));
   const variables = Object.fromEntries(Object.entries(job.env ?? {}).map(([name, text]) => [name, filled(text)]));
@@ -46,15 +48,13 @@ export function actionsJob(
 }
 
 export function gitlabJob(forge: MockForge, file: string, job: string, variables: Record<string, string>): PreparedJob {
-  return prepare(forge, variables["CI_COMMIT_SHA"], workflow(file)[job].script, variables);
+  const { extends: base, script } = workflow(file)[job];
+  const checks = workflow("gitlab")[base].before_script.filter((step) => !step.includes("install.mjs"));
+  return prepare(forge, variables["CI_COMMIT_SHA"], [...checks, ...script], variables);
 }
 
-function prepare(
-  { repository, settings, folder: root }: MockForge,
-  ref: string,
-  steps: string[],
-  environment: Record<string, string>,
-): PreparedJob {
+/** The directory of a new clone, as the runner of that forge leaves it. */
+export function checkOut({ repository, settings, folder: root }: MockForge, ref: string): string {
   const isGitlab = settings.kind === "gitlab";
   const refs = repository.pulls.map(
     ({ number, head }) => `update refs/${isGitlab ? "merge-requests" : "pull"}/${number}/head ${head}\n`,
@@ -65,9 +65,14 @@ function prepare(
     "git init -q --template= && git remote add origin ..",
     `git fetch -q origin ${ref} ${isGitlab ? "" : "'+refs/heads/*:refs/remotes/origin/*'"}`,
     "git switch -q --detach FETCH_HEAD",
-    'tenure() { echo "$@"; }',
-    ...steps,
   ];
+  execFileSync("sh", ["-ec", script.join("\n")], { cwd: folder, env: GIT_ENVIRONMENT, stdio: "pipe" });
+  return folder;
+}
+
+function prepare(forge: MockForge, ref: string, steps: string[], environment: Record<string, string>): PreparedJob {
+  const folder = checkOut(forge, ref);
+  const script = ['tenure() { echo "$@"; }', ...steps];
   const env = { ...GIT_ENVIRONMENT, ...environment };
   const out = execFileSync("sh", ["-ec", script.join("\n")], { cwd: folder, env, encoding: "utf8", stdio: "pipe" });
   const argv = out
