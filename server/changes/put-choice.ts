@@ -56,6 +56,8 @@ export async function chooseChanges(documents: PutDocuments, terms: PutTerms): P
   const { submission, instances, stored, renames, records } = documents;
   const inputs = presentInputs(records, [...(await documents.store.definitions()), ...documents.writes]);
   const isRepaired = repairTest(documents);
+  const uncorrected: Difference[] = [];
+  const { repairs, alsoRead } = await chooseRepairs(documents, terms, isRepaired, uncorrected);
   const revertOf = revertFinder(documents);
   const choice: Choice = { compiled: [], restated: [], removed: [], reverted: new Map(), notCorrected: [], undone: [] };
   const placeOf = originFinder(submission, stored);
@@ -76,7 +78,8 @@ export async function chooseChanges(documents: PutDocuments, terms: PutTerms): P
       (isSame || isPaused) && !former
         ? undefined
         : ((await revertOf(name, place.origin)) ?? (former === undefined ? undefined : await revertOf(former)));
-    const isKept = isPaused || (isSame && !isRepaired(name) && !revert && !(await mayChange(documents, service)));
+    const needsRepair = isRepaired(name) && !isSpared(documents, service, repairs);
+    const isKept = isPaused || (isSame && !needsRepair && !revert && !(await mayChange(documents, service)));
     if (service && isKept) {
       const put = restated(each, service, place);
       if (former || !instancesEqual(service, { ...put, targets: service.targets })) choice.restated.push(put);
@@ -102,7 +105,18 @@ export async function chooseChanges(documents: PutDocuments, terms: PutTerms): P
     if (isRestored) note(isRepaired(name) ? choice.undone : choice.notCorrected, name, revert);
     if (!isRestored || isRepaired(name)) choice.removed.push(name);
   }
-  return { ...choice, ...(await chooseRepairs(documents, terms, isRepaired, choice.notCorrected)), inputs };
+  return { ...choice, notCorrected: [...choice.notCorrected, ...uncorrected], repairs, alsoRead, inputs };
+}
+
+/**
+ * A directory without `repair`, as the CLI of 0.4.0 sends it, repairs only the services that are known to need it.
+ * Compiling the others would plan the mappings of a newer release, which nobody asked for.
+ */
+function isSpared({ submission }: PutDocuments, service: ServiceState | undefined, repairs: Repairs): boolean {
+  if (submission.repair !== undefined || submission.directories === undefined) return false;
+  // Without recorded inputs, only compiling shows a changed variable.
+  if (service?.details?.inputs === undefined) return false;
+  return service.targets.every((id) => repairs(service.name, id) !== "always");
 }
 
 /** A request that does not say what to repair, repairs its services. */
