@@ -6,6 +6,7 @@ import { ServerGroup } from "../runtime/api/server-group.ts";
 import { CliError } from "./cli-error.ts";
 import { type ServerChoice, serverAccess, unreachable, withLogoutAdvice } from "./remote/server-access.ts";
 import { type HttpResponse, httpRequest } from "./remote/http-request.ts";
+import { packageVersion } from "../runtime/package-version.ts";
 
 export interface SeenReply {
   reply?: { readonly version: string | undefined };
@@ -29,12 +30,14 @@ export function createApiClient(options: ApiClientOptions): ApiClient {
 }
 
 export function httpTransport({ actor, agent, seen = {}, ...server }: ApiClientOptions): Transport {
+  const userAgent = `tenure/${packageVersion()}`;
   let group: ServerGroup | undefined;
   return async ({ method, path, body }) => {
     // Read for each request: after a restart, the server has another port and token.
     const access = await serverAccess(server);
     if (group === undefined || access.addresses.length === 1) group = new ServerGroup(access.addresses, epochOf);
     const headers = {
+      "user-agent": userAgent,
       ...(access.token === "" ? {} : { authorization: `Bearer ${access.token}` }),
       [ACTOR_HEADER]: encodeURIComponent(actor),
       ...(agent === undefined ? {} : { [AGENT_HEADER]: agent }),

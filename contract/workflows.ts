@@ -7,6 +7,7 @@ import type { List } from "./list.ts";
 import type { RolloutRequest } from "../plan/rollout/rollout.ts";
 import type { TestTerms } from "../plan/device-test/terms.ts";
 import type { PutCommit } from "./commit.ts";
+import type { PlanReader } from "./plan-reader.ts";
 
 /** Names under which workflows are registered. */
 export const WorkflowName = {
@@ -80,7 +81,7 @@ export interface PlanLabel {
   readonly comment?: string | undefined;
 }
 
-export interface PlanOptions extends CheckOptions, PlanLabel {
+export interface PlanOptions extends CheckOptions, PlanLabel, PlanReader {
   readonly policy: TransactionPolicy;
   readonly includeDrift: "include" | "leave";
   readonly unrelated: "refuse" | "allow";

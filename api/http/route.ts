@@ -6,6 +6,7 @@ import type { Output } from "../../contract/api/schema.ts";
 import { readInput } from "../../server/read-input.ts";
 import { badRequest } from "../../server/request-error.ts";
 import { actorOf } from "../identity/caller.ts";
+import { withPlanReader } from "./early-cli.ts";
 
 declare module "fastify" {
   interface FastifyContextConfig {
@@ -61,7 +62,7 @@ export function route<E extends Endpoint>(
     handler: (request, reply) => {
       const call = {
         params: pathParameters(request),
-        body: body && readInput(body, request.body, "body"),
+        body: body && withPlanReader(endpoint, request.headers, readInput(body, request.body, "body")),
         query: query && readInput(query, request.query, "query"),
         get actor() {
           return actorOf(request);

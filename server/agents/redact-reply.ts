@@ -71,8 +71,9 @@ async function planSecrets(context: ServerContext, plan: PlanRecord, sections: n
   const writes = instances.size === 0 ? [] : ((await unlessPruned(revisionBody(store, plan.body)))?.services ?? []);
   const uses: Use[] = [];
   for (const write of writes) {
-    const { before, after, renamedFrom = write.name } = instances.get(write.name) ?? {};
-    const stored = before && (await store.service(renamedFrom));
+    const { before, after } = instances.get(write.name) ?? {};
+    const renamedFrom = write.kind === "put" ? write.renamedFrom : undefined;
+    const stored = before && (await store.service(renamedFrom ?? write.name));
     if (stored !== undefined) uses.push([stored, before?.parameters]);
     if (write.kind === "put") uses.push([write, [before?.parameters, after?.parameters]]);
   }

@@ -93,7 +93,7 @@ interface AppliedPlan {
 }
 
 async function appliedPlan(history: GraphStore, view: PlanView): Promise<AppliedPlan | undefined> {
-  const { submission } = await planContents(history, view.plan);
+  const { submission, notes } = await planContents(history, view.plan);
   if (submission?.kind !== "put") {
     const revision =
       submission && REVERTS.some((kind) => kind === submission.kind) && (await committedRevision(history, view));
@@ -103,7 +103,7 @@ async function appliedPlan(history: GraphStore, view: PlanView): Promise<Applied
     return { reverts, covers: () => false, hasSeen: () => Promise.resolve(false) };
   }
   const { directories, prune } = await storedSubmission(history, submission.document);
-  const { notCorrected = [] } = await readHeader(history, view.plan.digest);
+  const { notCorrected = [] } = notes ?? (await readHeader(history, view.plan.digest));
   const listed = notCorrected.filter(({ reason }) => reason === "revert" || reason === "paused");
   let defined: Promise<ReadonlySet<string>> | undefined;
   // Read again when needed, because the submissions of many plans may not fit in memory.

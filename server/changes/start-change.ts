@@ -31,6 +31,7 @@ export function permissionsOf(request: PlanPermissions): Omit<PlanOptions, "poli
     checks,
     serviceChecks,
     rollout,
+    earlyFormat: request.earlyFormat,
   };
 }
 

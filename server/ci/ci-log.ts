@@ -6,6 +6,7 @@ import type { CommitLink } from "../../contract/commit.ts";
 import { type FoldedLog, openFoldedLog } from "../../graph/disk/folded-log.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { Showing } from "./count-reviews.ts";
+import type { PlanReader } from "../../contract/plan-reader.ts";
 
 export interface CiJob {
   readonly id: string;
@@ -18,6 +19,7 @@ export interface CiJob {
   readonly created: number;
   /** Absent if the job was refused at once. */
   readonly submission?: string | undefined;
+  readonly earlyFormat?: PlanReader["earlyFormat"];
   /** Digest of its files and options. */
   readonly input?: string | undefined;
   /** Digest of the options that a plan's header lacks, and their description. */

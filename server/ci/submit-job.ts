@@ -52,6 +52,7 @@ export async function submitJob(context: CiContext, job: CiJob, { content, commi
       prune: true,
       allTargets,
       repair,
+      earlyFormat: job.earlyFormat,
     };
     const named = await commit();
     const { heads } = await replacedHeads(context, job);

@@ -19,10 +19,10 @@ export async function planDeviceTest(
   actor: string,
 ): Promise<StartedSubmission> {
   const device = await findDevice(context.store, idOrName);
-  const { value, timerSeconds, title = `test device ${device.name}`, comment } = request;
+  const { value, timerSeconds, title = `test device ${device.name}`, comment, earlyFormat } = request;
   const path = await testPath(context, device, request.path);
   const document = await storeEdit(context.store, [device.id], { kind: "set", path, value });
-  const change = { mode: "plan", title, comment, test: { timerSeconds } } as const;
+  const change = { mode: "plan", title, comment, earlyFormat, test: { timerSeconds } } as const;
   return startChange(context, { kind: "edit", document }, { change, actor });
 }
 

@@ -10,7 +10,7 @@ import { moveWarnings } from "./moved-services.ts";
 import { isLarge, reviewOf } from "./plan-review.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
 import { isOpen, isUndecided, planApproval, planOutcomes, planRejection, planSummary } from "./plan-views.ts";
-import { planCommit, planParts, planWindow, unlessPruned } from "./stored-plan.ts";
+import { planCommit, planContents, planParts, planWindow, unlessPruned } from "./stored-plan.ts";
 import { supersededText } from "../commits/superseded.ts";
 import type { RequestContext } from "../request-context.ts";
 import { nextCommands } from "./follow-ups/next-commands.ts";
@@ -21,6 +21,7 @@ import { shortCommit } from "../../contract/commit.ts";
 import { temporalWait } from "../system/temporal-outage.ts";
 import { WEAK_TRANSPORTS } from "../../plan/text/device-limits.ts";
 import { staleSummary } from "./staleness/stale-summary.ts";
+import { noteWarnings } from "../../plan/review/header-notes.ts";
 
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
@@ -46,6 +47,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const offersUnrelated = !allowUnrelated && test === undefined && decommissioned === undefined;
   const line = await planLine(context, view);
   const commit = await planCommit(store, view.plan);
+  const contents = view.plan.direction === "export" ? undefined : await unlessPruned(planContents(store, view.plan));
   const outcomes = await planOutcomes(store, await store.outcomes(plan));
   const window = await planWindow(store, plan);
   const [at, until] = [window.at, window.until].map((time) =>
@@ -66,6 +68,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     ],
     staleSummary: await staleSummary(store, view, { ...line, outcomes }),
     cautions,
+    headerNotes: contents?.notes,
     compliance,
     consent,
     commitAuthors: commit?.authors,
@@ -112,6 +115,7 @@ async function remarksOn(
   return {
     risks: planRemarks(sections),
     cautions: [
+      ...noteWarnings(parts?.notes),
       ...overrides.map(
         (id) => `its commit does not descend from ${shortCommit(id)} and may undo it (--allow-diverged)`,
       ),

@@ -9,11 +9,14 @@ import type { GraphStore } from "../../graph/store.ts";
 import { sharedDocument } from "../../graph/documents/shared-documents.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import type { PutCommit } from "../../contract/commit.ts";
+import type { HeaderNotes } from "../../plan/documents/early-format.ts";
 
 /** The request and its sections. The plan's digest does not cover them. */
 export interface PlanContents
   extends Pick<StorePlanRequest, "sections" | "unreachable" | "paths" | "options" | "submission"> {
   readonly format: "tenure-plan-contents/1";
+  /** Present if the header has the early format, which lacks them. */
+  readonly notes?: HeaderNotes;
 }
 
 export function planContents(store: GraphStore, { contents }: Pick<PlanRecord, "contents">): Promise<PlanContents> {

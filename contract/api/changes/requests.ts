@@ -3,6 +3,7 @@ import { DURATION_FORM, parseDuration } from "../../../model/duration.ts";
 import { amountForm, isAmount } from "../../../plan/rollout/rollout.ts";
 import { checkListSchema } from "../../../services/documents/checks/check-spec.ts";
 import type { Output } from "../schema.ts";
+import type { PlanReader } from "../../plan-reader.ts";
 
 const text = z.string().min(1);
 
@@ -33,7 +34,7 @@ export const permissionsShape = {
   checks: checkListSchema.optional(),
   serviceChecks: z.enum(["run", "skip"]).optional().describe("`skip` leaves out the checks that services define."),
 };
-export type PlanPermissions = Output<z.ZodObject<typeof permissionsShape>>;
+export type PlanPermissions = Output<z.ZodObject<typeof permissionsShape>> & PlanReader;
 
 export const changeOptionsShape = {
   mode: z
@@ -52,7 +53,7 @@ export const repairShape = {
 };
 
 export const changeOptions = z.strictObject(changeOptionsShape);
-export type ChangeOptions = Output<typeof changeOptions>;
+export type ChangeOptions = Output<typeof changeOptions> & PlanReader;
 
 export const rollbackRequest = z.strictObject({
   to: z.number().int().min(1, "a revision number of 1 or higher"),

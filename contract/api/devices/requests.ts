@@ -8,6 +8,7 @@ import { permissionsShape } from "../changes/requests.ts";
 import { deviceSelection, durationField, strings } from "../common.ts";
 import { INVENTORY_BATCH } from "../protocol.ts";
 import type { Input, Output } from "../schema.ts";
+import type { PlanReader } from "../../plan-reader.ts";
 
 const text = z.string().min(1);
 
@@ -220,7 +221,7 @@ export const deviceTestRequest = z.strictObject({
   title: permissionsShape.title,
   comment: permissionsShape.comment,
 });
-export type DeviceTestRequest = Output<typeof deviceTestRequest>;
+export type DeviceTestRequest = Output<typeof deviceTestRequest> & PlanReader;
 
 export const resolveRequest = z.strictObject({
   force: z.boolean().optional().describe("Release the device even though its state is unknown."),

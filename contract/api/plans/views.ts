@@ -121,6 +121,10 @@ export const planDetail = planSummary
   .extend({
     remarks: strings.describe("Warnings to read before approving or starting it."),
     cautions: strings.optional().describe("The remarks that its documents do not show, such as paused writes."),
+    headerNotes: z
+      .record(z.string(), z.unknown())
+      .optional()
+      .describe("If its header has the format of 0.4.0: the members that it lacks or shortens, such as `undone`."),
     compliance: compliance.optional(),
     consent: z.array(consent).optional(),
     staleSummary: strings.optional().describe("Why the plan is stale, once for each cause."),

@@ -15,6 +15,10 @@ import { jobMoveWarnings } from "../reviews/read-reviews.ts";
 import { reviewVerdict } from "../reviews/review-verdict.ts";
 import { type Draft, readDraft, shownPreviews } from "./draft.ts";
 import { changesSincePreview, outdatedBecause } from "./outdated.ts";
+import type { ProposalDocument } from "../../../contract/documents.ts";
+import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
+import { noteWarnings } from "../../../plan/review/header-notes.ts";
+import { withWarnings } from "../../../plan/review/fold-warnings.ts";
 
 type Changes = Promise<Partial<CiJob> | undefined>;
 
@@ -58,9 +62,10 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
   const { changes = await changesSincePreview(context, job) } = job;
   const { digest, headerDigest } = draft;
   const isBeforeMerge = context.settings.apply === "before-merge";
+  const notes = await omittedNotes(context, draft);
   const { text, statuses } = previewReport(
     job,
-    { review: await reviewOf(context, headerDigest), digest, limit: forge.commentLimit },
+    { review: withWarnings(await reviewOf(context, headerDigest), notes), digest, limit: forge.commentLimit },
     {
       ...cautions,
       verdict,
@@ -80,8 +85,8 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
     text,
     statuses: [...statuses, ...(isBeforeMerge && needsGate ? [gate] : [])],
   });
-  const [warnings, blockers, outdated] = [cautions.moves, cautions.blockers, cautions.outdated].map((all) =>
-    all.length === 0 ? undefined : all,
+  const [warnings, blockers, outdated] = [[...cautions.moves, ...notes], cautions.blockers, cautions.outdated].map(
+    (all) => (all.length === 0 ? undefined : all),
   );
   return {
     comment,
@@ -92,6 +97,12 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
     outdated,
     review: { state: verdict.state, description: verdict.description },
   };
+}
+
+/** A header in the early format lacks the notes of its proposal. */
+async function omittedNotes({ read }: CiContext, { job, header }: Draft): Promise<readonly string[]> {
+  if (job.earlyFormat === undefined || header.proposal === undefined) return [];
+  return noteWarnings(await sharedDocument<ProposalDocument>(read, header.proposal));
 }
 
 /** Statuses belong to the commit, which another pull request may have too. */

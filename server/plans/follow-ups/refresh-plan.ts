@@ -47,7 +47,12 @@ export async function refreshPlan(
     permissions.rollout === undefined
       ? contents.options.rollout
       : { ...contents.options.rollout, ...permissions.rollout };
-  const options = { ...contents.options, ...permissionsOf({ ...contents.options, ...permissions, rollout }) };
+  // The format depends on the CLI that asks now.
+  const { earlyFormat } = permissions;
+  const options = {
+    ...contents.options,
+    ...permissionsOf({ ...contents.options, ...permissions, rollout, earlyFormat }),
+  };
   if (direction === "change" && (await committedRevision(store, view)) === undefined) {
     if (contents.submission !== undefined)
       return startChange(context, contents.submission, { change: { ...options, mode: "plan" }, actor, follows });

@@ -42,6 +42,7 @@ import { refuseUnaccepted } from "../../policies/accepted-policies.ts";
 import { recordFiles } from "../../origins/record-files.ts";
 import { storedSection } from "../plan-document.ts";
 import { refuseCliWrite } from "./cli-refusals.ts";
+import { fitHeader } from "./fit-header.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -79,7 +80,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         body: request.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, request.body),
         isOwnershipOnly: ownershipOnly !== undefined,
       });
-      const header = planHeader({
+      const complete = planHeader({
         direction: request.direction,
         policy: request.options.policy,
         scope:
@@ -101,6 +102,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         ...(unread.length === 0 ? {} : { unread }),
         sections: Object.fromEntries(named.map((each) => [each.name, each.section])),
       });
+      const { header, notes } = await fitHeader(context.store, request.options, complete);
       const digest = await context.store.documents.put(headerDocument(header));
       const contents = await context.store.documents.put(
         canonicalText({
@@ -110,6 +112,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
           paths: request.paths,
           options: request.options,
           submission: request.submission,
+          notes,
         }),
       );
       const plan: PlanRecord = {

@@ -1,0 +1,57 @@
+/**
+ * Recognises planning requests that may come from the CLI of 0.4.0. The CLIs up to 0.11.3 do not name their release.
+ * Their headers tell them from other programs, and only some request bodies tell them from each other.
+ */
+import type { IncomingHttpHeaders } from "node:http";
+import { ACTOR_HEADER, AGENT_HEADER } from "../../contract/api/protocol.ts";
+import type { Endpoint } from "../../contract/api/routes.ts";
+import type { PlanReader } from "../../contract/plan-reader.ts";
+
+/** The members of planning requests that depend on the CLI's release. */
+interface PlanningBody {
+  readonly repair?: unknown;
+  readonly unmatchedLines?: unknown;
+  readonly directories?: unknown;
+  readonly services?: unknown;
+  readonly checkout?: { readonly commits?: unknown };
+}
+
+type FormatOf = (body: PlanningBody) => PlanReader["earlyFormat"];
+
+const sameInAllReleases: FormatOf = () => "preferred";
+/** Later CLIs send `repair` with a directory, and with a request that names no service. */
+const put: FormatOf = ({ directories }) => (directories === undefined ? "preferred" : "required");
+const refresh: FormatOf = ({ services }) => (services === undefined ? "required" : "preferred");
+const ciJob: FormatOf = ({ checkout }) => (checkout?.commits === undefined ? "required" : undefined);
+
+/** The routes by which the CLI of 0.4.0 makes a plan for devices and then reads it. */
+const PLANNING_ROUTES: Partial<Record<Endpoint, FormatOf>> = {
+  "POST /v1/services": put,
+  "POST /v1/service-refreshes": refresh,
+  "POST /v1/definitions/:definition/upgrade": refresh,
+  "POST /v1/ci/plan": ciJob,
+  "POST /v1/ci/apply": ciJob,
+  "POST /v1/services/:service/removal": sameInAllReleases,
+  "POST /v1/definitions/:definition/removal": sameInAllReleases,
+  "POST /v1/edits": sameInAllReleases,
+  "POST /v1/rollbacks": sameInAllReleases,
+  "POST /v1/decommissions": sameInAllReleases,
+  "POST /v1/devices/:device/test": sameInAllReleases,
+  "POST /v1/plans": sameInAllReleases,
+  "POST /v1/plans/:plan/refresh": sameInAllReleases,
+  "POST /v1/plans/:plan/revert": sameInAllReleases,
+};
+
+/** Adds `earlyFormat` to the validated body of such a request. Any other body is returned as it is. */
+export function withPlanReader(endpoint: Endpoint, headers: IncomingHttpHeaders, validated: unknown): unknown {
+  const formatOf = PLANNING_ROUTES[endpoint];
+  if (formatOf === undefined || !isUnnamedCli(headers)) return validated;
+  const body = validated as PlanningBody;
+  const hasLaterField = body.repair !== undefined || body.unmatchedLines !== undefined;
+  return hasLaterField ? body : { ...body, earlyFormat: formatOf(body) };
+}
+
+/** Later CLIs, browsers, curl and the common HTTP libraries send `User-Agent`. */
+function isUnnamedCli(headers: IncomingHttpHeaders): boolean {
+  return ACTOR_HEADER in headers && !["user-agent", "accept", AGENT_HEADER].some((name) => name in headers);
+}
