@@ -8,11 +8,20 @@ import type { TransactionRecord } from "../../contract/transaction-record.ts";
 import { transactionResult } from "../../server/transactions/transaction-result.ts";
 import { type FakeDevice, sectionOf } from "./workflow-device.ts";
 
+/** Every revision body of these tests, which is named `body-PLAN`. It needs no locks of its own. */
+const EMPTY_BODY = JSON.stringify({
+  basis: { devices: [], services: [], definitions: [] },
+  devices: [],
+  services: [],
+  statuses: [],
+  definitions: [],
+});
+
 export function memoryDocuments(): ListStore["documents"] {
   const texts: string[] = [];
   return {
     put: (text) => Promise.resolve(String(texts.push(text) - 1)),
-    getText: (digest) => Promise.resolve(texts[Number(digest)]!),
+    getText: (digest) => Promise.resolve(digest.startsWith("body-") ? EMPTY_BODY : texts[Number(digest)]!),
   };
 }
 
