@@ -11,7 +11,7 @@ import { ApplicationFailure } from "@temporalio/common";
 import { Message } from "../../contract/messages.ts";
 import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import { WorkflowName } from "../../contract/workflows.ts";
-import { WorkflowEnvironment, approval, gate, planInput, until } from "./workflow-environment.ts";
+import { type PlanShape, WorkflowEnvironment, approval, gate, planInput, until } from "./workflow-environment.ts";
 import { loseReply, neverAnswer } from "./workflow-world.ts";
 import { storeList } from "../../graph/documents/stored-list.ts";
 import { deviceIds } from "./workflow-fleet.ts";
@@ -189,6 +189,39 @@ const rollout: Case = async (environment) => {
   return { "plan-and-apply-rollout": "plan/fleet", "read-devices": "read/plan/fleet", "roll-out": "rollout/fleet" };
 };
 
+/** A device fails once before the decision and once after it. So does a second one, so that their retries may merge. */
+async function withRetries(
+  environment: WorkflowEnvironment,
+  name: string,
+  policy: PlanShape["policy"],
+  count: number,
+): Promise<void> {
+  const { world } = environment;
+  const ids = deviceIds(name, count);
+  for (const id of ids.slice(-2)) {
+    world.device(id).next("prepare", () => ({ kind: "busy", message: "lock denied" }));
+    world.device(id).next("confirm", () => ({ kind: "unresolved", message: "no route", timerLeftMs: 60_000 }));
+  }
+  const source = { devices: await storeList(world, ids) };
+  await (await environment.approvedPlan(planInput({ name, devices: [], policy, source }))).result();
+}
+
+/** The files are of release 0.11.3, whose failed attempts completed and whose children sent no reports. */
+const retried: Case = async (environment) => {
+  await withRetries(environment, "retried", "all-or-nothing", 2);
+  await withRetries(environment, "merged", "per-device", 21);
+  return {
+    "apply-transaction-retried": "apply/retried",
+    "plan-and-apply-retried": "plan/merged",
+    "roll-out-retried": "rollout/merged",
+  };
+};
+
+const reported: Case = async (environment) => {
+  await withRetries(environment, "reported", "per-device", 2);
+  return { "plan-and-apply-reported": "plan/reported", "roll-out-reported": "rollout/reported" };
+};
+
 const others: Case = async (environment) => {
   const { client, world } = environment;
   const run = (name: string, workflowId: string, input: object) =>
@@ -263,5 +296,7 @@ const cases: readonly Case[] = [
   approvedByTwo,
   goalOfHost,
   rollout,
+  retried,
+  reported,
   others,
 ];
