@@ -12,33 +12,44 @@ import { requireFits } from "../contract/temporal/payload-converter.ts";
 import { withHeartbeat } from "./heartbeat.ts";
 import { RefusedError } from "../server/refused-error.ts";
 import { toApplicationFailure } from "./to-application-failure.ts";
+import { failuresIn, unlessFailed, withFailedAttempts } from "./failed-attempts.ts";
 
 type Activity = (...args: readonly unknown[]) => Promise<unknown>;
+type Call = BatchRequest["calls"][number];
 
 /** Results are signalled once no call has ended for this long. A batch that is only short of CPU stays together. */
 const QUIET_MS = 1_000;
 /** Their results are signalled at that interval in any case, so that the server works on them while the rest are read. */
 const STREAMED: ReadonlySet<string> = new Set(["observeDevice"]);
 
+/** A worker's activities as Temporal calls them. Alone or in a batch, a failed call fails its activity. */
 export function withBatches<Activities extends object>(activities: Activities): Activities & BatchActivities {
   const byName = new Map(Object.entries(activities as Record<string, Activity>));
   return {
-    ...activities,
+    ...withFailedAttempts(activities),
     runBatch: ({ activity: name, calls }: BatchRequest) => {
       const activity = byName.get(name);
       if (activity === undefined)
         throw toApplicationFailure(new RefusedError(`this worker has no activity ${name}`, []));
-      return withHeartbeat(() =>
-        collect(
-          calls.map((call) => runCall(activity, call)),
-          STREAMED.has(name),
-        ),
-      );
+      return withHeartbeat(async () => {
+        const running = calls.map((call) => runCall(activity, call));
+        const unsent = await collect(running, STREAMED.has(name));
+        const results = await Promise.all(running);
+        return unlessFailed(
+          unsent,
+          results.flatMap((result, index) => failuresOfCall(name, calls[index], result)),
+        );
+      });
     },
   };
 }
 
-async function runCall(activity: Activity, { id, args }: BatchRequest["calls"][number]): Promise<CallResult> {
+function failuresOfCall(activity: string, call: Call | undefined, result: CallResult): readonly string[] {
+  if ("failure" in result) return [`${call?.name ?? activity}: ${result.failure.message}`];
+  return failuresIn(activity, call?.args[0], result.value);
+}
+
+async function runCall(activity: Activity, { id, args }: Call): Promise<CallResult> {
   try {
     const result = { id, value: await activity(...args) };
     requireFits([result], undefined);

@@ -1,5 +1,6 @@
 /** How the CLI and the console name a change and the people behind it. */
-import type { CommitLink } from "./commit.ts";
+import type { CommitLink, PutCommit } from "./commit.ts";
+import type { PlanCaption } from "./workflows/apply-report.ts";
 
 interface People {
   readonly requestedBy?: string | undefined;
@@ -19,6 +20,15 @@ export function peopleText(actor: string | undefined, { requestedBy, agent, appr
 
 export function shownTitle(plan: { readonly title: string; readonly commit?: CommitLink | undefined }): string {
   return plan.commit?.pullRequest?.title ?? plan.title;
+}
+
+export function planCaption(
+  actor: string,
+  { title, agent }: { readonly title?: string | undefined; readonly agent?: string | undefined },
+  commit: PutCommit | undefined,
+): PlanCaption {
+  const requestedBy = requester(commit?.link, commit?.authors);
+  return { title: commit?.link.pullRequest?.title ?? title, author: peopleText(actor, { requestedBy, agent }) };
 }
 
 /** A revision's `why`, after the title of its pull request. */

@@ -25,6 +25,7 @@ import { startServer } from "./roles/server.ts";
 import { workflowWorker } from "./roles/workflows.ts";
 import { dataPaths } from "../runtime/paths.ts";
 import { deviceThreadCount } from "./threads/device-threads.ts";
+import { isFailedAttempt } from "../contract/temporal/failed-attempt.ts";
 
 export const ROLES = ["graph", "devices", "workflows", "all"] as const;
 export type Role = (typeof ROLES)[number];
@@ -173,6 +174,8 @@ function installRuntimeOnce(logger: Logger): void {
     if (EXPECTED.test(message)) return;
     // The message of an error is not enumerable, so JSON leaves it out.
     const error: unknown = meta?.["error"];
+    // It holds a result, which the workflow handles and the plan reports.
+    if (isFailedAttempt(error)) return;
     const fields = { temporal: meta, ...(error instanceof Error && { error: error.message }) };
     if (level === "ERROR") logger.error(fields, message);
     else logger.warn(fields, message);

@@ -14,6 +14,7 @@ import { FailureType } from "../contract/failure.ts";
 import { TaskQueue, siteQueue } from "../contract/temporal/task-queue.ts";
 import type { TransactionTiming } from "../contract/workflows/transaction.ts";
 import type { WatchActivities } from "../contract/workflows/drift-watch.ts";
+import { named } from "./display/ui-text.ts";
 
 const TERMINAL: string[] = [
   FailureType.refused,
@@ -105,15 +106,25 @@ export function readFrom(summary: string, device: Timed = {}, options: ActivityO
   });
 }
 
+interface WriteOptions {
+  readonly heartbeatMs?: number | undefined;
+  /** Names a repeated attempt. It is not part of the activity's id, which a replay compares. */
+  readonly repeat: string | undefined;
+}
+
 /** One attempt at a device write, e.g. `prepare r1`, named as reads are. The devices are of one site. */
-export function writeTo(summary: string, devices: readonly Timed[], heartbeatMs = HEARTBEAT_MS): DeviceWrites {
+export function writeTo(
+  activityId: string,
+  devices: readonly Timed[],
+  { heartbeatMs = HEARTBEAT_MS, repeat }: WriteOptions,
+): DeviceWrites {
   return proxyActivities<DeviceWrites>({
     ...routeTo(TaskQueue.writes, devices[0]),
     startToCloseTimeout: timeFor(10, devices),
     heartbeatTimeout: heartbeatMs,
     retry: { maximumAttempts: 1 },
-    summary,
-    activityId: summary,
+    summary: repeat === undefined ? activityId : named(repeat).summary,
+    activityId,
   });
 }
 

@@ -8,6 +8,7 @@ import { isUndecodable, requireFits } from "../contract/temporal/payload-convert
 import { scopeInterceptor } from "./scope-interceptor.ts";
 import { batchingInterceptor } from "./fleet/batching.ts";
 import { admissionInbound, admissionOutbound } from "./admission.ts";
+import { resultOfFailedAttempt } from "../contract/temporal/failed-attempt.ts";
 
 /** Signals are left to their handlers: a refused one becomes a record, and nobody waits for an answer. */
 export const interceptors: WorkflowInterceptorsFactory = () => ({
@@ -38,7 +39,13 @@ export const interceptors: WorkflowInterceptorsFactory = () => ({
     scopeInterceptor,
     {
       async scheduleActivity(input, next) {
-        const result = await next(input);
+        let result: unknown;
+        // Not `.catch()`: a further promise could change the order of commands in open workflows.
+        try {
+          result = await next(input);
+        } catch (error) {
+          result = resultOfFailedAttempt(error);
+        }
         refuseUndecodable([result], `the result of activity ${input.activityType}`);
         return result;
       },

@@ -2,7 +2,12 @@
 
 export interface BatchRequest {
   readonly activity: string;
-  readonly calls: readonly { readonly id: number; readonly args: readonly unknown[] }[];
+  /** `name`, such as `plan r1`, identifies a failed call in Temporal's UI. */
+  readonly calls: readonly {
+    readonly id: number;
+    readonly name?: string | undefined;
+    readonly args: readonly unknown[];
+  }[];
 }
 
 export interface CallFailure {

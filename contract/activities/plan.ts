@@ -7,6 +7,7 @@ import type { ApprovalWindow } from "../../plan/approval/approval-window.ts";
 import type { List } from "../list.ts";
 import type { NamedDevice } from "../workflows/fleet.ts";
 import type { PlannedDevices } from "../planned-devices.ts";
+import type { PlanCaption } from "../workflows/apply-report.ts";
 
 export interface ProposalRequest {
   readonly submissionId: string;
@@ -59,6 +60,9 @@ export interface StoredPlan {
   readonly unreachable: number;
   /** What it waits for, in words; absent: one approval. */
   readonly approvals?: string;
+  /** These two are for Temporal's UI. Histories of release 0.11.3 and earlier lack them. */
+  readonly caption?: PlanCaption;
+  readonly devices?: number;
 }
 
 export type ExportVerdict =

@@ -152,6 +152,9 @@ export interface Batch extends OfTransaction {
   readonly token: number;
   /** Device ids. Results come in the same order. */
   readonly devices: readonly string[];
+  /** These two only describe a failure in Temporal's UI. The worker acts on the journal's decision. */
+  readonly names?: readonly string[];
+  readonly decision?: DecisionValue | undefined;
 }
 
 export type StepResult =

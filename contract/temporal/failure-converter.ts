@@ -12,6 +12,7 @@ import {
 } from "@temporalio/common";
 import type { FailureDetails } from "../failure.ts";
 import { payloadConverter as guarded } from "./payload-converter.ts";
+import { isFailedAttempt } from "./failed-attempt.ts";
 
 export const MAX_FAILURE_MESSAGE = 4_000;
 export const MAX_FAILURE_STACK = 8_000;
@@ -24,6 +25,8 @@ const plain = new DefaultFailureConverter();
 export const failureConverter: FailureConverter = {
   errorToFailure(error, payloadConverter, context) {
     try {
+      // The workflow needs all of its result, whose size was checked when it was made.
+      if (isFailedAttempt(error)) return plain.errorToFailure(error, payloadConverter, context);
       return cutFailure(plain.errorToFailure(error, cutting(payloadConverter), context), 0);
     } catch {
       // A chain of causes that leads back to itself, or an error whose own properties throw.

@@ -8,6 +8,7 @@ import type { PlanOptions } from "../workflows.ts";
 import type { CheckDriftInput, DriftOutcome, ImportDevicesInput, ImportOutcome } from "./observation.ts";
 import type { ReadStateInput, StateOutcome } from "./state.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult, TransactionDevice } from "./transaction.ts";
+import type { Captioned, ShownDevice } from "./apply-report.ts";
 
 export interface PlanJob {
   readonly kind: "plan";
@@ -71,9 +72,13 @@ export interface RolloutPosition {
   firstFailure: string | undefined;
   /** Only with `listsDevices`. */
   outcomes?: readonly DeviceOutcome[];
+  /** The finished devices that Temporal's UI lists. */
+  shown?: readonly ShownDevice[];
+  /** Counts the reports to the plan's workflow. */
+  reports?: number;
 }
 
-export interface RolloutInput {
+export interface RolloutInput extends Captioned {
   /** Common to all devices. A device's transaction id is `transaction`, a slash and the device's id. */
   readonly common: ApplyTransactionInput;
   readonly schedule: RolloutSchedule;

@@ -44,6 +44,7 @@ import { Tasks } from "../../server/tasks.ts";
 import { type RequestContext, requestContext } from "../../server/request-context.ts";
 import { never } from "./workflow-stand-in.ts";
 import { sessionAlerts } from "../../server/transactions/session-alerts.ts";
+import { withFailedAttempts } from "../../activities/failed-attempts.ts";
 
 const TIMING = { confirmWindowMs: 60_000, reserveMs: 12_000 };
 const TOKEN = "harness";
@@ -171,7 +172,9 @@ export class Harness {
     engine.activities = {
       ...createGraphActivities(context),
       ...createLockActivities({ store, isClosed: () => Promise.resolve(false) }),
-      ...createDeviceActivities({ registry, secrets: this.#secrets, owner: mortal(inProcessClient(store)) }),
+      ...withFailedAttempts(
+        createDeviceActivities({ registry, secrets: this.#secrets, owner: mortal(inProcessClient(store)) }),
+      ),
     };
     return context;
   }
@@ -262,7 +265,7 @@ function tenureOf({ plan, names, ids, transactions, rollout }: Approved, branch:
       void engine.execute(
         workflow,
         workflowId[workflow](plan),
-        rollout ?? transactions[0],
+        { ...(rollout ?? transactions[0]), caption: { title: plan, author: "operator1" } },
         workflowId.planAndApply(plan),
       );
       return Promise.resolve();

@@ -4,6 +4,7 @@ import { Module, createRequire } from "node:module";
 import { msToNumber } from "@temporalio/common";
 import type { ActivityOptions, Duration } from "@temporalio/workflow";
 import type { Callable, Engine } from "./engine.ts";
+import { resultOfFailedAttempt } from "../../contract/temporal/failed-attempt.ts";
 
 export interface Run {
   readonly engine: Engine;
@@ -72,6 +73,13 @@ const standIn = {
   executeChild,
   allHandlersFinished: () => true,
   patched: () => true,
+  getExternalWorkflowHandle: (id: string) => ({
+    signal(name: string, ...args: unknown[]) {
+      const run = thisRun();
+      return run.engine.deliver(run, run.engine.send(id, name, ...args));
+    },
+  }),
+  getCurrentDetails: () => "",
   setCurrentDetails: () => undefined,
   upsertSearchAttributes: () => undefined,
   uuid4: () => thisRun().engine.uniqueId(),
@@ -90,7 +98,7 @@ const standIn = {
   proxyActivities(options: ActivityOptions) {
     const call = (name: string, args: unknown[]): Promise<unknown> => {
       const run = thisRun();
-      return run.engine.deliver(run, run.engine.activity(name, args, options));
+      return run.engine.deliver(run, run.engine.activity(name, args, options).catch(resultOfFailedAttempt));
     };
     return new Proxy(
       {},

@@ -17,6 +17,7 @@ import {
   enterStep,
   isAborting,
 } from "../transaction/transaction-state.ts";
+import { named } from "../display/ui-text.ts";
 
 export const ROUND_OVER = "the device test undoes its change";
 
@@ -43,7 +44,9 @@ export class TestRun {
   async #writeTo(run: DeviceRun): Promise<void> {
     const state = this.#state;
     const passes = async (probe: TestProbe): Promise<boolean> => !isAborting(state) && (await this.#probe(run, probe));
-    const outlastsTimer = async (): Promise<boolean> => !(await condition(() => isAborting(state), this.#waitMs()));
+    const timer = named(`wait for the rollback timer of ${run.name}`);
+    const outlastsTimer = async (): Promise<boolean> =>
+      !(await condition(() => isAborting(state), this.#waitMs(), timer));
     if (this.#round === "rollback" && run.commitClass === "direct") {
       for (const step of ["rollback", "confirm"] as const)
         this.#note({ step, verdict: "skipped", detail: "commit class direct has no confirmed commit" });

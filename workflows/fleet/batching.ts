@@ -8,7 +8,6 @@ import {
   ApplicationFailure,
   CancellationScope,
   type WorkflowOutboundCallsInterceptor,
-  condition,
   defineSignal,
   proxyActivities,
   setHandler,
@@ -17,7 +16,9 @@ import {
 import { BATCH_RESULTS_SIGNAL, type BatchActivities, type CallResult } from "../../contract/activities/batch.ts";
 import { chunksOf } from "../../contract/list.ts";
 import { backoffMs } from "../backoff.ts";
-import { isUnserved } from "../failure-text.ts";
+import { failureText, isUnserved } from "../failure-text.ts";
+import { attemptText, named } from "../display/ui-text.ts";
+import { untilIdle } from "../until-idle.ts";
 
 export const BATCH_SIZE = 25;
 
@@ -62,8 +63,9 @@ async function callInBatch(input: ActivityInput, next: (input: ActivityInput) =>
   const { options } = input;
   const maximumAttempts = (options.retry?.maximumAttempts ?? Infinity) - 1;
   if (maximumAttempts === 0 || isFinal(answer.error, options)) throw answer.error;
-  await sleep(backoffMs(0));
-  return next({ ...input, options: { ...options, retry: { ...options.retry, maximumAttempts } } });
+  const attempt = attemptText(options.activityId ?? input.activityType, 2, failureText(answer.error).message);
+  await sleep(backoffMs(0), named(`wait before ${attempt}`));
+  return next({ ...input, options: { ...options, ...named(attempt), retry: { ...options.retry, maximumAttempts } } });
 }
 
 function isFinal(error: unknown, { retry }: ActivityOptions): boolean {
@@ -81,12 +83,6 @@ async function flush(): Promise<void> {
   await Promise.all([...groups.values()].flatMap((group) => chunksOf(group, { count: BATCH_SIZE })).map(send));
 }
 
-/** The SDK tests a condition at once, and then whenever no other workflow code can run. */
-function untilIdle(): Promise<void> {
-  let tests = 0;
-  return condition(() => (tests += 1) > 1);
-}
-
 async function send(batch: readonly ActivityInput[]): Promise<void> {
   const [first, ...more] = batch;
   if (first === undefined) return;
@@ -95,15 +91,18 @@ async function send(batch: readonly ActivityInput[]): Promise<void> {
     return;
   }
   const { activityType: activity, options, seq } = first;
-  const summary = `${options.summary ?? activity} and ${String(more.length)} more`;
+  const name = `${options.activityId ?? activity} and ${String(more.length)} more`;
+  // Only a repeated call has a summary other than its id.
+  const repeated = batch.find((call) => call.options.summary !== call.options.activityId)?.options.summary;
+  const calls = batch.map((call) => ({ id: call.seq, name: call.options.activityId, args: call.args }));
   const activities = proxyActivities<BatchActivities>({
     ...options,
-    summary,
-    activityId: `${summary} (${String(seq)})`,
+    summary: repeated === undefined ? name : `${repeated} (and ${String(more.length)} more)`,
+    activityId: `${name} (${String(seq)})`,
     retry: { maximumAttempts: 1 },
   });
   try {
-    deliver(await activities.runBatch({ activity, calls: batch.map(({ seq: id, args }) => ({ id, args })) }));
+    deliver(await activities.runBatch({ activity, calls }));
   } catch (error) {
     for (const call of batch) answer(call.seq, { error });
   }

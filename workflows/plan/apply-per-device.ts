@@ -19,6 +19,7 @@ import { finishEach, runEach } from "./legacy-per-device.ts";
 import type { MadePlan } from "./make-plan.ts";
 import { type PlanRun, attemptOf, directionOf, enter, finish, isCancelRequested, showPlan } from "./plan-run.ts";
 import { transactionInput } from "./run-transactions.ts";
+import { captionOf } from "../display/plan-details.ts";
 
 export async function applyPerDevice(run: PlanRun, made: MadePlan): Promise<void> {
   const { devices, unreachable } = made;
@@ -57,6 +58,7 @@ async function applyByRollout(
   run.hosted = (listed ?? []).map((device) => deviceTransaction(common, device).transaction);
   run.unstarted -= run.hosted.length;
   const { kinds, stop, firstFailure } = await runChild(run, {
+    caption: captionOf(run),
     common,
     schedule,
     until: window.until,
@@ -70,6 +72,7 @@ async function applyByRollout(
     reason: stop?.reason ?? "its transaction could not be opened",
   });
   run.outcomes = outcomes;
+  run.finalCounts = counts;
   // A small plan ends by the results of its transactions, unless an interruption has lost them.
   const byResults = listed !== undefined && stop?.kind !== "aborted";
   if (byResults || counts.failed > 0)
@@ -95,6 +98,7 @@ async function runChild(run: PlanRun, input: RolloutInput): Promise<RolloutResul
       workflowTaskTimeout: PAGE_TASK_TIMEOUT,
       staticSummary: `apply plan ${run.input.plan} to ${counted(input.schedule.devices, "device")}`,
     });
+    run.child = workflowId.rollOut(input.common.transaction);
     showPlan(run);
     if (isCancelRequested(run)) await run.rollout.signal(Message.cancel).catch(() => undefined);
     return await run.rollout.result();

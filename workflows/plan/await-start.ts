@@ -1,9 +1,10 @@
 /** The wait between planning and applying: for approvals, `plan apply` and the maintenance window. */
 import { condition } from "@temporalio/workflow";
 import { FINAL_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
-import { hasExpired, windowText } from "../../plan/approval/approval-window.ts";
+import { hasExpired, utcText, windowText } from "../../plan/approval/approval-window.ts";
 import { workflowNow } from "../clock.ts";
 import { type PlanRun, enter } from "./plan-run.ts";
+import { named } from "../display/ui-text.ts";
 
 /**
  * Returns when the plan may start, is to be cancelled, or has ended. Approvals without times set no timer, so histories
@@ -15,7 +16,7 @@ export async function awaitStart(run: PlanRun): Promise<void> {
     const deadline = scheduledStart(run) ?? window.until;
     const hasNews = (): boolean => !run.busy && (isOver(run) || run.start === "yes" || run.window !== window);
     if (deadline === undefined) await condition(hasNews);
-    else await condition(hasNews, Math.max(1, deadline - workflowNow()));
+    else await condition(hasNews, Math.max(1, deadline - workflowNow()), named(waitText(run, deadline)));
     // A decision that is being journalled comes before the timer.
     while (run.busy) await condition(() => !run.busy);
     if (isOver(run)) return;
@@ -28,6 +29,12 @@ export async function awaitStart(run: PlanRun): Promise<void> {
     if ((scheduledStart(run) ?? Infinity) <= workflowNow()) run.start = "yes";
     if (run.start === "yes") return;
   }
+}
+
+function waitText(run: PlanRun, deadline: number): string {
+  if (scheduledStart(run) !== undefined) return `wait for the maintenance window at ${utcText(deadline)}`;
+  const awaited = run.state === PlanState.held ? "tenure plan apply" : "further approvals";
+  return `wait for ${awaited}; the approval expires at ${utcText(deadline)}`;
 }
 
 export function isExpired(run: PlanRun): boolean {

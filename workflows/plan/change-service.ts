@@ -6,6 +6,7 @@ import {
   ApplicationFailure,
   executeChild,
   ParentClosePolicy,
+  patched,
   upsertSearchAttributes,
   workflowInfo,
 } from "@temporalio/workflow";
@@ -100,5 +101,6 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     staticSummary: `plan ${input.plan}`,
     args: [planInput],
   });
+  if (patched("final-phase")) upsertSearchAttributes({ TenurePhase: [plan.state] });
   return { proposal: compiled.proposal, plan, revision: plan.revision };
 }

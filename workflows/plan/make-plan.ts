@@ -62,6 +62,7 @@ export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
     follows: input.follows,
     ...(draft && { draft }),
   });
+  for (const { device, name } of headOf(unreachable)) run.names.set(device, name);
   run.stored = stored;
   run.approvals = stored.approvals;
   return { stored, body, keys, devices: sections, unreachable };

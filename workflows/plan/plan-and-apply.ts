@@ -13,6 +13,7 @@ import {
   isCancelRequested,
   newPlanRun,
   resultOf,
+  showPlan,
   withoutNames,
 } from "./plan-run.ts";
 import { applyTogether } from "./run-transactions.ts";
@@ -33,6 +34,7 @@ export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult
     TenureDevice: keywordList(input.source.devices),
     TenurePhase: [run.state],
   });
+  showPlan(run);
   setHandlers(run);
   // A cancel from Temporal gets no reply, so one that comes too late is ignored.
   const cancel = (): void => {

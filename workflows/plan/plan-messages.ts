@@ -27,6 +27,8 @@ import { type PlanRun, enter, progressOf, showPlan } from "./plan-run.ts";
 import { answering } from "../uncancellable.ts";
 import { LATEST_TIME, windowText } from "../../plan/approval/approval-window.ts";
 import { workflowNow } from "../clock.ts";
+import { APPLY_REPORT_SIGNAL } from "../../contract/workflows/apply-report.ts";
+import { isApplyReport } from "../display/is-apply-report.ts";
 
 export const approveUpdate = defineUpdate<MessageAnswer, [ApproveArgs]>(Message.approve);
 export const approveSignal = defineSignal<[ApproveArgs]>(Message.approve);
@@ -40,6 +42,11 @@ export const planProgress = defineQuery<PlanProgress>(Message.progress);
 /** Needs: all state stands, and is never set back, before this is called: buffered messages run inside it. */
 export function setHandlers(run: PlanRun): void {
   setHandler(planProgress, () => progressOf(run));
+  setHandler(defineSignal<[unknown]>(APPLY_REPORT_SIGNAL), (report) => {
+    if (!isApplyReport(report)) return;
+    run.reported = { report, at: workflowNow() };
+    showPlan(run);
+  });
   setHandler(approveUpdate, (args) => answering(() => approve(run, args)), {
     validator: (args: unknown) => {
       // While a plan is made or a decision is on its way, what can be said is not known yet: the handler waits for it.

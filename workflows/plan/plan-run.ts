@@ -1,42 +1,32 @@
 /** What `planAndApply` knows of its plan, and how it shows it: journal, query, search attribute, current details. */
 import { setCurrentDetails, upsertSearchAttributes, type ChildWorkflowHandle } from "@temporalio/workflow";
-import type { ReopenedPlan, StoredPlan } from "../../contract/activities/plan.ts";
 import type { DecisionArgs, PlanProgress } from "../../contract/messages.ts";
-import { type DeviceOutcome, type PlanDirection, PlanState } from "../../contract/plan-state.ts";
+import { type PlanDirection, PlanState } from "../../contract/plan-state.ts";
 import { type PlanAndApplyInput, type PlanResult, workflowId, attemptId } from "../../contract/workflows.ts";
 import { graph } from "../activity-proxies.ts";
 import type { applyTransaction } from "../transaction/apply-transaction.ts";
-import { ANY_TIME, type ApprovalWindow, heldText, utcText, windowText } from "../../plan/approval/approval-window.ts";
+import { ANY_TIME, heldText, utcText } from "../../plan/approval/approval-window.ts";
 import { approvalWaitText } from "../../plan/approval/approvals.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
-import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { headOf } from "../../contract/list.ts";
 import type { PlanAttempt } from "../../contract/activities/fleet.ts";
 import type { NamedDevice } from "../../contract/workflows/fleet.ts";
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
 import type { rollOut } from "../rollout/roll-out.ts";
-import { markdownText } from "../../plan/review/markdown.ts";
 import { type PlanEvidence, finalPlanState } from "../../contract/final-plan-state.ts";
+import { type ShownPlan, planDetails } from "../display/plan-details.ts";
 
-export interface PlanRun {
-  readonly input: PlanAndApplyInput;
-  state: PlanState;
+export interface PlanRun extends ShownPlan {
   /** A handler has taken the state and waits for its activity. */
   busy: boolean;
   /** A decision that was already made still holds. */
   cancelRequested: boolean;
-  stored: StoredPlan | undefined;
   /** Who has approved and who is still needed. Undefined: one approval is enough. */
   approvals: string | undefined;
   start: "no" | "yes";
-  window: ApprovalWindow;
   waitForDevicesMs: number | undefined;
   /** Paused or unreachable devices that are being waited for, with the end of the wait. */
   readonly awaited: Map<string, number>;
-  /** Device names by id. */
-  readonly names: Map<string, string>;
-  /** Devices of the plan that this run leaves out: a retry may cover only some. */
-  others: ReopenedPlan["others"];
   /** Transactions that run now; the handle is there once the child has started. */
   readonly running: Map<string, ChildWorkflowHandle<typeof applyTransaction> | undefined>;
   /** The running child that holds all transactions of a rollout. */
@@ -45,8 +35,6 @@ export interface PlanRun {
   hosted: readonly string[];
   /** Transactions that have not been started, while the plan is applied. */
   unstarted: number;
-  outcomes: readonly DeviceOutcome[];
-  reason: string | undefined;
   revision: number | undefined;
 }
 
@@ -177,46 +165,7 @@ export function attemptOf({ input: { plan, retry, source } }: PlanRun): PlanAtte
   return { plan, retry: retry && { id: retry.id, devices: source.devices } };
 }
 
-const SHOWN_DEVICES = 30;
-
-/** For someone who has only Temporal's UI, which renders this as Markdown. */
 export function showPlan(run: PlanRun): void {
-  const { input, stored, reason } = run;
-  const waiting = waitingFor(run);
-  const window = run.state === PlanState.held ? "" : windowText(run.window);
-  const operations = counted(stored?.operations ?? 0, "operation");
-  setCurrentDetails(
-    [
-      `**Plan ${input.plan}** by ${plain(input.actor)}: ${run.state}`,
-      ...(input.retry === undefined ? [] : [`Retried by ${plain(input.retry.actor)}`]),
-      input.source.kind === "host"
-        ? `Goal file of host ${input.source.host}, ${operations}`
-        : `${counted(input.source.devices.length, "device")}, ${operations}, ${input.options.policy}`,
-      ...(waiting === undefined ? [] : [`Waits for ${plain(waiting)}`]),
-      ...(window === "" ? [] : [`Approved ${window}`]),
-      ...(reason === undefined ? [] : [`Reason: ${plain(reason)}`]),
-      deviceLines(run).join("\n"),
-    ].join("\n\n"),
-  );
-}
-
-/** Running transactions, then failed devices, then applied ones. */
-function deviceLines(run: PlanRun): readonly string[] {
-  const applied = run.outcomes.filter(({ kind }) => kind === "applied");
-  const failed = run.outcomes.filter(({ kind }) => kind !== "applied");
-  const hidden = run.outcomes.length - SHOWN_DEVICES;
-  return [
-    ...[...run.running.keys()]
-      .slice(0, SHOWN_DEVICES)
-      .map((id) => `- running: child workflow ${workflowId.applyTransaction(id)}`),
-    ...[...failed, ...applied].slice(0, SHOWN_DEVICES).map(({ device, kind, message }) => {
-      return `- ${plain(nameOf(run, device))}: **${kind}** ${plain(message ?? "")}`;
-    }),
-    ...(hidden > 0 ? [`- for the others: tenure plan show ${run.input.plan}`] : []),
-  ];
-}
-
-/** Text from people and devices must not become markup. */
-function plain(text: string): string {
-  return markdownText(cutText(text, 300));
+  // A child's report says what it waits for.
+  setCurrentDetails(planDetails(run, run.child === undefined ? waitingFor(run) : undefined));
 }

@@ -30,6 +30,7 @@ import { awaitDevice, deviceDeadline } from "./await-devices.ts";
 import { expiryText, isExpired } from "./await-start.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import { isStored } from "../../contract/list.ts";
+import { captionOf } from "../display/plan-details.ts";
 
 export async function applyTogether(run: PlanRun, made: MadePlan): Promise<void> {
   run.unstarted = 1;
@@ -77,12 +78,13 @@ export async function runTransaction(run: PlanRun, input: ApplyTransactionInput)
   run.running.set(transaction, undefined);
   try {
     const child = await startChild(applyTransaction, {
-      args: [input],
+      args: [{ ...input, caption: captionOf(run) }],
       workflowId: workflowId.applyTransaction(transaction),
       parentClosePolicy: ParentClosePolicy.REQUEST_CANCEL,
       staticSummary: `apply plan ${input.plan} to ${cutText(namesText(input.devices.map(({ device }) => nameOf(run, device))), 100)}`,
     });
     run.running.set(transaction, child);
+    run.child = workflowId.applyTransaction(transaction);
     showPlan(run);
     // A cancel that arrived during the start has not reached the child.
     if (isCancelRequested(run)) await child.signal(Message.cancel).catch(() => undefined);

@@ -4,6 +4,7 @@ import {
   continueAsNew,
   defineQuery,
   executeChild,
+  getCurrentDetails,
   patched,
   setCurrentDetails,
   setHandler,
@@ -47,12 +48,14 @@ export async function readDevices(input: ReadDevicesInput): Promise<List<ReadRes
 }
 
 function reader({ job, devices, results }: ReadDevicesInput): (device: string) => Promise<ReadResult> {
+  // A plan's workflow keeps its title while it reads.
+  const details = getCurrentDetails();
   let done = results.length;
   setHandler(defineQuery<DevicesRead>(DEVICES_READ_QUERY), () => ({ done, total: devices.length }));
   return async (device) => {
     const result = await readDevice(job, device);
     done += 1;
-    setCurrentDetails(`Devices done: ${String(done)} of ${String(devices.length)}`);
+    setCurrentDetails(`${details}\n\nDevices read: ${String(done)} of ${String(devices.length)}`.trimStart());
     return result;
   };
 }

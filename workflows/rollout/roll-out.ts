@@ -16,7 +16,7 @@ import {
   cancelRollout,
   isStopped,
   newRolloutState,
-  showRollout,
+  finalPhase,
   countResult,
 } from "./rollout-state.ts";
 import { workflowId } from "../../contract/workflows.ts";
@@ -25,6 +25,7 @@ import { isReady, pollDevice } from "../transaction/device-readiness.ts";
 import { deviceTransaction, runTransaction } from "../transaction/apply-transaction.ts";
 import { recoveredResult } from "../transaction/recovered-result.ts";
 import { hostedState } from "../transaction/transaction-state.ts";
+import { named } from "../display/ui-text.ts";
 
 export function rollOut(input: RolloutInput): Promise<RolloutResult> {
   const state = newRolloutState(input);
@@ -50,9 +51,13 @@ async function run(state: RolloutState): Promise<RolloutResult> {
   if (schedule.devices > MAX_INLINE) enableBatching();
   await applyPage(state, page);
   const queue = await appendAll(schedule.queue, state.deferred);
+  await state.display.close();
+  position.reports = state.display.reports;
   await condition(allHandlersFinished);
   if (page.length > 0 && position.next < queue.length && !isStopped(state))
     return continueAsNew<typeof rollOut>({ ...input, schedule: { ...schedule, queue }, position });
+  // The history of a rollout without a caption lacks this command.
+  if (input.caption !== undefined) upsertSearchAttributes({ TenurePhase: [finalPhase(state)] });
   const isComplete = position.applied + position.failed === schedule.devices;
   return { kinds: position.kinds, firstFailure: position.firstFailure, stop: isComplete ? undefined : state.stop };
 }
@@ -75,12 +80,13 @@ async function startBatch(state: RolloutState, index: number): Promise<void> {
   const { schedule, until = Infinity } = state.input;
   if (state.position.batch !== undefined && schedule.waitSeconds > 0 && !isStopped(state)) {
     state.resumesAt = workflowNow() + schedule.waitSeconds * 1000;
-    showRollout(state);
-    await condition(() => state.stop !== undefined, Math.min(state.resumesAt, until) - workflowNow());
+    state.display.update();
+    const timer = named(`wait before batch ${index + 1} of ${schedule.batches}`);
+    await condition(() => state.stop !== undefined, Math.min(state.resumesAt, until) - workflowNow(), timer);
     state.resumesAt = undefined;
   }
   if (!isStopped(state)) state.position.batch = { index, since: workflowNow() };
-  showRollout(state);
+  state.display.update();
 }
 
 /** Never throws: one device's failure must not end the transactions of the others. */
@@ -88,13 +94,13 @@ async function applyToDevice(state: RolloutState, target: RolloutDevice): Promis
   if (!(await awaitTurn(state, target))) return;
   const { common } = state.input;
   const input = deviceTransaction(common, target);
-  const transaction = hostedState(input);
+  const transaction = hostedState(input, state.display);
   state.running.set(transaction, target);
   const result = await runTransaction(transaction, { ...input, host: workflowId.rollOut(common.transaction) })
     .catch(() => recoveredResult(input, workflowId.planAndApply(common.plan)))
     .catch((error: unknown) => ({ kind: "partial" as const, reason: failureText(error).message, outcomes: [] }));
   state.running.delete(transaction);
-  countResult(state, target, result);
+  countResult(state, target, result, transaction.runs[0]?.lastFailure);
 }
 
 /** `--wait-for-devices`. A batch waits for its devices; in a plan without batches they go last. False: not now. */
@@ -107,7 +113,7 @@ async function awaitTurn(state: RolloutState, target: RolloutDevice): Promise<bo
   }
   const deadline = Math.min((state.position.batch?.since ?? 0) + waitForDevicesMs, until);
   state.awaited.set(target.name, deadline);
-  showRollout(state);
+  state.display.update();
   await pollDevice(target, deadline, () => state.stop !== undefined);
   state.awaited.delete(target.name);
   return !isStopped(state);

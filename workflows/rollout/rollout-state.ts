@@ -1,5 +1,5 @@
 /** The state of a rollout, the rule that stops it, and its messages. */
-import { defineQuery, defineSignal, setCurrentDetails, setHandler } from "@temporalio/workflow";
+import { defineQuery, defineSignal, setHandler } from "@temporalio/workflow";
 import { cutOutcomes, cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { Message } from "../../contract/messages.ts";
 import type {
@@ -11,18 +11,20 @@ import type {
 } from "../../contract/workflows/fleet.ts";
 import { type ApplyTransactionResult, RESOLVE_SIGNAL } from "../../contract/workflows/transaction.ts";
 import { utcText } from "../../plan/approval/approval-window.ts";
-import { countsText } from "../../plan/rollout/rollout-text.ts";
 import { counted, namesText } from "../../plan/text/value-text.ts";
 import { locks } from "../activity-proxies.ts";
 import { workflowNow } from "../clock.ts";
-import { CANCELLED, type TransactionState, isAborting } from "../transaction/transaction-state.ts";
+import { CANCELLED, type TransactionState, isAborting, shownDevices } from "../transaction/transaction-state.ts";
 import { answering } from "../uncancellable.ts";
 import type { RolloutCounts } from "../../plan/rollout/rollout.ts";
-import { markdownText } from "../../plan/review/markdown.ts";
+import type { ApplyReport, AttemptFailure } from "../../contract/workflows/apply-report.ts";
+import { ApplyDisplay } from "../display/apply-display.ts";
+import { finishedDevice, mostUrgent } from "../display/report-text.ts";
 
 export interface RolloutState {
   readonly input: RolloutInput;
   readonly position: RolloutPosition;
+  readonly display: ApplyDisplay;
   readonly running: Map<TransactionState, RolloutDevice>;
   /** Names of the paused or unreachable devices that are being waited for, with the end of the wait. */
   readonly awaited: Map<string, number>;
@@ -47,6 +49,13 @@ export function newRolloutState(input: RolloutInput): RolloutState {
       kinds: [],
       firstFailure: undefined,
     },
+    display: new ApplyDisplay({
+      kind: "Rollout",
+      plan: input.common.plan,
+      caption: input.caption,
+      reports: input.position?.reports,
+      read: () => reportOf(state),
+    }),
     running: new Map(),
     awaited: new Map(),
     deferred: [],
@@ -86,6 +95,7 @@ export function countResult(
   state: RolloutState,
   device: RolloutDevice,
   { kind, reason = kind, outcomes }: Omit<ApplyTransactionResult, "revision">,
+  failure: AttemptFailure | undefined,
 ): void {
   const { position } = state;
   if (state.input.listsDevices) position.outcomes = cutOutcomes([...(position.outcomes ?? []), ...outcomes]);
@@ -95,7 +105,9 @@ export function countResult(
     position.firstFailure ??= cutText(reason, 600);
     if (!isStopped(state)) stopAtLimit(state, device, position.failed);
   }
-  showRollout(state);
+  const finished = outcomes.map((outcome) => finishedDevice(device.name, outcome, failure));
+  position.shown = mostUrgent([...(position.shown ?? []), ...finished]);
+  state.display.update();
 }
 
 function stopAtLimit(state: RolloutState, device: RolloutDevice, failed: number): void {
@@ -144,19 +156,20 @@ function progressOf(state: RolloutState): RolloutProgress {
   };
 }
 
-/** For Temporal's UI, which also lists the pending activities by step and device. */
-export function showRollout(state: RolloutState): void {
-  const facts = {
-    "Waits for": waitingFor(state),
-    Stopped: state.stop?.reason,
-    "First failure": state.position.firstFailure,
+function reportOf(state: RolloutState): ApplyReport {
+  const active = [...state.running.keys()].flatMap(shownDevices);
+  return {
+    counts: countsOf(state),
+    retrying: active.filter(({ standing }) => standing === "retrying").length,
+    waitingFor: waitingFor(state),
+    reason: state.stop?.reason ?? state.position.firstFailure,
+    devices: mostUrgent([...active, ...(state.position.shown ?? [])]),
   };
-  setCurrentDetails(
-    [
-      `**Rollout of plan ${state.input.common.plan}**: ${countsText(countsOf(state))}`,
-      ...Object.entries(facts).flatMap(([label, text]) =>
-        text === undefined ? [] : [`${label}: ${markdownText(text)}`],
-      ),
-    ].join("\n\n"),
-  );
+}
+
+/** The search attribute TenurePhase of a rollout that has ended. */
+export function finalPhase({ input, position, stop }: RolloutState): string {
+  if (position.applied === input.schedule.devices) return "applied";
+  if (position.applied > 0 || position.kinds.includes("partial")) return "partial";
+  return stop?.kind ?? "aborted";
 }

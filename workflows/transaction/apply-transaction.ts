@@ -29,9 +29,13 @@ import { carryOut } from "./carry-out.ts";
 import { writeAll } from "./forward-steps.ts";
 import { type TransactionState, enterStep, isAborting, newRun, newState, CANCELLED } from "./transaction-state.ts";
 import { TestRun } from "../device-test/test-steps.ts";
+import type { Captioned } from "../../contract/workflows/apply-report.ts";
 
-export async function applyTransaction(input: ApplyTransactionInput): Promise<ApplyTransactionResult> {
-  const state = newState(input);
+export async function applyTransaction({
+  caption,
+  ...input
+}: ApplyTransactionInput & Captioned): Promise<ApplyTransactionResult> {
+  const state = newState(input, caption);
   const cancel = (): void => {
     state.abort = CANCELLED;
   };
@@ -40,7 +44,7 @@ export async function applyTransaction(input: ApplyTransactionInput): Promise<Ap
     TenurePlan: [input.plan],
     TenureDevice: keywordList(input.devices.map(({ device }) => device)),
   });
-  return uncancellable(() => runTransaction(state, input), cancel);
+  return uncancellable(() => runTransaction(state, input).finally(() => state.display.close()), cancel);
 }
 
 /** The transaction of one device in a per-device plan. `common` names the attempt. */

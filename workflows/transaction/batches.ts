@@ -6,6 +6,7 @@ import { DEVICE_WINDOW } from "../in-windows.ts";
 import type { DeviceRun, TransactionState } from "./transaction-state.ts";
 import { MAX_INLINE, chunksOf } from "../../contract/list.ts";
 import { BATCH_SIZE } from "../fleet/batching.ts";
+import { attemptText, named } from "../display/ui-text.ts";
 
 /** After this time, a batch that is confirming or undoing no longer counts against the window. */
 const SLOW_BATCH_MS = 10_000;
@@ -39,7 +40,7 @@ export async function inWindow<T>(
   state.active += held;
   // Two devices that do not answer must not keep the others from being confirmed before their timers fire.
   if (state.decided !== undefined && state.runs.length > DEVICE_WINDOW && patched("full-batches"))
-    condition(() => held === 0, SLOW_BATCH_MS).then(leave, leave);
+    condition(() => held === 0, SLOW_BATCH_MS, named(`limit on waiting for ${batchName(batch)}`)).then(leave, leave);
   try {
     return await work();
   } finally {
@@ -49,6 +50,23 @@ export async function inWindow<T>(
 
 /** The device activities, named for the UI: `prepare r1`, `confirm r1 and 24 more`. */
 export function activitiesFor({ input }: TransactionState, verb: string, batch: readonly DeviceRun[]): DeviceWrites {
+  const options = { heartbeatMs: input.timing.heartbeatMs, repeat: repeatText(verb, batch) };
+  return writeTo(`${verb} ${batchName(batch)}`, batch, options);
+}
+
+/** Names the timer before the next attempt. */
+export function pauseText(verb: string, batch: readonly DeviceRun[]): string {
+  return `wait before ${repeatText(verb, batch) ?? `${verb} ${batchName(batch)}`}`;
+}
+
+export function batchName(batch: readonly DeviceRun[], lead: DeviceRun | undefined = batch[0]): string {
   const more = batch.length > 1 ? ` and ${batch.length - 1} more` : "";
-  return writeTo(`${verb} ${batch[0]?.name ?? ""}${more}`, batch, input.timing.heartbeatMs);
+  return `${lead?.name ?? ""}${more}`;
+}
+
+/** Undefined for a first attempt. */
+function repeatText(verb: string, batch: readonly DeviceRun[]): string | undefined {
+  const lead = batch.find(({ trouble }) => trouble !== undefined);
+  if (lead?.trouble === undefined) return undefined;
+  return attemptText(`${verb} ${batchName(batch, lead)}`, lead.failures + 1, lead.trouble);
 }

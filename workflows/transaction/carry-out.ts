@@ -5,17 +5,19 @@ import { transactionControl } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
 import { workflowNow } from "../clock.ts";
 import { failureText } from "../failure-text.ts";
-import { activitiesFor, batchesOf, inWindow } from "./batches.ts";
+import { activitiesFor, batchName, batchesOf, inWindow, pauseText } from "./batches.ts";
 import { retrySave } from "./save-device.ts";
 import {
   type DeviceRun,
   type TransactionState,
   enterPhase,
   enterStep,
+  noteFailure,
   noteOutcomes,
   noteTrouble,
 } from "./transaction-state.ts";
 import { isHistoryFull } from "../fleet/history-limit.ts";
+import { named } from "../display/ui-text.ts";
 
 /** After this many failed attempts a device is quarantined and its lock freed. The attempts go on. */
 const ATTEMPTS_UNDER_LOCK = 3;
@@ -68,7 +70,7 @@ export async function carryOut(
   for (const batch of batchesOf(runs.filter(isCompensated).reverse())) {
     enterPhase(state, batch, "compensating");
     const attempt = attemptBatch(state, batch);
-    const isPrompt = runs.length === 1 || !patched("prompt-undo") || (await endsWithin(attempt, SLOW_COMPENSATION_MS));
+    const isPrompt = runs.length === 1 || !patched("prompt-undo") || (await endsPromptly(attempt, batch));
     if (isPrompt) work.push(followUp(resolving, batch, await attempt));
     else {
       work.push(attempt.then((first) => followUp(resolving, batch, first)));
@@ -92,17 +94,27 @@ export async function carryOut(
   return conclusion;
 }
 
-function endsWithin(attempt: Promise<unknown>, ms: number): Promise<boolean> {
+function endsPromptly(attempt: Promise<unknown>, batch: readonly DeviceRun[]): Promise<boolean> {
   let hasEnded = false;
   void attempt.then(() => (hasEnded = true));
-  return condition(() => hasEnded, ms);
+  return condition(() => hasEnded, SLOW_COMPENSATION_MS, named(`limit on waiting for ${batchName(batch)}`));
+}
+
+function verbOf({ decided }: TransactionState, run: DeviceRun | undefined): string {
+  if (decided === "confirm") return "confirm";
+  return run?.commitClass === "two-phase" ? "cancel" : "compensate";
 }
 
 function attemptBatch(state: TransactionState, batch: readonly DeviceRun[]): Promise<readonly Resolution[]> {
-  const undo = batch[0]?.commitClass === "two-phase" ? "cancel" : "compensate";
-  const request = { transaction: state.input.transaction, token: 0, devices: batch.map(({ device }) => device) };
+  const request = {
+    transaction: state.input.transaction,
+    token: 0,
+    devices: batch.map(({ device }) => device),
+    names: batch.map(({ name }) => name),
+    decision: state.decided,
+  };
   return inWindow(state, batch, () =>
-    activitiesFor(state, state.decided === "confirm" ? "confirm" : undo, batch).resolveDevices(request),
+    activitiesFor(state, verbOf(state, batch[0]), batch).resolveDevices(request),
   ).catch((error: unknown) =>
     batch.map(
       (): Resolution => ({
@@ -162,6 +174,7 @@ function digest(
       released.push(open.run);
       continue;
     }
+    noteFailure(open.run, verbOf(state, open.run), result.message);
     noteTrouble(state, open.run, result.message);
     const isRejected = result.kind === "login-rejected";
     const timerEndsAt = result.timerLeftMs === undefined ? open.timerEndsAt : now + result.timerLeftMs;
@@ -176,8 +189,11 @@ function digest(
 async function nextDue(state: TransactionState, open: readonly Open[], wakeUps: number): Promise<readonly Open[]> {
   const { transaction, timing } = state.input;
   const earliest = Math.min(...open.map(({ dueAt }) => dueAt));
-  const isWoken = await condition(() => state.wakeUps !== wakeUps, Math.max(1, earliest - workflowNow()));
-  if (!isWoken) return open.filter(({ dueAt }) => dueAt <= earliest);
+  const due = open.filter(({ dueAt }) => dueAt <= earliest);
+  const runs = due.map(({ run }) => run);
+  const timer = named(pauseText(verbOf(state, runs[0]), runs));
+  const isWoken = await condition(() => state.wakeUps !== wakeUps, Math.max(1, earliest - workflowNow()), timer);
+  if (!isWoken) return due;
   await transactionControl(timing).refreshDevices({ transaction });
   return open;
 }

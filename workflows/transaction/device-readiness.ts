@@ -14,6 +14,7 @@ import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import { graph, routeTo } from "../activity-proxies.ts";
 import { workflowNow } from "../clock.ts";
 import type { NamedDevice } from "../../contract/workflows/fleet.ts";
+import { named } from "../display/ui-text.ts";
 
 const POLLING: ActivityOptions = {
   retry: { initialInterval: "1 second", maximumInterval: "15 seconds" },
@@ -34,7 +35,8 @@ export async function pollDevice(device: NamedDevice, deadline: number, isCancel
   const scope = new CancellationScope();
   let hasEnded = false;
   const polling = scope.run(() => probe(device, POLLING)).finally(() => (hasEnded = true));
-  await condition(() => isCancelled() || hasEnded, deadline - workflowNow());
+  const timer = named(`wait for ${device.name} to be reachable and not paused`);
+  await condition(() => isCancelled() || hasEnded, deadline - workflowNow(), timer);
   scope.cancel();
   await polling;
 }

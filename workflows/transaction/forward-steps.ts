@@ -6,7 +6,7 @@ import { longestTiming, timingRefusal } from "../../plan/documents/health-check.
 import { backoffMs } from "../backoff.ts";
 import { workflowNow } from "../clock.ts";
 import { failureText } from "../failure-text.ts";
-import { activitiesFor, batchesOf, inWindow } from "./batches.ts";
+import { activitiesFor, batchName, batchesOf, inWindow, pauseText } from "./batches.ts";
 import {
   type DeviceRun,
   type TransactionState,
@@ -14,9 +14,11 @@ import {
   enterPhase,
   enterStep,
   isAborting,
+  noteFailure,
   noteTrouble,
 } from "./transaction-state.ts";
 import { isHistoryFull } from "../fleet/history-limit.ts";
+import { named } from "../display/ui-text.ts";
 
 interface Step {
   readonly verb: string;
@@ -116,8 +118,8 @@ function refuseLongChecks(state: TransactionState, runs: readonly DeviceRun[]): 
 async function awaitHealth(pass: Pass, runs: readonly DeviceRun[]): Promise<void> {
   const { state, deadline } = pass;
   const { delaySeconds, settleSeconds } = longestTiming(runs.flatMap(({ health }) => health ?? []));
-  const pause = (ms: number): Promise<boolean> =>
-    condition(() => isAborting(state), Math.max(1, Math.min(ms, deadline - workflowNow())));
+  const pause = (ms: number, text: string = pauseText(HEALTH.verb, runs)): Promise<boolean> =>
+    condition(() => isAborting(state), Math.max(1, Math.min(ms, deadline - workflowNow())), named(text));
   enterStep(state, HEALTH.name);
   enterPhase(state, runs, HEALTH.during);
   const writtenAt = workflowNow();
@@ -136,7 +138,10 @@ async function awaitHealth(pass: Pass, runs: readonly DeviceRun[]): Promise<void
       // A failure starts the hold time again, but does not extend the settling time.
       const heldAt = Math.max(writtenAt + holdMs, Math.min(passingSince + holdMs, settledAt));
       if (holdMs === 0 || readAt >= heldAt) return;
-      await pause(Math.min(heldAt - workflowNow(), Math.max(2_000, holdMs / 5)));
+      await pause(
+        Math.min(heldAt - workflowNow(), Math.max(2_000, holdMs / 5)),
+        `hold time of the health checks on ${batchName(runs)}`,
+      );
       continue;
     }
     passingSince = undefined;
@@ -160,7 +165,8 @@ async function runBatch(pass: Pass, step: Step, batch: readonly DeviceRun[]): Pr
     if (attempt > 0) {
       const limits = open.flatMap(({ busyUntil }) => busyUntil ?? []).filter((at) => at > workflowNow());
       const until = Math.min(deadline, ...limits);
-      await condition(() => isAborting(state), Math.max(1, Math.min(backoffMs(attempt - 1), until - workflowNow())));
+      const pauseMs = Math.max(1, Math.min(backoffMs(attempt - 1), until - workflowNow()));
+      await condition(() => isAborting(state), pauseMs, named(pauseText(step.verb, open)));
     }
     open = await runAttempt(pass, step, open, unreachable);
   }
@@ -175,11 +181,13 @@ function runAttempt(
 ): Promise<readonly DeviceRun[]> {
   const { state } = pass;
   return inWindow(state, asked, async () => {
+    const isAttempted = !isOutOfTime(pass);
     const results = await attemptBatch(pass, step, asked);
     for (const [index, run] of asked.entries()) {
       const result = results[index];
       if (result?.kind === "done") run.holdSeconds = result.holdSeconds;
       if (result?.kind === "done" && step.activity === "writeDevices") run.isWritten = true;
+      if (isAttempted && result !== undefined && result.kind !== "done") noteFailure(run, step.verb, result.message);
     }
     enterPhase(
       state,
@@ -190,13 +198,14 @@ function runAttempt(
   });
 }
 
-async function attemptBatch(
-  { state, token, deadline, elapsedMs }: Pass,
-  step: Step,
-  batch: readonly DeviceRun[],
-): Promise<readonly StepResult[]> {
+function isOutOfTime({ deadline }: Pass): boolean {
+  return workflowNow() >= deadline || isHistoryFull();
+}
+
+async function attemptBatch(pass: Pass, step: Step, batch: readonly DeviceRun[]): Promise<readonly StepResult[]> {
+  const { state, token, elapsedMs } = pass;
   if (isAborting(state)) return [];
-  if (workflowNow() >= deadline || isHistoryFull())
+  if (isOutOfTime(pass))
     return batch.map(({ trouble = "raise transaction.confirmWindow" }) => ({
       kind: "failed",
       message: `${step.verb} did not finish in time: ${trouble}`,
@@ -206,6 +215,7 @@ async function attemptBatch(
     token,
     elapsedMs,
     devices: batch.map(({ device }) => device),
+    names: batch.map(({ name }) => name),
   };
   try {
     return await activitiesFor(state, step.verb, batch)[step.activity](request);

@@ -9,6 +9,7 @@ import { backoffMs } from "../backoff.ts";
 import { keywordList } from "../keyword-list.ts";
 import { carryOut } from "./carry-out.ts";
 import { enterStep, newRun, newState } from "./transaction-state.ts";
+import { attemptText, named } from "../display/ui-text.ts";
 
 const LONGEST_PAUSE_MS = 300_000;
 const REFRESH_PATIENCE_MS = 5_000;
@@ -20,12 +21,14 @@ export async function recoverTransaction(input: RecoverTransactionInput): Promis
   // Not awaited first: a pending commit must be confirmed even while the graph database is busy.
   const refreshed = control.refreshDevices({ transaction }).catch(() => undefined);
   const decided = await control.decideTransaction({ transaction, value: "abort", deadline: undefined });
-  await Promise.race([refreshed, sleep(REFRESH_PATIENCE_MS)]);
+  await Promise.race([refreshed, sleep(REFRESH_PATIENCE_MS, named("limit on waiting for device settings"))]);
   state.runs = decided.touched.map(newRun);
   upsertSearchAttributes({ TenurePlan: [plan], TenureDevice: keywordList(state.runs.map(({ device }) => device)) });
   const { recoverable } = await carryOut(state, decided, round === 0 ? timing.reserveMs : 0);
   if (!recoverable) return;
   enterStep(state, "recovering");
-  await condition(() => state.wakeUps > 0, backoffMs(round + 2, LONGEST_PAUSE_MS));
+  const unresolved = state.runs.find(({ outcome }) => outcome?.kind === "unknown");
+  const attempt = attemptText("recovery", round + 2, unresolved?.lastFailure?.reason ?? "a device is unresolved");
+  await condition(() => state.wakeUps > 0, backoffMs(round + 2, LONGEST_PAUSE_MS), named(`wait before ${attempt}`));
   await continueAsNew<typeof recoverTransaction>({ ...input, round: round + 1 });
 }

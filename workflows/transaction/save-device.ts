@@ -15,6 +15,7 @@ import { graph, writeTo } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
 import { failureText, isTerminalAccess } from "../failure-text.ts";
 import { withLocks } from "../with-locks.ts";
+import { attemptText, named, plain } from "../display/ui-text.ts";
 
 /** About a quarter of an hour. */
 const RETRIES = 8;
@@ -23,27 +24,34 @@ const LONGEST_PAUSE_MS = 300_000;
 export async function saveDevice({ device, mode }: SaveDeviceInput): Promise<SaveResult> {
   upsertSearchAttributes({ TenureDevice: [device], TenurePhase: ["saving"] });
   if (mode === "once") return saveOnce({ device, mode }, 0);
+  let reason = "the save after the commit failed";
   for (let retry = 1; ; retry += 1) {
-    setCurrentDetails(`Saving failed. Waiting for retry ${retry} of ${RETRIES}.`);
-    await sleep(backoffMs(retry + 1, LONGEST_PAUSE_MS));
+    const repeat = attemptText("save", retry + 1, reason);
+    setCurrentDetails(`Attempt ${retry} of ${RETRIES + 1} to save failed: ${plain(reason)}`);
+    await sleep(backoffMs(retry + 1, LONGEST_PAUSE_MS), named(`wait before ${repeat}`));
     try {
-      const result = await saveOnce({ device, mode }, retry);
+      const result = await saveOnce({ device, mode }, retry, repeat);
       if (result.kind !== "failed" || retry === RETRIES) return result;
+      reason = result.message;
     } catch (error) {
       if (isTerminalAccess(failureText(error)) || retry === RETRIES) throw error;
+      reason = failureText(error).message;
     }
   }
 }
 
 /** Under the device's lock, so that the unconfirmed commit of a later plan is never saved. */
-function saveOnce(input: SaveDeviceInput, attempt: number): Promise<SaveResult> {
+function saveOnce(input: SaveDeviceInput, attempt: number, repeat?: string): Promise<SaveResult> {
   const { device } = input;
   const { workflowId: id } = workflowInfo();
   const request = { request: `${id}/${attempt}`, keys: [`device/${device}`], workflowId: id, transaction: undefined };
   return withLocks(request, async ({ token }) => {
     const reference = await graph.deviceToSave(input);
     if (reference === undefined) return { kind: "saved" };
-    const result = await writeTo(`save ${reference.name}`, [reference]).saveRunning({ device: reference, token });
+    const result = await writeTo(`save ${reference.name}`, [reference], { repeat }).saveRunning({
+      device: reference,
+      token,
+    });
     await graph.recordSaving({ device, result });
     return result;
   });

@@ -1,5 +1,5 @@
 /** What the workflow of a transaction knows about its devices, and how it shows that: query, details, search attribute. */
-import { defineQuery, defineSignal, setCurrentDetails, setHandler, upsertSearchAttributes } from "@temporalio/workflow";
+import { defineQuery, defineSignal, setHandler, upsertSearchAttributes } from "@temporalio/workflow";
 import type { Abort, Participant } from "../../contract/activities/transaction.ts";
 import { cutOutcomes, cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { type DevicePhase, Message, type TransactionProgress } from "../../contract/messages.ts";
@@ -9,14 +9,19 @@ import {
   RESOLVE_SIGNAL,
   type RecoverTransactionInput,
 } from "../../contract/workflows/transaction.ts";
-import { markdownText } from "../../plan/review/markdown.ts";
 import type { DecisionValue } from "../../contract/transaction-record.ts";
+import type { ApplyReport, AttemptFailure, PlanCaption, ShownDevice } from "../../contract/workflows/apply-report.ts";
+import { ApplyDisplay } from "../display/apply-display.ts";
+import { countsOfDevices, finishedDevice, mostUrgent } from "../display/report-text.ts";
+import { shortText } from "../display/ui-text.ts";
 
 export interface DeviceRun extends Participant {
   phase: DevicePhase;
   /** Failed attempts at the current step, and why the latest failed. */
   failures: number;
   trouble: string | undefined;
+  /** For Temporal's UI. It outlasts the step. */
+  lastFailure?: AttemptFailure;
   outcome: DeviceOutcome | undefined;
   /** Epoch milliseconds. When it is no longer retried for being busy in the current phase. */
   busyUntil?: number | undefined;
@@ -40,6 +45,7 @@ export interface TransactionState {
   readonly input: Pick<RecoverTransactionInput, "transaction" | "plan" | "timing">;
   /** It shares a rollout's workflow, which shows the progress and takes the messages. */
   readonly isHosted: boolean;
+  readonly display: ApplyDisplay;
   runs: readonly DeviceRun[];
   step: string;
   /** The first reason to abort. Once it is set, no further step is started. */
@@ -56,10 +62,11 @@ const TROUBLE_CHARACTERS = 600;
 
 export const CANCELLED: Abort = { kind: "cancelled", reason: "cancelled" };
 
-export function hostedState(input: TransactionState["input"]): TransactionState {
+export function hostedState(input: TransactionState["input"], display: ApplyDisplay): TransactionState {
   return {
     input,
     isHosted: true,
+    display,
     runs: [],
     step: "starting",
     abort: undefined,
@@ -70,8 +77,9 @@ export function hostedState(input: TransactionState["input"]): TransactionState 
 }
 
 /** For a transaction with a workflow of its own. Also installs the handlers that read and wake it. */
-export function newState(input: TransactionState["input"]): TransactionState {
-  const state = { ...hostedState(input), isHosted: false };
+export function newState(input: TransactionState["input"], caption?: PlanCaption): TransactionState {
+  const display = new ApplyDisplay({ kind: "Transaction", plan: input.plan, caption, read: () => reportOf(state) });
+  const state: TransactionState = { ...hostedState(input, display), isHosted: false };
   setHandler(defineQuery<TransactionProgress>(Message.progress), () => progressOf(state));
   setHandler(defineSignal(RESOLVE_SIGNAL), () => {
     state.wakeUps += 1;
@@ -91,18 +99,23 @@ export function isAborting(state: TransactionState): boolean {
 export function enterStep(state: TransactionState, step: TransactionStep | ApplyTransactionResult["kind"]): void {
   state.step = step;
   if (!state.isHosted) upsertSearchAttributes({ TenurePhase: [step] });
-  show(state);
+  state.display.update();
 }
 
 export function enterPhase(state: TransactionState, runs: readonly DeviceRun[], phase: DevicePhase): void {
   for (const run of runs) Object.assign(run, { phase, failures: 0, trouble: undefined, busyUntil: undefined });
-  show(state);
+  state.display.update();
+}
+
+/** For every failed attempt. `noteTrouble` follows if the step is repeated. */
+export function noteFailure(run: DeviceRun, step: string, message: string): void {
+  run.lastFailure = { step, attempt: run.failures + 1, reason: shortText(message) };
 }
 
 export function noteTrouble(state: TransactionState, run: DeviceRun, message: string): void {
   run.failures += 1;
   run.trouble = cutText(message, TROUBLE_CHARACTERS);
-  show(state);
+  state.display.update();
 }
 
 export function noteOutcomes(state: TransactionState, outcomes: readonly DeviceOutcome[]): void {
@@ -127,29 +140,29 @@ function progressOf({ input, decided, runs }: TransactionState): TransactionProg
   };
 }
 
-/** For someone who has only Temporal's UI. Devices in trouble come first, finished ones last. */
-function show({ input, step, decided, abort, runs, isHosted }: TransactionState): void {
-  if (isHosted) return;
-  const rank = ({ trouble, phase }: DeviceRun): number => (trouble === undefined ? Number(phase === "done") : -1);
-  const lines = [...runs]
-    .sort((a, b) => rank(a) - rank(b))
-    .slice(0, SHOWN_DEVICES)
-    .map(deviceLine);
-  if (runs.length > SHOWN_DEVICES) lines.push(`- and ${runs.length - SHOWN_DEVICES} more`);
-  const done = runs.filter(({ phase }) => phase === "done").length;
-  setCurrentDetails(
-    [
-      `**Transaction ${input.transaction}** of plan ${input.plan}: ${step}, ${decided === undefined ? "undecided" : `decided ${decided}`}`,
-      ...(abort === undefined || decided === "confirm"
-        ? []
-        : [`Reason: ${markdownText(cutText(abort.reason, TROUBLE_CHARACTERS))}`]),
-      `Devices done: ${done} of ${runs.length}`,
-      lines.join("\n"),
-    ].join("\n\n"),
-  );
+function reportOf(state: TransactionState): ApplyReport {
+  const { step, decided, abort } = state;
+  const devices = shownDevices(state);
+  return {
+    counts: countsOfDevices(devices),
+    retrying: devices.filter(({ standing }) => standing === "retrying").length,
+    step: `${step}, ${decided === undefined ? "undecided" : `decided ${decided}`}`,
+    reason: abort === undefined || decided === "confirm" ? undefined : shortText(abort.reason),
+    devices: mostUrgent(devices),
+  };
 }
 
-function deviceLine({ name, commitClass, phase, outcome, failures, trouble }: DeviceRun): string {
-  const retry = trouble === undefined ? "" : `, attempt ${failures} failed: ${markdownText(trouble)}`;
-  return `- ${name}: ${outcome?.kind ?? phase} (${commitClass})${retry}`;
+export function shownDevices(state: TransactionState): readonly ShownDevice[] {
+  return state.runs.map((run): ShownDevice => {
+    const { device, name, phase, outcome, lastFailure: failure } = run;
+    if (outcome !== undefined) return finishedDevice(name, outcome, failure);
+    const status = state.step === "waiting for locks" ? state.step : `${phase} (${run.commitClass})`;
+    return { device, name, status, standing: isRetried(state, run) ? "retrying" : "active", failure };
+  });
+}
+
+/** An abort ends the retries of the steps before the decision. */
+function isRetried(state: TransactionState, { trouble, phase }: DeviceRun): boolean {
+  if (trouble === undefined) return false;
+  return !isAborting(state) || phase === "confirming" || phase === "cancelling" || phase === "compensating";
 }

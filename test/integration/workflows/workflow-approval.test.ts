@@ -11,6 +11,7 @@ import {
   planInput,
   until,
 } from "../../support/workflow-environment.ts";
+import { detailsOf } from "../../support/temporal-ui.ts";
 
 /** How a person's decisions reach a plan, and what becomes of malformed, late, repeated and contradictory ones. */
 
@@ -269,16 +270,11 @@ test("Temporal's UI alone shows what is waited for: search attributes, details, 
     return proceed();
   });
   const handle = await waiting("shown");
-  const details = async (workflow: string): Promise<string> => {
-    const metadata = await environment.client.workflow
-      .getHandle(workflow)
-      .query<{ readonly currentDetails: string }>("__temporal_workflow_metadata");
-    return metadata.currentDetails;
-  };
+  const details = (workflow: string): Promise<string> => detailsOf(environment.client.workflow.getHandle(workflow));
   expect(await details("plan/shown")).toContain("Waits for approval of digest digest-shown");
   await approve(handle, approval("shown"));
   await until("it prepares", () => environment.world.logOf("shown").includes("prepare r1"));
-  expect(await details("plan/shown")).toContain("running: child workflow apply/shown");
+  expect(await details("plan/shown")).toContain("[apply/shown]");
   expect(await details("apply/shown")).toContain("- shown-r1: preparing");
   await expect(environment.client.workflow.getHandle("apply/shown").query(Message.progress)).resolves.toMatchObject({
     transaction: "shown",
