@@ -15,17 +15,24 @@ import { overrideViews } from "../services/overrides/override-views.ts";
 import type { OriginStatus } from "../../contract/api/system/origins.ts";
 import { failedPlans } from "../plans/failed-plans.ts";
 import { inGroups } from "../in-groups.ts";
+import { failedPlansUrl } from "./temporal-links.ts";
 
 const SHOWN_OVERRIDES = 20;
 
-export async function serverHealth({ store, temporal, version }: RequestContext): Promise<HealthView> {
+export async function serverHealth(context: RequestContext): Promise<HealthView> {
+  const { store, temporal, version } = context;
   return {
     version,
     pid: process.pid,
     dataFolder: store.paths.folder,
     revision: await store.currentRevision(),
     ...(store.claim.epoch > 0 && { leader: { holder: holderName(), epoch: store.claim.epoch } }),
-    temporal: { address: temporal.address, namespace: temporal.namespace, ui: temporal.ui },
+    temporal: {
+      address: temporal.address,
+      namespace: temporal.namespace,
+      ui: temporal.ui,
+      failedPlansUrl: failedPlansUrl(context),
+    },
   };
 }
 

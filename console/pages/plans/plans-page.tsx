@@ -37,6 +37,7 @@ export function PlansPage(): ReactNode {
   const isUnresolved = state === "unresolved";
   const all = useRoute("GET /v1/plans", {}, { ...POLL, enabled: !isUnresolved });
   const status = useRoute("GET /v1/status", {}, { ...POLL, enabled: isUnresolved });
+  const failedPlansUrl = useRoute("GET /v1/health", {}).data?.temporal.failedPlansUrl;
   const isShown = (plan: PlanSummary): boolean =>
     (state === "" || isUnresolved || shownState(plan) === state) &&
     matches(search, [
@@ -60,6 +61,11 @@ export function PlansPage(): ReactNode {
   return (
     <>
       <PageHeader title="Plans" about="Every change to a device is a plan that a person approves.">
+        {failedPlansUrl !== undefined && (
+          <a href={failedPlansUrl} target="_blank" rel="noreferrer">
+            Failed plans in Temporal
+          </a>
+        )}
         <Search label="Filter by title, author or device" value={search} onChange={setSearch} />
         <StateSelect states={[...Object.values(PlanState), "unresolved"]} value={state} onChange={setState} />
       </PageHeader>

@@ -17,7 +17,12 @@ export const healthView = z
       .object({ holder: z.string(), epoch: z.int() })
       .optional()
       .describe("This server, if it leads a PostgreSQL database."),
-    temporal: z.object({ address: z.string(), namespace: z.string(), ui: z.string().optional() }),
+    temporal: z.object({
+      address: z.string(),
+      namespace: z.string(),
+      ui: z.string().optional(),
+      failedPlansUrl: z.string().optional().describe("Lists the aborted, partial and failed plans in Temporal's UI."),
+    }),
   })
   .meta({ id: "Health" });
 export type HealthView = Output<typeof healthView>;

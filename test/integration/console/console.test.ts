@@ -189,6 +189,7 @@ describePeer("console", missingChromium, () => {
       await page.getByRole("heading", { name }).waitFor();
       await expectAccessible(name.toLowerCase());
     }
+    expect(await link("Failed plans in Temporal").getAttribute("href")).toContain("TenurePhase");
   });
 
   test("an outdated service shows its reason and the command", async () => {
