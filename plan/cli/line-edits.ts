@@ -9,7 +9,9 @@ import {
   ownText,
   statementsIn,
 } from "../../codec/cli/statements.ts";
-import { type Children, type DataNode, childrenIn, nodeKey } from "../../model/tree.ts";
+import type { InstancePath } from "../../model/path.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
+import { type Children, type DataNode, childrenIn, nodeKey, segmentOf } from "../../model/tree.ts";
 import { isPermanent } from "./permanent-blocks.ts";
 import { displayValue } from "../../model/value.ts";
 
@@ -30,10 +32,13 @@ interface Sides {
   readonly after: Children;
 }
 
+/** What the device loses on the way, by path: equal lines of different blocks may be one object. */
+type Gone = PathIndex<true>;
+
 /** For each top-level pattern, removals come before additions. Objects that others refer to (`%late`) are removed last. */
 export function lineEdits(root: Pattern, before: Children, after: Children): readonly LineEdit[] {
   const top = { above: [], pattern: root, before, after };
-  const gone = new Set<DataNode>();
+  const gone: Gone = new PathIndex();
   const edits = [...removals(top, gone), ...additions(top, gone)];
   const startOf = (edit: LineEdit): string => ownText(edit).split(" ", Number(edit.pattern.has.late)).join(" ");
   const added = new Set(edits.filter(({ action }) => action === "set").map(startOf));
@@ -48,24 +53,29 @@ export function lineEdits(root: Pattern, before: Children, after: Children): rea
   return edits.sort((a, b) => rankOf(a) - rankOf(b));
 }
 
+function pathOf(above: readonly Statement[], line: Statement): InstancePath {
+  return [...above, line].map(({ node }) => segmentOf(node));
+}
+
 function isKept({ above }: LineEdit, after: Children): boolean {
   return above.reduce((children, { node }) => childrenIn(children.get(nodeKey(node))), after).size > 0;
 }
 
 /** Adds to `gone` the nodes that the device loses on the way. */
-function* removals(sides: Sides, gone: Set<DataNode>): Iterable<LineEdit> {
-  for (const node of erased(sides)) gone.add(node);
+function* removals(sides: Sides, gone: Gone): Iterable<LineEdit> {
+  for (const path of erased(sides)) gone.add(path, true);
   // A neighbor goes before the blocks that hold its policies.
   const isLater = ({ pattern }: Statement): number =>
     Number(pattern.kind === "leaf" || pattern.has.erases === undefined);
   for (const old of [...changed(sides.pattern, sides.before, sides.after)]
     .reverse()
     .sort((a, b) => isLater(a) - isLater(b))) {
-    if (gone.has(old.node)) continue;
+    const path = pathOf(sides.above, old);
+    if (gone.at(path).length > 0) continue;
     const next = sides.after.get(nodeKey(old.node));
     const isEmptied = old.pattern.has.remove === undefined && (needsChild(old.pattern) || isPermanent(old));
     if (mustGo(old, next) && !isEmptied) {
-      gone.add(old.node);
+      gone.add(path, true);
       yield {
         ...old,
         action: "remove",
@@ -76,15 +86,14 @@ function* removals(sides: Sides, gone: Set<DataNode>): Iterable<LineEdit> {
   }
 }
 
-function* additions(sides: Sides, gone: ReadonlySet<DataNode>): Iterable<LineEdit> {
+function* additions(sides: Sides, gone: Gone): Iterable<LineEdit> {
   const { above, pattern, before, after } = sides;
-  // An unchanged line may have been erased by another line of its top-level block.
-  const statements =
-    above.length === 0 ? changed(pattern, after, before, gone) : inPatternOrder(statementsIn(pattern, after));
+  // An unchanged line may have been erased by another line.
+  const statements = changed(pattern, after, before, (line) => gone.overlaps(pathOf(above, line)));
   yield* misplaced(sides);
   for (const next of statements) {
-    const present = before.get(nodeKey(next.node));
-    const old = present !== undefined && gone.has(present) ? undefined : present;
+    const isGone = gone.at(pathOf(above, next)).length > 0;
+    const old = isGone ? undefined : before.get(nodeKey(next.node));
     if (!needsChild(next.pattern) && differs(next, old))
       yield { ...next, action: "set", above, old, problem: oppositeProblem(next, sides) };
     yield* additions(within(sides, next, old, next.node), gone);
@@ -128,9 +137,14 @@ function erasable(cause: Statement, siblings: readonly Statement[]): readonly St
   );
 }
 
-function changed(parent: Pattern, own: Children, other: Children, also?: ReadonlySet<DataNode>): readonly Statement[] {
+function changed(
+  parent: Pattern,
+  own: Children,
+  other: Children,
+  also?: (line: Statement) => boolean,
+): readonly Statement[] {
   return inPatternOrder(
-    statementsIn(parent, own).filter(({ node }) => other.get(nodeKey(node)) !== node || also?.has(node)),
+    statementsIn(parent, own).filter((line) => other.get(nodeKey(line.node)) !== line.node || also?.(line)),
   );
 }
 
@@ -162,7 +176,7 @@ function mustGo(old: Statement, next: DataNode | undefined): boolean {
 }
 
 /** A changed leaf erases the lines that start with the given words. A removed group erases its namesakes in those blocks. */
-function* erased({ pattern, before, after }: Sides): Iterable<DataNode> {
+function* erased({ above, pattern, before, after }: Sides): Iterable<InstancePath> {
   const present = statementsIn(pattern, before);
   for (const [own, other] of [
     [before, after],
@@ -171,7 +185,7 @@ function* erased({ pattern, before, after }: Sides): Iterable<DataNode> {
     for (const cause of statementsIn(pattern, own).filter((each) => each.pattern.has.erases !== undefined)) {
       const [key, isLeaf] = [nodeKey(cause.node), cause.pattern.kind === "leaf"];
       if (!(isLeaf ? differs(cause, other.get(key)) : own === before && mustGo(cause, other.get(key)))) continue;
-      yield* erasable(cause, present).flatMap(({ node }) => (isLeaf ? node : (childrenIn(node).get(key) ?? [])));
+      yield* erasable(cause, present).map((each) => (isLeaf ? pathOf(above, each) : pathOf([...above, each], cause)));
     }
   }
 }
