@@ -14,7 +14,7 @@ import type { CommitClass, SaveMethod, WriteTraits } from "../plan/device/profil
 import type { WriteSequence } from "../plan/device/write-sequence.ts";
 import type { Operation } from "../plan/operation.ts";
 import type { DeviceConnection } from "./capability.ts";
-import type { DeviceReport } from "./error.ts";
+import { type DeviceReport, ProviderError, isProviderError } from "./error.ts";
 import type { ConfigRead } from "./read.ts";
 
 export interface Change {
@@ -27,10 +27,25 @@ export interface Change {
    * supplies the schema, the untouched entries of a list that is rewritten whole, and the read that an entity-tag belongs to.
    */
   readonly base: ConfigRead;
+  /** The commands that the plan lists. A CLI writer sends these or nothing. Absent for an undo, which no plan lists. */
+  readonly commands?: readonly string[];
   /** Clear text of a secret in `operations`. Never store or log it. */
   readonly reveal: (sealed: SealedValue, path: InstancePath) => string;
   /** A `commit` that sends a request for each operation reports the answers here, in order, so that only what was written is undone. */
   readonly onAnswer?: (part: PartAnswer) => void;
+}
+
+/** The change needs other commands than `Change.commands`, so the writer did not begin it. */
+export function otherCommandsError(message: string): ProviderError {
+  return new ProviderError({
+    code: "InvalidArgument",
+    message,
+    details: [{ fieldPath: "commands", description: message }],
+  });
+}
+
+export function isOtherCommandsError(error: unknown): error is ProviderError {
+  return isProviderError(error) && error.details.some(({ fieldPath }) => fieldPath === "commands");
 }
 
 export interface WriteReply {

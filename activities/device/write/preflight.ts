@@ -2,15 +2,13 @@
 import { changesSince, rebased } from "../../../plan/apply/verify-change.ts";
 import { unmanagedStaleness } from "../../../plan/device/scope/unmanaged-guard.ts";
 import { COMMIT_CLASSES, isSequenceApproved } from "../../../plan/device/write-sequence.ts";
-import { type Change, commitClassOf } from "../../../providers/write.ts";
+import { type Change, commitClassOf, isOtherCommandsError } from "../../../providers/write.ts";
 import { fewReasons, staleReasons } from "../../../server/plans/staleness/device-changes.ts";
 import { refuseOtherModules } from "../device-documents.ts";
 import { checkStaged, discardOwn, discardingOnError, foreignEdits, stage } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError } from "./step-error.ts";
 import { type WriteSession, lockTargets, tryLocks, withReadSession, withWriteSession } from "./write-session.ts";
-import { plannedCommands } from "../../../plan/cli/planned-commands.ts";
-import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 
 export function preflight(attempt: DeviceAttempt): Promise<void> {
   if (attempt.progress.operations > 0)
@@ -41,11 +39,10 @@ export async function withStagedChange(session: WriteSession, next: (change: Cha
     await refuseStale(attempt, running);
     if (foreign !== undefined) throw new StepError("stale", `${foreign}; nothing was discarded, nothing sent`);
     await rebase(attempt, running);
-    refuseOtherCommands(attempt);
-    const change = await attempt.change(attempt.base.operations, running);
+    const change = await approvedChange(attempt, running);
     if (writer.candidate !== undefined) await attempt.fence("edit");
     await discardingOnError(session, async () => {
-      await stage(session, change);
+      await stageApproved(session, change);
       if (!repeatsRehearsal(session)) await checkStaged(session, attempt.base);
       await next(change);
     });
@@ -79,15 +76,19 @@ function refuseUnapprovedSequence({ attempt: { base, job }, writer }: WriteSessi
   throw new StepError("stale", `the plan was not approved for sending ${how}. Run: tenure plan refresh ${job.plan}`);
 }
 
-/** Commands also depend on lines that the plan does not change. */
-function refuseOtherCommands({ base: { section, planned, operations }, job }: DeviceAttempt): void {
-  if (section.cli === undefined) return;
-  const now = plannedCommands(planned, applyOperations(planned, operations));
-  if (now.kind === "ok" && now.value?.commands.join("\n") === section.cli.commands.join("\n")) return;
-  throw new StepError(
-    "stale",
-    `the change now needs other commands than were approved. Run: tenure plan refresh ${job.plan}`,
-  );
+/** A section without a list of commands allows none. */
+async function approvedChange(attempt: DeviceAttempt, running: Snapshot): Promise<Change> {
+  const change = await attempt.change(attempt.base.operations, running);
+  return { ...change, commands: attempt.approved.section.cli?.commands ?? [] };
+}
+
+async function stageApproved(session: WriteSession, change: Change): Promise<void> {
+  try {
+    await stage(session, change);
+  } catch (error) {
+    if (!isOtherCommandsError(error)) throw error;
+    throw new StepError("stale", `${error.message}. Run: tenure plan refresh ${session.attempt.job.plan}`);
+  }
 }
 
 async function refuseStale(attempt: DeviceAttempt, running: Snapshot): Promise<void> {

@@ -1,6 +1,7 @@
 /** The write primitives of a CLI device. */
 import { segmentKey } from "../../../model/path.ts";
 import { type Command, commandsBetween } from "../../../plan/cli/commands.ts";
+import { firstDifference } from "../../../plan/cli/listed-commands.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import type { ShellRules } from "../../../plan/device/profile/cli-rules.ts";
@@ -9,7 +10,14 @@ import { type Operation, operationPath } from "../../../plan/operation.ts";
 import { revealNode } from "../../../plan/render/reveal.ts";
 import { ProviderError, isProviderError } from "../../error.ts";
 import { deviceError } from "../../transport/device-error.ts";
-import type { Change, DeviceWriter, RollbackTimer, Saving, WriteReply } from "../../write.ts";
+import {
+  type Change,
+  type DeviceWriter,
+  type RollbackTimer,
+  type Saving,
+  type WriteReply,
+  otherCommandsError,
+} from "../../write.ts";
 import { requireDialect } from "../read-running.ts";
 import { type Shell, matchesAny } from "../shell.ts";
 import { eosSession } from "./eos-session.ts";
@@ -45,13 +53,27 @@ export function cliWriter(shell: Shell, profile: DeviceProfile, mechanism: Mecha
   };
 }
 
-function commandsOf(shell: Shell, { base: { tree }, operations, reveal }: Change): readonly Command[] {
+function commandsOf(
+  shell: Shell,
+  { base: { tree }, operations, reveal, commands: listed }: Change,
+): readonly Command[] {
   const revealed = operations.map((each) =>
     "after" in each ? ({ ...each, after: revealNode(each.after, each.path, { reveal }) } as Operation) : each,
   );
   const rendered = commandsBetween(requireDialect(shell, tree.schema), tree, applyOperations(tree, revealed));
-  if (rendered.kind === "ok") return rendered.value.commands;
-  throw new ProviderError({ code: "UnsupportedField", message: rendered.diagnostics[0]?.message ?? "" });
+  if (rendered.kind === "error")
+    throw new ProviderError({ code: "UnsupportedField", message: rendered.diagnostics[0]?.message ?? "" });
+  if (listed !== undefined) requireListed(listed, rendered.value.commands);
+  return rendered.value.commands;
+}
+
+/** Commands also depend on lines that the plan does not change. Only the plan's line is quoted: the other may hold a secret. */
+function requireListed(listed: readonly string[], commands: readonly Command[]): void {
+  const at = firstDifference(listed, commands);
+  if (at === undefined) return;
+  const line = listed[at]?.trim();
+  const place = line === undefined ? "after the last line" : `at line ${String(at + 1)} (${JSON.stringify(line)})`;
+  throw otherCommandsError(`the change now needs other commands than were approved, first ${place} of the plan's list`);
 }
 
 async function commit(
