@@ -4,6 +4,7 @@
  * Children stand in a map keyed by their segment (`segmentKey`), so a lookup never depends on document order, and a
  * list is a list with zero, one or many entries. Iteration order is document order; it carries meaning only for
  * `ordered-by user` lists and leaf-lists. Keys are properties of their entry and never children.
+ * Equal nodes may be one object, also within one tree. So `===` proves equal content, and only a path identifies a node.
  * A non-presence container exists only through its children: trees never hold an empty one (`buildTree` drops them).
  */
 import { type InstancePath, type KeyValue, type PathSegment, predicate, segmentKey } from "./path.ts";

@@ -15,7 +15,7 @@ import {
   type Schema,
   isParentSchema,
 } from "../schema.ts";
-import { type Children, type DataTree } from "../tree.ts";
+import type { DataTree } from "../tree.ts";
 import type { PlainValue } from "../value.ts";
 import { isImplied } from "./check-elements.ts";
 import type { Conditions } from "./conditions.ts";
@@ -34,7 +34,8 @@ export class References {
   readonly #rules: LevelRules;
   readonly #conditions: Conditions;
   readonly #paths = new Map<LeafrefType, Map<DataSchemaNode, PlainLeafrefPath | undefined>>();
-  readonly #targets = new Map<DataSchemaNode, WeakMap<Children, ReadonlySet<string>>>();
+  /** By place: equal children may be one object, while the keys and the defaults in use differ. */
+  readonly #targets = new Map<DataSchemaNode, WeakMap<Place, ReadonlySet<string>>>();
 
   constructor(tree: DataTree, rules: LevelRules, conditions: Conditions) {
     this.#schema = tree.schema;
@@ -111,15 +112,12 @@ export class References {
   }
 
   #valuesBelow(start: Place, path: PlainLeafrefPath): ReadonlySet<string> {
-    // All implied places share one empty map of children, which says nothing about them.
-    const mayKeep = start.data !== undefined || start.schema === undefined;
     const known = getOrCreate(this.#targets, path.target, () => new WeakMap());
-    const standing = mayKeep ? known.get(start.children) : undefined;
-    if (standing !== undefined) return standing;
-    const values = new Set<string>();
-    this.#collect(start, this.#levelOf(start), path, 0, values);
-    if (mayKeep) known.set(start.children, values);
-    return values;
+    return getOrCreate(known, start, () => {
+      const values = new Set<string>();
+      this.#collect(start, this.#levelOf(start), path, 0, values);
+      return values;
+    });
   }
 
   #levelOf(place: Place): LevelRules | undefined {

@@ -1,16 +1,9 @@
 /** Where a configuration has the names of objects. It also finds uses that no kind reads, such as an ACL on a terminal line. */
 import { appendTo, grouped } from "../../model/grouped.ts";
 import type { InstancePath } from "../../model/path.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
 import type { DataSchemaNode } from "../../model/schema.ts";
-import {
-  type Children,
-  type DataNode,
-  type DataTree,
-  findNode,
-  hasChildren,
-  pathText,
-  segmentOf,
-} from "../../model/tree.ts";
+import { type Children, type DataNode, type DataTree, hasChildren, pathText, segmentOf } from "../../model/tree.ts";
 import { parseVlans, plainAddress } from "../kinds/notation.ts";
 import type { NamedKind, NamedObject } from "./named-objects.ts";
 
@@ -52,14 +45,18 @@ export function findMentions<Named extends Sought>(
   if (sought.length === 0) return mentions;
   const [bySpelling, vlans] = [new Map<string, Named[]>(), grouped(sought.filter(isNumberedVlan), ({ name }) => name)];
   for (const object of sought) for (const text of spellingsOf(object)) appendTo(bySpelling, text, object);
-  const defined = new Map<DataNode | undefined, Sought[]>();
-  for (const object of [...sought, ...others])
-    for (const path of object.definition) appendTo(defined, findNode(tree, path), object);
+  const defined = new PathIndex<Sought>();
+  for (const object of [...sought, ...others]) for (const path of object.definition) defined.add(path, object);
   const stack: DataNode[] = [];
 
   const strengthOf = (object: Sought, node: DataNode): Mention["strength"] | undefined => {
-    const around = stack.flatMap((each) => defined.get(each) ?? []).filter(({ kind }) => kind === object.kind);
-    if (defined.has(node) || FREE_TEXT.test(node.schema.name) || around.some(({ name }) => name === object.name))
+    const path = stack.map(segmentOf);
+    const around = defined.atOrAbove(path).filter(({ kind }) => kind === object.kind);
+    if (
+      defined.at(path).length > 0 ||
+      FREE_TEXT.test(node.schema.name) ||
+      around.some(({ name }) => name === object.name)
+    )
       return undefined;
     // Within an object of the same kind, a sequence number, port or term may equal a name.
     const isInner = around.length > 0 && object.kind !== "Interface" && object.kind !== "address";
