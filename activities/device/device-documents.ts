@@ -24,6 +24,7 @@ import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts"
 import { RefusedError } from "../../server/refused-error.ts";
 import { type SectionBase, loadSectionBase } from "../../server/transactions/section-base.ts";
 import { type LastRead, LastReads, type StoredRead } from "./last-reads.ts";
+import { requireSafetySettings } from "./safety-settings.ts";
 import { treeOfContent } from "../../graph/documents/content-trees.ts";
 import { LRUCache } from "lru-cache";
 
@@ -70,7 +71,9 @@ export class DeviceDocuments {
   ): Promise<KeptObservation> {
     if (!canReadConfig(connection)) throw capabilityMissing(connection, "readConfig");
     refuseOtherModules(device, connection);
-    return this.keep(device, known, await connection.readConfig(await this.schemaOf(device)), preview);
+    const schema = await this.schemaOf(device);
+    await requireSafetySettings("read", known.profile, schema);
+    return this.keep(device, known, await connection.readConfig(schema), preview);
   }
 
   /** As `observe`, but returns `last` if the device gives that reply again and its documents are still stored. */

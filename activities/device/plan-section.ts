@@ -23,6 +23,7 @@ import { changeReader } from "../../services/resources/read-change.ts";
 import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
 import { sectionChecks } from "./health/section-checks.ts";
 import { attributions, causeOfAll, secretLiterals, servicesOf } from "./proposal-causes.ts";
+import { requireSafetySettings } from "./safety-settings.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import { isWordPath } from "../../codec/path/word-path.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
@@ -57,6 +58,7 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
   const input = await planningInput(request, proposal);
   const plan = await inTurns(planDevice(input));
   if (request.purpose === "plan") {
+    if (plan.operations.length > 0) await requireSafetySettings("change", input.profile, observed.tree.schema);
     refuseUnsendable(request, plan);
     if (input.policy !== undefined) refuseFindings(input.policy, diagnosticsOf(target.device.name, plan.violations));
     // An operation may carry a secret that is stored in clear text, and is applied from its ciphertext.

@@ -1,8 +1,9 @@
 /** The configuration that Tenure's own session depends on, before and after a plan. */
 import type { InstancePath } from "../../model/path.ts";
-import { parseInstancePath } from "../../model/paths/parse-path.ts";
+import { type PathPattern, matchPattern } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
-import { type DataTree, findNode } from "../../model/tree.ts";
+import type { DataTree } from "../../model/tree.ts";
+import { readProfilePath } from "../device/profile/profile-path.ts";
 import type { Finding } from "../finding.ts";
 import { findManagementPath } from "../management-path.ts";
 import type { PlanningInput } from "./planning-input.ts";
@@ -11,12 +12,14 @@ import type { PlanningInput } from "./planning-input.ts";
 export function managementOf({ profile, access, observed }: PlanningInput, expected: DataTree): Management {
   const hints = { userLeafs: profile.userLeafs, softReferences: profile.quirks.softReferences };
   const now = findManagementPath(observed.tree, access, hints);
-  const named = profile.managementPaths.flatMap((path) => pathOrNothing(observed.tree.schema, path));
+  const named = patternsOf(observed.tree.schema, profile.managementPaths);
+  const selected = named.flatMap((pattern) => [...pathsIn(observed.tree, pattern), ...pathsIn(expected, pattern)]);
   // A profile that names the interface or the listening endpoint makes the address unnecessary.
-  const isNamed = named.some((path) => namesEndpoint(path) && findNode(observed.tree, path) !== undefined);
+  const isNamed = named.some((pattern) => namesEndpoint(pattern) && pathsIn(observed.tree, pattern).length > 0);
   const missing = now.missing.filter((each) => each === "user" || !isNamed);
   return {
-    paths: [...named, ...now.paths, ...findManagementPath(expected, access, hints).paths],
+    // The ancestors of a named node count even if no read shows it.
+    paths: [...named, ...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
   };
 }
@@ -26,9 +29,16 @@ interface Management {
   readonly findings: readonly Finding[];
 }
 
-function pathOrNothing(schema: Schema, text: string): readonly InstancePath[] {
-  const parsed = parseInstancePath(schema, text);
-  return parsed.kind === "ok" ? [parsed.value.path] : [];
+/** Those that name a node of the device. `requireSafetySettings` refuses a plan if one is unusable. */
+function patternsOf(schema: Schema, texts: readonly string[]): readonly PathPattern[] {
+  return texts.flatMap((text) => {
+    const read = readProfilePath(schema, text);
+    return read.kind === "found" ? [read.pattern] : [];
+  });
+}
+
+function pathsIn({ roots }: DataTree, pattern: PathPattern): readonly InstancePath[] {
+  return matchPattern(roots, pattern).map(({ path }) => path);
 }
 
 function namesEndpoint(path: InstancePath): boolean {

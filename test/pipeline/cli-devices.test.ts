@@ -1,9 +1,10 @@
 /** The pipeline on simulated IOS and EOS shells. */
-import { rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
-import { commandLine, linesService, sortedConfig } from "../support/cli/lab.ts";
+import { commandLine, linesService, sortedConfig, summary } from "../support/cli/lab.ts";
 import { LOGIN, startSite } from "../support/pipeline-site.ts";
 
 const CONFIG = `hostname edge
@@ -23,10 +24,22 @@ edge#
 ^C
 `;
 const login = { username: LOGIN.name, password: LOGIN.password, enable: "second" };
+const PROFILES = {
+  "hidden-notes": 'secrets: [{ path: "/tenure-cli:interface/description", returned: stable }]',
+  "wrong-path": `managementPaths: ["/tenure-cli:interface[id='1']"]`,
+  "wrong-secret": 'secrets: [{ path: "/tenure-cli:interface/note", returned: stable }]',
+};
 let site, cli;
 
 beforeAll(async () => {
-  site = await startSite({ skipsPauses: true });
+  const folder = mkdtempSync(join(tmpdir(), "tenure-profiles-"));
+  const profiles = Object.entries(PROFILES).map(([name, field]) => {
+    const file = join(folder, `${name}.yaml`);
+    writeFileSync(file, `kind: device-profile\nname: ${name}\nprovider: cli\nextends: cisco-ios-cli\n${field}\n`);
+    return file;
+  });
+  site = await startSite({ skipsPauses: true, config: { profiles } });
+  site.atEnd(() => rmSync(folder, { recursive: true }));
   cli = commandLine(site);
 });
 afterAll(() => site.stop());
@@ -40,6 +53,12 @@ async function start(platform = "ios", config = CONFIG) {
 async function added(name, ...settings) {
   const shell = await start(...settings);
   await cli.add(name, shell.port, login, "--provider cli --provider-option writeUntested=true");
+  return shell;
+}
+
+async function addedWithProfile(name) {
+  const shell = await start();
+  await cli.add(name, shell.port, login, `--provider cli --profile ${name} --provider-option writeUntested=true`);
   return shell;
 }
 
@@ -129,6 +148,57 @@ edge(config)#
   expect(shell.device.startup).toContain("vlan 10,20,30");
   expect(await cli.apply("service remove peer")).toBe("applied: lines applied.");
   expect(sortedConfig(shell.device.running)).toEqual(before);
+});
+
+test("a plan is stale if an unrelated line would add a command, and its refresh lists that command", async () => {
+  const shell = await added("more");
+  const plan = await cli.plan("load more @ --allow-unrelated", "interface GigabitEthernet0/1\n vrf forwarding RED");
+  shell.device.linesOf("interface")[0].lines.push({ text: "ipv6 enable", lines: [] });
+  expect(summary(await site.apply(plan))).toMatch(/^stale.*other commands than were approved.*tenure plan refresh/u);
+  expect(shell.log).not.toContain("configure terminal");
+  const refreshed = await cli.plan(`plan refresh ${plan.plan}`);
+  expect((await site.section(refreshed, "more")).cli.commands).toContain(" ipv6 enable");
+  expect((await site.apply(refreshed)).state).toBe("applied");
+});
+
+test("a write that is repeated after a lost session is compared with the plan again", async () => {
+  const shell = await added("again");
+  await cli.ok("device set again --timeout commit=2");
+  const plan = await cli.plan("load again @ --allow-unrelated", "interface GigabitEthernet0/1\n vrf forwarding RED");
+  shell.fault = (line, run) => {
+    if (!line.startsWith("interface")) return run();
+    shell.fault = undefined;
+    shell.device.linesOf("interface")[0].lines.push({ text: "ipv6 enable", lines: [] });
+    return undefined;
+  };
+  expect(summary(await site.apply(plan))).toMatch(/again not-applied.*other commands than were approved/u);
+  expect(shell.log.filter((line) => line === "configure terminal")).toHaveLength(1);
+});
+
+test("a value that only a rule of the profile hides is listed as a fingerprint, and is sent", async () => {
+  const shell = await addedWithProfile("hidden-notes");
+  shell.device.linesOf("interface")[0].lines[0].text = "description other";
+  const plan = await cli.plan("plan create --device hidden-notes --direction enforce");
+  expect((await site.section(plan, "hidden-notes")).cli.commands[1]).toMatch(/^ description secret /u);
+  expect((await site.apply(plan)).state).toBe("applied");
+  expect(shell.log).toContain("description uplink");
+});
+
+test("a change of a terminal line needs --allow-management-path", async () => {
+  await added("vty", "ios", "hostname edge\nline vty 0 4\n transport input ssh");
+  const lines = "line vty 0 4\n transport input none";
+  await expect(cli.plan("load vty @", lines)).rejects.toThrow("--allow-management-path");
+  const plan = await cli.plan("load vty @ --allow-management-path", lines);
+  expect((await site.section(plan, "vty")).operations).toMatchObject([{ impact: "management-path" }]);
+});
+
+test("an unusable management path stops a plan, and an unusable secret stops the import", async () => {
+  await addedWithProfile("wrong-path");
+  await expect(cli.plan("load wrong-path @", "ntp server 192.0.2.8")).rejects.toThrow(
+    /profile wrong-path cannot use .* in managementPaths: interface has no key id\. Nothing was sent/u,
+  );
+  await cli.ok("drift wrong-path");
+  await expect(addedWithProfile("wrong-secret")).rejects.toThrow("in secrets: the modules have no tenure-cli:note");
 });
 
 test("exclusive, absent and depends keep their meaning", async () => {

@@ -16,7 +16,7 @@ export function profileCatalog(texts: readonly { readonly name: string; readonly
   const providers = new Set(files.map(({ provider }) => provider));
   const generic = [...providers].map((provider) => ({ provider, profile: standardProfile(provider) }));
   const vendors = valid(resolveProfiles(files, generic)).map(
-    ({ provider, profile }): ProviderProfile => ({ provider, profile: { ...profile, builtIn: true } }),
+    (each): ProviderProfile => ({ ...each, profile: { ...each.profile, builtIn: true } }),
   );
   return { generic, vendors };
 }

@@ -6,18 +6,18 @@ import { z } from "zod";
 import { fieldProblems } from "../../../codec/yaml/document-fields.ts";
 import { jsonData, positionAt, readYaml } from "../../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, type SourcePosition, failure, ok } from "../../../model/diagnostic.ts";
-import { type DataSchemaNode, type Schema, isParentSchema } from "../../../model/schema.ts";
+import type { Schema } from "../../../model/schema.ts";
 import { exemptionSchema } from "../../../model/validation/policy-document.ts";
-import { isPattern } from "../../order/soft-targets.ts";
 import type { DeviceQuirks } from "../device-quirks.ts";
 import { nodePatternOf, qualifiedPath } from "./node-patterns.ts";
+import { unusableSettings } from "./path-settings.ts";
 import { discoveryRules } from "./discovery-rules.ts";
 import { errorRules } from "./error-rules.ts";
 import { readRules } from "./read-rules.ts";
 import { writeRules } from "./write-rules.ts";
 import { SECRET_RETURNS, type SecretRule } from "../secrets/secret-rule.ts";
 import { PLAIN_MESSAGES } from "../../../model/field-messages.ts";
-import { type PathPattern, keysOf, patternSteps } from "../../../model/paths/path-pattern.ts";
+import { keysOf } from "../../../model/paths/path-pattern.ts";
 import { cliRules } from "./cli-rules.ts";
 
 const NAME = "[A-Za-z_][A-Za-z0-9_.-]*";
@@ -130,7 +130,7 @@ const settings = z.object({
   managementPaths: z
     .array(z.string().regex(/^\//, "an instance path"))
     .exactOptional()
-    .describe("Instance paths that management access depends on."),
+    .describe("Nodes that management access depends on. A list without keys covers all its entries."),
   userLeafs: z
     .array(schemaPath)
     .exactOptional()
@@ -212,75 +212,18 @@ export function profileProblem(message: string, position?: SourcePosition): Diag
  * A `profile-path` warning for each path that the device's modules lack. Paths in absent modules are ignored: one
  * profile serves several releases and options of a platform.
  */
-export function checkProfilePaths(
-  { quirks: own, placeOf }: ProfileFile,
-  schema: Schema,
-): readonly Diagnostic<ProfileDiagnosticCode>[] {
-  const named: readonly (readonly [field: readonly (string | number)[], pattern: string, kinds: Kinds])[] = [
-    ...(own.secrets ?? []).flatMap((rule, at) =>
-      "path" in rule
-        ? [
-            [
-              ["secrets", at, "path"],
-              rule.path,
-              rule.returned === "stable" || rule.returned === "clear" ? VALUES : LEAF,
-            ] as const,
-          ]
-        : [],
-    ),
-    ...(own.sameValues ?? []).map(({ path }, at) => [["sameValues", at, "path"], path, LEAF] as const),
-    // A pattern need not match, because it covers several releases.
-    ...(own.softReferences ?? []).flatMap((rule, at) =>
-      (["from", "to"] as const)
-        .filter((end) => !isPattern(rule[end]))
-        .map((end) => [["softReferences", at, end], rule[end], VALUES] as const),
-    ),
-    ...(["deviceMade", "undeletable", "reserved", "sessionReset", "wholeDevice"] as const).flatMap((list) =>
-      (own[list] ?? []).map((path, at) => [[list, at], path, ANY] as const),
-    ),
-    ...(own.volatile ?? []).map(({ path }, at) => [["volatile", at, "path"], path, LIST] as const),
-    ...(own.prunedWhenEmpty ?? []).map((path, at) => [["prunedWhenEmpty", at], path, PARENT] as const),
-  ];
-  return named.flatMap(([field, text, kinds]) => {
-    const message = problemOf(nodePatternOf(text), schema, kinds);
-    if (message === undefined) return [];
-    const places = [{ kind: "source", position: placeOf(field) } as const];
-    return [{ code: "profile-path", severity: "warning", message, places }];
-  });
+export function checkProfilePaths(file: ProfileFile, schema: Schema): readonly Diagnostic<ProfileDiagnosticCode>[] {
+  return unusableSettings({ ...file.settings, quirks: file.quirks }, schema).map(({ field, at, reason }) => ({
+    code: "profile-path",
+    severity: "warning",
+    message: reason,
+    places: [{ kind: "source", position: file.placeOf([field, ...at]) }],
+  }));
 }
 
 /** JSON Schema (2020-12) of the file. */
 export function deviceProfileJsonSchema(): unknown {
   return z.toJSONSchema(fileSchema, { io: "input" });
-}
-
-interface Kinds {
-  readonly description: string;
-  readonly has: (node: DataSchemaNode) => boolean;
-}
-const ANY: Kinds = { description: "a node", has: () => true };
-const LEAF: Kinds = { description: "a non-key leaf", has: (node) => node.kind === "leaf" && !node.isKey };
-const VALUES: Kinds = {
-  description: "a leaf or leaf-list",
-  has: ({ kind }) => kind === "leaf" || kind === "leaf-list",
-};
-const LIST: Kinds = { description: "a list", has: ({ kind }) => kind === "list" };
-const PARENT: Kinds = { description: "a list or container", has: isParentSchema };
-
-/** Why a pattern cannot match on this device. Undefined if it can. */
-function problemOf(pattern: PathPattern, schema: Schema, kinds: Kinds): string | undefined {
-  const nodes = patternSteps(schema, pattern).map(({ node }) => node);
-  for (const [step, segment] of pattern.entries()) {
-    if (!schema.modules.has(segment.module)) return undefined;
-    const [parent, node] = [nodes[step - 1], nodes[step]];
-    if (node === undefined)
-      return `the modules have no ${segment.module}:${segment.name} ${parent === undefined ? "at the top" : `in ${parent.name}`}`;
-    const known = node.kind === "list" ? node.keys.map((key) => key.name) : [];
-    const wrong = keysOf(segment).find((key) => !known.includes(key.name));
-    if (wrong !== undefined) return `${node.name} has no key ${wrong.name}`;
-  }
-  const node = nodes.at(-1);
-  return node === undefined || kinds.has(node) ? undefined : `${node.name} is a ${node.kind}, not ${kinds.description}`;
 }
 
 /** With the module at every step. */

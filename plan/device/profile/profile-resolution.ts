@@ -10,6 +10,8 @@ import { extendedCliRules, withPatternQuirks } from "./cli-rules.ts";
 export interface ProviderProfile {
   readonly provider: string;
   readonly profile: DeviceProfile;
+  /** They also hold for the paths of a file that extends the profile. */
+  readonly modulePrefixes?: readonly string[];
 }
 
 /**
@@ -40,10 +42,12 @@ function resolve(file: ProfileFile, known: Known, chain: readonly ProfileFile[])
   if (chain.includes(file)) return `${file.name} extends itself`;
   const { provider } = file;
   const generic = known.bases.find((each) => each.provider === provider)?.profile ?? standardProfile(provider);
-  const base = file.extends === undefined ? { provider, profile: generic } : baseOf(file, known, chain);
+  const base: ProviderProfile | string =
+    file.extends === undefined ? { provider, profile: generic } : baseOf(file, known, chain);
   if (typeof base === "string") return base;
   const inherited = base.provider === provider ? base.profile : overProvider(generic, base.profile);
-  return { provider, profile: extended(inherited, file) };
+  const modulePrefixes = file.modulePrefixes.length > 0 ? file.modulePrefixes : (base.modulePrefixes ?? []);
+  return { provider, profile: extended(inherited, { ...file, modulePrefixes }), modulePrefixes };
 }
 
 /** Prefers a profile of the same provider, then a file. */
@@ -67,20 +71,20 @@ function overProvider(generic: DeviceProfile, other: DeviceProfile): DeviceProfi
   };
 }
 
+/** A path, or a rule that has paths, once for each prefix if it is written with the first. */
+function forEachPrefix<Rule>(rule: Rule, [first, ...others]: readonly string[]): readonly Rule[] {
+  const text = JSON.stringify(rule);
+  if (first === undefined || !text.includes(`/${first}`)) return [rule];
+  return [rule, ...others.map((prefix) => JSON.parse(text.replaceAll(`/${first}`, `/${prefix}`)) as Rule)];
+}
+
 /** The file's rules come first, so they win where both have one. */
 function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): DeviceProfile {
   const { name, announces, settings } = file;
-  const [first, ...others] = file.modulePrefixes;
-  const variants = (path: string): readonly string[] =>
-    first !== undefined && path.includes(`/${first}`)
-      ? [path, ...others.map((prefix) => path.replaceAll(`/${first}`, `/${prefix}`))]
-      : [path];
+  const variants = <Rule>(rule: Rule): readonly Rule[] => forEachPrefix(rule, file.modulePrefixes);
   const lists = Object.entries(file.quirks).map(([list, rules]): [string, readonly unknown[]] => [
     list,
-    [
-      ...rules.flatMap((rule): unknown => (typeof rule === "string" ? variants(rule) : rule)),
-      ...(base.quirks[list as keyof DeviceQuirks] ?? []),
-    ],
+    [...rules.flatMap((rule): unknown => variants(rule)), ...(base.quirks[list as keyof DeviceQuirks] ?? [])],
   ]);
   const cli = extendedCliRules(base, settings);
   return {
