@@ -12,8 +12,8 @@ const PACKAGES = { zebra: "frr", sshd: "openssh-server", ip: "iproute2", ping: "
 /** Runs in the new namespaces. The router lives until its standard input closes. */
 const BOOT = `set -e
 hostname "$NAME"
-for folder in /run /var/tmp /etc/frr; do mount -t tmpfs -o mode=755 tmpfs $folder; done
-mkdir /run/frr /run/sshd
+for folder in /run /var/tmp /var/lib /etc/frr; do mount -t tmpfs -o mode=755 tmpfs $folder; done
+mkdir /run/frr /run/sshd /var/lib/frr
 { grep -E '^(root|frr|sshd):' /etc/passwd; echo "lab:*:$(id -u frr):$(id -g frr)::/var/tmp:/usr/bin/vtysh"; } >/run/passwd
 sed '/^frrvty:/s/$/,lab/' /etc/group >/run/group
 mount --bind /run/passwd /etc/passwd
@@ -25,9 +25,11 @@ printf '%s\\n' 'HostKey /run/host-key' 'AuthorizedKeysFile /run/authorized' 'All
 mount -t tmpfs tmpfs /var/log
 echo 'service integrated-vtysh-config' >/etc/frr/vtysh.conf
 touch /etc/frr/frr.conf
-chown -R frr:frr /run/frr /var/tmp /etc/frr
+chown -R frr:frr /run/frr /var/tmp /var/lib/frr /etc/frr
 ip link set lo up
 echo 1 >/proc/sys/net/ipv4/ip_forward
+# Newer releases of FRR configure addresses and static routes through mgmtd.
+if command -v mgmtd >/dev/null; then DAEMONS="mgmtd $DAEMONS"; fi
 for daemon in $DAEMONS; do $daemon -d -P 0 >/dev/null 2>&1; done
 echo ready
 while read -r line; do :; done`;
