@@ -32,6 +32,7 @@ import { dialectOf } from "../../codec/cli/dialect.ts";
 import { plannedCommands } from "../../plan/cli/planned-commands.ts";
 import { changedLines } from "../../plan/cli/changed-lines.ts";
 import { withOverrides } from "./device-session.ts";
+import { earlySection } from "../../plan/documents/early-format.ts";
 
 export interface SectionRequest {
   /** The section of a drift check is only displayed, so nothing in it is refused. */
@@ -193,7 +194,8 @@ async function storeSection(
     services: proposal === undefined ? [] : servicesOf(proposal, target.device.id),
     findings: [...plan.findings, ...secretLiterals(proposal, target.device.id)],
   });
-  return documents.put(sectionDocument(withLines(section, request, plan)));
+  const complete = withLines(section, request, plan);
+  return documents.put(sectionDocument(request.options.earlyFormat === undefined ? complete : earlySection(complete)));
 }
 
 /** Adds the lines and commands of a CLI device. */
