@@ -9,6 +9,9 @@ export interface FiledService {
   readonly directory: string;
   /** Digest of its definition's name, parameters and settings. */
   readonly content: string;
+  /** Digest of its description and of the spelling of its numbers. Releases up to 0.11 recorded neither it nor `file`. */
+  readonly wording?: string | undefined;
+  readonly file?: string | undefined;
   readonly selectors: readonly string[];
   /** The ids of the devices that it names. */
   readonly devices: readonly string[];
@@ -49,9 +52,11 @@ interface FilesTable {
   readonly origins: readonly OriginFiles[];
   /** Of the last put of each directory, with or without a commit. */
   readonly definitions: readonly FiledDefinition[];
+  /** Likewise, the newest last. Releases up to 0.11 omit them. */
+  readonly services?: readonly FiledService[] | undefined;
 }
 
-/** An event has all definitions, and the origins that changed. */
+/** An event has all definitions and services, and the origins that changed. */
 export type OriginFilesLog = FoldedLog<FilesTable, FilesTable>;
 
 export function openOriginFilesLog(folder: string, files: FileOperations): Promise<OriginFilesLog> {
@@ -60,9 +65,10 @@ export function openOriginFilesLog(folder: string, files: FileOperations): Promi
     name: "log of applied files",
     files,
     empty: { origins: [], definitions: [] },
-    apply: (table, { origins, definitions }) => ({
+    apply: (table, { origins, definitions, services }) => ({
       origins: [...table.origins.filter(({ origin }) => !origins.some((each) => each.origin === origin)), ...origins],
       definitions,
+      services,
     }),
     lazy: true,
   });

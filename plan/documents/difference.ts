@@ -2,11 +2,13 @@
 import * as z from "zod/mini";
 import { type Stored, anyJson, count, optional, text, texts } from "./fields.ts";
 import { revisionFacts } from "./revision-facts.ts";
+import type { FileEdit } from "./file-edits.ts";
 
 const difference = z.strictObject({
   service: text,
   /**
-   * `override`: a later revision changed a node. `revert`: one undid the service's last put or removal. `drift`: the last
+   * `override`: a later revision changed a node. `revert`: one undid or replaced the put of the service's file, or its
+   * removal; `decision.kind` says how. `drift`: the last
    * read of a device lacks its nodes. `unverified`: the state of a device is unknown. `unreadable`: a device could not be
    * read for a repair. `paused`: its inputs changed, but it is paused.
    */
@@ -15,6 +17,7 @@ const difference = z.strictObject({
   path: optional(text),
   /** Set if the service requires no value: `present`, `absent` or a position. */
   requirement: optional(text),
+  /** Of an override: the value. Of a newer put: a `FileRemedy`. */
   required: optional(anyJson),
   found: optional(anyJson),
   /** The number of further nodes that the decision overrode. */
@@ -22,6 +25,14 @@ const difference = z.strictObject({
   decision: optional(revisionFacts),
 });
 export type Difference = Stored<typeof difference>;
+
+/** How a file comes to agree with a newer put. It uses an existing member, because earlier releases refuse new ones. */
+export interface FileRemedy {
+  /** What is newer. For a definition, the difference has its stored name as `service`. */
+  readonly kind: "service" | "definition" | "removal";
+  readonly file: string;
+  readonly edits: readonly FileEdit[];
+}
 
 /** Each is absent if it is empty. */
 export const putNotes = z.strictObject({

@@ -12,6 +12,9 @@ import type { Proposal } from "../../services/ownership/propose.ts";
 import type { AccessControl } from "../identity/access-control.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { CacheContext } from "../caches.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import type { PresentInputs } from "../../services/inputs/outdated.ts";
+import type { DesiredNow } from "../devices/current-desired.ts";
 
 export interface CompileContext extends CacheContext {
   readonly schemaOf: (moduleSet: string) => Promise<Schema>;
@@ -22,6 +25,12 @@ export interface CompileContext extends CacheContext {
   /** Set: an agent asks, so no secret reference is read. */
   readonly agent?: string | undefined;
   readonly openSecrets?: (() => Promise<SecretBox>) | undefined;
+}
+
+export interface DocumentSources extends Pick<CompileContext, "caches"> {
+  readonly history: GraphStore;
+  readonly store: DesiredNow;
+  readonly present: PresentInputs;
 }
 
 export interface CompiledSubmission {

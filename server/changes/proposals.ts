@@ -28,11 +28,12 @@ import { planTarget } from "./plan-target.ts";
 import { compileDecommission } from "../devices/lifecycle/decommission-proposal.ts";
 import { admit } from "../plans/guards.ts";
 import { effectiveWrites } from "../plans/plan-scope.ts";
-import { fileOf } from "../../services/instance-details.ts";
+import { documentsOf, fileOf } from "../../services/instance-details.ts";
 import { decryptedSubmission } from "./stored-submission.ts";
 import { redactedRefusal } from "./redacted-refusal.ts";
 import { REDACTED } from "../../services/compile/secret-parameters.ts";
 import type { PlannedInstance } from "../../plan/documents/plan-document.ts";
+import { hiddenParameters } from "../services/hidden-parameters.ts";
 
 /** More than a search attribute holds. */
 const MAX_NAMED_SERVICES = 400;
@@ -69,6 +70,8 @@ async function compile(context: ServerContext, request: ProposalRequest): Promis
       const agent = document.retry === undefined ? request.agent : undefined;
       const compiled = await compilePut({ ...context, agent }, document, {
         driftOf: (id) => knownDrift(context, id),
+        hasCommit: submission.commit !== undefined,
+        hiddenOf: async (service) => (await hiddenParameters(context))(documentsOf(service), service.targets),
         roles,
         unread,
       }).catch(async (error: unknown) => {

@@ -4,7 +4,7 @@ import { getOrCreate } from "../../model/grouped.ts";
 import type { ScopedRole } from "../../model/scoped-roles.ts";
 import type { Difference } from "../../plan/documents/difference.ts";
 import type { DeviceId, ServiceState } from "../../services/desired-state.ts";
-import { originFinder } from "../../services/documents/origins.ts";
+import { type Place, originFinder } from "../../services/documents/origins.ts";
 import { type PresentInputs, outdatedReasons, presentInputs } from "../../services/inputs/outdated.ts";
 import {
   type SubmittedInstance,
@@ -21,9 +21,10 @@ import { reasonsIn } from "../../services/status.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { KnownDrift } from "./known-drift.ts";
 import type { PutDocuments } from "./put-documents.ts";
-import { type RevertedPut, revertFinder } from "./reverted-puts.ts";
+import { type RevertFinder, type RevertedPut, revertFinder } from "./reverted-puts.ts";
+import type { DocumentTerms } from "./newer-puts/comparison.ts";
 
-export interface PutTerms {
+export interface PutTerms extends DocumentTerms {
   /** Without it, every target counts as drifted. */
   readonly driftOf?: (device: DeviceId) => Promise<KnownDrift>;
   /** The submitter's roles, if they are limited to selectors. */
@@ -52,60 +53,153 @@ interface Choice {
   readonly undone: Difference[];
 }
 
+/** What a submitted document means for its service. */
+type ServiceClass =
+  /** Its output stays. Its name, place or settings may change. */
+  | { readonly kind: "unchanged"; readonly service: ServiceState }
+  /** Its inputs changed, but it is paused. */
+  | { readonly kind: "paused"; readonly service: ServiceState }
+  /** The put of this document was reverted, and that stands. */
+  | { readonly kind: "reverted"; readonly revert: RevertedPut }
+  /** A revert removed it, and it is changed or repaired. */
+  | { readonly kind: "recreated"; readonly revert: RevertedPut }
+  | { readonly kind: "changed-after-revert"; readonly revert: RevertedPut }
+  /** Also a new or repaired one. */
+  | { readonly kind: "changed" };
+
+interface Classifier {
+  readonly documents: PutDocuments;
+  readonly inputs: PresentInputs;
+  readonly isRepaired: (name: string) => boolean;
+  readonly repairs: Repairs;
+  readonly revertOf: RevertFinder;
+}
+
 export async function chooseChanges(documents: PutDocuments, terms: PutTerms): Promise<PutChoice> {
-  const { submission, instances, stored, renames, records } = documents;
+  const { submission, instances, stored, records } = documents;
   const inputs = presentInputs(records, [...(await documents.store.definitions()), ...documents.writes]);
   const isRepaired = repairTest(documents);
-  const uncorrected: Difference[] = [];
-  const { repairs, alsoRead } = await chooseRepairs(documents, terms, isRepaired, uncorrected);
-  const revertOf = revertFinder(documents);
+  const drift: Difference[] = [];
+  const { repairs, alsoRead } = await chooseRepairs(documents, terms, isRepaired, drift);
+  const classifier = { documents, inputs, isRepaired, repairs, revertOf: revertFinder(documents) };
   const choice: Choice = { compiled: [], restated: [], removed: [], reverted: new Map(), notCorrected: [], undone: [] };
   const placeOf = originFinder(submission, stored);
-  const takesNewFamily = (service: ServiceState): boolean =>
-    submission.refresh !== undefined && outdatedReasons(service, inputs).some(({ kind }) => kind === "family");
-  const note = (list: Difference[], service: string, { decision }: RevertedPut): void => {
-    list.push({ service, reason: "revert", decision });
-  };
   for (const each of instances) {
     const { name } = each.written;
-    const service = stored.get(name);
-    const isSame = service !== undefined && hasSameOutput(each, service, inputs) && !takesNewFamily(service);
-    const isPaused = service?.paused === true && hasSameDocument(each, service);
-    if (isPaused && !isSame) choice.notCorrected.push({ service: name, reason: "paused" });
-    const [former, place] = [renames.get(name), placeOf(each.written)];
-    // The rename may itself be what was reverted.
-    const revert =
-      (isSame || isPaused) && !former
-        ? undefined
-        : ((await revertOf(name, place.origin)) ?? (former === undefined ? undefined : await revertOf(former)));
-    const needsRepair = isRepaired(name) && !isSpared(documents, service, repairs);
-    const isKept = isPaused || (isSame && !needsRepair && !revert && !(await mayChange(documents, service)));
-    if (service && isKept) {
-      const put = restated(each, service, place);
-      if (former || !instancesEqual(service, { ...put, targets: service.targets })) choice.restated.push(put);
-      continue;
+    const place = placeOf(each.written);
+    const found = await classify(classifier, each, place);
+    switch (found.kind) {
+      case "unchanged":
+        choice.restated.push(...restatedIfMoved(documents, each, found.service, place));
+        break;
+      case "paused":
+        choice.restated.push(...restatedIfMoved(documents, each, found.service, place));
+        choice.notCorrected.push({ service: name, reason: "paused" });
+        break;
+      case "reverted":
+        choice.notCorrected.push(revertNote(name, found.revert));
+        break;
+      case "recreated":
+        choice.compiled.push(each);
+        choice.undone.push(revertNote(name, found.revert));
+        break;
+      case "changed-after-revert":
+        choice.compiled.push(each);
+        choice.reverted.set(name, { ...found.revert, isRepaired: isRepaired(name) });
+        if (isRepaired(name)) choice.undone.push(revertNote(name, found.revert));
+        break;
+      case "changed":
+        choice.compiled.push(each);
+        break;
     }
-    const { last = "removed" } = revert ?? {};
-    const isLastPut = typeof last === "object" && last.name === name && hasSameOutput(each, last, inputs);
-    // A new origin, description, team or `onRemove` is stored, but does not bring back a removed service.
-    const hasMoved = !former && place.origin !== service?.details?.origin;
-    const isLeftOut = isLastPut && (!service || (hasSameSettings(each, last) && !hasMoved));
-    if (revert && (isLeftOut || last === "unknown") && !isRepaired(name)) {
-      note(choice.notCorrected, name, revert);
-      continue;
-    }
-    choice.compiled.push(each);
-    if (revert === undefined || last === "removed") continue;
-    if (service) choice.reverted.set(name, { ...revert, isRepaired: isRepaired(name) });
-    if (!service || isRepaired(name)) note(choice.undone, name, revert);
   }
+  await chooseRemovals(classifier, choice);
+  return { ...choice, notCorrected: [...choice.notCorrected, ...drift], repairs, alsoRead, inputs };
+}
+
+async function classify(classifier: Classifier, each: SubmittedInstance, place: Place): Promise<ServiceClass> {
+  const { documents, isRepaired } = classifier;
+  const { name } = each.written;
+  const service = documents.stored.get(name);
+  const isSame = service !== undefined && keepsOutput(classifier, each, service);
+  if (service?.paused === true && hasSameDocument(each, service))
+    return { kind: isSame ? "unchanged" : "paused", service };
+  // A rename may itself be what was reverted.
+  const revert = isSame && !documents.renames.has(name) ? undefined : await findRevert(classifier, name, place);
+  if (revert !== undefined) return classifyReverted(classifier, each, place, revert);
+  const needsRepair = isRepaired(name) && !isSpared(documents, service, classifier.repairs);
+  if (!isSame || needsRepair || (await mayChange(documents, service))) return { kind: "changed" };
+  return { kind: "unchanged", service };
+}
+
+/** Only a refresh moves a service to a newer model family. */
+function keepsOutput({ documents, inputs }: Classifier, each: SubmittedInstance, service: ServiceState): boolean {
+  if (!hasSameOutput(each, service, inputs)) return false;
+  if (documents.submission.refresh === undefined) return true;
+  return outdatedReasons(service, inputs).every(({ kind }) => kind !== "family");
+}
+
+async function findRevert(
+  { documents, revertOf }: Classifier,
+  name: string,
+  { origin }: Place,
+): Promise<RevertedPut | undefined> {
+  const former = documents.renames.get(name);
+  return (await revertOf(name, origin)) ?? (former === undefined ? undefined : revertOf(former));
+}
+
+function classifyReverted(
+  classifier: Classifier,
+  each: SubmittedInstance,
+  place: Place,
+  revert: RevertedPut,
+): ServiceClass {
+  const { name } = each.written;
+  const { last } = revert;
+  if (last === "removed") return { kind: "changed" };
+  const stands = last === "unknown" || repeatsPut(classifier, each, place, last);
+  if (stands && !classifier.isRepaired(name)) return { kind: "reverted", revert };
+  return { kind: classifier.documents.stored.has(name) ? "changed-after-revert" : "recreated", revert };
+}
+
+/** A new origin, description, team or `onRemove` is stored, but does not bring back a removed service. */
+function repeatsPut(
+  { documents, inputs }: Classifier,
+  each: SubmittedInstance,
+  place: Place,
+  last: ServiceState,
+): boolean {
+  const { name } = each.written;
+  if (last.name !== name || !hasSameOutput(each, last, inputs)) return false;
+  const service = documents.stored.get(name);
+  if (service === undefined) return true;
+  const hasMoved = !documents.renames.has(name) && place.origin !== service.details?.origin;
+  return hasSameSettings(each, last) && !hasMoved;
+}
+
+/** Empty if the name, place and settings are as stored. */
+function restatedIfMoved(
+  { renames }: PutDocuments,
+  each: SubmittedInstance,
+  service: ServiceState,
+  place: Place,
+): readonly PutInstance[] {
+  const put = restated(each, service, place);
+  return renames.has(put.name) || !instancesEqual(service, { ...put, targets: service.targets }) ? [put] : [];
+}
+
+/** A service whose removal was reverted is pruned only by a repair. */
+async function chooseRemovals({ documents, isRepaired, revertOf }: Classifier, choice: Choice): Promise<void> {
   for (const name of documents.pruned) {
     const revert = await revertOf(name);
     const isRestored = revert !== undefined && typeof revert.last !== "object";
-    if (isRestored) note(isRepaired(name) ? choice.undone : choice.notCorrected, name, revert);
+    if (isRestored) (isRepaired(name) ? choice.undone : choice.notCorrected).push(revertNote(name, revert));
     if (!isRestored || isRepaired(name)) choice.removed.push(name);
   }
-  return { ...choice, notCorrected: [...choice.notCorrected, ...uncorrected], repairs, alsoRead, inputs };
+}
+
+function revertNote(service: string, { decision }: RevertedPut): Difference {
+  return { service, reason: "revert", decision };
 }
 
 /**

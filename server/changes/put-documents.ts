@@ -17,25 +17,21 @@ import type { PresentInputs } from "../../services/inputs/outdated.ts";
 import type { SubmittedInstance } from "../../services/inputs/same-output.ts";
 import type { VersionFields } from "../../services/inputs/stored-text.ts";
 import { type RuleContext, fleetOf } from "../compliance/rule-readers.ts";
-import { type DesiredNow, desiredNow } from "../devices/current-desired.ts";
+import { desiredNow } from "../devices/current-desired.ts";
 import { RefusedError } from "../refused-error.ts";
 import { definitionVersions } from "../services/lifecycle/definition-versions.ts";
 import { exportedInstanceText } from "../services/lifecycle/export-services.ts";
 import { readPresentInputs } from "../services/lifecycle/outdated-services.ts";
 import { storedInstanceText } from "../services/lifecycle/stored-instance.ts";
 import { readFiles } from "../services/read-files.ts";
-import { type CompileContext, orRefuse, refusal } from "./compile-context.ts";
+import { type CompileContext, type DocumentSources, orRefuse, refusal } from "./compile-context.ts";
 import { definitionLibrary, definitionWrites, withOwnDocument } from "./put-definitions.ts";
 import { refuseNotImported, unknownTargets, withoutDecommissioned } from "./put-targets.ts";
 import { breather, inTurns } from "../../runtime/in-turns.ts";
 import { mapInSteps } from "../../model/steps.ts";
 import { firstCostError } from "../compliance/try-rules.ts";
-
-export interface DocumentSources extends Pick<CompileContext, "caches"> {
-  readonly history: GraphStore;
-  readonly store: DesiredNow;
-  readonly present: PresentInputs;
-}
+import type { DocumentTerms } from "./newer-puts/comparison.ts";
+import { type NewerPuts, keepNewerPuts } from "./newer-puts/keep-newer.ts";
 
 export interface PutDocuments extends DocumentSources {
   readonly submission: SubmissionDocument;
@@ -50,26 +46,34 @@ export interface PutDocuments extends DocumentSources {
   readonly stored: ReadonlyMap<string, ServiceState>;
   /** The instances of the submitted directories that no file defines. */
   readonly pruned: readonly string[];
+  readonly newer: NewerPuts;
   readonly warnings: readonly Diagnostic[];
 }
 
 /** Reports all errors of the first step that has any: syntax; renames; definitions, devices and parameters; the rest. */
-export async function readDocuments(context: CompileContext, submission: SubmissionDocument): Promise<PutDocuments> {
+export async function readDocuments(
+  context: CompileContext,
+  submission: SubmissionDocument,
+  terms: DocumentTerms,
+): Promise<PutDocuments> {
   const history = context.store;
   const store = await desiredNow(history);
   const present = await readPresentInputs(history, store);
   const sources = { history, caches: context.caches, store, present };
   await refuseUnexpected(submission, sources);
-  const { definitions, instances: all } = await parseDocuments(submission, sources);
+  const files = await parseDocuments(submission, sources);
+  const all = files.instances;
   const isDirectory = submission.directories !== undefined || submission.repair !== undefined;
   const services = new Map((await store.services()).map((each) => [each.name, each]));
   const live = isDirectory ? await withoutDecommissioned(history, all, services) : { instances: all, warnings: [] };
-  const pending = pendingRenames(live.instances, services);
+  const newer = await keepNewerPuts({ ...terms, ...sources }, submission, { ...files, live: live.instances });
+  const { definitions } = newer;
+  const pending = pendingRenames(newer.instances, services);
   const renames = orRefuse(pending);
   const stored = withNewNames(services, renames);
 
   const expanded = await inTurns(
-    mapInSteps(live.instances, (each) =>
+    mapInSteps(newer.instances, (each) =>
       submission.refresh ? refreshedTargets(each, present) : submittedTargets(each, stored.get(each.name), present),
     ),
   );
@@ -84,13 +88,13 @@ export async function readDocuments(context: CompileContext, submission: Submiss
   const records = await store.devices();
   const ids = new Map(records.map(({ name, id }) => [name, id]));
   refuseNotImported(targeted, (name) => present.isImported(ids.get(name) ?? ""));
-  const pruned = prunedInstances(submission, all, [...stored.values()]);
+  const pruned = prunedInstances(submission, [...all, ...newer.renamed], [...stored.values()]);
   const skipped = skippedInstanceErrors(submission, pruned);
   if (skipped.length > 0) throw refusal(skipped);
   const writes = await definitionWrites(store, definitions);
   await refuseInvalidRules(context, definitions, writes);
 
-  const documents = new Map(live.instances.map((each) => [each.name, each]));
+  const documents = new Map(newer.instances.map((each) => [each.name, each]));
   const instances: SubmittedInstance[] = [];
   for (const each of orRefuse(prepared)) {
     const { name, targets } = each.instance;
@@ -100,7 +104,19 @@ export async function readDocuments(context: CompileContext, submission: Submiss
   }
   const warnings = [...live.warnings, ...(pending.kind === "ok" ? pending.warnings : [])];
   const names = pruned.map(({ name }) => name);
-  return { ...sources, submission, records, definitions, writes, instances, renames, stored, pruned: names, warnings };
+  return {
+    ...sources,
+    submission,
+    records,
+    definitions,
+    writes,
+    instances,
+    renames,
+    stored,
+    pruned: names,
+    newer,
+    warnings,
+  };
 }
 
 function withNewNames(

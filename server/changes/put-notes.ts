@@ -43,8 +43,8 @@ export async function putNotes(
     adopted: instances.flatMap(({ written: { name, adopt } }) =>
       adopt && put.has(name) && !stored.has(name) ? name : [],
     ),
-    notCorrected: merged([...(await described(documents, left)), ...drift], choice),
-    undone: merged([...(await described(documents, undone)), ...choice.undone], choice),
+    notCorrected: merged([...(await described(documents, left)), ...documents.newer.notCorrected, ...drift], choice),
+    undone: merged([...(await described(documents, undone)), ...documents.newer.undone, ...choice.undone], choice),
     withoutFile: await withoutFile(documents),
     notices: noticesOf([...warnings, ...(proposal.warnings ?? [])]),
   };

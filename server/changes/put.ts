@@ -37,7 +37,7 @@ export async function compilePut(
   submission: SubmissionDocument,
   terms: PutTerms = {},
 ): Promise<CompiledSubmission> {
-  const documents = await readDocuments(context, submission);
+  const documents = await readDocuments(context, submission, terms);
   const choice = await chooseChanges(documents, terms);
   const compiled = await compileChanges(context, documents, choice, terms);
   await storeOwnDocuments(documents.store, documents.instances, documents.stored);

@@ -10,6 +10,7 @@ import { definitionTexts, withSecretTest } from "../services/hidden-literals.ts"
 import { allWithoutProfile } from "../services/hidden-parameters.ts";
 import { readFiles } from "../services/read-files.ts";
 import { MAX_FAILURE_DIAGNOSTICS } from "../../contract/failure.ts";
+import { isResource } from "../../services/inputs/stored-text.ts";
 
 export async function redactedRefusal(
   context: ServerContext,
@@ -36,9 +37,10 @@ async function submittedSecrets(context: ServerContext, { files, refresh }: Subm
   const { store } = context;
   const read = await readFiles(context.caches, files);
   const { definitions = [], instances = [] } = read.kind === "ok" ? read.value : {};
-  const refreshed = new Set(refresh);
+  // A newer put may take the place of a file's document.
+  const refreshed = new Set(refresh ?? instances.flatMap(({ name, renamedFrom }) => [name, renamedFrom?.name]));
   const stored = (await store.services())
-    .filter(({ name }) => refreshed.has(name))
+    .filter((service) => refreshed.has(service.name) && (refresh !== undefined || !isResource(service)))
     .map(({ definition, parameters }) => ({ definition, parametersJson: JSON.parse(parameters) as unknown }));
   const given = instances.filter(({ ownDefinition }) => ownDefinition === undefined);
   const textsOf = await definitionTexts(store, definitions);

@@ -12,7 +12,7 @@ import { isSubmitted } from "../../services/documents/origins.ts";
 import { revisionFacts } from "../history/revision-facts.ts";
 import { readHeader } from "../plans/plan-document.ts";
 import { committedRevision, planContents, revisionBody } from "../plans/stored-plan.ts";
-import type { DocumentSources } from "./put-documents.ts";
+import type { DocumentSources } from "./compile-context.ts";
 import { storedSubmission, submittedServices } from "./stored-submission.ts";
 
 export interface RevertedPut {
@@ -26,9 +26,9 @@ const REVERTS: readonly RevisionFacts["kind"][] = ["revert", "rollback"];
 const NEUTRAL: readonly RevisionFacts["kind"][] = ["decommission", "rekey"];
 
 /** `origin` is that of the service's file, in case the service does not exist. */
-type Finder = (name: string, origin?: string) => Promise<RevertedPut | undefined>;
+export type RevertFinder = (name: string, origin?: string) => Promise<RevertedPut | undefined>;
 
-export function revertFinder({ history, store }: DocumentSources): Finder {
+export function revertFinder({ history, store }: DocumentSources): RevertFinder {
   const facts = new Map<number, Promise<RevisionFacts>>();
   const versions = new Map<number | undefined, Promise<ReadonlyMap<string, ServiceState>>>();
   const ends = new Map<number | undefined, Promise<ReadonlyMap<string, number>>>();
@@ -104,7 +104,10 @@ async function appliedPlan(history: GraphStore, view: PlanView): Promise<Applied
   }
   const { directories, prune } = await storedSubmission(history, submission.document);
   const { notCorrected = [] } = notes ?? (await readHeader(history, view.plan.digest));
-  const listed = notCorrected.filter(({ reason }) => reason === "revert" || reason === "paused");
+  // A difference with a remedy is a newer put.
+  const listed = notCorrected.filter(
+    ({ reason, required }) => (reason === "revert" && required === undefined) || reason === "paused",
+  );
   let defined: Promise<ReadonlySet<string>> | undefined;
   // Read again when needed, because the submissions of many plans may not fit in memory.
   const names = async (): Promise<ReadonlySet<string>> =>

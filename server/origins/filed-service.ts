@@ -5,9 +5,10 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import type { ServiceState } from "../../services/desired-state.ts";
 import type { InstanceDocument } from "../../services/documents/document-types.ts";
-import { inputsOf } from "../../services/inputs/record-inputs.ts";
+import { inputsOf, writtenData } from "../../services/inputs/record-inputs.ts";
 import type { InstanceInputs } from "../../services/instance-details.ts";
 import { POOL_PREFIX } from "../../services/pools/extent.ts";
+import { type Spellings, spellingEntries } from "../../services/documents/parameter-spellings.ts";
 
 /** `ids` has the devices by name. */
 export function filedService(
@@ -17,10 +18,13 @@ export function filedService(
 ): FiledService {
   const { name, definition, parametersJson } = instance;
   const inputs = inputsOf(instance, []);
+  const data = writtenData(instance);
   return {
     name,
     directory,
     content: contentDigest(definition.name, serialize(parametersJson) ?? "", inputs),
+    wording: wordingDigest(inputs, data && Object.fromEntries(spellingEntries(data))),
+    file: instance.position.source.split("/").at(-1),
     selectors: inputs.targets.filter(isSelector),
     devices: inputs.targets.flatMap((target) => ids.get(target) ?? []),
     version: definition.version,
@@ -30,6 +34,24 @@ export function filedService(
 
 function contentDigest(definition: string, parameters: string, inputs: InstanceInputs | undefined): string {
   return digestOf(JSON.stringify([definition, parameters, inputs?.team, inputs?.onRemove]));
+}
+
+function wordingDigest({ description }: InstanceInputs, spellings: Spellings = {}): string {
+  return digestOf(serialize({ description, spellings }) ?? "");
+}
+
+/** Whether a document is unchanged, apart from its name and place. Devices that left the inventory do not count. */
+export function isSameFile(last: FiledService, next: FiledService, devices: Surroundings["devices"]): boolean {
+  const key = ({ content, selectors, devices: ids, version, pinned }: FiledService): string =>
+    JSON.stringify([content, selectors, ids.filter((id) => devices.has(id)).sort(), version, pinned]);
+  return key(last) === key(next) && (last.wording ?? next.wording) === next.wording;
+}
+
+/** Whether the service has the file's document, whichever text of its definition it was compiled with. */
+export function hasFiledDocument(service: ServiceState, file: FiledService, devices: Surroundings["devices"]): boolean {
+  const { inputs, spellings } = service.details ?? {};
+  if (inputs && file.wording !== undefined && file.wording !== wordingDigest(inputs, spellings)) return false;
+  return matchesFile(service, file, { definitions: new Map(), devices });
 }
 
 interface Surroundings {

@@ -1,7 +1,7 @@
 /** Keeps what the files of a put define, once desired state has them. */
 import { PlanState } from "../../contract/plan-state.ts";
 import type { Submission } from "../../contract/workflows.ts";
-import type { OriginFiles } from "../../graph/access/origin-files-log.ts";
+import type { FiledService, OriginFiles } from "../../graph/access/origin-files-log.ts";
 import type { AppliedCommit } from "../../graph/access/origin-log.ts";
 import { canonicalJson, digestOf } from "../../graph/canonical-json.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
@@ -38,8 +38,12 @@ export async function recordFiles(
   if (submission?.kind !== "put") return;
   const { store } = context;
   const { commit, document } = submission;
-  const { directories } = (await unlessPruned(storedSubmission(store, document))) ?? {};
-  const filed = (commit ?? directories) && (await readFiled(context, document));
+  const stored = await unlessPruned(storedSubmission(store, document));
+  const directories = stored?.directories;
+  const names = new Set(stored?.format === "tenure-submission/2" ? stored.services : []);
+  const isTracked = store.originFiles.table.services?.some(({ name }) => names.has(name)) === true;
+  if (commit === undefined && directories === undefined && !isTracked) return;
+  const filed = await readFiled(context, document);
   if (filed === undefined) return;
   const origins: OriginFiles[] = [];
   for (const { origin, commit: applied } of store.origins.table) {
@@ -68,9 +72,23 @@ export async function recordFiles(
   const put = { directories, given: filed.definitions, stored: await store.definitions() };
   await store.originFiles.record((table) => {
     const definitions = definitionsAfter(table.definitions, put);
-    const isSame = origins.length === 0 && canonicalJson(definitions) === canonicalJson(table.definitions);
-    return isSame ? undefined : { origins, definitions };
+    const services = servicesAfter(table.services ?? [], directories, filed.inPlace);
+    const isSame = canonicalJson([definitions, services]) === canonicalJson([table.definitions, table.services ?? []]);
+    return isSame && origins.length === 0 ? undefined : { origins, definitions, services };
   });
+}
+
+/** A file that is put alone counts only if it is the very file that its directory was put with. */
+function servicesAfter(
+  known: readonly FiledService[],
+  directories: readonly string[] | undefined,
+  given: readonly FiledService[],
+): readonly FiledService[] {
+  const isPut = ({ directory }: FiledService): boolean => isSubmitted({ directories }, directory);
+  const placeOf = ({ name, directory, file }: FiledService): string => JSON.stringify([name, directory, file]);
+  const files = new Map(given.map((each) => [placeOf(each), each]));
+  const others = known.filter((each) => !isPut(each)).map((each) => files.get(placeOf(each)) ?? each);
+  return [...others, ...given.filter(isPut)];
 }
 
 /** For a commit that an earlier release applied. Does nothing if its plan was pruned. */
@@ -94,10 +112,12 @@ function lastOfEachName<Row extends { readonly name: string }>(rows: readonly Ro
   return [...new Map(rows.map((row) => [row.name, row])).values()];
 }
 
-async function readFiled(
-  { store, caches }: CacheContext,
-  document: string,
-): Promise<Pick<OriginFiles, "services" | "definitions"> | undefined> {
+interface Filed extends Pick<OriginFiles, "services" | "definitions"> {
+  /** The services with the directories of their files. A single file need not be in its service's origin. */
+  readonly inPlace: readonly FiledService[];
+}
+
+export async function readFiled({ store, caches }: CacheContext, document: string): Promise<Filed | undefined> {
   // A missing key must not fail a revision whose devices are written. The origin is then reported as unknown.
   const submission = await decryptedSubmission(store, document).catch((error: unknown) => {
     if (isDefect(error)) throw error;
@@ -108,8 +128,16 @@ async function readFiled(
   const ids = new Map((await store.devices()).map(({ name, id }) => [name, id]));
   const placeOf = originFinder(submission, new Map((await store.services()).map((each) => [each.name, each])));
   const directories = new Map(submission.files.map(({ name, directory }) => [name, directory]));
+  const services: FiledService[] = [];
+  const inPlace: FiledService[] = [];
+  for (const instance of read.value.instances) {
+    const filed = filedService(instance, placeOf(instance).origin ?? "", ids);
+    services.push(filed);
+    inPlace.push({ ...filed, directory: directories.get(instance.position.source) ?? "" });
+  }
   return {
-    services: read.value.instances.map((each) => filedService(each, placeOf(each).origin ?? "", ids)),
+    services,
+    inPlace,
     definitions: read.value.definitions.map(({ name, version, json, position }) => ({
       name,
       version,

@@ -54,7 +54,7 @@ export function isSpelledAs(instance: InstanceDocument, { inputs, spellings = {}
   );
 }
 
-function writtenData({ ownDefinition, parametersSource }: InstanceDocument): PositionedValue | undefined {
+export function writtenData({ ownDefinition, parametersSource }: InstanceDocument): PositionedValue | undefined {
   return ownDefinition?.resources?.[0]?.spec ?? parametersSource;
 }
 

@@ -75,6 +75,7 @@ export function resourceYaml(service: Service, document: Fields, inventory: Inve
   const { targets, spec } = document;
   return documentYaml({
     ...document,
+    name: service.name,
     targets: Array.isArray(targets) ? presentTargets(targets.map(String), service, inventory) : targets,
     spec: restored(spec, service, false),
   });

@@ -1,11 +1,13 @@
 /** The differences that a put leaves or undoes, as sentences. */
-import type { Difference, PutNotes } from "../../documents/difference.ts";
+import type { Difference, FileRemedy, PutNotes } from "../../documents/difference.ts";
 import { revisionText } from "../../text/revision-text.ts";
 import { counted, namesText, valueText } from "../../text/value-text.ts";
 import { deviceRanges } from "../device-ranges.ts";
 import type { SharedNote } from "../notes.ts";
 import { pathWords } from "../path-words.ts";
 import type { ReviewBlock } from "../review.ts";
+import { fileEditsText } from "../../text/override-text.ts";
+import { documentLabel } from "./document-label.ts";
 
 const NOT_REPAIRED = "A paused service or device is not repaired, nor is a node that a rule only depends on.";
 
@@ -25,12 +27,43 @@ function differenceText(difference: Difference): string {
   }[reason];
 }
 
+function remedyOf({ reason, required }: Difference): FileRemedy | undefined {
+  return reason === "revert" ? (required as FileRemedy | undefined) : undefined;
+}
+
+function notCorrectedLines(difference: Difference): readonly string[] {
+  const { service, decision } = difference;
+  const remedy = remedyOf(difference);
+  if (remedy === undefined || decision === undefined) return [differenceText(difference)];
+  const { kind, file, edits } = remedy;
+  switch (kind) {
+    case "removal":
+      return [
+        `service ${service} is removed since ${revisionText(decision)}`,
+        `To make the file agree, delete its document from ${file}`,
+      ];
+    case "definition":
+      return [
+        `${documentLabel(service)} differs from its file since ${revisionText(decision)}`,
+        `To make ${file} agree, copy it from: tenure service export --out DIR. To restore the file's text, add --repair.`,
+      ];
+    case "service":
+      return [
+        differenceText(difference),
+        edits.length === 0
+          ? `To make ${file} agree, copy it from: tenure service export ${service} --out DIR`
+          : `To make the file agree, edit ${fileEditsText(file, { edits, remaining: 0 })}`,
+      ];
+  }
+}
+
 /** Empty if there is nothing to list. */
 export function notCorrectedBlocks({ notCorrected = [] }: PutNotes): readonly ReviewBlock[] {
   const listed = notCorrected.filter(({ reason }) => reason !== "unreadable");
-  const names = new Set(listed.flatMap(({ service, reason }) => (reason === "paused" ? [] : service)));
+  const repairable = listed.filter((each) => each.reason !== "paused" && remedyOf(each)?.kind !== "definition");
+  const names = new Set(repairable.map(({ service }) => service));
   const remedy = `To correct ${namesText([...names])}, add --repair SERVICE.`;
-  const notes = [...listed.map(differenceText), ...(names.size === 0 ? [] : [remedy, NOT_REPAIRED])];
+  const notes = [...listed.flatMap(notCorrectedLines), ...(names.size === 0 ? [] : [remedy, NOT_REPAIRED])];
   return notes.length === 0 ? [] : [{ title: "Not corrected", devices: [], lines: [], notes }];
 }
 
@@ -54,7 +87,11 @@ export function putWarnings({
     ...undone.map((each) => ({
       names: [],
       text: `undoes an earlier decision: ${differenceText(each)}.`,
-      ...(each.reason === "revert" && { topic: "services are put again after a revert or rollback" }),
+      ...(each.reason === "revert" && isRevert(each) && { topic: "services are put again after a revert or rollback" }),
     })),
   ];
+}
+
+function isRevert({ decision }: Difference): boolean {
+  return decision?.kind === "revert" || decision?.kind === "rollback";
 }

@@ -44,7 +44,7 @@ export function changedInputs(body: RevisionBody, then: Services, now: Services)
   ];
 }
 
-/** The merge would change these services back to their files. */
+/** The comment does not show these newer puts, which the merge would list or replace. */
 export function changedOutsideGit(origin: string, then: Services, now: Services): readonly string[] {
   const own = (all: Services): Services => new Map([...all].filter(([, each]) => isFrom(origin, each)));
   return changedServices(own(then), own(now), (a, b) => instanceDifferences(a, b).length === 0).map(

@@ -90,7 +90,10 @@ function OriginWarning({ origin, name }: { readonly origin: string | undefined; 
   const advice = `Make the same change there, or write a new file with: tenure service export ${name} --out DIR`;
   if (origin === undefined)
     return <p className="hint">If a file defines this instance, the next put of that file overwrites this edit.</p>;
-  const lines = [`It was put from ${origin}. The next put of those files overwrites this edit.`, advice];
+  const lines = [
+    `It was put from ${origin}. Merges and directory puts keep this edit until its document changes there. That, a repair, or a put of its file alone overwrites this edit.`,
+    advice,
+  ];
   return <Notice tone="warn" title="This instance comes from files" lines={lines} />;
 }
 

@@ -1,0 +1,152 @@
+/**
+ * A document that is unchanged since its directory was last applied asks for nothing. Where the store has a newer put,
+ * the stored document takes the file's place, and all later stages treat it as submitted.
+ *
+ *     last applied   file      stored    submitted
+ *     vlan 10        vlan 10   vlan 20   vlan 20, listed under "Not corrected"
+ *     vlan 10        vlan 20   vlan 20   vlan 20
+ *     vlan 10        vlan 30   vlan 20   vlan 30, with a warning
+ *     vlan 10        vlan 10   removed   nothing, listed under "Not corrected"
+ */
+import type { SubmissionDocument } from "../../../contract/documents.ts";
+import type { Difference } from "../../../plan/documents/difference.ts";
+import { breather } from "../../../runtime/in-turns.ts";
+import type { ServiceState } from "../../../services/desired-state.ts";
+import { documentEdits } from "../../../services/documents/document-edits.ts";
+import type { InstanceDocument } from "../../../services/documents/document-types.ts";
+import { type Submission, readSubmission } from "../../../services/documents/documents.ts";
+import { documentsOf } from "../../../services/instance-details.ts";
+import { POOL_PREFIX } from "../../../services/pools/extent.ts";
+import { storedInstanceText } from "../../services/lifecycle/stored-instance.ts";
+import { type DocumentSources, orRefuse } from "../compile-context.ts";
+import { revertFinder } from "../reverted-puts.ts";
+import { compareService } from "./compare-service.ts";
+import { type Comparison, type DocumentTerms, newerPut } from "./comparison.ts";
+import { namesChangedBy } from "./document-history.ts";
+import { lastFiles } from "./last-files.ts";
+import { newerDefinition } from "./newer-definitions.ts";
+
+export interface NewerPuts {
+  readonly notCorrected: Difference[];
+  readonly undone: Difference[];
+}
+
+interface KeptDocuments extends Submission, NewerPuts {
+  /** A newer put renamed these, so their files have their former names. They are not pruned. */
+  readonly renamed: ServiceState[];
+}
+
+interface ReadFiles extends Submission {
+  /** The instances without their decommissioned targets. */
+  readonly live: readonly InstanceDocument[];
+}
+
+export async function keepNewerPuts(
+  sources: DocumentSources & DocumentTerms,
+  submission: SubmissionDocument,
+  files: ReadFiles,
+): Promise<KeptDocuments> {
+  const result: KeptDocuments = { ...files, instances: files.live, notCorrected: [], undone: [], renamed: [] };
+  if (submission.directories === undefined || submission.repair === undefined) return result;
+  const comparison = await comparisonFor(sources, submission);
+  result.notCorrected.push(...(await newerDefinitions(comparison, files)));
+  const kept = new Set(result.notCorrected.map(({ service }) => service));
+  const written = new Map(files.instances.map((each) => [each.name, each]));
+  const instances: InstanceDocument[] = [];
+  const breathe = breather();
+  for (const file of files.live) {
+    await breathe();
+    const { name } = file;
+    const standing = await compareService(comparison, written.get(name) ?? file, file);
+    if (standing.kind === "file") instances.push(file);
+    else if (standing.kind === "same") instances.push(...withoutUpgrade(comparison, file, standing.service, kept));
+    else if (standing.kind === "both" || isRepaired(comparison, name)) {
+      instances.push(file);
+      result.undone.push({ service: name, reason: "revert", decision: standing.decision });
+    } else if (standing.kind === "removed") {
+      const remedy = { kind: "removal", file: file.position.source, edits: [] } as const;
+      result.notCorrected.push(newerPut(name, standing.decision, remedy));
+      result.renamed.push(...(await namesChangedBy(sources.history, standing.decision.revision)).created);
+    } else {
+      const stored = await storedDocument(comparison, file, standing.service);
+      const edits = documentEdits(file, stored, (await sources.hiddenOf?.(standing.service)) ?? ["params"]);
+      instances.push(...withoutUpgrade(comparison, stored, standing.service, kept));
+      result.notCorrected.push(
+        newerPut(name, standing.decision, { kind: "service", file: file.position.source, edits }),
+      );
+    }
+  }
+  return { ...result, instances, definitions: files.definitions.filter(({ name }) => !kept.has(name)) };
+}
+
+async function comparisonFor(
+  sources: DocumentSources & DocumentTerms,
+  submission: SubmissionDocument,
+): Promise<Comparison> {
+  const { history, store, caches, hasCommit = false } = sources;
+  const devices = await store.devices();
+  let ends: ReturnType<Comparison["serviceEnds"]> | undefined;
+  return {
+    ...sources,
+    submission,
+    last: lastFiles({ store: history, caches }, submission, hasCommit),
+    services: new Map((await store.services()).map((each) => [each.name, each])),
+    directories: new Map(submission.files.map(({ name, directory }) => [name, directory])),
+    deviceIds: new Map(devices.map(({ name, id }) => [name, id])),
+    deviceNames: new Map(devices.map(({ name, id }) => [id, name])),
+    revertOf: revertFinder(sources),
+    serviceEnds: () => (ends ??= history.serviceEnds()),
+  };
+}
+
+function isRepaired({ submission: { repair = true }, services }: Comparison, name: string): boolean {
+  return (typeof repair === "boolean" ? repair : repair.includes(name)) && services.get(name)?.paused !== true;
+}
+
+/** The repair of a service also restores the definitions that it uses. */
+async function newerDefinitions(comparison: Comparison, { definitions, live }: ReadFiles): Promise<Difference[]> {
+  if (comparison.submission.repair === true) return [];
+  const repaired = live.filter(({ name }) => isRepaired(comparison, name));
+  const used = repaired.flatMap(({ name }) => comparison.services.get(name) ?? []).flatMap(documentsOf);
+  const restored = new Set([...used, ...repaired.map(({ definition }) => definition)].map(({ name }) => name));
+  const stored = new Map((await comparison.store.definitions()).map((each) => [each.name, each]));
+  const found: Difference[] = [];
+  for (const given of definitions.filter(({ name }) => !restored.has(name))) {
+    const newer = await newerDefinition(comparison, given, stored.get(given.name));
+    if (newer !== undefined) found.push(newer);
+  }
+  return found;
+}
+
+/** With the name and place of the file, which may have been moved or may rename the service. */
+async function storedDocument(
+  { history, present }: Comparison,
+  { name, position, renamedFrom }: InstanceDocument,
+  service: ServiceState,
+): Promise<InstanceDocument> {
+  const version = service.details?.inputs?.pinned && { version: service.definition.version };
+  const text = await storedInstanceText(history, { ...service, name }, { inventory: present.inventory, ...version });
+  const [stored] = orRefuse(readSubmission([{ name: `the newer put of service ${name}`, text }])).instances;
+  if (stored === undefined) throw new RangeError(`the stored document of service ${name} defines no instance`);
+  return { ...stored, position, ...(renamedFrom && { renamedFrom }) };
+}
+
+/**
+ * The newer put of a `kept` definition may have left this service on the earlier text. No file asks to upgrade it.
+ * Only a service's own definition can be pinned by digest, so one that is behind a nested document is left out.
+ */
+function withoutUpgrade(
+  { present }: Comparison,
+  instance: InstanceDocument,
+  service: ServiceState,
+  kept: ReadonlySet<string>,
+): readonly InstanceDocument[] {
+  const behind = documentsOf(service).filter(
+    ({ name, document }) =>
+      kept.has(name) && !name.startsWith(POOL_PREFIX) && present.definitions.get(name)?.document !== document,
+  );
+  if (behind.length === 0) return [instance];
+  const isNested = behind.some(({ name }) => name !== service.definition.name);
+  if (isNested && instance.name === service.name) return [];
+  return [{ ...instance, storedDefinition: service.definition.document }];
+}

@@ -1,0 +1,28 @@
+/** An unchanged file does not replace a newer put of its definition, pool, rule or vendor document. */
+import { digestOf } from "../../../graph/canonical-json.ts";
+import { canonicalText } from "../../../graph/documents/typed-documents.ts";
+import type { Difference } from "../../../plan/documents/difference.ts";
+import type { DefinitionDocument } from "../../../services/documents/document-types.ts";
+import { revisionFacts } from "../../history/revision-facts.ts";
+import { type Comparison, isOwnPut, newerPut } from "./comparison.ts";
+
+function definitionDigest({ json }: DefinitionDocument): string {
+  return digestOf(canonicalText(json as object));
+}
+
+/** Undefined if the file's definition is to be put. */
+export async function newerDefinition(
+  comparison: Comparison,
+  given: DefinitionDocument,
+  stored: { readonly document: string; readonly revision: number } | undefined,
+): Promise<Difference | undefined> {
+  const { history, last } = comparison;
+  const filed = last.definitions.get(given.name);
+  if (stored === undefined || filed === undefined || filed.document === stored.document) return undefined;
+  if (filed.document !== definitionDigest(given)) return undefined;
+  const decision = await revisionFacts(history, stored.revision);
+  // After a revert, the file's definition is stored again and the reverted services are left out.
+  if (decision.kind === "revert" || decision.kind === "rollback") return undefined;
+  if (await isOwnPut(comparison, decision, filed.directory)) return undefined;
+  return newerPut(given.name, decision, { kind: "definition", file: given.position.source, edits: [] });
+}

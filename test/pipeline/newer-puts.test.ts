@@ -1,0 +1,172 @@
+/** An unchanged document of a directory does not replace a newer put. */
+import { rm } from "node:fs/promises";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { SMALL_MODULES } from "../../bench/plan/small-modules.ts";
+import { DirectoryLab, ruled } from "../support/directory-lab.ts";
+import { type Site, mtuOn, startSite } from "../support/pipeline-site.ts";
+
+let site: Site;
+beforeAll(async () => {
+  site = await startSite();
+});
+afterAll(() => site.stop());
+
+const MTU = "/interfaces/interface[name=eth0]/mtu";
+
+/** A directory with one service on one device, both called `name`. */
+async function directory(name: string, ...options: string[]) {
+  const [device] = await site.imported([name]);
+  const lab = new DirectoryLab(site, name);
+  const elsewhere = new DirectoryLab(site, `${name}-elsewhere`);
+  const definition = (value = "${params.mtu}") => ({
+    kind: "definition",
+    name,
+    version: "1",
+    parameters: { type: "object", properties: { mtu: { type: "integer" }, key: { type: "string", writeOnly: true } } },
+    rules: [{ path: MTU, value }],
+  });
+  const service = (mtu: number, more = {}) => ({
+    kind: "service",
+    name,
+    definition: name,
+    targets: [name],
+    parameters: { mtu },
+    ...more,
+  });
+  await lab.write("definition.yaml", definition());
+  await lab.write("port.yaml", service(2000));
+  await (options.length === 0 ? lab.put() : lab.tenure(0, "service", "put", lab.path, ...options));
+  async function putAlone(...documents: object[]) {
+    await elsewhere.write("fix.yaml", ...documents);
+    return lab.apply("service", "put", `${elsewhere.path}/fix.yaml`, "--comment", "Ticket 12");
+  }
+  return { lab, definition, service, putAlone, mtu: () => mtuOn(device) };
+}
+
+test("it survives other changes, a move, a rename and a new definition, until the file agrees", async () => {
+  const { lab, definition, service, putAlone, mtu } = await directory("a");
+  await putAlone(service(3000));
+  const listed =
+    /Not corrected\n.*differs from its file since revision \d+ \(service put\) by anna: "Ticket 12"\n.*port.yaml: set parameters.mtu: 3000\n/u;
+  await lab.write("other.yaml", ...ruled("a-other", ["a"], [{ path: "/system/contact", value: "x" }]));
+  expect(await lab.put()).toMatchObject({ operations: 1, text: expect.stringMatching(listed) });
+
+  await lab.delete("port.yaml");
+  await lab.write("sub/port.yaml", service(2000, { name: "a-new", renamedFrom: "a" }));
+  expect((await lab.put()).operations).toBe(0);
+  await lab.write("definition.yaml", definition("${params.mtu + 1}"));
+  await lab.put();
+  expect(mtu()).toBe("3001");
+  expect(await lab.put()).toMatchObject({ state: "applied", text: expect.stringMatching(listed) });
+
+  await lab.write("sub/port.yaml", service(3000, { name: "a-new" }));
+  expect((await lab.put()).header.notCorrected).toBeUndefined();
+  await lab.write("sub/port.yaml", service(2000, { name: "a-new" }));
+  await lab.put();
+  expect(mtu()).toBe("2001");
+});
+
+test("a repair or a changed file replaces it with a warning", async () => {
+  const { lab, service, putAlone, mtu } = await directory("b");
+  await putAlone(service(3000));
+  expect((await lab.put("--repair", "b")).text).toMatch(/undoes an earlier decision.*Ticket 12/su);
+  expect(mtu()).toBe("2000");
+  await putAlone(service(3000));
+  await lab.write("port.yaml", service(4000));
+  expect((await lab.put()).text).toMatch(/undoes an earlier decision.*Ticket 12/su);
+  expect(mtu()).toBe("4000");
+});
+
+test("a request that does not say what to repair replaces it", async () => {
+  const { lab, service, putAlone, mtu } = await directory("c");
+  await putAlone(service(3000));
+  const files = [{ name: "port.yaml", directory: lab.path, text: JSON.stringify(service(2000)) }];
+  await site.apply(
+    await site.planOf(await site.api.post("/services", { mode: "plan", files, directories: [lab.path] })),
+  );
+  expect(mtu()).toBe("2000");
+});
+
+test("its selector takes new devices, and the edit shows no secret", async () => {
+  const { lab, service, putAlone } = await directory("d");
+  await lab.tenure(0, "device", "set", "d", "--label", "role=d");
+  await putAlone(service(3000, { targets: ["role=d"], parameters: { mtu: 3000, key: "s3cret" } }));
+  const [added] = await site.imported(["d2"]);
+  await lab.tenure(0, "device", "set", "d2", "--label", "role=d");
+  const { text } = await lab.put();
+  expect(mtuOn(added)).toBe("3000");
+  expect(text).toContain('set parameters.key: "(redacted)"; set parameters.mtu: 3000; set targets: ["role=d"]');
+});
+
+test("a newer definition stays, and upgrades no service", async () => {
+  const { lab, definition, putAlone, mtu } = await directory("e");
+  await putAlone(definition("${params.mtu + 1}"));
+  expect(await lab.put()).toMatchObject({ state: "applied", text: expect.stringContaining("definition e differs") });
+  await lab.apply("service", "refresh", "e");
+  await lab.put();
+  expect(mtu()).toBe("2001");
+  await lab.put("--repair", "e");
+  expect(mtu()).toBe("2000");
+});
+
+test("a newer rename or removal stays", async () => {
+  const { lab, service, mtu } = await directory("f");
+  await site.apply(await site.put(JSON.stringify(service(2000, { name: "f-new", renamedFrom: "f" }))));
+  expect((await lab.put()).state).toBe("applied");
+  await lab.apply("service", "remove", "f-new");
+  expect(await lab.put()).toMatchObject({ state: "applied", text: expect.stringContaining("service f is removed") });
+  await lab.put("--repair", "f");
+  expect(mtu()).toBe("2000");
+});
+
+test("it stays when a still newer put is reverted", async () => {
+  const { lab, service, putAlone, mtu } = await directory("g");
+  await putAlone(service(3000));
+  await lab.apply("plan", "revert", (await putAlone(service(4000))).plan);
+  await lab.put();
+  await lab.put();
+  expect(mtu()).toBe("3000");
+});
+
+test("a file that was put alone and then changed back has changed", async () => {
+  const { lab, service, mtu } = await directory("h");
+  await lab.write("port.yaml", service(3000));
+  await lab.apply("service", "put", `${lab.path}/port.yaml`);
+  await lab.write("port.yaml", service(2000));
+  await lab.put();
+  expect(mtu()).toBe("2000");
+});
+
+test("a resource keeps its newer spec through a rename", async () => {
+  const { lab, putAlone } = await directory("i");
+  await site.imported(["i2"], {
+    modules: SMALL_MODULES,
+    initialConfigXml:
+      '<interfaces xmlns="urn:test:openconfig-interfaces"><interface><name>eth0</name><config><name>eth0</name></config></interface></interfaces>',
+  });
+  const uplink = (mtu: number) => ({ kind: "Interface", name: "i-eth0", targets: ["i2"], spec: { name: "eth0", mtu } });
+  await lab.write("uplink.yaml", uplink(2000));
+  await lab.put();
+  await putAlone(uplink(3000));
+  await lab.write("uplink.yaml", { ...uplink(2000), name: "i-uplink", renamedFrom: "i-eth0" });
+  expect(await lab.put()).toMatchObject({
+    operations: 0,
+    text: expect.stringContaining(".yaml: set spec.mtu: 3000\n"),
+  });
+  expect((await lab.put()).state).toBe("applied");
+});
+
+test.each([
+  ["planned", []],
+  ["recorded", ["--record"]],
+])("it is found in the history if an earlier release %s the directory", async (name, options) => {
+  const { lab, service, putAlone, mtu } = await directory(name, ...options);
+  await putAlone(service(3000));
+  await site.worker().shutDown();
+  await rm(join(site.folder, "access", "origin-files.jsonl"));
+  await site.restart();
+  await lab.put();
+  await lab.put();
+  expect(mtu()).toBe("3000");
+});
