@@ -43,4 +43,4 @@ export interface ApplyReport {
 }
 
 /** Carries an ApplyReport from a transaction or rollout to its plan. */
-export const APPLY_REPORT_SIGNAL = "applyReport";
+export const APPLY_REPORT_SIGNAL = "progressReport";

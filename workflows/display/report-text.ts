@@ -3,15 +3,18 @@ import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { ApplyReport, PlanCaption, ShownDevice } from "../../contract/workflows/apply-report.ts";
 import { countsText } from "../../plan/rollout/rollout-text.ts";
 import { plain, shortText } from "./ui-text.ts";
+import { compareNames } from "../../plan/review/device-ranges.ts";
 
 const SHOWN_DEVICES = 30;
 const URGENCY = { retrying: 0, failed: 1, active: 2, applied: 3 } as const;
 
 /** Devices with a failed attempt come first: an abort also fails the devices that did not cause it. */
+function byUrgency(a: ShownDevice, b: ShownDevice): number {
+  return Number(!a.failure) - Number(!b.failure) || URGENCY[a.standing] - URGENCY[b.standing];
+}
+
 export function mostUrgent(devices: readonly ShownDevice[]): readonly ShownDevice[] {
-  const byFailure = (a: ShownDevice, b: ShownDevice): number => Number(!a.failure) - Number(!b.failure);
-  const byStanding = (a: ShownDevice, b: ShownDevice): number => URGENCY[a.standing] - URGENCY[b.standing];
-  return [...devices].sort((a, b) => byFailure(a, b) || byStanding(a, b)).slice(0, SHOWN_DEVICES);
+  return [...devices].sort(byUrgency).slice(0, SHOWN_DEVICES);
 }
 
 export function finishedDevice(name: string, outcome: DeviceOutcome, failure: ShownDevice["failure"]): ShownDevice {
@@ -41,11 +44,15 @@ export function heading(subject: string, caption: PlanCaption | undefined): stri
 }
 
 export function reportParagraphs({ counts, retrying, step, waitingFor, reason, devices }: ApplyReport): string[] {
-  const paragraphs = [`Progress: ${countsText(counts)}${retrying > 0 ? `, **${retrying} being retried**` : ""}`];
+  let progress = countsText(counts);
+  if (devices.some(({ standing, failure }) => standing === "failed" && failure === undefined))
+    progress += " or aborted";
+  if (retrying > 0) progress += `, **${retrying} being retried**`;
+  const paragraphs = [`Progress: ${progress}`];
   if (step !== undefined) paragraphs.push(`Step: ${plain(step)}`);
   if (waitingFor !== undefined) paragraphs.push(`Waits for ${plain(waitingFor)}`);
   if (reason !== undefined) paragraphs.push(`Reason: ${plain(reason)}`);
-  const lines = devices.map(deviceLine);
+  const lines = [...devices].sort((a, b) => byUrgency(a, b) || compareNames(a.name, b.name)).map(deviceLine);
   if (lines.length === SHOWN_DEVICES && counts.devices > SHOWN_DEVICES)
     lines.push(`- and ${counts.devices - SHOWN_DEVICES} more`);
   return [...paragraphs, lines.join("\n")];

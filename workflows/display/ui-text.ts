@@ -3,6 +3,8 @@ import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { markdownText } from "../../plan/review/markdown.ts";
 
 const TEXT_CHARACTERS = 400;
+/** The timeline clips the start of a long label, which has the device and the attempt. */
+const REASON_CHARACTERS = 60;
 /** Temporal's documented limit for a summary. */
 const SUMMARY_BYTES = 200;
 
@@ -26,5 +28,5 @@ export function named(text: string): { readonly summary: string } {
 
 /** `prepare r1, attempt 3: lock denied`. The reason is the error of the attempt before. */
 export function attemptText(action: string, attempt: number, reason: string): string {
-  return `${action}, attempt ${attempt}: ${reason}`;
+  return `${action}, attempt ${attempt}: ${shortText(reason, REASON_CHARACTERS)}`;
 }
