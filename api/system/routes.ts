@@ -18,6 +18,7 @@ import type { OriginService } from "../../server/origins/origin-service.ts";
 import { addOriginMetrics } from "../../server/origins/origin-metrics.ts";
 import { cliInstaller } from "../../server/system/cli-installer.ts";
 import type { CacheKind } from "../../server/caches.ts";
+import { unmatchedRuleAlerts } from "../../server/policies/unmatched-rules.ts";
 
 const INSTALLER: CacheKind<Buffer> = { name: "cli-installer", bytes: (script) => script.length };
 
@@ -39,6 +40,7 @@ export function addSystemRoutes(
   const monitor = options.monitor ?? emptyMonitor();
   monitor.alerts.add(() => lossAlerts(context.store));
   monitor.alerts.add(() => temporalAlerts(context));
+  monitor.alerts.add(async () => unmatchedRuleAlerts(context.approvalPolicy, await context.store.devices()));
   addStoreMetrics(monitor.metrics, context);
   addOriginMetrics(monitor.metrics, context.store, origins);
   addUpkeepMetrics(monitor.metrics, upkeep);

@@ -2,7 +2,8 @@
 import { z } from "zod";
 import { type Diagnostic, type Result, ok } from "../diagnostic.ts";
 import { type PolicyDiagnosticCode, type PositionOf, readFields } from "../document-fields.ts";
-import type { ValidationPolicy } from "./policy.ts";
+import type { ValidationPolicy, FindingSelector, PolicyRule } from "./policy.ts";
+import { VALIDATION_RULES } from "./finding.ts";
 
 const texts = (description: string, text: z.ZodString = z.string().min(1)): z.ZodOptional<z.ZodArray<z.ZodString>> =>
   z.array(text).min(1).optional().describe(description);
@@ -28,6 +29,71 @@ export const exemptionSchema = z
   )
   .transform(given);
 
+/** The codes with which the readers in `codec/` report data. */
+const READER_CODES = [
+  "unknown-node",
+  "unqualified-node",
+  "missing-key",
+  "duplicate-node",
+  "unexpected-text",
+  "unexpected-element",
+  "edit-attribute",
+  "attribute-ignored",
+  "deactivated-node",
+  "no-data",
+  "wrong-json-type",
+  "opaque-content",
+  "sealed-value",
+  "device-deviation",
+  "more-findings",
+  "value-syntax",
+  "value-range",
+  "value-length",
+  "value-pattern",
+  "value-character",
+  "value-enum",
+  "value-bits",
+  "value-identity",
+  "value-instance",
+  "value-union",
+  "value-type",
+  "pattern-not-readable",
+];
+
+const NAME = String.raw`[A-Za-z_][\w.-]*`;
+const KEYS = String.raw`(?:\[(?:\d+|(?:${NAME}|\.)=(?:(?:'[^']*')+|"[^"']*'[^"]*"))\])*`;
+
+/** The form that a text needs to match any finding, and an example of it. */
+const USABLE = [
+  ["modules", /^[\w.*-]+$/u, "one module name without a revision, such as openconfig-*"],
+  ["schemaPaths", new RegExp(`^(?:/(?:${NAME}:)?${NAME})+$`, "u"), "/module:name/name, without keys or wildcards"],
+  [
+    "paths",
+    new RegExp(`^/(?:${NAME}:${NAME}${KEYS}(?:/(?:${NAME}:)?${NAME}${KEYS})*)?$`, "u"),
+    "/module:name/list[key='value']",
+  ],
+] as const;
+
+type GivenRule = { readonly [Field in keyof PolicyRule]: PolicyRule[Field] | undefined };
+
+/** A rule for errors that matches nothing would let every change pass. A mistake in another rule only refuses more. */
+function refuseUnusable(rule: GivenRule, context: z.RefinementCtx): void {
+  if (rule.severity !== "error") return;
+  const refuse = (field: keyof FindingSelector, isUsable: (text: string) => boolean, expected: string): void => {
+    for (const [index, text] of (rule[field] ?? []).entries()) {
+      if (isUsable(text)) continue;
+      context.addIssue({
+        code: "custom",
+        path: [field, index],
+        message: `${text} matches no finding; expected ${expected}`,
+      });
+    }
+  };
+  const codes = Object.keys(VALIDATION_RULES);
+  refuse("codes", (code) => codes.includes(code) || READER_CODES.includes(code), `a code such as ${codes.join(", ")}`);
+  for (const [field, form, expected] of USABLE) refuse(field, (text) => form.test(text), expected);
+}
+
 const policySchema = z
   .strictObject({
     kind: z.literal("validation-policy"),
@@ -37,10 +103,12 @@ const policySchema = z
     description: z.string().optional(),
     rules: z
       .array(
-        z.strictObject({
-          ...selector,
-          severity: z.enum(["error", "warning", "ignore"]).describe("The severity of matching findings."),
-        }),
+        z
+          .strictObject({
+            ...selector,
+            severity: z.enum(["error", "warning", "ignore"]).describe("The severity of matching findings."),
+          })
+          .superRefine(refuseUnusable),
       )
       .default([])
       .describe(

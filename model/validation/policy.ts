@@ -6,7 +6,7 @@
  * constraint warns, unless a policy says otherwise, and a site can silence one without silencing the rest.
  */
 import { type Diagnostic, type DiagnosticSeverity, formatPlace } from "../diagnostic.ts";
-import { isAtOrBelow } from "../path.ts";
+import { isAtOrBelow, isInSubtree } from "../path.ts";
 import { matchesWildcard } from "../wildcard.ts";
 import type { ValidationFinding } from "./finding.ts";
 
@@ -70,7 +70,11 @@ export function applyValidationPolicy<F extends JudgedFinding>(
   policy: ValidationPolicy,
   findings: readonly F[],
 ): PolicyJudgement<F> {
-  const rules = policy.rules.map((rule) => ({ rule, takes: matcher(rule) }));
+  // In a rule for errors, a list without keys covers its entries. Nothing that lets a finding pass is widened.
+  const rules = policy.rules.map((rule) => ({
+    rule,
+    takes: matcher(rule, rule.severity === "error" ? isInSubtree : isAtOrBelow),
+  }));
   const exemptions = policy.exemptions.map((exemption) => ({ exemption, takes: matcher(exemption) }));
   const kept: F[] = [];
   const exempted: { readonly finding: F; readonly reason: string }[] = [];
@@ -90,18 +94,21 @@ export function applyValidationPolicy<F extends JudgedFinding>(
   return { findings: kept, exempted, ignored, unused: policy.exemptions.filter((each) => !used.has(each)) };
 }
 
-function matcher({ codes, modules, schemaPaths, paths }: FindingSelector): (finding: JudgedFinding) => boolean {
+function matcher(
+  { codes, modules, schemaPaths, paths }: FindingSelector,
+  isIn = isAtOrBelow,
+): (finding: JudgedFinding) => boolean {
   const schemas = schemaPaths?.map(qualifiedSchemaPath);
   return (finding) =>
     (codes === undefined || codes.includes(finding.code)) &&
     (modules === undefined ||
       modules.some((each) => finding.module !== undefined && matchesWildcard(each, finding.module))) &&
     (schemas === undefined || isBelowAny(finding.schemaPath, schemas)) &&
-    (paths === undefined || isBelowAny(pathOf(finding), paths));
+    (paths === undefined || isBelowAny(pathOf(finding), paths, isIn));
 }
 
-function isBelowAny(path: string | undefined, ancestors: readonly string[]): boolean {
-  return path !== undefined && ancestors.some((each) => isAtOrBelow(path, each));
+function isBelowAny(path: string | undefined, ancestors: readonly string[], isIn = isAtOrBelow): boolean {
+  return path !== undefined && ancestors.some((each) => isIn(path, each));
 }
 
 function pathOf(finding: JudgedFinding): string | undefined {

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { readPolicy } from "../../codec/yaml/read-policy.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
-import { isSelector, parseSelector } from "../../model/device-selector.ts";
+import { parseSelector } from "../../model/device-selector.ts";
 import { type PolicyDiagnosticCode, type PositionOf, fieldProblem, readFields } from "../../model/document-fields.ts";
 import { type ApprovalPolicy, type ApprovalRule, groupsOf, strictest } from "./approval-policy.ts";
 import { stillNeeded } from "./approvals.ts";
@@ -22,7 +22,7 @@ const nameOrSelector = z
   .min(1)
   .superRefine((text, context) => {
     // A rule for a name that no device can have would never apply.
-    if (!isSelector(text) && !/[\s,]/u.test(text)) return;
+    if (/^[A-Za-z0-9][\w.-]*$/u.test(text)) return;
     const terms = parseSelector(text);
     if (terms.kind === "ok") return;
     for (const { message, expected = "" } of terms.diagnostics)

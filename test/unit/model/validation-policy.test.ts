@@ -147,9 +147,27 @@ exemptions:
     ["rules: 7"],
     ["rules: [{ severity: error, schemaPaths: [c] }]"],
     ["rules: [{ codes: [], severity: error }]"],
+    ["rules: [{ codes: [must-flase], severity: error }]"],
+    ["rules: [{ modules: [a@2020-01-01], severity: error }]"],
+    ["rules: [{ schemaPaths: ['/a:c/list[name=x]'], severity: error }]"],
+    ["rules: [{ schemaPaths: [/a:c/*], severity: error }]"],
+    ["rules: [{ paths: [/c/list], severity: error }]"],
+    ["rules: [{ paths: [/a:c/], severity: error }]"],
+    ["rules: [{ paths: ['/a:c/list[name=x]'], severity: error }]"],
+    [`rules: [{ paths: ['/a:c/list[name="x"]'], severity: error }]`],
   ])("refuses %s", (line) => {
     expect(read(`kind: validation-policy\nname: lab\n${line}\n`).kind).toBe("error");
   });
+
+  it.each(["/", "/a:c/list", "/a:c/list[name='x/1']", "/a:c/list[name='x/1']/b:leaf"])(
+    "a rule for errors at %s covers a leaf of the entry",
+    (path) => {
+      const document = { kind: "validation-policy", name: "lab", rules: [{ paths: [path], severity: "error" }] };
+      const found = { code: "must-false", severity: "warning", path: "/a:c/list[name='x/1']/b:leaf", places: [] };
+      const { findings } = applyValidationPolicy(valueOf(parseValidationPolicy(document)), [found]);
+      expect(findings).toMatchObject([{ severity: "error" }]);
+    },
+  );
 
   it("refuses what is no object", () => {
     expect(parseValidationPolicy(null).kind).toBe("error");
