@@ -4,7 +4,7 @@
  */
 import { asyncLocalStorage } from "@temporalio/activity";
 import { ApplicationFailure } from "@temporalio/common";
-import { type FailureDetails, FailureType, MAX_FAILURE_DIAGNOSTICS } from "../contract/failure.ts";
+import { type FailureDetails, FailureType, MAX_FAILURE_DIAGNOSTICS, type FailureAdvice } from "../contract/failure.ts";
 import { type StoreError, isStoreError } from "../graph/store-error.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError, messageWithAdvice } from "../providers/error.ts";
@@ -106,6 +106,7 @@ function make(
   const details: FailureDetails = {
     diagnostics: diagnostics.slice(0, MAX_FAILURE_DIAGNOSTICS),
     omitted: Math.max(0, diagnostics.length - MAX_FAILURE_DIAGNOSTICS),
+    ...adviceOf(cause),
   };
   return ApplicationFailure.create({
     message: message.slice(0, 4000),
@@ -114,6 +115,12 @@ function make(
     details: [details],
     ...(cause instanceof Error ? { cause } : {}),
   });
+}
+
+/** A device can be unreachable for many causes, so the provider's remedy fits better than the one for the failure type. */
+function adviceOf(error: unknown): FailureAdvice {
+  if (error instanceof RefusedError) return error.advice;
+  return isProviderError(error) && error.code === ProviderErrorCode.Unreachable ? { remedy: error.remedy } : {};
 }
 
 /** Wraps every activity of an interface so that nothing but ApplicationFailure leaves it. */

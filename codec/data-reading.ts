@@ -190,6 +190,7 @@ export class TreeAssembler {
       );
     } else if (kind === "unknown") {
       const problem = { code: "attribute-ignored", message: `annotation ${name} is ignored`, place } as const;
+      if (/\b(?:operation|insert|tags|delete|replace|rename)$/u.test(name)) this.#log.ignoredEdit(problem);
       if (this.#options.scope !== undefined) this.#log.warn(problem.code, problem);
       else if (!this.#warnedAnnotations.has(name)) this.#findings.warn({ ...problem, source: this.#locate(mark) });
       this.#warnedAnnotations.add(name);

@@ -17,6 +17,8 @@ export interface ReadScope {
 export interface ReadTree extends DataTree {
   readonly unmanaged?: readonly UnmanagedNode[];
   readonly readWarnings?: readonly ReadWarning[];
+  /** The path of the first node with an ignored annotation that asks for an edit, such as `operation`. */
+  readonly ignoredEdit?: string;
 }
 
 type Located = Pick<Problem, "place" | "below" | "message">;
@@ -26,6 +28,7 @@ const MAX_WARNINGS = 100;
 /** Paths are formatted at the end, because the keys of an entry may come last. */
 export class ScopeLog {
   count = 0;
+  #ignoredEdit: Located | undefined;
   readonly #unmanaged: (Located & { readonly reason: UnmanagedReason })[] = [];
   readonly #warnings = new Map<string, Located & { readonly code: string; count: number }>();
 
@@ -43,12 +46,17 @@ export class ScopeLog {
     else known.count += 1;
   }
 
+  ignoredEdit(node: Located): void {
+    this.#ignoredEdit ??= node;
+  }
+
   /** Removes the unmanaged nodes from the tree and lists the outermost ones, sorted by path. */
   finish(tree: DataTree): ReadTree {
     const all = this.#unmanaged.map((each) => ({ ...located(each), reason: each.reason }));
     const index = new UnmanagedIndex(all);
     return {
       ...index.prune(tree),
+      ...(this.#ignoredEdit && { ignoredEdit: located(this.#ignoredEdit).path }),
       unmanaged: all.filter((node) => index.covering(node.path) === node).sort((a, b) => compareText(a.path, b.path)),
       readWarnings: [...this.#warnings.values()].map((each) => ({
         ...located(each),

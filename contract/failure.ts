@@ -3,6 +3,7 @@
  * `activities/to-application-failure.ts` and workflows create such failures; everybody else matches on these words.
  */
 import type { Diagnostic } from "../model/diagnostic.ts";
+import type { Reason } from "../plan/review/reason.ts";
 
 export const FailureType = {
   /** The submission or request is wrong: diagnostics say where. */
@@ -28,8 +29,14 @@ export const FailureType = {
 } as const;
 export type FailureType = (typeof FailureType)[keyof typeof FailureType];
 
+/** What a failure's message says, as data. Absent in the failures of earlier versions. */
+export interface FailureAdvice {
+  readonly remedy?: string | undefined;
+  readonly reasons?: readonly Reason[] | undefined;
+}
+
 /** `details[0]` of every ApplicationFailure of ours. At most `MAX_FAILURE_DIAGNOSTICS` entries; `omitted` counts the rest. */
-export interface FailureDetails {
+export interface FailureDetails extends FailureAdvice {
   readonly diagnostics: readonly Diagnostic[];
   readonly omitted: number;
 }

@@ -64,6 +64,8 @@ export interface PlanProgress {
   readonly digest: string | undefined;
   /** What is being waited for, in one line. */
   readonly waitingFor: string | undefined;
+  /** `waitingFor` only counts the plan's own transactions. */
+  readonly waitsOnlyForItself?: boolean;
   /** Ids of the transactions that are running. */
   readonly transactions?: readonly string[];
   /** Id of the running rollout workflow, whose own query has the devices in progress. */

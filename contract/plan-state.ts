@@ -1,6 +1,7 @@
 /** States of a plan and outcomes of a device: the same words in CLI, API, journal and Temporal. */
 import type { PathDifference } from "../plan/apply/differences.ts";
 import type { TestReport } from "../plan/device-test/report.ts";
+import type { ReasonFacts } from "../plan/review/reason.ts";
 
 export const PlanState = {
   planning: "planning",
@@ -47,6 +48,8 @@ export interface DeviceOutcome {
   readonly kind: DeviceOutcomeKind;
   /** One line for people: why, or what differs. */
   readonly message: string | undefined;
+  /** Why the change was not applied. Absent in the outcomes of earlier versions. */
+  readonly reason?: ReasonFacts | undefined;
   /** Digest of the observation that shows it, where there is one. */
   readonly observation: string | undefined;
   /** Paths whose value on the device differs from the planned one, cut to a page. */

@@ -5,6 +5,7 @@ import type { CommitClass } from "../plan/device/profile/write-rules.ts";
 import type { DeviceReference } from "./device-reference.ts";
 import type { DeviceOutcome } from "./plan-state.ts";
 import type { ApplyTransactionInput, TransactionDevice } from "./workflows/transaction.ts";
+import type { ReasonFacts } from "../plan/review/reason.ts";
 
 /** `sent` is journalled before the commit leaves. `confirmed`: the change is in effect and no timer runs. */
 export const WRITE_STATES = ["intended", "sent", "verified", "confirmed", "undone"] as const;
@@ -51,6 +52,8 @@ export interface DeviceFacts {
   readonly warnings?: readonly string[];
   /** Why the device failed before the decision. Empty: a later attempt succeeded. */
   readonly failure?: string;
+  /** Counts only while `failure` is not empty. */
+  readonly failureReason?: ReasonFacts;
   /** The device rejected the content of the change. */
   readonly rejected?: boolean;
   /** Why the latest attempt to resolve the device failed, and how many have. */
@@ -162,6 +165,8 @@ export interface FenceQuestion extends Claim {
 export interface FenceRefusal {
   readonly code: "superseded" | "decided" | "lock-lost" | "unapproved" | "expired" | "paused";
   readonly message: string;
+  /** With `paused`: the first reason of the guards. */
+  readonly reason?: ReasonFacts;
 }
 
 export type JobAnswer = { readonly job: DeviceJob } | { readonly refusal: FenceRefusal };

@@ -97,11 +97,7 @@ function statusOfFastify(error: unknown): number | undefined {
   return typeof statusCode === "number" && statusCode >= 400 && statusCode < 500 ? statusCode : undefined;
 }
 
-/** The command that a message ends with is more specific than the advice for its code. */
-const COMMAND = /\. Run: (tenure (?:import|device set) [\w. -]+)$/u;
-
-const ADVICE = / \(([^()]+)\)$/u;
-
+/** For a failure without a remedy of its own. */
 const REMEDIES: Readonly<Record<string, string>> = {
   [FailureType.notImported]: "import it first: tenure import NAME",
   [FailureType.stale]: "create a new plan, or run: tenure plan refresh PLAN",
@@ -116,23 +112,16 @@ export function failureBody(failure: {
   readonly details: FailureDetails;
 }): ApiErrorBody {
   const { code, message, details } = failure;
-  const remedy =
-    code === FailureType.hostKey
-      ? hostKeyRemedy(details)
-      : (COMMAND.exec(message)?.[1] ?? ownAdvice(code, message) ?? REMEDIES[code]);
+  const remedy = code === FailureType.hostKey ? hostKeyRemedy(details) : (details.remedy ?? REMEDIES[code]);
   return {
     code,
     message,
     ...(details.diagnostics.length === 0 ? {} : { diagnostics: details.diagnostics }),
+    ...(details.reasons && { reasons: details.reasons }),
     ...terminalConditions(details.diagnostics),
     ...(details.omitted === 0 ? {} : { omitted: details.omitted }),
     ...(remedy === undefined ? {} : { remedy }),
   };
-}
-
-/** A provider's error ends with its advice in parentheses, which fits the cause better than the advice for its code. */
-function ownAdvice(code: string, message: string): string | undefined {
-  return code === FailureType.unreachable ? ADVICE.exec(message)?.[1] : undefined;
 }
 
 function hostKeyRemedy({ diagnostics }: FailureDetails): string | undefined {

@@ -15,7 +15,7 @@ import type { CompileContext } from "./changes/compile-context.ts";
 import { type GivenProfiles, knowledgeDocument } from "../graph/documents/device-knowledge.ts";
 import { profileOf } from "./devices/behaviour/profile-of.ts";
 import { SchemaCache } from "../graph/documents/typed-documents.ts";
-import { RefusedError } from "./refused-error.ts";
+import { RefusedError, refusedUntil } from "./refused-error.ts";
 import type { AccessControl } from "./identity/access-control.ts";
 import { CurrentGoals } from "./devices/current-goals.ts";
 import { GoalCache } from "./devices/goal-cache.ts";
@@ -93,7 +93,7 @@ export function serverContext({ registry, profiles = {}, approval, ...shared }: 
     async imported({ id, name }) {
       const desired = await store.desiredDevice(id);
       if (desired !== undefined) return desired;
-      throw new RefusedError(`${name} was never imported. Run: tenure import ${name}`, [], FailureType.notImported);
+      throw refusedUntil(`tenure import ${name}`, `${name} was never imported`, FailureType.notImported);
     },
     desiredGoal: (desired) => goals.goal(desired),
   };

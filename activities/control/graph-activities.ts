@@ -49,7 +49,7 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
     /** The workflow polls through Temporal's retries. */
     async requireUnpaused(planned) {
       const [reason] = await pausedReasons(context.store, [planned]);
-      if (reason !== undefined) throw ApplicationFailure.retryable(reason, FailureType.failedPrecondition);
+      if (reason !== undefined) throw ApplicationFailure.retryable(reason.message, FailureType.failedPrecondition);
     },
   };
   return translated<GraphActivities>({

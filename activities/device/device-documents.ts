@@ -21,7 +21,7 @@ import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 import { type DeviceKnowledge, readKnowledge } from "../../graph/documents/device-knowledge.ts";
 import { SchemaCache, canonicalText, must } from "../../graph/documents/typed-documents.ts";
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
-import { RefusedError } from "../../server/refused-error.ts";
+import { refusedUntil } from "../../server/refused-error.ts";
 import { type SectionBase, loadSectionBase } from "../../server/transactions/section-base.ts";
 import { type LastRead, LastReads, type StoredRead } from "./last-reads.ts";
 import { requireSafetySettings } from "./safety-settings.ts";
@@ -219,9 +219,9 @@ function withSecrets(profile: DeviceProfile, paths: readonly string[]): DevicePr
 
 function contacted(device: DeviceReference, digest: string | undefined): string {
   if (digest !== undefined) return digest;
-  throw new RefusedError(
-    `${device.name} has no YANG modules yet. Run: tenure device set ${device.name}`,
-    [],
+  throw refusedUntil(
+    `tenure device set ${device.name}`,
+    `${device.name} has no YANG modules yet`,
     FailureType.notImported,
   );
 }
@@ -233,9 +233,9 @@ export function announcementDigest(connection: DeviceConnection): string {
 /** A device that announces something else than when its modules were fetched is not read with the old ones. */
 export function refuseOtherModules(device: DeviceReference, connection: DeviceConnection): void {
   if (device.announcement === undefined || device.announcement === announcementDigest(connection)) return;
-  throw new RefusedError(
-    `the modules or capabilities that ${device.name} advertises have changed. Run: tenure device set ${device.name}`,
-    [],
+  throw refusedUntil(
+    `tenure device set ${device.name}`,
+    `the modules or capabilities that ${device.name} advertises have changed`,
     FailureType.stale,
   );
 }

@@ -71,7 +71,7 @@ export function reportError(error: unknown, terminal: Terminal, form: OutputForm
     const isSaidBelow = body.diagnostics?.[0]?.message === body.message;
     const lines = isSaidBelow ? [`error: ${diagnostics.join("\n")}`] : [`error: ${message}`, ...diagnostics];
     if (body.omitted !== undefined && body.omitted > 0) lines.push(`and ${body.omitted} more`);
-    if (body.remedy !== undefined && ![body.remedy, `(${body.remedy})`].some((end) => body.message.endsWith(end)))
+    if (body.remedy !== undefined && !body.message.includes(body.remedy))
       lines.push(`try: ${visibleText(body.remedy)}`);
     terminal.err(`${lines.join("\n")}\n`);
   }

@@ -8,16 +8,20 @@ import { issueMessage } from "../../model/field-messages.ts";
 import { entryOf } from "./positioned-value.ts";
 
 export interface FieldProblem {
+  readonly issue: z.core.$ZodIssue;
+  readonly path: FieldPath;
   readonly message: string;
   readonly position: SourcePosition;
 }
 
 /** One problem for each field that is not as the form has it; an unknown field is blamed where its name stands. */
 export function fieldProblems(document: PositionedValue, error: z.ZodError): readonly FieldProblem[] {
-  return error.issues.flatMap((issue) => {
+  return error.issues.flatMap((issue): readonly FieldProblem[] => {
     const path = issue.path.map((step) => (typeof step === "number" ? step : String(step)));
     if (issue.code === "unrecognized_keys") {
       return issue.keys.map((key) => ({
+        issue,
+        path: [...path, key],
         message: `unknown field ${[...path, key].join(".")}`,
         position: keyPositionAt(document, [...path, key]),
       }));
@@ -25,9 +29,9 @@ export function fieldProblems(document: PositionedValue, error: z.ZodError): rea
     const where = path.length === 0 ? "the document" : path.join(".");
     if (issue.code === "invalid_key") {
       const message = issue.issues.map(issueMessage).join("; ");
-      return [{ message: `${where}: ${message}`, position: keyPositionAt(document, path) }];
+      return [{ issue, path, message: `${where}: ${message}`, position: keyPositionAt(document, path) }];
     }
-    return [{ message: `${where}: ${issueMessage(issue)}`, position: positionAt(document, path) }];
+    return [{ issue, path, message: `${where}: ${issueMessage(issue)}`, position: positionAt(document, path) }];
   });
 }
 

@@ -15,9 +15,9 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
 /** The field of a filter form that the server refused. Undefined if the error belongs below the form. */
 export function faultyField(error: Error | null, values: Readonly<Record<string, string>>): string | undefined {
   if (!(error instanceof ApiError)) return undefined;
-  const { code, message, diagnostics } = error.body;
+  const { code, reasons, diagnostics } = error.body;
   const filled = (key: string): boolean => (values[key] ?? "") !== "";
-  // An invalid time has no code of its own.
-  const time = ["at", "since", "until"].filter((key) => message.startsWith(`${values[key] ?? ""} is not a time`));
+  const invalidTime = reasons?.find((each) => each.code === "invalid-time")?.subject?.name;
+  const time = ["at", "since", "until"].filter((key) => values[key] === invalidTime);
   return (FIELDS[code] ?? FIELDS[diagnostics?.[0]?.code ?? ""] ?? time).find(filled);
 }

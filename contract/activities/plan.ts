@@ -8,6 +8,7 @@ import type { List } from "../list.ts";
 import type { NamedDevice } from "../workflows/fleet.ts";
 import type { PlannedDevices } from "../planned-devices.ts";
 import type { PlanCaption } from "../workflows/apply-report.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 export interface ProposalRequest {
   readonly submissionId: string;
@@ -72,7 +73,7 @@ export type ExportVerdict =
 
 export type DecommissionVerdict =
   | { readonly kind: "applied"; readonly revision: number }
-  | { readonly kind: "stale" | "expired"; readonly reason: string };
+  | { readonly kind: "stale" | "expired"; readonly reason: string; readonly causes?: readonly Reason[] | undefined };
 
 export interface JournalApprovalRequest {
   readonly plan: string;
@@ -141,6 +142,7 @@ export interface PlanControl {
     readonly revision: number | undefined;
     readonly outcomes: readonly DeviceOutcome[];
     readonly reason: string | undefined;
+    readonly causes?: readonly Reason[] | undefined;
     /** Id of the retry that the outcomes belong to. */
     readonly retry?: string | undefined;
   }): Promise<void>;

@@ -11,6 +11,7 @@ import type { ApplyTransactionInput, ApplyTransactionResult, SaveDeviceInput } f
 import type { List } from "../list.ts";
 import type { TestFindings, TestProbe } from "../../plan/device-test/report.ts";
 import type { PutCommit } from "../commit.ts";
+import type { Reason, ReasonFacts } from "../../plan/review/reason.ts";
 
 export type LockRequest = LockLine["request"];
 /** As a workflow asks. */
@@ -81,14 +82,21 @@ export interface CommitRequest {
 }
 /** Why a revision exists. */
 export type RevisionCause = RevisionLine["cause"];
+
+export interface Objections {
+  readonly reasons: readonly string[];
+  /** `reasons` as data. Absent in the histories of earlier versions. */
+  readonly causes?: readonly Reason[] | undefined;
+}
+
 export type CommitResult =
   | { readonly kind: "committed"; readonly revision: number }
-  | { readonly kind: "stale"; readonly reasons: readonly string[] };
+  | ({ readonly kind: "stale" } & Objections);
 
 export type BaseVerdict =
   | { readonly kind: "valid" }
-  | { readonly kind: "stale"; readonly reasons: readonly string[] }
-  | { readonly kind: "paused"; readonly reasons: readonly string[] };
+  | ({ readonly kind: "stale" } & Objections)
+  | ({ readonly kind: "paused" } & Objections);
 
 export interface BaseQuestion {
   readonly transaction?: string;
@@ -105,6 +113,8 @@ export interface BaseQuestion {
 export interface Abort {
   readonly kind: Exclude<ApplyTransactionResult["kind"], "applied" | "partial">;
   readonly reason: string;
+  /** `reason` as data, where there is more to it than `kind`. */
+  readonly causes?: readonly Reason[] | undefined;
 }
 
 export interface BeginRequest {
@@ -164,6 +174,7 @@ export type StepResult =
   | {
       readonly kind: "busy" | "unreachable" | "failed" | "stale" | "expired";
       readonly message: string;
+      readonly reason?: ReasonFacts;
       readonly limit?: BusyLimit;
     };
 

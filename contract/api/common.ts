@@ -11,6 +11,7 @@ import type { ResourceCondition } from "../../services/resources/conditions.ts";
 import type { DevicesRead } from "../workflows/read-progress.ts";
 import { MAX_WAIT_SECONDS } from "./protocol.ts";
 import { type Output, schemaOf } from "./schema.ts";
+import { reasonList } from "./reasons.ts";
 
 export const strings = z.array(z.string());
 
@@ -91,6 +92,7 @@ export const errorBody = z
     remedy: z.string().optional(),
     diagnostics: z.array(diagnostic).optional(),
     omitted: z.int().optional().describe("The number of diagnostics that were left out."),
+    reasons: reasonList.describe("The causes as data, where `code` covers several."),
     conditions: z.array(resourceCondition).optional().describe("The terminal errors of resources."),
   })
   .meta({ id: "Error", description: "Programs match on `code`, never on `message`." });

@@ -19,13 +19,15 @@ export function cutOutcomes(outcomes: readonly DeviceOutcome[]): readonly Device
   const differences = Math.min(50, Math.ceil(DIFFERENCES / Math.max(1, outcomes.length)));
   let left = DIFFERENCES;
   let warningsLeft = WARNINGS;
-  return outcomes.map(({ warnings: all = [], ...outcome }) => {
+  return outcomes.map(({ warnings: all = [], reason, ...outcome }) => {
     const warnings = all.slice(0, warningsLeft).map((each) => cutText(each, WARNING_CHARACTERS));
     warningsLeft -= warnings.length;
     const kept = outcome.differences.slice(0, Math.min(differences, left));
     left -= kept.length;
     return {
       ...outcome,
+      // The journal has the reason of a transaction's outcome already.
+      ...(reason && outcome.transaction === undefined && { reason: { code: reason.code } }),
       ...(outcomes.length > WITH_OBSERVATIONS && outcome.transaction !== undefined ? { observation: undefined } : {}),
       ...(warnings.length === 0 ? {} : { warnings }),
       message: outcome.message === undefined ? undefined : cutText(outcome.message, message),
@@ -38,8 +40,8 @@ export function cutOutcomes(outcomes: readonly DeviceOutcome[]): readonly Device
   });
 }
 
-export function notApplied(device: string, message: string): DeviceOutcome {
-  return { device, kind: "not-applied", message, observation: undefined, differences: [] };
+export function notApplied(device: string, message: string, reason?: DeviceOutcome["reason"]): DeviceOutcome {
+  return { device, kind: "not-applied", message, ...(reason && { reason }), observation: undefined, differences: [] };
 }
 
 export function cutText(text: string, limit: number): string {

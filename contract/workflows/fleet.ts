@@ -9,6 +9,7 @@ import type { CheckDriftInput, DriftOutcome, ImportDevicesInput, ImportOutcome }
 import type { ReadStateInput, StateOutcome } from "./state.ts";
 import type { ApplyTransactionInput, ApplyTransactionResult, TransactionDevice } from "./transaction.ts";
 import type { Captioned, ShownDevice } from "./apply-report.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 export interface PlanJob {
   readonly kind: "plan";
@@ -70,6 +71,8 @@ export interface RolloutPosition {
   /** The distinct results of the transactions so far. */
   kinds: readonly ApplyTransactionResult["kind"][];
   firstFailure: string | undefined;
+  /** `firstFailure` as data. */
+  firstCauses?: readonly Reason[] | undefined;
   /** Only with `listsDevices`. */
   outcomes?: readonly DeviceOutcome[];
   /** The finished devices that Temporal's UI lists. */
@@ -91,12 +94,12 @@ export interface RolloutInput extends Captioned {
   readonly position?: RolloutPosition;
 }
 
-export interface RolloutResult extends Readonly<Pick<RolloutPosition, "kinds" | "firstFailure">> {
+export interface RolloutResult extends Readonly<Pick<RolloutPosition, "kinds" | "firstFailure" | "firstCauses">> {
   /** Why the remaining devices were not started. */
   readonly stop: { readonly kind: "aborted" | "cancelled" | "expired"; readonly reason: string } | undefined;
 }
 
 /** With `counts`, `devices` holds only those in progress. */
-export interface RolloutProgress extends Pick<PlanProgress, "devices" | "waitingFor"> {
+export interface RolloutProgress extends Pick<PlanProgress, "devices" | "waitingFor" | "waitsOnlyForItself"> {
   readonly counts?: RolloutCounts;
 }

@@ -1,6 +1,7 @@
 /** Inputs and results of transactions. */
 import type { DeviceOutcome, PlanDirection } from "../plan-state.ts";
 import type { TestFindings } from "../../plan/device-test/report.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 /** Milliseconds. The window is the confirm time-out of a prepared device, the reserve what is kept back to confirm in. */
 export interface TransactionTiming {
@@ -47,6 +48,8 @@ export interface ApplyTransactionResult {
   readonly outcomes: readonly DeviceOutcome[];
   /** Why nothing was done, in one line, for stale, aborted and cancelled. */
   readonly reason: string | undefined;
+  /** `reason` as data. Absent in the histories of earlier versions. */
+  readonly causes?: readonly Reason[] | undefined;
 }
 
 export interface RecoverTransactionInput extends Pick<ApplyTransactionInput, "transaction" | "plan" | "timing"> {

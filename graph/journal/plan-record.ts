@@ -3,6 +3,7 @@ import type { PlanDirection, PlanState, TransactionPolicy } from "../../contract
 import type { ApprovalRequirement } from "../../plan/documents/plan-document.ts";
 import type { Digest } from "../canonical-json.ts";
 import type { DecisionSource } from "../../contract/decision-source.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 /** A plan as it was offered for approval. */
 export interface PlanRecord {
@@ -38,6 +39,8 @@ export type PlanEntry =
       readonly actor: string | undefined;
       readonly comment: string | undefined;
       readonly reason: string | undefined;
+      /** `reason` as data, where there is more to it than the state. */
+      readonly reasons?: readonly Reason[] | undefined;
       /** Revision that the plan became. */
       readonly revision: number | undefined;
     });

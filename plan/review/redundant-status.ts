@@ -1,13 +1,10 @@
 /** Status texts that say nothing beside the list of a plan's devices. The terminal and the console omit them. */
-import { staleReasonOf } from "./brief/stale-reasons.ts";
-
-interface Outcome {
-  readonly name: string;
-  readonly message?: string | undefined;
-}
+import { staleReasonOf, type ExplainedOutcome } from "./brief/stale-reasons.ts";
+import { type Reason, reasonsLine } from "./reason.ts";
 
 interface Ending<Each> {
   readonly reason?: string | undefined;
+  readonly reasons?: readonly Reason[] | undefined;
   readonly staleSummary?: readonly string[] | undefined;
   readonly outcomes: readonly Each[];
 }
@@ -16,22 +13,24 @@ interface Ending<Each> {
  * A transaction stores its reason with the plan and with each device. It is shown once: beside the device that failed,
  * or else with the plan.
  */
-export function distinctReasons<Each extends Outcome>({
+export function distinctReasons<Each extends ExplainedOutcome>({
   reason,
+  reasons = [],
   staleSummary,
   outcomes,
 }: Ending<Each>): {
   readonly reasons: readonly string[];
   readonly outcomes: readonly Each[];
 } {
-  const opensReason = (text: string): boolean => reason === text || reason?.startsWith(`${text}; `) === true;
-  const ownText = ({ name, message = "" }: Each): string =>
-    message.startsWith(`${name}: `) ? message : `${name}: ${message}`;
-  const failed = staleSummary === undefined ? outcomes.find((each) => opensReason(ownText(each))) : undefined;
-  const rest = failed === undefined ? reason : reason?.slice(ownText(failed).length + 2);
+  const [first, ...others] = reasons;
+  const opening = first?.message ?? reason;
+  const hasFailed = ({ name, message = "" }: Each): boolean => `${name}: ${message}` === opening;
+  const failed = staleSummary === undefined ? outcomes.find(hasFailed) : undefined;
+  const rest = failed === undefined ? reason : reasonsLine(others);
   const isCopy = (each: Each): boolean =>
-    opensReason(each.message ?? "") ||
-    opensReason(ownText(each)) ||
+    each.message === reason ||
+    each.message === opening ||
+    hasFailed(each) ||
     (staleSummary !== undefined && staleReasonOf(each) !== undefined);
   return {
     reasons: staleSummary ?? (rest ? [rest] : []),
@@ -39,7 +38,12 @@ export function distinctReasons<Each extends Outcome>({
   };
 }
 
+interface Wait {
+  readonly waitingFor?: string | undefined;
+  readonly waitsOnlyForItself?: boolean | undefined;
+}
+
 /** What a running plan waits for, unless that is only its own transactions. */
-export function distinctWait(waitingFor: string | undefined): string | undefined {
-  return /^\d+ transactions?$/u.test(waitingFor ?? "") ? undefined : waitingFor;
+export function distinctWait({ waitingFor, waitsOnlyForItself }: Wait = {}): string | undefined {
+  return waitsOnlyForItself === true ? undefined : waitingFor;
 }

@@ -28,8 +28,15 @@ export const WEAK_TRANSPORTS = [
   ["plaintext", "credentials and configuration are sent unencrypted"],
 ] as const;
 
+interface Cautions {
+  readonly cautions?: readonly string[] | undefined;
+  readonly weakTransports?: readonly string[] | undefined;
+}
+
 /** A weak transport is listed with a plan's terms. */
-export function splitCautions(cautions: readonly string[] = []): Record<"terms" | "warnings", readonly string[]> {
-  const terms = cautions.filter((caution) => WEAK_TRANSPORTS.some(([, text]) => caution.endsWith(`: ${text}`)));
+export function splitCautions({
+  cautions = [],
+  weakTransports: terms = [],
+}: Cautions): Record<"terms" | "warnings", readonly string[]> {
   return { terms, warnings: cautions.filter((caution) => !terms.includes(caution)) };
 }

@@ -13,7 +13,7 @@ import type { DesiredState, DeviceId } from "../../services/desired-state.ts";
 import { someOf } from "../../services/documents/find-definition.ts";
 import { type DesiredNow } from "../devices/current-desired.ts";
 import { secretKeepers } from "../services/service-secrets.ts";
-import { RefusedError } from "../refused-error.ts";
+import { refusedUntil } from "../refused-error.ts";
 import type { InstanceDocument } from "../../services/documents/document-types.ts";
 import { type InstanceTarget } from "../../services/compile/prepare-instances.ts";
 import { type CompileContext } from "./compile-context.ts";
@@ -100,9 +100,9 @@ export function refuseNotImported(instances: readonly InstanceDocument[], isImpo
   const all = new Set(instances.flatMap(({ targets }) => targets.map(({ name }) => name)));
   const names = [...all].filter((name) => !isImported(name));
   if (names.length === 0) return;
-  throw new RefusedError(
-    `not imported yet: ${names.join(", ")}. Run: tenure import ${names.join(" ")}`,
-    [],
+  throw refusedUntil(
+    `tenure import ${names.join(" ")}`,
+    `not imported yet: ${names.join(", ")}`,
     FailureType.notImported,
   );
 }

@@ -29,7 +29,8 @@ export async function redactedRefusal(
         }
       : { ...rest, message: "" },
   );
-  return new RefusedError(redact(error.message), diagnostics, error.type);
+  const advice = error.advice.remedy === undefined ? {} : { remedy: redact(error.advice.remedy) };
+  return new RefusedError(redact(error.message), diagnostics, error.type, advice);
 }
 
 /** Targets and versions may be what is wrong, so all devices and all versions count. */

@@ -4,12 +4,12 @@ import { type ChangeServiceResult, workflowId } from "../../contract/workflows.t
 import { readProgress } from "../devices/import/read-progress.ts";
 import { askUntil } from "../long-poll.ts";
 import { planOfSubmission } from "../new-id.ts";
-import { proposalBlockers } from "../plans/known-blockers.ts";
+import { proposalBlockers, notChecked } from "../plans/known-blockers.ts";
 import { lockWait } from "../plans/lock-waits.ts";
 import { planDetail } from "../plans/plan-detail.ts";
-import { unlessPruned } from "../plans/stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { failureBody, notFound } from "../request-error.ts";
+import { reasonMessages } from "../../plan/review/reason.ts";
 
 export async function waitForSubmission(
   context: RequestContext,
@@ -48,13 +48,13 @@ async function submissionState(context: RequestContext, submission: string): Pro
   // A workflow that ended without storing a plan only compiled.
   const { proposal, revision } = state.result as Partial<ChangeServiceResult>;
   if (proposal !== undefined) {
-    const blockers = revision === undefined ? await unlessPruned(proposalBlockers(context, proposal)) : undefined;
+    const blockedBy = revision === undefined ? await proposalBlockers(context, proposal).catch(notChecked) : [];
     return {
       kind: "compiled",
       submission,
       proposal,
       revision,
-      blockers: blockers?.length === 0 ? undefined : blockers,
+      ...(blockedBy.length > 0 && { blockers: reasonMessages(blockedBy), blockedBy }),
     };
   }
   const message = `plan ${plan} ended before it was recorded; repeat the command`;

@@ -7,6 +7,7 @@ import type { CiContext } from "./ci-context.ts";
 import type { Draft } from "./previews/draft.ts";
 import { outdatedBecause } from "./previews/outdated.ts";
 import type { ReviewVerdict } from "./reviews/review-verdict.ts";
+import { reasonsLine } from "../../plan/review/reason.ts";
 
 /** The open pull request that the request names. Undefined if it names none, or a merged one. */
 export async function openPull(context: CiContext, request: CiApplyRequest): Promise<PullRequest | undefined> {
@@ -49,7 +50,7 @@ export async function requireReviewed(
   if (outdated.length > 0)
     throw conflict(
       "ci-not-reviewed",
-      `the pull request's plan is outdated: ${outdated.join("; ")}`,
+      `the pull request's plan is outdated: ${reasonsLine(outdated)}`,
       "repeat tenure ci plan",
     );
   if (verdict.state !== "success")

@@ -7,6 +7,7 @@ import { type FoldedLog, openFoldedLog } from "../../graph/disk/folded-log.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { Showing } from "./count-reviews.ts";
 import type { PlanReader } from "../../contract/plan-reader.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 export interface CiJob {
   readonly id: string;
@@ -63,6 +64,9 @@ export interface CiJob {
   /** As last reported: see `CiJobView`. */
   readonly blockers?: readonly string[] | undefined;
   readonly outdated?: readonly string[] | undefined;
+  /** The `blockers` and `outdated` of a preview as data. Absent in the jobs of earlier versions. */
+  readonly blockedBy?: readonly Reason[] | undefined;
+  readonly outdatedReasons?: readonly Reason[] | undefined;
   readonly review?: CiJobView["review"];
   /** Of a preview: why it differs from the one before. */
   readonly changes?: readonly string[] | undefined;

@@ -159,12 +159,13 @@ function jobView(job: CiJob): CiJobView {
   const { id, kind, repository, directory, commit, notes, result, comment, reported, reportError } = job;
   const { kind: state, ...details } = result ?? { kind: "running" as const };
   const view = { job: id, kind, state, repository, directory, commit, notes, ...details };
-  const { warnings, blockers, outdated, review } = job;
+  const { warnings, blockers, blockedBy, outdated, outdatedReasons, review } = job;
   return {
     ...view,
-    ...(blockers && { blockers }),
+    ...(blockers && { blockers, blockedBy }),
     warnings,
     outdated,
+    outdatedReasons: outdated && outdatedReasons,
     review,
     comment,
     reported: reported?.state,

@@ -12,6 +12,7 @@ import { type Draft, readDraft, shownPreviews } from "./previews/draft.ts";
 import { outdatedBecause } from "./previews/outdated.ts";
 import { type Status, publish } from "./publish.ts";
 import { reviewVerdict } from "./reviews/review-verdict.ts";
+import { reasonMessages, reasonsLine } from "../../plan/review/reason.ts";
 
 /** The forge must confirm the commit, or a job could get one pull request's statuses for another's. */
 export async function groupCheckout(
@@ -33,14 +34,15 @@ export async function groupCheckout(
 export async function reportMergeGroup(context: CiContext, job: CiJob): Promise<Partial<CiJob>> {
   const { result } = job;
   const draft = await readDraft(context, job);
-  const blockers = draft?.isEmpty === false ? await previewBlockers(context, { sections: draft.sections }) : [];
+  const blockedBy = draft?.isEmpty === false ? await previewBlockers(context, { sections: draft.sections }) : [];
+  const blockers = reasonMessages(blockedBy);
   const statuses = draft
     ? await groupStatuses(context, draft, blockers)
     : [status("plan", false, `Refused: ${result?.kind === "refused" ? result.error.message : ""}`)];
   await publish(context, job, { statuses });
   return {
     reported: { state: result?.kind ?? "", details: "" },
-    ...(blockers.length > 0 && { blockers }),
+    ...(blockers.length > 0 && { blockers, blockedBy }),
     isDone: true,
   };
 }
@@ -75,7 +77,7 @@ async function ownReviews(context: CiContext, job: CiJob): Promise<Status> {
   const draft = await unlessPruned(readDraft(context, preview && { ...preview, ancestors: undefined }));
   if (draft === undefined) return status("review", false, "The pull request shows no plan for its head");
   const outdated = await outdatedBecause(context, draft);
-  if (outdated.length > 0) return status("review", false, `The reviewed plan is outdated: ${outdated.join("; ")}`);
+  if (outdated.length > 0) return status("review", false, `The reviewed plan is outdated: ${reasonsLine(outdated)}`);
   const { state, description } = await reviewVerdict(context, draft, pull);
   return status("review", state === "success", description);
 }

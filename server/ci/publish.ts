@@ -8,6 +8,7 @@ import { RequestError } from "../request-error.ts";
 import { jsonDigest } from "./change-digest.ts";
 import type { CiContext } from "./ci-context.ts";
 import type { CiJob } from "./ci-log.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 export interface Status extends Pick<CommitStatus, "state" | "description"> {
   readonly check: "plan" | "review" | "apply";
@@ -19,7 +20,6 @@ export interface Report {
   readonly text?: string | undefined;
 }
 
-const NOT_SET = "could not set the status";
 const MAX_PAUSE_MS = 6 * 3_600_000;
 
 /** By the job's `reportError`, so that an entry ends with it. */
@@ -72,8 +72,9 @@ async function send(
   // On GitLab, a pipeline is green until its pending statuses exist.
   for (const status of statuses) if (status.state !== "success") await set(status);
   const successes = statuses.filter(({ state }) => state === "success");
+  const lacksStatus = job.reportError?.reasons?.some(({ code }) => code === "status-not-set") === true;
   // A retry keeps the warning until the successes are set.
-  const earlier = successes.length > 0 && job.reportError?.message.startsWith(NOT_SET) ? job.reportError : undefined;
+  const earlier = successes.length > 0 && lacksStatus ? job.reportError : undefined;
   const shown = warningOf(earlier ?? statusFailure(refused)?.body);
   const comment = await write(shown).catch(asFailure);
   if (comment instanceof RequestError) {
@@ -95,8 +96,17 @@ function asFailure(error: unknown): RequestError {
 
 function statusFailure(refused: ReadonlyMap<string, RequestError>): RequestError | undefined {
   const [first] = refused.values();
-  const names = [...refused.keys()].join(", ");
-  return first && new RequestError(first.status, { ...first.body, message: `${NOT_SET} ${names}: ${first.message}` });
+  if (first === undefined) return undefined;
+  const reasons = [...refused].map(
+    ([name, { body }]): Reason => ({
+      code: "status-not-set",
+      subject: { kind: "status", name },
+      message: body.message,
+      remedy: body.remedy,
+    }),
+  );
+  const message = `could not set the status ${[...refused.keys()].join(", ")}: ${first.message}`;
+  return new RequestError(first.status, { ...first.body, message, reasons });
 }
 
 function warningOf(problem: ApiErrorBody | undefined): string {

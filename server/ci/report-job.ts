@@ -8,7 +8,7 @@ import { laterCommitText, supersede, supersededText } from "../commits/supersede
 import type { PullRequest } from "../forges/forge.ts";
 import { decide } from "../plans/decisions/decide.ts";
 import { reviewOf } from "../plans/plan-review.ts";
-import { isOpen, isUndecided, planOutcomes, waitsFor } from "../plans/plan-views.ts";
+import { isOpen, isUndecided, planOutcomes, waitsFor, stateReasons } from "../plans/plan-views.ts";
 import { mergeBlockers, releaseIfReverted, writtenPlans } from "./applied-pulls.ts";
 import { appliedCommits, applyJobs } from "./branch-history.ts";
 import { jsonDigest } from "./change-digest.ts";
@@ -117,13 +117,16 @@ async function planFacts(store: GraphStore, view: PlanView, earlier: readonly Pl
     state: view.state,
     superseded: supersededText(store, view),
     reason: view.latest.reason,
+    reasons: stateReasons(view),
     staleSummary: await staleSummary(store, view, { outcomes }),
     revision: view.latest.revision,
     waitsFor: await waitsFor(store, view),
     approvers: givenApprovals(await store.approvals(plan)).map(({ approver }) => approver),
     // While a plan runs, a large one would be reported again for each device.
     outcomes:
-      view.state === PlanState.applying ? [] : outcomes.map(({ name, kind, message }) => ({ name, kind, message })),
+      view.state === PlanState.applying
+        ? []
+        : outcomes.map(({ name, kind, message, reason }) => ({ name, kind, message, reason })),
     earlier: earlier.map((each) => ({ plan: each.plan.plan, state: each.state })),
   };
 }

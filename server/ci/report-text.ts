@@ -17,6 +17,7 @@ import type { ReviewVerdict } from "./reviews/review-verdict.ts";
 import { briefReview } from "../../plan/review/brief/brief-review.ts";
 import { reasonsByCause } from "../../plan/review/brief/stale-reasons.ts";
 import { distinctReasons } from "../../plan/review/redundant-status.ts";
+import { type Reason, reasonMessages, reasonsLine } from "../../plan/review/reason.ts";
 
 function subject({ directory, commit }: CiJob): string {
   return `${directory} at ${shortCommit(commit.id)}`;
@@ -60,8 +61,8 @@ interface Planned {
 export interface Cautions {
   /** The pull request that holds the origin. */
   readonly waitsFor: string | undefined;
-  readonly outdated: readonly string[];
-  readonly blockers: readonly string[];
+  readonly outdated: readonly Reason[];
+  readonly blockers: readonly Reason[];
   readonly moves: readonly string[];
 }
 
@@ -73,7 +74,7 @@ interface PreviewFacts extends Cautions {
 }
 
 export function changesText(changes: readonly string[]): readonly string[] {
-  return changes.length === 0 ? [] : [`Changed since the last plan: ${reasonsByCause(changes).join("; ")}.`];
+  return changes.length === 0 ? [] : [`Changed since the last plan: ${changes.join("; ")}.`];
 }
 
 export function previewReport(job: CiJob, { review, digest, limit }: Planned, facts: PreviewFacts): Report {
@@ -93,7 +94,11 @@ export function previewReport(job: CiJob, { review, digest, limit }: Planned, fa
     digestLabel,
     digest,
     title: `${outdated.length > 0 ? "Outdated plan" : "Plan"} for ${subject(job)}`,
-    review: withWarnings({ ...brief, terms }, [...blockers, ...moves, ...(isAmbiguous ? [warning] : [])]),
+    review: withWarnings({ ...brief, terms }, [
+      ...reasonMessages(blockers),
+      ...moves,
+      ...(isAmbiguous ? [warning] : []),
+    ]),
     outcomes: [
       ...(waits.length > 0 ? waits : [`${verdict.description}.`, ...verdict.notes]),
       ...changesText(facts.changes),
@@ -107,7 +112,7 @@ export function previewReport(job: CiJob, { review, digest, limit }: Planned, fa
   const pending = waits.length === 0 ? undefined : ({ state: "pending", description: waits.join(" ") } as const);
   const plan: Status =
     blockers.length > 0
-      ? { check: "plan", state: "failure", description: `Cannot be applied: ${blockers.join("; ")}` }
+      ? { check: "plan", state: "failure", description: `Cannot be applied: ${reasonsLine(blockers)}` }
       : { check: "plan", state: "success", description: review.summary, ...pending };
   return {
     statuses: [plan, { check: "review", state: verdict.state, description: verdict.description, ...pending }],
@@ -115,9 +120,10 @@ export function previewReport(job: CiJob, { review, digest, limit }: Planned, fa
   };
 }
 
-export interface PlanFacts extends Pick<PlanSummary, "plan" | "digest" | "state" | "reason" | "waitsFor" | "revision"> {
+export interface PlanFacts
+  extends Pick<PlanSummary, "plan" | "digest" | "state" | "reason" | "reasons" | "waitsFor" | "revision"> {
   readonly approvers: readonly string[];
-  readonly outcomes: readonly Pick<PlanOutcome, "name" | "kind" | "message">[];
+  readonly outcomes: readonly Pick<PlanOutcome, "name" | "kind" | "message" | "reason">[];
   readonly staleSummary?: readonly string[] | undefined;
   readonly superseded?: string | undefined;
   /** Why the pull request must not be merged, although the plan is applied. */

@@ -8,7 +8,8 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { isAtOrBelow } from "../../model/path.ts";
 import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import type { CompiledSubmission } from "../changes/compile-context.ts";
-import { RefusedError } from "../refused-error.ts";
+import { RefusedError, refusedBecause } from "../refused-error.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 type OriginDiagnosticCode = "commit-diverged";
 
@@ -33,11 +34,18 @@ async function missingCommit(store: GraphStore, commit: PutCommit): Promise<Appl
   return appliedTo(store, commit.checked).find((applied) => !known.has(applied.commit));
 }
 
-export async function commitStaleness(store: GraphStore, commit: PutCommit | undefined): Promise<readonly string[]> {
+export async function commitStaleness(store: GraphStore, commit: PutCommit | undefined): Promise<readonly Reason[]> {
   const missing = commit && (await missingCommit(store, commit));
   if (commit === undefined || missing === undefined) return [];
   const [applied, own] = [shortCommit(missing.commit), shortCommit(commit.link.id)];
-  return [`commit ${applied} was applied to ${missing.origin} meanwhile, and commit ${own} is not known to include it`];
+  return [
+    {
+      code: "commit-missing",
+      subject: { kind: "commit", name: missing.commit },
+      message: `commit ${applied} was applied to ${missing.origin} meanwhile, and commit ${own} is not known to include it`,
+      remedy: `put a commit that includes ${applied}`,
+    },
+  ];
 }
 
 export async function refuseDiverged(
@@ -103,7 +111,7 @@ export async function forgetLostRevisions(store: GraphStore): Promise<void> {
 /** Desired state matches the commit already. It counts as applied, so that an earlier commit cannot follow it. */
 export async function recordUnchanged(store: GraphStore, commit: PutCommit): Promise<void> {
   const [reason] = await commitStaleness(store, commit);
-  if (reason !== undefined) throw new RefusedError(reason, []);
+  if (reason !== undefined) throw refusedBecause([reason]);
   if (commit.unmerged === true || commit.origins.length === 0) return;
   const revision = await store.currentRevision();
   await store.origins.record(() => ({

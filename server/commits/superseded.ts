@@ -5,6 +5,7 @@ import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { planCommit, unlessPruned } from "../plans/stored-plan.ts";
 import { ancestorsOf } from "./origins.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 const WRITTEN: readonly PlanState[] = [PlanState.applied, PlanState.partial];
 
@@ -37,7 +38,8 @@ export function supersededText(store: GraphStore, { plan: { plan }, state, lates
   return mayFinish ? undefined : `plan ${plan} is superseded: ${found.reason}`;
 }
 
-export async function supersededReasons(store: GraphStore, plan: string | undefined): Promise<readonly string[]> {
+export async function supersededReasons(store: GraphStore, plan: string | undefined): Promise<readonly Reason[]> {
   const view = store.superseded.table.some((each) => each.plan === plan) ? await store.plan(plan ?? "") : undefined;
-  return [(view && supersededText(store, view)) ?? []].flat();
+  const message = view && supersededText(store, view);
+  return message === undefined ? [] : [{ code: "superseded", message, remedy: "apply the newest commit" }];
 }

@@ -17,6 +17,7 @@ import { type RuleVerdict, ruleVerdicts } from "./plan-gate-verdicts.ts";
 import type { RuleContext } from "./rule-readers.ts";
 import { storedRules } from "./stored-rules.ts";
 import type { CacheContext } from "../caches.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 type GateDiagnosticCode = "compliance-violation" | "compliance-unknown";
 
@@ -106,7 +107,7 @@ function refusalOf(errors: readonly ComplianceFinding[]): RefusedError {
  * Reasons why a body is stale although its basis holds: by the rules, waivers, labels and other devices of now, it would
  * be refused, or its plan would show more. It is final only while the body's locks are held.
  */
-export async function complianceStaleness(context: RuleContext, body: RevisionBody): Promise<readonly string[]> {
+export async function complianceStaleness(context: RuleContext, body: RevisionBody): Promise<readonly Reason[]> {
   const { store } = context;
   const revision = await store.currentRevision();
   const hasRules = [...(await store.definitions({ revision })), ...body.definitions].some(({ name }) =>
@@ -114,7 +115,12 @@ export async function complianceStaleness(context: RuleContext, body: RevisionBo
   );
   if (!hasRules) return [];
   const state = await store.desiredState({ devices: [], services: [] }, { revision });
-  return (await ruleVerdicts(context, state, body, Date.now())).flatMap((each) => staleReason(each, body) ?? []);
+  return (await ruleVerdicts(context, state, body, Date.now())).flatMap((each): readonly Reason[] => {
+    const message = staleReason(each, body);
+    return message === undefined
+      ? []
+      : [{ code: "compliance-changed", subject: { kind: "rule", name: each.rule }, message }];
+  });
 }
 
 function staleReason({ rule, findings, takesValues }: RuleVerdict, { basis }: RevisionBody): string | undefined {

@@ -1,6 +1,7 @@
 import type { RevisionQuery } from "../../contract/api/history/requests.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { badRequest, notFound } from "../request-error.ts";
+import { notFound, RequestError } from "../request-error.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 /** 0 for a time before the first revision. Errors: 404 `unknown-revision`, 410 `pruned`, 400 for an invalid time. */
 export async function revisionOf(store: GraphStore, query: RevisionQuery): Promise<number> {
@@ -29,7 +30,7 @@ export function readInstant(text: string): Date {
   const offset = /^[Zz]$/.test(zone) ? "Z" : `${zone.slice(0, 3)}:${zone.replace(":", "").slice(3, 5).padEnd(2, "0")}`;
   const time = isReal ? new Date(local + offset) : asUtc;
   if (year !== undefined && isReal && !Number.isNaN(time.getTime())) return time;
-  throw badRequest(
-    `${text} is not a time with an offset; write it like 2030-01-31T12:00:00Z or 2030-01-31 14:00+02:00`,
-  );
+  const message = `${text} is not a time with an offset; write it like 2030-01-31T12:00:00Z or 2030-01-31 14:00+02:00`;
+  const reason: Reason = { code: "invalid-time", subject: { kind: "value", name: text }, message };
+  throw new RequestError(400, { code: "bad-request", message, reasons: [reason] });
 }

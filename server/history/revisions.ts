@@ -10,9 +10,7 @@ import { adoptableItems } from "../devices/import/adoptable-items.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
 import { inGroups } from "../in-groups.ts";
 import type { ServerContext } from "../server-context.ts";
-import { fewReasons } from "../plans/staleness/device-changes.ts";
-import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
-import { staleBecause } from "../plans/guards.ts";
+import { staleBecause, admitPrepared } from "../plans/guards.ts";
 import { learnFromRevision } from "../devices/import/imported-changes.ts";
 import { commitOf, recordApplied } from "../commits/origins.ts";
 import { planContents, unlessPruned } from "../plans/stored-plan.ts";
@@ -20,6 +18,7 @@ import { storedSubmission } from "../changes/stored-submission.ts";
 import { recordFiles } from "../origins/record-files.ts";
 import { changedDevices } from "../plans/unfinished-plans.ts";
 import { commitWritten } from "./commit-written.ts";
+import { objections } from "../plans/objections.ts";
 
 export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
   return {
@@ -39,11 +38,11 @@ export async function commitBody(context: ServerContext, request: BodyCommit): P
   const { submission } = record?.direction === "change" ? await planContents(context.store, record) : request;
   const commit = commitOf(submission) ?? request.commit;
   if (cause.kind === "record") {
-    await refuseRetiredKeys(context, { body: request.body, sections: [] }, body.devices[0]?.device);
+    await admitPrepared(context, { body: request.body, sections: [], anyDevice: body.devices[0]?.device });
     // A plan has this check in its preflight. Here its devices may be written already.
     const isRepeat = (await context.store.answerTo("revision", request.key)) !== undefined;
     const reasons = isRepeat ? [] : await staleBecause(context, { body, commit });
-    if (reasons.length > 0) return { kind: "stale", reasons: fewReasons(reasons) };
+    if (reasons.length > 0) return { kind: "stale", ...objections(reasons) };
   }
   const adopted = await Promise.all(
     (request.adopted ?? []).map((digest) => readFormat<AdoptedDocument>(context.read, digest, "tenure-adopted/1")),
@@ -70,7 +69,8 @@ export async function commitBody(context: ServerContext, request: BodyCommit): P
     await learnFromRevision(context, whole);
     return { kind: "committed", revision };
   } catch (error) {
-    if (isStoreError(error, "stale-basis")) return { kind: "stale", reasons: fewReasons([error.message]) };
+    if (isStoreError(error, "stale-basis"))
+      return { kind: "stale", ...objections([{ code: "stale", message: error.message }]) };
     throw error;
   }
 }

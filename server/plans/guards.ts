@@ -1,15 +1,11 @@
 /**
  * The guards: the rules that every change must pass, whichever command or integration made it.
  *
- * - `refuse` and `assume` are asked when a put, edit, removal, rollback, revert or accept is compiled, also for a preview.
- * - `staleBecause` is asked when an open plan is shown, under the locks after an approval or a retry, and for `--record`.
- * - `blockedBy` is asked when a preview or an open plan is shown, and in the preflight of each transaction.
+ * A rule that reads changeable state needs a stage that is asked again in preflight: `voidBecause`, `staleBecause`,
+ * `deviceStaleBecause` or `blockedBy`. Nothing here catches an error, so a guard that cannot answer stops the change.
  */
 import type { ProposalRequest } from "../../contract/activities/plan.ts";
-import type { PutCommit } from "../../contract/commit.ts";
-import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import type { RevisionBody } from "../../services/desired-state.ts";
 import type { CompiledSubmission } from "../changes/compile-context.ts";
 import { commitOf, commitStaleness, refuseDiverged } from "../commits/origins.ts";
 import { supersededReasons } from "../commits/superseded.ts";
@@ -17,50 +13,73 @@ import { complianceStaleness, unversionedInputs, withCompliance } from "../compl
 import { refuseOutOfScope } from "../identity/scopes/proposal-scope.ts";
 import { refuseUnaccepted } from "../policies/accepted-policies.ts";
 import { poolStaleness, withPoolBasis } from "../pools/pool-guard.ts";
-import { RefusedError } from "../refused-error.ts";
+import { refusedBecause } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
-import { type PlannedWrites, pausedReasons, pausedRenames } from "../transactions/paused-writes.ts";
+import { pausedReasons, pausedRenames } from "../transactions/paused-writes.ts";
 import { quarantineReasons } from "../transactions/quarantine.ts";
 import { raisedRequirement, requirementInputs } from "./consent/raised-requirement.ts";
 import { refuseUnknownTeams } from "./consent/unknown-team.ts";
 import type { GoalContext } from "./staleness/changed-goals.ts";
 import { unreadableDefinitions } from "../secrets/unreadable-definitions.ts";
+import type { Reason } from "../../plan/review/reason.ts";
+import type { OpenedPlan, PendingChange, PendingWrites, PlannedChange, PreparedDocuments } from "./pending-change.ts";
+import type { WriteKind } from "../../contract/transaction-record.ts";
+import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
+import { refuseOperations } from "../changes/ownership-only.ts";
+import { failedImport } from "../devices/import/failed-import.ts";
+import { lifecycleStaleness, refuseWhileApplied, removedReasons } from "../devices/lifecycle/decommission-proposal.ts";
+import { rekeyStaleness } from "../secrets/last-rotation.ts";
+import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
+import { cliBlockers, untestedWrite } from "./planning/cli-refusals.ts";
+import { refuseUnguardedManagement, refuseUnmatchedLines, refuseUnsafeTest } from "./planning/section-refusals.ts";
+import { refuseUnusedChecks } from "./planning/target-checks.ts";
+import { validationInputs, validationStaleness } from "./staleness/changed-validation.ts";
 
-type Reasons = Promise<readonly string[]>;
-
-interface PendingChange {
-  /** The revision body, if it is still to be committed. */
-  readonly body?: RevisionBody | undefined;
-  readonly commit?: PutCommit | undefined;
-  /** Absent for `--record`. `devices` are those still to be written. */
-  readonly plan?: { readonly record: PlanRecord; readonly devices: readonly string[] };
-}
-
-interface PendingWrites {
-  /** The devices of the transaction, also those without an operation. */
-  readonly devices: readonly string[];
-  readonly writes: readonly PlannedWrites[];
-}
+type Reasons = Promise<readonly Reason[]>;
 
 /** Accepted drift has no `request`. */
 type Compiled<Answer> = (context: ServerContext, change: CompiledSubmission, request?: ProposalRequest) => Answer;
 
+/** The stages, in the order in which a change passes them. Those named `refuse` throw Refused. */
 interface Guard {
-  /** Throws Refused. */
+  /** Asked when a put, edit, removal, rollback, revert or accept is compiled, also for a preview. */
   readonly refuse?: Compiled<Promise<void> | void>;
   /** Adds what the guard assumes to the basis of the change. May throw Refused too. */
   readonly assume?: Compiled<Promise<CompiledSubmission>>;
-  /** Why the change must be planned again. */
+  /** Asked before a plan or `--record` stores anything that it learned from these documents. */
+  readonly refusePrepared?: (context: ServerContext, prepared: PreparedDocuments) => Promise<void> | void;
+  /** Asked when the sections are planned, before the plan is stored. */
+  readonly refusePlanned?: (context: ServerContext, planned: PlannedChange) => Promise<void> | void;
+  /** Why a plan is stale in a way that leaves nothing else to judge. Asked when it is shown, and in preflight. */
+  readonly voidBecause?: (context: GoalContext, plan: OpenedPlan) => Reasons;
+  /** Why the change must be planned again. Asked when a plan is shown, in preflight, and for `--record`. */
   readonly staleBecause?: (context: GoalContext, change: PendingChange) => Reasons;
   /** A digest of what `staleBecause` reads besides desired state. With it, an answer can be reused. */
   readonly inputs?: (context: GoalContext) => Promise<string>;
-  /** Why the writes must wait, each with the command that lets them pass. */
-  readonly blockedBy?: (store: GraphStore, pending: PendingWrites) => Reasons;
+  /** Why every plan for this device is stale. Asked when a preview or a plan is shown, and in preflight. */
+  readonly deviceStaleBecause?: (store: GraphStore, device: string) => Reasons;
+  /** Why the writes must wait, each with its remedy. Asked when a preview or a plan is shown, and in preflight. */
+  readonly blockedBy?: (context: GoalContext, pending: PendingWrites) => Reasons;
+  /** A plan that this guard blocks already is refused instead of stored. */
+  readonly refusesPlan?: true;
+  /** Asked by the fence before each write that precedes the decision. An undo is never asked about. */
+  readonly stopsWrite?: (store: GraphStore, open: OpenDevice, write: WriteKind) => Reasons;
 }
 
 /** In the order in which they are asked. */
 const GUARDS: Readonly<Record<string, Guard>> = {
-  policies: { refuse: refuseUnaccepted },
+  // A leader with other policies still continues the plans that were approved.
+  policies: { refuse: refuseUnaccepted, refusePlanned: refuseUnaccepted },
+  secretsKey: {
+    refusePrepared: (context, prepared) => refuseRetiredKeys(context, prepared, prepared.anyDevice),
+    voidBecause: ({ store }, { opened, anyDevice }) => rekeyStaleness(store, opened, anyDevice),
+  },
+  decommissioning: {
+    refuse: ({ store }, { proposal }) => refuseWhileApplied(store, proposal.body.removedDevices ?? []),
+    voidBecause: async ({ store }, { body }) => (body === undefined ? [] : lifecycleStaleness(store, body)),
+    deviceStaleBecause: (store, device) => removedReasons(store, [device]),
+  },
+  imports: { deviceStaleBecause: failedImport },
   commits: {
     refuse: ({ store }, change, request) => refuseDiverged(store, commitOf(request?.submission), change),
     staleBecause: ({ store }, { commit }) => commitStaleness(store, commit),
@@ -80,14 +99,25 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   // Each decision on a plan checks the roles of the person who makes it, with `planScopeRefusal`.
   roles: { refuse: ({ store }, { proposal }, request) => request && refuseOutOfScope(store, request, proposal) },
   definitions: { staleBecause: ({ store }, { body }) => unreadableDefinitions(store, body) },
-  quarantine: { blockedBy: (store, { devices }) => quarantineReasons(store, devices) },
+  // Compiling and planning refuse by the validation policy where they compute their findings.
+  validation: { staleBecause: validationStaleness, inputs: validationInputs },
+  healthChecks: { refusePlanned: (context, { request }) => refuseUnusedChecks(context, request) },
+  deviceTests: { refusePlanned: refuseUnsafeTest },
+  unmatchedLines: { refusePlanned: (_, planned) => refuseUnmatchedLines(planned) },
+  cliWrites: { blockedBy: cliBlockers, refusesPlan: true, stopsWrite: untestedWrite },
+  ownershipOnly: {
+    refusePlanned: (context, { request, sections, unread }) => refuseOperations(context, request, sections, unread),
+  },
+  managementAccess: { refusePlanned: (_, planned) => refuseUnguardedManagement(planned) },
+  quarantine: { blockedBy: ({ store }, { devices }) => quarantineReasons(store, devices) },
   pauses: {
     refuse: async ({ store }, { proposal }) => {
       const reasons = await pausedRenames(store, proposal.body);
-      if (reasons.length > 0) throw new RefusedError(`cannot rename: ${reasons.join("; ")}`, []);
+      if (reasons.length > 0) throw refusedBecause(reasons, "cannot rename: ");
     },
     staleBecause: ({ store }, { body }) => pausedRenames(store, body),
-    blockedBy: (store, { writes }) => pausedReasons(store, writes),
+    blockedBy: ({ store }, { writes }) => pausedReasons(store, writes),
+    stopsWrite: (store, { progress }) => pausedReasons(store, [progress]),
   },
 };
 
@@ -100,6 +130,29 @@ export const admit: Compiled<Promise<CompiledSubmission>> = async (context, comp
   return change;
 };
 
+export async function admitPrepared(context: ServerContext, prepared: PreparedDocuments): Promise<void> {
+  for (const guard of Object.values(GUARDS)) await guard.refusePrepared?.(context, prepared);
+}
+
+export async function admitPlanned(context: ServerContext, planned: PlannedChange): Promise<void> {
+  const { request, sections } = planned;
+  const pending: PendingWrites = {
+    plan: request.plan,
+    options: request.options,
+    devices: sections.map(({ device }) => device),
+    writes: sections.filter(({ operations }) => operations > 0),
+  };
+  for (const guard of Object.values(GUARDS)) {
+    await guard.refusePlanned?.(context, planned);
+    const reasons = guard.refusesPlan && guard.blockedBy ? await guard.blockedBy(context, pending) : [];
+    if (reasons.length > 0) throw refusedBecause(reasons);
+  }
+}
+
+export function voidBecause(context: GoalContext, plan: OpenedPlan): Reasons {
+  return askAll((guard) => guard.voidBecause?.(context, plan));
+}
+
 /** `reuse` may give an earlier answer with the same key, while desired state is unchanged. */
 export function staleBecause(
   context: GoalContext,
@@ -111,14 +164,22 @@ export function staleBecause(
   );
 }
 
-export function blockedBy(store: GraphStore, pending: PendingWrites): Reasons {
-  return askAll((guard) => guard.blockedBy?.(store, pending));
+export function deviceStaleBecause(store: GraphStore, device: string): Reasons {
+  return askAll((guard) => guard.deviceStaleBecause?.(store, device));
+}
+
+export function blockedBy(context: GoalContext, pending: PendingWrites): Reasons {
+  return askAll((guard) => guard.blockedBy?.(context, pending));
+}
+
+export function writeStoppedBy(store: GraphStore, open: OpenDevice, write: WriteKind): Reasons {
+  return askAll((guard) => guard.stopsWrite?.(store, open, write));
 }
 
 async function askAll(
-  ask: (guard: Guard, name: string) => Promise<readonly string[] | undefined> | undefined,
+  ask: (guard: Guard, name: string) => Promise<readonly Reason[] | undefined> | undefined,
 ): Reasons {
-  let reasons: readonly string[] = [];
+  let reasons: readonly Reason[] = [];
   for (const [name, guard] of Object.entries(GUARDS)) reasons = reasons.concat((await ask(guard, name)) ?? []);
   return reasons;
 }

@@ -1,15 +1,18 @@
 /** What is already known to stop the apply of an open plan or a preview. No device is contacted. */
 import type { ProposalDocument } from "../../contract/documents.ts";
-import { IMPORTED } from "../devices/record-condition.ts";
-import type { RequestContext } from "../request-context.ts";
 import type { PlannedWrites } from "../transactions/paused-writes.ts";
-import { blockedBy } from "./guards.ts";
+import { blockedBy, deviceStaleBecause } from "./guards.ts";
 import { sectionFacts } from "./plan-document.ts";
 import { type DeviceInScope, type PlanParts, desiredChanges, planScope } from "./plan-scope.ts";
-import { fewReasons } from "./staleness/device-changes.ts";
 import { revisionBody } from "./stored-plan.ts";
+import { type Reason, fewReasons } from "../../plan/review/reason.ts";
+import type { PendingWrites } from "./pending-change.ts";
+import type { GoalContext } from "./staleness/changed-goals.ts";
+import { isLostDocument, isStoreError } from "../../graph/store-error.ts";
+import { UnknownProfileError } from "../devices/behaviour/profile-of.ts";
+import { errorAnswer } from "../request-error.ts";
 
-type Context = Pick<RequestContext, "store" | "caches" | "schemaOf">;
+type Parts = PlanParts & Pick<PendingWrites, "plan" | "options">;
 
 /** Preflight does not ask about a device that the plan never contacts, such as one of a renamed service. */
 function contacted(parts: PlanParts): readonly DeviceInScope[] {
@@ -18,27 +21,27 @@ function contacted(parts: PlanParts): readonly DeviceInScope[] {
 }
 
 /** `kind` is that of the submission. On a device that was not read, the change of desired state stands for the operations. */
-export async function knownBlockers(context: Context, parts: PlanParts, kind?: string): Promise<readonly string[]> {
-  const { store } = context;
+export async function knownBlockers(context: GoalContext, parts: Parts, kind?: string): Promise<readonly Reason[]> {
   const scope = contacted(parts);
   const services =
     kind === "put" || kind === "remove" ? new Set(parts.body?.services.map(({ name }) => name)) : undefined;
-  // Comparing desired configurations is spared while nothing is paused.
-  const hasPauses =
-    (await store.services()).some(({ paused }) => paused) ||
-    (await store.devices()).some(({ state }) => state === "paused");
   const writes: PlannedWrites[] = [];
-  for (const each of hasPauses ? scope : []) {
+  for (const each of scope) {
     const { device, section } = each;
     if (section === undefined) {
       const changes = await desiredChanges(context, each);
       if (changes.length > 0) writes.push({ device, changes, newLinks: each.writes?.putLinks ?? [], services });
     } else if ((await sectionFacts(context, section)).operations > 0) writes.push({ device, section });
   }
-  return blockedBy(store, { devices: scope.map(({ device }) => device), writes });
+  return blockedBy(context, {
+    plan: parts.plan,
+    options: parts.options,
+    devices: scope.map(({ device }) => device),
+    writes,
+  });
 }
 
-export async function proposalBlockers(context: Context, digest: string): Promise<readonly string[]> {
+export async function proposalBlockers(context: GoalContext, digest: string): Promise<readonly Reason[]> {
   const { kind, wishes, body } = JSON.parse(await context.store.documents.getText(digest)) as ProposalDocument;
   return previewBlockers(
     context,
@@ -47,13 +50,17 @@ export async function proposalBlockers(context: Context, digest: string): Promis
   );
 }
 
-/** Adds the failed imports, which an open plan shows as staleness. */
-export async function previewBlockers(context: Context, parts: PlanParts, kind?: string): Promise<readonly string[]> {
+/** Adds what an open plan shows as the staleness of a device, such as a failed import. */
+export async function previewBlockers(context: GoalContext, parts: Parts, kind?: string): Promise<readonly Reason[]> {
   const reasons = [...(await knownBlockers(context, parts, kind))];
-  for (const { device: id } of contacted(parts)) {
-    if ((await context.store.condition({ kind: "device", id }, IMPORTED))?.status !== "false") continue;
-    const name = (await context.store.device(id))?.name ?? id;
-    reasons.push(`the last import of ${name} failed. Run: tenure import ${name} --keep-desired`);
-  }
+  for (const { device } of contacted(parts)) reasons.push(...(await deviceStaleBecause(context.store, device)));
   return fewReasons(reasons);
+}
+
+/** For `catch`. A damaged document or a missing profile must neither hide a plan nor count as "no objection". */
+export function notChecked(error: unknown): readonly Reason[] {
+  const isDamage = isLostDocument(error) || (isStoreError(error) && error.code.startsWith("document-"));
+  if (!(error instanceof Error) || !(isDamage || error instanceof UnknownProfileError)) throw error;
+  const remedy = errorAnswer(error)?.body.remedy ?? "tenure admin check";
+  return [{ code: "not-checked", message: `cannot check whether the change may be applied: ${error.message}`, remedy }];
 }

@@ -5,7 +5,7 @@ import { workflowId } from "../../contract/workflows.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { type SectionCounts, planRemarks } from "../../plan/text/plan-remarks.ts";
-import { knownBlockers } from "./known-blockers.ts";
+import { knownBlockers, notChecked } from "./known-blockers.ts";
 import { moveWarnings } from "./moved-services.ts";
 import { isLarge, reviewOf } from "./plan-review.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
@@ -16,12 +16,12 @@ import type { RequestContext } from "../request-context.ts";
 import { nextCommands } from "./follow-ups/next-commands.ts";
 import { knownStaleness } from "./staleness/plan-staleness.ts";
 import { namesText } from "../../plan/text/value-text.ts";
-import { isStoreError } from "../../graph/store-error.ts";
 import { shortCommit } from "../../contract/commit.ts";
 import { temporalWait } from "../system/temporal-outage.ts";
 import { WEAK_TRANSPORTS } from "../../plan/text/device-limits.ts";
 import { staleSummary } from "./staleness/stale-summary.ts";
 import { noteWarnings } from "../../plan/review/header-notes.ts";
+import { type Reason, reasonMessages } from "../../plan/review/reason.ts";
 
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
@@ -30,14 +30,13 @@ export async function planLine(context: RequestContext, view: PlanView): Promise
     isOpen(view) && view.state !== PlanState.waiting ? await temporalWait(context, stored.plan) : undefined;
   const summary =
     outage === undefined ? stored : { ...stored, waitsFor: [stored.waitsFor, outage].filter(Boolean).join(", and ") };
-  const staleBecause = isUndecided(view) ? await knownStaleness(context, view).catch(damageReason) : [];
-  return staleBecause.length === 0 ? summary : { ...summary, staleBecause };
+  const staleReasons = isUndecided(view) ? await knownStaleness(context, view).catch(notChecked) : [];
+  return staleReasons.length === 0 ? summary : { ...summary, staleBecause: reasonMessages(staleReasons), staleReasons };
 }
 
-/** One plan with a damaged document must not break the list of all plans. */
-function damageReason(error: unknown): readonly string[] {
-  if (isStoreError(error) && error.code.startsWith("document-")) return [error.message];
-  throw error;
+async function planBlockers(context: RequestContext, { plan }: PlanView): Promise<readonly Reason[]> {
+  const parts = await planParts(context.store, plan);
+  return parts === undefined ? [] : knownBlockers(context, { ...parts, plan: plan.plan }, parts.submission?.kind);
 }
 
 export async function planDetail(context: RequestContext, view: PlanView): Promise<PlanDetail> {
@@ -53,15 +52,16 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const [at, until] = [window.at, window.until].map((time) =>
     time === undefined ? undefined : new Date(time).toISOString(),
   );
-  const { risks, cautions } = isUndecided(view)
-    ? await remarksOn(context, view, Object.values(sections))
-    : { risks: [], cautions: [] };
+  const blockedBy = isUndecided(view) ? await planBlockers(context, view).catch(notChecked) : [];
+  const { risks, cautions, weakTransports } = isUndecided(view)
+    ? await remarksOn(context, view, Object.values(sections), blockedBy)
+    : { risks: [], cautions: [], weakTransports: [] };
   if (isUndecided(view) && isLarge(view.plan)) await reviewOf(context, digest);
   return {
     ...line,
     remarks: [
       ...staleRemarks(line),
-      ...(view.state === PlanState.stale ? await knownStaleness(context, view) : []),
+      ...(view.state === PlanState.stale ? reasonMessages(await knownStaleness(context, view)) : []),
       ...(view.state === PlanState.aborted ? [supersededText(store, view) ?? []].flat() : []),
       ...risks,
       ...cautions,
@@ -69,6 +69,8 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     staleSummary: await staleSummary(store, view, { ...line, outcomes }),
     cautions,
     headerNotes: contents?.notes,
+    weakTransports: weakTransports.length === 0 ? undefined : weakTransports,
+    blockedBy: blockedBy.length === 0 ? undefined : blockedBy,
     compliance,
     consent,
     commitAuthors: commit?.authors,
@@ -103,7 +105,8 @@ async function remarksOn(
   context: RequestContext,
   { plan }: PlanView,
   digests: readonly string[],
-): Promise<Record<"risks" | "cautions", readonly string[]>> {
+  blockedBy: readonly Reason[],
+): Promise<Record<"risks" | "cautions" | "weakTransports", readonly string[]>> {
   const { store } = context;
   const sections: SectionCounts[] = [];
   // One at a time: all sections together may not fit in memory.
@@ -112,7 +115,9 @@ async function remarksOn(
   const parts = await unlessPruned(planParts(store, plan));
   const overrides = (await planCommit(store, plan))?.overrides ?? [];
   const skipsChecks = written.length > 0 && parts?.options.serviceChecks === "skip";
+  const weakTransports = await transportRemarks(store, written);
   return {
+    weakTransports,
     risks: planRemarks(sections),
     cautions: [
       ...noteWarnings(parts?.notes),
@@ -120,8 +125,8 @@ async function remarksOn(
         (id) => `its commit does not descend from ${shortCommit(id)} and may undo it (--allow-diverged)`,
       ),
       ...(skipsChecks ? ["the health checks of services are skipped"] : []),
-      ...(await transportRemarks(store, written)),
-      ...(parts === undefined ? [] : await knownBlockers(context, parts, parts.submission?.kind)),
+      ...weakTransports,
+      ...reasonMessages(blockedBy),
       ...Object.values(await moveWarnings(store, plan.body)).flat(),
     ],
   };

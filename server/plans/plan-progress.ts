@@ -44,11 +44,13 @@ export async function progressOf({ store, temporal }: RequestContext, view: Plan
     trouble === undefined ? [] : [{ step: `${phase} ${name}`, message: trouble }],
   );
   const innermost = progress?.rollout === undefined ? progress : rollout;
+  const lockWait = await planLockWait(store, plan);
   const steps = await temporal.retrying(workflowId.planAndApply(plan));
   return {
     plan,
     state: view.state,
-    waitingFor: (await planLockWait(store, plan)) ?? (innermost ?? storedWait(view)).waitingFor,
+    waitingFor: lockWait ?? (innermost ?? storedWait(view)).waitingFor,
+    waitsOnlyForItself: lockWait === undefined ? innermost?.waitsOnlyForItself : undefined,
     counts: rollout?.counts,
     devices: named.map(({ device, name, phase, outcome }) => ({
       ...{ device, name, phase },

@@ -10,6 +10,7 @@ import { planSubject } from "./plan-subject.ts";
 import { sourceOf } from "../../contract/decision-source.ts";
 import type { CacheContext } from "../caches.ts";
 import { requester } from "../../contract/attribution.ts";
+import { REASON_CODES, type Reason } from "../../plan/review/reason.ts";
 
 export async function planSummary(context: CacheContext, view: PlanView): Promise<PlanSummary> {
   const { store } = context;
@@ -36,9 +37,18 @@ export async function planSummary(context: CacheContext, view: PlanView): Promis
     follows: plan.follows,
     followsAs: plan.followsAs,
     reason: latest.reason,
+    reasons: stateReasons(view),
     revision: latest.revision,
     waitsFor: await waitsFor(store, view),
   };
+}
+
+/** A reason that was stored only as a sentence stays whole, and gets the plan's state as its code. */
+export function stateReasons({ plan, state, latest }: PlanView): readonly Reason[] | undefined {
+  if (latest.reason === undefined) return undefined;
+  const code = REASON_CODES.find((each) => each === state) ?? "other";
+  const reasons = latest.reasons ?? [{ code, message: latest.reason }];
+  return reasons.map((each) => ({ ...each, subject: each.subject ?? { kind: "plan", name: plan.plan } }));
 }
 
 /** The missing approvals, or the start of a held plan. */
@@ -91,12 +101,13 @@ export async function planOutcomes(
 ): Promise<readonly PlanOutcome[]> {
   return Promise.all(
     outcomes.map(async ({ device, outcome }) => {
-      const { kind, message, observation, differences, warnings = [], test, rejected } = outcome;
+      const { kind, message, reason, observation, differences, warnings = [], test, rejected } = outcome;
       return {
         device,
         name: (await store.device(device))?.name ?? device,
         kind,
         message,
+        reason,
         observation,
         differences,
         ...(warnings.length === 0 ? {} : { warnings }),

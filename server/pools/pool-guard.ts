@@ -7,7 +7,7 @@ import type { KnownPool } from "../../services/pools/allocator.ts";
 import { POOL_PREFIX } from "../../services/pools/extent.ts";
 import { type Holder, type Holding, holdingsOf, valueId } from "../../services/pools/holdings.ts";
 import type { PoolBasis, UnusedValues } from "../../services/pools/pool-types.ts";
-import { checkPoolBasis, poolBasisOf, poolDefinitions } from "../../services/pools/pool-basis.ts";
+import { checkPoolBasis, poolBasisOf, poolDefinitions, poolConflict } from "../../services/pools/pool-basis.ts";
 import { heldTwiceErrors, missingPoolErrors, overlapErrors, shrinkErrors } from "../../services/pools/pool-rules.ts";
 import { usesOfTaken } from "../../services/pools/taken-in-use.ts";
 import { type CompiledSubmission, refusal } from "../changes/compile-context.ts";
@@ -16,6 +16,7 @@ import { readUses, storedPools } from "./stored-pools.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { CacheContext } from "../caches.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 /** Throws Refused if a value would be held twice, outside its pool or despite a reservation, or if pools would overlap. */
 export async function withPoolBasis(context: CacheContext, compiled: CompiledSubmission): Promise<CompiledSubmission> {
@@ -33,7 +34,7 @@ export async function withPoolBasis(context: CacheContext, compiled: CompiledSub
   if (basis === undefined) return compiled;
   const pools = await storedPools(store, definitions.values());
   const errors = await poolErrors(basis, pools, [...all.services.values(), ...body.services]);
-  const refused = errors.length > 0 ? errors : await reservationErrors(store, basis);
+  const refused = errors.length > 0 ? errors : (await reservationErrors(store, basis)).map(({ error }) => error);
   if (refused.length > 0) throw refusal(refused);
   const unused = await unusedValues(context, state.revision, pools, takenIn(basis));
   const assumptions = {
@@ -87,46 +88,55 @@ async function unusedValues(
   });
 }
 
+interface PoolError {
+  readonly pool: string;
+  readonly error: Diagnostic;
+}
+
 /** One for each value that is reserved for another instance or key. A value that the change itself frees is held, not reserved. */
-async function reservationErrors(store: GraphStore, basis: PoolBasis): Promise<readonly Diagnostic[]> {
+async function reservationErrors(store: GraphStore, basis: PoolBasis): Promise<readonly PoolError[]> {
   const freed = new Set(basis.moves.flatMap(({ frees }) => frees.map(valueId)));
   const taken = takenIn(basis).filter((each) => !freed.has(valueId(each)));
   const reserved = grouped(taken.length === 0 ? [] : await reservedValues(store), valueId);
-  const errors: Diagnostic[] = [];
+  const errors: PoolError[] = [];
   for (const { service, key, pool, value } of taken) {
     const all = reserved.get(valueId({ pool, value })) ?? [];
     const [first] = all;
     if (first === undefined || all.some((each) => each.service === service && each.key === key)) continue;
     const names = await Promise.all(first.devices.map(async (id) => (await store.device(id))?.name ?? id));
-    errors.push({
+    const error: Diagnostic = {
       code: "pool-value",
       severity: "error",
       message: `service ${service} cannot get ${value} of pool ${pool}: it is reserved for service ${first.service}, because plan ${first.plan} may have left it on ${namesText(names)}`,
       places: [{ kind: "field", path: service }],
       remedy: `bring ${namesText(names)} in sync first: tenure plan create --device ${names[0] ?? ""}`,
-    });
+    };
+    errors.push({ pool, error });
   }
   return errors;
 }
 
 /** Reasons why a change is stale: a value that it takes is now held, in use or reserved. */
-export async function poolStaleness(context: CacheContext, basis: PoolBasis | undefined): Promise<readonly string[]> {
+export async function poolStaleness(context: CacheContext, basis: PoolBasis | undefined): Promise<readonly Reason[]> {
   const { store } = context;
   if (basis === undefined) return [];
   const held = checkPoolBasis(await store.desiredState({ devices: [], services: "all" }), basis);
   if (held.length > 0) return held;
   const reserved = await reservationErrors(store, basis);
-  return [...(await valuesNowInUse(context, basis)), ...reserved.map(({ message }) => message)];
+  return [
+    ...(await valuesNowInUse(context, basis)),
+    ...reserved.map(({ pool, error }) => ({ ...poolConflict(pool, error.message), remedy: error.remedy })),
+  ];
 }
 
-export async function valuesNowInUse(context: CacheContext, basis: PoolBasis | undefined): Promise<readonly string[]> {
+export async function valuesNowInUse(context: CacheContext, basis: PoolBasis | undefined): Promise<readonly Reason[]> {
   const { store } = context;
   const unused = basis?.unused ?? [];
   if (unused.length === 0) return [];
   const { uses } = await readUses(context, await store.currentRevision(), unused);
   return unused.flatMap((each) =>
-    [...usesOfTaken(each, uses.get(each.pool) ?? [])].map(
-      ([{ value }, { device, path }]) => `${value} of pool ${each.pool} is now in use on ${device} at ${path}`,
+    [...usesOfTaken(each, uses.get(each.pool) ?? [])].map(([{ value }, { device, path }]) =>
+      poolConflict(each.pool, `${value} of pool ${each.pool} is now in use on ${device} at ${path}`),
     ),
   );
 }

@@ -1,5 +1,6 @@
 /** When the secrets key was last rotated. It is a condition of each device, because conditions survive a prune. */
 import type { GraphStore } from "../../graph/store.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 const REKEYED = "Rekeyed";
 
@@ -36,7 +37,9 @@ export async function rekeyStaleness(
   store: GraphStore,
   opened: string,
   device: string | undefined,
-): Promise<readonly string[]> {
+): Promise<readonly Reason[]> {
   const time = device === undefined ? undefined : await rekeyedAt(store, device);
-  return time !== undefined && time >= opened ? ["the secrets key was rotated after the plan was made"] : [];
+  return time !== undefined && time >= opened
+    ? [{ code: "key-rotated", message: "the secrets key was rotated after the plan was made" }]
+    : [];
 }

@@ -79,7 +79,7 @@ export async function releaseDevices(
   const record = store.transactions.get(transaction);
   const open = devices.flatMap((device) => record.devices[device] ?? []).filter(({ recorded }) => recorded !== true);
   const view = await store.plan(record.plan);
-  const outcomes = open.map((progress) => outcomeOf(record, progress, abort?.reason));
+  const outcomes = open.map((progress) => outcomeOf(record, progress, abort));
   const isAfterLoss = open.some(({ lost }) => lost);
   const finished: Record<string, Partial<DeviceProgress>> = {};
   await inGroups(open, async (progress) => {
@@ -89,7 +89,7 @@ export async function releaseDevices(
     if (progress.outcome?.kind === "applied" && progress.saving !== undefined)
       await recordSaving(store, progress.device, progress.saving);
     if (!isUnresolved(progress))
-      finished[progress.device] = { recorded: true, outcome: outcomeOf(record, progress, abort?.reason) };
+      finished[progress.device] = { recorded: true, outcome: outcomeOf(record, progress, abort) };
   });
   if (view !== undefined) await recordOutcomes(context, view, { outcomes, revision: record.revision, isAfterLoss });
   if (Object.keys(finished).length > 0) await store.transactions.update(transaction, { devices: finished });

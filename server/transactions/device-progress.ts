@@ -2,6 +2,9 @@
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { DeviceProgress, TransactionHeader } from "../../contract/transaction-record.ts";
 import type { TransactionTiming } from "../../contract/workflows/transaction.ts";
+import { type ReasonFacts, deviceOf, reasonFacts } from "../../plan/review/reason.ts";
+import type { Abort } from "../../contract/activities/transaction.ts";
+import { isUnresolved } from "../../graph/transactions/transaction-journal.ts";
 
 /** A transaction is confirmed only if each of its devices was verified or has nothing to write. */
 export function isConfirmable({ state, operations }: DeviceProgress): boolean {
@@ -23,11 +26,13 @@ export function rollbackDeadline({ confirmWindowMs }: TransactionTiming, started
   return started + confirmWindowMs + Math.max(2_000, Math.ceil(confirmWindowMs / 10));
 }
 
-/** The outcome that a worker reported, or the one that follows from the journal. `reason`: why the transaction aborted. */
-export function outcomeOf(header: TransactionHeader, progress: DeviceProgress, reason?: string): DeviceOutcome {
+/** The outcome that a worker reported, or the one that follows from the journal. */
+export function outcomeOf(header: TransactionHeader, progress: DeviceProgress, abort?: Abort): DeviceOutcome {
   const { transaction, decision } = header;
   const { device, state, outcome, failure, trouble, seen, warnings = [] } = progress;
+  const reason = outcomeReason(header, progress, abort);
   const common = {
+    ...(reason && { reason }),
     device,
     transaction,
     differences: [],
@@ -43,7 +48,23 @@ export function outcomeOf(header: TransactionHeader, progress: DeviceProgress, r
   }
   return decision === "confirm" && progress.operations === 0
     ? { ...common, kind: "applied", message: "nothing to write", observation: seen }
-    : { ...common, kind: "not-applied", message: [failure, reason].find(Boolean), observation: seen };
+    : { ...common, kind: "not-applied", message: [failure, abort?.reason].find(Boolean), observation: seen };
+}
+
+/** The device's own failure, or else the cause of the abort that concerns it most. */
+function outcomeReason(
+  { decision }: TransactionHeader,
+  progress: DeviceProgress,
+  abort?: Abort,
+): ReasonFacts | undefined {
+  const { failure = "", failureReason, outcome, reference } = progress;
+  const subject = { kind: "device", name: reference.name } as const;
+  if (isUnresolved(progress)) return { code: "quarantined", subject, remedy: `tenure device resolve ${subject.name}` };
+  if (decision === "confirm")
+    return outcome === undefined || outcome.kind === "applied" ? undefined : { code: "unfinished", subject };
+  if (failure !== "") return failureReason ?? { code: "failed", subject };
+  const cause = abort?.causes?.find((each) => deviceOf(each) === subject.name) ?? abort?.causes?.[0];
+  return cause === undefined ? { code: abort?.kind ?? "aborted" } : reasonFacts(cause);
 }
 
 export function quarantineMessage(header: TransactionHeader, progress: DeviceProgress): string {

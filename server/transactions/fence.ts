@@ -15,12 +15,13 @@ import type {
 } from "../../contract/transaction-record.ts";
 import { stillNeeded } from "../../plan/approval/approvals.ts";
 import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
-import { pausedReasons } from "./paused-writes.ts";
 import { givenApprovals } from "../../graph/reads/plan-reads.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { rollbackDeadline } from "./device-progress.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
+import { reasonFacts, reasonsLine } from "../../plan/review/reason.ts";
+import { writeStoppedBy } from "../plans/guards.ts";
 
 /** How long a step of an open transaction waits for a graph that is being opened or rebuilt. */
 export const GRAPH_PATIENCE_MS = 3_000;
@@ -34,7 +35,7 @@ export async function askFence(store: GraphStore, question: FenceQuestion): Prom
   if (asked !== undefined && decided === undefined && precedesDecision(asked, write)) {
     // The worker holds a session and the device's locks. It retries, until the transaction runs out of time and aborts.
     await store.graph.requireWithin(GRAPH_PATIENCE_MS);
-    const refusal = (await approvalRefusal(store, asked.record)) ?? (await pauseRefusal(store, asked.progress));
+    const refusal = (await approvalRefusal(store, asked.record)) ?? (await guardRefusal(store, asked, write));
     if (refusal !== undefined) return store.claim.confirm().then(() => ({ refusal }));
   }
   return store.transactions.advance(question, (open, now) => {
@@ -83,9 +84,10 @@ export function lacksApprovals({ plan }: PlanView, approvals: Parameters<typeof 
   return stillNeeded(plan.approval ?? { approvals: 1 }, givenApprovals(approvals)).approvals > 0;
 }
 
-async function pauseRefusal(store: GraphStore, progress: DeviceProgress): Promise<FenceRefusal | undefined> {
-  const reasons = await pausedReasons(store, [progress]);
-  return reasons.length === 0 ? undefined : { code: "paused", message: reasons.join("; ") };
+async function guardRefusal(store: GraphStore, open: OpenDevice, write: WriteKind): Promise<FenceRefusal | undefined> {
+  const reasons = await writeStoppedBy(store, open, write);
+  const [first] = reasons;
+  return first && { code: "paused", message: reasonsLine(reasons), reason: reasonFacts(first) };
 }
 
 /** The other writes carry out the decision: a pause or expiry does not stop them, and they do not read the graph. */

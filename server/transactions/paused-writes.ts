@@ -3,6 +3,7 @@ import { isAtOrBelow } from "../../model/path.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { RevisionBody, ServiceLink } from "../../services/desired-state.ts";
+import { type Reason, deviceReason, withCommand } from "../../plan/review/reason.ts";
 
 /** A device that would be written to, and the digest of its section of the plan. */
 export type PlannedWrites = { readonly device: string; readonly section: string } | UnreadWrites;
@@ -19,11 +20,13 @@ interface UnreadWrites {
  * The reasons to refuse these writes, each with its remedy. An operation counts for the service that caused it. One
  * that corrects drift or rolls back counts for every service that owns a node it writes.
  */
-export async function pausedReasons(store: GraphStore, planned: readonly PlannedWrites[]): Promise<readonly string[]> {
+export async function pausedReasons(store: GraphStore, planned: readonly PlannedWrites[]): Promise<readonly Reason[]> {
   const records = await Promise.all(planned.map(({ device }) => store.device(device)));
   const devices = records.flatMap((record) => (record?.state === "paused" ? [record.name] : []));
   return [
-    ...devices.map((name) => `${name} is paused. Run: tenure device resume ${name}`),
+    ...devices.map((name) =>
+      withCommand(deviceReason("paused", name, `${name} is paused`), `tenure device resume ${name}`),
+    ),
     ...(await pausedServiceReasons(store, planned, () => true)),
   ];
 }
@@ -33,7 +36,7 @@ export async function pausedServiceReasons(
   store: GraphStore,
   planned: readonly PlannedWrites[],
   isChosen: (service: string) => boolean,
-): Promise<readonly string[]> {
+): Promise<readonly Reason[]> {
   const paused = new Set(
     (await store.services()).flatMap((each) => (each.paused && isChosen(each.name) ? each.name : [])),
   );
@@ -41,18 +44,19 @@ export async function pausedServiceReasons(
   // Sections can be large, so they are read only if a service is paused.
   if (paused.size > 0)
     for (const each of planned) for (const name of await servedBy(store, each, paused)) services.add(name);
-  return [...services].sort().map(pausedText);
+  return [...services].sort().map(pausedService);
 }
 
 /** A pause belongs to a name, so a rename would end it. */
-export async function pausedRenames(store: GraphStore, body: RevisionBody | undefined): Promise<readonly string[]> {
+export async function pausedRenames(store: GraphStore, body: RevisionBody | undefined): Promise<readonly Reason[]> {
   const renamed = new Set(body?.services.flatMap((write) => (write.kind === "put" ? (write.renamedFrom ?? []) : [])));
   const services = renamed.size === 0 ? [] : await store.services();
-  return services.flatMap(({ name, paused }) => (paused && renamed.has(name) ? pausedText(name) : []));
+  return services.flatMap(({ name, paused }) => (paused && renamed.has(name) ? pausedService(name) : []));
 }
 
-function pausedText(service: string): string {
-  return `service ${service} is paused. Run: tenure service resume ${service}`;
+function pausedService(name: string): Reason {
+  const reason: Reason = { code: "paused", subject: { kind: "service", name }, message: `service ${name} is paused` };
+  return withCommand(reason, `tenure service resume ${name}`);
 }
 
 /** Which of these services the writes are for. */

@@ -4,6 +4,7 @@ import type { ConditionEntry } from "../../graph/journal/record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { outcomeOf, quarantineMessage } from "./device-progress.ts";
 import { type OpenDevice, isUnresolved } from "../../graph/transactions/transaction-journal.ts";
+import { type Reason, deviceReason, withCommand } from "../../plan/review/reason.ts";
 
 const QUARANTINED = "Quarantined";
 const NOT_SAVED = "NotSaved";
@@ -30,13 +31,13 @@ export async function quarantineOf(store: GraphStore, id: string): Promise<strin
 }
 
 /** The first few, each with its remedy. */
-export async function quarantineReasons(store: GraphStore, devices: readonly string[]): Promise<readonly string[]> {
-  const reasons: string[] = [];
+export async function quarantineReasons(store: GraphStore, devices: readonly string[]): Promise<readonly Reason[]> {
+  const reasons: Reason[] = [];
   for (const id of devices) {
-    const reason = reasons.length < 3 ? await quarantineOf(store, id) : undefined;
-    if (reason === undefined) continue;
-    const command = `tenure device resolve ${(await store.device(id))?.name ?? id}`;
-    reasons.push(reason.includes(command) ? reason : `${reason}. Run: ${command}`);
+    const message = reasons.length < 3 ? await quarantineOf(store, id) : undefined;
+    if (message === undefined) continue;
+    const name = (await store.device(id))?.name ?? id;
+    reasons.push(withCommand(deviceReason("quarantined", name, message), `tenure device resolve ${name}`));
   }
   return reasons;
 }

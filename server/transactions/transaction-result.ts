@@ -4,6 +4,7 @@ import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { TransactionRecord } from "../../contract/transaction-record.ts";
 import type { ApplyTransactionResult } from "../../contract/workflows/transaction.ts";
 import { outcomeOf } from "./device-progress.ts";
+import { type Reason, deviceReason, fewReasons, reasonsLine } from "../../plan/review/reason.ts";
 
 export const INTERRUPTED: Abort = {
   kind: "aborted",
@@ -19,18 +20,25 @@ export function isUnchanged({ kind }: Pick<DeviceOutcome, "kind">): boolean {
 export function transactionResult(record: TransactionRecord, abort: Abort = INTERRUPTED): ApplyTransactionResult {
   const { decision, revision, revisionError, devices } = record;
   const isConfirmed = decision === "confirm";
-  const outcomes = Object.values(devices).map((progress) => outcomeOf(record, progress, abort.reason));
+  const outcomes = Object.values(devices).map((progress) => outcomeOf(record, progress, abort));
   const problems = outcomes
     .filter((outcome) => (isConfirmed ? outcome.kind !== "applied" : !isUnchanged(outcome)))
-    .map(({ device, kind }) => `${devices[device]?.reference.name ?? device} ended ${kind}`);
-  if (revisionError !== undefined)
-    problems.unshift(`the change is on the devices, but was not recorded in desired state: ${revisionError}`);
-  const reasons = isConfirmed ? problems : [abort.reason, ...problems];
+    .map(({ device, kind, reason }): Reason => {
+      const name = devices[device]?.reference.name ?? device;
+      return { ...deviceReason("unfinished", name, `${name} ended ${kind}`), remedy: reason?.remedy };
+    });
+  if (revisionError !== undefined) {
+    const message = `the change is on the devices, but was not recorded in desired state: ${revisionError}`;
+    problems.unshift({ code: "not-recorded", message });
+  }
+  const aborted = isConfirmed ? [] : (abort.causes ?? [{ code: abort.kind, message: abort.reason }]);
+  const reasons = [...aborted, ...problems];
   const whole = isConfirmed ? "applied" : abort.kind;
   return {
     kind: problems.length === 0 ? whole : "partial",
     revision,
-    reason: reasons.length === 0 ? undefined : cutText(reasons.join("; "), 2_000),
+    reason: reasons.length === 0 ? undefined : cutText(reasonsLine(reasons), 2_000),
+    causes: reasons.length === 0 ? undefined : [...aborted, ...fewReasons(problems)],
     outcomes: cutOutcomes(outcomes),
   };
 }

@@ -16,6 +16,7 @@ import type { InstanceDetails } from "../instance-details.ts";
 import { hasAny, overParts } from "../nested/parts.ts";
 import { usedDefinitions } from "../nested/used-definitions.ts";
 import { withPauses } from "../../model/steps.ts";
+import type { SharedProblem } from "../pools/pool-types.ts";
 
 /** What the instances of a submission put, compiled on each target. Errors of all of them. */
 export function compileInstances(
@@ -110,17 +111,12 @@ async function withAllocations(
 }
 
 /** Every rule, instance and device that uses a broken pool meets the same problem. */
-function oncePerPool(errors: readonly Diagnostic[]): readonly Diagnostic[] {
+function oncePerPool(errors: readonly SharedProblem[]): readonly Diagnostic[] {
   const seen = new Set<string>();
-  return errors.filter((error) => {
-    const problem = problemOf(error);
-    return problem === undefined || (!seen.has(problem) && seen.add(problem).size > 0);
+  return errors.flatMap(({ problem, ...error }) => {
+    if (problem === undefined) return error;
+    if (seen.has(problem)) return [];
+    seen.add(problem);
+    return error;
   });
-}
-
-function problemOf({ code, message, remedy }: Diagnostic): string | undefined {
-  // The remedy names the pool. A message has the device in front of it.
-  if (code === "unknown-pool" || code === "pool-exhausted") return remedy;
-  if (code === "pool-path") return /pool \S+ no device has.*/u.exec(message)?.[0];
-  return code === "pool-value" ? /service \S+ asks for.*/u.exec(message)?.[0] : undefined;
 }

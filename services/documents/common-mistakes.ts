@@ -2,6 +2,7 @@
 import type { ErrorObject } from "ajv";
 import type { PositionedValue } from "../../codec/yaml/read-yaml.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
+import { type FieldProblem, valueAt } from "../../codec/yaml/document-fields.ts";
 
 export type MistakeDiagnosticCode = "template-jinja";
 
@@ -23,21 +24,25 @@ export function jinjaWarnings(value: PositionedValue): readonly Diagnostic<Mista
   ];
 }
 
+/** By the path of an unknown field. */
 const FIELD_HINTS: readonly (readonly [RegExp, string])[] = [
-  [/^unknown field rules\.\d+\.(?:state|ensure|operation|delete)$/u, "absent: true, to delete a node"],
-  [/^unknown field (?:rules|definitions)\.\d+\.(?:loop|with_\w+|for_each)$/u, "for: NAME in EXPRESSION"],
-  [
-    /^unknown field rules\.\d+\.(?:(?:insert)?(?:before|after)|position)$/u,
-    "insert: first, last, { before: KEY } or { after: KEY }",
-  ],
-  [/^unknown field (?:definitions\.\d+\.)?(?:hosts|devices|selector)$/u, "targets"],
-  [/^unknown field (?:definitions\.\d+\.)?(?:vars|params)$/u, "parameters"],
-  [/^unknown field (?:includes?|imports?|uses|nested)$/u, "definitions, to nest other definitions"],
-  [/expected a string, not a (?:number|boolean)/u, "the value in quotes"],
+  [/^rules\.\d+\.(?:state|ensure|operation|delete)$/u, "absent: true, to delete a node"],
+  [/^(?:rules|definitions)\.\d+\.(?:loop|with_\w+|for_each)$/u, "for: NAME in EXPRESSION"],
+  [/^rules\.\d+\.(?:(?:insert)?(?:before|after)|position)$/u, "insert: first, last, { before: KEY } or { after: KEY }"],
+  [/^(?:definitions\.\d+\.)?(?:hosts|devices|selector)$/u, "targets"],
+  [/^(?:definitions\.\d+\.)?(?:vars|params)$/u, "parameters"],
+  [/^(?:includes?|imports?|uses|nested)$/u, "definitions, to nest other definitions"],
 ];
 
-export function fieldHint(message: string): string | undefined {
-  return FIELD_HINTS.find(([pattern]) => pattern.test(message))?.[1];
+export function fieldHint(
+  document: PositionedValue,
+  { issue, path }: Pick<FieldProblem, "issue" | "path">,
+): string | undefined {
+  if (issue.code === "unrecognized_keys") return FIELD_HINTS.find(([pattern]) => pattern.test(path.join(".")))?.[1];
+  if (issue.code !== "invalid_type" || issue.expected !== "string") return undefined;
+  const given = valueAt(document, path);
+  const isUnquoted = given?.kind === "scalar" && ["number", "bigint", "boolean"].includes(typeof given.value);
+  return isUnquoted ? "the value in quotes" : undefined;
 }
 
 const TYPE_HINTS: Readonly<Record<string, string>> = {

@@ -280,8 +280,8 @@ function memberOf(value: PositionedValue, key: string): PositionedValue | undefi
 
 function fieldErrors(value: PositionedValue, error: z.ZodError): Result<never> {
   return failure(
-    fieldProblems(value, error).map(({ message, position }) =>
-      problem("document-field", message, position, fieldHint(message)),
+    fieldProblems(value, error).map((each) =>
+      problem("document-field", each.message, each.position, fieldHint(value, each)),
     ),
   );
 }

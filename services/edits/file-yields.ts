@@ -91,17 +91,13 @@ function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget)
     profile,
   });
   if (tree.kind === "error") return tree;
-  const { unmanaged = [], readWarnings = [] } = tree.value;
+  const { unmanaged = [], ignoredEdit } = tree.value;
   // Ignoring `operation="delete"`, or the `delete="delete"` of Junos, would create the node.
-  const edit = readWarnings.find(
-    ({ code, message }) =>
-      code === "attribute-ignored" && /\b(?:operation|insert|tags|delete|replace|rename) /u.test(message),
-  );
-  if (edit !== undefined)
+  if (ignoredEdit !== undefined)
     return failure([
       ruleProblem(
         "rule-value",
-        `${edit.path} has an edit attribute, which load does not apply`,
+        `${ignoredEdit} has an edit attribute, which load does not apply`,
         base.writer,
         "plain configuration; use --replace or tenure delete",
       ),

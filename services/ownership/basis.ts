@@ -16,6 +16,7 @@ import { subtreeRoots } from "../../model/path.ts";
 import { checkPoolBasis } from "../pools/pool-basis.ts";
 import { documentKind, documentLabel } from "../../plan/review/services/document-label.ts";
 import { appendTo } from "../../model/grouped.ts";
+import { type Reason, deviceReason, reasonMessages } from "../../plan/review/reason.ts";
 
 /**
  * The state of one path as far as a change of it depends on it: its value (by the revision that gave it), who owns or
@@ -133,41 +134,54 @@ function knownReferences(device: DesiredDevice, watched: readonly WatchedReferen
     .sort((a, b) => compareText(watchText(a), watchText(b)));
 }
 
-/** Reasons why a write set is stale; empty while it is valid. With `basis.pools`, needs every service in `state`. */
+/** The messages of `basisReasons`, for the store's own check. */
 export function checkBasis(state: DesiredState, basis: RevisionBasis): readonly string[] {
-  const reasons = basis.pools === undefined ? [] : [...checkPoolBasis(state, basis.pools)];
-  for (const each of basis.devices) {
-    const device = state.devices.get(each.device);
-    if (device === undefined) {
-      reasons.push(`device ${each.device} was removed`);
-      continue;
-    }
-    if (device.moduleSet !== each.moduleSet) reasons.push(`the YANG modules of ${device.name} changed`);
-    for (const { path, fingerprint } of each.touched) {
-      if (pathFingerprint(device, path) !== fingerprint)
-        reasons.push(`${device.name} ${path}: its configuration, owners or dependants changed since the plan was made`);
-    }
-    const pointing = referring(device, each.references ?? []);
-    for (const reference of each.references ?? []) {
-      const known = new Set(reference.known);
-      for (const path of pointing.get(watchText(reference)) ?? []) {
-        if (!known.has(path)) reasons.push(`${device.name} ${path}: now refers to a node that the plan deletes`);
-      }
-    }
-    for (const { path, retained } of each.stands ?? []) {
-      if (!device.items.has(path)) reasons.push(`${device.name} ${path}: required by the plan, but deleted since`);
-      else if (isRetained(device, path) !== retained)
-        reasons.push(`${device.name} ${path}: its ownership changed since the plan was made`);
+  return reasonMessages(basisReasons(state, basis));
+}
+
+/** Reasons why a write set is stale; empty while it is valid. With `basis.pools`, needs every service in `state`. */
+export function basisReasons(state: DesiredState, basis: RevisionBasis): readonly Reason[] {
+  const reasons = [
+    ...(basis.pools === undefined ? [] : checkPoolBasis(state, basis.pools)),
+    ...basis.devices.flatMap((each) => deviceReasons(state.devices.get(each.device), each)),
+  ];
+  for (const { name, revision } of basis.services) {
+    if (state.services.get(name)?.revision === revision) continue;
+    const message = `service ${name} was changed since the plan was made`;
+    reasons.push({ code: "service-changed", subject: { kind: "service", name }, message });
+  }
+  for (const { name, document } of basis.definitions) {
+    if (state.definitions.get(name)?.document === document) continue;
+    const label = documentKind(name) === "compliance" ? documentLabel(name) : `definition ${name}`;
+    const message = `${label} was changed since the plan was made`;
+    reasons.push({ code: "definition-changed", subject: { kind: "definition", name }, message });
+  }
+  return reasons;
+}
+
+function deviceReasons(device: DesiredDevice | undefined, basis: RevisionBasis["devices"][number]): readonly Reason[] {
+  if (device === undefined) return [deviceReason("device-removed", basis.device, `device ${basis.device} was removed`)];
+  const { name } = device;
+  const reasons: Reason[] = [];
+  const changed = (path: string, how: string): void => {
+    reasons.push(deviceReason("desired-changed", name, `${name} ${path}: ${how}`));
+  };
+  if (device.moduleSet !== basis.moduleSet)
+    reasons.push(deviceReason("modules-changed", name, `the YANG modules of ${name} changed`));
+  for (const { path, fingerprint } of basis.touched) {
+    if (pathFingerprint(device, path) !== fingerprint)
+      changed(path, "its configuration, owners or dependants changed since the plan was made");
+  }
+  const pointing = referring(device, basis.references ?? []);
+  for (const reference of basis.references ?? []) {
+    const known = new Set(reference.known);
+    for (const path of pointing.get(watchText(reference)) ?? []) {
+      if (!known.has(path)) changed(path, "now refers to a node that the plan deletes");
     }
   }
-  for (const each of basis.services) {
-    if (state.services.get(each.name)?.revision !== each.revision)
-      reasons.push(`service ${each.name} was changed since the plan was made`);
-  }
-  for (const each of basis.definitions) {
-    if (state.definitions.get(each.name)?.document === each.document) continue;
-    const label = documentKind(each.name) === "compliance" ? documentLabel(each.name) : `definition ${each.name}`;
-    reasons.push(`${label} was changed since the plan was made`);
+  for (const { path, retained } of basis.stands ?? []) {
+    if (!device.items.has(path)) changed(path, "required by the plan, but deleted since");
+    else if (isRetained(device, path) !== retained) changed(path, "its ownership changed since the plan was made");
   }
   return reasons;
 }

@@ -10,7 +10,7 @@ import { POOL_PREFIX, countOf, indexOf, valueAt } from "./extent.ts";
 import { FreeValues } from "./free-values.ts";
 import { type Holder, type Holding, holdingsOf, valueId } from "./holdings.ts";
 import type { Use } from "./in-use.ts";
-import type { Pool, PoolDiagnosticCode } from "./pool-types.ts";
+import type { Pool, PoolDiagnosticCode, SharedProblem } from "./pool-types.ts";
 
 export interface KnownPool extends Pool {
   readonly version: string;
@@ -94,7 +94,7 @@ export class Allocator {
 
   #allocate(service: string, request: AllocationRequest): Result<string> {
     const pool = this.pools.get(request.pool);
-    if (pool === undefined) return failure([this.#unknown(request.pool)]);
+    if (pool === undefined) return failure([shared(this.#unknown(request.pool), request.pool)]);
     const slot = slotOf(request);
     const evaluated = getOrCreate(this.#evaluated, service, () => new Map());
     const present = (evaluated.get(slot) ?? this.#stored.get(service)?.get(slot))?.value;
@@ -113,9 +113,10 @@ export class Allocator {
       ledger.free =
         uses.kind === "ok" ? ok(new FreeValues(pool.extent, uses.value, (index) => ledger.held.has(index))) : uses;
     }
-    if (ledger.free.kind === "error") return ledger.free;
+    if (ledger.free.kind === "error")
+      return failure(ledger.free.diagnostics.map((each, index) => shared(each, pool.name, index)));
     const index = ledger.free.value.lowestFor(service);
-    if (index === undefined) return failure([exhausted(service, pool, BigInt(ledger.held.size))]);
+    if (index === undefined) return failure([shared(exhausted(service, pool, BigInt(ledger.held.size)), pool.name)]);
     ledger.held.set(index, service);
     return ok(valueAt(pool.extent, index));
   }
@@ -123,7 +124,14 @@ export class Allocator {
   /** `inUse` does not apply: this is how a service adopts a value that is configured already. */
   #takeWanted(service: string, pool: KnownPool, wanted: string, slot: string): Result<string> {
     const refused = (why: string, remedy: string): Result<never> =>
-      failure([poolError("pool-value", pool, `service ${service} asks for ${wanted}, ${why}`, remedy)]);
+      failure([
+        shared(
+          poolError("pool-value", pool, `service ${service} asks for ${wanted}, ${why}`, remedy),
+          pool.name,
+          service,
+          wanted,
+        ),
+      ]);
     const index = indexOf(pool.extent, wanted);
     if (index === undefined)
       return refused(`which is no value of pool ${pool.name} (${pool.version})`, "choose a value of the pool");
@@ -154,6 +162,10 @@ export class Allocator {
       remedy: `include a document with kind: pool and name: ${name} in the same put`,
     };
   }
+}
+
+function shared(error: Diagnostic, ...identity: readonly (string | number)[]): SharedProblem {
+  return { ...error, problem: JSON.stringify([error.code, ...identity]) };
 }
 
 /** Sorted. A kept value whose key has a new one gets a key of its own. */

@@ -6,6 +6,7 @@ import type { Allocation } from "../instance-details.ts";
 import { POOL_PREFIX, extentOfVersion, indexOf, shareValues } from "./extent.ts";
 import { type Holder, holdingsOf, valueId } from "./holdings.ts";
 import type { PoolBasis } from "./pool-types.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 /** Needs every service and definition. */
 export type PoolState = Pick<DesiredState, "services" | "definitions">;
@@ -64,14 +65,16 @@ export function poolDefinitions(basis: PoolBasis | undefined): readonly string[]
 }
 
 /** Reasons why the body is stale; empty while it is valid. */
-export function checkPoolBasis(state: PoolState, basis: PoolBasis): readonly string[] {
+export function checkPoolBasis(state: PoolState, basis: PoolBasis): readonly Reason[] {
   const freed = new Set(basis.moves.flatMap(({ frees }) => frees.map(valueId)));
   const staying = holdingsOf(state.services.values()).filter((each) => !freed.has(valueId(each)));
   const holders = new Map(staying.map((each) => [valueId(each), each.service]));
   const reasons = basis.moves.flatMap(({ service, takes }) =>
     takes.flatMap((each) => {
       const holder = holders.get(valueId(each)) ?? service;
-      return holder === service ? [] : [`${each.value} of pool ${each.pool} is now held by service ${holder}`];
+      return holder === service
+        ? []
+        : [poolConflict(each.pool, `${each.value} of pool ${each.pool} is now held by service ${holder}`)];
     }),
   );
   const byPool = grouped(staying, ({ pool }) => pool);
@@ -79,12 +82,24 @@ export function checkPoolBasis(state: PoolState, basis: PoolBasis): readonly str
     const extent = version === undefined ? undefined : extentOfVersion(version);
     const lost = (byPool.get(pool) ?? []).filter(({ value }) => !extent || indexOf(extent, value) === undefined);
     if (lost.length > 0)
-      reasons.push(`pool ${pool} would lose values that are now held: ${namesOf(lost.map(({ value }) => value))}`);
+      reasons.push(
+        poolConflict(
+          pool,
+          `pool ${pool} would lose values that are now held: ${namesOf(lost.map(({ value }) => value))}`,
+        ),
+      );
     for (const { name, document } of overlapping(state, POOL_PREFIX + pool, version))
       if (!known.includes(document))
         reasons.push(
-          `pool ${name.slice(POOL_PREFIX.length)} was changed since the plan was made, and overlaps pool ${pool}`,
+          poolConflict(
+            pool,
+            `pool ${name.slice(POOL_PREFIX.length)} was changed since the plan was made, and overlaps pool ${pool}`,
+          ),
         );
   }
   return reasons;
+}
+
+export function poolConflict(pool: string, message: string): Reason {
+  return { code: "pool-conflict", subject: { kind: "pool", name: pool }, message };
 }

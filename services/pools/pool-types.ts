@@ -1,4 +1,4 @@
-import type { SourcePosition } from "../../model/diagnostic.ts";
+import type { SourcePosition, Diagnostic } from "../../model/diagnostic.ts";
 import type { Allocation } from "../instance-details.ts";
 import type { Extent } from "./extent.ts";
 
@@ -51,4 +51,10 @@ export interface UnusedValues {
   readonly version: string;
   readonly paths: readonly string[];
   readonly values: readonly { readonly value: string; readonly service: string }[];
+}
+
+/** An error that every rule, instance and device meets again. */
+export interface SharedProblem extends Diagnostic {
+  /** Equal in all reports of one problem. It is removed when the first of them is chosen. */
+  readonly problem?: string;
 }

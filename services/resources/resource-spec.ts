@@ -45,7 +45,7 @@ function diagnosticsOf(schema: z.ZodType, spec: PositionedValue, issues: readonl
     // A misspelt required field is one mistake.
     if (hasUnknown && isMissing(issue)) return [];
     const message = isMissing(issue) ? "required field is missing" : issue.message;
-    const expected = isNumberAsText(issue, spec) ? NUMBER_HINT : fieldHint(message);
+    const expected = isNumberAsText(issue, spec) ? NUMBER_HINT : fieldHint(spec, { issue, path });
     return [
       {
         ...specError("document-field", path, positionAt(spec, path), message),

@@ -9,7 +9,6 @@ import { awaitDevice, deviceDeadline } from "../plan/await-devices.ts";
 import type { MadePlan } from "../plan/make-plan.ts";
 import { type PlanRun, enter, nameOf } from "../plan/plan-run.ts";
 import { runTransaction, transactionInput } from "../plan/run-transactions.ts";
-import { ROUND_OVER } from "./test-steps.ts";
 
 export async function runTest(run: PlanRun, made: MadePlan, { timerSeconds }: TestTerms): Promise<void> {
   const [device] = isStored(made.devices) ? [] : made.devices;
@@ -49,7 +48,10 @@ export async function runTest(run: PlanRun, made: MadePlan, { timerSeconds }: Te
   await enter(run, isComplete(last) && test.passed ? PlanState.applied : last.kind);
 }
 
+/** Release 0.11 marked a complete round only by this reason. It is a value in stored histories, and never printed from here. */
+const COMPLETE_IN_0_11 = "the device test undoes its change";
+
 /** The round ran to its end, and the device is restored. */
-function isComplete({ kind, reason }: ApplyTransactionResult): boolean {
-  return kind === "aborted" && reason === ROUND_OVER;
+function isComplete({ kind, reason, causes = [] }: ApplyTransactionResult): boolean {
+  return kind === "aborted" && (causes.some(({ code }) => code === "test-undone") || reason === COMPLETE_IN_0_11);
 }

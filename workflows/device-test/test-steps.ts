@@ -19,7 +19,7 @@ import {
 } from "../transaction/transaction-state.ts";
 import { named } from "../display/ui-text.ts";
 
-export const ROUND_OVER = "the device test undoes its change";
+const ROUND_OVER = "the device test undoes its change";
 
 export class TestRun {
   readonly #state: TransactionState;
@@ -38,7 +38,11 @@ export class TestRun {
     const [run] = this.#state.runs;
     this.#token = token;
     if (run !== undefined) await this.#writeTo(run);
-    this.#state.abort ??= { kind: "aborted", reason: ROUND_OVER };
+    this.#state.abort ??= {
+      kind: "aborted",
+      reason: ROUND_OVER,
+      causes: [{ code: "test-undone", message: ROUND_OVER }],
+    };
   }
 
   async #writeTo(run: DeviceRun): Promise<void> {

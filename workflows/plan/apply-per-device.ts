@@ -57,7 +57,7 @@ async function applyByRollout(
   const { window, waitForDevicesMs } = run;
   run.hosted = (listed ?? []).map((device) => deviceTransaction(common, device).transaction);
   run.unstarted -= run.hosted.length;
-  const { kinds, stop, firstFailure } = await runChild(run, {
+  const { kinds, stop, firstFailure, firstCauses } = await runChild(run, {
     caption: captionOf(run),
     common,
     schedule,
@@ -75,11 +75,14 @@ async function applyByRollout(
   run.finalCounts = counts;
   // A small plan ends by the results of its transactions, unless an interruption has lost them.
   const byResults = listed !== undefined && stop?.kind !== "aborted";
-  if (byResults || counts.failed > 0)
-    run.reason ??=
+  if (run.reason === undefined && (byResults || counts.failed > 0)) {
+    run.reason =
       stop === undefined || firstFailure === undefined
         ? (stop?.reason ?? firstFailure)
         : `${stop.reason}. First failure: ${firstFailure}`;
+    const stopped = stop === undefined ? [] : [{ code: stop.kind, message: stop.reason }];
+    run.causes = firstCauses && [...stopped, ...firstCauses];
+  }
   // Devices that a failure limit skipped add nothing to the failures that it counted.
   const skipped = stop === undefined || stop.kind === "aborted" ? [] : [stop.kind];
   const unplanned = unread > 0 ? [PlanState.aborted] : [];
@@ -130,7 +133,7 @@ async function commitUnderLocks(
   const result = await withLocks(request, async () => {
     if (isExpired(run)) return { kind: "expired" as const };
     const base = await graph.checkBase({ plan, digest: made.stored.digest, body, devices: [], writes: [] });
-    if (base.kind !== "valid") return { kind: "stale" as const, reasons: base.reasons };
+    if (base.kind !== "valid") return { ...base, kind: "stale" as const };
     if (isCancelRequested(run)) return { kind: "cancelled" as const };
     return graph.commitRevision({
       body,
@@ -145,6 +148,7 @@ async function commitUnderLocks(
       return undefined;
     case "stale":
       run.reason = result.reasons.join("; ");
+      run.causes = result.causes;
       return PlanState.stale;
     case "expired":
       run.reason = expiryText(run);

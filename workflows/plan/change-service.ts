@@ -10,7 +10,7 @@ import {
   upsertSearchAttributes,
   workflowInfo,
 } from "@temporalio/workflow";
-import { FailureType } from "../../contract/failure.ts";
+import { FailureType, type FailureDetails } from "../../contract/failure.ts";
 import {
   type ChangeServiceInput,
   type ChangeServiceResult,
@@ -76,6 +76,7 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
       throw ApplicationFailure.nonRetryable(
         `desired state changed meanwhile: ${committed.reasons.join("; ")}`,
         FailureType.stale,
+        { diagnostics: [], omitted: 0, reasons: committed.causes } satisfies FailureDetails,
       );
     return { proposal: compiled.proposal, plan: undefined, revision: committed.revision };
   }

@@ -26,6 +26,9 @@ export async function decommission(run: PlanRun, made: MadePlan, devices: readon
     return isCancelRequested(run) ? undefined : await graph.decommissionDevices({ plan });
   });
   if (verdict?.kind === "applied") run.revision = verdict.revision;
-  else if (verdict !== undefined) run.reason = verdict.reason;
+  else if (verdict !== undefined) {
+    run.reason = verdict.reason;
+    run.causes = verdict.causes;
+  }
   await enter(run, verdict?.kind ?? PlanState.cancelled);
 }

@@ -110,6 +110,7 @@ async function applyAgain(run: PlanRun, { id, actor }: PlanRetry): Promise<void>
 async function fail(run: PlanRun, error: unknown): Promise<never> {
   if (!FINAL_PLAN_STATES.has(run.state)) {
     run.reason = failureText(error).message;
+    run.causes = undefined;
     await enter(run, PlanState.failed);
   }
   throw error;

@@ -15,8 +15,11 @@ import type { TransactionDevice } from "../../contract/workflows/transaction.ts"
 import type { rollOut } from "../rollout/roll-out.ts";
 import { type PlanEvidence, finalPlanState } from "../../contract/final-plan-state.ts";
 import { type ShownPlan, planDetails } from "../display/plan-details.ts";
+import type { Reason } from "../../plan/review/reason.ts";
 
 export interface PlanRun extends ShownPlan {
+  /** `reason` as data, where there is more to it than the state. */
+  causes?: readonly Reason[] | undefined;
   /** A handler has taken the state and waits for its activity. */
   busy: boolean;
   /** A decision that was already made still holds. */
@@ -88,6 +91,7 @@ export async function enter(run: PlanRun, state: PlanState, decision?: DecisionA
     revision: run.revision,
     outcomes: run.outcomes,
     reason: run.reason,
+    causes: run.causes,
     retry: run.input.retry?.id,
   });
 }
@@ -121,6 +125,7 @@ export function progressOf(run: PlanRun): PlanProgress {
     state: run.state,
     digest: run.stored?.digest,
     waitingFor: waitingFor(run),
+    ...(waitsOnlyForItself(run) && { waitsOnlyForItself: true }),
     transactions: [...run.running.keys()],
     rollout: run.rollout && workflowId.rollOut(attemptId(run.input)),
     devices: headOf(run.input.source.devices).map((device) => {
@@ -128,6 +133,10 @@ export function progressOf(run: PlanRun): PlanProgress {
       return { device, phase: outcome === undefined ? "waiting" : "done", outcome };
     }),
   };
+}
+
+function waitsOnlyForItself({ state, rollout, awaited }: PlanRun): boolean {
+  return state === PlanState.applying && rollout === undefined && awaited.size === 0;
 }
 
 function waitingFor(run: PlanRun): string | undefined {

@@ -46,6 +46,7 @@ export async function applyTogether(run: PlanRun, made: MadePlan): Promise<void>
   run.revision ??= result.revision;
   // Only the plan knows who cancelled, and why.
   run.reason = result.kind === "cancelled" ? (run.reason ?? result.reason) : (result.reason ?? run.reason);
+  if (result.kind !== "cancelled") run.causes = result.causes;
   await finish(run, { results: [result.kind] });
 }
 

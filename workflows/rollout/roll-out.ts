@@ -59,7 +59,12 @@ async function run(state: RolloutState): Promise<RolloutResult> {
   // The history of a rollout without a caption lacks this command.
   if (input.caption !== undefined) upsertSearchAttributes({ TenurePhase: [finalPhase(state)] });
   const isComplete = position.applied + position.failed === schedule.devices;
-  return { kinds: position.kinds, firstFailure: position.firstFailure, stop: isComplete ? undefined : state.stop };
+  return {
+    kinds: position.kinds,
+    firstFailure: position.firstFailure,
+    firstCauses: position.firstCauses,
+    stop: isComplete ? undefined : state.stop,
+  };
 }
 
 async function applyPage(state: RolloutState, page: readonly RolloutDevice[]): Promise<void> {

@@ -94,7 +94,7 @@ export function isStopped(state: RolloutState): boolean {
 export function countResult(
   state: RolloutState,
   device: RolloutDevice,
-  { kind, reason = kind, outcomes }: Omit<ApplyTransactionResult, "revision">,
+  { kind, reason = kind, causes, outcomes }: Omit<ApplyTransactionResult, "revision">,
   failure: AttemptFailure | undefined,
 ): void {
   const { position } = state;
@@ -102,6 +102,7 @@ export function countResult(
   if (!position.kinds.includes(kind)) position.kinds = [...position.kinds, kind];
   position[kind === "applied" ? "applied" : "failed"] += 1;
   if (kind !== "applied") {
+    if (position.firstFailure === undefined) position.firstCauses = causes;
     position.firstFailure ??= cutText(reason, 600);
     if (!isStopped(state)) stopAtLimit(state, device, position.failed);
   }
@@ -152,6 +153,7 @@ function progressOf(state: RolloutState): RolloutProgress {
   const left = counts.devices - counts.applied - counts.failed;
   return {
     waitingFor: waitingFor(state) ?? (left === 0 ? undefined : counted(left, "transaction")),
+    ...(waitingFor(state) === undefined && { waitsOnlyForItself: true }),
     devices: [...active, ...outcomes.map((outcome) => ({ device: outcome.device, phase: "done" as const, outcome }))],
   };
 }

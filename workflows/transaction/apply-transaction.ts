@@ -121,10 +121,14 @@ async function checkBase(
     writes: devices.filter(({ operations }) => operations > 0).map(({ device }) => device),
   });
   if (verdict.kind !== "valid")
-    state.abort ??= { kind: verdict.kind === "stale" ? "stale" : "aborted", reason: verdict.reasons.join("; ") };
+    state.abort ??= {
+      kind: verdict.kind === "stale" ? "stale" : "aborted",
+      reason: verdict.reasons.join("; "),
+      causes: verdict.causes,
+    };
 }
 
 function refused({ devices }: ApplyTransactionInput, { kind, reason }: Abort): ApplyTransactionResult {
-  const outcomes = devices.map(({ device }) => notApplied(device, reason));
+  const outcomes = devices.map(({ device }) => notApplied(device, reason, { code: kind }));
   return { kind, reason, revision: undefined, outcomes: cutOutcomes(outcomes) };
 }

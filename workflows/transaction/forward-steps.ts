@@ -19,6 +19,7 @@ import {
 } from "./transaction-state.ts";
 import { isHistoryFull } from "../fleet/history-limit.ts";
 import { named } from "../display/ui-text.ts";
+import { deviceReason } from "../../plan/review/reason.ts";
 
 interface Step {
   readonly verb: string;
@@ -238,11 +239,13 @@ function needsRetry(
     noteTrouble(state, run, message);
     return true;
   }
+  const reason = `${run.name}: ${message}${isTooLong ? ` (retried for ${String(limit.ms / 1000)}s)` : ""}`;
   // A stale plan cannot be retried, whatever else failed.
   if (state.abort === undefined || (kind === "stale" && state.abort.kind === "aborted"))
     state.abort = {
       kind: kind === "stale" || kind === "expired" ? kind : "aborted",
-      reason: `${run.name}: ${message}${isTooLong ? ` (retried for ${String(limit.ms / 1000)}s)` : ""}`,
+      reason,
+      causes: [{ ...deviceReason(kind, run.name, reason), ...result.reason }],
     };
   return false;
 }

@@ -121,5 +121,10 @@ function noAnswer(misses: readonly Miss[]): Error {
     const remedy = isProviderError(error) && error.code !== ProviderErrorCode.Unreachable ? ` (${error.remedy})` : "";
     return `${device.provider}${device.tls === undefined ? " over SSH" : ""}: ${error.message}${remedy}`;
   });
-  return new RefusedError(`no provider could connect: ${reasons.join("; ")}`, [], FailureType.unreachable);
+  const answered = misses
+    .map(({ error }) => error)
+    .filter(isProviderError)
+    .filter(({ code }) => code !== ProviderErrorCode.Unreachable);
+  const advice = { remedy: answered.at(-1)?.remedy };
+  return new RefusedError(`no provider could connect: ${reasons.join("; ")}`, [], FailureType.unreachable, advice);
 }

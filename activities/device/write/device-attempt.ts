@@ -51,11 +51,13 @@ export interface Snapshot extends Live {
 /** The server refused: nothing was sent. */
 export class FencedError extends Error {
   readonly code: FenceRefusal["code"];
+  readonly reason: FenceRefusal["reason"];
 
-  constructor({ code, message }: FenceRefusal) {
+  constructor({ code, message, reason }: FenceRefusal) {
     super(message);
     this.name = "FencedError";
     this.code = code;
+    this.reason = reason;
   }
 }
 

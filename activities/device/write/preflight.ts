@@ -3,12 +3,13 @@ import { changesSince, rebased } from "../../../plan/apply/verify-change.ts";
 import { unmanagedStaleness } from "../../../plan/device/scope/unmanaged-guard.ts";
 import { COMMIT_CLASSES, isSequenceApproved } from "../../../plan/device/write-sequence.ts";
 import { type Change, commitClassOf, isOtherCommandsError } from "../../../providers/write.ts";
-import { fewReasons, staleReasons } from "../../../server/plans/staleness/device-changes.ts";
+import { staleReasons } from "../../../server/plans/staleness/device-changes.ts";
 import { refuseOtherModules } from "../device-documents.ts";
 import { checkStaged, discardOwn, discardingOnError, foreignEdits, stage } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError } from "./step-error.ts";
 import { type WriteSession, lockTargets, tryLocks, withReadSession, withWriteSession } from "./write-session.ts";
+import { fewReasons, reasonsLine } from "../../../plan/review/reason.ts";
 
 export function preflight(attempt: DeviceAttempt): Promise<void> {
   if (attempt.progress.operations > 0)
@@ -95,11 +96,11 @@ async function refuseStale(attempt: DeviceAttempt, running: Snapshot): Promise<v
   const { approved: base, device, job } = attempt;
   const reasons = [
     ...staleReasons({ ...running, base, device, unrelated: job.unrelated }),
-    ...fewReasons(unmanagedStaleness(base, running.read).map(({ message }) => message)),
+    ...fewReasons(unmanagedStaleness(base, running.read).map(({ message }) => ({ code: "stale", message }))),
   ];
   if (reasons.length === 0) return;
   await attempt.report({ seen: await attempt.keep(running) });
-  throw new StepError("stale", reasons.join("; "));
+  throw new StepError("stale", reasonsLine(reasons), reasons[0]?.code);
 }
 
 /** Unrelated changes that the plan allows become part of the state to verify against, and to return to. */

@@ -7,7 +7,7 @@ import { confirmDevice } from "./confirm-device.ts";
 import { type AttemptRequest, DeviceAttempt, FencedError, type WriteServices, errorText } from "./device-attempt.ts";
 import { finish } from "./outcome.ts";
 import { readAfterLoss } from "./read-after-loss.ts";
-import { failureKind, isLoginRejected } from "./step-error.ts";
+import { failureKind, isLoginRejected, failureFacts } from "./step-error.ts";
 import { undoDevice } from "./undo-device.ts";
 
 /** Attempts to remove our edit from the candidate of a device that committed nothing. */
@@ -27,10 +27,11 @@ export async function runStep(
   } catch (error) {
     if (attempt === undefined) return { kind: failureKind(error), message: errorText(error) };
     const message = (await learnRefusedDeletes(attempt, error)) ?? attempt.describe(error);
+    const reason = failureFacts(attempt, error);
     // The abort has its own reason. If the report fails, the workflow still gets the message.
     if (!(error instanceof FencedError && error.code === "decided"))
-      await attempt.report({ failure: message }).catch(() => undefined);
-    return { kind: failureKind(error), message };
+      await attempt.report({ failure: message, failureReason: reason }).catch(() => undefined);
+    return { kind: failureKind(error), message, reason };
   }
 }
 

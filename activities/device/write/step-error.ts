@@ -5,18 +5,21 @@ import { type ProviderError, ProviderErrorCode, isProviderError } from "../../..
 import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
 import { ServerError } from "../../../runtime/api/server-client.ts";
 import { RefusedError } from "../../../server/refused-error.ts";
-import { FencedError } from "./device-attempt.ts";
+import { FencedError, type DeviceAttempt } from "./device-attempt.ts";
+import type { ReasonCode, ReasonFacts } from "../../../plan/review/reason.ts";
 
 export type FailureKind = Exclude<StepResult["kind"], "done">;
 
 /** Ends a step with a verdict of the safety sequence itself. */
 export class StepError extends Error {
   readonly kind: FailureKind;
+  readonly code: ReasonCode;
 
-  constructor(kind: FailureKind, message: string) {
+  constructor(kind: FailureKind, message: string, code: ReasonCode = kind) {
     super(message);
     this.name = "StepError";
     this.kind = kind;
+    this.code = code;
   }
 }
 
@@ -39,6 +42,17 @@ export function failureKind(error: unknown): FailureKind {
   if (error instanceof CredentialsError) return error.retryable ? "unreachable" : "failed";
   if (error instanceof ServerError) return (error.status ?? 500) >= 500 ? "busy" : "failed";
   return error instanceof RefusedError && error.type === FailureType.stale ? "stale" : "failed";
+}
+
+export function failureFacts(attempt: DeviceAttempt, error: unknown): ReasonFacts {
+  if (error instanceof FencedError && error.reason !== undefined) return error.reason;
+  const kind = failureKind(error);
+  const code = error instanceof StepError ? error.code : kind;
+  const subject = { kind: "device", name: attempt.device.name } as const;
+  if (isProviderError(error)) return { code, subject, remedy: attempt.conceal(error.remedy) };
+  const own = error instanceof RefusedError ? error.advice.remedy : undefined;
+  const refresh = kind === "stale" || kind === "expired" ? `tenure plan refresh ${attempt.job.plan}` : undefined;
+  return { code, subject, remedy: own ?? refresh };
 }
 
 function hasCode(error: unknown, codes: readonly ProviderErrorCode[]): boolean {

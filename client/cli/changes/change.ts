@@ -71,10 +71,10 @@ export async function followChange(
   const proposal = await fetchProposal(session, view.proposal);
   const isEmpty = flags.preview !== true && view.revision === undefined;
   if (isEmpty) warnOfSkipped(session, proposal);
-  const { submission, revision, blockers } = view;
+  const { submission, revision, blockers, blockedBy } = view;
   // Loaded here, so that commands which show no change start faster.
   const { proposalLines, followLines, nothingToDo } = await import("./proposal-text.ts");
-  session.result({ submission, proposal: view.proposal, revision, blockers, content: proposal }, () => {
+  session.result({ submission, proposal: view.proposal, revision, blockers, blockedBy, content: proposal }, () => {
     if (isEmpty) return nothingToDo(proposal);
     const end =
       revision === undefined

@@ -54,7 +54,9 @@ export async function showPreview(session: Session, job: string, form: "full" | 
         withWarnings(form === "full" ? review : briefReview(review, `tenure ci show ${job}`), [
           ...(view.blockers ?? []),
           ...(view.warnings ?? []),
-          ...reasonsByCause(view.outdated ?? []).map((each) => `outdated: ${each}`),
+          ...(view.outdatedReasons ? reasonsByCause(view.outdatedReasons) : (view.outdated ?? [])).map(
+            (each) => `outdated: ${each}`,
+          ),
         ]),
       ),
       view.review === undefined ? [] : [`${view.review.description}.`],

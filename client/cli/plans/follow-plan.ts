@@ -38,8 +38,8 @@ async function followProgress(session: Session, plan: string): Promise<void> {
   }
 }
 
-function progressText({ devices, counts, waitingFor }: PlanProgressView): string {
-  const wait = distinctWait(waitingFor);
+function progressText({ devices, counts, waitingFor, waitsOnlyForItself }: PlanProgressView): string {
+  const wait = distinctWait({ waitingFor, waitsOnlyForItself });
   const waiting = wait === undefined ? "" : `, waiting for ${wait}`;
   if (counts !== undefined) return `: ${countsText(counts)}${waiting}`;
   const isIdle =

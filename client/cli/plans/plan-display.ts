@@ -58,7 +58,7 @@ export function planDisplay(plan: PlanDetail, documents: PlanDocuments, extent: 
   const head = { plan: plan.plan, digest: plan.digest, title: `Plan ${plan.plan}: ${shownTitle(plan)}`, cut };
   if (plan.state === PlanState.applied && !needsApproval(documents.header, documents.sections))
     return { ...head, review: { ...review, terms: [] }, outcomes: [], next: [] };
-  const cautions = splitCautions(plan.cautions);
+  const cautions = splitCautions(plan);
   const digest = canApprove(plan) ? [] : [`Plan digest: ${plan.digest}`];
   const terms = [...stateLines(plan), ...review.terms, ...cautions.terms, ...digest];
   return {

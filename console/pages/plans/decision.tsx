@@ -25,7 +25,7 @@ export function Decision({ plan, review, actions }: DecisionProps): ReactNode {
     return api.call("POST /v1/plans/:plan/reject", { params, body: { comment } });
   });
   const isUndecided = plan.state === "waiting" || plan.state === "held";
-  const cautions = splitCautions(plan.cautions);
+  const cautions = splitCautions(plan);
   const failure = <Failure error={decide.error} />;
   return (
     <Card title="Review">
@@ -71,7 +71,7 @@ function WhyNot({ plan, approve }: { readonly plan: PlanDetail; readonly approve
 
 /** On a phone the buttons stay in view while the warnings scroll away. */
 function Reminder({ plan, review }: Omit<DecisionProps, "actions">): ReactNode {
-  const warnings = review.foldedWarnings.length + splitCautions(plan.cautions).warnings.length;
+  const warnings = review.foldedWarnings.length + splitCautions(plan).warnings.length;
   if (warnings === 0) return null;
   return (
     <a className="reminder" href="#warnings">

@@ -24,7 +24,7 @@ export function Progress({ plan }: { readonly plan: PlanDetail }): ReactNode {
     { enabled, refetchInterval: 700 },
   );
   const live = enabled ? data : undefined;
-  const wait = distinctWait(live?.waitingFor);
+  const wait = distinctWait(live);
   const rows = deviceRows({ ...plan, outcomes: distinctReasons(plan).outcomes }, live);
   const applied = rows.filter(({ state }) => state === "applied").length;
   const meter = (

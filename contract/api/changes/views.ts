@@ -2,6 +2,7 @@ import { z } from "zod";
 import { errorBody, runningShape } from "../common.ts";
 import { planDetail } from "../plans/views.ts";
 import type { Output } from "../schema.ts";
+import { reasonList } from "../reasons.ts";
 
 const submission = z.string();
 
@@ -16,6 +17,7 @@ export const submissionView = z
         proposal: z.string().describe("The digest of the document that lists the changes."),
         revision: z.int().optional().describe("Present if the change was recorded."),
         blockers: z.array(z.string()).optional().describe("Of a preview: what is known to stop the apply."),
+        blockedBy: reasonList.describe("`blockers` as data."),
       })
       .meta({ id: "CompiledSubmission", description: "A preview, a recorded change, or no change." }),
     z

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { errorBody, strings } from "../common.ts";
 import type { Output } from "../schema.ts";
 import { commitLink } from "./commits.ts";
+import { reasonList } from "../reasons.ts";
 
 export const ciJobView = z
   .object({
@@ -18,6 +19,8 @@ export const ciJobView = z
       .optional()
       .describe("What is known to stop the apply. The status of the commit is then a failure."),
     outdated: strings.optional().describe("What has changed since a preview was made. Its status is then pending."),
+    blockedBy: reasonList.describe("The `blockers` of a preview as data."),
+    outdatedReasons: reasonList.describe("`outdated` as data."),
     review: z
       .object({ state: z.enum(["pending", "success", "failure"]), description: z.string() })
       .optional()

@@ -10,6 +10,7 @@ import { decisionSource } from "../identity/views.ts";
 import { complianceFinding } from "../../../plan/documents/compliance-findings.ts";
 import { consentReason } from "../../../plan/documents/team-consent.ts";
 import { commitLink, attribution } from "../ci/commits.ts";
+import { reasonFacts, reasonList } from "../reasons.ts";
 
 const text = z.string().optional();
 const state = z.enum(PlanState).meta({ id: "PlanState" });
@@ -37,7 +38,9 @@ export const planSummary = z
     follows: text.describe("The plan that this one refreshes or reverts."),
     followsAs: z.enum(["refresh", "revert"]).optional(),
     staleBecause: strings.optional().describe("Why a plan that has not started is already known to be stale."),
+    staleReasons: reasonList.describe("`staleBecause` as data."),
     reason: text.describe("Why it is in its state."),
+    reasons: reasonList.describe("`reason` as data."),
     revision: z.int().optional(),
     waitsFor: text.describe("The missing approvals, the start of a held plan, or Temporal during an outage."),
   })
@@ -84,6 +87,7 @@ const planOutcome = schemaOf<Omit<DeviceOutcome, "transaction"> & { readonly nam
     name: z.string(),
     kind: outcomeKind,
     message: text,
+    reason: reasonFacts.optional().describe("Why the change was not applied to the device."),
     observation: text.describe("The digest of the read that shows the outcome."),
     differences: z.array(z.object({ path: z.string(), expected: text, found: text })),
     warnings: strings.optional(),
@@ -125,6 +129,8 @@ export const planDetail = planSummary
       .record(z.string(), z.unknown())
       .optional()
       .describe("If its header has the format of 0.4.0: the members that it lacks or shortens, such as `undone`."),
+    weakTransports: strings.optional().describe("Those of the cautions that concern TLS."),
+    blockedBy: reasonList.describe("What is known to stop the apply of a plan that has not started."),
     compliance: compliance.optional(),
     consent: z.array(consent).optional(),
     staleSummary: strings.optional().describe("Why the plan is stale, once for each cause."),
@@ -173,6 +179,7 @@ export const planProgress = z
     plan: z.string(),
     state,
     waitingFor: text,
+    waitsOnlyForItself: z.boolean().optional().describe("`waitingFor` only counts the plan's own transactions."),
     counts: z
       .object({ devices: z.int(), applied: z.int(), failed: z.int(), batch: z.int(), batches: z.int() })
       .optional()
@@ -212,6 +219,8 @@ export const planReviewPage = z
         }),
       )
       .describe("All warnings, with repetitive ones under a summary. The first names the services that break, if any."),
+    weakTransports: strings.optional().describe("Those of the cautions that concern TLS."),
+    blockedBy: reasonList.describe("What is known to stop the apply of a plan that has not started."),
     compliance: compliance.optional(),
     moreWarnings: z.int().describe("The number of further warnings, which are the last rows."),
     totals: z.object({ create: z.int(), update: z.int(), delete: z.int(), move: z.int(), devices: z.int() }),

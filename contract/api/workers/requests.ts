@@ -4,6 +4,7 @@ import type { Lesson } from "../../documents.ts";
 import { type ReportedFacts, WRITE_KINDS, WRITE_STATES } from "../../transaction-record.ts";
 import { strings } from "../common.ts";
 import type { Output } from "../schema.ts";
+import { reasonFacts } from "../reasons.ts";
 
 export const claimRequest = z.strictObject({ transaction: z.string().min(1), device: z.string().min(1) });
 const claim = claimRequest.extend({ claim: z.string().min(1) });
@@ -51,6 +52,7 @@ const facts: z.ZodType<ReportedFacts> = z.strictObject({
   baseline: text,
   warnings: strings.exactOptional(),
   failure: text,
+  failureReason: reasonFacts.exactOptional(),
   rejected: flag,
   trouble: text,
   troubles: count,

@@ -1,7 +1,8 @@
-/** The reasons why a plan is stale, once for each cause. Plans store their reasons only as sentences, so these are parsed. */
+/** The reasons why a plan is stale, once for each cause. */
 import { namesText } from "../../text/value-text.ts";
 import { deviceRanges } from "../device-ranges.ts";
 import { groupBy } from "../../../model/grouped.ts";
+import { type Reason, type ReasonCode, type ReasonFacts, deviceOf } from "../reason.ts";
 
 /** A plan or revision that came after the stale plan was made. */
 export interface LaterChange {
@@ -12,53 +13,51 @@ export interface LaterChange {
   readonly isSent: boolean;
 }
 
-const DESIRED =
-  /^([^\s:]+) \/.*(?:: its |: now refers |: required by |…$)|^the desired configuration of (\S+) (?:has )?changed(?! at)/u;
-const RUNNING = /^(\S+)(?:: the running configuration changed since the plan| was changed by plan)/u;
-const MORE = /^and \d+ more$/u;
+/** Several reasons with one of these codes share a sentence, which names their subjects. */
+const FOLDS: Readonly<Partial<Record<ReasonCode, (names: readonly string[]) => string>>> = {
+  "desired-changed": (names) => `the desired state of ${deviceRanges(names)} changed`,
+  "running-changed": (names) => `the running configuration of ${deviceRanges(names)} changed`,
+  "changed-out-of-band": (names) => `${deviceRanges(names)} were changed out of band`,
+  "service-changed": (names) => `services ${namesText(names)} were changed`,
+};
 
-/** Each pattern captures a name. Several reasons of one pattern share a sentence. */
-const FOLDS: readonly (readonly [RegExp, (names: readonly string[]) => string])[] = [
-  [DESIRED, (names) => `the desired state of ${deviceRanges(names)} changed`],
-  [RUNNING, (names) => `the running configuration of ${deviceRanges(names)} changed`],
-  [/^(\S+) was changed out of band$/u, (names) => `${deviceRanges(names)} were changed out of band`],
-  [/^service (\S+) was changed since the plan was made$/u, (names) => `services ${namesText(names)} were changed`],
-];
-
-export function reasonsByCause(reasons: readonly string[], later: readonly LaterChange[] = []): readonly string[] {
+/**
+ * A later change replaces the reasons that it explains. Given `desired-changed` for r1, r2, r3 and r4, and a plan p-1
+ * that wrote to r1 and r2, the result is "plan p-1 changed r1, r2" and "the desired state of r3, r4 changed".
+ */
+export function reasonsByCause(reasons: readonly Reason[], later: readonly LaterChange[] = []): readonly string[] {
   const causes = later.filter((change) => reasons.some((reason) => explains(change, reason)));
-  const others = reasons.filter((reason) => !causes.some((change) => explains(change, reason) || MORE.test(reason)));
-  const foldOf = (reason: string) => FOLDS.find(([pattern]) => pattern.test(reason));
+  const others = reasons.filter(
+    (reason) => !causes.some((change) => explains(change, reason) || reason.code === "omitted"),
+  );
   return [
     ...causes.map(
       ({ label, devices, isSent }) =>
         `${label} changed ${isSent ? "" : "the desired state of "}${deviceRanges(devices)}`,
     ),
-    ...groupBy(others, (reason) => foldOf(reason)?.[0].source ?? reason).map((same) => {
-      const fold = foldOf(same[0]);
-      if (fold === undefined || same.length === 1) return same[0];
-      const [pattern, sentence] = fold;
-      return sentence([...new Set(same.flatMap((reason) => subjectOf(pattern, reason) ?? []))]);
+    ...groupBy(others, ({ code, message }) => (code in FOLDS ? code : message)).map((same) => {
+      const fold = FOLDS[same[0].code];
+      if (fold === undefined || same.length === 1) return same[0].message;
+      return fold([...new Set(same.flatMap(({ subject }) => subject?.name ?? []))]);
     }),
   ];
 }
 
-/** The message of a device's outcome as a reason of its plan, if it says that the device changed. */
-export function staleReasonOf({
-  name,
-  message = "",
-}: {
+export interface ExplainedOutcome {
   readonly name: string;
   readonly message?: string | undefined;
-}): string | undefined {
-  return [message, `${name}: ${message}`].find((text) => DESIRED.test(text) || RUNNING.test(text));
+  readonly reason?: ReasonFacts | undefined;
 }
 
-function explains({ devices, isSent }: LaterChange, reason: string): boolean {
-  const device = subjectOf(DESIRED, reason) ?? (isSent ? subjectOf(RUNNING, reason) : undefined);
-  return device !== undefined && devices.includes(device);
+/** The outcome of a device as a reason of its plan, if the cause is that a device changed. */
+export function staleReasonOf({ name, message = "", reason }: ExplainedOutcome): Reason | undefined {
+  if (reason?.code === "desired-changed") return { ...reason, message };
+  if (reason?.code !== "running-changed") return undefined;
+  // A worker's report does not name its own device.
+  return { ...reason, message: deviceOf(reason) === name ? `${name}: ${message}` : message };
 }
 
-function subjectOf(pattern: RegExp, reason: string): string | undefined {
-  return pattern.exec(reason)?.slice(1).find(Boolean);
+function explains({ devices, isSent }: LaterChange, reason: Reason): boolean {
+  const isEffect = reason.code === "desired-changed" || (isSent && reason.code === "running-changed");
+  return isEffect && devices.some((name) => name === deviceOf(reason));
 }

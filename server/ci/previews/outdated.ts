@@ -4,7 +4,7 @@ import { digestOf } from "../../../graph/canonical-json.ts";
 import { readObservation } from "../../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { DesiredState } from "../../../services/desired-state.ts";
-import { checkBasis } from "../../../services/ownership/basis.ts";
+import { basisReasons } from "../../../services/ownership/basis.ts";
 import type { CacheKind } from "../../caches.ts";
 import { appliedTo } from "../../commits/origins.ts";
 import { unversionedInputs } from "../../compliance/plan-gate.ts";
@@ -13,7 +13,6 @@ import { planRequirement } from "../../plans/consent/plan-requirement.ts";
 import { staleBecause } from "../../plans/guards.ts";
 import { readSection } from "../../plans/plan-document.ts";
 import { effectiveWrites } from "../../plans/plan-scope.ts";
-import { fewReasons } from "../../plans/staleness/device-changes.ts";
 import { unlessPruned } from "../../plans/stored-plan.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { readPresentInputs } from "../../services/lifecycle/outdated-services.ts";
@@ -29,10 +28,12 @@ import {
   writtenBasis,
 } from "./changed-state.ts";
 import { type Draft, readDraft, shownPreviews } from "./draft.ts";
+import { type Reason, deviceReason, fewReasons } from "../../../plan/review/reason.ts";
+import { reasonsByCause } from "../../../plan/review/brief/stale-reasons.ts";
 
-type Reasons = Promise<readonly string[]>;
+type Reasons = Promise<readonly Reason[]>;
 
-const REASONS: CacheKind<readonly string[]> = { name: "outdated-previews", bytes: ({ length }) => 200 + 600 * length };
+const REASONS: CacheKind<readonly Reason[]> = { name: "outdated-previews", bytes: ({ length }) => 200 + 600 * length };
 
 export async function outdatedBecause(context: CiContext, draft: Draft): Reasons {
   const { store, caches } = context;
@@ -53,16 +54,19 @@ export async function outdatedBecause(context: CiContext, draft: Draft): Reasons
 }
 
 /** What happened between the last plan that the pull request showed and this job's, if their digests differ. */
-export async function changesSincePreview(context: CiContext, job: CiJob): Reasons {
+export async function changesSincePreview(context: CiContext, job: CiJob): Promise<readonly string[]> {
   const compare = async (): Reasons => {
     const [earlier, own] = [
       await readDraft(context, shownPreviews(context, job).at(-1)),
       await readDraft(context, job),
     ];
     if (earlier === undefined || own === undefined || earlier.digest === own.digest) return [];
-    return fewReasons([...(await outdatedBecause(context, earlier)), ...changedAllocations(earlier.body, own.body)]);
+    return fewReasons([
+      ...(await outdatedBecause(context, earlier)),
+      ...changedAllocations(earlier.body, own.body).map(stale),
+    ]);
   };
-  return (await unlessPruned(compare())) ?? [];
+  return reasonsByCause((await unlessPruned(compare())) ?? []);
 }
 
 export async function servicesAt(store: GraphStore, revision?: number): Promise<DesiredState["services"]> {
@@ -84,13 +88,12 @@ async function changedDesiredState(context: CiContext, draft: Draft, put: number
   const { job, body } = draft;
   const { revision = await store.currentRevision() } = job;
   if (revision < ((await store.prunedAt())?.revision ?? 0) || revision > (await store.currentRevision()))
-    return ["the desired state that it was made from is no longer stored"];
+    return [stale("the desired state that it was made from is no longer stored")];
   const origin = originOf(context, job.directory);
   const then = await servicesAt(store, revision);
   const basis = body && writtenBasis(body);
   const now = await store.desiredState({ devices: basis?.devices.map(({ device }) => device) ?? [], services: "all" });
-  const reasons = [
-    ...(basis ? checkBasis(now, basis) : []),
+  const changes = [
     ...(body ? changedInputs(body, then, now.services) : []),
     ...changedOutsideGit(origin, await servicesAt(store, Math.max(revision, put)), now.services),
     // A put can leave a service outdated, and repeating the job must still help.
@@ -98,6 +101,7 @@ async function changedDesiredState(context: CiContext, draft: Draft, put: number
       ? []
       : changedInventory(origin, body, now.services, await readPresentInputs(store))),
   ];
+  const reasons = [...(basis ? basisReasons(now, basis) : []), ...changes.map(stale)];
   // A body cannot be judged against a state that it no longer fits.
   if (reasons.length > 0 || draft.isEmpty) return reasons;
   const change = body && { ...body, ...effectiveWrites(body, then) };
@@ -111,9 +115,11 @@ async function changedRequirement(context: CiContext, { header, sections, body }
   try {
     const plan = { direction: header.direction, sections, body, isOwnershipOnly: false };
     const { approval } = await planRequirement(context, context.approvalPolicy, plan);
-    return jsonDigest([approval]) === jsonDigest([header.approval]) ? [] : ["the approvals that it needs have changed"];
+    return jsonDigest([approval]) === jsonDigest([header.approval])
+      ? []
+      : [{ code: "approvals-changed", message: "the approvals that it needs have changed" }];
   } catch (error) {
-    if (error instanceof RefusedError) return [error.message];
+    if (error instanceof RefusedError) return [{ code: "approvals-changed", message: error.message }];
     throw error;
   }
 }
@@ -126,17 +132,23 @@ async function changedDrift(
 ): Reasons {
   const section = await readSection(store, digest);
   const hadDrift = section.findings.some(({ kind }) => kind === "drift");
-  if (!hasDrift || isIdle(section)) return hadDrift ? [`the drift on ${section.name} was settled`] : [];
+  if (!hasDrift || isIdle(section))
+    return hadDrift ? [deviceReason("stale", section.name, `the drift on ${section.name} was settled`)] : [];
   const [then, now] = [await readObservation(read, section.observation), await readObservation(read, observation)];
-  return then.content === now.content ? [] : [`${section.name} was changed out of band`];
+  return then.content === now.content
+    ? []
+    : [deviceReason("changed-out-of-band", section.name, `${section.name} was changed out of band`)];
 }
 
-function mergedSince(context: CiContext, job: CiJob): readonly string[] {
+function mergedSince(context: CiContext, job: CiJob): readonly Reason[] {
   const last = unappliedJobs(context, job.directory)
     .filter((each) => pullKey(each) !== pullKey(job))
     .at(-1);
   if (last === undefined || job.ancestors?.includes(last.commit.id) !== false) return [];
-  return [
-    `commit ${shortCommit(last.commit.id)} was merged and is not applied, so this plan would include its changes`,
-  ];
+  const message = `commit ${shortCommit(last.commit.id)} was merged and is not applied, so this plan would include its changes`;
+  return [{ code: "commit-missing", subject: { kind: "commit", name: last.commit.id }, message }];
+}
+
+function stale(message: string): Reason {
+  return { code: "stale", message };
 }

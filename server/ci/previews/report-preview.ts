@@ -19,6 +19,7 @@ import type { ProposalDocument } from "../../../contract/documents.ts";
 import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import { noteWarnings } from "../../../plan/review/header-notes.ts";
 import { withWarnings } from "../../../plan/review/fold-warnings.ts";
+import { reasonMessages } from "../../../plan/review/reason.ts";
 
 type Changes = Promise<Partial<CiJob> | undefined>;
 
@@ -85,16 +86,15 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
     text,
     statuses: [...statuses, ...(isBeforeMerge && needsGate ? [gate] : [])],
   });
-  const [warnings, blockers, outdated] = [[...cautions.moves, ...notes], cautions.blockers, cautions.outdated].map(
-    (all) => (all.length === 0 ? undefined : all),
-  );
   return {
     comment,
     reported,
     changes,
-    warnings,
-    blockers,
-    outdated,
+    warnings: unlessEmpty(cautions.moves),
+    blockers: unlessEmpty(reasonMessages(cautions.blockers)),
+    blockedBy: unlessEmpty(cautions.blockers),
+    outdated: unlessEmpty(reasonMessages(cautions.outdated)),
+    outdatedReasons: unlessEmpty(cautions.outdated),
     review: { state: verdict.state, description: verdict.description },
   };
 }
@@ -103,6 +103,10 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
 async function omittedNotes({ read }: CiContext, { job, header }: Draft): Promise<readonly string[]> {
   if (job.earlyFormat === undefined || header.proposal === undefined) return [];
   return noteWarnings(await sharedDocument<ProposalDocument>(read, header.proposal));
+}
+
+function unlessEmpty<Each>(list: readonly Each[]): readonly Each[] | undefined {
+  return list.length === 0 ? undefined : list;
 }
 
 /** Statuses belong to the commit, which another pull request may have too. */

@@ -6,7 +6,6 @@ import { readFormat } from "../../../graph/documents/typed-documents.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import { type ChangeContext, startChange } from "../../changes/start-change.ts";
-import { fewReasons } from "../../plans/staleness/device-changes.ts";
 import { committedRevision } from "../../plans/stored-plan.ts";
 import { RefusedError } from "../../refused-error.ts";
 import type { ServerContext } from "../../server-context.ts";
@@ -15,6 +14,7 @@ import { approvalRefusal } from "../../transactions/fence.ts";
 import { quarantineOf, releaseDevice } from "../../transactions/quarantine.ts";
 import { findDevices } from "../find-device.ts";
 import { lifecycleStaleness } from "./decommission-proposal.ts";
+import { fewReasons, reasonMessages, reasonsLine } from "../../../plan/review/reason.ts";
 
 export async function submitDecommission(
   context: ChangeContext,
@@ -43,7 +43,7 @@ export function decommissionSteps(context: ServerContext): Pick<PlanControl, "de
         const verdict = await checkBase(context, { ...view.plan, body: digest, devices: [], writes: [] });
         // Another delivery of this step may have committed it meanwhile.
         if (verdict.kind !== "valid" && (await committedRevision(store, view)) === undefined)
-          return { kind: "stale", reason: verdict.reasons.join("; ") };
+          return { kind: "stale", reason: verdict.reasons.join("; "), causes: verdict.causes };
       }
       try {
         const { revision } = await store.commitRevision({
@@ -51,7 +51,7 @@ export function decommissionSteps(context: ServerContext): Pick<PlanControl, "de
           key: `plan/${plan}/revision`,
           actor: view.plan.author,
           cause: { kind: "change", plan },
-          staleReasons: () => lifecycleStaleness(store, body),
+          staleReasons: async () => reasonMessages(await lifecycleStaleness(store, body)),
         });
         for (const device of body.removedDevices)
           if ((await quarantineOf(store, device)) !== undefined)
@@ -59,7 +59,8 @@ export function decommissionSteps(context: ServerContext): Pick<PlanControl, "de
         return { kind: "applied", revision };
       } catch (error) {
         if (!isStoreError(error, "stale-basis")) throw error;
-        return { kind: "stale", reason: fewReasons([error.message]).join("; ") };
+        const causes = fewReasons([{ code: "stale", message: error.message }]);
+        return { kind: "stale", reason: reasonsLine(causes), causes };
       }
     },
   };

@@ -14,6 +14,7 @@ import { RefusedError } from "../../refused-error.ts";
 import { planContents } from "../stored-plan.ts";
 import { planRequirement } from "./plan-requirement.ts";
 import type { ConsentContext } from "./touched-teams.ts";
+import type { Reason } from "../../../plan/review/reason.ts";
 
 type PolicyContext = ConsentContext & { readonly approvalPolicy?: ApprovalPolicy };
 
@@ -39,7 +40,7 @@ export async function requirementInputs({ store, approvalPolicy }: PolicyContext
 export async function raisedRequirement(
   context: PolicyContext,
   { body, plan: open }: Remaining,
-): Promise<readonly string[]> {
+): Promise<readonly Reason[]> {
   const policy = variableRules(context.approvalPolicy);
   if (policy === undefined || open === undefined) return [];
   const { record: plan, devices } = open;
@@ -61,13 +62,19 @@ export async function raisedRequirement(
     const added = consent.find(({ team, approvals }) => approvals > (fixed.teams?.[team] ?? 0));
     if (added !== undefined)
       return [
-        `team ${added.team} must now approve, because the plan ${added.because.slice(0, 1).map(reasonText).join("")}`,
+        {
+          code: "approvals-changed",
+          subject: { kind: "team", name: added.team },
+          message: `team ${added.team} must now approve, because the plan ${added.because.slice(0, 1).map(reasonText).join("")}`,
+        },
       ];
     if (!asksMore(approval, fixed)) return [];
     const author = approval.author === "may-approve" ? "" : ", not from its author";
-    return [`labels or the approval policy changed, and the plan now needs ${describeNeeds(approval)}${author}`];
+    const message = `labels or the approval policy changed, and the plan now needs ${describeNeeds(approval)}${author}`;
+    return [{ code: "approvals-changed", message }];
   } catch (error) {
-    if (error instanceof RefusedError) return [error.message];
+    if (error instanceof RefusedError)
+      return [{ code: "approvals-changed", message: error.message, remedy: error.diagnostics[0]?.remedy }];
     throw error;
   }
 }

@@ -9,40 +9,30 @@ import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { DeviceRecord } from "../../../graph/journal/device-record.ts";
 import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import { planRequirement } from "../consent/plan-requirement.ts";
-import {
-  type PlanHeader,
-  type PlanSection,
-  headerDocument,
-  planHeader,
-  sectionFormat,
-} from "../../../plan/documents/plan-document.ts";
+import { type PlanHeader, headerDocument, planHeader } from "../../../plan/documents/plan-document.ts";
 import type { PutNotes } from "../../../plan/documents/difference.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
 import { changedStatuses, statusChanges, withFiles } from "./status-changes.ts";
 import { canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { redactedInstanceChanges } from "./instance-changes.ts";
-import { refuseUnusedChecks } from "./target-checks.ts";
 import { recordOutcomes } from "../../transactions/record-outcomes.ts";
-import { refuseRetiredKeys } from "../../secrets/retired-keys.ts";
 import { sourceChanges } from "../../sources/plans/source-changes.ts";
 import { storedPlan } from "../stored-plan.ts";
-import { type SectionRisk, unguardedManagementRefusal } from "../../../plan/text/write-text.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { recordDriftAtPlanning } from "./drift-at-planning.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
 import { rolloutTerms } from "../../transactions/rollout/rollout-terms.ts";
-import { ownershipMode, refuseOperations } from "../../changes/ownership-only.ts";
-import { testRefusal } from "../../../plan/device-test/terms.ts";
+import { ownershipMode } from "../../changes/ownership-only.ts";
 import { statedSource } from "../decisions/stated-source.ts";
 import { commitOf, recordUnchanged } from "../../commits/origins.ts";
 import { supersedeAncestors } from "../../commits/superseded.ts";
 import { submitterScope } from "../../identity/scopes/proposal-scope.ts";
-import { refuseUnaccepted } from "../../policies/accepted-policies.ts";
 import { recordFiles } from "../../origins/record-files.ts";
 import { storedSection } from "../plan-document.ts";
-import { refuseCliWrite } from "./cli-refusals.ts";
 import { fitHeader } from "./fit-header.ts";
+import { admitPlanned, admitPrepared } from "../guards.ts";
+import type { SectionOutline } from "../pending-change.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -52,27 +42,17 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       // A repeat gets the stored plan, because the approval policy may have changed since.
       const present = await context.store.plan(request.plan);
       if (present !== undefined) return storedPlan(present.plan, { unreachable: request.unreachable.length });
-      const named = await Promise.all(
-        request.sections.map(async (each) => {
-          const { name } = await context.device(each.device);
-          return { ...each, name };
-        }),
-      );
       const unread = await Promise.all(
         request.unreachable.map(async ({ device }) => (await context.device(device)).name),
       );
-      await refuseRetiredKeys(context, request, (sections[0] ?? request.unreachable[0])?.device);
-      await refuseUnusedChecks(context, request);
+      const anyDevice = (sections[0] ?? request.unreachable[0])?.device;
+      await admitPrepared(context, { body: request.body, sections, anyDevice });
+      const named = await reviewSections(context, request);
+      await admitPlanned(context, { request, sections: named, unread });
       const { test, agent } = request.options;
-      if (test !== undefined) await refuseUnsafeTest(context, named);
-      const risks = await reviewSections(context, request, named);
-      await refuseOperations(context, request, named, unread);
       const ownershipOnly = ownershipMode(request.submission);
-      const refusal = request.options.managementPath === "allow" ? undefined : unguardedManagementRefusal(risks);
-      if (refusal !== undefined) throw new RefusedError(refusal, []);
       const effects = await effectsOf(context, request);
       const leaving = await decommissionedDevices(context, request);
-      refuseUnaccepted(context);
       const requirement = await planRequirement(context, context.approvalPolicy, {
         direction: request.direction,
         sections,
@@ -151,7 +131,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       return stored;
     },
 
-    async recordPlanState({ plan, state, decision, revision, outcomes, reason, retry }) {
+    async recordPlanState({ plan, state, decision, revision, outcomes, reason, causes, retry }) {
       // A plan that failed during planning has no record; its workflow reports the error.
       const view = await context.store.plan(plan);
       if (view === undefined) return;
@@ -170,6 +150,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         // Only a rejection is always signed: a refresh withdraws its predecessor by a signal.
         ...(state === PlanState.rejected && statedSource(decision)),
         reason,
+        reasons: causes,
       });
     },
   };
@@ -183,31 +164,20 @@ function decommissionedDevices(
   return Promise.all(ids.map((id) => context.device(id)));
 }
 
-async function refuseUnsafeTest(
-  { read }: ServerContext,
-  sections: readonly { readonly name: string; readonly section: string }[],
-): Promise<void> {
-  for (const { name, section } of sections) {
-    const { operations, effects } = await readFormat<PlanSection>(read, section, sectionFormat);
-    const refusal = testRefusal(name, operations, effects);
-    if (refusal !== undefined) throw new RefusedError(refusal, []);
-  }
-}
-
-/** Records the drift that each section shows and returns its risks. One pass, because sections can be large. */
+/** Records the drift that each section shows and returns its outline. One pass, because sections can be large. */
 async function reviewSections(
   context: ServerContext,
-  { direction, options }: Pick<StorePlanRequest, "direction" | "options">,
-  sections: readonly { readonly name: string; readonly section: string }[],
-): Promise<readonly SectionRisk[]> {
-  const risks: SectionRisk[] = [];
-  for (const { name, section } of sections) {
+  { direction, options, sections }: StorePlanRequest,
+): Promise<readonly SectionOutline[]> {
+  const outlines: SectionOutline[] = [];
+  for (const { device, section, operations } of sections) {
+    const { name } = await context.device(device);
     const document = await storedSection(context.store, section);
     if (options.agent === undefined) await recordDriftAtPlanning(context, direction, document);
-    await refuseCliWrite(context, document, options);
-    risks.push({ name, impact: document.impact, write: document.write });
+    const { impact, write, cli } = document;
+    outlines.push({ device, name, section, operations, impact, write, unsure: cli?.unsure[0] });
   }
-  return risks;
+  return outlines;
 }
 
 /** The plan's changes to service instances and their status. */

@@ -13,7 +13,15 @@ import type { ServerContext } from "../../server-context.ts";
 
 export type GoalContext = Pick<
   ServerContext,
-  "store" | "caches" | "read" | "schemaOf" | "desiredGoal" | "currentGoals" | "profileOf" | "approvalPolicy"
+  | "store"
+  | "caches"
+  | "read"
+  | "schemaOf"
+  | "desiredGoal"
+  | "currentGoals"
+  | "profileOf"
+  | "approvalPolicy"
+  | "validationPolicy"
 >;
 
 /** Does the desired configuration, at `revision` or now, differ from this goal? */

@@ -6,20 +6,15 @@ import { type StaleReason, checkStale } from "../../../plan/stale.ts";
 import type { ConfigRead } from "../../../providers/read.ts";
 import type { SectionBase } from "../../transactions/section-base.ts";
 import { contentText } from "../../../graph/documents/content-trees.ts";
+import type { Reason, ReasonCode } from "../../../plan/review/reason.ts";
 
 const SHOWN_PATHS = 5;
 
-const SHOWN_REASONS = 20;
-const REASON_CHARACTERS = 300;
-
-/** Cut to what fits in a workflow payload and a journal line. */
-export function fewReasons(reasons: readonly string[]): readonly string[] {
-  const shown = reasons
-    .slice(0, SHOWN_REASONS)
-    .map((reason) => (reason.length <= REASON_CHARACTERS ? reason : `${reason.slice(0, REASON_CHARACTERS - 1)}…`));
-  const more = reasons.length - shown.length;
-  return more === 0 ? shown : [...shown, `and ${String(more)} more`];
-}
+const CODES: Readonly<Record<StaleReason["kind"], ReasonCode>> = {
+  "module-set": "modules-changed",
+  "incomplete-observation": "stale",
+  "observation-changed": "running-changed",
+};
 
 export interface LiveDevice {
   readonly base: SectionBase;
@@ -30,7 +25,7 @@ export interface LiveDevice {
   readonly unrelated: "refuse" | "allow";
 }
 
-export function staleReasons({ base, device, tree, basicMode, unrelated }: LiveDevice): readonly string[] {
+export function staleReasons({ base, device, tree, basicMode, unrelated }: LiveDevice): readonly Reason[] {
   const verdict = checkStale({
     planned: {
       observationDigest: base.plannedContent,
@@ -49,7 +44,9 @@ export function staleReasons({ base, device, tree, basicMode, unrelated }: LiveD
     compare: { defaultsMode: basicMode, device: base.device },
     softReferences: base.profile.quirks.softReferences,
   });
-  return verdict.kind === "fresh" ? [] : verdict.reasons.map(reasonLine);
+  return verdict.kind === "fresh"
+    ? []
+    : verdict.reasons.map((each) => ({ code: CODES[each.kind], message: reasonLine(each) }));
 }
 
 function reasonLine(reason: StaleReason): string {

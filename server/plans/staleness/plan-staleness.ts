@@ -14,21 +14,22 @@ import { loadSectionBase } from "../../transactions/section-base.ts";
 import { readHeader, readSection, sectionFacts } from "../plan-document.ts";
 import { type GoalContext, desiredTree } from "./changed-goals.ts";
 import { staleReasons } from "./device-changes.ts";
-import { type Causes, type StaleCause, staleCauses } from "./stale-rules.ts";
+import { type Reasons, staleCauses } from "./stale-rules.ts";
 import type { CacheContext, CacheKind } from "../../caches.ts";
 import { appliedMeanwhile } from "./stale-summary.ts";
+import { type Reason, deviceReason } from "../../../plan/review/reason.ts";
 
 const MAX_REASONS = 3;
 
 /** Clients poll, and these results take whole configurations to compute. A key names every input. */
-const CAUSES: CacheKind<readonly StaleCause[]> = { name: "stale-causes", bytes: ({ length }) => 500 * length };
+const CAUSES: CacheKind<readonly Reason[]> = { name: "stale-causes", bytes: ({ length }) => 500 * length };
 
-function cached({ caches }: CacheContext, key: readonly unknown[], compute: () => Causes): Causes {
+function cached({ caches }: CacheContext, key: readonly unknown[], compute: () => Reasons): Reasons {
   return caches.load(CAUSES, JSON.stringify(key), async () => (await compute()).slice(0, MAX_REASONS));
 }
 
 /** The first few reasons, at most one for a device. */
-export async function knownStaleness(server: RequestContext, view: PlanView): Promise<readonly string[]> {
+export async function knownStaleness(server: RequestContext, view: PlanView): Promise<readonly Reason[]> {
   const { plan, digest, body } = view.plan;
   const { store, schemas } = server;
   const context: GoalContext = {
@@ -37,9 +38,9 @@ export async function knownStaleness(server: RequestContext, view: PlanView): Pr
     desiredGoal: async (desired) => digestOf(renderGoal(desiredTree(await schemas.get(desired.moduleSet), desired))),
   };
   const header = await readHeader(store, digest);
-  const sections: { device: string; section: string; name: string }[] = [];
-  for (const [name, section] of Object.entries(header.sections))
-    sections.push({ device: (await sectionFacts(context, section)).device, section, name });
+  const sections: { device: string; section: string }[] = [];
+  for (const section of Object.values(header.sections))
+    sections.push({ device: (await sectionFacts(context, section)).device, section });
   const causes = staleCauses(context, {
     view,
     sections,
@@ -52,22 +53,15 @@ export async function knownStaleness(server: RequestContext, view: PlanView): Pr
       return cached(context, [plan, digest, id, revision, otherInputs], compute);
     },
   });
-  const reasons: string[] = [];
+  const reasons: Reason[] = [];
   let previous: string | undefined;
   for await (const cause of causes) {
     if (cause.device !== undefined && cause.device === previous) continue;
     previous = cause.device;
-    reasons.push(briefText(cause, sections.find(({ device }) => device === cause.device)?.name ?? ""));
-    if (cause.kind === "key-rotated" || reasons.length === MAX_REASONS) break;
+    reasons.push(cause.reason);
+    if (reasons.length === MAX_REASONS) break;
   }
   return reasons;
-}
-
-function briefText(cause: StaleCause, name: string): string {
-  if ("text" in cause) return cause.text;
-  return cause.kind === "goal"
-    ? `the desired configuration of ${name} changed`
-    : `the last import of ${name} failed (run: tenure import ${name} --keep-desired)`;
 }
 
 interface PlannedDevice {
@@ -76,19 +70,17 @@ interface PlannedDevice {
   readonly section: string;
 }
 
-async function lastReadChanges(context: GoalContext, planned: PlannedDevice): Causes {
+async function lastReadChanges(context: GoalContext, planned: PlannedDevice): Reasons {
   const { store } = context;
   const { view, section } = planned;
   const { device, name, moduleSet } = await sectionFacts(context, section);
-  const changed = (text: string): readonly StaleCause[] => [{ kind: "device-changed", device, text }];
-  if ((await store.device(device))?.moduleSet !== moduleSet) return changed(`the YANG modules of ${name} changed`);
+  if ((await store.device(device))?.moduleSet !== moduleSet)
+    return [deviceReason("modules-changed", name, `the YANG modules of ${name} changed`)];
   const subject = { kind: "device", id: device } as const;
   const { observation, time = "" } = (await store.condition(subject, IN_SYNC)) ?? {};
   if (observation === undefined || time <= view.opened) return [];
   return cached(context, [view.plan.plan, section, observation, await store.newestRevision(subject)], async () =>
-    (await hasChanged(context, planned, observation))
-      ? changed(`${name} was changed ${await changedBy(store, view, device)}`)
-      : [],
+    (await hasChanged(context, planned, observation)) ? [await changedBy(store, view, device, name)] : [],
   );
 }
 
@@ -108,8 +100,10 @@ async function hasChanged(
   return staleReasons({ base, device: section, tree, basicMode: now.basicMode, unrelated }).length > 0;
 }
 
-async function changedBy(store: GraphStore, view: PlanView, device: string): Promise<string> {
+async function changedBy(store: GraphStore, view: PlanView, device: string, name: string): Promise<Reason> {
   const applied = await appliedMeanwhile(store, view);
   const plans = applied.filter(({ devices }) => devices.includes(device)).map(({ plan }) => `plan ${plan}`);
-  return plans.length === 0 ? "out of band" : `by ${namesText(plans)}`;
+  return plans.length === 0
+    ? deviceReason("changed-out-of-band", name, `${name} was changed out of band`)
+    : deviceReason("running-changed", name, `${name} was changed by ${namesText(plans)}`);
 }

@@ -4,21 +4,20 @@ import { entriesFor, sharedDocument } from "../../../graph/documents/shared-docu
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { RevisionBody } from "../../../services/desired-state.ts";
-import { checkBasis } from "../../../services/ownership/basis.ts";
-import { IMPORTED } from "../../devices/record-condition.ts";
-import { rekeyStaleness } from "../../secrets/last-rotation.ts";
+import { basisReasons } from "../../../services/ownership/basis.ts";
 import { type GoalContext, changedWrite, hasChangedGoal } from "./changed-goals.ts";
-import { lifecycleStaleness, removedReasons } from "../../devices/lifecycle/decommission-proposal.ts";
-import { staleBecause } from "../guards.ts";
+import { staleBecause, deviceStaleBecause, voidBecause } from "../guards.ts";
 import { planCommit } from "../stored-plan.ts";
 import { storedSection } from "../plan-document.ts";
+import { type Reason, deviceReason, withCommand } from "../../../plan/review/reason.ts";
 
-export type StaleCause =
-  | { readonly kind: "key-rotated" | "basis"; readonly device?: never; readonly text: string }
-  | { readonly kind: "device-changed"; readonly device: string; readonly text: string }
-  | { readonly kind: "import-failed" | "goal"; readonly device: string; readonly path?: string };
+export interface StaleCause {
+  readonly reason: Reason;
+  /** The id of the device, if the rest of the plan is not affected. */
+  readonly device?: string;
+}
 
-export type Causes = Promise<readonly StaleCause[]>;
+export type Reasons = Promise<readonly Reason[]>;
 
 interface StaleQuestion {
   readonly view: PlanView;
@@ -28,9 +27,9 @@ interface StaleQuestion {
   /** Absent: all devices of the plan. */
   readonly devices?: readonly string[];
   /** Compares a stored read with the section. Preflight has a device worker compare a fresh one instead. */
-  readonly checkRead?: (section: string) => Causes;
+  readonly checkRead?: (section: string) => Reasons;
   /** May reuse a result while the desired state of the device, or without a device all desired state, is unchanged. */
-  readonly reuse?: (device: string | undefined, compute: () => Causes, otherInputs?: string) => Causes;
+  readonly reuse?: (device: string | undefined, compute: () => Reasons, otherInputs?: string) => Reasons;
 }
 
 /** Lazy, so that a caller who needs only the first causes does not pay for the rest. */
@@ -39,12 +38,14 @@ export async function* staleCauses(context: GoalContext, question: StaleQuestion
   const { view, sections, body, checkRead } = question;
   const reuse = question.reuse ?? ((_, compute) => compute());
   const { devices = sections.map(({ device }) => device) } = question;
-  for (const text of await rekeyStaleness(store, view.opened, devices[0] ?? sections[0]?.device))
-    yield { kind: "key-rotated", text };
+  const { plan } = view.plan;
+  const causes = (reasons: readonly Reason[], device?: string): readonly StaleCause[] =>
+    reasons.map((reason) => ({ reason: withRefresh(reason, plan), ...(device !== undefined && { device }) }));
   const pending = body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, body);
-  const removed = pending === undefined ? [] : await lifecycleStaleness(store, pending);
-  yield* basisCauses(removed);
-  if (removed.length > 0) return;
+  const anyDevice = devices[0] ?? sections[0]?.device;
+  const voided = await voidBecause(context, { opened: view.opened, body: pending, anyDevice });
+  yield* causes(voided);
+  if (voided.length > 0) return;
   const change = body ?? (await assertedBody(context, view.plan));
   // A body that is committed needs its whole basis, whichever devices the transaction covers.
   const only = body === undefined && question.devices?.length !== 0 ? question.devices : undefined;
@@ -52,25 +53,22 @@ export async function* staleCauses(context: GoalContext, question: StaleQuestion
   const commit = pending && (await planCommit(store, view.plan));
   // A body cannot be judged against a state that it no longer fits.
   const asked = changed.length > 0 ? { commit } : { commit, body: pending, plan: { record: view.plan, devices } };
-  const reuseTexts = async (ask: () => Promise<readonly string[]>, key: string): Promise<readonly string[]> =>
-    (await reuse(undefined, async () => basisCauses(await ask()), key)).flatMap((each) =>
-      "text" in each ? each.text : [],
-    );
-  yield* basisCauses(await staleBecause(context, asked, question.reuse && reuseTexts));
+  yield* causes(await staleBecause(context, asked, question.reuse && ((ask, key) => reuse(undefined, ask, key))));
   for (const device of devices) {
-    for (const text of await removedReasons(store, [device])) yield { kind: "device-changed", device, text };
-    if ((await store.condition({ kind: "device", id: device }, IMPORTED))?.status === "false")
-      yield { kind: "import-failed", device };
+    yield* causes(await deviceStaleBecause(store, device), device);
     for (const { section } of entriesFor(sections, [device])) {
-      if (checkRead !== undefined) yield* await checkRead(section);
-      if (change === undefined) yield* await reuse(device, () => changedGoal(context, view.plan, section));
+      if (checkRead !== undefined) yield* causes(await checkRead(section), device);
+      if (change === undefined)
+        yield* causes(await reuse(device, () => changedGoal(context, view.plan, section)), device);
     }
   }
-  yield* changed;
+  yield* causes(changed);
 }
 
-function basisCauses(reasons: readonly string[]): readonly StaleCause[] {
-  return reasons.map((text) => ({ kind: "basis", text }));
+/** Unless its rule knows better, a reason is about the plan, and a refresh resolves it. */
+function withRefresh(reason: Reason, plan: string): Reason {
+  const subject = reason.subject ?? { kind: "plan", name: plan };
+  return { ...reason, subject, remedy: reason.remedy ?? `tenure plan refresh ${plan}` };
 }
 
 /** The body of a change that only the devices lack. It is never committed, but holds only while its basis does. */
@@ -80,24 +78,28 @@ async function assertedBody({ read }: GoalContext, plan: PlanRecord): Promise<st
 }
 
 /** The basis of a revision body is the desired state that it was computed from. */
-async function changedBasis({ store, read }: GoalContext, body: string, only: readonly string[] | undefined): Causes {
+async function changedBasis({ store, read }: GoalContext, body: string, only: readonly string[] | undefined): Reasons {
   const { basis: whole } = await sharedDocument<RevisionBody>(read, body);
   const basis = only === undefined ? whole : { ...whole, devices: entriesFor(whole.devices, only) };
   const state = await store.desiredState({
     devices: basis.devices.map((each) => each.device),
     services: basis.pools === undefined ? basis.services.map((each) => each.name) : "all",
   });
-  return basisCauses(checkBasis(state, basis));
+  return basisReasons(state, basis);
 }
 
 /**
  * An enforcing plan was approved for its whole goal, so any change counts. For a plan whose revision is already
  * committed, only a change at a path that it writes counts.
  */
-async function changedGoal(context: GoalContext, { direction }: PlanRecord, digest: string): Causes {
+async function changedGoal(context: GoalContext, { direction }: PlanRecord, digest: string): Reasons {
   const section = await storedSection(context.store, digest);
-  const { device } = section;
-  if (direction === "enforce") return (await hasChangedGoal(context, section)) ? [{ kind: "goal", device }] : [];
+  const name = (await context.store.device(section.device))?.name ?? section.name;
+  const changed = `the desired configuration of ${name} changed`;
+  if (direction === "enforce")
+    return (await hasChangedGoal(context, section)) ? [deviceReason("desired-changed", name, changed)] : [];
   const path = await changedWrite(context, section);
-  return path === undefined ? [] : [{ kind: "goal", device, path }];
+  if (path === undefined) return [];
+  const conflict = deviceReason("desired-conflict", name, `${changed} at ${path}. Nothing was sent`);
+  return [withCommand(conflict, `tenure plan create --device ${name}`)];
 }

@@ -6,19 +6,28 @@ import { type LaterChange, reasonsByCause, staleReasonOf } from "../../../plan/r
 import { deviceNames } from "../../devices/device-views.ts";
 import { readHeader } from "../plan-document.ts";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
+import type { Reason } from "../../../plan/review/reason.ts";
+import { groupBy } from "../../../model/grouped.ts";
+import { stateReasons } from "../plan-views.ts";
 
 /** Undefined unless the plan is stale, or ended stale for some of its devices. */
 export async function staleSummary(
   store: GraphStore,
   view: PlanView,
-  { staleBecause, outcomes }: Pick<PlanDetail, "staleBecause" | "outcomes">,
+  { staleReasons, outcomes }: Pick<PlanDetail, "staleReasons" | "outcomes">,
 ): Promise<readonly string[] | undefined> {
   if (!FINAL_PLAN_STATES.has(view.state))
-    return staleBecause && reasonsByCause(staleBecause, await laterChanges(store, view));
+    return staleReasons && reasonsByCause(staleReasons, await laterChanges(store, view));
   const ofDevices = outcomes.flatMap((outcome) => staleReasonOf(outcome) ?? []);
   if (view.state !== PlanState.stale && ofDevices.length === 0) return undefined;
-  const reasons = new Set([view.latest.reason ?? [], ofDevices].flat().flatMap((text) => text.split("; ")));
-  return reasonsByCause([...reasons], await laterChanges(store, view));
+  const ofPlan = stateReasons(view) ?? [];
+  const stated = new Set(ofPlan.map(identity));
+  const further = groupBy(ofDevices, identity).flatMap(([first]) => (stated.has(identity(first)) ? [] : first));
+  return reasonsByCause([...ofPlan, ...further], await laterChanges(store, view));
+}
+
+function identity({ code, subject }: Reason): string {
+  return `${code} ${subject?.name ?? ""}`;
 }
 
 async function laterChanges(store: GraphStore, view: PlanView): Promise<readonly LaterChange[]> {

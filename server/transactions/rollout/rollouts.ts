@@ -97,9 +97,12 @@ async function recordSkipped(context: ServerContext, attempt: PlanAttempt, reaso
   const known = await store.outcomes(attempt.plan);
   const reached = new Set(known.filter(({ transaction }) => transaction !== undefined).map(({ device }) => device));
   const skipped = (await attemptDevices(store, attempt)).filter(({ device }) => !reached.has(device));
+  const remedy = `tenure plan retry ${attempt.plan}`;
   const outcomes = [
-    ...skipped.map(({ device }) => notApplied(device, `not started: ${reason}`)),
-    ...(attempt.retry === undefined ? unreachable.map((each) => notApplied(each.device, unreadMessage(each))) : []),
+    ...skipped.map(({ device }) => notApplied(device, `not started: ${reason}`, { code: "not-started", remedy })),
+    ...(attempt.retry === undefined
+      ? unreachable.map((each) => notApplied(each.device, unreadMessage(each), { code: "unreachable" }))
+      : []),
   ];
   await recordOutcomes(context, view, { outcomes, revision: undefined, retry: attempt.retry?.id });
 }

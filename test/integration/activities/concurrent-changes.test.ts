@@ -197,11 +197,15 @@ test("an enforcing plan is stale only on the devices whose goal changed or whose
     ...{ subject: { kind: "device", id: "d-r1" }, type: "Imported", status: "false", reason: "Failed", message: "" },
     ...{ path: undefined, revision: undefined, observation: undefined },
   });
-  expect(await base("d-r1", "d-r2")).toEqual({
+  expect(await base("d-r1", "d-r2")).toMatchObject({
     kind: "stale",
     reasons: [
-      "the desired configuration of r2 has changed since the plan was made",
-      "r1: the last import failed, so the desired configuration may be out of date. Run: tenure import r1 --keep-desired",
+      "the last import of r1 failed. Run: tenure import r1 --keep-desired",
+      "the desired configuration of r2 changed",
+    ],
+    causes: [
+      { code: "import-failed", subject: { name: "r1" }, remedy: "tenure import r1 --keep-desired" },
+      { code: "desired-changed", subject: { name: "r2" }, remedy: "tenure plan refresh p-1" },
     ],
   });
 });

@@ -122,7 +122,7 @@ const SERVICE_A = {
 describe("a paused device", () => {
   test("is not written to, whatever for; other devices are, and it is after resume", async () => {
     await store.updateDevice({ id: "d1", set: { state: "paused" }, actor: "t", key: "pause" });
-    expect(await verdictOn([PUT("b")])).toEqual({
+    expect(await verdictOn([PUT("b")])).toMatchObject({
       kind: "paused",
       reasons: ["name-d1 is paused. Run: tenure device resume name-d1"],
     });
@@ -139,16 +139,18 @@ describe("a paused service", () => {
   beforeEach(() => store.recordCondition(pauseOf("a", "true")).then(() => undefined));
 
   test("has nothing written for it by a put or a removal; other services have", async () => {
-    expect(await verdictOn([PUT("b", mtuPath("eth1")), PUT("a")])).toEqual(SERVICE_A);
-    expect(await verdictOn([{ ...PUT("a"), cause: { kind: "service-remove", service: "a" } }])).toEqual(SERVICE_A);
+    expect(await verdictOn([PUT("b", mtuPath("eth1")), PUT("a")])).toMatchObject(SERVICE_A);
+    expect(await verdictOn([{ ...PUT("a"), cause: { kind: "service-remove", service: "a" } }])).toMatchObject(
+      SERVICE_A,
+    );
     // What another service overrides is written for that one.
     expect(await verdictOn([PUT("b")])).toEqual({ kind: "valid" });
   });
 
   test("has what it owns not brought back, on its own or within the entry around it", async () => {
-    expect(await verdictOn([DRIFT(mtuPath("eth0"))])).toEqual(SERVICE_A);
-    expect(await verdictOn([DRIFT("/test-net:interfaces/interface[name='eth0']")])).toEqual(SERVICE_A);
-    expect(await verdictOn([{ ...DRIFT(mtuPath("eth0")), cause: { kind: "rollback", revision: 1 } }])).toEqual(
+    expect(await verdictOn([DRIFT(mtuPath("eth0"))])).toMatchObject(SERVICE_A);
+    expect(await verdictOn([DRIFT("/test-net:interfaces/interface[name='eth0']")])).toMatchObject(SERVICE_A);
+    expect(await verdictOn([{ ...DRIFT(mtuPath("eth0")), cause: { kind: "rollback", revision: 1 } }])).toMatchObject(
       SERVICE_A,
     );
     expect(await verdictOn([DRIFT(mtuPath("eth1"))])).toEqual({ kind: "valid" });

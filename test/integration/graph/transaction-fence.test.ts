@@ -72,6 +72,21 @@ test("a lost lock, a pause, expiry and the end of the plan stop every write but 
   expect(await answers()).toBe("unapproved unapproved unapproved ok");
 });
 
+test("a withdrawn permission for an untested CLI device stops its commands, but no confirm and no undo", async () => {
+  const { store, answers } = await approvedTransaction({ commitClass: "self-guarded" });
+  const knowledge = await store.documents.put(
+    JSON.stringify({ format: "tenure-device-knowledge/1", profile: { shell: { untested: true } } }),
+  );
+  const reference = { ...store.transactions.get("p1").devices["d1"].reference, provider: "cli", knowledge };
+  await store.transactions.update("p1", { devices: { d1: { reference } } });
+  const permit = (writeUntested: string) =>
+    store.updateDevice({ id: "d1", set: { providerOptions: { writeUntested } }, actor: "t", key: writeUntested });
+  await permit("true");
+  expect(await answers()).toBe("ok ok ok ok");
+  await permit("false");
+  expect(await answers()).toBe("paused paused ok ok");
+});
+
 test("a two-phase confirm needs the decision and nothing from the graph database", async () => {
   const { store, ask, answers, decide } = await approvedTransaction();
   expect(await answers()).toBe("ok ok decided ok");

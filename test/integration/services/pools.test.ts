@@ -15,6 +15,7 @@ import { importDevice } from "../../support/api-lab.ts";
 import { body, commit, planRecord } from "../../support/graph-bodies.ts";
 import { NUMBER_PATH, customer, documents, pool, portDefinition } from "../../support/pool-documents.ts";
 import { ServiceLab } from "../../support/service-lab.ts";
+import { reasonMessages } from "../../../plan/review/reason.ts";
 
 let lab: ServiceLab;
 
@@ -245,7 +246,7 @@ describe("open plans", () => {
     await importPorts("x", "11");
     expect(await valuesNowInUse(lab.context, basis.pools)).toEqual([]);
     await importPorts("y", "10");
-    expect(await valuesNowInUse(lab.context, basis.pools)).toEqual([
+    expect(reasonMessages(await valuesNowInUse(lab.context, basis.pools))).toEqual([
       "10 of pool ids is now in use on y at /lab:ports/port[name='10']",
     ]);
   });

@@ -11,6 +11,8 @@ import { reportError } from "../../../client/cli/session.ts";
 import { table } from "../../../client/cli/output/table.ts";
 import { valueText } from "../../../client/cli/output/value-text.ts";
 import { runInProcess } from "../../support/run-cli.ts";
+import { toApplicationFailure } from "../../../activities/to-application-failure.ts";
+import { ProviderError } from "../../../providers/error.ts";
 
 test("case 162: one long value does not widen a table", () => {
   const rows = [
@@ -58,7 +60,9 @@ test("each invalid field of a request is reported once", () => {
 
 test("an unreachable device gets its provider's advice only", () => {
   const message = "no reply (raise the time-out)";
-  const body = failureBody({ code: FailureType.unreachable, message, details: { diagnostics: [], omitted: 0 } });
+  const error = new ProviderError({ code: "Unreachable", message: "no reply", remedy: "raise the time-out" });
+  const [details] = toApplicationFailure(error).details;
+  const body = failureBody({ code: FailureType.unreachable, message, details });
   expect([body.remedy, reported(body)]).toEqual(["raise the time-out", `error: ${message}\n`]);
 });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { fewReasons } from "../../../server/plans/staleness/device-changes.ts";
+import { fewReasons } from "../../../plan/review/reason.ts";
 import { MAX_LINE_BYTES } from "../../../graph/journal/record-line.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { type StaleInput, type Staleness, checkStale } from "../../../plan/stale.ts";
@@ -163,13 +163,13 @@ describe("reasons beside the configuration", () => {
 });
 
 it("however much has moved since a plan was made, its record takes the reason", () => {
-  const reasons = Array.from(
-    { length: 3000 },
-    (_each, n) => `core-1 /test-net:interfaces/${"x".repeat(n)}: it changed`,
-  );
+  const reasons = Array.from({ length: 3000 }, (_each, n) => ({
+    code: "stale",
+    message: `core-1 /test-net:interfaces/${"x".repeat(n)}: it changed`,
+  }));
   const few = fewReasons(reasons);
-  expect(few.at(-1)).toBe("and 2980 more");
+  expect(few.at(-1)).toEqual({ code: "omitted", message: "and 2980 more" });
   expect(few[0]).toBe(reasons[0]);
-  expect(Buffer.byteLength(fewReasons(reasons.reverse()).join("; "))).toBeLessThan(MAX_LINE_BYTES / 4);
-  expect(fewReasons(["one", "two"])).toEqual(["one", "two"]);
+  expect(Buffer.byteLength(JSON.stringify(fewReasons(reasons.reverse())))).toBeLessThan(MAX_LINE_BYTES / 4);
+  expect(fewReasons(reasons.slice(-2))).toEqual(reasons.slice(-2));
 });

@@ -49,6 +49,8 @@ describe("edits", () => {
     expect(edited(imported(), load(saved(""))).item(at.vlanName("7"))).toContain("set by edit");
     for (const attribute of ['nc:operation="delete"', 'operation="remove"'])
       expect(() => edited(imported(), load(saved(attribute)))).toThrow(/operation|edit attribute/u);
+    const crowd = Array.from({ length: 101 }, (_, index) => `note${index}="x"`).join(" ");
+    expect(() => edited(imported(), load(saved(`${crowd} delete="delete"`)))).toThrow("edit attribute");
   });
 
   test.each(["010", "${x}", "[a]", "a: b", ""])("a leaf takes %j as typed", (value) => {

@@ -6,6 +6,7 @@ import { reviewPlan } from "../../../../plan/review/review-plan.ts";
 import { reviewText } from "../../../../plan/review/review-text.ts";
 import { clipped } from "../../../../plan/text/value-text.ts";
 import { previewReport } from "../../../../server/ci/report-text.ts";
+import { deviceReason, reasonMessages } from "../../../../plan/review/reason.ts";
 
 const upTo = (count) => Array.from({ length: count }, (_, index) => index + 1);
 const leaf = (port, name = "mtu") => `/net:ports/port[name='e${port}']/${name}`;
@@ -106,15 +107,21 @@ test("a clipped name does not read as another name", () => {
 });
 
 test("stale reasons are stated by cause, and a reason without a known cause stays", () => {
-  const nodes = ["r1", "r2"].map((name) => `${name} ${leaf(1)}: its ownership changed since the plan was made`);
-  const others = ["r1: the running configuration changed since the plan: /x", "the plan now needs 2 approvals"];
+  const nodes = ["r1", "r2"].map((name) => deviceReason("desired-changed", name, "in any words"));
+  const others = [
+    deviceReason("running-changed", "r1", "r1 differs at /x"),
+    { code: "stale", message: "the desired configuration of r1 changed; and 3 more" },
+  ];
   const later = [
     { label: "plan p-1", devices: ["r1", "r2"], isSent: false },
     { label: "plan p-2", devices: ["r3"], isSent: true },
   ];
   expect(reasonsByCause([...nodes, ...others], later)).toEqual([
     "plan p-1 changed the desired state of r1, r2",
-    ...others,
+    ...reasonMessages(others),
   ]);
-  expect(reasonsByCause([...nodes, "and 3 more"])).toEqual(["the desired state of r1, r2 changed", "and 3 more"]);
+  expect(reasonsByCause([...nodes, { code: "omitted", message: "and 3 more" }])).toEqual([
+    "the desired state of r1, r2 changed",
+    "and 3 more",
+  ]);
 });
