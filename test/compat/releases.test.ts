@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { RELEASES } from "./fixture.ts";
 import { Installation } from "./installation.ts";
-import type { StepResult } from "./steps.ts";
+import { type StepResult, WITHOUT_OLD_DATA } from "./steps.ts";
 import { commandLines, fieldsOf, missingFrom, routeLines } from "./surface.ts";
 import { type UpgradeResults, runUpgrade } from "./upgrade.ts";
 import { PATIENCE_MS } from "../support/eventually.ts";
@@ -12,6 +12,8 @@ import { PATIENCE_MS } from "../support/eventually.ts";
 const ROOT = join(import.meta.dirname, "..", "..");
 /** These two lie between format versions, and later fixtures hold the same kinds of data. `--long` opens them too. */
 const INTERMEDIATE = process.env["TENURE_TEST_LONG"] === undefined ? ["17381fe", "99205e8"] : [];
+/** The one fixture on which the steps that use no old data run. */
+const RUNS_ALL_STEPS = "a8b2e89";
 /** An upgrade runs over a hundred commands. */
 const UPGRADE_MS = 5 * PATIENCE_MS;
 
@@ -36,13 +38,27 @@ beforeAll(async () => {
   routes = await routeLines(tenure);
 });
 
+function linesOf(release: string, file: string): string[] {
+  return readFileSync(join(RELEASES, release, file), "utf8")
+    .trimEnd()
+    .split("\n");
+}
+
+function repliesOf(release: string, part: string): Omit<Recorded, "index">[] {
+  return linesOf(release, `${part}.jsonl`).map((line) => JSON.parse(line));
+}
+
+function expectKept(now: StepResult, { code, fields = [] }: Omit<Recorded, "index">): void {
+  const missing = missingFrom(fieldsOf(now.value), fields);
+  expect({ code: now.code, missing }, JSON.stringify(now.value)).toEqual({ code, missing: [] });
+}
+
 describe.each(readdirSync(RELEASES))("release %s", (release) => {
-  const lines = (file: string): string[] =>
-    readFileSync(join(RELEASES, release, file), "utf8")
-      .trimEnd()
-      .split("\n");
+  const lines = (file: string): string[] => linesOf(release, file);
   const recorded = (part: string): Recorded[] =>
-    lines(`${part}.jsonl`).map((line, index) => ({ ...JSON.parse(line), index }));
+    repliesOf(release, part)
+      .filter(({ step }) => release === RUNS_ALL_STEPS || !WITHOUT_OLD_DATA.has(step))
+      .map((reply, index) => ({ ...reply, index }));
   const steps = (part: string): string[] => recorded(part).map(({ step }) => step);
 
   test("every command, flag and choice still exists", () => {
@@ -73,12 +89,23 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
     });
 
     describe.each(["online", "offline", "restore"] as const)("%s", (part) => {
-      test.each(recorded(part))("$step keeps its exit code and fields", ({ index, code, fields = [] }) => {
-        const now = results[part][index]!;
-        const missing = missingFrom(fieldsOf(now.value), fields);
-        expect({ code: now.code, missing }, JSON.stringify(now.value)).toEqual({ code, missing: [] });
+      test.each(recorded(part))("$step keeps its exit code and fields", (reply) => {
+        expectKept(results[part][reply.index]!, reply);
       });
     });
+
+    if (release === RUNS_ALL_STEPS) {
+      describe.each(readdirSync(RELEASES).filter((other) => other !== release))("compared with %s", (other) => {
+        const replies = [...repliesOf(other, "online"), ...repliesOf(other, "offline")];
+        test.each(replies.filter(({ step }) => WITHOUT_OLD_DATA.has(step)))(
+          "$step keeps its exit code and fields",
+          (reply) => {
+            const now = [...results.online, ...results.offline].find(({ step }) => step === reply.step);
+            expectKept(now!, reply);
+          },
+        );
+      });
+    }
 
     // Earlier fixtures have none of these.
     if (steps("stored").includes("watch status")) {

@@ -100,6 +100,16 @@ export const STORED = [
   "check",
 ];
 
+const NEW_DEVICE = [
+  add("r3"),
+  `device set r3 --credentials ${CREDENTIALS}`,
+  "import r3 --preview",
+  "device pause r3",
+  "device resume r3",
+  "device rename r3 spare",
+  "device remove spare",
+];
+
 /** Commands with a running server. Exit codes and fields must stay. */
 export const ONLINE = [
   // The later steps approve without a personal token.
@@ -135,13 +145,7 @@ export const ONLINE = [
   "service put network --origin network --prune --commit HEAD~1",
   "service put network/storage.yaml --commit HEAD",
   "plan withdraw $PLAN --comment keep",
-  add("r3"),
-  `device set r3 --credentials ${CREDENTIALS}`,
-  "import r3 --preview",
-  "device pause r3",
-  "device resume r3",
-  "device rename r3 spare",
-  "device remove spare",
+  ...NEW_DEVICE,
   "delete r1 /interfaces/interface[name=eth0]/description --preview",
   "service pause uplink",
   "service resume uplink",
@@ -161,11 +165,7 @@ export const ONLINE = [
   "check",
 ];
 
-/** Commands without a server. */
-export const OFFLINE = [
-  "journal verify",
-  "graph rebuild",
-  "status",
+const ON_FILES = [
   "no-such-command",
   "yang check yang --profile profiles/demo-switch.yaml",
   "yang tree yang tenure-demo-system",
@@ -176,6 +176,12 @@ export const OFFLINE = [
   "service compile --yang yang --base base/two-ports.xml services/trunks.yaml",
   `site compile ${SITE}`,
 ];
+
+/** Commands without a server. */
+export const OFFLINE = ["journal verify", "graph rebuild", "status", ...ON_FILES];
+
+/** These use no stored data of a release, so one run is compared with the replies of all releases. */
+export const WITHOUT_OLD_DATA: ReadonlySet<string> = new Set([...NEW_DEVICE, ...ON_FILES]);
 
 export interface StepResult {
   readonly step: string;
