@@ -6,6 +6,46 @@ import { eventually } from "../support/eventually.ts";
 import { startNetconfd } from "../support/netconfd.ts";
 import { startSite } from "../support/pipeline-site.ts";
 
+const LOG = "/var/tmp/commands.log";
+const EQUAL_LINES = `interface lo
+ description spare
+interface to-r2
+ description spare
+route-map OUT permit 10
+router bgp 64500
+ neighbor 203.0.113.1 remote-as 64510
+ neighbor 203.0.113.1 description transit
+ neighbor 203.0.113.2 remote-as 64510
+ neighbor 203.0.113.2 description transit
+ address-family ipv4 unicast
+  neighbor 203.0.113.1 route-map OUT out
+  neighbor 203.0.113.2 route-map OUT out`;
+const FROM_BOTH = `interface lo
+ no description
+interface to-r2
+ no description
+router bgp 64500
+ no neighbor 203.0.113.1 description transit
+ no neighbor 203.0.113.2 description transit`;
+const FROM_ONE = `interface lo
+ no description
+interface to-r2
+ ip address 203.0.113.9/30
+router bgp 64500
+ address-family ipv4 unicast
+  no neighbor 203.0.113.1 route-map OUT out`;
+
+/** The commands of configuration mode, without `end`. vtysh hands each to its daemons in turn, and each of them logs it. */
+function loggedCommands(log: string): readonly string[] {
+  const commands: { text: string; daemons: Set<string> }[] = [];
+  for (const [, daemon, text] of log.matchAll(/ (\w+): .*@\(config[^)]*\)# (.*)/gu)) {
+    const last = commands.at(-1);
+    if (last?.text === text && !last.daemons.has(daemon)) last.daemons.add(daemon);
+    else commands.push({ text, daemons: new Set([daemon]) });
+  }
+  return commands.map(({ text }) => text).filter((text) => text !== "end");
+}
+
 describe.skipIf(lacksRouters)("three FRR routers", { timeout: 180_000 }, () => {
   let site, cli, r1, r2, r3;
   const running = async (router) =>
@@ -114,6 +154,25 @@ describe.skipIf(lacksRouters)("three FRR routers", { timeout: 180_000 }, () => {
     expect(await cli.apply("load r1 @", "interface lo\n no description")).toMatch(/^applied/u);
     await cli.ok("drift r1 r2 r3");
   });
+
+  test.for([
+    ["from both", "r1", FROM_BOTH, 4],
+    ["from one of two", "r3", FROM_ONE, 2],
+  ])(
+    "removing an equal line %s ports and neighbors logs exactly the approved commands",
+    async ([, name, lines, removals]) => {
+      const router = { r1, r3 }[name];
+      await router.vtysh(`configure\n${EQUAL_LINES}\nend\nconfigure\nlog file ${LOG}\nlog commands`);
+      await cli.ok(`import ${name}`);
+      const earlier = await router.run("cat", LOG);
+      const plan = await cli.plan(`load ${name} @`, lines);
+      const listed = (await site.section(plan, name)).cli.commands.map((each) => each.trim());
+      expect(listed.filter((each) => each.startsWith("no "))).toHaveLength(removals);
+      expect(summary(await site.apply(plan))).toBe(`applied: ${name} applied.`);
+      const log = await router.run("cat", LOG);
+      expect(loggedCommands(log.slice(earlier.length))).toEqual(listed);
+    },
+  );
 
   test("a stopped daemon is neither drift nor imported", async () => {
     await cli.apply("load r2 @", "router bgp 64500\n neighbor 10.0.0.1 remote-as 1");

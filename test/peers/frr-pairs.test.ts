@@ -9,10 +9,9 @@ import { eventually } from "../support/eventually.ts";
 
 const DAEMONS = ["zebra", "staticd", "ospfd", "isisd", "bgpd"];
 const PAIRS = process.env["TENURE_TEST_LONG"] === undefined ? 8 : 150;
-const frr = await cliModel("frr", DAEMONS);
 
 describe.skipIf(lacksRouters)("FRR", () => {
-  let router, other, connection, stable;
+  let frr, router, other, connection, stable;
 
   async function sessions() {
     const bgp = JSON.parse(await other.vtysh("show bgp neighbors json"))["198.51.100.1"];
@@ -32,6 +31,8 @@ describe.skipIf(lacksRouters)("FRR", () => {
 
   beforeAll(async () => {
     [router, other] = await Promise.all([FrrRouter.start("a", DAEMONS), FrrRouter.start("b")]);
+    const daemons = await router.vtysh("show daemons");
+    frr = await cliModel("frr", daemons.trim().split(/\s+/u));
     await router.connect(other);
     await router.run("ip", "link", "add", "e1", "up", "type", "veth", "peer", "name", "e2");
     await router.run("ip", "link", "set", "e2", "up");
