@@ -175,6 +175,8 @@ export type StepResult =
       readonly kind: "busy" | "unreachable" | "failed" | "stale" | "expired";
       readonly message: string;
       readonly reason?: ReasonFacts;
+      /** The cause in two or three words, which name the next attempt. */
+      readonly brief?: string | undefined;
       readonly limit?: BusyLimit;
     };
 
@@ -191,6 +193,7 @@ export type Resolution =
       /** `login-rejected`: do not try again before the timer has fired. */
       readonly kind: "unresolved" | "login-rejected";
       readonly message: string;
+      readonly brief?: string | undefined;
       /** As it was when the attempt began. Undefined: the journal could not be read. */
       readonly timerLeftMs: number | undefined;
     };

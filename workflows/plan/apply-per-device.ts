@@ -99,7 +99,7 @@ async function runChild(run: PlanRun, input: RolloutInput): Promise<RolloutResul
       workflowId: workflowId.rollOut(input.common.transaction),
       parentClosePolicy: ParentClosePolicy.REQUEST_CANCEL,
       workflowTaskTimeout: PAGE_TASK_TIMEOUT,
-      staticSummary: `apply plan ${run.input.plan} to ${counted(input.schedule.devices, "device")}`,
+      staticSummary: `apply plan ${run.input.plan} to ${counted(input.schedule.devices, "device")} (progress: see User Metadata)`,
     });
     run.child = workflowId.rollOut(input.common.transaction);
     showPlan(run);

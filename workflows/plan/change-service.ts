@@ -27,6 +27,8 @@ import { withLocks } from "../with-locks.ts";
 import { keywordList } from "../keyword-list.ts";
 import { changeSource, makePlan } from "./make-plan.ts";
 import { newPlanRun } from "./plan-run.ts";
+import { captionOf } from "../display/plan-details.ts";
+import { named } from "../display/ui-text.ts";
 
 export async function changeService(input: ChangeServiceInput): Promise<ChangeServiceResult> {
   upsertSearchAttributes({ TenurePlan: [input.plan], TenurePhase: ["compiling"] });
@@ -96,10 +98,11 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     const { stored } = await makePlan(newPlanRun(planInput), true);
     return { proposal: compiled.proposal, plan: undefined, revision: undefined, draft: stored.digest };
   }
+  const { title } = captionOf({ input: planInput, stored: undefined });
   const plan: PlanResult = await executeChild(planAndApply, {
     workflowId: workflowId.planAndApply(input.plan),
     parentClosePolicy: ParentClosePolicy.REQUEST_CANCEL,
-    staticSummary: `plan ${input.plan}`,
+    staticSummary: named(title === undefined ? `plan ${input.plan}` : `plan ${input.plan}: ${title}`).summary,
     args: [planInput],
   });
   if (patched("final-phase")) upsertSearchAttributes({ TenurePhase: [plan.state] });

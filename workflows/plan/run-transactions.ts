@@ -82,7 +82,7 @@ export async function runTransaction(run: PlanRun, input: ApplyTransactionInput)
       args: [{ ...input, caption: captionOf(run) }],
       workflowId: workflowId.applyTransaction(transaction),
       parentClosePolicy: ParentClosePolicy.REQUEST_CANCEL,
-      staticSummary: `apply plan ${input.plan} to ${cutText(namesText(input.devices.map(({ device }) => nameOf(run, device))), 100)}`,
+      staticSummary: `apply plan ${input.plan} to ${cutText(namesText(input.devices.map(({ device }) => nameOf(run, device))), 100)} (progress: see User Metadata)`,
     });
     run.running.set(transaction, child);
     run.child = workflowId.applyTransaction(transaction);

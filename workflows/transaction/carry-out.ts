@@ -175,7 +175,7 @@ function digest(
       continue;
     }
     noteFailure(open.run, verbOf(state, open.run), result.message);
-    noteTrouble(state, open.run, result.message);
+    noteTrouble(state, open.run, result.message, result.brief);
     const isRejected = result.kind === "login-rejected";
     const timerEndsAt = result.timerLeftMs === undefined ? open.timerEndsAt : now + result.timerLeftMs;
     const goesOn = !isHistoryFull() && (timerEndsAt > now || (!isRejected && now < giveUpAt));

@@ -236,7 +236,7 @@ function needsRetry(
   const isTooLong = limit !== undefined && isBusyTooLong(state, run, limit);
   if (kind === "unreachable") unreachable.set(run, (unreachable.get(run) ?? 0) + 1);
   if ((kind === "busy" && !isTooLong) || (kind === "unreachable" && unreachable.get(run) !== UNREACHABLE_ATTEMPTS)) {
-    noteTrouble(state, run, message);
+    noteTrouble(state, run, message, result.brief);
     return true;
   }
   const reason = `${run.name}: ${message}${isTooLong ? ` (retried for ${String(limit.ms / 1000)}s)` : ""}`;

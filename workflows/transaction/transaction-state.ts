@@ -20,6 +20,7 @@ export interface DeviceRun extends Participant {
   /** Failed attempts at the current step, and why the latest failed. */
   failures: number;
   trouble: string | undefined;
+  briefTrouble?: string | undefined;
   /** For Temporal's UI. It outlasts the step. */
   lastFailure?: AttemptFailure;
   outcome: DeviceOutcome | undefined;
@@ -112,8 +113,9 @@ export function noteFailure(run: DeviceRun, step: string, message: string): void
   run.lastFailure = { step, attempt: run.failures + 1, reason: shortText(message) };
 }
 
-export function noteTrouble(state: TransactionState, run: DeviceRun, message: string): void {
+export function noteTrouble(state: TransactionState, run: DeviceRun, message: string, brief?: string): void {
   run.failures += 1;
+  run.briefTrouble = brief;
   run.trouble = cutText(message, TROUBLE_CHARACTERS);
   state.display.update();
 }

@@ -7,7 +7,7 @@ import { confirmDevice } from "./confirm-device.ts";
 import { type AttemptRequest, DeviceAttempt, FencedError, type WriteServices, errorText } from "./device-attempt.ts";
 import { finish } from "./outcome.ts";
 import { readAfterLoss } from "./read-after-loss.ts";
-import { failureKind, isLoginRejected, failureFacts } from "./step-error.ts";
+import { briefCause, failureKind, isLoginRejected, failureFacts } from "./step-error.ts";
 import { undoDevice } from "./undo-device.ts";
 
 /** Attempts to remove our edit from the candidate of a device that committed nothing. */
@@ -31,7 +31,7 @@ export async function runStep(
     // The abort has its own reason. If the report fails, the workflow still gets the message.
     if (!(error instanceof FencedError && error.code === "decided"))
       await attempt.report({ failure: message, failureReason: reason }).catch(() => undefined);
-    return { kind: failureKind(error), message, reason };
+    return { kind: failureKind(error), brief: briefCause(error), message, reason };
   }
 }
 
@@ -65,7 +65,7 @@ export async function resolveDevice(services: WriteServices, request: AttemptReq
       return resolutionOf(attempt, "unresolved");
     } catch (error) {
       await recordTrouble(attempt, error);
-      return resolutionOf(attempt, isLoginRejected(error) ? "login-rejected" : "unresolved");
+      return resolutionOf(attempt, isLoginRejected(error) ? "login-rejected" : "unresolved", briefCause(error));
     }
   } catch (error) {
     return { kind: "unresolved", message: errorText(error), timerLeftMs: undefined };
@@ -94,9 +94,13 @@ async function recordTrouble(attempt: DeviceAttempt, error: unknown): Promise<vo
   });
 }
 
-function resolutionOf({ progress, job }: DeviceAttempt, otherwise: "unresolved" | "login-rejected"): Resolution {
+function resolutionOf(
+  { progress, job }: DeviceAttempt,
+  otherwise: "unresolved" | "login-rejected",
+  brief?: string,
+): Resolution {
   const { outcome, saving, trouble = "" } = progress;
-  if (outcome === undefined) return { kind: otherwise, message: trouble, timerLeftMs: job.timerLeftMs };
+  if (outcome === undefined) return { kind: otherwise, message: trouble, brief, timerLeftMs: job.timerLeftMs };
   const message = outcome.message === undefined ? undefined : cutText(outcome.message, MESSAGE_CHARACTERS);
   return {
     kind: "resolved",

@@ -55,6 +55,18 @@ export function failureFacts(attempt: DeviceAttempt, error: unknown): ReasonFact
   return { code, subject, remedy: own ?? refresh };
 }
 
+const BRIEF_CAUSES: Readonly<Partial<Record<ProviderErrorCode, string>>> = {
+  LockDenied: "lock denied",
+  FailedPrecondition: "device busy",
+  Unreachable: "unreachable",
+  OutcomeUnknown: "outcome unknown",
+  AuthenticationFailed: "login rejected",
+};
+
+export function briefCause(error: unknown): string | undefined {
+  return isProviderError(error) ? BRIEF_CAUSES[error.code] : undefined;
+}
+
 function hasCode(error: unknown, codes: readonly ProviderErrorCode[]): boolean {
   return isProviderError(error) && codes.includes(error.code);
 }
