@@ -12,7 +12,6 @@ import type { PlainJsonObject } from "../../plan/documents/plain-json.ts";
 import { type PlanHeader, headerDocument, planHeader } from "../../plan/documents/plan-document.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { ServerContext } from "../server-context.ts";
-import { storedPlan } from "../plans/stored-plan.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import { hostName } from "../../hosts/input-forms.ts";
@@ -22,6 +21,7 @@ import { readInput } from "../read-input.ts";
 import type { RequestContext } from "../request-context.ts";
 import { RequestError } from "../request-error.ts";
 import { refuseUnaccepted } from "../policies/accepted-policies.ts";
+import { planForWorkflow } from "../plans/plan-for-workflow.ts";
 
 export async function submitHostGoal(
   context: RequestContext,
@@ -56,7 +56,7 @@ export function hostGoalSteps(context: ServerContext): Pick<GraphActivities, "st
   return {
     async storeHostPlan({ plan, actor, host, goal, follows }) {
       const present = await store.plan(plan);
-      if (present !== undefined) return storedPlan(present.plan, { unreachable: 0 });
+      if (present !== undefined) return planForWorkflow(context, present.plan, { unreachable: 0 });
       const exported = (await exportedGoal(store, host))?.digest;
       const changes = goalChanges(await exportedContent(exported), await contentOf(goal));
       const [direction, policy] = ["export", "all-or-nothing"] as const;
@@ -73,7 +73,7 @@ export function hostGoalSteps(context: ServerContext): Pick<GraphActivities, "st
         contents: await store.documents.put(canonicalText({ format: "tenure-plan-contents/1", sections: [] })),
         operations: changes.length,
       };
-      const stored = storedPlan(record, { unreachable: 0 });
+      const stored = await planForWorkflow(context, record, { unreachable: 0 });
       await store.putPlan({ plan: record, state: stored.nothingToDo ? PlanState.applied : PlanState.waiting });
       return stored;
     },

@@ -1,7 +1,5 @@
 import type { PlanDetail, PlanSummary } from "../../contract/api/plans/views.ts";
 import { PlanState } from "../../contract/plan-state.ts";
-import { scoped } from "../../contract/temporal/temporal-scope.ts";
-import { workflowId } from "../../contract/workflows.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { type SectionCounts, planRemarks } from "../../plan/text/plan-remarks.ts";
@@ -22,6 +20,7 @@ import { WEAK_TRANSPORTS } from "../../plan/text/device-limits.ts";
 import { staleSummary } from "./staleness/stale-summary.ts";
 import { noteWarnings } from "../../plan/review/header-notes.ts";
 import { type Reason, reasonMessages } from "../../plan/review/reason.ts";
+import { workflowUrl } from "../system/temporal-links.ts";
 
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
@@ -88,11 +87,6 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
 export async function prepareLargePlans(context: RequestContext): Promise<void> {
   for (const view of await context.store.plans())
     if (view.state === PlanState.waiting && isLarge(view.plan)) await planDetail(context, view).catch(() => null);
-}
-
-function workflowUrl({ temporal: { ui, namespace }, scope }: RequestContext, plan: string): string | undefined {
-  const path = ["namespaces", namespace, "workflows", scoped(scope, workflowId.planAndApply(plan))];
-  return ui === undefined ? undefined : [ui.replace(/\/$/u, ""), ...path.map(encodeURIComponent)].join("/");
 }
 
 function staleRemarks({ staleBecause, policy }: PlanSummary): readonly string[] {

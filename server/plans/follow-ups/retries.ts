@@ -2,7 +2,7 @@
 import type { PlanControl } from "../../../contract/activities/plan.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { retryScope } from "./retry-scope.ts";
-import { committedRevision, planCommit, planContents, planWindow, storedPlan } from "../stored-plan.ts";
+import { committedRevision, planCommit, planContents, planWindow } from "../stored-plan.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { RefusedError } from "../../refused-error.ts";
@@ -10,6 +10,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { loadList, storeList } from "../../../graph/documents/stored-list.ts";
 import { attemptDevices } from "../../transactions/rollout/rollouts.ts";
 import { originLocks } from "../../../contract/commit.ts";
+import { planForWorkflow } from "../plan-for-workflow.ts";
 
 type ReopenRequest = Omit<Parameters<PlanControl["reopenPlan"]>[0], "devices"> & {
   readonly devices: readonly string[];
@@ -38,7 +39,7 @@ export function retrySteps(context: ServerContext): Pick<PlanControl, "reopenPla
       );
       const body = revision === undefined ? view.plan.body : undefined;
       return {
-        stored: storedPlan(view.plan, { unreachable: unreachable.length }),
+        stored: await planForWorkflow(context, view.plan, { unreachable: unreachable.length }),
         sections: await storeList(store, await attemptDevices(store, { plan, retry: { id: request.retry, devices } })),
         body,
         keys: body === undefined ? [] : originLocks(await planCommit(store, view.plan)),

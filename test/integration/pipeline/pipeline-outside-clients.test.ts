@@ -11,6 +11,7 @@ import { builtProgram } from "../../support/built-program.ts";
 import { eventually } from "../../support/eventually.ts";
 import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../../support/pipeline-site.ts";
 import { runInProcess } from "../../support/run-cli.ts";
+import { detailsOf, detailsWith, timelineOf } from "../../support/temporal-ui.ts";
 
 const WITH_MTU = interfaceXml("eth1", "<type>ethernet</type><mtu>1234</mtu>");
 
@@ -33,6 +34,58 @@ async function planBy(line: string): Promise<PlanDetail> {
   expect(out, err).toContain('"digest"');
   return JSON.parse(out) as PlanDetail;
 }
+
+test.concurrent("Temporal's UI finds a partial plan, and shows its retry with the counts of the whole plan", async () => {
+  const [, failing] = await site.imported(["shown1", "shown2"]);
+  const service = mtuService({ name: "shown", definition: "mtu-shown", mtu: 9000, targets: ["shown1", "shown2"] });
+  const planned = await site.put(service, { policy: "per-device" });
+  const handle = temporal.workflow.getHandle(workflowId.planAndApply(planned.plan));
+  const action = { kind: "fail", tag: "operation-failed", message: "line card is offline" } as const;
+  const denied = { kind: "fail", tag: "lock-denied", message: "locked by session 42" } as const;
+  failing.setFaults([
+    { id: "locked", operation: "lock", occurrence: 1, action: denied },
+    { id: "offline", operation: "edit-config", occurrence: 1, action },
+  ]);
+  await site.apply(planned);
+  expect(await handle.result()).toMatchObject({ state: "partial" });
+  expect(await detailsOf(handle)).toMatch(
+    /1 of 2 devices applied, 1 failed[^]*shown2: .*attempt 2 failed: .*line card is offline/u,
+  );
+  expect(await timelineOf(temporal.workflow.getHandle(workflowId.rollOut(planned.plan)))).toContainEqual({
+    kind: "activity",
+    summary: "prepare shown2, attempt 2: lock denied",
+    failure: expect.stringMatching(/^shown2: .*line card is offline/u),
+  });
+
+  const query = new URL((await site.status()).health.temporal.failedPlansUrl!).searchParams.get("query")!;
+  await eventually("the plan is listed", async () => {
+    const { count } = await temporal.workflow.count(`${query} AND TenurePlan="${planned.plan}"`);
+    return count === 1 ? true : undefined;
+  });
+
+  await site.api.post(`/plans/${planned.plan}/retry`, {});
+  const details = await detailsWith(handle, "State: **applied**");
+  expect(details).toContain(`${planned.title}, by ${planned.author}`);
+  expect(details).toContain("2 of 2 devices applied, 0 failed");
+});
+
+test.concurrent.for([
+  ["at", "start", "wait for the maintenance window at"],
+  ["until", "hold", "wait for tenure plan apply; the approval expires at"],
+] as const)("the timer of an approval with --%s is named", async ([limit, hold, summary]) => {
+  await site.imported([`timer-${limit}`]);
+  const { plan, digest } = await put(`timer-${limit}`);
+  await site.api.post(`/plans/${plan}/approve`, {
+    digest,
+    hold,
+    [limit]: new Date(Date.now() + 3_600_000).toISOString(),
+  });
+  const handle = temporal.workflow.getHandle(workflowId.planAndApply(plan));
+  const timer = await eventually("its timer", async () =>
+    (await timelineOf(handle)).find(({ kind }) => kind === "timer"),
+  );
+  expect(timer.summary).toContain(summary);
+});
 
 test.concurrent("a plain Temporal client approves with the signal", async () => {
   const [r1] = await site.imported(["b1"]);
