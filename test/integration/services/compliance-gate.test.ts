@@ -109,7 +109,10 @@ test("a waiver covers its devices and path until it expires, also for a change t
   expect(await errorsOf(lab.compile(setting("r2", "/ports/port[name=b]/mtu", 1)))).toHaveLength(1);
   const waived = await lab.compile(setting("r1", "/ports/port[name=b]/mtu", 1));
   vi.useFakeTimers({ toFake: ["Date"], now: new Date("2999-01-02T00:00:00Z") });
-  expect(await lab.commit(waived)).toEqual({ kind: "stale", reasons: containing("r1 now violates compliance rule r") });
+  expect(await lab.commit(waived)).toMatchObject({
+    kind: "stale",
+    reasons: containing("r1 now violates compliance rule r"),
+  });
   vi.setSystemTime(new Date("2999-01-01T23:59:59Z"));
   expect(await lab.commit(waived)).toMatchObject({ kind: "committed" });
 });
@@ -149,8 +152,8 @@ test("a unique rule refuses a duplicate, and is locked only by changes that take
     false,
   ]);
   expect((await lab.commit(first)).kind).toBe("committed");
-  expect(await lab.commit(second)).toEqual({ kind: "stale", reasons: containing("8 is also on r1") });
-  expect(await lab.commit(early)).toEqual({ kind: "stale", reasons: containing("did not apply to the plan") });
+  expect(await lab.commit(second)).toMatchObject({ kind: "stale", reasons: containing("8 is also on r1") });
+  expect(await lab.commit(early)).toMatchObject({ kind: "stale", reasons: containing("did not apply to the plan") });
 });
 
 test("one change cannot take a value twice, may move it, and needs a waiver for every holder", async () => {
@@ -206,7 +209,7 @@ test("two changes cannot take one address under a rule on a resource kind", asyn
     await lab.compile(port("o2", "192.0.2.1/25")),
   ];
   expect((await lab.commit(first)).kind).toBe("committed");
-  expect(await lab.commit(second)).toEqual({
+  expect(await lab.commit(second)).toMatchObject({
     kind: "stale",
     reasons: containing('"192.0.2.1" is also on o1 at Interface eth1'),
   });

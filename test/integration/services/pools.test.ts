@@ -197,8 +197,9 @@ describe("open plans", () => {
     const [a, b] = [await plan(customer("a", ["r1"])), await plan(customer("b", ["r2"]))];
     expect(a.definitions).toContain("pool.ids");
     await lab.commit(a);
-    expect(await lab.commit(b)).toEqual({
+    expect(await lab.commit(b)).toMatchObject({
       kind: "stale",
+      causes: [{ code: "pool-conflict", subject: { kind: "pool", name: "ids" } }],
       reasons: [expect.stringContaining("10 of pool ids is now held by service a")],
     });
     expect(await held()).toEqual({ a: "10" });
@@ -331,13 +332,13 @@ test("case 301: a reserved value makes an open plan stale, and refuses a rollbac
   const staleness = async (): Promise<unknown[]> => {
     const causes = [];
     const question = { view: (await store.plan("p-2"))!, sections: [], body: early.body };
-    for await (const cause of staleCauses(context, question)) causes.push("text" in cause && cause.text);
+    for await (const cause of staleCauses(context, question)) causes.push(cause.reason.message);
     return causes;
   };
 
   const reserved = [expect.stringContaining("reserved for service late, because plan p-3 may have left it on r2")];
   expect(await staleness()).toEqual(reserved);
-  expect(await lab.commit(early)).toEqual({ kind: "stale", reasons: reserved });
+  expect(await lab.commit(early)).toMatchObject({ kind: "stale", reasons: reserved });
   expect(await errors(lab.submit({ kind: "revert", plan: "p-1" }))).toEqual(reserved);
   expect(await errors(lab.submit({ kind: "rollback", to, devices: "all" }))).toEqual(reserved);
   expect((await lab.submit({ kind: "revert", plan: "p-3" })).services).toEqual(["late"]);
