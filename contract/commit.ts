@@ -30,6 +30,11 @@ export function shortCommit(id: string): string {
   return id.slice(0, 12);
 }
 
+/** `9b20c6f1d3e8 (pull request 42)`. */
+export function commitText({ id, pullRequest }: CommitLink): string {
+  return pullRequest === undefined ? shortCommit(id) : `${shortCommit(id)} (pull request ${pullRequest.number})`;
+}
+
 /** The keys of the locks that keep two commits from being applied to an origin at once. */
 export function originLocks(commit: PutCommit | undefined): readonly string[] {
   return commit?.checked.map((origin) => `origin/${origin}`) ?? [];

@@ -17,6 +17,7 @@ import { route } from "../http/route.ts";
 import { isUser } from "../../server/identity/caller.ts";
 import { callerOf, requestSource } from "../identity/caller.ts";
 import type { DecisionSource } from "../../contract/decision-source.ts";
+import { liftHold } from "../../server/plans/holds/holds.ts";
 
 export function addPlanRoutes(app: FastifyInstance, context: RequestContext): void {
   const { store } = context;
@@ -58,6 +59,9 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext): vo
   );
   route(app, "POST /v1/plans/:plan/reject", ({ params, body: { comment }, actor, request }) =>
     decide(context, params.plan, { name: "reject", args: { actor, comment, ...source(request) } }),
+  );
+  route(app, "POST /v1/plans/:plan/lift", ({ params, body: { comment }, actor }) =>
+    liftHold(context.store, params.plan, { actor, comment }),
   );
   for (const name of ["withdraw", "cancel"] as const)
     route(app, `POST /v1/plans/:plan/${name}`, ({ params, body: { comment }, actor }) =>

@@ -32,6 +32,11 @@ export function commonWindow(approvals: readonly TimedApproval[]): ApprovalWindo
   };
 }
 
+/** An end alone is no condition: it is stored like the expiry that `approval.expiresAfter` gives every approval. */
+export function isConditional({ hold, at }: TimedApproval): boolean {
+  return hold === "hold" || at !== undefined;
+}
+
 export function hasExpired({ until }: ApprovalWindow, now: number): boolean {
   return until !== undefined && until <= now;
 }
@@ -52,7 +57,8 @@ export function timedApproval(
   { now, expiresAfterMs }: WindowContext,
 ): TimedApproval {
   const expires = expiresAfterMs === undefined ? until : Math.min(until ?? Infinity, now + expiresAfterMs);
-  return at !== undefined && at > now ? { hold: "hold", at, expires } : { hold, expires };
+  if (at === undefined) return { hold, expires };
+  return { hold: at > now ? "hold" : hold, at, expires };
 }
 
 /** Why the requested window cannot be used; undefined if it can. */

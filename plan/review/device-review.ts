@@ -17,6 +17,7 @@ import { type NamedObject, objectsBehind, objectText, sourceNotes } from "./serv
 import { pathWords } from "./path-words.ts";
 import type { ChangeKind, ReviewBlock } from "./review.ts";
 import { NOT_SAVED, NO_ROLLBACK } from "../text/device-limits.ts";
+import { grouped } from "../../model/grouped.ts";
 
 export interface DeviceChanges extends Pick<ReviewBlock, "cause" | "lines"> {
   readonly name: string;
@@ -29,6 +30,8 @@ export interface DeviceReview extends DeviceChanges {
   readonly kinds: readonly ChangeKind[];
   /** The changes that no document asked for. They are not among `lines`. */
   readonly repairs?: Pick<ReviewBlock, "cause" | "lines">;
+  /** The changes of earlier commits that were not applied. They are not among `lines` either. */
+  readonly inherited: readonly (Pick<ReviewBlock, "cause" | "lines"> & { readonly commit: string })[];
 }
 
 type Drift = Extract<Finding, { readonly kind: "drift" }>;
@@ -49,13 +52,21 @@ export function reviewDevice(
   direction: PlanDirection,
   orders?: ListOrders,
   sources: readonly SourceChange[] = [],
+  commits: ReadonlyMap<string, string> = new Map(),
 ): DeviceReview {
   const isRepair = ({ causes }: OperationDocument): boolean =>
     causes.length > 0 && causes.every((each) => "repair" in each);
-  const requested = { ...section, operations: section.operations.filter((each) => !isRepair(each)) };
+  const byCommit = grouped(
+    section.operations.filter((each) => !isRepair(each)),
+    (each) => inheritedFrom(each, commits),
+  );
+  const requested = { ...section, operations: byCommit.get("") ?? [] };
+  const inherited = [...byCommit].flatMap(([commit, operations]) =>
+    commit === "" ? [] : { commit, ...written({ ...section, operations }) },
+  );
   const repairs = written({ ...section, operations: section.operations.filter(isRepair) });
   const { cause, changes } = direction === "accept" ? accepted(section) : written(requested);
-  const all = [...changes, ...repairs.changes];
+  const all = [...changes, ...inherited.flatMap((each) => each.changes), ...repairs.changes];
   // A device's limits remain warnings beside these. Deleting unidentified management access has no impact class.
   const isRisky = all.some((change) => change.risk !== undefined || change.op === "delete");
   const objects = objectsBehind(requested, sources);
@@ -77,6 +88,11 @@ export function reviewDevice(
     ...(repairs.changes.length > 0 && {
       repairs: { cause: repairs.cause, lines: nestedDiff(repairs.changes, orders) },
     }),
+    inherited: inherited.map((each) => ({
+      commit: each.commit,
+      cause: each.cause,
+      lines: nestedDiff(each.changes, orders),
+    })),
     kinds: withImpliedDeletes(all).map(changeKind),
     notes: [
       ...sourceNotes(sources),
@@ -93,6 +109,12 @@ export function reviewDevice(
       ...writeNotes(section),
     ].map((each) => (isRisky && each.limit !== undefined ? risk(each.text) : each)),
   };
+}
+
+/** `commits` has those of the inherited services. Empty for an operation of the plan's own commit. */
+function inheritedFrom({ causes }: OperationDocument, commits: ReadonlyMap<string, string>): string {
+  const found = causes.map((cause) => ("service" in cause ? commits.get(cause.service) : undefined));
+  return found.includes(undefined) ? "" : (found[0] ?? "");
 }
 
 function written(section: PlanSection): Changes {

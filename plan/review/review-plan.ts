@@ -16,6 +16,7 @@ import { notCorrectedBlocks } from "./services/difference-text.ts";
 import { fileLines } from "../text/override-text.ts";
 import { planWrites } from "./brief/adopted-services.ts";
 import { countedNotes } from "./brief/counted-notes.ts";
+import { inheritedServices } from "./services/inherited.ts";
 
 export function reviewPlan(
   header: PlanHeader,
@@ -24,10 +25,15 @@ export function reviewPlan(
   orders: PlanListOrders = {},
 ): PlanReview {
   const sources = grouped(header.sources ?? [], ({ device }) => device);
+  const commits = inheritedServices(header.instances);
   const devices = sections
-    .map((section) => reviewDevice(section, header.direction, orders[section.moduleSet], sources.get(section.name)))
+    .map((section) =>
+      reviewDevice(section, header.direction, orders[section.moduleSet], sources.get(section.name), commits),
+    )
     .sort((a, b) => compareNames(a.name, b.name));
-  const requested = devices.filter(({ lines, repairs }) => lines.length > 0 || repairs === undefined);
+  const requested = devices.filter(
+    ({ lines, repairs, inherited }) => lines.length > 0 || (repairs === undefined && inherited.length === 0),
+  );
   const repairs = devices.flatMap(({ name, lines, notes, repairs: part }) =>
     part === undefined ? [] : { name, notes: lines.length === 0 ? notes : [], ...part },
   );
@@ -35,6 +41,7 @@ export function reviewPlan(
   const blocks = [
     ...headerBlocks(header, planWrites(header, sections), cut),
     ...deviceBlocks(requested),
+    ...inheritedBlocks(devices),
     ...deviceBlocks(repairs),
     ...commandBlocks(sections),
     ...notCorrectedBlocks(header),
@@ -59,6 +66,17 @@ export function reviewPlan(
     totals,
     summary: summaryOf(header, totals, sections) + (header.unchanged ? ` ${unchangedText(header.unchanged)}` : ""),
   };
+}
+
+/** A device's notes are shown here only if it has no other block. */
+function inheritedBlocks(devices: readonly DeviceReview[]): readonly ReviewBlock[] {
+  const parts = devices.flatMap(({ name, lines, notes, repairs, inherited }) => {
+    const hasOtherBlock = lines.length > 0 || repairs !== undefined;
+    return inherited.map((part, index) => ({ ...part, name, notes: hasOtherBlock || index > 0 ? [] : notes }));
+  });
+  return [...grouped(parts, ({ commit }) => commit)].flatMap(([commit, own]) =>
+    deviceBlocks(own).map((block) => ({ ...block, title: `From ${commit}: ${block.title}` })),
+  );
 }
 
 function commandBlocks(sections: readonly PlanSection[]): readonly ReviewBlock[] {

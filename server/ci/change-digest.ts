@@ -9,10 +9,12 @@ import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import { readHeader, readSection } from "../plans/plan-document.ts";
 import { effectiveWrites } from "../plans/plan-scope.ts";
+import { withoutMarks } from "../../plan/review/services/inherited.ts";
 
 /** `permissions` stands for the options that the header lacks. */
 export async function changeDigest(store: GraphStore, headerDigest: string, permissions: string): Promise<string> {
-  const header = await readHeader(store, headerDigest);
+  const stored = await readHeader(store, headerDigest);
+  const header = { ...stored, instances: stored.instances?.map(withoutMarks) };
   const sections: [string, string][] = [];
   for (const [name, digest] of Object.entries(header.sections)) {
     const section = await readSection(store, digest);

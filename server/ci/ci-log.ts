@@ -50,6 +50,8 @@ export interface CiJob {
   readonly needsManualApproval?: true | undefined;
   /** Its commit was applied before, and the pull request keeps that outcome. */
   readonly isRepeat?: true | undefined;
+  /** The plans with a hold whose changed documents its commit leaves as they are. */
+  readonly keptHolds?: readonly string[] | undefined;
   /** It applies the head of an open pull request. */
   readonly isBeforeMerge?: true | undefined;
   /** Its commit is the one that a merge queue or merge train made for the pull request. */

@@ -19,6 +19,8 @@ import { reportPreview } from "./previews/report-preview.ts";
 import { publish } from "./publish.ts";
 import { type PlanFacts, outcomeReport, refusalReport } from "./report-text.ts";
 import { staleSummary } from "../plans/staleness/stale-summary.ts";
+import { heldChangesOf } from "../plans/holds/held-changes.ts";
+import { approvedHold } from "../plans/holds/holds.ts";
 
 /** With `polls`, an open pull request is read again. */
 export async function reportJob(context: CiContext, job: CiJob, polls: boolean): Promise<void> {
@@ -56,7 +58,8 @@ async function reportOutcome(
   const found =
     mayBeMerged && view.state === PlanState.applied ? await mergeBlockers(context, job, view.latest.revision) : [];
   const blockers = found.length === 0 ? undefined : found;
-  const facts = { ...(await planFacts(store, view, chain.slice(0, -1))), blockers };
+  const [held] = view.state === PlanState.waiting ? await heldChangesOf(context, view) : [];
+  const facts = { ...(await planFacts(store, view, chain.slice(0, -1))), held: held?.message, blockers };
   const reported = { state: facts.state, details: jsonDigest(facts) };
   const isOver = mayBeMerged
     ? pull?.state === "closed" && !appliedCommits(context, job.directory).includes(job.commit.id)
@@ -82,8 +85,9 @@ async function onlyMerges(context: CiContext, job: CiJob, { plan }: PlanView): P
 /** Storing a later plan supersedes this one. This covers the later commits that got no plan, and withdraws what still waits. */
 async function endIfUnwanted(context: CiContext, job: CiJob, pull: PullRequest | undefined): Promise<void> {
   const { store } = context;
-  const reason = unwantedBecause(context, job, pull);
   for (const view of await planChain(store, job)) {
+    const held = (await approvedHold(store, view)) && view.plan.plan;
+    const reason = unwantedBecause(context, job, pull, held);
     if (reason !== undefined) await supersede(store, view, reason);
     const comment = supersededText(store, view);
     if (comment !== undefined && isUndecided(view))
@@ -91,7 +95,13 @@ async function endIfUnwanted(context: CiContext, job: CiJob, pull: PullRequest |
   }
 }
 
-function unwantedBecause(context: CiContext, job: CiJob, pull: PullRequest | undefined): string | undefined {
+/** `held` is the plan, if it has a hold. A later commit that has a plan has decided about it already. */
+function unwantedBecause(
+  context: CiContext,
+  job: CiJob,
+  pull: PullRequest | undefined,
+  held: string | undefined,
+): string | undefined {
   const { id } = job.commit;
   if (job.isBeforeMerge) {
     const head = [pull?.headCommit ?? id, ...laterJobs(context.log, job).map(({ commit }) => commit.id)].find(
@@ -100,11 +110,12 @@ function unwantedBecause(context: CiContext, job: CiJob, pull: PullRequest | und
     if (head !== undefined) return `its pull request has the later commit ${shortCommit(head)}`;
     return pull?.state === "closed" ? "its pull request was closed" : undefined;
   }
-  const { commit, result } =
-    applyJobs(context, job.directory).find(
-      (each) =>
-        each.created >= job.created && !each.isOffBranch && each.commit.id !== id && each.ancestors?.includes(id),
-    ) ?? {};
+  const later = applyJobs(context, job.directory).filter(
+    (each) => each.created >= job.created && !each.isOffBranch && each.commit.id !== id && each.ancestors?.includes(id),
+  );
+  const endsPlan = (each: CiJob): boolean =>
+    held === undefined || (each.result?.kind === "refused" && each.keptHolds?.includes(held) !== true);
+  const { commit, result } = later.find(endsPlan) ?? {};
   return commit && result && laterCommitText(commit.id, result.kind === "planned" ? result.plan : undefined);
 }
 

@@ -125,6 +125,8 @@ export interface PlanFacts
   readonly approvers: readonly string[];
   readonly outcomes: readonly Pick<PlanOutcome, "name" | "kind" | "message" | "reason">[];
   readonly staleSummary?: readonly string[] | undefined;
+  /** Why it cannot be approved: it has a change that another plan holds. */
+  readonly held?: string | undefined;
   readonly superseded?: string | undefined;
   /** Why the pull request must not be merged, although the plan is applied. */
   readonly blockers?: readonly string[] | undefined;
@@ -139,7 +141,10 @@ export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit }: O
   const headline = blockers
     ? `Do not merge: ${blockers.join("; ")}`
     : `Plan ${plan} is ${state}${superseded ? " and superseded" : wait}`;
+  const held = facts.held && `Cannot be applied: ${facts.held}`;
+  const hasFailed = FINAL_PLAN_STATES.has(state) || held !== undefined;
   const terms = [
+    ...(held === undefined ? [] : [`${held}.`]),
     ...(superseded === undefined ? [] : [`It cannot be retried: ${superseded}.`]),
     ...(approvers.length === 0 ? [] : [`Approved by ${approvers.join(", ")}.`]),
     ...(revision === undefined ? [] : [`Desired state is at revision ${String(revision)}.`]),
@@ -164,9 +169,8 @@ export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit }: O
     statuses: [
       {
         check: "apply",
-        state:
-          state === PlanState.applied && !blockers ? "success" : FINAL_PLAN_STATES.has(state) ? "failure" : "pending",
-        description: headline,
+        state: state === PlanState.applied && !blockers ? "success" : hasFailed ? "failure" : "pending",
+        description: held ?? headline,
       },
     ],
     text: planMarkdown(display, limit).join("\n"),

@@ -14,6 +14,7 @@ import { planChain } from "./plan-chain.ts";
 import { authorshipOf } from "./reviews/authorship.ts";
 import { withReviews } from "./reviews/reviewed-commits.ts";
 import { commitLink, newJob, submitJob } from "./submit-job.ts";
+import { keptHolds } from "./kept-holds.ts";
 
 export async function startApply(context: CiContext, request: CiApplyRequest, actor: string): Promise<CiJob> {
   const { forge, settings, store } = context;
@@ -64,6 +65,7 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
     rejection(chain);
   const started: CiJob = {
     ...authored,
+    keptHolds: await keptHolds(context, content),
     ancestors,
     revision: await store.currentRevision(),
     appliedBefore: store.origins.table.find(({ origin }) => origin === originOf(context, directory))?.commit,

@@ -17,14 +17,20 @@ export async function supersede(store: GraphStore, { plan, state, latest }: Plan
   if (!WRITTEN.includes(state)) await store.superseded.record(() => ({ plan: plan.plan, reason, after: latest.time }));
 }
 
-/** Supersedes the plans of the commit's ancestors, if it puts all their origins. Safe to repeat. */
-export async function supersedeAncestors(store: GraphStore, commit: PutCommit, plan: string): Promise<void> {
+/** Supersedes the plans of the commit's ancestors, if it puts all their origins and need not wait for them. Safe to repeat. */
+export async function supersedeAncestors(
+  store: GraphStore,
+  commit: PutCommit,
+  plan: string,
+  waitsFor: (earlier: PlanView) => Promise<boolean>,
+): Promise<void> {
   if (commit.unmerged === true) return;
   const ancestors = new Set((await ancestorsOf(store, commit)).filter((each) => each !== commit.link.id));
   const known = new Set(store.superseded.table.map((each) => each.plan));
   for (const view of await store.plans(Object.values(PlanState).filter((state) => !WRITTEN.includes(state)))) {
     const earlier = known.has(view.plan.plan) ? undefined : await unlessPruned(planCommit(store, view.plan));
     if (earlier === undefined || !ancestors.has(earlier.link.id)) continue;
+    if (await waitsFor(view)) continue;
     if (earlier.origins.length > 0 && earlier.origins.every((origin) => commit.origins.includes(origin)))
       await supersede(store, view, laterCommitText(commit.link.id, plan));
   }

@@ -34,6 +34,7 @@ import { cliBlockers, untestedWrite } from "./planning/cli-refusals.ts";
 import { refuseUnguardedManagement, refuseUnmatchedLines, refuseUnsafeTest } from "./planning/section-refusals.ts";
 import { refuseUnusedChecks } from "./planning/target-checks.ts";
 import { validationInputs, validationStaleness } from "./staleness/changed-validation.ts";
+import { heldChanges } from "./holds/held-changes.ts";
 
 type Reasons = Promise<readonly Reason[]>;
 
@@ -109,6 +110,8 @@ const GUARDS: Readonly<Record<string, Guard>> = {
     refusePlanned: (context, { request, sections, unread }) => refuseOperations(context, request, sections, unread),
   },
   managementAccess: { refusePlanned: (_, planned) => refuseUnguardedManagement(planned) },
+  // Each approval asks too, with `heldChangesOf`.
+  holds: { blockedBy: heldChanges },
   quarantine: { blockedBy: ({ store }, { devices }) => quarantineReasons(store, devices) },
   pauses: {
     refuse: async ({ store }, { proposal }) => {

@@ -30,7 +30,7 @@ export async function knownBlockers(context: GoalContext, parts: Parts, kind?: s
     const { device, section } = each;
     if (section === undefined) {
       const changes = await desiredChanges(context, each);
-      if (changes.length > 0) writes.push({ device, changes, newLinks: each.writes?.putLinks ?? [], services });
+      if (changes.length > 0) writes.push({ device, changes, desired: each.writes, services });
     } else if ((await sectionFacts(context, section)).operations > 0) writes.push({ device, section });
   }
   return blockedBy(context, {

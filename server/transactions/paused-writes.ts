@@ -2,7 +2,7 @@
 import { isAtOrBelow } from "../../model/path.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import type { RevisionBody, ServiceLink } from "../../services/desired-state.ts";
+import type { DeviceWrites, RevisionBody } from "../../services/desired-state.ts";
 import { type Reason, deviceReason, withCommand } from "../../plan/review/reason.ts";
 
 /** A device that would be written to, and the digest of its section of the plan. */
@@ -11,7 +11,7 @@ export type PlannedWrites = { readonly device: string; readonly section: string 
 interface UnreadWrites {
   readonly device: string;
   readonly changes: readonly { readonly path: string }[];
-  readonly newLinks: readonly ServiceLink[];
+  readonly desired: DeviceWrites | undefined;
   /** The services that are put or removed. Undefined for an edit or a rollback. */
   readonly services: ReadonlySet<string> | undefined;
 }
@@ -67,7 +67,7 @@ async function servedBy(
 ): Promise<readonly string[]> {
   const { links = [] } = (await store.desiredDevice(planned.device)) ?? {};
   const owned = links
-    .concat("section" in planned ? [] : planned.newLinks)
+    .concat("section" in planned ? [] : (planned.desired?.putLinks ?? []))
     .filter(({ relation, service }) => relation === "owns" && among.has(service));
   // An entry is written with all that is in it.
   const ownersOf = (path: string): readonly string[] =>

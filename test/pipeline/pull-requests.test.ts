@@ -225,3 +225,79 @@ test("a review does not cover a later commit whose job was skipped", async () =>
   const { preview } = await open("bob", file("core", 3000));
   expect(preview.review.description).toMatch(/Can approve: carol$/u);
 });
+
+test("a later merge waits for a held commit, names it, and leaves it to be applied", async () => {
+  const { forge, r1, r2, open, json, byHand, repeat } = await lab();
+  const { outcome: held } = await (await open("alice", file("uplink", 9000), { reviewer: null })).merge();
+  await json("carol", "plan", "approve", held.plan, "--digest", held.digest, "--hold");
+  const invalid = await open("bob", { "net/other.yaml": "kind: [" });
+  expect(await invalid.merge()).toMatchObject({ state: "refused" });
+
+  const pull = await open("bob", file("other", 2000, ["r2"]));
+  await pull.shows("plan", "failure", `plan ${held.plan}`);
+  expect(pull.stored.comments[0].body).toMatch(/From unapplied commit \w{12} \(pull request 1\): r1[^]*mtu 9000/u);
+  const later = await pull.merge();
+  expect(later).toMatchObject({ ...ends("waiting"), notes: [expect.stringContaining("(pull request 1) is held")] });
+  await eventually("the failed status", async () =>
+    (await forge.statuses(later.commit.id)).find(({ state }) => state === "failure"),
+  );
+  expect(mtuOn(r1)).toBeUndefined();
+
+  expect(await json("carol", "plan", "apply", held.plan)).toMatchObject({ state: "applied" });
+  expect(await byHand((await repeat()).outcome)).toMatchObject({ state: "applied", operations: 1 });
+  expect([mtuOn(r1), mtuOn(r2)]).toEqual(["9000", "2000"]);
+
+  // A commit that replaces the held change still ends its plan.
+  const { outcome: unwanted } = await (await open("alice", file("uplink", 4000), { reviewer: null })).merge();
+  await json("carol", "plan", "approve", unwanted.plan, "--digest", unwanted.digest, "--hold");
+  expect(await (await open("bob", file("uplink", 9000))).merge()).toMatchObject(ends("applied"));
+  await eventually(
+    "the withdrawal",
+    async () => (await json("bob", "plan", "show", unwanted.plan)).state === "withdrawn" || undefined,
+  );
+});
+
+test("before the merge, a new commit does not send what was approved for a window", async () => {
+  const { r1, open, json } = await lab("before-merge");
+  const pull = await open("alice", file("uplink", 9000));
+  r1.setFaults([rejects("edit-config")]);
+  const { plan } = await pull.apply();
+  r1.setFaults([]);
+  const held = await json("alice", "plan", "refresh", plan);
+  await json("carol", "plan", "approve", held.plan, "--digest", held.digest, "--at", "+96h", "--until", "+98h");
+  await pull.push("alice", { ...file("uplink", 9000), ...file("other", 2000, ["r2"]) });
+  await pull.plan();
+  await pull.review("bob");
+  await pull.shows("plan", "failure", held.plan);
+  expect(await pull.apply()).toMatchObject(ends("waiting"));
+  expect(mtuOn(r1)).toBeUndefined();
+  await json("carol", "plan", "lift", held.plan);
+  expect(await pull.apply()).toMatchObject(ends("applied"));
+});
+
+test.each(["after-merge", "before-merge"])("unrelated pull requests keep and list a newer put: %s", async (mode) => {
+  const { r1, open, json, byHand } = await lab(mode);
+  async function land(files) {
+    const pull = await open("alice", files);
+    const comment = pull.stored.comments[0].body;
+    if (mode === "before-merge") await pull.apply();
+    expect(await pull.merge()).toMatchObject(ends("applied"));
+    return comment;
+  }
+  await land(file("port", 2000));
+  const clone = testFolder();
+  writeFileSync(join(clone, "port.yaml"), file("port", 3000)["net/port.yaml"]);
+  await byHand(
+    await json(
+      "bob",
+      "service",
+      "put",
+      mode === "after-merge" ? clone : join(clone, "port.yaml"),
+      "--comment",
+      "Ticket 12",
+    ),
+  );
+  for (const mtu of [4000, 5000])
+    expect(await land(file("other", mtu, ["r2"]))).toMatch(/Not corrected[^]*by bob.*Ticket 12[^]*mtu.* 3000/u);
+  expect(mtuOn(r1)).toBe("3000");
+});

@@ -112,6 +112,24 @@ export function addPlan(program: Command, cli: CliRun): void {
     },
   });
 
+  addCommand<{ readonly comment?: string }>(plan, cli, {
+    usage: "lift <plan>",
+    summary: "Let other plans send the changes that this plan holds for a window or for `plan apply`.",
+    examples: ['tenure plan lift p-abcdefgh --comment "the customer agreed"'],
+    options: [option("--comment <text>", "the reason, recorded in the audit log")],
+    run: async ({ session, args, options }) => {
+      const reply = await session.api.call("POST /v1/plans/:plan/lift", {
+        params: { plan: argument(args, 0) },
+        body: { comment: options.comment },
+      });
+      session.result(
+        reply,
+        () => `Other plans may now send the changes of plan ${reply.plan}, which stays ${reply.state}.`,
+      );
+      return ExitCode.ok;
+    },
+  });
+
   addPlanFollowUps(plan, cli);
 
   for (const [name, summary] of [

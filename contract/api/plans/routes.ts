@@ -103,6 +103,12 @@ export const planRoutes = {
   },
   "POST /v1/plans/:plan/reject": { ...decision, role: "approver", summary: "Reject a plan", body: rejectRequest },
   "POST /v1/plans/:plan/withdraw": { ...decision, role: "operator", summary: "Withdraw a plan", body: commentRequest },
+  "POST /v1/plans/:plan/lift": {
+    ...decision,
+    role: "approver",
+    summary: "Let other plans send a held plan's changes",
+    body: commentRequest,
+  },
   "POST /v1/plans/:plan/apply": { ...decision, summary: "Start a held plan", body: applyRequest },
   "POST /v1/plans/:plan/cancel": { ...decision, summary: "Cancel a running plan", body: commentRequest },
   "POST /v1/plans/:plan/retry": { ...decision, summary: "Retry a plan under its approval", body: retryRequest },

@@ -6,13 +6,20 @@ import { type StoreErrorCode, isStoreError } from "../../../graph/store-error.ts
 import { describeProgress } from "../../../plan/approval/approvals.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { planWindow } from "../stored-plan.ts";
-import { type TimedApproval, timedApproval, windowRefusal } from "../../../plan/approval/approval-window.ts";
+import {
+  type TimedApproval,
+  isConditional,
+  timedApproval,
+  windowRefusal,
+} from "../../../plan/approval/approval-window.ts";
 import { type ApproveArgs, Message } from "../../../contract/messages.ts";
 import { workflowId } from "../../../contract/workflows.ts";
 import { UNVERIFIED, unsignedRefusal } from "../../identity/access-control.ts";
 import type { StepRuntime } from "../../step-runtime.ts";
 import { checkApproval } from "./approval-rules.ts";
 import { statedSource } from "./stated-source.ts";
+import { heldChangesOf } from "../holds/held-changes.ts";
+import { expectHold } from "../holds/holds.ts";
 
 export function approvalSteps(
   context: ServerContext,
@@ -63,6 +70,10 @@ export function approvalSteps(
           "bad-window",
           `${approver} has already approved plan ${plan} for another time; to change that, run: tenure plan refresh ${plan}`,
         );
+      const getsHold = isConditional(timedApproval(approve, times));
+      const [held] = isRepeat ? [] : await heldChangesOf(context, view, getsHold);
+      if (held !== undefined) return refuse(held.code, held.message);
+      if (getsHold) expectHold(context.store, plan);
       try {
         if (verdict.kind === "counts")
           await context.store.recordApproval({

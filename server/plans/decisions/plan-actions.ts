@@ -15,6 +15,7 @@ import { isUndecided } from "../plan-views.ts";
 import { planWindow } from "../stored-plan.ts";
 import { checkApproval } from "./approval-rules.ts";
 import type { DecisionSource } from "../../../contract/decision-source.ts";
+import { heldChangesOf } from "../holds/held-changes.ts";
 
 const ALLOWED: PlanAction = { allowed: true };
 
@@ -47,6 +48,8 @@ export async function planActions(
     approve: await withRole("approve", async () => {
       const verdict = await checkApproval(context, view, { approver: actor, isUser: isUser(caller), credential });
       if (verdict.kind === "refused") return refused(verdict);
+      const [held] = await heldChangesOf(context, view, true);
+      if (held !== undefined) return refused(held);
       return staleRefusal(line) ?? { allowed: true, leadsTo: verdict.leadsTo };
     }),
     reject: await withRole("reject", () => when(isUndecided(view))),

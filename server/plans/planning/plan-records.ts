@@ -18,7 +18,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { redactedInstanceChanges } from "./instance-changes.ts";
 import { recordOutcomes } from "../../transactions/record-outcomes.ts";
 import { sourceChanges } from "../../sources/plans/source-changes.ts";
-import { storedPlan } from "../stored-plan.ts";
+import { revisionBody, storedPlan } from "../stored-plan.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { recordDriftAtPlanning } from "./drift-at-planning.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
@@ -33,6 +33,8 @@ import { storedSection } from "../plan-document.ts";
 import { fitHeader } from "./fit-header.ts";
 import { admitPlanned, admitPrepared } from "../guards.ts";
 import type { SectionOutline } from "../pending-change.ts";
+import { withInherited } from "../../commits/inherited-changes.ts";
+import { isCarriedBy } from "../holds/held-changes.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -124,7 +126,10 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         const isUnchanged = request.body === undefined;
         if (isUnchanged && commit !== undefined) await recordUnchanged(context.store, commit);
         if (isUnchanged && commit?.unmerged !== true) await recordFiles(context, request.submission);
-        if (commit !== undefined) await supersedeAncestors(context.store, commit, request.plan);
+        if (commit !== undefined) {
+          const parts = { ...request, body: await revisionBody(context.store, request.body) };
+          await supersedeAncestors(context.store, commit, request.plan, (view) => isCarriedBy(context, view, parts));
+        }
       }
       // It can be approved from here on. A decision that arrives early waits in the workflow.
       await context.store.putPlan({ plan, state: stored.nothingToDo ? emptyPlanState(stored) : PlanState.waiting });
@@ -196,7 +201,8 @@ async function effectsOf(
     body,
     statusChanges({ statuses: changedStatuses(body, submission, services) }, names),
   );
-  const instances = await redactedInstanceChanges(context, body, services);
+  const changes = await redactedInstanceChanges(context, body, services);
+  const instances = await withInherited(store, commitOf(submission), changes);
   const compliance = body.basis.compliance?.accepted;
   // A rollback returns to earlier inputs, which is no change in a source.
   const sources = submission?.kind === "put" ? await sourceChanges(store, body, services, names) : [];

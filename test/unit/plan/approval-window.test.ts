@@ -29,7 +29,7 @@ test.each<[Partial<WindowRequest>, Partial<WindowContext>, string]>([
 test("a window that is already open starts at once", () => {
   const request = { hold: "start", at: hours(-1), until: hours(1) } as const;
   expect(windowRefusal(request, context)).toBeUndefined();
-  expect(timedApproval(request, context)).toEqual({ hold: "start", expires: hours(1) });
+  expect(timedApproval(request, context)).toEqual({ hold: "start", at: hours(-1), expires: hours(1) });
 });
 
 test("--until cannot extend the configured expiry", () => {

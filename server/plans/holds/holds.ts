@@ -1,0 +1,137 @@
+/** A hold is the condition of an approval with `--hold` or `--at`. It belongs to the change, so it can outlast its plan. */
+import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
+import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
+import type { ConditionEntry } from "../../../graph/journal/record.ts";
+import type { PlanView } from "../../../graph/reads.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
+import {
+  type ApprovalWindow,
+  commonWindow,
+  hasExpired,
+  isConditional,
+} from "../../../plan/approval/approval-window.ts";
+import { plannedPut } from "../../changes/newer-puts/last-files.ts";
+import { conflict } from "../../request-error.ts";
+import { findPlan } from "../find-plan.ts";
+
+export interface Hold {
+  readonly view: PlanView;
+  readonly window: ApprovalWindow;
+  /** The time of the first approval with a condition. */
+  readonly since: string;
+  /** The number of such approvals. */
+  readonly approvals: number;
+}
+
+const LIFTED = "HoldLifted";
+const NOT_APPLIED = Object.values(PlanState).filter((state) => state !== PlanState.applied);
+const DECLINED: readonly PlanState[] = [PlanState.withdrawn, PlanState.rejected, PlanState.cancelled];
+const STARTED: readonly PlanState[] = [PlanState.partial, PlanState.aborted, PlanState.stale];
+
+/** The plans that may have a hold. Each transaction asks, so all plans are searched only once. */
+const candidates = new WeakMap<GraphStore, { readonly plans: Set<string>; isComplete: boolean }>();
+
+function candidatesOf(store: GraphStore): NonNullable<ReturnType<typeof candidates.get>> {
+  return getOrCreate(candidates, store, () => ({ plans: new Set<string>(), isComplete: false }));
+}
+
+/** Call it before an approval with a condition is recorded. */
+export function expectHold(store: GraphStore, plan: string): void {
+  candidatesOf(store).plans.add(plan);
+}
+
+/** The holds that keep other plans from sending their changes now. */
+export async function bindingHolds(store: GraphStore): Promise<readonly Hold[]> {
+  const known = candidatesOf(store);
+  for (const view of known.isComplete ? [] : await store.plans(NOT_APPLIED))
+    if ((await approvedHold(store, view)) !== undefined) known.plans.add(view.plan.plan);
+  known.isComplete = true;
+  const holds: Hold[] = [];
+  for (const plan of known.plans) {
+    const view = await store.plan(plan);
+    if (view === undefined || view.state === PlanState.applied) known.plans.delete(plan);
+    const hold = view && (await bindingHold(store, view));
+    if (hold !== undefined) holds.push(hold);
+  }
+  return holds;
+}
+
+export async function bindingHold(store: GraphStore, view: PlanView): Promise<Hold | undefined> {
+  const hold = view.state === PlanState.applied ? undefined : await approvedHold(store, view);
+  if (hold === undefined || (await isLifted(store, hold))) return undefined;
+  if (!FINAL_PLAN_STATES.has(view.state)) return hold;
+  return isMet(hold) || (await isDropped(store, view)) || (await isHandedOn(store, view)) ? undefined : hold;
+}
+
+/** The hold as it was approved, whatever became of it. */
+export async function approvedHold(store: GraphStore, view: PlanView): Promise<Hold | undefined> {
+  if (view.plan.direction === "accept" || view.plan.direction === "export") return undefined;
+  const approvals = (await store.approvals(view.plan.plan)).filter((each) => each.kind === "approval");
+  const conditional = approvals.filter(isConditional);
+  const [first] = conditional;
+  return first && { view, window: commonWindow(approvals), since: first.time, approvals: conditional.length };
+}
+
+/** After a failed attempt, a correction may go out while the window is open, or once `plan apply` has released the change. */
+function isMet({ view, window }: Hold): boolean {
+  if (window.start === "manual" && !STARTED.includes(view.state)) return false;
+  const now = Date.now();
+  return window.at === undefined || (window.at <= now && !hasExpired(window, now));
+}
+
+/** A person ended the plan by its name, and no directory or commit carries its change into later plans. */
+async function isDropped(store: GraphStore, { plan, state }: PlanView): Promise<boolean> {
+  if (!DECLINED.includes(state) || store.losses.latest?.plans?.includes(plan.plan) === true) return false;
+  const put = await plannedPut(store, plan);
+  if (put?.directories !== undefined || put?.hasCommit === true) return false;
+  return (await refreshesOf(store, plan.plan)).length === 0;
+}
+
+/** A refresh that is approved with a condition of its own takes the hold over. */
+async function isHandedOn(store: GraphStore, { plan }: PlanView): Promise<boolean> {
+  for (const next of await refreshesOf(store, plan.plan))
+    if ((await approvedHold(store, next)) !== undefined || (await isHandedOn(store, next))) return true;
+  return false;
+}
+
+async function refreshesOf(store: GraphStore, id: string): Promise<readonly PlanView[]> {
+  return (await store.plans()).filter(({ plan }) => plan.follows === id && plan.followsAs === "refresh");
+}
+
+/** The stored format has no conditions of plans. No service can have this name. */
+function subjectOf({ view }: Hold): ConditionEntry["subject"] {
+  return { kind: "service", name: `plan/${view.plan.plan}` };
+}
+
+/** A lift does not cover the approvals that follow it. */
+function liftReason({ approvals }: Hold): string {
+  return `Approvals${approvals}`;
+}
+
+async function isLifted(store: GraphStore, hold: Hold): Promise<boolean> {
+  return (await store.condition(subjectOf(hold), LIFTED))?.reason === liftReason(hold);
+}
+
+/** Lets other plans send the plan's changes. The plan itself keeps its state and window. Safe to repeat. */
+export async function liftHold(
+  store: GraphStore,
+  plan: string,
+  { actor, comment }: { readonly actor: string; readonly comment?: string | undefined },
+): Promise<DecisionAnswer> {
+  const view = await findPlan(store, plan);
+  const hold = await approvedHold(store, view);
+  if (hold === undefined)
+    throw conflict("wrong-state", `plan ${plan} has no hold or maintenance window to lift`, `tenure plan show ${plan}`);
+  await store.recordCondition({
+    subject: subjectOf(hold),
+    type: LIFTED,
+    status: "true",
+    reason: liftReason(hold),
+    message: comment === undefined ? `lifted by ${actor}` : `lifted by ${actor}: ${comment}`,
+    path: undefined,
+    revision: undefined,
+    observation: undefined,
+  });
+  return { plan, state: view.state, notice: "Other plans may now send its changes, with their own approvals" };
+}

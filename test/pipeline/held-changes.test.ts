@@ -1,0 +1,142 @@
+/** A change that was approved for a window, or held, is sent by no other plan. */
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import type { PlanSummary } from "../../contract/api/plans/views.ts";
+import { rejects } from "../faults/cell.ts";
+import { DirectoryLab, ruled } from "../support/directory-lab.ts";
+import { type Site, interfaceXml, mtuOn, startSite } from "../support/pipeline-site.ts";
+
+let site: Site;
+beforeAll(async () => {
+  site = await startSite({ skipsPauses: true });
+});
+afterAll(() => site.stop());
+
+const MTU = "/interfaces/interface[name=eth0]/mtu";
+const SATURDAY = { at: "+96h", until: "+98h" };
+const HOLD = { hold: "hold" };
+const approve = ({ plan, digest }: PlanSummary, terms = {}) =>
+  site.api.post(`/plans/${plan}/approve`, { digest, ...terms });
+
+async function expectHeldBy(holder: PlanSummary, other: PlanSummary): Promise<void> {
+  const message = expect.stringContaining(`tenure plan lift ${holder.plan}`);
+  expect(await site.refusal(approve(other))).toMatchObject({ code: "held-change", message });
+}
+
+async function directory(name: string, rule: object = { path: MTU, value: 9000 }) {
+  const [device] = await site.imported([name]);
+  const lab = new DirectoryLab(site, name);
+  await lab.write("one.yaml", ...ruled(name, [name], [rule]));
+  return { device, lab, put: (...options: string[]) => lab.plan("service", "put", lab.path, ...options) };
+}
+
+test("no twin, directory, file or edit sends it, also after a restart, until it is lifted", async () => {
+  const { device, lab, put } = await directory("a");
+  const twin = await put("--policy", "per-device");
+  const held = await put();
+  await approve(held, SATURDAY);
+  await expectHeldBy(held, twin);
+  await site.worker().shutDown();
+  await site.restart();
+  await lab.write("two.yaml", ...ruled("a-two", ["a"], [{ path: "/system/contact", value: "x" }]));
+  const later = await put();
+  expect(later.text).toContain(`plan ${held.plan} is held for the maintenance window from`);
+  await expectHeldBy(held, later);
+  await expectHeldBy(held, await lab.plan("service", "put", `${lab.path}/one.yaml`));
+  await expectHeldBy(held, await lab.plan("set", "a", MTU, "9000"));
+  expect(await lab.tenure(0, "set", "a", MTU, "9000", "--preview")).toContain(held.plan);
+  expect(mtuOn(device)).toBeUndefined();
+
+  await lab.tenure(0, "plan", "lift", held.plan, "--comment", "the customer agreed");
+  expect((await site.apply(later)).state).toBe("applied");
+  expect(await lab.tenure(0, "audit", "--plan", held.plan)).toContain("plan.lift");
+  expect(await lab.tenure(1, "plan", "lift", later.plan)).toContain("has no hold");
+});
+
+test("a recorded copy is not sent by a drift plan or a refresh, but another value is", async () => {
+  const { device, lab, put } = await directory("b");
+  const held = await put();
+  await approve(held, HOLD);
+  await lab.tenure(0, "service", "put", lab.path, "--record");
+  await expectHeldBy(held, await lab.plan("plan", "create", "--device", "b"));
+  await expectHeldBy(held, await lab.plan("service", "refresh", "b", "--all-targets"));
+  await lab.apply("set", "b", MTU, "1400");
+  expect(mtuOn(device)).toBe("1400");
+});
+
+test("the retry of a plan that was approved earlier does not send it", async () => {
+  const { device, lab, put } = await directory("c");
+  const earlier = await put();
+  device.setFaults([rejects("edit-config")]);
+  expect((await site.apply(earlier)).state).toBe("aborted");
+  device.setFaults([]);
+  const held = await put();
+  await approve(held, HOLD);
+  await site.api.post(`/plans/${earlier.plan}/retry`, {});
+  expect(JSON.stringify(await site.waitForPlan(earlier.plan))).toContain(`tenure plan lift ${held.plan}`);
+  expect(mtuOn(device)).toBeUndefined();
+  await lab.tenure(0, "plan", "apply", held.plan);
+  expect(mtuOn(device)).toBe("9000");
+});
+
+test("a refresh needs a condition of its own, which replaces the earlier one", async () => {
+  const { device, lab } = await directory("d");
+  const held = await lab.plan("set", "d", MTU, "9000");
+  await approve(held, SATURDAY);
+  const refreshed = await lab.plan("plan", "refresh", held.plan);
+  await site.waitForPlan(held.plan);
+  await expectHeldBy(held, refreshed);
+  await approve(refreshed, HOLD);
+  await lab.tenure(0, "plan", "apply", refreshed.plan);
+  expect(mtuOn(device)).toBe("9000");
+});
+
+test("withdrawing the plan ends the hold, unless a directory still has the change", async () => {
+  const { lab, put } = await directory("e");
+  const edit = await lab.plan("set", "e", MTU, "9000");
+  await approve(edit, SATURDAY);
+  await lab.tenure(0, "plan", "withdraw", edit.plan);
+  const held = await put();
+  await approve(held, SATURDAY);
+  await lab.tenure(0, "plan", "withdraw", held.plan);
+  await expectHeldBy(held, await put());
+});
+
+test("a stale or partial plan keeps its hold once its window has closed", async () => {
+  const [changed, , failing, dead] = await site.imported(["f1", "f2", "f3", "f4"]);
+  const lab = new DirectoryLab(site, "f");
+  const stale = await lab.plan("set", "f1", MTU, "9000");
+  await lab.write("one.yaml", ...ruled("f", ["f2", "f3", "f4"], [{ path: MTU, value: 9000 }]));
+  await dead.setNetwork("unreachable");
+  const partial = await lab.plan("service", "put", lab.path, "--policy", "per-device");
+  await dead.setNetwork("reachable");
+  changed.edit(interfaceXml("eth1", "<mtu>1400</mtu>"));
+  failing.setFaults([rejects("edit-config")]);
+  for (const plan of [stale, partial]) await approve(plan, { at: new Date().toISOString(), until: "+1h" });
+  expect((await site.waitForPlan(stale.plan)).state).toBe("stale");
+  expect((await site.waitForPlan(partial.plan)).state).toBe("partial");
+  const rest = await lab.plan("plan", "create", "--device", "f3");
+  expect(rest.text).not.toContain("plan lift");
+
+  const now = Date.now;
+  const clock = vi.spyOn(Date, "now").mockImplementation(() => now() + 2 * 3_600_000);
+  onTestFinished(() => clock.mockRestore());
+  await expectHeldBy(partial, rest);
+  await expectHeldBy(partial, await lab.plan("plan", "create", "--device", "f4"));
+  await expectHeldBy(stale, await lab.plan("plan", "refresh", stale.plan));
+});
+
+test("changes are compared by node, however the operations group them", async () => {
+  const { lab, put } = await directory("g", { path: "/vlans/vlan[id=30]", value: { name: "a" } });
+  const held = await put();
+  await approve(held, HOLD);
+  await expectHeldBy(held, await lab.plan("set", "g", "/vlans/vlan[id=30]/name", "b"));
+  await lab.apply("set", "g", "/vlans/vlan[id=40]/name", "10,20-30");
+
+  const trunk = await lab.plan("set", "g", "/vlans/vlan[id=40]/name", "10,20-29");
+  await approve(trunk, HOLD);
+  await expectHeldBy(trunk, await lab.plan("set", "g", "/vlans/vlan[id=40]/name", "10,20-29,40"));
+
+  const deletion = await lab.plan("delete", "g", "/vlans/vlan[id=40]/name");
+  await approve(deletion, HOLD);
+  await expectHeldBy(deletion, await lab.plan("delete", "g", "/vlans/vlan[id=40]"));
+});
