@@ -195,7 +195,12 @@ export class Execution {
     const after = (wait: number, then: () => void): void => void run.timers.set(seq!, setTimeout(then, wait));
     const fire = (): void => this.#send({ fireTimer: { seq: seq! } }, run);
     // Beside other work, a timer is a time limit and not a pause.
-    const fireIfPause = (): void => (this.isBusy || run.children.size > 0 ? after(ms - SHORT_PAUSE_MS, fire) : fire());
+    const fireIfPause = (): void => {
+      if (run.activities.size > 0 || run.children.size > 0) after(ms - SHORT_PAUSE_MS, fire);
+      // The task may only send a progress report.
+      else if (this.#isWorking) after(SHORT_PAUSE_MS, fireIfPause);
+      else fire();
+    };
     if (this.#engine.skipsPauses && ms <= LONGEST_SKIPPED_MS) after(Math.min(ms, SHORT_PAUSE_MS), fireIfPause);
     else after(ms, fire);
   }
