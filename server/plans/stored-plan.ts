@@ -1,7 +1,6 @@
 /** Facts about a stored plan that both the API and the activities read. */
-import type { StorePlanRequest, StoredPlan } from "../../contract/activities/plan.ts";
+import type { StorePlanRequest } from "../../contract/activities/plan.ts";
 import { type ApprovalWindow, commonWindow } from "../../plan/approval/approval-window.ts";
-import { describeNeeds } from "../../plan/approval/approvals.ts";
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import { isLostDocument } from "../../graph/store-error.ts";
@@ -42,19 +41,6 @@ export function unlessPruned<T>(reading: Promise<T>): Promise<T | undefined> {
     if (isLostDocument(error)) return undefined;
     throw error;
   });
-}
-
-/** The part of a plan's record that its workflow needs. */
-export function storedPlan(
-  { digest, operations, body, approval }: PlanRecord,
-  { unreachable }: Pick<StoredPlan, "unreachable">,
-): StoredPlan {
-  const several =
-    approval !== undefined && (approval.approvals > 1 || (approval.groups ?? approval.teams) !== undefined);
-  return {
-    ...{ digest, operations, nothingToDo: operations === 0 && body === undefined, unreachable },
-    ...(several ? { approvals: describeNeeds(approval) } : {}),
-  };
 }
 
 export async function planWindow(store: GraphStore, plan: string): Promise<ApprovalWindow> {

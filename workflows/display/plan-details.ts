@@ -50,7 +50,7 @@ export function planDetails(plan: ShownPlan, waitingFor: string | undefined): st
   if (waitingFor !== undefined) paragraphs.push(`Waits for ${plain(waitingFor)}`);
   if (child !== undefined) paragraphs.push(childText(plan, child));
   if (child !== undefined || plan.outcomes.length > 0) paragraphs.push(...reportParagraphs(wholeReport(plan)));
-  else if (reason !== undefined) paragraphs.push(`Reason: ${plain(reason)}`);
+  else if (typeof reason === "string") paragraphs.push(`Reason: ${plain(reason)}`);
   if (plan.stored !== undefined) paragraphs.push(`For details and next steps, run: \`tenure plan show ${input.plan}\``);
   return paragraphs.join("\n\n");
 }

@@ -18,7 +18,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { redactedInstanceChanges } from "./instance-changes.ts";
 import { recordOutcomes } from "../../transactions/record-outcomes.ts";
 import { sourceChanges } from "../../sources/plans/source-changes.ts";
-import { revisionBody, storedPlan } from "../stored-plan.ts";
+import { revisionBody } from "../stored-plan.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { recordDriftAtPlanning } from "./drift-at-planning.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
@@ -35,6 +35,7 @@ import { admitPlanned, admitPrepared } from "../guards.ts";
 import type { SectionOutline } from "../pending-change.ts";
 import { withInherited } from "../../commits/inherited-changes.ts";
 import { isCarriedBy } from "../holds/held-changes.ts";
+import { planForWorkflow } from "../plan-for-workflow.ts";
 
 export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
@@ -43,7 +44,8 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
       const request = { ...listed, sections, unreachable: await loadList(context.store, listed.unreachable) };
       // A repeat gets the stored plan, because the approval policy may have changed since.
       const present = await context.store.plan(request.plan);
-      if (present !== undefined) return storedPlan(present.plan, { unreachable: request.unreachable.length });
+      if (present !== undefined)
+        return planForWorkflow(context, present.plan, { unreachable: request.unreachable.length });
       const unread = await Promise.all(
         request.unreachable.map(async ({ device }) => (await context.device(device)).name),
       );
@@ -112,7 +114,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         follows: request.follows?.plan,
         followsAs: request.follows?.kind,
       };
-      const stored = storedPlan(plan, { unreachable: request.unreachable.length });
+      const stored = await planForWorkflow(context, plan, { unreachable: request.unreachable.length });
       if (request.draft === true) return stored;
       // An empty plan ends as applied without an approval. Only a person can refresh a plan.
       if (agent !== undefined && stored.nothingToDo && request.follows === undefined)
