@@ -83,14 +83,14 @@ rules:
     ["site=fra", 2],
     ["site in (ams,fra),role!=spine", 2],
     ["r*,site=ams", 1],
-    ["r:1", 1],
+    ["r.1", 1],
   ])("case 190: the selector %s asks for %i approvals", (selector, approvals) => {
     const policy = policyOf(`rules: [{ devices: ["${selector}"], approvals: 2 }]`);
     const devices = [{ name: "r1", labels: { site: "fra", role: "leaf" }, impact: [] }];
     expect(requirementOf(policy, { direction: "change", devices }).approvals).toBe(approvals);
   });
 
-  it.each(["site in (fra", "=fra", "r1,r2"])(
+  it.each(["site in (fra", "=fra", "r1,r2", "r:1"])(
     "case 190: the invalid selector %s is refused with its line",
     (selector) => {
       const result = read(`rules:\n  - { devices: ["${selector}"], approvals: 2 }`);
