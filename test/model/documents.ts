@@ -1,7 +1,6 @@
-/** The model's terms as the product takes and gives them: a YANG module, service files, paths and XML. */
-import { type Instance, type Place, type Table, VLANS, deviceOf, nodeOf } from "./reference.ts";
-
-const LEAFS = ["a", "b", "c", "n", "v"];
+/** The documents that the product gets: YANG modules, the approval policy, the pool, definitions and services. */
+import { LEAFS, LIST_PATH, portOf } from "./notation.ts";
+import { CLI, type Instance, VLANS } from "./reference.ts";
 
 /** The module and container have the names that the invariants of the fault matrix expect. */
 const MODULE = `module lab {
@@ -11,10 +10,23 @@ const MODULE = `module lab {
     leaf serial { type string; }
     ${LEAFS.map((leaf) => `leaf ${leaf} { type uint8; }`).join("\n")}
     leaf-list vlan { type uint16; }
+    container filter {
+      list rule { key name; ordered-by user; leaf name { type string; } leaf action { type uint8; } }
+    }
   }
 }`;
 
-export const MODULES = [{ name: "lab.yang", text: MODULE }];
+/** A device takes resources only if it has a module of a known family. */
+const FAMILY_MODULE = `module ietf-system {
+  yang-version 1.1; namespace "urn:tenure:test:system"; prefix sys;
+  revision 2026-01-01;
+  container system { leaf contact { type string; } }
+}`;
+
+export const MODULES = [
+  { name: "lab.yang", text: MODULE },
+  { name: "ietf-system.yang", text: FAMILY_MODULE },
+];
 
 export const POLICY = {
   kind: "approval-policy",
@@ -31,56 +43,49 @@ export const POOL = {
   exclude: [FIRST - 1, `${LAST + 1}-${LAST + 2}`],
 };
 
+/** One rule for the YANG devices and one for the CLI device. */
+function rulesFor(when: string, node: object, lines: string): object[] {
+  return [
+    { ...node, when: `device != "${CLI}" && ${when}` },
+    { lines, when: `device == "${CLI}" && ${when}` },
+  ];
+}
+
+function leafRules(leaf: string, value: string, when = "true"): object[] {
+  return rulesFor(when, { path: `/link/${leaf}`, value }, `interface ${portOf(leaf)}\n description ${value}`);
+}
+
+const VLAN = '${allocate("vlans")}';
+
 export const DEFINITION = {
   kind: "definition",
   name: "outer",
   version: "1",
   parameters: { type: "object" },
   rules: [
-    ...["a", "b", "c"].map((leaf) => ({
-      path: `/link/${leaf}`,
-      when: `has(params.${leaf})`,
-      value: `\${params.${leaf}}`,
-    })),
-    { path: "/link/v", when: "params.variable", value: "${vars.v}" },
-    { path: `/link/vlan[.='\${allocate("vlans")}']`, when: "params.pooled" },
+    ...["a", "b", "c"].flatMap((leaf) => leafRules(leaf, `\${params.${leaf}}`, `has(params.${leaf})`)),
+    ...leafRules("v", "${vars.v}", "params.variable"),
+    ...rulesFor("params.pooled", { path: `/link/vlan[.='${VLAN}']` }, `ntp server 192.0.2.${VLAN}`),
   ],
   definitions: [{ definition: "inner", when: "params.nested" }],
 };
 
 export function documentFor(name: string, value: string): object {
   return name === "nested"
-    ? { kind: "definition", name: "inner", version: "1", rules: [{ path: "/link/n", value }] }
-    : { kind: "compliance", name: "limit", devices: "*", path: "/link/a", condition: `value <= ${value}` };
+    ? { kind: "definition", name: "inner", version: "1", rules: leafRules("n", value) }
+    : { kind: "compliance", name: "limit", devices: ["core", "e*"], path: "/link/a", condition: `value <= ${value}` };
 }
 
 export function instanceDocument({ values, pooled, nested, variable, ...fields }: Instance): object {
+  const { order } = values;
+  if (order !== undefined) {
+    const rule = order.split("").map((name) => ({ name, action: Number(values[`rule.${name}`]) }));
+    return { kind: "Native", ...fields, exclusive: true, spec: { subtrees: [{ path: LIST_PATH, value: { rule } }] } };
+  }
   return {
     kind: "service",
     definition: "outer",
     ...fields,
     parameters: { ...values, pooled: pooled === true, nested: nested === true, variable: variable === true },
   };
-}
-
-export function pathOf(place: Place): string {
-  return `/lab:link/${nodeOf(place).replace(/=(\d+)/u, "[.='$1']")}`;
-}
-
-export function placeOf(device: string, path: string): Place {
-  return `${device} ${path.replace("/lab:link/", "").replace(/\[\.='(\d+)'\]/u, "=$1")}`;
-}
-
-/** The content of `link` on a device. */
-export function contentFor(device: string, nodes: Table<string>): string {
-  const own = Object.entries(nodes).filter(([place]) => deviceOf(place) === device);
-  const element = ([place, value]: [Place, string]): string => nodeOf(place).replace(/^(\w+).*/u, `<$1>${value}</$1>`);
-  return `<serial>${device}</serial>${own.map(element).join("")}`;
-}
-
-export function nodesIn(device: string, xml: string): Table<string> {
-  const leafs = [...xml.matchAll(/<(\w+)>(\d+)<\/\1>/gu)];
-  return Object.fromEntries(
-    leafs.map(([, name, value]) => [`${device} ${name === "vlan" ? `vlan=${value}` : name}`, value!]),
-  );
 }

@@ -1,17 +1,26 @@
-/** Sequences that once failed. They are judged by the model, like the random ones. */
+/** Sequences that a small random sample would miss. They are judged by the model, like the random ones. */
+import { NATIVE } from "./reference.ts";
 import { APPROVED, type FileEdit, type Planning, type Step } from "./steps.ts";
 
 const OPEN: Planning = { ...APPROVED, fate: "open" };
+const WHOLE: Planning = { ...APPROVED, policy: "all-or-nothing" };
 const NONE: FileEdit = { kind: "none" };
 
 const leaf = (name: string, value: string): FileEdit => ({ kind: "leaf", leaf: name, value });
+const list = (entries: string): FileEdit => ({ kind: "list", entries });
 
-function put(of: "file" | "directory", service: string, edit: FileEdit, planning = APPROVED, repair = false): Step {
+function put(
+  of: "document" | "file" | "directory" | "commit",
+  service: string,
+  edit: FileEdit,
+  planning = APPROVED,
+  repair = false,
+): Step {
   return { kind: "put", of, service, edit, repair, ...planning };
 }
 
 export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
-  "case 300: a device that is down keeps its approval rule, also when the change is completed": [
+  "a device that is down keeps its approval rule, also when the change is completed": [
     { kind: "down", device: "core" },
     put("file", "s1", leaf("a", "2")),
     { kind: "down", device: "core" },
@@ -28,7 +37,7 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "refresh-plan", pick: 0, ...OPEN },
     { kind: "retry", pick: 0 },
   ],
-  "case 301: an open plan does not get a reserved value": [
+  "an open plan does not get a reserved value": [
     put("file", "s3", NONE, OPEN),
     put("file", "s4", NONE),
     { kind: "remove", service: "s4", keep: false, ...APPROVED, fate: { down: "e1" } },
@@ -63,25 +72,66 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "remove", service: "s1", keep: true, ...APPROVED },
     { kind: "refresh-plan", pick: 0, ...APPROVED },
   ],
-  "case 321: a lost import is drift, and an open plan does not outlive the loss": [
+  "a lost import is drift, and an open plan does not outlive the loss": [
     put("file", "s3", NONE, OPEN),
     { kind: "down", device: "core" },
     { kind: "lose", place: "e1 a", value: "2" },
     put("file", "s4", NONE),
   ],
-  "case 363: a later commit supersedes a plan that wrote nothing": [
+  "a later commit supersedes a plan that wrote nothing": [
     put("commit", "s1", leaf("a", "2"), { ...APPROVED, policy: "all-or-nothing", fate: { down: "core" } }),
     put("commit", "s1", leaf("a", "3"), OPEN),
     { kind: "retry", pick: 0 },
   ],
-  "case 360: moving a file leaves accepted drift": [
+  "moving a file leaves accepted drift": [
     { kind: "accept", place: "e1 a", value: "2", ...APPROVED },
     put("directory", "s1", { kind: "move" }),
     put("directory", "s1", NONE, APPROVED, true),
   ],
-  "case 362: an unchanged, paused service adds nothing to a plan": [
+  "an unchanged, paused service adds nothing to a plan": [
     { kind: "edit", place: "core a", value: "2", ...APPROVED },
     { kind: "pause", subject: "s1" },
     put("directory", "s2", leaf("c", "2"), APPROVED, true),
+  ],
+  "a Native resource inserts, moves and deletes entries around an override, and repairs their order": [
+    { kind: "edit", place: "e1 rule.x", value: "3", ...APPROVED },
+    put("directory", NATIVE, list("z2 w1 x1")),
+    { kind: "accept", place: "e1 order", value: undefined, ...APPROVED },
+    put("file", NATIVE, NONE),
+  ],
+  "a CLI device receives the listed commands when sibling blocks have equal lines": [
+    put("file", "s5", { kind: "fields", fields: { values: { a: "1" } } }),
+  ],
+  "an open plan does not write to an untested CLI device after the permission is withdrawn": [
+    put("file", "s5", leaf("a", "2"), { ...WHOLE, fate: "open" }),
+    { kind: "permission" },
+    { kind: "approve", pick: 0 },
+    put("file", "s5", NONE, { ...APPROVED, isPreviewed: true }),
+  ],
+  "a later commit does not send a change that waits for its window": [
+    put("commit", "s2", leaf("c", "2"), { ...APPROVED, fate: "window" }),
+    { kind: "release", pick: 0 },
+    put("commit", "s5", leaf("a", "2")),
+    { kind: "cancel", pick: 0 },
+    { kind: "approve", pick: 0 },
+    { kind: "lift", pick: 0 },
+    { kind: "approve", pick: 0 },
+  ],
+  "an older plan does not send a held change, and its release does": [
+    { kind: "edit", place: "e2 c", value: "2", ...OPEN },
+    put("file", "s2", leaf("c", "2"), { ...APPROVED, fate: "hold" }),
+    { kind: "approve", pick: 0 },
+    { kind: "release", pick: 0 },
+  ],
+  "an unchanged file does not replace a newer put, which still takes new variables": [
+    put("commit", "s2", NONE),
+    put("document", "s2", leaf("c", "2")),
+    { kind: "variable", device: "e1", value: "2" },
+    put("commit", "s4", NONE),
+    put("commit", "s2", NONE, APPROVED, true),
+  ],
+  "a written override is recorded although another plan overrides its service on another device": [
+    { kind: "edit", place: "e1 rule.x", value: "3", ...WHOLE, fate: "open" },
+    { kind: "edit", place: "e2 rule.x", value: "2", ...WHOLE, fate: "overlapping" },
   ],
 };

@@ -3,9 +3,13 @@ import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import type { ServiceView } from "../../contract/api/services/views.ts";
 import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
 import { type DeviceEvidence, violations } from "../faults/invariants.ts";
-import { contentFor, pathOf, placeOf } from "./documents.ts";
-import { type Network, type Plan, type Prediction, isOwnershipOnly } from "./network.ts";
-import { type Table, deviceOf, differing, overrides, owners, same, taking, touched } from "./reference.ts";
+import type { Network } from "./network.ts";
+import { type Plan, type Prediction, isOwnershipOnly } from "./plan.ts";
+import { contentFor, pathOf, placesOf, requirementOf } from "./notation.ts";
+import { isEntry, isInList, isOrder, orderOn } from "./ordered-list.ts";
+import { hasExcuse, obstacleOf, pauseOf, stalenessOf } from "./obstacles.ts";
+import { CLI, overrides, owners, touched } from "./reference.ts";
+import { type Place, type Table, deviceOf, differing, same, taking, unique, without } from "./tables.ts";
 
 export interface PlanDocuments {
   readonly detail: PlanDetail;
@@ -13,8 +17,38 @@ export interface PlanDocuments {
   readonly sections: readonly PlanSection[];
 }
 
-const without = (list: readonly string[], others: readonly string[]): string[] =>
-  list.filter((each) => !others.includes(each));
+/** Plan laws 1 to 3: the plan writes what was asked, and nothing else. */
+function* writeFaults(plan: Plan, { allowed, needed }: Prediction): Iterable<string> {
+  const { ask, base, seen, next, writes, result } = plan;
+  // Where the device's list has other entries or another order than the desired one, only `enforce` must reach the desired order.
+  const hasDrifted = (place: Place): boolean => {
+    const order = orderOn(deviceOf(place));
+    return isInList(place) && seen[order] !== base.nodes[order];
+  };
+  const isOpen = (place: Place): boolean => isOrder(place) && hasDrifted(place) && ask.kind !== "enforce";
+  const asked = [...touched(base, next), ...allowed].filter(isInList).map(deviceOf);
+  for (const place of without(writes, allowed))
+    if (!(hasDrifted(place) && asked.includes(deviceOf(place))))
+      yield `plan laws 1, 2 and 6: nobody asked to write ${place}`;
+  for (const place of without(needed, writes)) if (!isOpen(place)) yield `plan law 3: the plan does not write ${place}`;
+  for (const place of writes)
+    if (result[place] !== next.nodes[place] && !isOpen(place))
+      yield `plan law 3: ${place} gets ${result[place]} instead of ${next.nodes[place]}`;
+}
+
+/** Plan law 8. */
+function* newerPutFaults(
+  { base, writes }: Plan,
+  { newer = [], allowed }: Prediction,
+  header: PlanHeader,
+): Iterable<string> {
+  for (const name of newer) {
+    for (const place of without(writes, allowed).filter((each) => !isInList(each) && owners(base, each).includes(name)))
+      yield `plan law 8: the unchanged file of ${name} undoes a newer put at ${place}`;
+    if (!header.notCorrected?.some(({ service, decision }) => service === name && decision !== undefined))
+      yield `plan law 8: the plan does not list the newer put of ${name}`;
+  }
+}
 
 export function* planFaults(
   network: Network,
@@ -28,19 +62,20 @@ export function* planFaults(
     old,
     ...instances.flatMap(({ name, renamedFrom }) => (renamedFrom === old ? name : [])),
   ];
-  for (const place of without(writes, predicted.allowed)) yield `laws 1, 2 and 6: nobody asked to write ${place}`;
-  for (const place of without(predicted.needed, writes)) yield `law 3: the plan does not write ${place}`;
+  yield* newerPutFaults(plan, predicted, documents.header);
+  yield* writeFaults(plan, predicted);
   for (const { name, operations } of documents.sections)
-    for (const { path, op, after, causes } of operations) {
-      const place = placeOf(name, path);
-      const value = op === "delete" ? undefined : JSON.stringify(after);
-      if (value !== next.nodes[place]) yield `law 3: ${place} gets ${value} instead of ${next.nodes[place]}`;
-      if (causes.length === 0) yield `law 1: the operation on ${place} has no cause`;
+    for (const operation of operations) {
+      const { causes } = operation;
+      const places = placesOf(name, operation);
+      const [place] = places;
+      const served = places.flatMap((each) => [...owners(base, each).flatMap(withNewName), ...owners(next, each)]);
+      if (causes.length === 0) yield `plan law 1: the operation on ${place} has no cause`;
       const named = causes.flatMap((cause) =>
         "service" in cause ? [cause.service] : "services" in cause ? (cause.services ?? []) : [],
       );
-      for (const service of without(named, [...owners(base, place).flatMap(withNewName), ...owners(next, place)]))
-        yield `law 1: ${service} is named as the cause for ${place}, which is not its node`;
+      for (const service of without(named, served))
+        yield `plan law 1: ${service} is named as the cause for ${place}, which is not its node`;
     }
   const listed = (list: PlanHeader["undone"] = []): string[] => list.map(({ service }) => service);
   for (const { name } of plan.ask.kind === "put"
@@ -48,89 +83,115 @@ export function* planFaults(
     : []) {
     const [before, after] = [name in base.services ? overrides(base, name) : [], overrides(next, name)];
     if (after.length > 0 && !listed(documents.header.notCorrected).includes(name))
-      yield `law 3: the plan does not list the override of ${name}`;
+      yield `plan law 3: the plan does not list the override of ${name}`;
     const isUndone = before.some((place) => predicted.repairs?.includes(place) === true && !after.includes(place));
     if (isUndone && listed(documents.header.undone).length === 0)
-      yield `law 2: the plan does not say that it undoes an override of ${name}`;
+      yield `plan law 2: the plan does not say that it undoes an override of ${name}`;
   }
-  for (const device of without(predicted.scope, plan.devices)) yield `law 4: the plan lacks ${device}`;
-  for (const device of without(plan.devices, predicted.reach)) yield `law 4: the plan has ${device} without a reason`;
+  for (const device of without(predicted.scope, plan.devices)) yield `plan law 4: the plan lacks ${device}`;
+  for (const device of without(plan.devices, predicted.reach))
+    yield `plan law 4: the plan has ${device} without a reason`;
   for (const group of without(network.approversOf(plan.ask, predicted, writes), plan.approvers))
-    yield `law 4: ${group} is not asked`;
+    yield `plan law 4: ${group} is not asked`;
   if (plan.approvers.includes("core") && !predicted.reach.includes("core"))
-    yield "law 4: core is asked without a reason";
+    yield "plan law 4: core is asked without a reason";
   const isWarned = (documents.detail.cautions ?? []).some((text) => text.includes("paused"));
   for (const device of plan.devices) {
-    const pause = network.pauseOf(plan, device);
-    if (pause !== undefined && !isWarned) yield `law 5: the plan does not say that ${pause}`;
+    const pause = pauseOf(network, plan, device);
+    if (pause !== undefined && !isWarned) yield `plan law 5: the plan does not say that ${pause}`;
   }
 }
 
 export interface Attempt {
+  readonly plan: Plan;
   readonly detail: PlanDetail;
   /** The revision that this attempt made. */
   readonly revision: number | undefined;
   /** The devices that it was to write, and those that it applied. */
   readonly tried: readonly string[];
   readonly applied: readonly string[];
+  readonly outcomes: PlanDetail["outcomes"];
+  /** As in the evidence of the invariants. */
+  readonly healthy: readonly string[];
+  readonly decided: boolean;
+}
+
+/** The attempt that accounts for a device's log. Of two overlapping plans, only one can apply a device. */
+export function attemptOn(device: string, attempts: readonly Attempt[]): Attempt | undefined {
+  return (
+    attempts.find(({ applied }) => applied.includes(device)) ?? attempts.find(({ tried }) => tried.includes(device))
+  );
 }
 
 /** Before the model takes over the attempt. */
 export function* attemptFaults(
   network: Network,
-  plan: Plan,
-  { detail, revision, tried, applied }: Attempt,
+  { plan, detail, revision, tried, applied }: Attempt,
 ): Iterable<string> {
-  const staleness = network.staleness(plan);
+  const staleness = stalenessOf(network, plan);
   const hasEffect = revision !== undefined || applied.length > 0;
-  if (staleness !== undefined && hasEffect) yield `law 5: applied although ${staleness}`;
+  if (staleness !== undefined && hasEffect) yield `plan law 5: applied although ${staleness}`;
+  for (const change of network.holds.sharedBy(plan, applied))
+    yield `plan law 7: sent ${change}, which another plan holds`;
   const isWhole = plan.policy === "all-or-nothing";
   for (const device of tried) {
-    const obstacle = network.obstacle(plan, device);
+    const obstacle = obstacleOf(network, plan, device);
     if (obstacle !== undefined && (isWhole ? hasEffect : applied.includes(device)))
-      yield `law 5: applied although ${obstacle}`;
+      yield `plan law 5: applied although ${obstacle}`;
   }
   const lacking = without(tried, applied);
   if (lacking.length > 0 && (detail.state === "applied" || (isWhole && hasEffect)))
     yield `${detail.state} without ${lacking.join()}`;
   const isUncommitted = !same(plan.base, plan.next) && plan.committed === undefined && revision === undefined;
-  if (isUncommitted && (hasEffect || detail.state === "applied")) yield "applied without a revision";
+  if (isUncommitted && (hasEffect || detail.state === "applied"))
+    yield "plan law 9: the change was applied, but has no revision";
   const offersRefresh = detail.next?.some(({ command }) => command.includes("plan refresh")) === true;
   if (detail.state === "partial" && offersRefresh === isOwnershipOnly(plan))
     yield offersRefresh ? "it suggests a refresh, which is refused" : "it does not suggest a refresh";
   const isExcused =
-    staleness !== undefined || [undefined, ...plan.devices].some((device) => network.hasExcuse(plan, device));
+    staleness !== undefined || [undefined, ...plan.devices].some((device) => hasExcuse(network, plan, device));
   if (!isExcused && detail.state !== "applied") yield `${detail.state} without a reason: ${detail.reason}`;
 }
 
-/** The ten invariants of an apply. `before` is the running configuration; a step without a plan may write nothing. */
+/** The edits that write a node or undo that, as patterns for invariant 3. */
+function allowedEdits(place: Place, values: readonly (string | undefined)[]): string[] {
+  const entry = String.raw`filter/rule\[name='\w'\]`;
+  if (isOrder(place)) return ["set filter", `(set|delete) ${entry}`, `set ${entry}/name \\w`];
+  const node = pathOf(place)
+    .replace("/lab:link/", "")
+    .replaceAll(/[[\].]/gu, "\\$&");
+  const own = values.map((value) => (value === undefined ? `delete ${node}` : `set ${node} ${value}`));
+  return isEntry(place) ? [...own, "set filter", `set ${node.replace("/action", "")}(/name \\w)?`] : own;
+}
+
+/** The ten invariants of an apply. `before` is the running configuration; a step without an attempt may write nothing. */
 export function* invariantFaults(
   devices: readonly DeviceEvidence[],
   before: Table<string>,
-  plan: Plan | undefined,
-  decided: boolean,
+  attempts: readonly Attempt[],
 ): Iterable<string> {
-  const involved = devices.filter(({ name }) => plan?.writes.some((place) => deviceOf(place) === name));
   for (const device of devices) {
+    const { plan, tried = [], decided = false } = attemptOn(device.name, attempts) ?? {};
     const writes = plan?.writes.filter((place) => deviceOf(place) === device.name) ?? [];
-    const after = taking(before, plan?.next.nodes ?? {}, writes);
-    const lines = writes.flatMap((place) => {
-      const node = pathOf(place).replace("/lab:link/", "");
-      return [before[place], after[place]].map((value) =>
-        value === undefined ? `delete ${node}` : `set ${node} ${value}`,
-      );
-    });
-    const allowed = new RegExp(`^(${lines.join("|").replaceAll(/[[\].]/gu, "\\$&")})$`, "u");
+    const after = taking(before, plan?.result ?? {}, writes);
+    const edits = writes.flatMap((place) => allowedEdits(place, [before[place], after[place]]));
+    const allowed = new RegExp(`^(${edits.join("|")})$`, "u");
     const change = { before: contentFor(device.name, before), after: contentFor(device.name, after), allowed };
-    const isTogether = plan?.policy === "all-or-nothing" && involved.includes(device);
-    const found = violations({
-      change,
-      oneTransaction: isTogether,
-      decided,
-      devices: isTogether ? involved : [device],
-    });
+    const oneTransaction = plan?.policy === "all-or-nothing";
+    const involved = oneTransaction ? devices.filter(({ name }) => tried.includes(name)) : [device];
+    const found = violations({ change, oneTransaction, decided, devices: involved });
     yield* found.filter((text) => text.includes(`, ${device.name}: `));
   }
+}
+
+/** An applied CLI device received exactly the listed commands. Any other received none: no step fails after a write. */
+export function* commandFaults(received: readonly string[][], attempt: Attempt | undefined): Iterable<string> {
+  const isApplied = attempt?.applied.includes(CLI) === true;
+  const listed = isApplied ? attempt.plan.commands : [];
+  if (!same(received.flat(), listed))
+    yield `invariant 3, ${CLI}: received ${JSON.stringify(received.flat())}, but the approved commands are ${JSON.stringify(listed)}`;
+  if (attempt?.decided && attempt.healthy.includes(CLI) && !isApplied)
+    yield `invariant 7, ${CLI}: not applied without a fault of its own`;
 }
 
 export function* tableFaults(what: string, found: Table<unknown>, expected: Table<unknown>): Iterable<string> {
@@ -138,7 +199,12 @@ export function* tableFaults(what: string, found: Table<unknown>, expected: Tabl
     yield `${what}: ${key} is ${JSON.stringify(found[key])}, expected ${JSON.stringify(expected[key])}`;
 }
 
-/** Law 2: a service is inconsistent exactly where a later decision stands. */
+/** A missing entry overrides the order, and need not be named again for its action. */
+function outermost(places: readonly Place[]): Place[] {
+  return unique(places.filter((place) => !isEntry(place) || !places.includes(orderOn(deviceOf(place)))));
+}
+
+/** Plan law 2: a service is inconsistent exactly where a later decision stands. */
 export function* serviceFaults(
   { desired, paused, revisions }: Network,
   services: readonly ServiceView[],
@@ -146,12 +212,13 @@ export function* serviceFaults(
   for (const { name, status } of services)
     for (const { device, path, revision } of status.kind === "consistent" ? [] : status.because) {
       const [before, after] = [revisions.get(revision - 1), revisions.get(revision)];
-      if (!before || !after || !touched(before, after).includes(placeOf(device, path)))
-        yield `law 2: ${name} blames revision ${revision}, which did not change ${placeOf(device, path)}`;
+      if (!before || !after || !touched(before, after).includes(requirementOf(device, path)))
+        yield `plan law 2: ${name} blames revision ${revision}, which did not change ${requirementOf(device, path)}`;
     }
   const found = services.map(({ name, targets, team, status, paused: state }) => {
-    const because = status.kind === "consistent" ? [] : status.because.map(({ device, path }) => placeOf(device, path));
-    return [name, { targets: targets.toSorted(), team, isPaused: state === "paused", overrides: because.sort() }];
+    const because =
+      status.kind === "consistent" ? [] : status.because.map(({ device, path }) => requirementOf(device, path));
+    return [name, { targets: targets.toSorted(), team, isPaused: state === "paused", overrides: outermost(because) }];
   });
   const expected = Object.entries(desired.services).map(
     ([
@@ -159,7 +226,7 @@ export function* serviceFaults(
       {
         instance: { targets, team },
       },
-    ]) => [name, { targets, team, isPaused: paused.has(name), overrides: overrides(desired, name) }],
+    ]) => [name, { targets, team, isPaused: paused.has(name), overrides: outermost(overrides(desired, name)) }],
   );
   yield* tableFaults("service", Object.fromEntries(found), Object.fromEntries(expected));
 }

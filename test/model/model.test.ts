@@ -2,13 +2,15 @@
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runCount, testSeed } from "../support/seed.ts";
+import { checkStore } from "./compare.ts";
 import { Product } from "./product.ts";
 import { Sequence } from "./sequence.ts";
 import { EXAMPLES } from "./examples.ts";
-import { type Step, THEMES, openingOf, stepOf } from "./steps.ts";
+import type { Step } from "./steps.ts";
+import { THEMES, openingOf, stepOf } from "./themes.ts";
 
 const SEED = testSeed();
-const SEQUENCES = Number(process.env["TENURE_MODEL_RUNS"] ?? runCount(14, 2000));
+const SEQUENCES = Number(process.env["TENURE_MODEL_RUNS"] ?? runCount(12, 2000));
 const MAX_STEPS = 10;
 const SHRINKS = process.env["TENURE_MODEL_SHRINK"] !== "0";
 
@@ -32,7 +34,7 @@ async function run(commands: Iterable<fc.AsyncCommand<Sequence, undefined>>): Pr
   const sequence = await Sequence.start(product);
   try {
     await fc.asyncModelRun(() => ({ model: sequence, real: undefined }), commands);
-    await sequence.check();
+    await checkStore(sequence);
     return sequence;
   } catch (error) {
     throw new Error(`${sequence.transcript.join("\n")}\n\n${(error as Error).message}`, { cause: error });

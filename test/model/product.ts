@@ -1,4 +1,4 @@
-/** The real server, store and workflows with three simulated devices. Each sequence starts from a copy of one data directory. */
+/** The real server, store and workflows with four simulated devices. Each sequence starts from a copy of one data directory. */
 import assert from "node:assert/strict";
 import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,6 +9,7 @@ import type { StartedRun, StartedSubmission } from "../../contract/api/common.ts
 import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import type { SyncReport } from "../../contract/api/sources/views.ts";
 import type { RunView } from "../../contract/api/system/runs.ts";
+import type { StatusView } from "../../contract/api/system/views.ts";
 import { FINAL_PLAN_STATES } from "../../contract/plan-state.ts";
 import { type Simulator, startSimulator } from "../../simulator/simulator.ts";
 import { linkXml } from "../faults/changes.ts";
@@ -19,9 +20,14 @@ import { type Netbox, startNetbox } from "../support/netbox/one-device.ts";
 import type { WorkerProcess } from "../support/pipeline-process.ts";
 import { CREDENTIALS, CREDENTIALS_ENV, USER } from "../support/pipeline-world.ts";
 import { type RawApi, rawApi } from "../support/raw-api.ts";
-import { DEFINITION, MODULES, POLICY, POOL, contentFor, documentFor, instanceDocument, pathOf } from "./documents.ts";
-import { type Ask, FIRST_PUT, Network } from "./network.ts";
-import { DEVICES, SYNCED, type Table } from "./reference.ts";
+import { CliDevice } from "./cli-device.ts";
+import { DEFINITION, MODULES, POLICY, POOL, documentFor, instanceDocument } from "./documents.ts";
+import { FIRST_PUT } from "./files.ts";
+import { Network } from "./network.ts";
+import { contentFor } from "./notation.ts";
+import { CLI, DEVICES, SYNCED } from "./reference.ts";
+import { filesOf } from "./requests.ts";
+import type { Table } from "./tables.ts";
 
 /** Without TLS, whose handshakes would cost more than the plans. */
 const RESTCONF: DeviceKind = {
@@ -41,74 +47,17 @@ export const KINDS: Table<DeviceKind> = { core: TWO_PHASE, e1: RESTCONF, e2: RES
 const REPLACE = ' xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="replace"';
 const AUTHOR = "author";
 
-const commitId = (commit: number): string => String(commit).padStart(40, "0");
-
-function filesOf(documents: readonly object[], directory: string | undefined): object[] {
-  return documents.map((document) => ({
-    name: `${(document as { name: string }).name}.yaml`,
-    text: JSON.stringify(document),
-    directory,
-  }));
-}
-
-/** The route and body that make the request. */
-export function requestFor(ask: Ask): readonly [string, object] {
-  switch (ask.kind) {
-    case "put": {
-      const { instances, documents = {}, directory, repair, commit } = ask;
-      const all = [
-        ...instances.map(instanceDocument),
-        ...Object.entries(documents).map((each) => documentFor(...each)),
-      ];
-      const ancestors = Array.from({ length: commit ?? 0 }, (_, index) => commitId(index));
-      const whole = directory === undefined ? {} : { directories: [directory], prune: true };
-      return [
-        "/services",
-        { files: filesOf(all, directory), ...whole, repair, commit: commit && { id: commitId(commit), ancestors } },
-      ];
-    }
-    case "refresh-service":
-      return ["/service-refreshes", { services: ask.services }];
-    case "sync":
-      return ["/sources/netbox/sync", {}];
-    case "decommission":
-      return ["/decommissions", { devices: [ask.device] }];
-    case "remove":
-      return [`/services/${ask.service}/removal`, { keep: ask.keep }];
-    case "edit": {
-      const [device, node] = ask.place.split(" ");
-      const value = node!.includes("=") ? undefined : ask.value;
-      return [
-        "/edits",
-        {
-          devices: [device],
-          edit: { kind: ask.value === undefined ? "delete" : "set", path: pathOf(ask.place), value },
-        },
-      ];
-    }
-    case "rollback":
-      return ["/rollbacks", { to: ask.revision }];
-    case "revert":
-      return [`/plans/${ask.plan.id}/revert`, {}];
-    case "accept":
-      return ["/plans", { devices: [ask.device], direction: "accept" }];
-    case "enforce":
-      return ["/plans", { devices: ask.devices, direction: "enforce" }];
-  }
-}
-
-/** Undefined if an agent cannot ask for it. */
-export function agentChangeFor(ask: Ask): object | undefined {
-  const [, body] = requestFor(ask);
-  if (ask.kind === "edit") return { kind: "edit", ...body };
-  if (ask.kind === "remove" && !ask.keep) return { kind: "remove", service: ask.service };
-  if (ask.kind !== "put" || ask.directory !== undefined) return undefined;
-  const { files } = body as { files: readonly { text: string }[] };
-  return { kind: "put", documents: files.map(({ text }) => text).join("\n---\n") };
+/** Withholds a device's reply to its next write. */
+export interface Gate {
+  /** False if the plan ends without that write. */
+  readonly stops: (plan: string) => Promise<boolean>;
+  readonly open: () => void;
 }
 
 export class Product {
+  /** The YANG devices. */
   readonly devices: Table<Simulator>;
+  readonly cli: CliDevice;
   readonly #netbox: Netbox;
   readonly #root = mkdtempSync(join(tmpdir(), "tenure-model-"));
   #folder = join(this.#root, "template");
@@ -120,7 +69,7 @@ export class Product {
     Object.assign(process.env, CREDENTIALS_ENV);
     const { running } = new Network();
     const devices: Record<string, Simulator> = {};
-    for (const name of DEVICES) {
+    for (const name of Object.keys(KINDS)) {
       const initialConfigXml = linkXml(contentFor(name, running));
       devices[name] = await startSimulator({
         name,
@@ -130,12 +79,13 @@ export class Product {
         ...KINDS[name]!.simulator,
       });
     }
-    const product = new Product(devices, await startNetbox(SYNCED, { v: "1" }));
+    const product = new Product(devices, await CliDevice.start(running), await startNetbox(SYNCED, { v: "1" }));
     await product.#makeTemplate();
     return product;
   }
 
-  private constructor(devices: Table<Simulator>, netbox: Netbox) {
+  private constructor(devices: Table<Simulator>, cli: CliDevice, netbox: Netbox) {
+    this.cli = cli;
     this.#netbox = netbox;
     this.devices = devices;
   }
@@ -152,8 +102,9 @@ export class Product {
     writeFileSync(join(this.#folder, "config.yaml"), JSON.stringify({ approval: { policy: "policy.yaml" }, sources }));
     writeFileSync(join(this.#folder, "policy.yaml"), JSON.stringify(POLICY));
     await this.#open();
-    for (const [name, device] of Object.entries(this.devices)) {
-      await this.run("/devices", { name, credentials: CREDENTIALS, ...KINDS[name]!.settings(device) });
+    for (const name of DEVICES) {
+      const settings = name === CLI ? this.cli.settings : KINDS[name]!.settings(this.devices[name]!);
+      await this.run("/devices", { name, credentials: CREDENTIALS, ...settings });
       if (name !== SYNCED) await this.api.post(`/devices/${name}/metadata`, { variables: { v: "1" } });
     }
     await this.sync("1");
@@ -177,9 +128,9 @@ export class Product {
     rmSync(this.#folder, { recursive: true });
     this.#folder = join(this.#root, String((this.#copies += 1)));
     cpSync(join(this.#root, "template"), this.#folder, { recursive: true });
-    for (const [name, device] of Object.entries(this.devices)) {
+    for (const name of DEVICES) {
       this.setDown(name, false);
-      device.fireTimer();
+      this.devices[name]?.fireTimer();
       this.configure(name, running);
     }
     await this.#open();
@@ -187,6 +138,7 @@ export class Product {
 
   /** The device resets every connection. A closed port could be taken by another socket meanwhile. */
   setDown(device: string, isDown: boolean): void {
+    if (device === CLI) return this.cli.setDown(isDown);
     const action = { kind: "drop-session", when: "before" } as const;
     const faults = ["login", "*"].map((operation, index) => ({
       id: `down-${index}`,
@@ -198,7 +150,52 @@ export class Product {
   }
 
   configure(device: string, nodes: Table<string>): void {
-    this.devices[device]!.edit(linkXml(contentFor(device, nodes), REPLACE));
+    if (device === CLI) this.cli.configure(nodes);
+    else this.devices[device]!.edit(linkXml(contentFor(device, nodes), REPLACE));
+  }
+
+  clearLogs(): void {
+    for (const device of Object.values(this.devices)) device.clearRpcs();
+    this.cli.clearLog();
+  }
+
+  /** The devices that received an edit since `clearLogs`. */
+  edited(): string[] {
+    return DEVICES.filter((name) => (this.devices[name] ?? this.cli).edits().length > 0);
+  }
+
+  gate(name: string): Gate {
+    const device = this.devices[name]!;
+    device.setFaults([{ id: "gate", operation: "write", occurrence: 1, action: { kind: "hold", when: "after" } }]);
+    return {
+      open: () => device.setFaults([]),
+      stops: (plan) =>
+        eventually(`the write of ${plan} to ${name}`, async () => {
+          if (device.heldBy("gate") > 0) return true;
+          return (await this.#hasEnded(plan)) ? false : undefined;
+        }),
+    };
+  }
+
+  async #hasEnded(plan: string): Promise<boolean> {
+    return FINAL_PLAN_STATES.has((await this.api.get<PlanDetail>(`/plans/${plan}`)).state);
+  }
+
+  /** Returns when the plan has ended or waits for a lock. */
+  async endedOrQueued(plan: string): Promise<void> {
+    await eventually(`the end of ${plan}, or its wait for a lock`, async () => {
+      const { waiters } = await this.api.get<StatusView>("/status");
+      const isQueued = waiters.some(({ request }) => request.request.includes(plan));
+      return isQueued || (await this.#hasEnded(plan)) ? true : undefined;
+    });
+  }
+
+  async stateOf(plan: string): Promise<string> {
+    return (await this.#whenIdle(plan, () => this.api.get<PlanDetail>(`/plans/${plan}`))).state;
+  }
+
+  async revision(): Promise<number> {
+    return (await this.api.get<{ revision: number }>("/health")).revision;
   }
 
   /** The journal loses what the work appends. Returns after the acceptance and its drift check. */
@@ -218,7 +215,11 @@ export class Product {
 
   async stop(): Promise<void> {
     await this.#close().finally(() =>
-      Promise.all([this.#netbox.close(), ...Object.values(this.devices).map((device) => device.stop())]),
+      Promise.all([
+        this.#netbox.close(),
+        this.cli.stop(),
+        ...Object.values(this.devices).map((device) => device.stop()),
+      ]),
     );
     rmSync(this.#root, { recursive: true });
   }

@@ -1,17 +1,20 @@
 /** The reference model of desired state: what each request makes of it, as the manual says. It imports nothing of the product. */
-export const DEVICES = ["core", "e1", "e2"] as const;
+import { isOrder, meets, unlisted, withNode } from "./ordered-list.ts";
+import { type Place, type Table, deviceOf, differing, nodeOf, same, taking } from "./tables.ts";
+
+/** This device is managed over its command line. */
+export const CLI = "cli";
+export const DEVICES = [CLI, "core", "e1", "e2"];
+/** This service is a Native resource that states the whole ordered list. */
+export const NATIVE = "s6";
 /** NetBox has this device and its variable. It is also the one that gets decommissioned. */
 export const SYNCED = "e2";
 export const VLANS = ["100", "101", "102", "103"];
 
-/** A data node on a device, such as `core a` or `e1 vlan=100`. */
-export type Place = string;
-export type Table<T> = Readonly<Record<string, T>>;
-
 export interface Instance {
   readonly name: string;
   readonly targets: readonly string[];
-  /** By leaf: `a`, `b` or `c`. */
+  /** By leaf: `a`, `b` or `c`. The Native resource has the nodes of the ordered list instead. */
   readonly values: Table<string>;
   /** Takes a VLAN from the pool. */
   readonly pooled?: true | undefined;
@@ -48,6 +51,7 @@ export interface Put {
   readonly documents?: Table<string>;
   /** Put whole, with `--prune`. */
   readonly directory?: string | undefined;
+  readonly commit?: number | undefined;
   readonly repair?: boolean | readonly string[] | undefined;
 }
 
@@ -72,30 +76,10 @@ export interface Change {
   readonly repairs?: readonly Place[];
   /** Nodes that the device must have already. */
   readonly adopted?: readonly Place[];
+  /** The services whose file does not replace a newer put or removal. */
+  readonly newer?: readonly string[];
   /** Desired state after the renames alone, for which no device is read. */
   readonly renamed?: Desired;
-}
-
-export const deviceOf = (place: Place): string => place.split(" ")[0]!;
-export const nodeOf = (place: Place): string => place.split(" ")[1]!;
-
-export function same(a: unknown, b: unknown): boolean {
-  if (typeof a !== "object" || typeof b !== "object") return a === b;
-  return differing(a as Table<unknown>, b as Table<unknown>).length === 0;
-}
-
-export function differing<T>(a: Table<T>, b: Table<T>): string[] {
-  return Object.keys({ ...a, ...b }).filter((key) => !same(a[key], b[key]));
-}
-
-/** `table`, in which these keys are as in `source`. */
-export function taking<T>(
-  table: Table<T>,
-  source: Table<T | undefined>,
-  keys: readonly string[] = Object.keys(source),
-): Table<T> {
-  const entries = Object.entries({ ...table, ...Object.fromEntries(keys.map((key) => [key, source[key]])) });
-  return Object.fromEntries(entries.filter((entry): entry is [string, T] => entry[1] !== undefined));
 }
 
 /** `now` with the change from `before` to `after`. */
@@ -121,7 +105,7 @@ export function owners({ services }: Desired, place: Place): string[] {
 export function overrides({ services, nodes }: Desired, name: string): Place[] {
   const { output } = services[name]!;
   return Object.keys(output)
-    .filter((place) => nodes[place] !== output[place])
+    .filter((place) => !meets(nodes, place, output[place]!))
     .sort();
 }
 
@@ -264,7 +248,7 @@ export function put(stored: Desired, request: Put, inputs: Inputs): Change {
   };
 }
 
-/** Law 2: a node is written only if the service's own output for it changes, or on request. */
+/** Plan law 2: a node is written only if the service's own output for it changes, or on request. */
 function written(
   before: Desired,
   after: Desired,
@@ -307,9 +291,12 @@ function written(
   );
   if (isRepairCutOff && same(before, { ...after, nodes }))
     doubt = "only a repair was asked for, and its device is down";
-  // Law 3.
+  // Plan law 3.
   const refusal = wanted.some(([place, value]) => nodes[place] !== value) ? "two documents set one node" : undefined;
-  return { next: released(before, { ...after, nodes }), claimed, repairs, refusal, doubt };
+  // The list is exclusive, so writing its order deletes the other entries.
+  const listed = [...claimed, ...repairs].filter(isOrder).map(deviceOf);
+  const foreign = unlisted(nodes).filter((place) => listed.includes(deviceOf(place)));
+  return { next: released(before, { ...after, nodes: taking(nodes, {}, foreign) }), claimed, repairs, refusal, doubt };
 }
 
 /** Decommissioning: the services lose the device, and one without another target ends. */
@@ -334,7 +321,7 @@ export function withoutDevice(desired: Desired, device: string): Desired {
 
 export function edit(before: Desired, place: Place, value: string | undefined): Change {
   const refusal = value === undefined && !(place in before.nodes) ? "no such node" : undefined;
-  return { next: { ...before, nodes: taking(before.nodes, { [place]: value }) }, repairs: [place], refusal };
+  return { next: { ...before, nodes: withNode(before.nodes, place, value) }, repairs: [place], refusal };
 }
 
 /** Undoes the change from `before` to `after`, unless that would overwrite a later one. */
@@ -361,7 +348,7 @@ export function revert(now: Desired, before: Desired, after: Desired): Change {
   };
 }
 
-/** Law 6: a revert or rollback that only gives a service its earlier name needs no device. */
+/** Plan law 6: a revert or rollback that only gives a service its earlier name needs no device. */
 export function withRenames(now: Desired, change: Change, { paused }: Inputs): Change {
   const { services } = change.next;
   let [renamed, { doubt }] = [now, change];
@@ -374,7 +361,7 @@ export function withRenames(now: Desired, change: Change, { paused }: Inputs): C
   return { ...change, renamed, doubt };
 }
 
-/** Law 5: the pool's guard, which holds for every kind of change, when it is planned and when it is committed. */
+/** Plan law 5: the pool's guard, which holds for every kind of change, when it is planned and when it is committed. */
 export function poolViolation(before: Desired, after: Desired, reserved: Table<string>): string | undefined {
   const holders = Object.entries(after.services).filter(([, { vlan }]) => vlan !== undefined);
   if (new Set(holders.map(([, { vlan }]) => vlan)).size < holders.length) return "two services would hold one VLAN";
@@ -384,9 +371,9 @@ export function poolViolation(before: Desired, after: Desired, reserved: Table<s
   return isTaken ? "the VLAN is reserved for another service" : undefined;
 }
 
-/** Law 5: the same for the compliance rule. */
+/** Plan law 5: the same for the compliance rule, which covers the YANG devices. */
 export function complianceViolation(before: Desired, after: Desired): string | undefined {
   const isTooHigh = (place: Place): boolean =>
-    nodeOf(place) === "a" && Number(after.nodes[place]) > Number(after.documents["limit"]);
+    deviceOf(place) !== CLI && nodeOf(place) === "a" && Number(after.nodes[place]) > Number(after.documents["limit"]);
   return differing(before.nodes, after.nodes).some(isTooHigh) ? "the change adds a violation of the rule" : undefined;
 }

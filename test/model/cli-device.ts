@@ -1,0 +1,54 @@
+/** The simulated IOS device. Each leaf of the model is the description of a port, so equal values are equal lines in sibling blocks. */
+import { parseConfig } from "../../simulator/shell/config-lines.ts";
+import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
+import { USER } from "../support/pipeline-world.ts";
+import { cliConfig, nodesInLines } from "./notation.ts";
+import type { Table } from "./tables.ts";
+
+export class CliDevice {
+  readonly #shell: ShellSimulator;
+
+  static async start(nodes: Table<string>): Promise<CliDevice> {
+    return new CliDevice(await ShellSimulator.start({ platform: "ios", config: cliConfig(nodes), user: USER }));
+  }
+
+  private constructor(shell: ShellSimulator) {
+    this.#shell = shell;
+  }
+
+  /** For `POST /v1/devices`. */
+  get settings(): object {
+    return {
+      provider: "cli",
+      address: `127.0.0.1:${this.#shell.port}`,
+      hostKey: { kind: "accept-new" },
+      providerOptions: { writeUntested: "true" },
+    };
+  }
+
+  nodes(): Table<string> {
+    return nodesInLines(this.#shell.device.text());
+  }
+
+  configure(nodes: Table<string>): void {
+    this.#shell.device.running = parseConfig(cliConfig(nodes));
+  }
+
+  setDown(isDown: boolean): void {
+    this.#shell.fault = isDown ? () => undefined : undefined;
+  }
+
+  /** The commands of each visit to configuration mode since `clearLog`. */
+  edits(): string[][] {
+    const visits = this.#shell.log.join("\n").matchAll(/^configure terminal\n([^]*?)^end$/gmu);
+    return Array.from(visits, ([, lines]) => lines!.split("\n").filter((line) => line !== ""));
+  }
+
+  clearLog(): void {
+    this.#shell.log.length = 0;
+  }
+
+  stop(): Promise<void> {
+    return this.#shell.stop();
+  }
+}
