@@ -5,14 +5,22 @@ import { describeNeeds } from "../../plan/approval/approvals.ts";
 import type { CacheContext } from "../caches.ts";
 import { planSubject } from "./plan-subject.ts";
 
+/** They are only displayed, so a header that cannot be read is left to the steps that depend on it. */
+async function shownFacts(context: CacheContext, plan: PlanRecord): Promise<Pick<StoredPlan, "caption" | "devices">> {
+  const subject = await planSubject(context, plan).catch(() => undefined);
+  if (subject === undefined) return {};
+  const { title, commit, devices } = subject;
+  const caption = planCaption(plan.author, { title, agent: plan.agent }, commit);
+  return devices.length === 0 ? { caption } : { caption, devices: devices.length };
+}
+
 /** The part of a stored plan that its workflow needs. */
 export async function planForWorkflow(
   context: CacheContext,
   plan: PlanRecord,
   { unreachable }: Pick<StoredPlan, "unreachable">,
 ): Promise<StoredPlan> {
-  const { digest, operations, body, approval, author, agent } = plan;
-  const { title, commit, devices } = await planSubject(context, plan);
+  const { digest, operations, body, approval } = plan;
   const several =
     approval !== undefined && (approval.approvals > 1 || (approval.groups ?? approval.teams) !== undefined);
   return {
@@ -20,8 +28,7 @@ export async function planForWorkflow(
     operations,
     nothingToDo: operations === 0 && body === undefined,
     unreachable,
-    caption: planCaption(author, { title, agent }, commit),
-    devices: devices.length,
+    ...(await shownFacts(context, plan)),
     ...(several ? { approvals: describeNeeds(approval) } : {}),
   };
 }
