@@ -12,6 +12,7 @@ import {
   pathText,
   segmentOf,
 } from "../../model/tree.ts";
+import { valuesEqual } from "../../model/value.ts";
 import type { z } from "zod";
 import type { Found, ModelFamily } from "../family.ts";
 import type { CORE_KINDS } from "../kinds.ts";
@@ -163,12 +164,20 @@ export class ConfigChange {
     };
   }
 
-  /** The node on both sides, unless they share it. */
+  /** The node on both sides, unless they share it or have equal values there. */
   #unshared(path: InstancePath): readonly (DataNode | undefined)[] | undefined {
     const before = this.#find.before(path);
     const after = this.#find.after(path);
-    return before === after ? undefined : [before, after];
+    return before === after || haveEqualValues(before, after) ? undefined : [before, after];
   }
+}
+
+function haveEqualValues(before: DataNode | undefined, after: DataNode | undefined): boolean {
+  if (before?.kind === "leaf" && after?.kind === "leaf")
+    return before.origin === after.origin && valuesEqual(before.value, after.value);
+  return (
+    before?.kind === "leaf-list-entry" && after?.kind === "leaf-list-entry" && valuesEqual(before.value, after.value)
+  );
 }
 
 function pathsOf(nodes: readonly { readonly path: InstancePath }[]): InstancePath[] {

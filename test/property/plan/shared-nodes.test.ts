@@ -1,4 +1,5 @@
 /** Equal nodes may be one object. Results are the same on fully shared and on unshared trees. */
+import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { itemsOf } from "../../../codec/items.ts";
@@ -13,15 +14,20 @@ import { compare } from "../../../plan/compare/compare.ts";
 import { nodePatternOf } from "../../../plan/device/profile/node-patterns.ts";
 import { sealSecrets } from "../../../plan/device/secrets/seal-secrets.ts";
 import { orderOperations } from "../../../plan/order/order.ts";
+import { ConfigChange } from "../../../resources/effects/config-change.ts";
+import { familyFor } from "../../../services/resources/read-change.ts";
 import { findMentions } from "../../../resources/references/mentions.ts";
 import { configText } from "../../../simulator/protocols/netconf/config-text.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
 import { jsonTree } from "../../support/json-tree.ts";
+import { RESOURCE_MODULES, compileSet } from "../../support/resources/module-set.ts";
 import { valueOf } from "../../support/results.ts";
 import { runCount, testSeed } from "../../support/seed.ts";
 import { fullyShared, unshared } from "../../support/shared-trees.ts";
 
-function expectIndependentOfSharing(tree, result): void {
+function expectIndependentOfSharing(trees, result): void {
+  // A counterexample shows the data, not the whole schema.
+  const tree = trees.map((each) => ({ ...each, [fc.toStringMethod]: () => writeContent(each).text }));
   fc.assert(
     fc.property(tree, tree, (before, after) => {
       expect(result(...fullyShared(before, after))).toEqual(result(...unshared(before, after)));
@@ -46,6 +52,19 @@ test.for([
     );
   const config = fc.tuple(port(1), port(2), bgp).map((blocks) => read(blocks.join("\n")));
   expectIndependentOfSharing(config, (before, after) => valueOf(plannedCommands(before, after)));
+});
+
+test("the changed nodes behind an effect", async () => {
+  const paths = [join(import.meta.dirname, "../../support/resources/modules/srlinux")];
+  const schema = await compileSet({ paths, implement: RESOURCE_MODULES.srlinux });
+  const port = (name) => fc.constantFrom("enable", "disable").map((state) => ({ name, "admin-state": state }));
+  const config = fc
+    .tuple(port("ethernet-1/1"), port("ethernet-1/2"))
+    .map((ports) => jsonTree(schema, { "srl_nokia-interfaces:interface": ports }));
+  expectIndependentOfSharing(
+    config,
+    (before, after) => new ConfigChange(familyFor(schema), before, after).of("Interface").differences,
+  );
 });
 
 describe("in a YANG configuration", () => {
