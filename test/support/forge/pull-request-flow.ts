@@ -155,6 +155,24 @@ export function pullRequestFlow(gitea: () => Gitea): void {
       expect(await byHand("bob", waiting.outcome)).toMatchObject({ state: "applied" });
     });
 
+    test("a later merge fails its statuses while an earlier one waits for its window", async () => {
+      const saturday = await open("saturday", file("edge", 4500, "r2"));
+      const { outcome: held } = await apply(await lab.repository.merge("alice", saturday.number));
+      await lab.json("bob", "plan", "approve", held.plan, "--digest", held.digest, "--at", "+96h", "--until", "+98h");
+      const { head, number } = await open("wednesday", { "net/README.md": "Unrelated\n" });
+      expect((await plan(number, await mergeResult(head))).code).toBe(1);
+      expect(await comment(number)).toMatch(/From unapplied commit[^]*is held for the maintenance window/u);
+      await approve("bob", number);
+      const merged = await lab.repository.merge("alice", number);
+      expect(await apply(merged)).toMatchObject({ code: 5, notes: [expect.stringContaining(held.plan)] });
+      expect([await status(head), await status(merged)]).toEqual(["failure", "failure"]);
+      expect(await lab.json("bob", "plan", "show", held.plan)).toMatchObject({ state: "held" });
+
+      const revert = await open("never", file("edge", 4000, "r2"));
+      expect(await apply(await lab.repository.merge("alice", revert.number))).toMatchObject({ code: 0 });
+      expect(mtuOn(lab.devices.r2)).toBe("4000");
+    });
+
     test("a branch that is behind and other refusals replace a success; an author's own review does not count", async () => {
       const { number } = await open("behind", file("edge", 4100, "r2"));
       const head = await lab.repository.push({ by: "carol", branch: "behind", files: file("edge", 4200, "r2") });
