@@ -134,4 +134,16 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "edit", place: "e1 rule.x", value: "3", ...WHOLE, fate: "open" },
     { kind: "edit", place: "e2 rule.x", value: "2", ...WHOLE, fate: "overlapping" },
   ],
+  "a written override is recorded although another service has joined one of its service's nodes on another device": [
+    { kind: "edit", place: "e1 c", value: "2", ...WHOLE, fate: "open" },
+    put("file", "s3", NONE, { ...WHOLE, fate: "overlapping" }),
+  ],
+  "a held change is not sent by completing a plan that could not read its device": [
+    put("directory", "s2", leaf("c", "2"), { ...APPROVED, fate: "window" }),
+    { kind: "down", device: "e1" },
+    { kind: "down", device: "e2" },
+    put("directory", "s5", leaf("a", "2")),
+    { kind: "down", device: "e1" },
+    { kind: "enforce", device: "e1", ...APPROVED },
+  ],
 };
