@@ -1,6 +1,20 @@
 /** Plan law 7 in the reference model: a condition stays with its change, also after its plan has ended. */
+import { isEntry, isOrder } from "./ordered-list.ts";
 import type { Plan } from "./plan.ts";
-import { deviceOf } from "./tables.ts";
+import { type Place, type Table, deviceOf, differing } from "./tables.ts";
+
+/** A node's new value in the form of `Plan.changes`. A new entry is also a change of its action. */
+export function nodeChanges(place: Place, value: string | undefined, isNew: boolean): string[] {
+  if (value === undefined) return [`${place} delete`];
+  return isEntry(place) && isNew ? [`${place} create`, `${place} = ${value}`] : [`${place} = ${value}`];
+}
+
+/** A device that could not be read has no operations, but its desired configuration changes all the same. */
+export function unreadChanges(before: Table<string>, after: Table<string>, unread: readonly string[]): string[] {
+  return differing(before, after)
+    .filter((place) => unread.includes(deviceOf(place)) && !isOrder(place))
+    .flatMap((place) => nodeChanges(place, after[place], !(place in before)));
+}
 
 export class Holds {
   /** The plans whose condition nobody has lifted. */

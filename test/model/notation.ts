@@ -1,5 +1,6 @@
 /** Translates the model's nodes to and from paths, XML, CLI lines and the operations of a plan. */
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
+import { nodeChanges } from "./holds.ts";
 import { entryOn, isEntry, isInList, keyOf, keysOn, orderOn, withNode, withPosition } from "./ordered-list.ts";
 import { CLI } from "./reference.ts";
 import { type Place, type Table, deviceOf, nodeOf } from "./tables.ts";
@@ -113,10 +114,10 @@ export function placesOf(device: string, { op, path }: Operation): Place[] {
   return [...new Set([placeOf(device, path), requirementOf(device, path)])];
 }
 
-/** See `Plan.changes`. A new entry is also a change of its action. */
+/** See `Plan.changes`. */
 export function changesOf(device: string, operation: Operation): string[] {
   const place = placeOf(device, operation.path);
-  if (operation.op === "delete" || operation.op === "move") return [`${place} ${operation.op}`];
-  const value = `${place} = ${valueOf(place, operation.after)}`;
-  return isEntry(place) && operation.op === "create" ? [`${place} create`, value] : [value];
+  if (operation.op === "move") return [`${place} move`];
+  const value = operation.op === "delete" ? undefined : valueOf(place, operation.after);
+  return nodeChanges(place, value, operation.op === "create");
 }

@@ -3,6 +3,7 @@ import type { DeviceView } from "../../contract/api/devices/views.ts";
 import type { PlanDetail } from "../../contract/api/plans/views.ts";
 import type { PlanHeader, PlanSection } from "../../plan/documents/plan-document.ts";
 import { askOf, pickedPlan } from "./asks.ts";
+import { unreadChanges } from "./holds.ts";
 import { planFaults, tableFaults } from "./laws.ts";
 import { UNTESTED } from "./network.ts";
 import type { Ask, Plan } from "./plan.ts";
@@ -144,7 +145,10 @@ async function judge(
     applied: new Set(),
     agent,
     writes: unique(sections.flatMap(({ name, operations }) => operations.flatMap((each) => placesOf(name, each)))),
-    changes: sections.flatMap(({ name, operations }) => operations.flatMap((each) => changesOf(name, each))),
+    changes: [
+      ...sections.flatMap(({ name, operations }) => operations.flatMap((each) => changesOf(name, each))),
+      ...unreadChanges(network.desired.nodes, next.nodes, unread),
+    ],
     refreshes,
     result: afterSections(network.running, sections),
     commands: sections.flatMap(({ cli }) => cli?.commands ?? []).map((line) => line.trim()),
