@@ -16,6 +16,7 @@ import { createRegistry } from "../../worker/providers.ts";
 import { importDevice } from "./api-lab.ts";
 import { deviceRecord, testFolder } from "./graph-bodies.ts";
 import { type ServerContext, serverContext } from "../../server/server-context.ts";
+import { revisionLocks } from "../../server/transactions/revision-locks.ts";
 
 export type LabSubmission = string | Partial<SubmissionDocument>;
 
@@ -70,6 +71,11 @@ export class ServiceLab {
   ): Promise<CompiledProposal> {
     const request = { submissionId: this.#key(), submission, actor: by.actor, scope: by.scope };
     return new MockActivityEnvironment({}, { logger: SILENT }).run(() => this.#activities.compileProposal(request));
+  }
+
+  /** The lock keys that applying the proposal takes. */
+  async locksOf({ body }: CompiledProposal): Promise<readonly string[]> {
+    return revisionLocks(JSON.parse(await this.store.documents.getText(body)));
   }
 
   commit({ body }: CompiledProposal, key = this.#key()): Promise<CommitResult> {

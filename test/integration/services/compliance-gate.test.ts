@@ -146,11 +146,9 @@ test("a unique rule refuses a duplicate, and is locked only by changes that take
     await lab.compile(setting("r3", "/ports/port[name=a]/speed", 8)),
     await lab.compile(setting("r2", "/ports/port[name=a]/mtu", 8)),
   ];
-  expect([first, second, unrelated].map(({ definitions }) => definitions.includes("compliance.r"))).toEqual([
-    true,
-    true,
-    false,
-  ]);
+  expect(await lab.locksOf(first)).toContain("definition/compliance.r");
+  expect(await lab.locksOf(second)).toContain("definition/compliance.r");
+  expect(await lab.locksOf(unrelated)).not.toContain("definition/compliance.r");
   expect((await lab.commit(first)).kind).toBe("committed");
   expect(await lab.commit(second)).toMatchObject({ kind: "stale", reasons: containing("8 is also on r1") });
   expect(await lab.commit(early)).toMatchObject({ kind: "stale", reasons: containing("did not apply to the plan") });

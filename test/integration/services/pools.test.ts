@@ -195,7 +195,7 @@ describe("open plans", () => {
 
   test("of two that take one value on different devices, the second is stale; both lock the pool", async () => {
     const [a, b] = [await plan(customer("a", ["r1"])), await plan(customer("b", ["r2"]))];
-    expect(a.definitions).toContain("pool.ids");
+    expect(await lab.locksOf(a)).toContain("definition/pool.ids");
     await lab.commit(a);
     expect(await lab.commit(b)).toMatchObject({
       kind: "stale",
@@ -239,7 +239,7 @@ describe("open plans", () => {
     const results = [];
     for (const each of all) results.push((await lab.commit(each)).kind);
     expect(results).toEqual(["committed", "stale", "committed"]);
-    expect(all.map(({ definitions }) => definitions.includes("pool."))).toEqual([true, true, true]);
+    for (const each of all) expect(await lab.locksOf(each)).toContain("definition/pool.");
   });
 
   test("an import that brings the value makes the plan stale", async () => {
