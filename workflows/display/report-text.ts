@@ -2,7 +2,7 @@
 import type { DeviceOutcome } from "../../contract/plan-state.ts";
 import type { ApplyReport, PlanCaption, ShownDevice } from "../../contract/workflows/apply-report.ts";
 import { countsText } from "../../plan/rollout/rollout-text.ts";
-import { plain, shortText } from "./ui-text.ts";
+import { plain, reportedText } from "./ui-text.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
 
 const SHOWN_DEVICES = 30;
@@ -26,7 +26,7 @@ export function finishedDevice(name: string, outcome: DeviceOutcome, failure: Sh
     status: kind,
     standing,
     failure,
-    message: message === undefined ? undefined : shortText(message),
+    message: message === undefined ? undefined : reportedText(message),
   };
 }
 

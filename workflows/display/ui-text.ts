@@ -8,6 +8,9 @@ const REASON_CHARACTERS = 60;
 /** Temporal's documented limit for a summary. */
 const SUMMARY_BYTES = 200;
 
+/** A plan's history holds up to 1,000 reports with two texts for each of 30 devices. Temporal ends it at 50 MiB. */
+const REPORTED_BYTES = 400;
+
 /** Never ends in half a character, which is not valid UTF-8. */
 export function shortText(text: string, limit: number = TEXT_CHARACTERS): string {
   return cutText(text, limit).replace(/\p{Surrogate}/gu, "");
@@ -19,10 +22,20 @@ export function plain(text: string): string {
 
 /** The options that name a timer or an activity. Cuts before it escapes, so that no code span is left open. */
 export function named(text: string): { readonly summary: string } {
+  return { summary: withinBytes(SUMMARY_BYTES, (limit) => markdownText(shortText(text, limit))) };
+}
+
+/** A device's error, as a report to its plan carries it. */
+export function reportedText(text: string): string {
+  return withinBytes(REPORTED_BYTES, (limit) => shortText(text, limit));
+}
+
+/** Lowers the limit on characters until the text fits as JSON, where one character takes up to six bytes. */
+function withinBytes(bytes: number, cut: (limit: number) => string): string {
   const encoder = new TextEncoder();
-  for (let limit = SUMMARY_BYTES; ; limit = Math.floor(limit * 0.9)) {
-    const summary = markdownText(shortText(text, limit));
-    if (encoder.encode(JSON.stringify(summary)).length <= SUMMARY_BYTES) return { summary };
+  for (let limit = bytes; ; limit = Math.floor(limit * 0.9)) {
+    const text = cut(limit);
+    if (encoder.encode(JSON.stringify(text)).length <= bytes) return text;
   }
 }
 

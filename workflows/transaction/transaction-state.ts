@@ -13,7 +13,7 @@ import type { DecisionValue } from "../../contract/transaction-record.ts";
 import type { ApplyReport, AttemptFailure, PlanCaption, ShownDevice } from "../../contract/workflows/apply-report.ts";
 import { ApplyDisplay } from "../display/apply-display.ts";
 import { countsOfDevices, finishedDevice, mostUrgent } from "../display/report-text.ts";
-import { shortText } from "../display/ui-text.ts";
+import { reportedText, shortText } from "../display/ui-text.ts";
 
 export interface DeviceRun extends Participant {
   phase: DevicePhase;
@@ -110,7 +110,7 @@ export function enterPhase(state: TransactionState, runs: readonly DeviceRun[], 
 
 /** For every failed attempt. `noteTrouble` follows if the step is repeated. */
 export function noteFailure(run: DeviceRun, step: string, message: string): void {
-  run.lastFailure = { step, attempt: run.failures + 1, reason: shortText(message) };
+  run.lastFailure = { step, attempt: run.failures + 1, reason: reportedText(message) };
 }
 
 export function noteTrouble(state: TransactionState, run: DeviceRun, message: string, brief?: string): void {
