@@ -33,7 +33,7 @@ export const LATER_MEMBERS: Readonly<Record<"header" | "section", LaterMembers>>
 };
 
 /** The notes that are kept beside a header in the early format. */
-export type HeaderNotes = PutNotes & Pick<PlanHeader, "affected">;
+export type HeaderNotes = PutNotes & Pick<PlanHeader, "affected" | "instances">;
 
 export function fitsEarlyFormat(document: PlanHeader | PlanSection): boolean {
   const { terms } = LATER_MEMBERS["operations" in document ? "section" : "header"];
@@ -56,7 +56,10 @@ export function earlySection(section: PlanSection): PlanSection {
 }
 
 export function headerNotes(header: PlanHeader): HeaderNotes {
-  return Object.fromEntries(Object.entries(header).filter(([name]) => name === "affected" || PUT_NOTES.includes(name)));
+  const kept = ["affected", ...PUT_NOTES];
+  // The list can be long, and only a rename changes it.
+  if (header.instances?.some(({ renamedFrom }) => renamedFrom !== undefined)) kept.push("instances");
+  return Object.fromEntries(Object.entries(header).filter(([name]) => kept.includes(name)));
 }
 
 function withRenameAsField(instance: PlannedInstance): PlannedInstance {

@@ -40,9 +40,10 @@ export async function planSubject({ store, caches }: CacheContext, plan: PlanRec
 
 async function readSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSubject> {
   const header = await readHeader(store, plan.digest);
-  const { options, submission } = plan.direction === "export" ? {} : await planContents(store, plan);
+  const { options, submission, notes } = plan.direction === "export" ? {} : await planContents(store, plan);
   return {
-    title: options?.title ?? (await submissionTitle(store, header, submission)) ?? defaultTitle(header),
+    title:
+      options?.title ?? (await submissionTitle(store, header, submission)) ?? defaultTitle({ ...header, ...notes }),
     comment: options?.comment,
     commit: commitOf(submission),
     devices: [...Object.keys(header.sections), ...(header.unread ?? []), ...(header.decommissioned ?? [])].sort(
