@@ -1,6 +1,7 @@
 /** The HTTP server for the CLI, the console, other programs and the workers. Its handlers call `server/`. */
 import Fastify, { type FastifyInstance } from "fastify";
 import type { ApiErrorBody } from "../contract/api/common.ts";
+import type { EarlierCli } from "../contract/plan-reader.ts";
 import { errorAnswer } from "../server/request-error.ts";
 import type { RequestContext } from "../server/request-context.ts";
 import { type SystemOptions, addSystemRoutes } from "./system/routes.ts";
@@ -40,6 +41,7 @@ export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions,
   /** Accepted on the routes for workers only. */
   readonly workerToken?: string | undefined;
   readonly auth?: AuthSettings;
+  readonly earlierCli?: EarlierCli | undefined;
 }
 
 const MAX_BODY_BYTES = 16 * 1024 * 1024;
@@ -101,6 +103,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
     return reply.code(answer?.status ?? 500).send(body);
   });
   addVersionHeader(app, version);
+  app.decorate("earlierCli", options.earlierCli);
   requireDeclarations(app);
   if (variable("TENURE_CHECK_REPLIES") === "1") checkReplies(app);
   gateOnClaim(app, store.claim);

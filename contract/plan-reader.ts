@@ -6,3 +6,7 @@ export interface PlanReader {
    */
   readonly earlyFormat?: "required" | "preferred" | undefined;
 }
+
+/** The values of `api.earlierCli`: the release to assume for a request that both of these CLIs send. */
+export const EARLIER_CLIS = ["0.4.0", "0.11.3"] as const;
+export type EarlierCli = (typeof EARLIER_CLIS)[number];

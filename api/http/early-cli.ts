@@ -5,12 +5,13 @@
 import type { IncomingHttpHeaders } from "node:http";
 import { ACTOR_HEADER, AGENT_HEADER } from "../../contract/api/protocol.ts";
 import type { Endpoint } from "../../contract/api/routes.ts";
-import type { PlanReader } from "../../contract/plan-reader.ts";
+import type { EarlierCli, PlanReader } from "../../contract/plan-reader.ts";
 
 /** The members of planning requests that depend on the CLI's release. */
 interface PlanningBody {
   readonly repair?: unknown;
   readonly unmatchedLines?: unknown;
+  readonly allTargets?: unknown;
   readonly directories?: unknown;
   readonly services?: unknown;
   readonly checkout?: { readonly commits?: unknown };
@@ -19,9 +20,11 @@ interface PlanningBody {
 type FormatOf = (body: PlanningBody) => PlanReader["earlyFormat"];
 
 const sameInAllReleases: FormatOf = () => "preferred";
-/** Later CLIs send `repair` with a directory, and with a request that names no service. */
-const put: FormatOf = ({ directories }) => (directories === undefined ? "preferred" : "required");
-const refresh: FormatOf = ({ services }) => (services === undefined ? "required" : "preferred");
+/** Later CLIs send `repair` with a directory, with `allTargets`, and with a request that names no service. */
+const put: FormatOf = ({ directories, allTargets }) =>
+  (directories ?? allTargets) === undefined ? "preferred" : "required";
+const refresh: FormatOf = ({ services, allTargets }) =>
+  services === undefined || allTargets !== undefined ? "required" : "preferred";
 const ciJob: FormatOf = ({ checkout }) => (checkout?.commits === undefined ? "required" : undefined);
 
 /** The routes by which the CLI of 0.4.0 makes a plan for devices and then reads it. */
@@ -42,13 +45,23 @@ const PLANNING_ROUTES: Partial<Record<Endpoint, FormatOf>> = {
   "POST /v1/plans/:plan/revert": sameInAllReleases,
 };
 
+const FORMAT_OF_RELEASE = { "0.4.0": "required", "0.11.3": undefined } as const;
+
 /** Adds `earlyFormat` to the validated body of such a request. Any other body is returned as it is. */
-export function withPlanReader(endpoint: Endpoint, headers: IncomingHttpHeaders, validated: unknown): unknown {
+export function withPlanReader(
+  endpoint: Endpoint,
+  headers: IncomingHttpHeaders,
+  validated: unknown,
+  assumed: EarlierCli | undefined,
+): unknown {
   const formatOf = PLANNING_ROUTES[endpoint];
   if (formatOf === undefined || !isUnnamedCli(headers)) return validated;
   const body = validated as PlanningBody;
   const hasLaterField = body.repair !== undefined || body.unmatchedLines !== undefined;
-  return hasLaterField ? body : { ...body, earlyFormat: formatOf(body) };
+  if (hasLaterField) return body;
+  const format = formatOf(body);
+  const earlyFormat = format === "preferred" && assumed !== undefined ? FORMAT_OF_RELEASE[assumed] : format;
+  return { ...body, earlyFormat };
 }
 
 /** Later CLIs, browsers, curl and the common HTTP libraries send `User-Agent`. */

@@ -3,6 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest, RouteShorthandOptio
 import type { ParameterName, RouteDeclaration } from "../../contract/api/route.ts";
 import { type Declaration, type Endpoint, type Reply, routes } from "../../contract/api/routes.ts";
 import type { Output } from "../../contract/api/schema.ts";
+import type { EarlierCli } from "../../contract/plan-reader.ts";
 import { readInput } from "../../server/read-input.ts";
 import { badRequest } from "../../server/request-error.ts";
 import { actorOf } from "../identity/caller.ts";
@@ -13,6 +14,7 @@ declare module "fastify" {
     readonly declaration?: RouteDeclaration;
   }
   interface FastifyInstance {
+    readonly earlierCli: EarlierCli | undefined;
     readonly declaredRoutes: readonly (RouteDeclaration & { readonly method: string; readonly url: string })[];
   }
 }
@@ -62,7 +64,7 @@ export function route<E extends Endpoint>(
     handler: (request, reply) => {
       const call = {
         params: pathParameters(request),
-        body: body && withPlanReader(endpoint, request.headers, readInput(body, request.body, "body")),
+        body: body && withPlanReader(endpoint, request.headers, readInput(body, request.body, "body"), app.earlierCli),
         query: query && readInput(query, request.query, "query"),
         get actor() {
           return actorOf(request);

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { FAMILIES } from "../../resources/families.ts";
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { packageRoot } from "../../runtime/package-root.ts";
+import { dataPaths } from "../../runtime/paths.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { commandLine, linesService } from "../support/cli/lab.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";
@@ -59,6 +60,12 @@ describe.skipIf(lacksHistory).each(Object.keys(COMMITS))("the CLI of %s", (relea
     await ok(`plan approve ${plan.plan} --digest ${plan.digest}`);
     expect(await site.plan(plan.plan)).toMatchObject({ state: "applied" });
     return plan;
+  }
+
+  async function expectRefusal(line: string): Promise<void> {
+    const plans = await site.api.get("/plans");
+    expect(await run(line)).toMatchObject({ code: 1, err: expect.stringMatching(/edge.*Upgrade the CLI/u) });
+    expect(await site.api.get("/plans")).toEqual(plans);
   }
 
   const jumbo = (name = "jumbo") => mtuService({ name, definition: "mtu", mtu: 9000, targets: ["r1"] });
@@ -134,6 +141,10 @@ describe.skipIf(lacksHistory).each(Object.keys(COMMITS))("the CLI of %s", (relea
     await applied("service upgrade mtu --to 2");
     await ok("service refresh --all");
     write("net/jumbo.yaml", `${jumbo("large").split("---")[1]}renamedFrom: jumbo\n`);
+    const rename = await planned("service put ./net/jumbo.yaml");
+    expect(rename.title).toMatch(/^rename service large/u);
+    expect(rename.headerNotes.instances).toMatchObject([{ service: "large", renamedFrom: "jumbo" }]);
+    await ok(`plan withdraw ${rename.plan} --comment later`);
     expect((await applied("service put ./net --prune")).text).toMatch(/name.*jumbo.*large/u);
     await applied("service remove large");
     await ok("definition remove mtu");
@@ -187,14 +198,24 @@ describe.skipIf(lacksHistory).each(Object.keys(COMMITS))("the CLI of %s", (relea
     await current.add("edge", shell.port, login, "--provider cli --provider-option writeUntested=true");
     write("lines/ntp.yaml", linesService("ntp", ["edge"], [{ lines: "ntp server 192.0.2.9" }]));
     if (isEarly) {
-      const plans = await site.api.get("/plans");
-      expect(await run("service put ./lines")).toMatchObject({
-        code: 1,
-        err: expect.stringMatching(/edge.*Upgrade the CLI/u),
-      });
-      expect(await site.api.get("/plans")).toEqual(plans);
+      await expectRefusal("service put ./lines");
+      await expectRefusal("service put ./lines/ntp.yaml --all-targets");
     } else {
       expect((await applied("service put ./lines/ntp.yaml")).text).toContain("ntp server 192.0.2.9");
     }
+  });
+
+  test(`with api.earlierCli, ${isEarly ? "an edit of a CLI device is refused too" : "its plans are complete"}`, async () => {
+    const { configFile } = dataPaths(site.folder);
+    const config = JSON.parse(readFileSync(configFile, "utf8"));
+    writeFileSync(configFile, JSON.stringify({ ...config, api: { earlierCli: release } }));
+    await site.worker().shutDown();
+    await site.restart();
+    const { header, headerNotes } = await planned(`set r1 ${mtuPath("eth1")} 1400`);
+    const notes = isEarly ? headerNotes : header;
+    expect(notes.affected).toMatchObject([{ file: expect.stringContaining("second.yaml") }]);
+    write("ntp.cfg", "ntp server 192.0.2.10\n");
+    if (isEarly) await expectRefusal("load edge ./ntp.cfg");
+    else expect(await ok("load edge ./ntp.cfg")).toContain("ntp server 192.0.2.10");
   });
 });

@@ -105,6 +105,7 @@ export async function startServer(
     monitor,
     providers: config.providers,
     auth: config.auth,
+    earlierCli: config.api.earlierCli,
     webhooks: webhooks.queues,
     watches,
     upkeep: () => upkeep.views(),

@@ -9,6 +9,7 @@ import { type Result, formatDiagnostic } from "../../model/diagnostic.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import { readApprovalPolicy } from "../../plan/approval/approval-policy-document.ts";
 import { type ApprovalPolicy, onePersonPolicy } from "../../plan/approval/approval-policy.ts";
+import { EARLIER_CLIS } from "../../contract/plan-reader.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import type { TransactionTiming } from "../../contract/workflows/transaction.ts";
 import { DEFAULT_MAX_DEVICES } from "../../contract/workflows.ts";
@@ -38,6 +39,7 @@ const fileSchema = z.strictObject({
       tls: z.strictObject({ cert: z.string().min(1), key: z.string().min(1) }).optional(),
       /** Allows HTTP beyond loopback. */
       plaintext: z.boolean().optional(),
+      earlierCli: z.enum(EARLIER_CLIS).optional(),
     })
     .prefault({}),
   postgres: z
