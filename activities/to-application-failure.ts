@@ -7,7 +7,7 @@ import { ApplicationFailure } from "@temporalio/common";
 import { type FailureDetails, FailureType, MAX_FAILURE_DIAGNOSTICS, type FailureAdvice } from "../contract/failure.ts";
 import { type StoreError, isStoreError } from "../graph/store-error.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
-import { type ProviderError, ProviderErrorCode, isProviderError, messageWithAdvice } from "../providers/error.ts";
+import { type ProviderError, type ProviderErrorCode, isProviderError, messageWithAdvice } from "../providers/error.ts";
 import { CredentialsError } from "../runtime/secrets/credentials.ts";
 import { ServerError } from "../runtime/api/server-client.ts";
 import { RefusedError } from "../server/refused-error.ts";
@@ -117,10 +117,9 @@ function make(
   });
 }
 
-/** A device can be unreachable for many causes, so the provider's remedy fits better than the one for the failure type. */
 function adviceOf(error: unknown): FailureAdvice {
   if (error instanceof RefusedError) return error.advice;
-  return isProviderError(error) && error.code === ProviderErrorCode.Unreachable ? { remedy: error.remedy } : {};
+  return isProviderError(error) ? { providerRemedy: error.remedy } : {};
 }
 
 /** Wraps every activity of an interface so that nothing but ApplicationFailure leaves it. */

@@ -32,6 +32,8 @@ export type FailureType = (typeof FailureType)[keyof typeof FailureType];
 /** What a failure's message says, as data. Absent in the failures of earlier versions. */
 export interface FailureAdvice {
   readonly remedy?: string | undefined;
+  /** It replaces the general remedy of `Unreachable`, which has many causes. */
+  readonly providerRemedy?: string | undefined;
   readonly reasons?: readonly Reason[] | undefined;
 }
 

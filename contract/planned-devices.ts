@@ -6,6 +6,7 @@ export interface UnreadDevice {
   readonly device: string;
   readonly name: string;
   readonly message: string;
+  readonly remedy?: string;
 }
 
 export type PlannedDevice = UnreadDevice | (PlannedSection & Pick<UnreadDevice, "device" | "name">);

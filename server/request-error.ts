@@ -112,7 +112,8 @@ export function failureBody(failure: {
   readonly details: FailureDetails;
 }): ApiErrorBody {
   const { code, message, details } = failure;
-  const remedy = code === FailureType.hostKey ? hostKeyRemedy(details) : (details.remedy ?? REMEDIES[code]);
+  const own = details.remedy ?? (code === FailureType.unreachable ? details.providerRemedy : undefined);
+  const remedy = code === FailureType.hostKey ? hostKeyRemedy(details) : (own ?? REMEDIES[code]);
   return {
     code,
     message,

@@ -52,6 +52,7 @@ function cutting(converter: PayloadConverter): PayloadConverter {
       for (let kept = details?.diagnostics.length ?? 0; details !== undefined && kept > 0; ) {
         kept = Math.floor(kept / 2);
         const shorter: FailureDetails = {
+          ...details,
           diagnostics: details.diagnostics.slice(0, kept),
           omitted: details.omitted + details.diagnostics.length - kept,
         };
@@ -80,7 +81,7 @@ function diagnosticsOf(value: unknown): FailureDetails | undefined {
   if (typeof value !== "object" || value === null || !("diagnostics" in value) || !Array.isArray(value.diagnostics))
     return undefined;
   const omitted = "omitted" in value && typeof value.omitted === "number" ? value.omitted : 0;
-  return { diagnostics: value.diagnostics as FailureDetails["diagnostics"], omitted };
+  return { ...value, diagnostics: value.diagnostics as FailureDetails["diagnostics"], omitted };
 }
 
 /** A failure that came from elsewhere (its proto is passed on as it is) is cut by the same limits. */

@@ -80,7 +80,9 @@ async function compile(context: ServerContext, request: ProposalRequest): Promis
       const [silent] = unread;
       // Such a request asked for nothing but this repair.
       if (silent && document.repair === undefined && compiled.proposal.body.services.length === 0)
-        throw new RefusedError(`${silent.name}: ${silent.message}`, [], FailureType.unreachable);
+        throw new RefusedError(`${silent.name}: ${silent.message}`, [], FailureType.unreachable, {
+          remedy: silent.remedy,
+        });
       await refuseDesiredChanges(context, compiled, submission.adopt === true);
       return compiled;
     }

@@ -246,6 +246,16 @@ describe.concurrent("an import", () => {
     expect(out).toContain("\nServices\n  + definition mtu-each 1\n");
   });
 
+  test("a plan that can read no device gives the provider's remedy", async () => {
+    const [device] = await site.imported(["lone"]);
+    await device.setNetwork("unreachable");
+    const service = mtuService({ name: "lone", definition: "mtu-lone", mtu: 9000, targets: ["lone"] });
+    expect(failureOf(await site.submit(service, { policy: "per-device" }))).toMatchObject({
+      code: "Unreachable",
+      remedy: "check that the device is up and reachable at this address and port",
+    });
+  });
+
   test("an unreachable device makes an all-or-nothing plan fail with its name", async () => {
     const [n1, n2] = await site.imported(["n1", "n2"]);
     await n2.setNetwork("unreachable");

@@ -4,7 +4,7 @@ import type { CompiledProposal, StoredPlan } from "../../contract/activities/pla
 import { originLocks } from "../../contract/commit.ts";
 import type { PlanAndApplyInput, PlanOptions, Submission } from "../../contract/workflows.ts";
 import type { PlanJob } from "../../contract/workflows/fleet.ts";
-import { FailureType } from "../../contract/failure.ts";
+import { type FailureDetails, FailureType } from "../../contract/failure.ts";
 import type { TransactionDevice } from "../../contract/workflows/transaction.ts";
 import { graph } from "../activity-proxies.ts";
 import type { PlanRun } from "./plan-run.ts";
@@ -34,6 +34,7 @@ export async function makePlan(run: PlanRun, draft?: true): Promise<MadePlan> {
     throw ApplicationFailure.nonRetryable(
       `none of the plan's devices could be read; ${silent.name}: ${silent.message}`,
       FailureType.unreachable,
+      { diagnostics: [], omitted: 0, remedy: silent.remedy } satisfies FailureDetails,
     );
 
   if (emptyPath !== undefined && input.follows === undefined)

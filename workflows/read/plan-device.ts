@@ -29,6 +29,7 @@ export async function planDevice(job: PlanJob, device: string, pace: Pace = "nor
     const remedy = isRefused || proposal === undefined ? "" : `. ${PER_DEVICE}`;
     if (isRefused || (options.policy === "all-or-nothing" && job.reportsUnread !== true))
       throw ApplicationFailure.nonRetryable(`${name}: ${words.message}${remedy}`, words.type, words.details);
-    return { device, name, message: cutText(words.message, 200) };
+    const advice = words.details?.remedy ?? words.details?.providerRemedy;
+    return { device, name, message: cutText(words.message, 200), ...(advice && { remedy: cutText(advice, 140) }) };
   }
 }
