@@ -20,6 +20,7 @@ export const REASON_CODES = [
   "approvals-changed",
   "compliance-changed",
   "validation-changed",
+  "impact-changed",
   "stale",
   // Its writes must wait.
   "paused",
@@ -27,6 +28,7 @@ export const REASON_CODES = [
   "untested",
   "read-only",
   "held-change",
+  "policy-unusable",
   "not-checked",
   // It did not run to its end.
   "busy",

@@ -13,15 +13,26 @@ export function managementOf({ profile, access, observed }: PlanningInput, expec
   const hints = { userLeafs: profile.userLeafs, softReferences: profile.quirks.softReferences };
   const now = findManagementPath(observed.tree, access, hints);
   const named = patternsOf(observed.tree.schema, profile.managementPaths);
-  const selected = named.flatMap((pattern) => [...pathsIn(observed.tree, pattern), ...pathsIn(expected, pattern)]);
+  const selected = profileManagementPaths(profile.managementPaths, observed.tree, expected);
   // A profile that names the interface or the listening endpoint makes the address unnecessary.
   const isNamed = named.some((pattern) => namesEndpoint(pattern) && pathsIn(observed.tree, pattern).length > 0);
   const missing = now.missing.filter((each) => each === "user" || !isNamed);
   return {
-    // The ancestors of a named node count even if no read shows it.
-    paths: [...named, ...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths],
+    paths: [...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
   };
+}
+
+/** The nodes that a profile's `managementPaths` select before or after a change. */
+export function profileManagementPaths(
+  texts: readonly string[],
+  before: DataTree,
+  after: DataTree,
+): readonly InstancePath[] {
+  const named = patternsOf(before.schema, texts);
+  const selected = named.flatMap((pattern) => [...pathsIn(before, pattern), ...pathsIn(after, pattern)]);
+  // The ancestors of a named node count even if no read shows it.
+  return [...named, ...selected];
 }
 
 interface Management {

@@ -35,6 +35,9 @@ import { refuseUnguardedManagement, refuseUnmatchedLines, refuseUnsafeTest } fro
 import { refuseUnusedChecks } from "./planning/target-checks.ts";
 import { validationInputs, validationStaleness } from "./staleness/changed-validation.ts";
 import { heldChanges } from "./holds/held-changes.ts";
+import { refuseUnusableRules, unusableRules } from "../policies/unusable-validation-rules.ts";
+import { refuseIdleCanary } from "../transactions/rollout/rollout-terms.ts";
+import { impactStaleness } from "./staleness/raised-impact.ts";
 
 type Reasons = Promise<readonly Reason[]>;
 
@@ -102,6 +105,11 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   definitions: { staleBecause: ({ store }, { body }) => unreadableDefinitions(store, body) },
   // Compiling and planning refuse by the validation policy where they compute their findings.
   validation: { staleBecause: validationStaleness, inputs: validationInputs },
+  validationRules: {
+    refuse: (context, { proposal }) => refuseUnusableRules(context, proposal.body.devices),
+    blockedBy: (context, { writes }) => unusableRules(context, writes),
+    refusesPlan: true,
+  },
   healthChecks: { refusePlanned: (context, { request }) => refuseUnusedChecks(context, request) },
   deviceTests: { refusePlanned: refuseUnsafeTest },
   unmatchedLines: { refusePlanned: (_, planned) => refuseUnmatchedLines(planned) },
@@ -110,6 +118,8 @@ const GUARDS: Readonly<Record<string, Guard>> = {
     refusePlanned: (context, { request, sections, unread }) => refuseOperations(context, request, sections, unread),
   },
   managementAccess: { refusePlanned: (_, planned) => refuseUnguardedManagement(planned) },
+  impact: { staleBecause: impactStaleness },
+  canaries: { refusePlanned: ({ store }, { request }) => refuseIdleCanary(store, request) },
   // Each approval asks too, with `heldChangesOf`.
   holds: { blockedBy: heldChanges },
   quarantine: { blockedBy: ({ store }, { devices }) => quarantineReasons(store, devices) },

@@ -72,6 +72,7 @@ interface Shown {
 
 export class PlanningLab {
   readonly store: GraphStore;
+  readonly registry: ProviderRegistry;
   readonly #graph: GraphActivities;
   readonly #devices: DeviceActivities;
   readonly #shown: Shown;
@@ -79,10 +80,12 @@ export class PlanningLab {
 
   private constructor(
     store: GraphStore,
+    registry: ProviderRegistry,
     activities: { readonly graph: GraphActivities; readonly devices: DeviceActivities },
     shown: Shown,
   ) {
     this.store = store;
+    this.registry = registry;
     this.#graph = activities.graph;
     this.#devices = activities.devices;
     this.#shown = shown;
@@ -103,6 +106,7 @@ export class PlanningLab {
     const { validationPolicy } = options;
     const lab = new PlanningLab(
       store,
+      registry,
       {
         graph: createGraphActivities(
           serverContext({

@@ -4,7 +4,6 @@ import { emptyTree } from "../../../model/tree.ts";
 import { notChecked } from "../../../server/plans/known-blockers.ts";
 import { serverContext } from "../../../server/server-context.ts";
 import { checkBase } from "../../../server/transactions/check-base.ts";
-import { createRegistry } from "../../../worker/providers.ts";
 import { DEVICE, PlanningLab } from "../../support/planning-lab.ts";
 
 const MODULE = `module box { namespace "urn:box"; prefix b; container box { leaf size { type uint8; must ". < 10"; } } }`;
@@ -21,7 +20,7 @@ test("preflight judges an open plan by the present validation policy, and fails 
   const forbidding = (code: string) =>
     serverContext({
       store: lab.store,
-      registry: createRegistry(),
+      registry: lab.registry,
       approval: { author: "may-approve" },
       validationPolicy: { name: "site", rules: [{ codes: [code], severity: "error" }], exemptions: [] },
     });

@@ -6,7 +6,7 @@ import type { BaseVerdict } from "../../../contract/activities/transaction.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import type { OperationCause } from "../../../plan/operation.ts";
-import { ProviderRegistry } from "../../../providers/registry.ts";
+import { createRegistry } from "../../../worker/providers.ts";
 import {
   body,
   commit,
@@ -80,7 +80,7 @@ async function verdictOn(operations: readonly PlannedOperation[], only?: string)
   const activities = createGraphActivities(
     serverContext({
       store,
-      registry: new ProviderRegistry(),
+      registry: createRegistry(),
       approval: { author: "may-approve" },
     }),
   );

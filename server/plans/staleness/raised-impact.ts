@@ -1,0 +1,93 @@
+/** A plan is stale if the device's present profile gives an operation a stronger impact class than its reviewers saw. */
+import { parseInstancePath } from "../../../model/paths/parse-path.ts";
+import { digestOf } from "../../../graph/canonical-json.ts";
+import { readKnowledge } from "../../../graph/documents/device-knowledge.ts";
+import { entriesFor } from "../../../graph/documents/shared-documents.ts";
+import { formatInstancePath, isAtOrBelow, localName, schemaPathOf } from "../../../model/path.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import type { PlanSection } from "../../../plan/documents/plan-document.ts";
+import { classifyOperations } from "../../../plan/impact.ts";
+import { IMPACT_CLASSES } from "../../../plan/operation.ts";
+import { type Reason, deviceReason } from "../../../plan/review/reason.ts";
+import { profileManagementPaths } from "../../../plan/section/management-access.ts";
+import type { CacheKind } from "../../caches.ts";
+import { loadSectionBase } from "../../transactions/section-base.ts";
+import type { PendingChange } from "../pending-change.ts";
+import { storedSection } from "../plan-document.ts";
+import { planContents } from "../stored-plan.ts";
+import type { GoalContext } from "./changed-goals.ts";
+import type { Schema } from "../../../model/schema.ts";
+
+const RAISED: CacheKind<readonly Reason[]> = { name: "raised-impact", bytes: () => 500 };
+
+export async function impactStaleness(context: GoalContext, { plan, body }: PendingChange): Promise<readonly Reason[]> {
+  const { store, caches } = context;
+  if (plan === undefined || plan.record.direction === "export") return [];
+  const { sections } = await planContents(store, plan.record);
+  // A body that is still to be committed changes all devices.
+  for (const entry of body === undefined ? entriesFor(sections, plan.devices) : sections) {
+    if (entry.operations === 0) continue;
+    const device = await store.device(entry.device);
+    if (device === undefined) continue;
+    const profile = context.profileOf(device);
+    const key = `${entry.section} ${settingsDigest(profile)}`;
+    const reasons = await caches.load(RAISED, key, () => raisedImpact(context, entry.section, profile));
+    if (reasons.length > 0) return reasons;
+  }
+  return [];
+}
+
+function settingsDigest({ managementPaths, quirks }: DeviceProfile): string {
+  return digestOf(JSON.stringify([managementPaths, quirks.sessionReset, quirks.wholeDevice]));
+}
+
+async function raisedImpact(
+  { store, read, schemaOf }: GoalContext,
+  digest: string,
+  profile: DeviceProfile,
+): Promise<readonly Reason[]> {
+  const section = await storedSection(store, digest);
+  // Most plans pass one of two cheap tests, so that no whole configuration is loaded.
+  const { managementPaths, quirks } = profile;
+  const near = pathsNear(section, [...managementPaths, ...quirks.sessionReset, ...quirks.wholeDevice]);
+  if (near.length === 0) return [];
+  const schema = await schemaOf(section.moduleSet);
+  const earlier = await readKnowledge(read, section.profile);
+  // Releases up to 0.11 ignored a management path that omits the keys of a list.
+  const omitsKeys = managementPaths.some((path) => near.includes(path) && mayOmitKeys(schema, path));
+  if (!omitsKeys && settingsDigest(earlier.profile) === settingsDigest(profile)) return [];
+
+  const { operations, planned, expected } = await loadSectionBase(read, schema, section);
+  const classified = classifyOperations(operations, {
+    managementPaths: profileManagementPaths(managementPaths, planned, expected),
+    sessionReset: new Set(quirks.sessionReset),
+    wholeDevice: new Set(quirks.wholeDevice),
+  });
+  const raised = classified.find(({ impact }, index) => {
+    const reviewed = operations[index]?.impact ?? "ordinary";
+    return IMPACT_CLASSES.indexOf(impact) < IMPACT_CLASSES.indexOf(reviewed);
+  });
+  if (raised === undefined) return [];
+  const message = `the profile of ${section.name} now gives the impact class ${raised.impact} to the change at ${formatInstancePath(raised.path)}`;
+  return [deviceReason("impact-changed", section.name, message)];
+}
+
+/** The paths at, above or below an operation whose class can still rise. Keys and modules are not compared. */
+function pathsNear({ operations }: PlanSection, paths: readonly string[]): readonly string[] {
+  const unmarked = operations.filter(({ impact }) => impact !== "management-path");
+  const nodes = unmarked.flatMap((operation) => [operation, ...(operation.implied ?? [])]);
+  const changed = [...new Set(nodes.map(({ path }) => schemaPathOf(path)))].map(withoutModules);
+  return paths.filter((path) => {
+    const named = withoutModules(schemaPathOf(path));
+    return changed.some((each) => isAtOrBelow(each, named) || isAtOrBelow(named, each));
+  });
+}
+
+function withoutModules(schemaPath: string): string {
+  return schemaPath.split("/").map(localName).join("/");
+}
+
+/** The parser requires the keys of each list but the last. */
+function mayOmitKeys(schema: Schema, path: string): boolean {
+  return !path.endsWith("]") || parseInstancePath(schema, path).kind === "error";
+}
