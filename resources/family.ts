@@ -54,8 +54,9 @@ export interface Found<Spec = unknown> {
 
 /** An object that the kind cannot express. */
 export interface Unread extends StatusSubject {
-  /** All obstacles, joined by `obstacles`. */
   readonly reason: string;
+  /** The parts of `reason`, if it may have several. */
+  readonly obstacles?: readonly string[];
   readonly nodes: readonly ConfigNode[];
 }
 

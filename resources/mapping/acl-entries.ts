@@ -6,7 +6,7 @@ import type { ConfigNode } from "./config-node.ts";
 import { type Numbering, type Place, entryName, meaningOf, nameEntries, numberEntries } from "./entry-places.ts";
 import type { Scalar } from "./location.ts";
 import { readNeighborDiscovery, withNeighborDiscovery } from "./neighbor-discovery.ts";
-import { checked, obstacles } from "./whole-objects.ts";
+import { type Obstacles, checked, isObstacles, obstacles } from "./whole-objects.ts";
 import { warnOfHiddenEntries } from "./hidden-rules.ts";
 import { requireList } from "./list-members.ts";
 
@@ -75,7 +75,7 @@ export interface AclFormat {
   /** The device applies an edit entry by entry, and stores no entry that equals another. */
   readonly isLineByLine?: true;
   /** The entry without its key, or why the kind cannot express it. Undefined for a remark on its own. */
-  read(node: ConfigNode): AclEntry | string | undefined;
+  read(node: ConfigNode): AclEntry | Obstacles | undefined;
   /** A node of no part is a setting without a field, such as a counter. */
   readonly parts: readonly EntryPart[];
   /** `last` is the final entry, if it stands only for `otherwise`. */
@@ -95,7 +95,7 @@ export interface Attached {
 }
 
 interface StoredEntry extends AclEntry {
-  readonly problem?: string;
+  readonly problem?: Obstacles;
 }
 
 function storedEntries(
@@ -108,7 +108,7 @@ function storedEntries(
     const key = format.max === undefined ? { name: node.key } : { sequence: Number(node.key) };
     if (read === undefined) remarks.push(node);
     // Its protocol keeps it from passing for any other entry.
-    else if (typeof read === "string") entries.push({ ...key, action: "deny", protocol: Number.NaN, problem: read });
+    else if (isObstacles(read)) entries.push({ ...key, action: "deny", protocol: Number.NaN, problem: read });
     else entries.push({ ...read, ...key });
   }
   return { entries: entries.sort((a, b) => (a.sequence ?? 0) - (b.sequence ?? 0)), remarks };
@@ -118,7 +118,7 @@ export function readAcl(
   format: AclFormat,
   acl: ConfigNode,
   attached: readonly Attached[],
-  obstacle?: string,
+  obstacle?: Obstacles,
 ): Found<AclSpec> | Unread {
   const stored = storedEntries(format, acl).entries;
   const { otherwise, last } = format.lastRule(stored, acl);

@@ -3,7 +3,7 @@ import type { ConfigNode } from "./config-node.ts";
 import type { EvpnSpec } from "../kinds/evpn.ts";
 import type { Found, ResourceRequest, Unread } from "../family.ts";
 import { type IsisInterface, type IsisSpec, isisKind } from "../kinds/isis.ts";
-import { checked, obstacles } from "./whole-objects.ts";
+import { type Obstacles, checked, obstacles } from "./whole-objects.ts";
 import { common } from "./common-value.ts";
 import { named } from "../kinds/kind.ts";
 import { withUnread } from "./unread-fields.ts";
@@ -20,7 +20,7 @@ export function readIsis(
     readonly circuits: readonly ReadCircuit[];
   },
   nodes: readonly ConfigNode[],
-  obstacle?: string | false,
+  obstacle?: Obstacles | false,
 ): Found<IsisSpec> | Unread {
   const { nets, circuits, ...rest } = fields;
   const interfaces = circuits.map(({ metrics, ...each }) => ({

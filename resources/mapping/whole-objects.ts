@@ -20,12 +20,21 @@ export function unknownSetting(node: ConfigNode, known: readonly string[], prefi
   );
 }
 
-export const OBSTACLE_SEPARATOR = "; ";
+/** Why a kind cannot express an object: one reason, or several. */
+export type Obstacles = string | readonly string[];
 
-/** The reason why a kind cannot express an object. Undefined without obstacles. */
-export function obstacles(...all: readonly unknown[]): string | undefined {
-  const texts = all.flatMap((each) => (typeof each === "string" ? each.split(OBSTACLE_SEPARATOR) : []));
-  return texts.length === 0 ? undefined : [...new Set(texts)].join(OBSTACLE_SEPARATOR);
+export function isObstacles(value: unknown): value is Obstacles {
+  return typeof value === "string" || Array.isArray(value);
+}
+
+/** The distinct obstacles among the arguments. Undefined if there is none. */
+export function obstacles(...all: readonly unknown[]): readonly string[] | undefined {
+  const texts = all.flat().filter((each) => typeof each === "string");
+  return texts.length === 0 ? undefined : [...new Set(texts)];
+}
+
+export function unreadBecause(found: Obstacles): Pick<Unread, "reason" | "obstacles"> {
+  return typeof found === "string" ? { reason: found } : { reason: found.join("; "), obstacles: found };
 }
 
 export function nameList(names: readonly (string | undefined)[]): string | undefined {
@@ -33,7 +42,7 @@ export function nameList(names: readonly (string | undefined)[]): string | undef
   return given.size === 0 ? undefined : [...given].join(", ");
 }
 
-export function schemaObstacles(error: z.ZodError | undefined): string {
+export function schemaObstacles(error: z.ZodError | undefined): Obstacles {
   return obstacles(...(error?.issues ?? []).map(({ path, message }) => `${path.join(".")}: ${message}`)) ?? "";
 }
 
@@ -42,7 +51,7 @@ export function checked<Spec>(
   kind: Kind<Spec>,
   spec: Spec,
   nodes: readonly ConfigNode[],
-  problem?: string,
+  problem?: Obstacles,
 ): Found<Spec> | Unread {
   const parsed = kind.schema.safeParse(spec);
   if (problem === undefined && parsed.success) return { spec: parsed.data, nodes };
@@ -50,7 +59,7 @@ export function checked<Spec>(
   return {
     ...kind.identify(spec),
     nodes,
-    reason: problem ?? schemaObstacles(parsed.error),
+    ...unreadBecause(problem ?? schemaObstacles(parsed.error)),
   };
 }
 

@@ -1,6 +1,7 @@
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import type { DeviceId } from "../desired-state.ts";
+import { devicePrefix } from "../device-prefix.ts";
 
 export interface DeviceResult<T> {
   readonly id: DeviceId;
@@ -31,7 +32,7 @@ export function mergedDiagnostics(all: readonly (readonly [string, readonly Diag
     }
   return [...distinct.values()].map(({ diagnostic, devices }) => ({
     ...diagnostic,
-    message: `on ${namesOf(devices)}: ${diagnostic.message}`,
+    message: `${devicePrefix(namesOf(devices))}${diagnostic.message}`,
   }));
 }
 

@@ -90,7 +90,7 @@ export async function discoverDevice(target: DiscoveryTarget, options: Discovery
   });
   const findings = {
     proved,
-    skipped: proof.skipped,
+    skipped: proof.skipped.map(({ obstacles: _, ...each }) => each),
     ...(unreadFields.length > 0 && { unreadFields }),
   };
   return withoutFingerprints(findings, desired);
@@ -107,9 +107,9 @@ async function withNative(
   const bySubject = new Map([...grouped(objects, keyOf)].map(([key, all]) => [key, [...all]]));
   // Of two objects with one name, the one that was not read comes first.
   const objectOf = new Map(skipped.map((each) => [each, bySubject.get(keyOf(each))?.shift()]));
-  const wanted = new Map<PresentObject, string>();
-  for (const [{ reason, message }, object] of objectOf)
-    if (object !== undefined && reason !== "owned" && reason !== "error") wanted.set(object, message);
+  const wanted = new Map<PresentObject, readonly string[]>();
+  for (const [{ reason, message, obstacles = [message] }, object] of objectOf)
+    if (object !== undefined && reason !== "owned" && reason !== "error") wanted.set(object, obstacles);
   const owned = new Set(
     proved.flatMap(({ stated }) => stated.flatMap(({ text, relation }) => (relation === "owns" ? text : []))),
   );

@@ -54,6 +54,8 @@ export interface Difference {
 export interface Objection {
   readonly reason: SkipReason;
   readonly message: string;
+  /** The parts of `message`, for the Native document that is tried next. */
+  readonly obstacles?: readonly string[] | undefined;
   /** The first few. */
   readonly differences?: readonly Difference[] | undefined;
 }
@@ -63,7 +65,7 @@ export interface Skipped extends Subject, Objection {}
 
 export interface Findings {
   readonly proved: readonly Proved[];
-  readonly skipped: readonly Skipped[];
+  readonly skipped: readonly Omit<Skipped, "obstacles">[];
   readonly unreadFields?: readonly UnreadField[] | undefined;
 }
 

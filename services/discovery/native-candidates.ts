@@ -4,7 +4,6 @@ import type { Candidate } from "./prove.ts";
 import { KINDS } from "../../resources/families.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import { type NativeReading, nativeSubtree } from "../../resources/mapping/native-subtrees.ts";
-import { OBSTACLE_SEPARATOR } from "../../resources/mapping/whole-objects.ts";
 import { type PresentObject, type ResourceSource, escapedSpec } from "./resource-candidates.ts";
 import { fieldText } from "./document-text.ts";
 import { grouped } from "../../model/grouped.ts";
@@ -15,7 +14,7 @@ export interface Leftovers {
   /** Of all kinds, whether or not they could be read. */
   readonly objects: readonly PresentObject[];
   /** Those that need a document, with the reasons. */
-  readonly wanted: ReadonlyMap<PresentObject, string>;
+  readonly wanted: ReadonlyMap<PresentObject, readonly string[]>;
   /** The nodes that other documents own. */
   readonly owned: ReadonlySet<string>;
 }
@@ -52,7 +51,7 @@ export function nativeCandidates(
         name,
         nodes: [entry, ...others],
       },
-      reason,
+      obstacles,
     ]): Candidate | [] => {
       if (entry === undefined || taken.has(entry.text)) return [];
       // A peer also lists the nodes that it inherits.
@@ -65,7 +64,10 @@ export function nativeCandidates(
       const spec = fieldText("spec", escapedSpec({ subtrees }));
       const isWhole = KINDS.get(kind)?.isFilter === true;
       return {
-        ...{ kind, name, nodes: nodes.map(({ text }) => text), obstacles: reason.split(OBSTACLE_SEPARATOR) },
+        kind,
+        name,
+        nodes: nodes.map(({ text }) => text),
+        obstacles,
         head: fieldText("kind", NATIVE),
         ...(isWhole ? { body: fieldText("exclusive", true) + spec, fallback: spec } : { body: spec }),
       };

@@ -22,6 +22,7 @@ import { documentText } from "./document-text.ts";
 import { type Draft, type Objection, type Skipped, defect } from "./findings.ts";
 import { Owners, type PresentService } from "./owners.ts";
 import type { Yield } from "../compile/yield.ts";
+import { devicePrefix } from "../device-prefix.ts";
 
 export interface Candidate extends Draft {
   /** Paths of the subtrees in which another owner counts. */
@@ -245,9 +246,10 @@ class Prover {
   #objection(reason: Objection["reason"], diagnostics: readonly Diagnostic[]): Objection {
     const lines = diagnostics.map(({ message, places }) => {
       const field = places.find((place) => place.kind === "field");
-      return `${field === undefined ? "" : `${field.path}: `}${message.replace(`on ${this.#target.device}: `, "")}`;
+      return `${field === undefined ? "" : `${field.path}: `}${message.replace(devicePrefix(this.#target.device), "")}`;
     });
-    return { reason, message: [...new Set(lines)].join("; ") };
+    const obstacles = [...new Set(lines)];
+    return { reason, message: obstacles.join("; "), obstacles };
   }
 
   /** The trial of its fallback, if another body could pass. */

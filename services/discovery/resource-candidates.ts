@@ -44,7 +44,7 @@ export function readObjects(kind: string, { family, config, providerConfig }: Re
     const { found, unread } = readResources(kind, family, config, providerConfig);
     const isAdded = (name: string): boolean => kind === "RoutingPolicy" && followsRedistribution(name);
     for (const each of unread.filter(({ name }) => !isAdded(name))) {
-      skipped.push({ kind, name: labelOf(each), reason: "unread", message: each.reason });
+      skipped.push({ kind, name: labelOf(each), reason: "unread", message: each.reason, obstacles: each.obstacles });
       present.push({ kind, name: labelOf(each), nodes: each.nodes });
     }
     for (const each of found.values()) {
@@ -56,7 +56,8 @@ export function readObjects(kind: string, { family, config, providerConfig }: Re
       unreadFields.push(...fieldsOf(subject, each.unreadFields));
       const parsed = KINDS.get(kind)?.schema.safeParse(spec, PLAIN_MESSAGES);
       const issues = parsed?.error?.issues.map(({ path, message }) => `${["spec", ...path].join(".")}: ${message}`);
-      if (issues !== undefined) skipped.push({ ...subject, reason: "invalid", message: issues.join("; ") });
+      if (issues !== undefined)
+        skipped.push({ ...subject, reason: "invalid", message: issues.join("; "), obstacles: issues });
       else objects.push({ ...subject, spec: parsed?.data, nodes, redundant: each.redundant?.() ?? [] });
     }
   } catch (error) {

@@ -30,6 +30,7 @@ import {
 } from "../desired-state.ts";
 import { reasonsIn, statusesEqual } from "../status.ts";
 import { linkedNode } from "./link-index.ts";
+import { devicePrefix } from "../device-prefix.ts";
 
 export type DesiredTrees = Readonly<Record<"before" | "after", DataTree>>;
 
@@ -82,7 +83,7 @@ export class DesiredChange {
       .map(([path, { when }]) => whenFalseError(path, when.expression.text));
     return [...errors, ...this.#profileRefusals(put)].map((each) => ({
       ...each,
-      message: `on ${this.#input.before.name}: ${each.message}`,
+      message: `${devicePrefix(this.#input.before.name)}${each.message}`,
     }));
   }
 

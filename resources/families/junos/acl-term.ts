@@ -4,7 +4,7 @@ import type { IpVersion } from "../../kinds/fields.ts";
 import { type EntryPart, leafPart, listPart, noDescription } from "../../mapping/acl-entries.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import { keysOf, plainPrefix, unknownStatement } from "./reading.ts";
-import { OBSTACLE_SEPARATOR, obstacles } from "../../mapping/whole-objects.ts";
+import { type Obstacles, obstacles } from "../../mapping/whole-objects.ts";
 
 const SIDES = ["source", "destination"] as const;
 const PROTOCOL_LISTS = ["protocol", "payload-protocol", "next-header"];
@@ -67,7 +67,7 @@ const ICMP_CODES = {
 };
 
 /** The entry, or why the kind cannot express it. */
-export function readTerm(term: ConfigNode, version: IpVersion): AclEntry | string {
+export function readTerm(term: ConfigNode, version: IpVersion): AclEntry | Obstacles {
   const unknown = unknownStatement(term, KNOWN);
 
   const problems: string[] = [];
@@ -92,7 +92,7 @@ export function readTerm(term: ConfigNode, version: IpVersion): AclEntry | strin
     icmpCode: single(["icmp-code"], (text) => ICMP_CODES[version].get(text) ?? Number(text)),
     log: term.exists("then/syslog") || term.exists("then/log") || undefined,
   };
-  const others = unknown?.split(OBSTACLE_SEPARATOR).map((each) => `term ${term.key}: ${each}`) ?? [];
+  const others = unknown?.map((each) => `term ${term.key}: ${each}`) ?? [];
   return obstacles(...others, ...problems.map((each) => `term ${term.key} matches ${each}`)) ?? entry;
 }
 

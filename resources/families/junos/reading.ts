@@ -6,7 +6,7 @@ import type { Kind } from "../../kinds/kind.ts";
 import { plainAddress } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 import type { StatusSubject } from "../../status.ts";
-import { obstacles, schemaObstacles } from "../../mapping/whole-objects.ts";
+import { type Obstacles, obstacles, schemaObstacles, unreadBecause } from "../../mapping/whole-objects.ts";
 
 export type Read<Spec> = Found<Spec> | Unread;
 
@@ -14,15 +14,15 @@ export interface Candidate {
   readonly subject: StatusSubject;
   readonly nodes: readonly ConfigNode[];
   /** Why `fields` would describe the object wrongly. */
-  readonly obstacle: string | undefined;
+  readonly obstacle: Obstacles | undefined;
 }
 
 /** Junos takes values that no resource does, such as variables, so the kind's schema decides. */
 export function described<Spec>(kind: Kind<Spec>, { subject, nodes, obstacle }: Candidate, fields: object): Read<Spec> {
-  if (obstacle !== undefined) return { ...subject, nodes, reason: obstacle };
+  if (obstacle !== undefined) return { ...subject, nodes, ...unreadBecause(obstacle) };
   const parsed = kind.schema.safeParse(withoutUndefined(fields));
   if (parsed.success) return { spec: parsed.data, nodes };
-  return { ...subject, nodes, reason: schemaObstacles(parsed.error) };
+  return { ...subject, nodes, ...unreadBecause(schemaObstacles(parsed.error)) };
 }
 
 function withoutUndefined(value: unknown): unknown {
@@ -54,7 +54,7 @@ export function resourceName(unit: string): string {
 }
 
 /** Names the statements below `node` whose paths, without keys, `known` does not match. */
-export function unknownStatement(node: ConfigNode, known: RegExp, prefix = ""): string | undefined {
+export function unknownStatement(node: ConfigNode, known: RegExp, prefix = ""): readonly string[] | undefined {
   return obstacles(
     ...node.children().map((child) => {
       const path = prefix + child.name;

@@ -9,6 +9,7 @@ import type { DeviceDraft } from "./device-draft.ts";
 import type { Explanation } from "../explanation.ts";
 import { type ListingsOf, insertionPoint } from "./insertion-point.ts";
 import { type Block, entryPath, indexIn, isBlockPlaced, placementText, withBlock } from "./list-order.ts";
+import { devicePrefix } from "../../device-prefix.ts";
 
 interface ListBlock extends Block, Pick<Yield, "service" | "writer"> {
   readonly id: string;
@@ -145,7 +146,7 @@ function anchorError(draft: DeviceDraft, { list, keys, insert, writer }: ListBlo
     others.length === 0 ? "first or last" : `one of ${others.map((key) => entryPath("", key)).join(", ")}`;
   return ruleProblem(
     "rule-insert",
-    `on ${draft.base.name}: cannot insert ${placementText(insert)}: ${why}`,
+    `${devicePrefix(draft.base.name)}cannot insert ${placementText(insert)}: ${why}`,
     writer,
     expected,
   );

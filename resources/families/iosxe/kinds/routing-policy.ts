@@ -4,7 +4,7 @@ import { asPlain } from "../../../kinds/notation.ts";
 import { PROTOCOLS, type PolicySpec, type PolicyStatement } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { meaningOf, numberEntries } from "../../../mapping/entry-places.ts";
-import { nameList, obstacles, unlessEmpty } from "../../../mapping/whole-objects.ts";
+import { nameList, obstacles, unlessEmpty, unreadBecause } from "../../../mapping/whole-objects.ts";
 import { native } from "../native.ts";
 import { asShown } from "../kinds/bgp.ts";
 import { familyChain, readPeers } from "../neighbor.ts";
@@ -269,7 +269,7 @@ function clausesOf(root: ConfigNode, map: ConfigNode): { clauses: Clause[]; prob
 function readMap(root: ConfigNode, map: ConfigNode): Found<PolicySpec> | Unread {
   const { clauses, problems } = clausesOf(root, map);
   const reason = obstacles(...problems) ?? (clauses.length === 0 ? "it has no entries" : undefined);
-  if (reason !== undefined) return { name: map.key, nodes: [map], reason };
+  if (reason !== undefined) return { name: map.key, nodes: [map], ...unreadBecause(reason) };
   const endsOpen = means(clauses.at(-1), ACCEPT_ALL) && !means(clauses.at(-2), ACCEPT_ALL);
   const statements = (endsOpen ? clauses.slice(0, -1) : clauses).map(({ sequence, ...rest }) => ({
     name: String(sequence),

@@ -10,7 +10,7 @@ import { type Read, inGroups, inheritedFrom, isExpression, plainPrefix, resource
 import { STATEMENTS, dynamicEntries, namesOf, nearest } from "../neighbor.ts";
 import { SWITCHING } from "../switchport.ts";
 import { asPlain } from "../../../kinds/notation.ts";
-import { checked, isSameSpec, obstacles } from "../../../mapping/whole-objects.ts";
+import { checked, isSameSpec, obstacles, unreadBecause } from "../../../mapping/whole-objects.ts";
 import { configSchema } from "../config.ts";
 import { foreignIn, userPolicies } from "../export-policies.ts";
 import { groupChain, groupFamilies, readGroup, setWholeChain, wantedGroups } from "../../../mapping/bgp-groups.ts";
@@ -80,7 +80,7 @@ function readOne(root: ConfigNode, { node, vrf }: Instance, group: ConfigNode): 
     ...levels.map((level) => inheritedFrom(root, level, STATEMENTS)),
     DIRECTIONS.some((each) => group.values(each).some(isExpression)) && "it has a policy expression",
   );
-  if (reason !== undefined) return { ...named(group.key, vrf), nodes: [group], reason };
+  if (reason !== undefined) return { ...named(group.key, vrf), nodes: [group], ...unreadBecause(reason) };
   const holder = (path: string): ConfigNode => (nearest(levels, path) ?? group).at(path);
   const fields = {
     name: group.key,

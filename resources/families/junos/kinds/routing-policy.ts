@@ -12,7 +12,7 @@ import { levelsBelow } from "../export-policies.ts";
 import { OPTIONS } from "./prefix-list.ts";
 import { type Changes, hasOnly } from "../../../mapping/policy-fields.ts";
 import { TERM_FEATURES, readCommunities, readMatch, setCommunities, setMatch } from "../policy-term.ts";
-import { obstacles, unlessEmpty } from "../../../mapping/whole-objects.ts";
+import { type Obstacles, obstacles, unlessEmpty } from "../../../mapping/whole-objects.ts";
 import { LIST_MEMBER } from "../../../mapping/list-members.ts";
 
 export const SOURCES = { connected: "direct", static: "static" } as const;
@@ -135,8 +135,8 @@ function asPath(text: string): (number | undefined)[] {
   return (text.match(/[^\s"]+/gu) ?? []).map(asPlain);
 }
 
-/** A string says why the kind cannot express the term. */
-function readTerm(root: ConfigNode, term: ConfigNode): PolicyStatement | string {
+/** The statement, or why the kind cannot express the term. */
+function readTerm(root: ConfigNode, term: ConfigNode): PolicyStatement | Obstacles {
   const [name, problems] = [term.name === "term" ? term.key : UNNAMED, [] as string[]];
   const path = asPath(term.value(PREPEND) ?? term.value(EXPAND) ?? "");
   const asn = common(path);

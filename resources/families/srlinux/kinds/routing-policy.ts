@@ -1,7 +1,7 @@
 import { type Capability, type Found, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { type PolicySpec, type PolicyStatement, type Protocol, policyKind } from "../../../kinds/policy.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
-import { checked, obstacles, unlessEmpty } from "../../../mapping/whole-objects.ts";
+import { type Obstacles, checked, isObstacles, obstacles, unlessEmpty } from "../../../mapping/whole-objects.ts";
 import { warnOfHiddenStatements } from "../../../mapping/hidden-rules.ts";
 import { FAMILY_NAMES, leafsOf, unknownLeaf } from "../values.ts";
 import { PREFIX_SET } from "./prefix-list.ts";
@@ -104,13 +104,13 @@ function readPolicy(root: ConfigNode, policy: ConfigNode): Found<PolicySpec> | U
   const unread = (reason: string): Unread => ({ name: policy.key, nodes: [policy], reason });
   if (!policy.supports(OTHERWISE)) return unread("the modules have no policy-result");
   const extra = unknownLeaf(policy.at("default-action"), /^policy-result$|\/method$/u);
-  const problems = [extra && `its default action has ${extra}`];
+  const problems: (Obstacles | undefined)[] = [extra && `its default action has ${extra}`];
   const statements: PolicyStatement[] = [];
   const entries = policy.entries("statement");
   for (const [index, entry] of entries.entries()) {
     if (isConnectedPair(entries[index - 1], entry)) continue;
     const statement = readStatement(root, entry, isConnectedPair(entry, entries[index + 1]));
-    if (typeof statement === "string") problems.push(statement);
+    if (isObstacles(statement)) problems.push(statement);
     else statements.push(statement);
   }
   const result = policy.value(OTHERWISE);
@@ -135,7 +135,7 @@ function isConnectedPair(local: ConfigNode | undefined, host: ConfigNode | undef
 }
 
 /** The statement, or why the kind cannot express it. */
-function readStatement(root: ConfigNode, entry: ConfigNode, isConnected: boolean): PolicyStatement | string {
+function readStatement(root: ConfigNode, entry: ConfigNode, isConnected: boolean): PolicyStatement | Obstacles {
   const action = keyWith(RESULTS, entry.value("action/policy-result"));
   const source = entry.effective("match/protocol");
   const families = entry.values("match/family").map((each) => keyWith(FAMILY_NAMES, each.replace(/^.*:/u, "")));
