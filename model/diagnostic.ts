@@ -33,6 +33,8 @@ export interface Diagnostic<Code extends string = string> {
   readonly expected?: string;
   readonly remedy?: string;
   readonly errorAppTag?: string;
+  /** A required parameter that the map at this place lacks. */
+  readonly missingField?: string;
 }
 
 /** The outcome of reading something: a value, or at least one error. Warnings may accompany both. */

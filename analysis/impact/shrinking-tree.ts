@@ -121,7 +121,7 @@ export class ShrinkingTree {
       if (reason === "must") return { path, reason, condition: finding.expected };
       if (reason !== "when") return { path, reason, target: targets.get(path) };
       // The validator names one entry for a whole list.
-      return { path: listPathText(path), reason, condition: finding.expected?.replace(/^when /u, "") };
+      return { path: listPathText(path), reason, condition: finding.condition };
     });
   }
 

@@ -35,10 +35,12 @@ export const diagnostic = schemaOf<
     expected: z.string().optional(),
     remedy: z.string().optional(),
     errorAppTag: z.string().optional(),
+    missingField: z.string().optional().describe("A required parameter that the map at this place lacks."),
     offset: z.int().optional().describe("The position of the error in a path, in UTF-16 units from 0."),
     path: z.string().optional().describe("This and the following fields belong to findings of YANG validation."),
     schemaPath: z.string().optional(),
     module: z.string().optional(),
+    condition: z.string().optional(),
     concerns: z
       .discriminatedUnion("kind", [
         z.object({ kind: z.literal("choice"), name: z.string() }),

@@ -72,6 +72,7 @@ export class Conditions {
       message: `${schema.kind} ${schema.name} exists, but its when condition is false`,
       position: failed?.expression.position ?? schema.position,
       expected: failed === undefined ? undefined : `when ${failed.expression.text}`,
+      condition: failed?.expression.text,
     });
   }
 

@@ -81,6 +81,8 @@ export interface ValidationFinding extends Diagnostic<ValidationCode> {
   readonly module: string;
   /** What NETCONF names beside the path. */
   readonly concerns?: FindingConcern;
+  /** Of `when-false`: the expression that is false. */
+  readonly condition?: string;
   /** On the last finding of a rule: how many others there are, which are not listed. */
   readonly more?: number;
 }
@@ -103,6 +105,7 @@ export interface FindingReport {
   /** Other instances that have a part in it. */
   readonly others?: readonly string[];
   readonly expected?: string | undefined;
+  readonly condition?: string | undefined;
   readonly remedy?: string | undefined;
   /** The schema's own `error-app-tag`, which goes before that of the rule. */
   readonly errorAppTag?: string | undefined;
@@ -175,6 +178,7 @@ function findingOf(report: FindingReport): ValidationFinding {
     ...(expected === undefined ? {} : { expected }),
     ...(remedy === undefined ? {} : { remedy }),
     ...(errorAppTag === undefined ? {} : { errorAppTag }),
+    ...(report.condition === undefined ? {} : { condition: report.condition }),
     ...(concerns === undefined ? {} : { concerns }),
   };
 }

@@ -8,7 +8,6 @@ import { PlanState } from "../../contract/plan-state.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import { type FoldedLog, openFoldedLog } from "../../graph/disk/folded-log.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import { NOT_READ } from "./origin-status.ts";
 
 /** A stored format. */
 interface Announced {
@@ -28,8 +27,8 @@ export class Announcer {
   }
 
   /** A status counts when two calls in a row have it, because a plan ends in several writes. Calls must not overlap. */
-  async announce(status: OriginStatus): Promise<void> {
-    const { origin, applied, unapplied, changedServices, changedDefinitions, unknown } = status;
+  async announce(status: OriginStatus, isProvisional: boolean): Promise<void> {
+    const { origin, applied, unapplied, changedServices, changedDefinitions } = status;
     const names = [
       applied?.commit.id,
       unapplied.map(({ commit }) => commit.id),
@@ -37,7 +36,7 @@ export class Announcer {
     ];
     const digest = digestOf(JSON.stringify([originStateText(status), names]));
     const isRunning = unapplied.some(({ state }) => state === PlanState.planning || state === PlanState.applying);
-    const isSettled = this.#seen.get(origin) === digest && !isRunning && !unknown.includes(NOT_READ);
+    const isSettled = this.#seen.get(origin) === digest && !isRunning && !isProvisional;
     this.#seen.set(origin, digest);
     if (!isSettled) return;
     const { paths, claim, audit } = this.#store;

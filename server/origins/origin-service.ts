@@ -11,7 +11,7 @@ import type { RequestContext } from "../request-context.ts";
 import { Announcer } from "./announcer.ts";
 import { BranchReadings } from "./branch-readings.ts";
 import { knownOrigins } from "./known-origins.ts";
-import { originStatus } from "./origin-status.ts";
+import { awaitsFirstReading, originStatus } from "./origin-status.ts";
 import { filesOf, recoverFiles } from "./record-files.ts";
 import { triedCommits } from "./unapplied-commits.ts";
 
@@ -91,9 +91,13 @@ export class OriginService {
       for (const applied of unrecorded)
         if (store.origins.table.includes(applied)) await recoverFiles(this.#context, applied);
       unrecorded = [];
-      const all = await this.statuses();
+      const all = await knownOrigins(this.#context, await this.#jobs());
       if (all.length === 0) idleUntil = performance.now() + IDLE_MS;
-      for (const status of all) await this.#announcer.announce(status);
+      for (const known of all) {
+        const branch = this.#readings.of(known);
+        const status = await originStatus(this.#context, known, branch);
+        await this.#announcer.announce(status, awaitsFirstReading(known, branch));
+      }
     };
   }
 }

@@ -5,7 +5,6 @@ import { changesFromElsewhere } from "./changed-services.ts";
 import { type KnownOrigin, baseCommit, earlyPull } from "./known-origins.ts";
 import { unappliedCommits } from "./unapplied-commits.ts";
 
-export const NOT_READ = "the forge was not read yet";
 const OVERDUE_MS = 60_000;
 
 export async function originStatus(
@@ -30,6 +29,12 @@ export async function originStatus(
   return { ...facts, state: stateOf(facts) };
 }
 
+/** Until the forge first answers or fails, a status is provisional. */
+export function awaitsFirstReading(known: KnownOrigin, { reading, error }: BranchKnowledge): boolean {
+  const hasBranch = known.repository !== undefined && baseCommit(known) !== undefined;
+  return hasBranch && reading === undefined && error === undefined;
+}
+
 function isUnmerged(known: KnownOrigin, { reading }: BranchKnowledge): boolean {
   return reading === undefined ? earlyPull(known, known.applied?.commit) !== undefined : !reading.hasBase;
 }
@@ -46,7 +51,7 @@ function* unknowns(
   if (known.repository === undefined) return;
   if (baseCommit(known) === undefined) yield "no merged commit has had a job; check that CI runs tenure ci apply";
   else if (error !== undefined) yield `the forge could not be read: ${error}`;
-  else if (reading === undefined) yield NOT_READ;
+  else if (reading === undefined) yield "the forge was not read yet";
   else if (Date.now() - Date.parse(reading.time) > known.repository.settings.pollEvery * 1000 + OVERDUE_MS)
     yield "the last reading of the branch is overdue; the forge may be slow";
 }

@@ -164,6 +164,7 @@ function parameterProblem(error: ErrorObject, definition: DefinitionDocument, in
       position ?? instance.position,
     ),
     ...(expected === undefined ? {} : { expected }),
+    ...(error.keyword === "required" && { missingField: String(error.params["missingProperty"]) }),
   };
 }
 

@@ -59,13 +59,12 @@ export function targetsOf(text: string): readonly string[] {
 /** Places each diagnostic at the field of the submitted `text` that it points to. */
 export function problemsOf(diagnostics: readonly Diagnostic[], text: string): readonly Problem[] {
   const document = parse(text);
-  return diagnostics.map(({ code, message, expected, remedy, places }) => {
+  return diagnostics.map(({ code, message, expected, remedy, places, missingField }) => {
     const paths = places.flatMap((place) =>
       place.kind === "source" && place.position.source === SOURCE ? [pathAt(document, place.position) ?? []] : [],
     );
     const path = paths.find((each) => each.length > 0) ?? impliedField(document, code, message);
-    const missing = code === "parameter" ? /must have required property '(.*)'$/u.exec(message)?.[1] : undefined;
-    if (missing !== undefined) return { path: [...path, missing], message: "is required" };
+    if (missingField !== undefined) return { path: [...path, missingField], message: "is required" };
     const label = path.join(".");
     const own = label !== "" && message.startsWith(label) ? message.slice(label.length).replace(/^:? /u, "") : message;
     const hints = [
