@@ -13,11 +13,11 @@ const selector = {
   modules: texts("Modules of the affected nodes; * is a wildcard."),
   schemaPaths: texts(
     "Schema paths, including their descendants: /module:name/name. Give a module only where it changes.",
-    z.string().regex(/^\/[^/:]+:[^/:]+(\/([^/:]+:)?[^/:]+)*$/, "/module:name/name"),
+    z.string().regex(/^\/[^/:]+:[^/:]+(\/([^/:]+:)?[^/:]+)*$/, "expected /module:name/name"),
   ),
   paths: texts(
     "Instance paths as shown in findings, including their descendants.",
-    z.string().regex(/^\//, "/module:name/..."),
+    z.string().regex(/^\//, "expected /module:name/..."),
   ),
 };
 
@@ -46,6 +46,9 @@ const READER_CODES = [
   "sealed-value",
   "device-deviation",
   "more-findings",
+  "unmanaged",
+  "key-mismatch",
+  "order-unknown",
   "value-syntax",
   "value-range",
   "value-length",
@@ -99,7 +102,7 @@ const policySchema = z
     kind: z.literal("validation-policy"),
     name: z
       .string()
-      .regex(/^[a-z][a-z0-9-]{0,62}$/, "lower-case letters, digits and hyphens, at most 63, a letter first"),
+      .regex(/^[a-z][a-z0-9-]{0,62}$/, "expected lower-case letters, digits and hyphens, at most 63, a letter first"),
     description: z.string().optional(),
     rules: z
       .array(

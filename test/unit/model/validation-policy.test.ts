@@ -169,6 +169,11 @@ exemptions:
     },
   );
 
+  it("accepts a rule for errors with the warnings of a read under a profile", () => {
+    const rules = [{ codes: ["unmanaged", "key-mismatch", "order-unknown"], severity: "error" }];
+    expect(parseValidationPolicy({ kind: "validation-policy", name: "lab", rules }).kind).toBe("ok");
+  });
+
   it("refuses what is no object", () => {
     expect(parseValidationPolicy(null).kind).toBe("error");
     expect(parseValidationPolicy([1]).kind).toBe("error");
