@@ -8,10 +8,13 @@ const words = z.string();
 const someWords = z.string().min(1, "a non-empty string");
 const identifier = z
   .string()
-  .regex(/^[a-z0-9][a-z0-9-]{0,63}$/, "lower-case letters, digits and hyphens, at most 64, no hyphen first");
+  .regex(/^[a-z0-9][a-z0-9-]{0,63}$/, "expected lower-case letters, digits and hyphens, at most 64, no hyphen first");
 export const hostName = z
   .string()
-  .regex(/^[a-z0-9][a-z0-9._-]{0,63}$/, "a host's name: lower-case letters, digits, `.`, `_` and `-`, at most 64");
+  .regex(
+    /^[a-z0-9][a-z0-9._-]{0,63}$/,
+    "expected a host's name: lower-case letters, digits, `.`, `_` and `-`, at most 64",
+  );
 const upperSnake = /^[A-Z][A-Z0-9_]*$/;
 const wholeNumber = z.number().refine(Number.isInteger, "a whole number");
 const argv = z.array(words).min(1, "a program and its arguments, as a list");
@@ -21,7 +24,7 @@ const token = z
   .string()
   .regex(
     new RegExp(`^(?:${TOKEN_KINDS.join("|")}):\\S+$`, "u"),
-    `KIND:NAME without spaces, with a kind of ${TOKEN_KINDS.join(", ")}`,
+    `expected KIND:NAME without spaces, with a kind of ${TOKEN_KINDS.join(", ")}`,
   )
   .refine((text) => Array.from(text).length <= 200, "at most 200 characters");
 
@@ -54,7 +57,7 @@ const interlock = z.strictObject({
   }),
   defines_class: z
     .string()
-    .regex(/^[a-z][a-z0-9_]*$/, "lower-case letters, digits and `_`, a letter first")
+    .regex(/^[a-z][a-z0-9_]*$/, "expected lower-case letters, digits and `_`, a letter first")
     .optional(),
   blocks: z.literal("enclosing-bundle"),
   report: z.literal(true),
@@ -69,30 +72,34 @@ const service = z
     platform: z.enum(["macos", "android", "linux", "any"]),
     hosts: unlike(hostName).optional(),
     role: identifier.optional(),
-    runs_as: z.string().regex(/^[a-z_][a-z0-9_-]*$/, "the name of a local user"),
+    runs_as: z.string().regex(/^[a-z_][a-z0-9_-]*$/, "expected the name of a local user"),
     command: argv,
     working_dir: words.optional(),
     env: z
       .record(
-        z.string().regex(upperSnake, "the name of a variable, in capitals"),
-        z.string().regex(upperSnake, "the name of a secret, in capitals; never the secret"),
+        z.string().regex(upperSnake, "expected the name of a variable, in capitals"),
+        z.string().regex(upperSnake, "expected the name of a secret, in capitals; never the secret"),
       )
       .optional(),
     managed_by: z.enum(["cfengine", "mise", "nix", "external", "unmanaged"]),
     launchd: z
       .strictObject({
-        label: z.string().regex(/^[a-z][a-z0-9]*(?:\.[A-Za-z0-9][A-Za-z0-9_-]*)+$/, "a label like org.example.web"),
+        label: z
+          .string()
+          .regex(/^[a-z][a-z0-9]*(?:\.[A-Za-z0-9][A-Za-z0-9_-]*)+$/, "expected a label like org.example.web"),
         run_at_load: z.boolean().optional(),
         keep_alive: z.boolean().optional(),
       })
       .optional(),
     systemd: z
       .strictObject({
-        unit: z.string().regex(/^[A-Za-z0-9@._-]+\.(?:service|timer|socket)$/, "a unit like web.service"),
+        unit: z.string().regex(/^[A-Za-z0-9@._-]+\.(?:service|timer|socket)$/, "expected a unit like web.service"),
       })
       .optional(),
     termux: z
-      .strictObject({ service_name: z.string().regex(/^[A-Za-z0-9._-]+$/, "letters, digits, `.`, `_` and `-`") })
+      .strictObject({
+        service_name: z.string().regex(/^[A-Za-z0-9._-]+$/, "expected letters, digits, `.`, `_` and `-`"),
+      })
       .optional(),
     provides: unlike(token).optional(),
     requires: unlike(token).optional(),
@@ -137,7 +144,10 @@ export const writersForm = z.strictObject({
       z.strictObject({
         prefix: z
           .string()
-          .regex(/^[a-z][a-z0-9]*(?:\.[A-Za-z0-9][A-Za-z0-9_-]*)+\.\*$/, "a prefix of labels, like org.example.*"),
+          .regex(
+            /^[a-z][a-z0-9]*(?:\.[A-Za-z0-9][A-Za-z0-9_-]*)+\.\*$/,
+            "expected a prefix of labels, like org.example.*",
+          ),
         writer: z.enum(["cfengine", "mise", "nix-darwin", "homebrew", "apple", "third-party"]),
         repo: words.optional(),
         note: words.optional(),

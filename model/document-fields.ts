@@ -1,7 +1,7 @@
 /** Documents of people whose form a zod schema describes: what is wrong with one, field by field, with its place in the text. */
 import type { z } from "zod";
 import { type Diagnostic, type DiagnosticPlace, type Result, type SourcePosition, failure, ok } from "./diagnostic.ts";
-import { PLAIN_MESSAGES, issueMessage } from "./field-messages.ts";
+import { PLAIN_MESSAGES } from "./field-messages.ts";
 
 /** Field names and numbers from the top of the document. */
 export type FieldPath = readonly (string | number)[];
@@ -23,7 +23,7 @@ export function readFields<S extends z.ZodType>(
     read.error.issues.map((issue) =>
       fieldProblem(
         issue.path.filter((step) => typeof step !== "symbol"),
-        issueMessage(issue),
+        issue.message,
         positionOf,
       ),
     ),

@@ -22,11 +22,6 @@ const UNITS: Readonly<Record<string, string>> = { string: " characters", array: 
 /** The second argument of `safeParse`. */
 export const PLAIN_MESSAGES = { error: plainMessage };
 
-/** The message of a pattern describes the valid form. */
-export function issueMessage({ code, message }: z.core.$ZodIssue): string {
-  return code === "invalid_format" && !/^(?:expected|Invalid) /u.test(message) ? `expected ${message}` : message;
-}
-
 function plainMessage(issue: z.core.$ZodRawIssue): string | undefined {
   if (issue.input === undefined) return "required field is missing";
   switch (issue.code) {

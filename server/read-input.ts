@@ -1,7 +1,7 @@
 import { z } from "zod";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { badRequest } from "./request-error.ts";
-import { PLAIN_MESSAGES, issueMessage } from "../model/field-messages.ts";
+import { PLAIN_MESSAGES } from "../model/field-messages.ts";
 
 /** Throws a 400 with one diagnostic for each invalid field. */
 export function readInput<T>(schema: z.ZodType<T>, value: unknown, what: "body" | "query" | "path"): T {
@@ -11,7 +11,7 @@ export function readInput<T>(schema: z.ZodType<T>, value: unknown, what: "body" 
     return {
       code: "field",
       severity: "error",
-      message: issueMessage(issue),
+      message: issue.message,
       places: [{ kind: "field", path: fieldOf(issue) ?? what }],
     };
   });

@@ -4,7 +4,6 @@ import type { z } from "zod";
 import type { SourcePosition } from "../../model/diagnostic.ts";
 import type { FieldPath } from "../../model/document-fields.ts";
 import { type PositionedValue, positionAt } from "./read-yaml.ts";
-import { issueMessage } from "../../model/field-messages.ts";
 import { entryOf } from "./positioned-value.ts";
 
 export interface FieldProblem {
@@ -28,10 +27,10 @@ export function fieldProblems(document: PositionedValue, error: z.ZodError): rea
     }
     const where = path.length === 0 ? "the document" : path.join(".");
     if (issue.code === "invalid_key") {
-      const message = issue.issues.map(issueMessage).join("; ");
+      const message = issue.issues.map((each) => each.message).join("; ");
       return [{ issue, path, message: `${where}: ${message}`, position: keyPositionAt(document, path) }];
     }
-    return [{ issue, path, message: `${where}: ${issueMessage(issue)}`, position: positionAt(document, path) }];
+    return [{ issue, path, message: `${where}: ${issue.message}`, position: positionAt(document, path) }];
   });
 }
 

@@ -11,7 +11,7 @@ import { POLICY_CLASSES } from "../operation.ts";
 
 const name = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,62}$/, "up to 63 lower-case letters, digits and hyphens, starting with a letter");
+  .regex(/^[a-z][a-z0-9-]{0,62}$/, "expected up to 63 lower-case letters, digits and hyphens, starting with a letter");
 const count = z.int().min(1).max(100);
 const people = z
   .array(z.string().min(1))

@@ -60,7 +60,7 @@ const sourceSchema = z
         provider: z.string().min(1).optional(),
         port: z.int().min(1).max(65_535).optional(),
         profile: z.string().min(1).optional(),
-        site: z.string().regex(SITE_NAME, SITE_NAME_FORM).optional(),
+        site: z.string().regex(SITE_NAME, `expected ${SITE_NAME_FORM}`).optional(),
         acceptNewHostKey: z.boolean().default(false),
       })
       .optional(),

@@ -12,7 +12,7 @@ import { FAMILIES, KINDS } from "../../resources/families.ts";
 const integer = z.bigint();
 const name = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,62}$/, "up to 63 lower-case letters, digits and hyphens, starting with a letter");
+  .regex(/^[a-z][a-z0-9-]{0,62}$/, "expected up to 63 lower-case letters, digits and hyphens, starting with a letter");
 const version = z.union([z.string().min(1).max(40), integer.transform(String)]);
 const description = z.string().optional().describe("Free text.");
 const key = z.union([z.string(), integer, z.boolean()]);
@@ -35,9 +35,9 @@ const insert = z.union(
 
 /** A variable may not hide what every expression sees, nor begin as our own names do. */
 export const LOOP = /^\s*((?!(?:params|device)\b|__)[A-Za-z_][A-Za-z0-9_]*)\s+in\s+(\S[\s\S]*)$/;
-const loop = z.string().regex(LOOP, "NAME in EXPRESSION, where NAME is not params or device");
+const loop = z.string().regex(LOOP, "expected NAME in EXPRESSION, where NAME is not params or device");
 
-const lines = z.string().regex(/\S/, "configuration lines").max(SERVICE_LIMITS.textLength).optional();
+const lines = z.string().regex(/\S/, "expected configuration lines").max(SERVICE_LIMITS.textLength).optional();
 
 const rule = z.strictObject({
   path: z
@@ -196,11 +196,11 @@ const nodePath = z.string().min(1).max(1000).optional();
 const waiver = z.strictObject({
   devices: devicesSchema.describe("The devices that are exempt."),
   path: nodePath.describe("Only nodes at or below this path are exempt. For a resource: its kind and id."),
-  reason: z.string().regex(/\S/u, "a reason"),
+  reason: z.string().regex(/\S/u, "expected a reason"),
   expires: z
     .union(
       [
-        z.iso.date("a date such as 2030-01-31, or a time such as 2030-01-31T12:00:00Z"),
+        z.iso.date("expected a date such as 2030-01-31, or a time such as 2030-01-31T12:00:00Z"),
         z.iso.datetime({ offset: true }),
       ],
       "a date such as 2030-01-31, or a time such as 2030-01-31T12:00:00Z",

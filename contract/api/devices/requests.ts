@@ -14,16 +14,16 @@ const text = z.string().min(1);
 
 const name = z
   .string()
-  .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/, "letters, digits, dot, underscore and hyphen, at most 63");
+  .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/, "expected letters, digits, dot, underscore and hyphen, at most 63");
 
 const credentials = z
   .string()
-  .regex(/^((env|file|command):.|agent:)/, "env:PREFIX, file:PATH, command:PATH or agent:[USER]");
+  .regex(/^((env|file|command):.|agent:)/, "expected env:PREFIX, file:PATH, command:PATH or agent:[USER]");
 
 const hostKey = z.discriminatedUnion("kind", [
   z.strictObject({
     kind: z.literal("pinned"),
-    sha256: z.string().regex(/^SHA256:[A-Za-z0-9+/]{43}$/, "SHA256: and 43 characters of base64"),
+    sha256: z.string().regex(/^SHA256:[A-Za-z0-9+/]{43}$/, "expected SHA256: and 43 characters of base64"),
   }),
   z.strictObject({ kind: z.literal("accept-new") }),
   z.strictObject({ kind: z.literal("unknown") }),
@@ -51,7 +51,7 @@ const tls = z
     certificate: z.string().optional().describe("PEM."),
     serverName: z
       .string()
-      .regex(/^[\w.:*-]{1,253}$/u, "a host name")
+      .regex(/^[\w.:*-]{1,253}$/u, "expected a host name")
       .optional(),
     pin: z.string().optional().describe("`SHA256:` and the certificate's fingerprint in hex or base64."),
   })
@@ -63,7 +63,9 @@ const tls = z
 export type TlsRequest = Input<typeof tls>;
 
 const moduleSelection = z.strictObject({
-  implement: z.array(z.string().regex(/^[A-Za-z_][\w.-]*(@\d{4}-\d\d-\d\d)?$/u, "NAME or NAME@REVISION")).optional(),
+  implement: z
+    .array(z.string().regex(/^[A-Za-z_][\w.-]*(@\d{4}-\d\d-\d\d)?$/u, "expected NAME or NAME@REVISION"))
+    .optional(),
   features: z.record(text, z.array(text)).optional(),
   preferFolder: z.boolean().optional(),
 });
@@ -78,7 +80,11 @@ const settings = z.strictObject({
   ssh: ssh.optional(),
   tls: tls.optional(),
   timeouts: writeRules.shape.timeouts.unwrap().optional(),
-  site: z.string().regex(SITE_NAME, SITE_NAME_FORM).nullish().describe("The site of its workers. Null removes it."),
+  site: z
+    .string()
+    .regex(SITE_NAME, `expected ${SITE_NAME_FORM}`)
+    .nullish()
+    .describe("The site of its workers. Null removes it."),
   save: z.boolean().optional(),
   modules: z
     .array(z.strictObject({ name: text, text: z.string() }))
@@ -107,11 +113,11 @@ function boundedMap<Value extends z.ZodType>(key: RegExp, value: Value, expected
 const metadataShape = {
   providerConfigRef: z
     .string()
-    .regex(/^(?:[a-z][a-z0-9-]{0,62})?$/u, "the name of a providerConfig document")
+    .regex(/^(?:[a-z][a-z0-9-]{0,62})?$/u, "expected the name of a providerConfig document")
     .optional(),
   labels: boundedMap(
     LABEL_KEY,
-    z.string().regex(LABEL_VALUE, "at most 128 characters, without , = ! ( ) * and outer spaces"),
+    z.string().regex(LABEL_VALUE, "expected at most 128 characters, without , = ! ( ) * and outer spaces"),
     "label keys have letters, digits and . _ / -, and start with a letter or digit",
   ),
   // The pipe keeps the recursion out of OpenAPI, where client generators fail on it.

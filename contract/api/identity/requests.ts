@@ -15,7 +15,7 @@ export const oidcLoginQuery = z.object({
   for: z.enum(["console", "cli"]).default("console"),
   page: z
     .string()
-    .regex(/^\/[!-~]{0,500}$/u, "a console page, such as /plans")
+    .regex(/^\/[!-~]{0,500}$/u, "expected a console page, such as /plans")
     .default("/"),
 });
 export type OidcLoginQuery = Output<typeof oidcLoginQuery>;
@@ -24,7 +24,7 @@ export const userName = z
   .string()
   .regex(
     /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._@+'#\\-]{0,127}$/u,
-    "a login name or e-mail address of at most 128 characters",
+    "expected a login name or e-mail address of at most 128 characters",
   );
 
 export const userRoles = z
@@ -51,7 +51,7 @@ export const tokenRequest = z.strictObject({
   user: userName.optional(),
   label: z
     .string()
-    .regex(/^\P{C}{0,100}$/u, "at most 100 printable characters")
+    .regex(/^\P{C}{0,100}$/u, "expected at most 100 printable characters")
     .default(""),
   expires: durationField.prefault("90d"),
 });

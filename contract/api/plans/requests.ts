@@ -44,7 +44,7 @@ export const approveRequest = z.strictObject({
   digest: z
     .string()
     .toLowerCase()
-    .regex(/^[0-9a-f]{12,64}$/, "the plan's digest, or at least its first 12 hexadecimal digits"),
+    .regex(/^[0-9a-f]{12,64}$/, "expected the plan's digest, or at least its first 12 hexadecimal digits"),
   comment,
   hold: z.enum(["hold", "start"]).default("start"),
   at: windowTime,

@@ -8,7 +8,7 @@ const syncRequest = z.strictObject({
   preview: z.boolean().optional(),
   confirm: z
     .string()
-    .regex(/^[0-9a-f]{16}$/u, "the code that an earlier sync printed")
+    .regex(/^[0-9a-f]{16}$/u, "expected the code that an earlier sync printed")
     .optional()
     .describe(
       "Accepts a large drop in rows, a held match, or the held changes of protected labels. Needs the role admin.",

@@ -8,7 +8,7 @@ import type { DeviceQuirks } from "../device-quirks.ts";
 
 const regExp = z.string().min(1).refine(isRegExp, "expected a regular expression");
 const regExps = z.array(regExp).exactOptional();
-const command = z.string().regex(/^[ -~]+$/, "one line of ASCII text");
+const command = z.string().regex(/^[ -~]+$/, "expected one line of ASCII text");
 const statusRule = z.strictObject({ command, patterns: z.array(regExp).min(1) }).exactOptional();
 
 const patterns = z

@@ -24,16 +24,19 @@ const NAME = "[A-Za-z_][A-Za-z0-9_.-]*";
 const KEY = `\\[${NAME}=('([^']|'')*'|"([^"]|"")*")\\]`;
 const name = z
   .string()
-  .regex(/^[a-z][a-z0-9-]{0,62}$/, "up to 63 lower-case letters, digits and hyphens, starting with a letter");
+  .regex(/^[a-z][a-z0-9-]{0,62}$/, "expected up to 63 lower-case letters, digits and hyphens, starting with a letter");
 const schemaPath = z
   .string()
-  .regex(new RegExp(`^/${NAME}:${NAME}(/(${NAME}:)?${NAME})*$`), "/module:name/name, a module only where it changes")
+  .regex(
+    new RegExp(`^/${NAME}:${NAME}(/(${NAME}:)?${NAME})*$`),
+    "expected /module:name/name, a module only where it changes",
+  )
   .transform((text) => qualifiedPath(nodePatternOf(text)));
 const nodePattern = z
   .string()
   .regex(
     new RegExp(`^/${NAME}:${NAME}(${KEY})*(/(${NAME}:)?${NAME}(${KEY})*)*$`),
-    "/module:name/name, entries by [key='value'] or all of them",
+    "expected /module:name/name, entries by [key='value'] or all of them",
   )
   .transform(fullPattern);
 const leafPath = z.union(
@@ -41,7 +44,7 @@ const leafPath = z.union(
   "/module:name/name, or a pattern without modules such as /name/*/one|other/optional?/name",
 );
 const patterns = (description: string) => z.array(nodePattern).exactOptional().describe(description);
-const identifier = z.string().regex(new RegExp(`^${NAME}:${NAME}$`), "module:name");
+const identifier = z.string().regex(new RegExp(`^${NAME}:${NAME}$`), "expected module:name");
 const word = z.union([z.string(), z.int().transform(String)]);
 
 const secretRule = z
@@ -52,12 +55,12 @@ const secretRule = z
       .describe("In place of a path: all leafs that carry this extension statement."),
     typedef: z
       .string()
-      .regex(/^[\w.*-]+:[\w.*-]+$/, "module:name; * matches any text")
+      .regex(/^[\w.*-]+:[\w.*-]+$/, "expected module:name; * matches any text")
       .exactOptional()
       .describe("In place of a path: all leafs whose type derives from this typedef."),
     leaf: z
       .string()
-      .regex(/^([\w.*-]+:)?[\w.*-]+(\/([\w.*-]+:)?[\w.*-]+)*$/, "name or parent/name; * matches any text")
+      .regex(/^([\w.*-]+:)?[\w.*-]+(\/([\w.*-]+:)?[\w.*-]+)*$/, "expected name or parent/name; * matches any text")
       .exactOptional()
       .describe("In place of a path: all string and binary leafs whose schema path ends in these steps."),
     returned: z.enum(SECRET_RETURNS).describe("How the device returns a stored secret; clear: not a secret."),
@@ -96,7 +99,7 @@ const quirks = z.object({
         path: schemaPath.describe("A list."),
         without: z
           .string()
-          .regex(new RegExp(`^${NAME}(/${NAME})*$`), "name/name, relative to the entry and without modules")
+          .regex(new RegExp(`^${NAME}(/${NAME})*$`), "expected name/name, relative to the entry and without modules")
           .exactOptional()
           .describe("Only entries that lack this descendant."),
         keys: z
@@ -128,7 +131,7 @@ const settings = z.object({
   ...cliRules.shape,
   options: z.record(z.string(), z.unknown()).exactOptional().describe("Provider-specific settings."),
   managementPaths: z
-    .array(z.string().regex(/^\//, "an instance path"))
+    .array(z.string().regex(/^\//, "expected an instance path"))
     .exactOptional()
     .describe("Nodes that management access depends on. A list without keys covers all its entries."),
   userLeafs: z
@@ -151,7 +154,7 @@ const fileSchema = z
         "Capabilities or module=NAME strings that select this profile when a device advertises them. The longest match wins.",
       ),
     modulePrefixes: z
-      .array(z.string().regex(new RegExp(`^${NAME}$`), "the start of a module name"))
+      .array(z.string().regex(new RegExp(`^${NAME}$`), "expected the start of a module name"))
       .default([])
       .describe("Equivalent module name prefixes. Paths written with the first prefix apply to all of them."),
     ...settings.shape,

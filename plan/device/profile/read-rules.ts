@@ -1,9 +1,9 @@
 /** Profile fields that define the managed scope of a device and how its replies are read. */
 import { z } from "zod";
 
-const modulePatterns = z.array(z.string().regex(/^[A-Za-z0-9_.*-]+$/, "a module name; * matches any text"));
+const modulePatterns = z.array(z.string().regex(/^[A-Za-z0-9_.*-]+$/, "expected a module name; * matches any text"));
 
-const localName = z.string().regex(/^[A-Za-z_][A-Za-z0-9_.-]*$/, "a name without prefix");
+const localName = z.string().regex(/^[A-Za-z_][A-Za-z0-9_.-]*$/, "expected a name without prefix");
 
 export const readRules = z.object({
   managedModules: modulePatterns

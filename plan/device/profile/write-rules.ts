@@ -38,7 +38,7 @@ export const writeRules = z.object({
     .union([
       z.enum(["if-advertised", "copy-config", "by-commit", "none"]),
       z.strictObject({
-        rpc: z.string().regex(/^[A-Za-z_][\w.-]*:[A-Za-z_][\w.-]*$/, "module:name"),
+        rpc: z.string().regex(/^[A-Za-z_][\w.-]*:[A-Za-z_][\w.-]*$/, "expected module:name"),
         namespace: z.string().min(1),
         input: z.record(z.string().regex(/^[A-Za-z_][\w.-]*$/), z.string()).exactOptional(),
         success: z.string().min(1).exactOptional().describe("Text that the output of a successful save contains."),

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { LABEL_KEY, LABEL_VALUE, VARIABLE_NAME } from "../../../../model/device-metadata.ts";
 
 const text = z.string().min(1);
-const path = text.regex(/^(?!-$)/u, "a path");
+const path = text.regex(/^(?!-$)/u, "expected a path");
 const description = z.string().optional().describe("Free text.");
 
 const label = z.union(
@@ -22,13 +22,15 @@ const model = {
 const device = z.strictObject({
   ...model,
   base: path.optional().describe("Its configuration before the services, XML or JSON. Default: empty."),
-  labels: z.record(z.string().regex(LABEL_KEY, "letters, digits and . _ / -"), label).optional(),
-  variables: z.record(z.string().regex(VARIABLE_NAME, "letters, digits, _ and -"), z.unknown()).optional(),
+  labels: z.record(z.string().regex(LABEL_KEY, "expected letters, digits and . _ / -"), label).optional(),
+  variables: z.record(z.string().regex(VARIABLE_NAME, "expected letters, digits, _ and -"), z.unknown()).optional(),
   providerConfig: text.optional().describe("The providerConfig document for all of its resources."),
 });
 
 const devices = z.record(
-  z.string().regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/u, "letters, digits, dot, underscore and hyphen, at most 63"),
+  z
+    .string()
+    .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,62}$/u, "expected letters, digits, dot, underscore and hyphen, at most 63"),
   device,
 );
 
