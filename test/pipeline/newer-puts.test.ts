@@ -1,5 +1,5 @@
 /** An unchanged document of a directory does not replace a newer put. */
-import { rm } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { SMALL_MODULES } from "../../bench/plan/small-modules.ts";
@@ -108,6 +108,44 @@ test("a newer definition stays, and upgrades no service", async () => {
   expect(mtu()).toBe("2001");
   await lab.put("--repair", "e");
   expect(mtu()).toBe("2000");
+});
+
+test("a changed variable or secret acts on the newer document", async () => {
+  const { lab, definition, service, putAlone, mtu } = await directory("j");
+  const base = definition("${params.mtu + vars.extra}");
+  const key = join(site.folder, "key");
+  await writeFile(key, "first-secret", { mode: 0o600 });
+  const secretRef = `file:${key}`;
+  const rules = [...base.rules, { path: "/system/management/shared-secret", value: { secretRef } }];
+  await lab.tenure(0, "device", "set", "j", "--var", "extra=1");
+  await lab.write("definition.yaml", { ...base, rules });
+  await lab.put();
+  await putAlone(service(3000));
+  await lab.tenure(0, "device", "set", "j", "--var", "extra=2");
+  await lab.put();
+  expect(mtu()).toBe("3002");
+  await writeFile(key, "second-secret");
+  expect(await lab.put()).toMatchObject({ operations: 1, text: expect.stringContaining("shared-secret") });
+  expect(mtu()).toBe("3002");
+});
+
+test.each(["variable", "definition"])("a newer nested definition does not hide a changed %s", async (name) => {
+  const { lab, definition, putAlone, mtu } = await directory(name);
+  const inner = (value?: string) => ({ ...definition(value), name: `${name}-inner` });
+  const outer = (value: string) => ({
+    ...definition(),
+    rules: undefined,
+    definitions: [{ definition: `${name}-inner`, parameters: { mtu: value } }],
+  });
+  await lab.tenure(0, "device", "set", name, "--var", "mtu=2000");
+  await lab.write("definition.yaml", inner(), outer("${vars.mtu}"));
+  await lab.put();
+  await putAlone(inner("${params.mtu + 1}"));
+  expect((await lab.put()).operations).toBe(0);
+  if (name === "variable") await lab.tenure(0, "device", "set", name, "--var", "mtu=4000");
+  else await lab.write("definition.yaml", inner(), outer("${vars.mtu * 2}"));
+  await lab.put();
+  expect(mtu()).toBe("4001");
 });
 
 test("a newer rename or removal stays", async () => {

@@ -11,10 +11,11 @@
 import type { SubmissionDocument } from "../../../contract/documents.ts";
 import type { Difference } from "../../../plan/documents/difference.ts";
 import { breather } from "../../../runtime/in-turns.ts";
-import type { ServiceState } from "../../../services/desired-state.ts";
+import type { DefinitionWrite, ServiceState } from "../../../services/desired-state.ts";
 import { documentEdits } from "../../../services/documents/document-edits.ts";
-import type { InstanceDocument } from "../../../services/documents/document-types.ts";
+import type { DefinitionDocument, InstanceDocument } from "../../../services/documents/document-types.ts";
 import { type Submission, readSubmission } from "../../../services/documents/documents.ts";
+import { type PresentInputs, outdatedReasons } from "../../../services/inputs/outdated.ts";
 import { documentsOf } from "../../../services/instance-details.ts";
 import { POOL_PREFIX } from "../../../services/pools/extent.ts";
 import { storedInstanceText } from "../../services/lifecycle/stored-instance.ts";
@@ -24,7 +25,7 @@ import { compareService } from "./compare-service.ts";
 import { type Comparison, type DocumentTerms, newerPut } from "./comparison.ts";
 import { namesChangedBy } from "./document-history.ts";
 import { lastFiles } from "./last-files.ts";
-import { newerDefinition } from "./newer-definitions.ts";
+import { definitionDigest, newerDefinition } from "./newer-definitions.ts";
 
 export interface NewerPuts {
   readonly notCorrected: Difference[];
@@ -51,6 +52,8 @@ export async function keepNewerPuts(
   const comparison = await comparisonFor(sources, submission);
   result.notCorrected.push(...(await newerDefinitions(comparison, files)));
   const kept = new Set(result.notCorrected.map(({ service }) => service));
+  const definitions = files.definitions.filter(({ name }) => !kept.has(name));
+  const inputs = kept.size === 0 ? sources.present : inputsAfter(sources.present, definitions);
   const written = new Map(files.instances.map((each) => [each.name, each]));
   const instances: InstanceDocument[] = [];
   const breathe = breather();
@@ -59,7 +62,7 @@ export async function keepNewerPuts(
     const { name } = file;
     const standing = await compareService(comparison, written.get(name) ?? file, file);
     if (standing.kind === "file") instances.push(file);
-    else if (standing.kind === "same") instances.push(...withoutUpgrade(comparison, file, standing.service, kept));
+    else if (standing.kind === "same") instances.push(...withoutUpgrade(inputs, file, standing.service, kept));
     else if (standing.kind === "both" || isRepaired(comparison, name)) {
       instances.push(file);
       result.undone.push({ service: name, reason: "revert", decision: standing.decision });
@@ -70,13 +73,20 @@ export async function keepNewerPuts(
     } else {
       const stored = await storedDocument(comparison, file, standing.service);
       const edits = documentEdits(file, stored, (await sources.hiddenOf?.(standing.service)) ?? ["params"]);
-      instances.push(...withoutUpgrade(comparison, stored, standing.service, kept));
+      instances.push(...withoutUpgrade(inputs, stored, standing.service, kept));
       result.notCorrected.push(
         newerPut(name, standing.decision, { kind: "service", file: file.position.source, edits }),
       );
     }
   }
-  return { ...result, instances, definitions: files.definitions.filter(({ name }) => !kept.has(name)) };
+  return { ...result, instances, definitions };
+}
+
+function inputsAfter(present: PresentInputs, given: readonly DefinitionDocument[]): PresentInputs {
+  const definitions = new Map(present.definitions);
+  for (const each of given)
+    definitions.set(each.name, { name: each.name, version: each.version, document: definitionDigest(each) });
+  return { ...present, definitions };
 }
 
 async function comparisonFor(
@@ -133,20 +143,29 @@ async function storedDocument(
 
 /**
  * The newer put of a `kept` definition may have left this service on the earlier text. No file asks to upgrade it.
- * Only a service's own definition can be pinned by digest, so one that is behind a nested document is left out.
+ * Only a service's own definition can be pinned by digest, so one that is behind a nested document is left out,
+ * unless another of its inputs has changed.
  */
 function withoutUpgrade(
-  { present }: Comparison,
+  inputs: PresentInputs,
   instance: InstanceDocument,
   service: ServiceState,
   kept: ReadonlySet<string>,
 ): readonly InstanceDocument[] {
   const behind = documentsOf(service).filter(
     ({ name, document }) =>
-      kept.has(name) && !name.startsWith(POOL_PREFIX) && present.definitions.get(name)?.document !== document,
+      kept.has(name) && !name.startsWith(POOL_PREFIX) && inputs.definitions.get(name)?.document !== document,
   );
-  if (behind.length === 0) return [instance];
   const isNested = behind.some(({ name }) => name !== service.definition.name);
-  if (isNested && instance.name === service.name) return [];
-  return [{ ...instance, storedDefinition: service.definition.document }];
+  if (isNested && instance.name === service.name && !hasOtherChange(inputs, service, behind)) return [];
+  const isOwn = behind.some(({ name }) => name === service.definition.name);
+  return [isOwn ? { ...instance, storedDefinition: service.definition.document } : instance];
+}
+
+/** Whether a put would compile the service even if the documents that it is `behind` had not changed. */
+function hasOtherChange(inputs: PresentInputs, service: ServiceState, behind: readonly DefinitionWrite[]): boolean {
+  const definitions = new Map(inputs.definitions);
+  for (const used of behind) definitions.set(used.name, used);
+  const reasons = outdatedReasons(service, { ...inputs, definitions });
+  return reasons.some(({ kind, remedy }) => remedy === "refresh" && kind !== "family");
 }

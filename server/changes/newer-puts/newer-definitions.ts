@@ -6,7 +6,7 @@ import type { DefinitionDocument } from "../../../services/documents/document-ty
 import { revisionFacts } from "../../history/revision-facts.ts";
 import { type Comparison, isOwnPut, newerPut } from "./comparison.ts";
 
-function definitionDigest({ json }: DefinitionDocument): string {
+export function definitionDigest({ json }: DefinitionDocument): string {
   return digestOf(canonicalText(json as object));
 }
 
