@@ -1,9 +1,10 @@
 /** A pull request that was applied before its merge holds its origin until it is merged or reverted. */
 import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
+import { heldText } from "../../plan/approval/approval-window.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import { deviceNames } from "../devices/device-views.ts";
-import { planContents, unlessPruned } from "../plans/stored-plan.ts";
+import { planContents, planWindow, unlessPruned } from "../plans/stored-plan.ts";
 import { devicesLackingChange } from "../plans/unfinished-plans.ts";
 import { type RequestError, conflict } from "../request-error.ts";
 import { ancestorsAmong, appliedCommits, applyJobs } from "./branch-history.ts";
@@ -28,7 +29,18 @@ export async function holderOf(context: CiContext, job: CiJob): Promise<CiJob | 
   return undefined;
 }
 
-export function heldError(context: CiContext, { commit, directory }: CiJob): RequestError {
+export async function heldError(context: CiContext, holder: CiJob): Promise<RequestError> {
+  const { commit, directory } = holder;
+  const last = (await planChain(context.store, holder)).at(-1);
+  if (last?.state === PlanState.held) {
+    const { plan } = last.plan;
+    const window = heldText(await planWindow(context.store, plan));
+    return conflict(
+      ORIGIN_HELD,
+      `plan ${plan} of pull request ${String(commit.pullRequest?.number)} is held for ${window}`,
+      `update this branch once that pull request is applied and merged, or run: tenure plan withdraw ${plan}`,
+    );
+  }
   const verb = appliedCommits(context, directory).includes(commit.id) ? "is applied" : "is being applied";
   return conflict(
     ORIGIN_HELD,
@@ -50,7 +62,7 @@ export async function replacedHeads(
   const holder = await holderOf(context, job);
   const pull = holder && (await forge.pullRequest(holder.commit.pullRequest?.number ?? 0));
   const reverts = isOnBranch && pull?.state === "closed" ? pull.number : undefined;
-  if (holder !== undefined && pull?.state !== "merged" && reverts === undefined) throw heldError(context, holder);
+  if (holder !== undefined && pull?.state !== "merged" && reverts === undefined) throw await heldError(context, holder);
   const applied = appliedCommits(context, job.directory);
   const last = applyJobs(context, job.directory).find((each) => each.isBeforeMerge && applied.includes(each.commit.id));
   if (last === undefined) return { heads: [] };

@@ -265,6 +265,8 @@ test("before the merge, a new commit does not send what was approved for a windo
   r1.setFaults([]);
   const held = await json("alice", "plan", "refresh", plan);
   await json("carol", "plan", "approve", held.plan, "--digest", held.digest, "--at", "+96h", "--until", "+98h");
+  const other = await open("bob", file("core", 4000, ["r2"]));
+  await other.shows("plan", "pending", `plan ${held.plan} of pull request 1 is held for the maintenance window from`);
   await pull.push("alice", { ...file("uplink", 9000), ...file("other", 2000, ["r2"]) });
   await pull.plan();
   await pull.review("bob");

@@ -122,7 +122,7 @@ async function cautionsOf(context: CiContext, draft: Draft): Promise<Cautions> {
   // The job checked with the forge that an earlier holder was merged.
   const isHeld = holder !== undefined && job.ancestors?.includes(holder.commit.id) !== true;
   return {
-    waitsFor: isHeld ? heldError(context, holder).message : undefined,
+    waitsFor: isHeld ? (await heldError(context, holder)).message : undefined,
     outdated: await outdatedBecause(context, draft),
     blockers: isEmpty ? [] : await previewBlockers(context, { sections }),
     moves: Object.values(await jobMoveWarnings(context, job, headerDigest)).flat(),
