@@ -52,6 +52,8 @@ export interface ApprovalEntry extends DecisionSource {
   readonly comment: string | undefined;
   /** Epoch milliseconds after which nothing more is written under it. */
   readonly expires: number | undefined;
+  /** The approver gave an end, but no start. Releases up to 0.11 did not record this. */
+  readonly hasEnd?: true | undefined;
   /** Start of the maintenance window, in epoch milliseconds. The plan is held until then. */
   readonly at?: number | undefined;
   readonly hold: "hold" | "start";

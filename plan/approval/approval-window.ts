@@ -4,6 +4,8 @@ export interface TimedApproval {
   readonly hold: "hold" | "start";
   readonly at?: number | undefined;
   readonly expires: number | undefined;
+  /** The approver gave `--until`. Otherwise `expires` comes from `approval.expiresAfter`. */
+  readonly hasEnd?: true | undefined;
 }
 
 export interface ApprovalWindow {
@@ -32,16 +34,19 @@ export function commonWindow(approvals: readonly TimedApproval[]): ApprovalWindo
   };
 }
 
-/** An end alone is no condition: it is stored like the expiry that `approval.expiresAfter` gives every approval. */
-export function isConditional({ hold, at }: TimedApproval): boolean {
-  return hold === "hold" || at !== undefined;
+/** `start`: approved with `--at` or `--hold`. `end`: with `--until` alone. */
+export type Condition = "start" | "end";
+
+export function conditionOf({ hold, at, hasEnd }: TimedApproval): Condition | undefined {
+  if (hold === "hold" || at !== undefined) return "start";
+  return hasEnd ? "end" : undefined;
 }
 
 export function hasExpired({ until }: ApprovalWindow, now: number): boolean {
   return until !== undefined && until <= now;
 }
 
-export interface WindowRequest extends Omit<TimedApproval, "expires"> {
+export interface WindowRequest extends Pick<TimedApproval, "hold" | "at"> {
   readonly until?: number | undefined;
 }
 
@@ -57,7 +62,7 @@ export function timedApproval(
   { now, expiresAfterMs }: WindowContext,
 ): TimedApproval {
   const expires = expiresAfterMs === undefined ? until : Math.min(until ?? Infinity, now + expiresAfterMs);
-  if (at === undefined) return { hold, expires };
+  if (at === undefined) return { hold, expires, ...(until !== undefined && { hasEnd: true }) };
   return { hold: at > now ? "hold" : hold, at, expires };
 }
 
@@ -89,7 +94,7 @@ export function windowText({ at, until }: ApprovalWindow): string {
 
 /** What a held plan waits for. */
 export function heldText(window: ApprovalWindow): string {
-  const isScheduled = window.start === "automatic" && window.at !== undefined;
+  const isScheduled = window.start === "automatic" && (window.at ?? window.until) !== undefined;
   return `${isScheduled ? "the maintenance window" : "plan apply"} ${windowText(window)}`.trimEnd();
 }
 

@@ -6,7 +6,7 @@ import { readFileInSteps } from "../../services/documents/documents.ts";
 import type { SubmittedFiles } from "../../services/documents/origins.ts";
 import { inputsOf } from "../../services/inputs/record-inputs.ts";
 import { decryptedSubmission } from "../changes/stored-submission.ts";
-import { bindingHolds } from "../plans/holds/holds.ts";
+import { unmetHolds } from "../plans/holds/holds.ts";
 import { isUndecided } from "../plans/plan-views.ts";
 import { planParts } from "../plans/stored-plan.ts";
 import { jsonDigest } from "./change-digest.ts";
@@ -21,7 +21,7 @@ interface Documents {
 
 /** The open plans with a hold whose changed documents are the same in this content. Undefined if there is none. */
 export async function keptHolds(context: CiContext, content: CiApplyRequest["content"]): Promise<string[] | undefined> {
-  const holds = (await bindingHolds(context.store)).filter(({ view }) => isUndecided(view));
+  const holds = (await unmetHolds(context.store)).filter(({ view }) => isUndecided(view));
   if (holds.length === 0 || "problem" in content) return undefined;
   const later = await documentsIn(content.files);
   const kept: string[] = [];

@@ -1,6 +1,7 @@
-/** Syncs whose services are outdated for a reason that has no value. */
+/** Syncs whose services are outdated for a reason that has no value, and syncs that follow a held one. */
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import type { SyncReport } from "../../contract/api/sources/views.ts";
+import { ruled } from "../support/directory-lab.ts";
 import { type Netbox, startNetbox } from "../support/netbox/one-device.ts";
 import { type Site, mtuOn, mtuPath, startSite } from "../support/pipeline-site.ts";
 
@@ -47,4 +48,29 @@ test("a sync plans a service whose definition is newer too, or whose variable wa
   expect(mtuOn(device)).toBe("8000");
   expect((await sync({ other: 1 })).services).toEqual(["port"]);
   expect(mtuOn(device)).toBe("1300");
+});
+
+test("a later sync does not send the change of a held sync that was withdrawn", async () => {
+  const rules = [
+    { path: "/system/contact", value: "${vars.contact}" },
+    { path: "/vlans/vlan[id=10]/name", value: "${vars.room}" },
+  ];
+  async function planned(context: object) {
+    await netbox.setContext(context);
+    const report = await site.run<SyncReport>(await site.api.post("/sources/netbox/sync", {}));
+    return site.plan(report.plan!.plan);
+  }
+  await sync({ contact: "noc", room: "a" });
+  const documents = ruled("site", ["r1"], rules).map((each) => JSON.stringify(each));
+  await site.apply(await site.put(documents.join("\n---\n")));
+  const held = await planned({ contact: "lab", room: "a" });
+  await site.api.post(`/plans/${held.plan}/approve`, { digest: held.digest, hold: "hold" });
+  expect(await planned({ contact: "lab", room: "b" })).toMatchObject({ plan: held.plan, state: "held" });
+
+  await site.api.post(`/plans/${held.plan}/withdraw`, {});
+  await site.waitForPlan(held.plan);
+  const { plan, digest } = await planned({ contact: "lab", room: "b" });
+  expect(await site.refusal(site.api.post(`/plans/${plan}/approve`, { digest }))).toMatchObject({
+    code: "held-change",
+  });
 });

@@ -70,6 +70,8 @@ async function filedInLastPlan(context: CacheContext, directory: string): Promis
 export interface PlannedPut extends Pick<SubmissionDocument, "directories"> {
   readonly document: string;
   readonly hasCommit: boolean;
+  /** It compiles stored services with the present inventory and definitions, as a source sync does. */
+  readonly isRefresh: boolean;
 }
 
 /** Undefined if the plan is no put, or was pruned. */
@@ -79,5 +81,7 @@ export async function plannedPut(store: GraphStore, plan: PlanRecord | undefined
   if (submission?.kind !== "put") return undefined;
   const { document, commit } = submission;
   const stored = await unlessPruned(storedSubmission(store, document));
-  return stored && { document, directories: stored.directories, hasCommit: commit !== undefined };
+  if (stored === undefined) return undefined;
+  const isRefresh = stored.refresh !== undefined && stored.upgrade === undefined;
+  return { document, directories: stored.directories, hasCommit: commit !== undefined, isRefresh };
 }

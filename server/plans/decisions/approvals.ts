@@ -8,7 +8,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { planWindow } from "../stored-plan.ts";
 import {
   type TimedApproval,
-  isConditional,
+  conditionOf,
   timedApproval,
   windowRefusal,
 } from "../../../plan/approval/approval-window.ts";
@@ -70,10 +70,10 @@ export function approvalSteps(
           "bad-window",
           `${approver} has already approved plan ${plan} for another time; to change that, run: tenure plan refresh ${plan}`,
         );
-      const getsHold = isConditional(timedApproval(approve, times));
-      const [held] = isRepeat ? [] : await heldChangesOf(context, view, getsHold);
+      const condition = conditionOf(timedApproval(approve, times));
+      const [held] = isRepeat ? [] : await heldChangesOf(context, view, condition);
       if (held !== undefined) return refuse(held.code, held.message);
-      if (getsHold) expectHold(context.store, plan);
+      if (condition !== undefined) expectHold(context.store, plan);
       try {
         if (verdict.kind === "counts")
           await context.store.recordApproval({

@@ -48,7 +48,7 @@ export async function planActions(
     approve: await withRole("approve", async () => {
       const verdict = await checkApproval(context, view, { approver: actor, isUser: isUser(caller), credential });
       if (verdict.kind === "refused") return refused(verdict);
-      const [held] = await heldChangesOf(context, view, true);
+      const [held] = await heldChangesOf(context, view, "start");
       if (held !== undefined) return refused(held);
       return staleRefusal(line) ?? { allowed: true, leadsTo: verdict.leadsTo };
     }),

@@ -3,27 +3,28 @@ import { commitText } from "../../../contract/commit.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { heldText } from "../../../plan/approval/approval-window.ts";
+import { type Condition, heldText } from "../../../plan/approval/approval-window.ts";
 import { type NodeChange, changeKey } from "../../../plan/approval/node-changes.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
 import type { PendingWrites } from "../pending-change.ts";
 import { type PlanParts, planScope } from "../plan-scope.ts";
-import { appliedDevices, planCommit, planParts, unlessPruned } from "../stored-plan.ts";
-import { type Hold, approvedHold, bindingHold, bindingHolds } from "./holds.ts";
+import { planCommit, planParts, unlessPruned } from "../stored-plan.ts";
+import { type Hold, approvedHold, isReleased, unmetHold, unmetHolds } from "./holds.ts";
 import { type HoldContext, changesOn, pendingChanges } from "./planned-changes.ts";
+import { type ChangesByDevice, type UnsentChange, firstUnsent } from "./unsent-changes.ts";
 
 interface Sender {
   /** Absent in a preview. */
   readonly view: PlanView | undefined;
   readonly devices: readonly string[];
   readonly changesOn: (device: string) => Promise<readonly NodeChange[]>;
-  /** It is being approved with a condition of its own. */
-  readonly getsHold?: boolean;
+  /** It is being approved with this condition. */
+  readonly condition?: Condition | undefined;
 }
 
 export async function heldChanges(context: HoldContext, { plan, writes }: PendingWrites): Promise<readonly Reason[]> {
-  const holds = writes.length === 0 ? [] : await bindingHolds(context.store);
+  const holds = writes.length === 0 ? [] : await unmetHolds(context.store);
   if (holds.length === 0) return [];
   const planned = new Map(writes.map((each) => [each.device, each]));
   return reasonsAgainst(context, holds, {
@@ -40,13 +41,13 @@ export async function heldChanges(context: HoldContext, { plan, writes }: Pendin
 export async function heldChangesOf(
   context: HoldContext,
   view: PlanView,
-  getsHold: boolean = false,
+  condition?: Condition,
 ): Promise<readonly Reason[]> {
-  const holds = await bindingHolds(context.store);
+  const holds = await unmetHolds(context.store);
   const parts = holds.length === 0 ? undefined : await planParts(context.store, view.plan);
   if (parts === undefined) return [];
   const devices = planScope(parts).map(({ device }) => device);
-  return reasonsAgainst(context, holds, { view, devices, getsHold, changesOn: (id) => changesOn(context, parts, id) });
+  return reasonsAgainst(context, holds, { view, devices, condition, changesOn: (id) => changesOn(context, parts, id) });
 }
 
 async function reasonsAgainst(
@@ -62,8 +63,7 @@ async function reasonsAgainst(
   const reasons: Reason[] = [];
   for (const hold of holds) {
     const isRefreshed = refreshed.includes(hold.view.plan.plan);
-    // Of two holds on one change, the earlier counts. This also skips the sender's own.
-    if ((own !== undefined && own.since <= hold.since) || (isRefreshed && sender.getsHold === true)) continue;
+    if (hasPrecedence(own, hold) || (isRefreshed && takesOver(sender.condition, hold))) continue;
     const search = firstShared(context, hold, sender);
     const shared = await (FINAL_PLAN_STATES.has(hold.view.state) ? unlessPruned(search) : search);
     if (shared !== undefined) reasons.push(await heldReason(store, hold, shared, isRefreshed));
@@ -71,51 +71,47 @@ async function reasonsAgainst(
   return reasons;
 }
 
+/** Of two plans that are held for one change, the earlier may send it. */
+function hasPrecedence(own: Hold | undefined, other: Hold): boolean {
+  if (own === undefined) return false;
+  return own.view.plan.plan === other.view.plan.plan || (own.condition === "start" && own.since <= other.since);
+}
+
+/** `--until` alone starts a plan at once, so it does not replace `--at` or `--hold`. */
+function takesOver(condition: Condition | undefined, hold: Hold): boolean {
+  return condition === "start" || condition === hold.condition;
+}
+
 async function refreshedPlans(store: GraphStore, view: PlanView | undefined): Promise<readonly string[]> {
   const earlier = view?.plan.followsAs === "refresh" ? view.plan.follows : undefined;
   return earlier === undefined ? [] : [earlier, ...(await refreshedPlans(store, await store.plan(earlier)))];
 }
 
-interface SharedChange {
-  readonly device: string;
-  readonly path: string;
+/** Most plans share nothing with a hold, so the history is read last. */
+async function firstShared(context: HoldContext, hold: Hold, sender: Sender): Promise<UnsentChange | undefined> {
+  const shared = await sharedChanges(context, hold, sender);
+  if (shared.size === 0 || (await isReleased(context.store, hold))) return undefined;
+  return firstUnsent(context, hold, shared);
 }
 
-async function firstShared(context: HoldContext, { view }: Hold, sender: Sender): Promise<SharedChange | undefined> {
+async function sharedChanges(context: HoldContext, { view }: Hold, sender: Sender): Promise<ChangesByDevice> {
+  const shared = new Map<string, readonly NodeChange[]>();
   const parts = await planParts(context.store, view.plan);
-  if (parts === undefined) return undefined;
-  const applied = await appliedDevices(context.store, view.plan.plan);
-  for (const device of sender.devices.filter((id) => !applied.has(id))) {
+  if (parts === undefined) return shared;
+  for (const device of sender.devices) {
     const held = new Set((await changesOn(context, parts, device)).map(changeKey));
     if (held.size === 0) continue;
-    const shared = (await sender.changesOn(device)).filter((change) => held.has(changeKey(change)));
-    if (shared.length === 0) continue;
-    const sent = await sentSince(context, view, device);
-    const unsent = shared.find((change) => !sent.has(changeKey(change)));
-    if (unsent !== undefined) return { device, path: unsent.path };
+    const changes = (await sender.changesOn(device)).filter((change) => held.has(changeKey(change)));
+    if (changes.length > 0) shared.set(device, changes);
   }
-  return undefined;
-}
-
-/** What other plans sent after this one had ended, as a correction in its window does. That is no longer held. */
-async function sentSince(context: HoldContext, ended: PlanView, device: string): Promise<ReadonlySet<string>> {
-  const { store } = context;
-  const sent = new Set<string>();
-  if (!FINAL_PLAN_STATES.has(ended.state)) return sent;
-  for (const { plan, latest } of await store.plans([PlanState.applied, PlanState.partial])) {
-    if (latest.time <= ended.latest.time || plan.direction === "accept") continue;
-    if (!(await appliedDevices(store, plan.plan)).has(device)) continue;
-    const parts = await unlessPruned(planParts(store, plan));
-    for (const change of parts ? await changesOn(context, parts, device) : []) sent.add(changeKey(change));
-  }
-  return sent;
+  return shared;
 }
 
 /** The plan and its window come first and the node last, because a forge's status and the journal cut long texts. */
 async function heldReason(
   store: GraphStore,
   { view, window }: Hold,
-  { device, path }: SharedChange,
+  { device, path }: UnsentChange,
   isRefreshed: boolean,
 ): Promise<Reason> {
   const { plan } = view.plan;
@@ -135,7 +131,9 @@ async function heldReason(
 
 /** Whether the plan has a hold, and a later plan still has each of its changes. Then the later one waits for it. */
 export async function isCarriedBy(context: HoldContext, view: PlanView, later: PlanParts): Promise<boolean> {
-  const parts = (await bindingHold(context.store, view)) && (await planParts(context.store, view.plan));
+  const hold = await unmetHold(context.store, view);
+  if (hold === undefined || (await isReleased(context.store, hold))) return false;
+  const parts = await planParts(context.store, view.plan);
   if (parts === undefined || view.plan.operations === 0) return false;
   for (const { device } of parts.sections) {
     const kept = new Set((await changesOn(context, later, device)).map(changeKey));

@@ -1,4 +1,4 @@
-/** A hold is the condition of an approval with `--hold` or `--at`. It belongs to the change, so it can outlast its plan. */
+/** A hold is the condition of an approval with `--hold`, `--at` or `--until`. It belongs to the change, so it can outlast its plan. */
 import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { ConditionEntry } from "../../../graph/journal/record.ts";
@@ -7,17 +7,22 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
 import {
   type ApprovalWindow,
+  type Condition,
   commonWindow,
+  conditionOf,
   hasExpired,
-  isConditional,
 } from "../../../plan/approval/approval-window.ts";
 import { plannedPut } from "../../changes/newer-puts/last-files.ts";
 import { conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
+import { committedRevision } from "../stored-plan.ts";
 
 export interface Hold {
   readonly view: PlanView;
   readonly window: ApprovalWindow;
+  readonly condition: Condition;
+  /** An approver gave a time. The configured expiry of approvals alone makes no window. */
+  readonly isTimed: boolean;
   /** The time of the first approval with a condition. */
   readonly since: string;
   /** The number of such approvals. */
@@ -41,8 +46,8 @@ export function expectHold(store: GraphStore, plan: string): void {
   candidatesOf(store).plans.add(plan);
 }
 
-/** The holds that keep other plans from sending their changes now. */
-export async function bindingHolds(store: GraphStore): Promise<readonly Hold[]> {
+/** The holds that are neither met nor lifted. Every preflight asks, so the costly `isReleased` is left to the caller. */
+export async function unmetHolds(store: GraphStore): Promise<readonly Hold[]> {
   const known = candidatesOf(store);
   for (const view of known.isComplete ? [] : await store.plans(NOT_APPLIED))
     if ((await approvedHold(store, view)) !== undefined) known.plans.add(view.plan.plan);
@@ -51,40 +56,60 @@ export async function bindingHolds(store: GraphStore): Promise<readonly Hold[]> 
   for (const plan of known.plans) {
     const view = await store.plan(plan);
     if (view === undefined || view.state === PlanState.applied) known.plans.delete(plan);
-    const hold = view && (await bindingHold(store, view));
+    const hold = view && (await unmetHold(store, view));
     if (hold !== undefined) holds.push(hold);
   }
   return holds;
 }
 
-export async function bindingHold(store: GraphStore, view: PlanView): Promise<Hold | undefined> {
+export async function unmetHold(store: GraphStore, view: PlanView): Promise<Hold | undefined> {
   const hold = view.state === PlanState.applied ? undefined : await approvedHold(store, view);
-  if (hold === undefined || (await isLifted(store, hold))) return undefined;
-  if (!FINAL_PLAN_STATES.has(view.state)) return hold;
-  return isMet(hold) || (await isDropped(store, view)) || (await isHandedOn(store, view)) ? undefined : hold;
+  return hold === undefined || isMet(hold) || (await isLifted(store, hold)) ? undefined : hold;
+}
+
+/** Whether the hold ended with its plan, or passed to a refresh. Reads all plans. */
+export async function isReleased(store: GraphStore, { view }: Hold): Promise<boolean> {
+  if (!FINAL_PLAN_STATES.has(view.state)) return false;
+  if (!(await isHandedOn(store, view))) return isDropped(store, view);
+  candidatesOf(store).plans.delete(view.plan.plan);
+  return true;
 }
 
 /** The hold as it was approved, whatever became of it. */
 export async function approvedHold(store: GraphStore, view: PlanView): Promise<Hold | undefined> {
   if (view.plan.direction === "accept" || view.plan.direction === "export") return undefined;
   const approvals = (await store.approvals(view.plan.plan)).filter((each) => each.kind === "approval");
-  const conditional = approvals.filter(isConditional);
+  const conditional = approvals.filter((each) => conditionOf(each) !== undefined);
   const [first] = conditional;
-  return first && { view, window: commonWindow(approvals), since: first.time, approvals: conditional.length };
+  if (first === undefined) return undefined;
+  return {
+    view,
+    window: commonWindow(approvals),
+    condition: conditional.some((each) => conditionOf(each) === "start") ? "start" : "end",
+    isTimed: conditional.some(({ at, hasEnd }) => at !== undefined || hasEnd === true),
+    since: first.time,
+    approvals: conditional.length,
+  };
 }
 
-/** After a failed attempt, a correction may go out while the window is open, or once `plan apply` has released the change. */
-function isMet({ view, window }: Hold): boolean {
+/**
+ * After a failed attempt, a correction may go out while the window is open, or once `plan apply` has released the change.
+ * An end alone holds nothing until it has passed.
+ */
+function isMet({ view, window, condition, isTimed }: Hold): boolean {
+  if (condition === "start" && !FINAL_PLAN_STATES.has(view.state)) return false;
   if (window.start === "manual" && !STARTED.includes(view.state)) return false;
   const now = Date.now();
-  return window.at === undefined || (window.at <= now && !hasExpired(window, now));
+  return !isTimed || ((window.at ?? now) <= now && !hasExpired(window, now));
 }
 
-/** A person ended the plan by its name, and no directory or commit carries its change into later plans. */
-async function isDropped(store: GraphStore, { plan, state }: PlanView): Promise<boolean> {
+/** The plan was ended by its name, and no directory, commit, inventory or revision carries its change into later plans. */
+async function isDropped(store: GraphStore, view: PlanView): Promise<boolean> {
+  const { plan, state } = view;
   if (!DECLINED.includes(state) || store.losses.latest?.plans?.includes(plan.plan) === true) return false;
+  if ((await committedRevision(store, view)) !== undefined) return false;
   const put = await plannedPut(store, plan);
-  if (put?.directories !== undefined || put?.hasCommit === true) return false;
+  if (put !== undefined && (put.directories !== undefined || put.hasCommit || put.isRefresh)) return false;
   return (await refreshesOf(store, plan.plan)).length === 0;
 }
 
