@@ -93,7 +93,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
    */
   prune(request: PruneRequest): Promise<PruneReport>;
   /** What `prune` would drop; changes nothing. */
-  previewPrune(before: Date): Promise<PruneReport>;
+  previewPrune(before: Date, plansSince?: string): Promise<PruneReport>;
   /**
    * Copies journal, documents and ciphertexts (never the keys of secrets) into an empty folder while writes go on.
    * Errors: `not-empty`, `document-damaged`.
@@ -242,7 +242,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
           await audit.catchUp();
           return pruneHistory(pruning, request);
         }),
-      previewPrune: (before) => upkeep.run(() => previewPrune(pruning, before)),
+      previewPrune: (before, plansSince) => upkeep.run(() => previewPrune(pruning, before, plansSince)),
       backup: (folder) =>
         upkeep.run(() =>
           writeBackup(

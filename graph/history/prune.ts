@@ -25,6 +25,8 @@ import { type SnapshotInput, takeSnapshot } from "./take-snapshot.ts";
 export interface PruneRequest {
   /** Records older than this go, as far as whole segments of the journal hold nothing else. */
   readonly before: Date;
+  /** Plans that ended at or after this time are kept, however old they are: ISO 8601, UTC. */
+  readonly plansSince?: string | undefined;
   readonly actor: string;
   readonly key: string;
 }
@@ -92,7 +94,7 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
     if (older.at(-1)?.last.n === journal.last.n) journal.endSegment();
     return older;
   });
-  const planned = await plan(context, drop);
+  const planned = await plan(context, drop, request.plansSince);
   if (planned.kind === "drop") {
     await context.writing(async () => {
       const snapshot = await context.record({ kind: "snapshot", body: planned.snapshot });
@@ -107,9 +109,9 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
 }
 
 /** What `pruneHistory` would do; changes nothing. Needs the same. */
-export async function previewPrune(context: PruneContext, before: Date): Promise<PruneReport> {
+export async function previewPrune(context: PruneContext, before: Date, plansSince?: string): Promise<PruneReport> {
   const drop = await olderSegments(context.journal, before);
-  const planned = await plan({ ...context, documents: overlayDocuments(context.documents) }, drop);
+  const planned = await plan({ ...context, documents: overlayDocuments(context.documents) }, drop, plansSince);
   return { ...reportOf(context, planned), oldestKept: await oldestKept(context.journal, drop) };
 }
 
@@ -142,7 +144,7 @@ type Planned =
     } & Leftovers);
 
 /** Takes the snapshot, proves it, and finds what is not needed once `drop` is gone. */
-async function plan(context: PruneContext, drop: readonly SegmentSpan[]): Promise<Planned> {
+async function plan(context: PruneContext, drop: readonly SegmentSpan[], plansSince?: string): Promise<Planned> {
   const { journal, documents, sealedDocuments } = context;
   const now = context.clock().getTime();
   const than = now - RETENTION_DAYS * DAY_MS;
@@ -168,7 +170,7 @@ async function plan(context: PruneContext, drop: readonly SegmentSpan[]): Promis
     return { kind: "nothing", ...(await leftovers()) };
   }
 
-  const keysSince = new Date(than).toISOString();
+  const keysSince = new Date(plansSince === undefined ? than : Math.min(than, Date.parse(plansSince))).toISOString();
   const store = async (text: string, mentions: "needed" | "history"): Promise<Digest> => {
     const digest = await documents.put(text);
     retention.keep(digest);

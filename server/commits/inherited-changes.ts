@@ -54,7 +54,7 @@ async function earlierChanges(store: GraphStore, own: PutCommit): Promise<Readon
   return changes;
 }
 
-async function isUnapplied(store: GraphStore, commit: PutCommit): Promise<boolean> {
+export async function isUnapplied(store: GraphStore, commit: PutCommit): Promise<boolean> {
   const ancestors = await ancestorsOf(store, commit);
   return appliedTo(store, commit.origins).every(
     (last) => last.commit !== commit.link.id && ancestors.includes(last.commit),

@@ -5,6 +5,7 @@ import type { BackupView, PruneView } from "../../contract/api/history/maintenan
 import type { PruneRequest } from "../../contract/api/history/requests.ts";
 import type { RunView } from "../../contract/api/system/runs.ts";
 import { LocalRuns } from "../local-runs.ts";
+import { pruneWithHolds } from "../plans/holds/prune-with-holds.ts";
 import type { RequestContext } from "../request-context.ts";
 import { badRequest, conflict } from "../request-error.ts";
 import { readInstant } from "./revision-query.ts";
@@ -22,9 +23,8 @@ export class MaintenanceRuns {
   }
 
   prune({ mode, key, ...request }: PruneRequest, actor: string): StartedRun {
-    const { store } = this.#context;
     const before = readInstant(request.before);
-    return this.#runs.track(mode === "preview" ? store.previewPrune(before) : store.prune({ before, actor, key }));
+    return this.#runs.track(pruneWithHolds(this.#context, { before, actor, key }, mode));
   }
 
   backup(folder: string): StartedRun {

@@ -5,8 +5,9 @@ import { UPKEEP_TASKS, type UpkeepTask } from "../../contract/workflows/upkeep.t
 import { type FoldedLog, openFoldedLog } from "../../graph/disk/folded-log.ts";
 import { DAY_MS } from "../../graph/documents/retained-files.ts";
 import { createMutex } from "../../graph/mutex.ts";
-import type { GraphStore } from "../../graph/store.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
+import type { HoldContext } from "../plans/holds/planned-changes.ts";
+import { pruneWithHolds } from "../plans/holds/prune-with-holds.ts";
 import { writeRotatedBackup } from "./rotate-backups.ts";
 import type { UpkeepSettings } from "./settings.ts";
 
@@ -21,8 +22,7 @@ interface TaskRecord {
 }
 type Log = FoldedLog<Partial<Record<UpkeepTask, TaskRecord>>, TaskRecord>;
 
-interface UpkeepOptions {
-  readonly store: GraphStore;
+interface UpkeepOptions extends HoldContext {
   readonly settings: UpkeepSettings;
   readonly clock: () => Date;
 }
@@ -98,7 +98,9 @@ export class UpkeepService {
     if (task === "backup" && settings.backup !== undefined) return writeRotatedBackup(store, settings.backup, now);
     if (settings.prune === undefined) throw new RangeError(`no settings of ${task}`);
     const before = new Date(now.getTime() - settings.prune.keepDays * DAY_MS);
-    const { dropped, documents } = await store.prune({ before, actor: "upkeep", key: `upkeep/${now.toISOString()}` });
-    return `pruned ${String(dropped?.revisions ?? 0)} revisions and ${String(documents.count)} documents`;
+    const request = { before, actor: "upkeep", key: `upkeep/${now.toISOString()}` };
+    const { dropped, documents, heldPlans } = await pruneWithHolds(this.#options, request);
+    const kept = heldPlans === undefined ? "" : `; plans were kept for the held changes of ${heldPlans.join(", ")}`;
+    return `pruned ${String(dropped?.revisions ?? 0)} revisions and ${String(documents.count)} documents${kept}`;
   }
 }

@@ -22,6 +22,12 @@ async function expectHeldBy(holder: PlanSummary, other: PlanSummary): Promise<vo
   expect(await site.refusal(approve(other))).toMatchObject({ code: "held-change", message });
 }
 
+function skipHours(hours: number): void {
+  const now = Date.now;
+  const clock = vi.spyOn(Date, "now").mockImplementation(() => now() + hours * 3_600_000);
+  onTestFinished(() => clock.mockRestore());
+}
+
 async function directory(name: string, rule: object = { path: MTU, value: 9000 }) {
   const [device] = await site.imported([name]);
   const lab = new DirectoryLab(site, name);
@@ -85,6 +91,7 @@ test("a refresh needs a condition of its own, which replaces the earlier one", a
   const refreshed = await lab.plan("plan", "refresh", held.plan);
   await site.waitForPlan(held.plan);
   await expectHeldBy(held, refreshed);
+  expect(await site.refusal(approve(refreshed, { until: "+1h" }))).toMatchObject({ code: "held-change" });
   await approve(refreshed, HOLD);
   await lab.tenure(0, "plan", "apply", refreshed.plan);
   expect(mtuOn(device)).toBe("9000");
@@ -117,9 +124,7 @@ test("a stale or partial plan keeps its hold once its window has closed", async 
   const rest = await lab.plan("plan", "create", "--device", "f3");
   expect(rest.text).not.toContain("plan lift");
 
-  const now = Date.now;
-  const clock = vi.spyOn(Date, "now").mockImplementation(() => now() + 2 * 3_600_000);
-  onTestFinished(() => clock.mockRestore());
+  skipHours(2);
   await expectHeldBy(partial, rest);
   await expectHeldBy(partial, await lab.plan("plan", "create", "--device", "f4"));
   await expectHeldBy(stale, await lab.plan("plan", "refresh", stale.plan));
@@ -139,4 +144,68 @@ test("changes are compared by node, however the operations group them", async ()
   const deletion = await lab.plan("delete", "g", "/vlans/vlan[id=40]/name");
   await approve(deletion, HOLD);
   await expectHeldBy(deletion, await lab.plan("delete", "g", "/vlans/vlan[id=40]"));
+});
+
+test.each(["start", "hold"])(
+  "an end without a start time holds a failed change once it has passed: %s",
+  async (hold) => {
+    const { device, lab, put } = await directory(hold);
+    const failed = await put();
+    device.setFaults([rejects("edit-config")]);
+    await approve(failed, { hold, until: "+1h" });
+    if (hold === "hold") await site.api.post(`/plans/${failed.plan}/apply`, {});
+    expect((await site.waitForPlan(failed.plan)).state).toBe("aborted");
+    device.setFaults([]);
+    const later = await put();
+    expect(later.text).not.toContain("plan lift");
+    skipHours(2);
+    await expectHeldBy(failed, later);
+    const refreshed = await lab.plan("plan", "refresh", failed.plan);
+    await approve(refreshed, { hold, until: "+1h" });
+    if (hold === "hold") await site.api.post(`/plans/${refreshed.plan}/apply`, {});
+    expect((await site.waitForPlan(refreshed.plan)).state).toBe("applied");
+  },
+);
+
+test("an expired plan keeps its hold", async () => {
+  const { put } = await directory("x");
+  const missed = await put();
+  // The clock stands still, so that the end cannot pass before the approval is recorded.
+  vi.setSystemTime(Date.now());
+  await approve(missed, { ...HOLD, until: "+1s" }).finally(() => vi.useRealTimers());
+  expect((await site.waitForPlan(missed.plan)).state).toBe("expired");
+  await expectHeldBy(missed, await put());
+});
+
+// Last, because the journal's time never runs backwards.
+test("a prune neither ends a hold nor brings back one whose change was sent", async () => {
+  const { lab, put } = await directory("p");
+  const held = await put();
+  await approve(held, HOLD);
+  await lab.tenure(0, "plan", "withdraw", held.plan);
+  const later = await put();
+
+  const [, failing] = await site.imported(["q1", "q2"]);
+  const other = new DirectoryLab(site, "q");
+  await other.write("one.yaml", ...ruled("q", ["q1", "q2"], [{ path: MTU, value: 9000 }]));
+  const partial = await other.plan("service", "put", other.path, "--policy", "per-device");
+  failing.setFaults([rejects("edit-config")]);
+  await approve(partial, { until: "+1h" });
+  expect((await site.waitForPlan(partial.plan)).state).toBe("partial");
+  failing.setFaults([]);
+  const correction = await other.apply("plan", "create", "--device", "q2");
+  failing.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+  const repair = await other.plan("plan", "create", "--device", "q2");
+
+  vi.setSystemTime(Date.now() + 60 * 86_400_000);
+  onTestFinished(() => void vi.useRealTimers());
+  const prune = () => lab.tenure(0, "history", "prune", "--before", "2999-01-01T00:00:00Z");
+  const report = await prune();
+  expect(report).toContain(`plan ${held.plan} has a held change`);
+  await expectHeldBy(held, later);
+
+  for (const [, plan] of report.matchAll(/tenure plan lift (\S+)/gu)) await lab.tenure(0, "plan", "lift", plan);
+  await prune();
+  expect(await site.refusal(site.plan(correction.plan))).toMatchObject({ code: "unknown-plan" });
+  expect(await lab.tenure(0, "plan", "show", repair.plan)).not.toContain("plan lift");
 });

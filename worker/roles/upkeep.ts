@@ -9,9 +9,14 @@ import type { RequestContext } from "../../server/request-context.ts";
 
 export async function startUpkeep(
   context: RoleContext,
-  { store, scope, tasks }: RequestContext,
+  { store, schemaOf, scope, tasks }: RequestContext,
 ): Promise<UpkeepService> {
-  const service = await UpkeepService.open({ store, settings: context.config.upkeep, clock: () => new Date() });
+  const service = await UpkeepService.open({
+    store,
+    schemaOf,
+    settings: context.config.upkeep,
+    clock: () => new Date(),
+  });
   const schedules = new Schedules(context.temporal, scope);
   const { stop } = tasks.start("upkeep-schedules", () => putSchedules(context, schedules));
   context.closers.push(async () => {

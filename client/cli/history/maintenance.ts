@@ -56,7 +56,10 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
   });
 }
 
-function pruneText({ alreadyThere, dropped, prunedAt, oldestKept, documents }: PruneView, mode: "prune" | "preview") {
+function pruneText(
+  { alreadyThere, dropped, prunedAt, oldestKept, documents, heldPlans = [] }: PruneView,
+  mode: "prune" | "preview",
+) {
   const lines: string[] = [];
   const outcome = mode === "preview" ? "would be deleted" : "deleted";
   if (alreadyThere) lines.push("already pruned with this key");
@@ -70,6 +73,8 @@ function pruneText({ alreadyThere, dropped, prunedAt, oldestKept, documents }: P
   lines.push(`${documents.count} unreferenced documents, ${documents.bytes} bytes, ${outcome}`);
   if (prunedAt !== undefined)
     lines.push(`history begins with revision ${prunedAt.revision} (${timeText(prunedAt.time)})`);
+  for (const plan of heldPlans)
+    lines.push(`plan ${plan} has a held change, so it and later plans are kept. To end that: tenure plan lift ${plan}`);
   return lines.join("\n");
 }
 

@@ -20,6 +20,10 @@ const pruneView = z
     prunedAt: z.object({ revision: z.int(), time: z.string() }).optional().describe("The oldest remaining revision."),
     oldestKept: z.string().optional().describe("The time of the last record in the oldest remaining segment."),
     documents,
+    heldPlans: z
+      .array(z.string())
+      .optional()
+      .describe("Ended plans whose changes are still held. They and all later plans are kept."),
   })
   .meta({ id: "Prune" });
 export type PruneView = Output<typeof pruneView>;
