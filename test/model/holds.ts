@@ -34,8 +34,9 @@ export class Holds {
     this.#binding.delete(plan);
   }
 
-  /** A directory still has the change of its cancelled plan, and its next put would send it. */
+  /** A directory or the inventory still has the change of a cancelled plan, and the next put or sync would send it. */
   cancel(plan: Plan): void {
+    if (plan.ask.kind === "sync" || plan.ask.kind === "refresh-service") return;
     if (plan.ask.kind !== "put" || plan.ask.directory === undefined) this.lift(plan);
   }
 
