@@ -35,6 +35,7 @@ import { refuseUnguardedManagement, refuseUnmatchedLines, refuseUnsafeTest } fro
 import { refuseUnusedChecks } from "./planning/target-checks.ts";
 import { validationInputs, validationStaleness } from "./staleness/changed-validation.ts";
 import { heldChanges } from "./holds/held-changes.ts";
+import { refuseSkippedCommit } from "./holds/skipped-commit.ts";
 import { refuseUnusableRules, unusableRules } from "../policies/unusable-validation-rules.ts";
 import { refuseIdleCanary } from "../transactions/rollout/rollout-terms.ts";
 import { impactStaleness } from "./staleness/raised-impact.ts";
@@ -121,7 +122,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   impact: { staleBecause: impactStaleness },
   canaries: { refusePlanned: ({ store }, { request }) => refuseIdleCanary(store, request) },
   // Each approval asks too, with `heldChangesOf`.
-  holds: { blockedBy: heldChanges },
+  holds: { refuse: ({ store }, _, request) => refuseSkippedCommit(store, request?.submission), blockedBy: heldChanges },
   quarantine: { blockedBy: ({ store }, { devices }) => quarantineReasons(store, devices) },
   pauses: {
     refuse: async ({ store }, { proposal }) => {

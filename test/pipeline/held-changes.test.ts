@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import type { PlanSummary } from "../../contract/api/plans/views.ts";
 import { rejects } from "../faults/cell.ts";
 import { DirectoryLab, ruled } from "../support/directory-lab.ts";
-import { type Site, interfaceXml, mtuOn, startSite } from "../support/pipeline-site.ts";
+import { type Site, failureOf, interfaceXml, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
 
 let site: Site;
 beforeAll(async () => {
@@ -105,7 +105,35 @@ test("withdrawing the plan ends the hold, unless a directory still has the chang
   const held = await put();
   await approve(held, SATURDAY);
   await lab.tenure(0, "plan", "withdraw", held.plan);
-  await expectHeldBy(held, await put());
+  const later = await put();
+  await expectHeldBy(held, later);
+  skipHours(97);
+  await expectHeldBy(held, later);
+});
+
+test("a single file with a later commit does not supersede a held directory", async () => {
+  const [first] = await site.imported(["single1", "single2"]);
+  const file = (name, mtu) => ({
+    name: `${name}.yaml`,
+    text: mtuService({ name, definition: name, mtu, targets: [name] }),
+  });
+  const ids = ["1", "2", "3"].map((digit) => digit.repeat(40));
+  const commit = (index) => ({ id: ids[index], ancestors: ids.slice(0, index) });
+  const post = (body) => site.api.post("/services", { mode: "plan", ...body });
+  async function putDirectory(index, mtu) {
+    const files = [file("single1", mtu), file("single2", 2000)].map((each) => ({ ...each, directory: "single" }));
+    return site.planOf(await post({ files, directories: ["single"], repair: false, commit: commit(index) }));
+  }
+  await site.apply(await putDirectory(0, 2000));
+  const held = await putDirectory(1, 9000);
+  await approve(held, HOLD);
+  const files = [file("single2", 3000)];
+  expect(failureOf(await site.submitted(await post({ files, commit: commit(2) }))).message).toContain(
+    "without --commit",
+  );
+  expect((await site.apply(await site.planOf(await post({ files })))).state).toBe("applied");
+  await new DirectoryLab(site, "single").tenure(0, "plan", "apply", held.plan);
+  expect(mtuOn(first)).toBe("9000");
 });
 
 test("a stale or partial plan keeps its hold once its window has closed", async () => {

@@ -94,10 +94,11 @@ export async function approvedHold(store: GraphStore, view: PlanView): Promise<H
 
 /**
  * After a failed attempt, a correction may go out while the window is open, or once `plan apply` has released the change.
- * An end alone holds nothing until it has passed.
+ * The window of a cancelled plan releases nothing. An end alone holds nothing until it has passed.
  */
 function isMet({ view, window, condition, isTimed }: Hold): boolean {
   if (condition === "start" && !FINAL_PLAN_STATES.has(view.state)) return false;
+  if (condition === "start" && DECLINED.includes(view.state)) return false;
   if (window.start === "manual" && !STARTED.includes(view.state)) return false;
   const now = Date.now();
   return !isTimed || ((window.at ?? now) <= now && !hasExpired(window, now));
