@@ -87,11 +87,12 @@ export function putWarnings({
     ...undone.map((each) => ({
       names: [],
       text: `undoes an earlier decision: ${differenceText(each)}.`,
-      ...(each.reason === "revert" && isRevert(each) && { topic: "services are put again after a revert or rollback" }),
+      ...(each.reason === "revert" &&
+        !isNewerPut(each) && { topic: "services are put again after a revert or rollback" }),
     })),
   ];
 }
 
-function isRevert({ decision }: Difference): boolean {
-  return decision?.kind === "revert" || decision?.kind === "rollback";
+function isNewerPut({ decision }: Difference): boolean {
+  return decision !== undefined && decision.kind !== "revert" && decision.kind !== "rollback";
 }
