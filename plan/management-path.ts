@@ -64,6 +64,17 @@ export function findManagementPath(tree: DataTree, access: ManagementAccess, hin
   };
 }
 
+/** The ACLs that these nodes refer to, such as the `access-class` of a terminal line. */
+export function boundAcls(
+  tree: DataTree,
+  paths: readonly InstancePath[],
+  softReferences: readonly SoftReference[],
+): readonly InstancePath[] {
+  const surroundings = new Surroundings(tree, softReferences);
+  const named = paths.flatMap((path) => surroundings.namedBy(path, { except: undefined }));
+  return named.filter((path) => path.some(({ name }) => /\bacls?\b|access-list/u.test(name)));
+}
+
 /**
  * The outermost list entries of interfaces in which the address stands; the container, where there is no list but that of its addresses.
  */

@@ -5,7 +5,7 @@ import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { readProfilePath } from "../device/profile/profile-path.ts";
 import type { Finding } from "../finding.ts";
-import { findManagementPath } from "../management-path.ts";
+import { boundAcls, findManagementPath } from "../management-path.ts";
 import type { PlanningInput } from "./planning-input.ts";
 
 /** An ACL that the plan binds to the management interface counts too. */
@@ -14,11 +14,15 @@ export function managementOf({ profile, access, observed }: PlanningInput, expec
   const now = findManagementPath(observed.tree, access, hints);
   const named = patternsOf(observed.tree.schema, profile.managementPaths);
   const selected = profileManagementPaths(profile.managementPaths, observed.tree, expected);
+  const acls = [observed.tree, expected].flatMap((tree) => {
+    const nodes = named.flatMap((pattern) => pathsIn(tree, pattern));
+    return boundAcls(tree, nodes, hints.softReferences);
+  });
   // A profile that names the interface or the listening endpoint makes the address unnecessary.
   const isNamed = named.some((pattern) => namesEndpoint(pattern) && pathsIn(observed.tree, pattern).length > 0);
   const missing = now.missing.filter((each) => each === "user" || !isNamed);
   return {
-    paths: [...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths],
+    paths: [...selected, ...acls, ...now.paths, ...findManagementPath(expected, access, hints).paths],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
   };
 }

@@ -192,6 +192,18 @@ test("a change of a terminal line needs --allow-management-path", async () => {
   expect((await site.section(plan, "vty")).operations).toMatchObject([{ impact: "management-path" }]);
 });
 
+test("the ACL of a terminal line is management access, and another ACL is not", async () => {
+  const acl = (name) => `ip access-list standard ${name}\n 10 permit 192.0.2.0 0.0.0.255\n`;
+  await added(
+    "filtered",
+    "ios",
+    `hostname edge\n${acl("ADMINS")}${acl("POLLERS")}line vty 0 4\n access-class ADMINS in`,
+  );
+  const deny = (name) => cli.plan("load filtered @", `ip access-list standard ${name}\n 5 deny any`);
+  await expect(deny("ADMINS")).rejects.toThrow("--allow-management-path");
+  expect((await deny("POLLERS")).state).toBe("waiting");
+});
+
 test("an unusable management path stops a plan, and an unusable secret stops the import", async () => {
   await addedWithProfile("wrong-path");
   await expect(cli.plan("load wrong-path @", "ntp server 192.0.2.8")).rejects.toThrow(
