@@ -47,7 +47,7 @@ function reported(body) {
 }
 
 test("each invalid field of a request is reported once", () => {
-  const schema = z.object({ digest: z.string().regex(/^\d+$/u, "digits"), limit: z.coerce.number() });
+  const schema = z.object({ digest: z.string().regex(/^\d+$/u, "expected digits"), limit: z.coerce.number() });
   expect.assertions(1);
   try {
     readInput(schema, { digest: "x", limit: "x" }, "query");
