@@ -18,7 +18,7 @@ const firstTier = {
 
 const withoutTemporal = { setupFiles: ["./test/safety/workflow-stand-in.ts"] };
 
-const MAIN_MODEL = ["test/model/model.test.ts"];
+const MODEL_EXAMPLES = ["test/model/examples.test.ts"];
 
 /** These set up Temporal's runtime, which is process-wide. */
 const OWN_PROCESS = [
@@ -91,11 +91,11 @@ export default defineConfig({
     projects: [
       project("unit", ["unit", "golden"], { ...firstTier, isolate: false }),
       project("stories", ["stories"], { ...firstTier, ...shared }),
-      project("model", [], { ...firstTier, ...shared, include: MAIN_MODEL }),
+      project("model", [], { ...firstTier, ...shared, include: MODEL_EXAMPLES }),
       project("safety", [], { ...firstTier, ...withoutTemporal, include: ["test/safety/*.test.ts"] }),
       project("property", ["property"], { isolate: false }),
       project("sweeps", ["safety/sweeps"], withoutTemporal),
-      project("pipeline", ["pipeline", "model"], { ...shared, exclude: MAIN_MODEL }),
+      project("pipeline", ["pipeline", "model"], { ...shared, exclude: MODEL_EXAMPLES }),
       project("integration", ["integration"], { ...shared, exclude: OWN_PROCESS }),
       project("workflows", [], { ...withWorkflows, include: OWN_PROCESS }),
       project("compat", ["compat"], withWorkflows),

@@ -1,12 +1,9 @@
 /** Random sequences of requests and faults against the whole product. See "Model-based test" in CONTRIBUTING.md. */
 import fc from "fast-check";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, test } from "vitest";
 import { runCount, testSeed } from "../support/seed.ts";
-import { checkStore } from "./compare.ts";
 import { Product } from "./product.ts";
-import { Sequence } from "./sequence.ts";
-import { EXAMPLES } from "./examples.ts";
-import type { Step } from "./steps.ts";
+import { commandOf, runSequence } from "./run-sequence.ts";
 import { THEMES, openingOf, stepOf } from "./themes.ts";
 
 const SEED = testSeed();
@@ -21,30 +18,6 @@ beforeAll(async () => {
 });
 
 afterAll(() => product.stop());
-
-function commandOf(step: Step): fc.AsyncCommand<Sequence, undefined> {
-  return {
-    check: (sequence) => sequence.allows(step),
-    run: (sequence) => sequence.take(step),
-    toString: () => JSON.stringify(step),
-  };
-}
-
-async function run(commands: Iterable<fc.AsyncCommand<Sequence, undefined>>): Promise<Sequence> {
-  const sequence = await Sequence.start(product);
-  try {
-    await fc.asyncModelRun(() => ({ model: sequence, real: undefined }), commands);
-    await checkStore(sequence);
-    return sequence;
-  } catch (error) {
-    throw new Error(`${sequence.transcript.join("\n")}\n\n${(error as Error).message}`, { cause: error });
-  }
-}
-
-test.each(Object.entries(EXAMPLES))("%s", async (_, steps) => {
-  const sequence = await run(steps.map(commandOf));
-  expect(sequence.steps).toBe(steps.length);
-});
 
 const themes = Object.entries(THEMES).map(([name, theme], index, all) => ({
   name,
@@ -61,7 +34,7 @@ for (const { name, theme, seed, round } of sequences)
       fc.asyncProperty(
         openingOf(theme),
         fc.commands([stepOf(theme).map(commandOf)], { maxCommands: MAX_STEPS, size: "max" }),
-        async (opening, commands) => void (await run([...opening.map(commandOf), ...commands])),
+        async (opening, commands) => void (await runSequence(product, [...opening.map(commandOf), ...commands])),
       ),
       { seed, path: String(round), numRuns: 1, unbiased: true, endOnFailure: !SHRINKS },
     );
