@@ -1,5 +1,5 @@
 /** A real FRR router in namespaces of its own. It ends with this process, and changes nothing in the host's network. */
-import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { type ChildProcess, type ChildProcessWithoutNullStreams, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
@@ -28,9 +28,12 @@ touch /etc/frr/frr.conf
 chown -R frr:frr /run/frr /var/tmp /var/lib/frr /etc/frr
 ip link set lo up
 echo 1 >/proc/sys/net/ipv4/ip_forward
+eval "$SETUP"
 # Newer releases of FRR configure addresses and static routes through mgmtd.
-if command -v mgmtd >/dev/null; then DAEMONS="mgmtd $DAEMONS"; fi
-for daemon in $DAEMONS; do $daemon -d -P 0 >/dev/null 2>&1; done
+if command -v mgmtd >/dev/null; then mgmtd -d -P 0 >/dev/null 2>&1; fi
+printf %s "$DAEMONS" | while read -r daemon; do
+  $daemon -d -P 0 </dev/null >/run/start.log 2>&1 || { cat /run/start.log >&2; exit 1; }
+done
 echo ready
 while read -r line; do :; done`;
 
@@ -58,11 +61,13 @@ export class FrrRouter {
     socket.destroy();
   });
 
+  /** A daemon's name may be followed by options. `setup` is a shell script that runs before the daemons start. */
   static async start(
     name: string,
     daemons: readonly string[] = ["zebra", "staticd", "ospfd", "bgpd"],
+    setup = "",
   ): Promise<FrrRouter> {
-    const router = new FrrRouter(name, daemons);
+    const router = new FrrRouter(name, daemons, setup);
     const { stdout, stderr } = router.#process;
     let errors = "";
     stderr?.on("data", (chunk: Buffer) => (errors += chunk.toString()));
@@ -72,12 +77,13 @@ export class FrrRouter {
     return router;
   }
 
-  private constructor(name: string, daemons: readonly string[]) {
+  private constructor(name: string, daemons: readonly string[], setup: string) {
     const key = ssh2.utils.generateKeyPairSync("ecdsa", { bits: 256 });
     const env = {
       PATH,
       NAME: name,
-      DAEMONS: daemons.join(" "),
+      DAEMONS: daemons.map((daemon) => `${daemon}\n`).join(""),
+      SETUP: setup,
       USER_KEY: key.public,
       HOST_KEY: ssh2.utils.generateKeyPairSync("ecdsa", { bits: 256 }).private,
     };
@@ -97,6 +103,11 @@ export class FrrRouter {
     return (
       await promisify(execFile)("nsenter", [...this.#namespaces(), ...command], { env: { PATH }, timeout: 30_000 })
     ).stdout;
+  }
+
+  /** Starts a program in the router. It ends with the router at the latest. */
+  spawn(...command: readonly string[]): ChildProcessWithoutNullStreams {
+    return spawn("nsenter", [...this.#namespaces(), ...command], { env: { PATH } });
   }
 
   /** As somebody at its console. */
