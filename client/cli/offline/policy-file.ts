@@ -1,5 +1,7 @@
 import { readValidationPolicy } from "../../../codec/yaml/read-policy.ts";
+import type { Schema } from "../../../model/schema.ts";
 import type { ValidationPolicy } from "../../../model/validation/policy.ts";
+import { readRulePath, refusingPaths, unusablePathText } from "../../../plan/policy-paths.ts";
 import { CliError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
 
@@ -13,4 +15,19 @@ export async function readPolicyFile(path: string): Promise<ValidationPolicy> {
     message: `invalid validation policy: ${name}`,
     diagnostics: policy.diagnostics,
   });
+}
+
+/** Throws `invalid-policy` if a rule for errors names a module of these schemas, but a node that none of them has. */
+export function requireUsablePolicy(policy: ValidationPolicy | undefined, schemas: readonly Schema[]): void {
+  if (policy === undefined) return;
+  for (const path of refusingPaths(policy)) {
+    const reads = schemas.map((schema) => readRulePath(schema, path));
+    const problem = reads.find((read) => "reason" in read);
+    if (problem === undefined || reads.some(({ kind }) => kind === "found")) continue;
+    throw new CliError({
+      code: "invalid-policy",
+      message: unusablePathText(policy, path, problem.reason),
+      remedy: "correct the path, or use a policy for this release of the modules",
+    });
+  }
 }

@@ -15,7 +15,7 @@ import { ExitCode } from "../exit-code.ts";
 import { type CliRun, addCommand, argument, choice, option } from "../command.ts";
 import { DATA_FORMATS, type DataFormat, formatOfFile, readSaved } from "./data-file.ts";
 import { findingLine } from "./findings.ts";
-import { readPolicyFile } from "./policy-file.ts";
+import { readPolicyFile, requireUsablePolicy } from "./policy-file.ts";
 import {
   type SchemaOptions,
   capabilitiesOption,
@@ -69,6 +69,7 @@ export function addValidate(program: Command, cli: CliRun): void {
       const file = await readDeviceFile(argument(args, 0), profile);
       const policy = options.policy === undefined ? defaultValidationPolicy : await readPolicyFile(options.policy);
       const schema = await loadSchema(session, options, featuresIn(file));
+      requireUsablePolicy(policy, [schema]);
       const { nodes, from: format = formatOfFile(file, schema) } = options;
       const read = await withProfileHints(await readSaved(schema, file, { format, nodes, profile }));
       const all = judgedBy(withExemptions(policy, profile?.quirks.exemptions) ?? policy, read, nodes);

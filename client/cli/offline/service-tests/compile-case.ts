@@ -11,7 +11,7 @@ import { CliError } from "../../../cli-error.ts";
 import type { TextFile } from "../../../text-file.ts";
 import { readServiceFiles } from "../../services/service-files.ts";
 import { type OfflineCompilation, accepted, compileOffline, refusal } from "../compile-offline.ts";
-import { readPolicyFile } from "../policy-file.ts";
+import { readPolicyFile, requireUsablePolicy } from "../policy-file.ts";
 import { serviceWarnings } from "../services/compiled-services.ts";
 import type { DeviceLoader, LoadedDevice } from "./case-devices.ts";
 import type { TestCase } from "./test-file.ts";
@@ -23,6 +23,8 @@ export async function compileCase(test: TestCase, load: DeviceLoader): Promise<R
   const policy = test.policy === undefined ? undefined : await readPolicyFile(test.policy);
   const devices = new Map<string, LoadedDevice>();
   for (const device of test.devices) devices.set(device.name, await load(device));
+  const schemas = [...devices.values()].map(({ base }) => base.schema);
+  requireUsablePolicy(policy, schemas);
   const read = submissionOf(test, files);
   if (read.kind === "error") return read;
   try {

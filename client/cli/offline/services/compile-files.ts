@@ -9,7 +9,7 @@ import type { Session } from "../../session.ts";
 import { accepted, compileOffline } from "../compile-offline.ts";
 import { type ProfileOptions, chosenProfile } from "../device-profile.ts";
 import { reportWarnings } from "../findings.ts";
-import { readPolicyFile } from "../policy-file.ts";
+import { readPolicyFile, requireUsablePolicy } from "../policy-file.ts";
 import type { SchemaOptions } from "../schema-options.ts";
 import { loadSchema } from "../schema.ts";
 import { compiledServices, serviceWarnings } from "./compiled-services.ts";
@@ -41,6 +41,7 @@ export async function compileFiles(
   const policy = options.policy === undefined ? undefined : await readPolicyFile(options.policy);
   const profile = await chosenProfile(options);
   const read = await readBase((features) => loadSchema(session, options, features), options, profile);
+  requireUsablePolicy(policy, [read.base.schema]);
   warn(read.warnings);
   const device = { base: read.base, unmanaged: read.unmanaged, profile, metadata: (await metadataOf(options)) ?? {} };
   const devices = new Map(submission.instances.flatMap(({ targets }) => targets.map(({ name }) => [name, device])));
