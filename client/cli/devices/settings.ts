@@ -48,7 +48,7 @@ export function settingOptions(login: "required" | "optional"): readonly Option[
       "--credentials <ref>",
       "env:PREFIX, file:PATH, command:PATH or agent:[USER], resolved by the worker",
     ).makeOptionMandatory(login === "required"),
-    option("--provider <name>", "netconf, gnmi or restconf (default: the protocol that answers)"),
+    option("--provider <name>", "netconf, gnmi, restconf or cli (default: the YANG protocol that answers)"),
     option("--profile <name>", "device profile (default: chosen by what the device advertises)"),
     option("--host-key <sha256>", "pin the SSH host key: SHA256:.. (default: look in known_hosts)").conflicts(
       "acceptNewHostKey",
