@@ -35,6 +35,10 @@ export interface Diagnostic<Code extends string = string> {
   readonly errorAppTag?: string;
   /** A required parameter that the map at this place lacks. */
   readonly missingField?: string;
+  /** The document field that the message names, and the message without that name. */
+  readonly invalidField?: { readonly path: string; readonly problem: string };
+  /** The value that a YANG type rejected. Absent if it is long or secret. */
+  readonly invalidValue?: string;
 }
 
 /** The outcome of reading something: a value, or at least one error. Warnings may accompany both. */

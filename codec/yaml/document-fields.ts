@@ -10,6 +10,8 @@ export interface FieldProblem {
   readonly issue: z.core.$ZodIssue;
   readonly path: FieldPath;
   readonly message: string;
+  /** The parts of a message that opens with the name of the field. */
+  readonly invalidField?: { readonly path: string; readonly problem: string };
   readonly position: SourcePosition;
 }
 
@@ -25,12 +27,12 @@ export function fieldProblems(document: PositionedValue, error: z.ZodError): rea
         position: keyPositionAt(document, [...path, key]),
       }));
     }
-    const where = path.length === 0 ? "the document" : path.join(".");
-    if (issue.code === "invalid_key") {
-      const message = issue.issues.map((each) => each.message).join("; ");
-      return [{ issue, path, message: `${where}: ${message}`, position: keyPositionAt(document, path) }];
-    }
-    return [{ issue, path, message: `${where}: ${issue.message}`, position: positionAt(document, path) }];
+    const isKey = issue.code === "invalid_key";
+    const problem = isKey ? issue.issues.map((each) => each.message).join("; ") : issue.message;
+    const position = isKey ? keyPositionAt(document, path) : positionAt(document, path);
+    if (path.length === 0) return [{ issue, path, message: `the document: ${problem}`, position }];
+    const where = path.join(".");
+    return [{ issue, path, message: `${where}: ${problem}`, position, invalidField: { path: where, problem } }];
   });
 }
 

@@ -36,6 +36,14 @@ export const diagnostic = schemaOf<
     remedy: z.string().optional(),
     errorAppTag: z.string().optional(),
     missingField: z.string().optional().describe("A required parameter that the map at this place lacks."),
+    invalidField: z
+      .object({ path: z.string(), problem: z.string() })
+      .optional()
+      .describe("The document field that the message names, and the message without that name."),
+    invalidValue: z
+      .string()
+      .optional()
+      .describe("The value that a YANG type rejected. Absent if it is long or secret."),
     offset: z.int().optional().describe("The position of the error in a path, in UTF-16 units from 0."),
     path: z.string().optional().describe("This and the following fields belong to findings of YANG validation."),
     schemaPath: z.string().optional(),

@@ -4,12 +4,12 @@ import { grouped } from "../../model/grouped.ts";
 import { literalSecrets, secretParameters } from "../../services/review/document-secrets.ts";
 import { hideSecrets, textRedactor } from "../../services/review/parameter-secrets.ts";
 import { secretTest } from "../plans/planning/secret-test.ts";
-import { RefusedError } from "../refused-error.ts";
+import type { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { definitionTexts, withSecretTest } from "../services/hidden-literals.ts";
 import { allWithoutProfile } from "../services/hidden-parameters.ts";
 import { readFiles } from "../services/read-files.ts";
-import { MAX_FAILURE_DIAGNOSTICS } from "../../contract/failure.ts";
+import { redactRefusal } from "./refusal-texts.ts";
 import { isResource } from "../../services/inputs/stored-text.ts";
 
 export async function redactedRefusal(
@@ -17,20 +17,7 @@ export async function redactedRefusal(
   submission: SubmissionDocument,
   error: RefusedError,
 ): Promise<RefusedError> {
-  const redact = textRedactor(await submittedSecrets(context, submission));
-  // Later ones are only counted.
-  const diagnostics = error.diagnostics.map(({ message, expected, remedy, ...rest }, index) =>
-    index < MAX_FAILURE_DIAGNOSTICS
-      ? {
-          ...rest,
-          message: redact(message),
-          ...(expected && { expected: redact(expected) }),
-          ...(remedy && { remedy: redact(remedy) }),
-        }
-      : { ...rest, message: "" },
-  );
-  const advice = error.advice.remedy === undefined ? {} : { remedy: redact(error.advice.remedy) };
-  return new RefusedError(redact(error.message), diagnostics, error.type, advice);
+  return redactRefusal(error, textRedactor(await submittedSecrets(context, submission)));
 }
 
 /** Targets and versions may be what is wrong, so all devices and all versions count. */

@@ -18,7 +18,7 @@ import type { CheckRule, DefinitionDocument } from "../documents/document-types.
 import type { PreparedInstance } from "./prepare-instances.ts";
 import { hasAny, overParts } from "../nested/parts.ts";
 import type { Steps } from "../../model/steps.ts";
-import { devicePrefix } from "../device-prefix.ts";
+import { onDevices } from "../device-prefix.ts";
 
 interface CompiledCheck {
   readonly rounds: Rounds;
@@ -48,10 +48,7 @@ export function* withChecks(
     const specs = yield* overParts(prepared, target, function* ({ definition, parameters }) {
       return mapOk(yield* instanceChecks(definition, parameters, target), (all) => all.map((spec) => ({ spec })));
     });
-    if (specs.kind === "error")
-      return failure(
-        specs.diagnostics.map((each) => ({ ...each, message: `${devicePrefix(target.device)}${each.message}` })),
-      );
+    if (specs.kind === "error") return failure(specs.diagnostics.map((each) => onDevices(target.device, each)));
     checks.push({ device: target.id, checks: specs.value.map(({ spec }) => spec) });
   }
   return ok({ ...change, details: { ...change.details, checks } });

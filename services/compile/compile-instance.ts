@@ -14,7 +14,7 @@ import { type Scope, fill, scopeOn } from "./expression.ts";
 import { readAsTyped } from "./leaf-yield.ts";
 import { type NodePlace, type YieldContext, absentYield, nodeYields } from "./node-yields.ts";
 import { RoundRunner } from "./rounds.ts";
-import { atRule, ruleProblem } from "./rule-problem.ts";
+import { atRule, ruleProblem, withInvalidValue } from "./rule-problem.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
 import type { DefinitionDocument, InstanceDocument, Rule } from "../documents/document-types.ts";
 import { claimScopes, claimYields } from "../exclusive/rule-claims.ts";
@@ -186,7 +186,7 @@ function filledPath(
   );
   if (filled.kind === "error") return filled;
   const canonical = canonicalisePath(target.schema, filled.value, (leaf, text) =>
-    readAsTyped(target.schema, leaf, text),
+    withInvalidValue(readAsTyped(target.schema, leaf, text), text),
   );
   return canonical.kind === "ok" ? canonical : atRule("rule-key", rule.path, rule.pathPosition, canonical.diagnostics);
 }

@@ -1,7 +1,7 @@
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import type { DeviceId } from "../desired-state.ts";
-import { devicePrefix } from "../device-prefix.ts";
+import { onDevices } from "../device-prefix.ts";
 
 export interface DeviceResult<T> {
   readonly id: DeviceId;
@@ -30,10 +30,7 @@ export function mergedDiagnostics(all: readonly (readonly [string, readonly Diag
       if (known === undefined) distinct.set(key, { diagnostic, devices: [device] });
       else if (known.devices.at(-1) !== device) known.devices.push(device);
     }
-  return [...distinct.values()].map(({ diagnostic, devices }) => ({
-    ...diagnostic,
-    message: `${devicePrefix(namesOf(devices))}${diagnostic.message}`,
-  }));
+  return [...distinct.values()].map(({ diagnostic, devices }) => onDevices(namesOf(devices), diagnostic));
 }
 
 export function namesOf(names: readonly string[]): string {

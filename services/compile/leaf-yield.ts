@@ -7,7 +7,7 @@ import type { LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
 import type { PlainValue } from "../../model/value.ts";
 import { describeType, simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { isComputed, scalarAt } from "./data-template.ts";
-import { atRule, ruleProblem } from "./rule-problem.ts";
+import { atRule, ruleProblem, withInvalidValue } from "./rule-problem.ts";
 import { secretReferenceOf } from "./secret-reference.ts";
 import type { CompileTarget, Yield } from "./yield.ts";
 
@@ -75,7 +75,8 @@ export function typedValue(
   }
   if (data.value === null) return invalid("the value is missing");
   if (typeof data.value === "number") return invalid("an unquoted fraction may lose digits", "the number in quotes");
-  const read = readAsTyped(target.schema, leaf, data.written ?? String(data.value));
+  const text = data.written ?? String(data.value);
+  const read = withInvalidValue(readAsTyped(target.schema, leaf, text), text);
   if (read.kind === "ok") return read;
   return target.isSecret(leaf)
     ? invalid("invalid secret")

@@ -28,6 +28,18 @@ export function atRule(
   diagnostics: readonly Diagnostic[],
 ): Result<never> {
   return failure(
-    diagnostics.map(({ message, expected }) => ruleProblem(code, `${subject}: ${message}`, position, expected)),
+    diagnostics.map(({ message, expected, invalidValue }) => ({
+      ...ruleProblem(code, `${subject}: ${message}`, position, expected),
+      ...(invalidValue !== undefined && { invalidValue }),
+    })),
   );
+}
+
+/** A message quotes no more than this either. */
+const MAX_INVALID_VALUE = 60;
+
+/** Adds the text that was read to the errors of a value parser. */
+export function withInvalidValue<T>(read: Result<T>, invalidValue: string): Result<T> {
+  if (read.kind === "ok" || invalidValue.length > MAX_INVALID_VALUE) return read;
+  return failure(read.diagnostics.map((each) => ({ ...each, invalidValue })));
 }

@@ -22,7 +22,7 @@ import { documentText } from "./document-text.ts";
 import { type Draft, type Objection, type Skipped, defect } from "./findings.ts";
 import { Owners, type PresentService } from "./owners.ts";
 import type { Yield } from "../compile/yield.ts";
-import { devicePrefix } from "../device-prefix.ts";
+import { messageWithoutDevices } from "../device-prefix.ts";
 
 export interface Candidate extends Draft {
   /** Paths of the subtrees in which another owner counts. */
@@ -244,9 +244,9 @@ class Prover {
 
   /** Without the device's name, so that equal objections of several devices can be listed once. */
   #objection(reason: Objection["reason"], diagnostics: readonly Diagnostic[]): Objection {
-    const lines = diagnostics.map(({ message, places }) => {
-      const field = places.find((place) => place.kind === "field");
-      return `${field === undefined ? "" : `${field.path}: `}${message.replace(devicePrefix(this.#target.device), "")}`;
+    const lines = diagnostics.map((each) => {
+      const field = each.places.find((place) => place.kind === "field");
+      return `${field === undefined ? "" : `${field.path}: `}${messageWithoutDevices(each)}`;
     });
     const obstacles = [...new Set(lines)];
     return { reason, message: obstacles.join("; "), obstacles };

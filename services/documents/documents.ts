@@ -280,9 +280,10 @@ function memberOf(value: PositionedValue, key: string): PositionedValue | undefi
 
 function fieldErrors(value: PositionedValue, error: z.ZodError): Result<never> {
   return failure(
-    fieldProblems(value, error).map((each) =>
-      problem("document-field", each.message, each.position, fieldHint(value, each)),
-    ),
+    fieldProblems(value, error).map((each) => ({
+      ...problem("document-field", each.message, each.position, fieldHint(value, each)),
+      ...(each.invalidField && { invalidField: each.invalidField }),
+    })),
   );
 }
 

@@ -157,13 +157,11 @@ function parameterProblem(error: ErrorObject, definition: DefinitionDocument, in
   const where = path.length === 0 ? "parameters" : `parameters.${path.join(".")}`;
   const names = path.length === 1 && isUnknown ? [...(parameterNames(definition) ?? [])].sort() : [];
   const expected = names.length === 0 ? parameterHint(error) : names.join(", ");
+  const why = isUnknown ? "is not a known parameter" : (error.message ?? "is invalid");
   return {
-    ...problem(
-      "parameter",
-      `${where} ${isUnknown ? "is not a known parameter" : (error.message ?? "is invalid")}`,
-      position ?? instance.position,
-    ),
+    ...problem("parameter", `${where} ${why}`, position ?? instance.position),
     ...(expected === undefined ? {} : { expected }),
+    invalidField: { path: where, problem: why },
     ...(error.keyword === "required" && { missingField: String(error.params["missingProperty"]) }),
   };
 }

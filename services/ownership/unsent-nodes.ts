@@ -30,7 +30,7 @@ import {
 } from "../desired-state.ts";
 import { reasonsIn, statusesEqual } from "../status.ts";
 import { linkedNode } from "./link-index.ts";
-import { devicePrefix } from "../device-prefix.ts";
+import { onDevices } from "../device-prefix.ts";
 
 export type DesiredTrees = Readonly<Record<"before" | "after", DataTree>>;
 
@@ -81,10 +81,7 @@ export class DesiredChange {
         ([, each]) => ignored?.has(each.node.schema) !== true && (configuration === "known" || this.#isDecided(each)),
       )
       .map(([path, { when }]) => whenFalseError(path, when.expression.text));
-    return [...errors, ...this.#profileRefusals(put)].map((each) => ({
-      ...each,
-      message: `${devicePrefix(this.#input.before.name)}${each.message}`,
-    }));
+    return [...errors, ...this.#profileRefusals(put)].map((each) => onDevices(this.#input.before.name, each));
   }
 
   /** The links, after the writes, to nodes under a false condition. `shown`: the running configuration of an import. */

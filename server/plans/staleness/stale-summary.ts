@@ -35,15 +35,17 @@ async function laterChanges(store: GraphStore, view: PlanView): Promise<readonly
   const changes = new Map<string, LaterChange>();
   const add = (label: string, ids: readonly string[], isSent: boolean): void => {
     const devices = ids.flatMap((id) => names.get(id) ?? []).filter((name) => Object.hasOwn(sections, name));
-    if (devices.length > 0 && label !== `plan ${view.plan.plan}`) changes.set(label, { label, devices, isSent });
+    if (devices.length > 0) changes.set(label, { label, devices, isSent });
   };
   const isPruned = view.opened < ((await store.prunedAt())?.time ?? "");
   const from = isPruned ? 0 : await store.revisionAt(new Date(view.opened));
   for (const { revision, time, cause, actor, devices } of [...(await store.revisions({ from }))].reverse()) {
+    if ("plan" in cause && cause.plan === view.plan.plan) continue;
     const label = "plan" in cause ? `plan ${cause.plan}` : `revision ${revision} (${cause.kind} by ${actor})`;
     if (isMeanwhile(view, time)) add(label, devices, false);
   }
-  for (const { plan, devices } of await appliedMeanwhile(store, view)) add(`plan ${plan}`, devices, true);
+  for (const { plan, devices } of await appliedMeanwhile(store, view))
+    if (plan !== view.plan.plan) add(`plan ${plan}`, devices, true);
   return [...changes.values()];
 }
 

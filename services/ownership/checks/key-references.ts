@@ -9,7 +9,7 @@ import { ruleProblem } from "../../compile/rule-problem.ts";
 import type { Yield } from "../../compile/yield.ts";
 import { itemValue } from "../draft/assert-yields.ts";
 import type { DeviceDraft } from "../draft/device-draft.ts";
-import { devicePrefix } from "../../device-prefix.ts";
+import { onDevices } from "../../device-prefix.ts";
 
 /** Needs a draft in which the yields are written. */
 export function keyProblems(draft: DeviceDraft, yields: readonly Yield[]): readonly Diagnostic[] {
@@ -29,8 +29,9 @@ function differingTarget(
   const before = base.items.get(text);
   const stood = before && itemValue(before.item);
   if (stood?.kind === "plain" && stood.text === value.text) return [];
-  const message = `${devicePrefix(base.name)}${text} is ${JSON.stringify(value.text)}, but the key that refers to it is ${JSON.stringify(key)}`;
-  return [{ ...ruleProblem("rule-key", message, writer), remedy: "give both the same value, or omit the leaf" }];
+  const message = `${text} is ${JSON.stringify(value.text)}, but the key that refers to it is ${JSON.stringify(key)}`;
+  const problem = onDevices(base.name, ruleProblem("rule-key", message, writer));
+  return [{ ...problem, remedy: "give both the same value, or omit the leaf" }];
 }
 
 /** For the keys of new entries whose targets are not filled. */
@@ -47,8 +48,8 @@ function missingTargets(draft: DeviceDraft, { path, writer }: Yield, seen: Set<s
       seen.add(`${key.name} ${entry}`);
       if (hasValue(draft, entry, target, list, value)) return [];
       const leaf = target.map(({ name }) => name).join("/");
-      const message = `${devicePrefix(draft.base.name)}the key ${key.name} of ${entry} refers to a node that is not set; add ${leaf} with the value ${JSON.stringify(value)}`;
-      return [ruleProblem("rule-key", message, writer)];
+      const message = `the key ${key.name} of ${entry} refers to a node that is not set; add ${leaf} with the value ${JSON.stringify(value)}`;
+      return [onDevices(draft.base.name, ruleProblem("rule-key", message, writer))];
     });
   });
 }

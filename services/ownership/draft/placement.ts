@@ -9,7 +9,7 @@ import type { DeviceDraft } from "./device-draft.ts";
 import type { Explanation } from "../explanation.ts";
 import { type ListingsOf, insertionPoint } from "./insertion-point.ts";
 import { type Block, entryPath, indexIn, isBlockPlaced, placementText, withBlock } from "./list-order.ts";
-import { devicePrefix } from "../../device-prefix.ts";
+import { onDevices } from "../../device-prefix.ts";
 
 interface ListBlock extends Block, Pick<Yield, "service" | "writer"> {
   readonly id: string;
@@ -144,12 +144,8 @@ function anchorError(draft: DeviceDraft, { list, keys, insert, writer }: ListBlo
   const why = keys.includes(anchor) ? "it is the entry itself" : `${list} has no such entry`;
   const expected =
     others.length === 0 ? "first or last" : `one of ${others.map((key) => entryPath("", key)).join(", ")}`;
-  return ruleProblem(
-    "rule-insert",
-    `${devicePrefix(draft.base.name)}cannot insert ${placementText(insert)}: ${why}`,
-    writer,
-    expected,
-  );
+  const message = `cannot insert ${placementText(insert)}: ${why}`;
+  return onDevices(draft.base.name, ruleProblem("rule-insert", message, writer, expected));
 }
 
 function wasPlaced({ base }: DeviceDraft, block: ListBlock): boolean | undefined {

@@ -137,3 +137,40 @@ describe("constraints of public models that working configurations fail", () => 
 test("the example is a policy", async () => {
   expect(await readPolicyFile(example)).toMatchObject({ name: "openconfig" });
 });
+
+describe("with a service that sets a value out of range", () => {
+  const yang = `module box { namespace "urn:box"; prefix b;
+    leaf mtu { type uint8; } list vlan { key id; leaf id { type uint8; } } }`;
+  const rules = `[{path: "/box:mtu", value: 300}, {path: "/box:vlan[id='400']"}]`;
+  lab.write("box/box.yang", yang);
+  lab.write("empty.json", "{}");
+  lab.write(
+    "box.yaml",
+    `{kind: definition, name: box, version: 1, rules: ${rules}}\n---\n{kind: service, name: box, definition: box, targets: [r1]}`,
+  );
+  const run = (line: string) => lab.run([...line.split(" "), "--yang", "box", "--json"]);
+  const writePolicy = (path: string) =>
+    lab.write(
+      "rule.yaml",
+      `{kind: validation-policy, name: site, rules: [{severity: error, schemaPaths: ["${path}"]}]}`,
+    );
+
+  test.each(["validate empty.json", "service compile box.yaml"])(
+    "%s refuses a policy with a misspelt node",
+    async (line) => {
+      writePolicy("/box:mut");
+      const { err } = await run(`${line} --policy rule.yaml`);
+      expect(JSON.parse(err)).toMatchObject({ code: "invalid-policy", message: expect.stringContaining("no box:mut") });
+    },
+  );
+
+  test.each(["/box:mtu", "/other:mut"])("a policy may name %s", async (path) => {
+    writePolicy(path);
+    expect(await run("validate empty.json --policy rule.yaml")).toMatchObject({ code: 0 });
+  });
+
+  test("the diagnostics have the rejected value and key as data", async () => {
+    const { diagnostics } = JSON.parse((await run("service compile box.yaml")).err);
+    expect(diagnostics.map(({ invalidValue }) => invalidValue).sort()).toEqual(["300", "400"]);
+  });
+});

@@ -116,13 +116,21 @@ test("the server's diagnostics find their fields", () => {
   );
 });
 
+test("an invalid field of the document is shown without its name, whatever the message says", () => {
+  const text = documentOf({ ...edit(STORED), name: "no spaces" });
+  const [error] = readSubmission([{ name: SOURCE, text }]).diagnostics;
+  const [{ path, message }] = problemsOf([{ ...error, message: "reworded" }], text);
+  expect(path).toEqual(["name"]);
+  expect(error.message).toBe(`name: ${message}`);
+});
+
 test("a name that is taken is reported at the name", () => {
   const error = { code: "service-exists", severity: "error", message: "service a already exists", places: [] };
   expect(problemsOf([error], STORED)).toEqual([{ path: ["name"], message: error.message }]);
 });
 
-test("a YANG type error is placed at the one parameter that has the quoted value", () => {
-  const error = { code: "rule-value", severity: "error", message: 'on r1: "70000" is out of range', places: [] };
+test("a YANG type error is placed at the one parameter that has the invalid value", () => {
+  const error = { code: "rule-value", severity: "error", message: "out of range", invalidValue: "70000", places: [] };
   const pathFor = (parameters: object) => problemsOf([error], documentOf({ ...edit(STORED), parameters }))[0].path;
   expect(pathFor({ servers: [{ port: 514 }, { port: 70000 }] })).toEqual(["parameters", "servers", 1, "port"]);
   expect(pathFor({ port: 70000, cost: 70000 })).toEqual([]);

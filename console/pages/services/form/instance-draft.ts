@@ -59,14 +59,13 @@ export function targetsOf(text: string): readonly string[] {
 /** Places each diagnostic at the field of the submitted `text` that it points to. */
 export function problemsOf(diagnostics: readonly Diagnostic[], text: string): readonly Problem[] {
   const document = parse(text);
-  return diagnostics.map(({ code, message, expected, remedy, places, missingField }) => {
+  return diagnostics.map(({ code, message, expected, remedy, places, missingField, invalidField, invalidValue }) => {
     const paths = places.flatMap((place) =>
       place.kind === "source" && place.position.source === SOURCE ? [pathAt(document, place.position) ?? []] : [],
     );
-    const path = paths.find((each) => each.length > 0) ?? impliedField(document, code, message);
+    const path = paths.find((each) => each.length > 0) ?? impliedField(document, code, invalidValue);
     if (missingField !== undefined) return { path: [...path, missingField], message: "is required" };
-    const label = path.join(".");
-    const own = label !== "" && message.startsWith(label) ? message.slice(label.length).replace(/^:? /u, "") : message;
+    const own = invalidField?.path === path.join(".") ? invalidField.problem : message;
     const hints = [
       ...(expected === undefined ? [] : [`expected ${expected}`]),
       ...(remedy === undefined ? [] : [remedy]),
@@ -75,15 +74,15 @@ export function problemsOf(diagnostics: readonly Diagnostic[], text: string): re
   });
 }
 
-function impliedField(document: PositionedValue, code: string, message: string): FieldPath {
+function impliedField(document: PositionedValue, code: string, invalidValue: string | undefined): FieldPath {
   if (code === "service-exists") return ["name"];
-  return code === "rule-value" || code === "rule-key" ? quotedField(document, message) : [];
+  return invalidValue === undefined ? [] : parameterWith(document, invalidValue);
 }
 
-/** A YANG type error points at a rule of the definition. It quotes the value, which usually one parameter has. */
-function quotedField(document: PositionedValue, message: string): FieldPath {
+/** A YANG type error points at a rule of the definition. Usually one parameter has the invalid value. */
+function parameterWith(document: PositionedValue, text: string): FieldPath {
   const matches = (value: unknown, path: FieldPath): readonly FieldPath[] => {
-    if (!isCollection(value)) return message.includes(JSON.stringify(scalarText(value))) ? [path] : [];
+    if (!isCollection(value)) return scalarText(value) === text ? [path] : [];
     return entriesOf(value).flatMap(([key, each]) =>
       matches(each, [...path, Array.isArray(value) ? Number(key) : key]),
     );
