@@ -45,16 +45,10 @@ export interface ManagementPath {
  * router id, the source of traps) it is only mentioned. Linear in the tree.
  */
 export function findManagementPath(tree: DataTree, access: ManagementAccess, hints: ManagementHints): ManagementPath {
-  const interfaces = access.address === undefined ? [] : interfacesWith(tree, access.address);
-  const users = hints.userLeafs.flatMap((schemaPath) => usersNamed(tree, schemaPath, access.user));
+  const interfaces = access.address === undefined ? [] : interfacesWith(tree, addressTest(access.address));
+  const users = userEntries(tree, hints.userLeafs, access.user);
   const surroundings = new Surroundings(tree, hints.softReferences);
-  const found = [...interfaces, ...users].flatMap((entry) => {
-    const referring = surroundings.referringTo(entry);
-    const list = findNode(tree, entry)?.schema;
-    // A VRF that lists its interfaces names the others too: they are no part of the way.
-    const named = referring.flatMap((each) => surroundings.namedBy(each, { except: list }));
-    return [entry, ...referring, ...surroundings.namedBy(entry, { except: undefined }), ...named];
-  });
+  const found = [...interfaces, ...users].flatMap((entry) => surroundings.around(entry));
   return {
     paths: [...new Map(found.map((path) => [formatInstancePath(path), path])).values()],
     missing: [
@@ -64,21 +58,49 @@ export function findManagementPath(tree: DataTree, access: ManagementAccess, hin
   };
 }
 
-/** The ACLs that these nodes refer to, such as the `access-class` of a terminal line. */
-export function boundAcls(
+/**
+ * The nodes that `present` hints may add to the management access that `earlier` ones gave. Without a session the user is unknown,
+ * so every user counts. Without an `address`, so does every interface that has one.
+ */
+export function addedManagementPaths(
+  tree: DataTree,
+  address: string | undefined,
+  earlier: ManagementHints,
+  present: ManagementHints,
+): readonly InstancePath[] {
+  const before = new Surroundings(tree, earlier.softReferences);
+  const now = new Surroundings(tree, present.softReferences);
+  const interfaces = interfacesWith(tree, address === undefined ? ANY_ADDRESS : addressTest(address));
+  const byReferences = [...interfaces, ...userEntries(tree, present.userLeafs)].flatMap((entry) => {
+    const known = new Set(before.around(entry).map((path) => formatInstancePath(path)));
+    return now.around(entry).filter((path) => !known.has(formatInstancePath(path)));
+  });
+  const addedLeafs = present.userLeafs.filter((leaf) => !earlier.userLeafs.includes(leaf));
+  return [...byReferences, ...userEntries(tree, addedLeafs).flatMap((entry) => now.around(entry))];
+}
+
+/** The nodes that these refer to, such as the ACL in the `access-class` of a terminal line. */
+export function referredNodes(
   tree: DataTree,
   paths: readonly InstancePath[],
   softReferences: readonly SoftReference[],
 ): readonly InstancePath[] {
   const surroundings = new Surroundings(tree, softReferences);
-  const named = paths.flatMap((path) => surroundings.namedBy(path, { except: undefined }));
-  return named.filter((path) => path.some(({ name }) => /\bacls?\b|access-list/u.test(name)));
+  return paths.flatMap((path) => surroundings.namedBy(path, { except: undefined }));
 }
 
-/**
- * The outermost list entries of interfaces in which the address stands; the container, where there is no list but that of its addresses.
- */
-function interfacesWith(tree: DataTree, address: string): readonly InstancePath[] {
+interface AddressTest {
+  readonly isWanted: (value: Value) => boolean;
+  /** Occurs in the JSON of every packed entry that has such a value. */
+  readonly inJson: string | RegExp;
+}
+
+const ANY_ADDRESS: AddressTest = {
+  isWanted: (value) => /^(?:\d+\.){3}\d|^[0-9a-f]*:[0-9a-f]*:/iu.test(pathText(value)),
+  inJson: "",
+};
+
+function addressTest(address: string): AddressTest {
   const wanted = hostPart(address);
   const isWanted = (value: Value): boolean => {
     const text = pathText(value);
@@ -87,6 +109,13 @@ function interfacesWith(tree: DataTree, address: string): readonly InstancePath[
     return text.length <= MAX_ADDRESS && hostPart(text) === wanted;
   };
   const inJson = wanted.includes(":") ? /"[0-9a-f]*:[0-9a-f]*:/iu : wanted;
+  return { isWanted, inJson };
+}
+
+/**
+ * The outermost list entries of interfaces in which the address stands; the container, where there is no list but that of its addresses.
+ */
+function interfacesWith(tree: DataTree, { isWanted, inJson }: AddressTest): readonly InstancePath[] {
   const found: InstancePath[] = [];
   const search = (children: Children, above: InstancePath, around: InstancePath | undefined): void => {
     for (const node of children.values()) {
@@ -117,10 +146,11 @@ function hostPart(text: string): string {
   return canonicalAddress(/^[^/% ]*/u.exec(text)?.[0] ?? text);
 }
 
-function usersNamed(tree: DataTree, schemaPath: string, user: string): readonly InstancePath[] {
-  const leaf = leafAt(tree.schema, schemaPath);
-  if (leaf === undefined) return [];
-  return [...leafInstances(tree, leaf)].filter(({ text }) => text === user).map(({ path }) => holderOf(path));
+/** The entries of one user, or of all. */
+function userEntries(tree: DataTree, userLeafs: readonly string[], user?: string): readonly InstancePath[] {
+  const leafs = userLeafs.flatMap((schemaPath) => leafAt(tree.schema, schemaPath) ?? []);
+  const names = leafs.flatMap((leaf) => [...leafInstances(tree, leaf)]);
+  return names.filter(({ text }) => user === undefined || text === user).map(({ path }) => holderOf(path));
 }
 
 /** Undefined where the modules have no such leaf. */
@@ -139,6 +169,15 @@ class Surroundings {
   constructor(tree: DataTree, softReferences: readonly SoftReference[]) {
     this.#tree = tree;
     this.#references = SchemaReferences.of(tree.schema, softReferences);
+  }
+
+  /** The entry, the nodes that refer to it, and the nodes that any of these refer to. */
+  around(entry: InstancePath): readonly InstancePath[] {
+    const referring = this.referringTo(entry);
+    const list = findNode(this.#tree, entry)?.schema;
+    // A VRF that lists its interfaces names the others too: they are no part of the way.
+    const named = referring.flatMap((each) => this.namedBy(each, { except: list }));
+    return [entry, ...referring, ...this.namedBy(entry, { except: undefined }), ...named];
   }
 
   /** What names this entry by one of its keys. */

@@ -1,49 +1,11 @@
 /** Refuses work on a device whose profile has a safety setting that its modules cannot use. */
-import type { Diagnostic } from "../../model/diagnostic.ts";
-import { getOrCreate } from "../../model/grouped.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import {
-  type PathField,
-  type PathSetting,
-  type UnusableSetting,
-  pathSettings,
-  unusableSettings,
-} from "../../plan/device/profile/path-settings.ts";
-import { profileCatalog } from "../../plan/device/profile/profile-catalog.ts";
-import { readBuiltInProfiles } from "../../runtime/built-in-profiles.ts";
+import { type Work, safetyErrors } from "../../runtime/safety-settings.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 
-type Work = "read" | "change";
-
-const NEEDED: Readonly<Record<Work, readonly PathField[]>> = {
-  // Without them a read would store a secret in clear text, or hide drift.
-  read: ["secrets", "volatile"],
-  change: [
-    "managementPaths",
-    "userLeafs",
-    "sessionReset",
-    "wholeDevice",
-    "reserved",
-    "undeletable",
-    "deviceMade",
-    "softReferences",
-  ],
-};
-
-const unusable = new WeakMap<Schema, WeakMap<DeviceProfile, readonly UnusableSetting[]>>();
-let builtIn: readonly PathSetting[] | undefined;
-
 export async function requireSafetySettings(work: Work, profile: DeviceProfile, schema: Schema): Promise<void> {
-  const byProfile = getOrCreate(unusable, schema, () => new WeakMap());
-  const settings = getOrCreate(byProfile, profile, () => unusableSettings(profile, schema));
-  const errors: Diagnostic[] = [];
-  for (const setting of settings) {
-    if (!NEEDED[work].includes(setting.field) || setting.isHarmless?.(setting.node) === true) continue;
-    if (await isForAnotherRelease(setting)) continue;
-    const message = `profile ${profile.name} cannot use ${JSON.stringify(setting.path)} in ${setting.field}: ${setting.reason}`;
-    errors.push({ code: "profile-path", severity: "error", message, places: [] });
-  }
+  const errors = await safetyErrors(work, profile, schema);
   const [first] = errors;
   if (first === undefined) return;
   const more = errors.length > 1 ? ` (and ${String(errors.length - 1)} more)` : "";
@@ -51,16 +13,4 @@ export async function requireSafetySettings(work: Work, profile: DeviceProfile, 
     `${first.message}${more}. Nothing was sent. Correct the profile and restart the server.`,
     errors,
   );
-}
-
-/** A built-in profile names the nodes of many releases, and a profile that extends it cannot remove them. */
-async function isForAnotherRelease({ field, path, kind }: UnusableSetting): Promise<boolean> {
-  if (field === "managementPaths" && kind === "invalid") return false;
-  builtIn ??= await builtInSettings();
-  return builtIn.some((each) => each.field === field && each.path === path);
-}
-
-async function builtInSettings(): Promise<readonly PathSetting[]> {
-  const { generic, vendors } = profileCatalog(await readBuiltInProfiles());
-  return [...generic, ...vendors].flatMap(({ profile }) => pathSettings(profile));
 }

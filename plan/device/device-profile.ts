@@ -23,6 +23,8 @@ export interface DeviceProfile extends CliRules, DiscoveryRules, ErrorRules, Rea
   readonly startup: "none" | "copy-after-confirm";
   /** Instance paths that Tenure itself comes in through, beside what is found by the address and the user of the session. */
   readonly managementPaths: readonly string[];
+  /** Lists whose entries do not become management access when a management path refers to them. Absent up to release 0.12. */
+  readonly routingInstances?: readonly string[];
   /** Schema paths of leafs that hold names of users who may log in; none where the device asks a directory alone. */
   readonly userLeafs: readonly string[];
   /** A node that the announced modules do not have: refuse the read, or warn and leave it out. */

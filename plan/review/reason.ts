@@ -29,6 +29,7 @@ export const REASON_CODES = [
   "read-only",
   "held-change",
   "policy-unusable",
+  "profile-unusable",
   "not-checked",
   // It did not run to its end.
   "busy",

@@ -1,42 +1,71 @@
 /** The configuration that Tenure's own session depends on, before and after a plan. */
-import type { InstancePath } from "../../model/path.ts";
+import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { type PathPattern, matchPattern } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
+import type { DeviceProfile } from "../device/device-profile.ts";
 import { readProfilePath } from "../device/profile/profile-path.ts";
 import type { Finding } from "../finding.ts";
-import { boundAcls, findManagementPath } from "../management-path.ts";
+import { type ManagementHints, findManagementPath, referredNodes } from "../management-path.ts";
+import { SchemaReferences } from "../order/schema-references.ts";
 import type { PlanningInput } from "./planning-input.ts";
 
 /** An ACL that the plan binds to the management interface counts too. */
 export function managementOf({ profile, access, observed }: PlanningInput, expected: DataTree): Management {
-  const hints = { userLeafs: profile.userLeafs, softReferences: profile.quirks.softReferences };
+  const hints = managementHints(profile);
   const now = findManagementPath(observed.tree, access, hints);
   const named = patternsOf(observed.tree.schema, profile.managementPaths);
-  const selected = profileManagementPaths(profile.managementPaths, observed.tree, expected);
-  const acls = [observed.tree, expected].flatMap((tree) => {
-    const nodes = named.flatMap((pattern) => pathsIn(tree, pattern));
-    return boundAcls(tree, nodes, hints.softReferences);
-  });
+  const selected = profileManagementPaths(profile, observed.tree, expected);
   // A profile that names the interface or the listening endpoint makes the address unnecessary.
   const isNamed = named.some((pattern) => namesEndpoint(pattern) && pathsIn(observed.tree, pattern).length > 0);
   const missing = now.missing.filter((each) => each === "user" || !isNamed);
   return {
-    paths: [...selected, ...acls, ...now.paths, ...findManagementPath(expected, access, hints).paths],
+    paths: [...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
   };
 }
 
-/** The nodes that a profile's `managementPaths` select before or after a change. */
+export function managementHints({ userLeafs, quirks }: DeviceProfile): ManagementHints {
+  return { userLeafs, softReferences: quirks.softReferences };
+}
+
+/** The nodes that a profile's `managementPaths` select or refer to, before or after a change. */
 export function profileManagementPaths(
-  texts: readonly string[],
+  profile: DeviceProfile,
   before: DataTree,
   after: DataTree,
 ): readonly InstancePath[] {
-  const named = patternsOf(before.schema, texts);
-  const selected = named.flatMap((pattern) => [...pathsIn(before, pattern), ...pathsIn(after, pattern)]);
+  const named = patternsOf(before.schema, profile.managementPaths);
+  const found = [before, after].flatMap((tree) => {
+    const selected = named.flatMap((pattern) => pathsIn(tree, pattern));
+    const referred = referredNodes(tree, selected, profile.quirks.softReferences);
+    return [...selected, ...withoutRoutingInstances(profile, tree, referred)];
+  });
   // The ancestors of a named node count even if no read shows it.
-  return [...named, ...selected];
+  return [...named, ...found];
+}
+
+/** An SSH server that listens in the default instance does not depend on all of the device's routing. */
+function withoutRoutingInstances(
+  { routingInstances = [] }: DeviceProfile,
+  tree: DataTree,
+  paths: readonly InstancePath[],
+): readonly InstancePath[] {
+  if (paths.length === 0) return paths;
+  const instances = patternsOf(tree.schema, routingInstances).flatMap((pattern) => pathsIn(tree, pattern));
+  const excluded = new Set(instances.map((path) => formatInstancePath(path)));
+  return paths.filter((path) => !excluded.has(formatInstancePath(path)));
+}
+
+/** The top-level schema paths below which `managementPaths` can refer to a node. */
+export function referredRoots({ managementPaths, quirks }: DeviceProfile, schema: Schema): readonly string[] {
+  const references = SchemaReferences.of(schema, quirks.softReferences);
+  const leafs = managementPaths.flatMap((text) => {
+    const read = readProfilePath(schema, text);
+    return read.kind === "found" && read.node !== undefined ? references.within(read.node) : [];
+  });
+  const targets = leafs.flatMap((leaf) => [...leaf.targets.keys()]);
+  return [...new Set(targets.map((target) => target.split("/", 2).join("/")))];
 }
 
 interface Management {

@@ -13,6 +13,7 @@ save: copy-config
 timeouts: { read: 300, commit: 300 }
 
 userLeafs: ["/huawei-aaa:aaa/lam/users/user/name"]
+routingInstances: ["/huawei-network-instance:network-instance/instances/instance"]
 managementPaths: ["/huawei-sshs:sshs", "/huawei-netconf:netconf"]
 wholeDevice: ["/huawei-system:system/system-info/sys-name"]
 

@@ -13,6 +13,7 @@ save: copy-config
 timeouts: { read: 180, commit: 180 }
 
 userLeafs: ["/srl_nokia-system:system/srl_nokia-aaa:aaa/authentication/user/username"]
+routingInstances: ["/srl_nokia-network-instance:network-instance"]
 managementPaths:
   - /srl_nokia-interfaces:interface[name='mgmt0']
   - /srl_nokia-network-instance:network-instance[name='mgmt']

@@ -7,11 +7,12 @@ import { type PathProblem, readProfilePath } from "./profile-path.ts";
 /** A whole profile, or the fields of one file. */
 export interface PathFields {
   readonly managementPaths?: readonly string[];
+  readonly routingInstances?: readonly string[];
   readonly userLeafs?: readonly string[];
   readonly quirks: Partial<DeviceQuirks>;
 }
 
-export type PathField = "managementPaths" | "userLeafs" | keyof DeviceQuirks;
+export type PathField = "managementPaths" | "routingInstances" | "userLeafs" | keyof DeviceQuirks;
 
 /** Why the setting has no effect on this node. */
 type NodeCheck = (node: DataSchemaNode) => string | undefined;
@@ -39,9 +40,15 @@ const CONFIG: NodeCheck = (node) => (node.config ? undefined : `${node.name} is 
 const NO_KEY: NodeCheck = (node) =>
   node.kind === "leaf" && node.isKey ? `${node.name} is a key; name its list instead` : undefined;
 
-export function pathSettings({ managementPaths, userLeafs, quirks }: PathFields): readonly PathSetting[] {
+export function pathSettings({
+  managementPaths,
+  routingInstances,
+  userLeafs,
+  quirks,
+}: PathFields): readonly PathSetting[] {
   return [
     ...listed("managementPaths", managementPaths, (node) => CONFIG(node) ?? NO_KEY(node)),
+    ...listed("routingInstances", routingInstances, PARENT),
     ...listed("userLeafs", userLeafs, (node) => CONFIG(node) ?? VALUES(node)),
     ...listed("sessionReset", quirks.sessionReset, CONFIG),
     ...listed("wholeDevice", quirks.wholeDevice, CONFIG),

@@ -134,6 +134,10 @@ const settings = z.object({
     .array(z.string().regex(/^\//, "expected an instance path"))
     .exactOptional()
     .describe("Nodes that management access depends on. A list without keys covers all its entries."),
+  routingInstances: z
+    .array(schemaPath)
+    .exactOptional()
+    .describe("Lists of VRFs. An entry does not become management access when a management path refers to it."),
   userLeafs: z
     .array(schemaPath)
     .exactOptional()

@@ -60,7 +60,13 @@ function baseOf(file: ProfileFile, known: Known, chain: readonly ProfileFile[]):
   return "profile" in base ? base : resolve(base, known, [...chain, file]);
 }
 
-const MODEL_FIELDS = new Set(["managementPaths", "userLeafs", "quirks", ...Object.keys(readRules.shape)]);
+const MODEL_FIELDS = new Set([
+  "managementPaths",
+  "routingInstances",
+  "userLeafs",
+  "quirks",
+  ...Object.keys(readRules.shape),
+]);
 
 /** Takes from another provider's profile what holds over any protocol: the device's data and its error messages. */
 function overProvider(generic: DeviceProfile, other: DeviceProfile): DeviceProfile {
@@ -97,6 +103,7 @@ function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): De
     name,
     announces,
     managementPaths: [...(settings.managementPaths ?? []).flatMap(variants), ...base.managementPaths],
+    routingInstances: [...(settings.routingInstances ?? []).flatMap(variants), ...(base.routingInstances ?? [])],
     userLeafs:
       settings.userLeafs?.length === 0 ? [] : [...(settings.userLeafs ?? []).flatMap(variants), ...base.userLeafs],
     quirks: withPatternQuirks({ ...base.quirks, ...Object.fromEntries(lists) }, cli.dialect),

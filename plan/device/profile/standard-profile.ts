@@ -48,6 +48,7 @@ const JSON_KEYS: ErrorRule = {
 /** Read-only, and without patterns. */
 const GENERIC_CLI: Partial<DeviceProfile> = {
   managementPaths: [],
+  routingInstances: [],
   userLeafs: [],
   quirks: { ...noQuirks, secrets: [{ extension: "tenure-cli:secret", returned: "stable" }] },
   dialect: {
@@ -83,6 +84,10 @@ export function standardProfile(provider: string): DeviceProfile {
       "/openconfig-system:system/ssh-server",
       "/openconfig-system:system/grpc-server",
       "/openconfig-system:system/openconfig-system-grpc:grpc-servers",
+    ],
+    routingInstances: [
+      schemaPath("ietf-network-instance", "/network-instances/network-instance"),
+      schemaPath("openconfig-network-instance", "/network-instances/network-instance"),
     ],
     userLeafs: [
       schemaPath("ietf-system", "/system/authentication/user/name"),

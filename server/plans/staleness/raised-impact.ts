@@ -1,5 +1,6 @@
 /** A plan is stale if the device's present profile gives an operation a stronger impact class than its reviewers saw. */
-import { parseInstancePath } from "../../../model/paths/parse-path.ts";
+import { isIP } from "node:net";
+import { isDeepStrictEqual } from "node:util";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { readKnowledge } from "../../../graph/documents/device-knowledge.ts";
 import { entriesFor } from "../../../graph/documents/shared-documents.ts";
@@ -7,16 +8,16 @@ import { formatInstancePath, isAtOrBelow, localName, schemaPathOf } from "../../
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import { classifyOperations } from "../../../plan/impact.ts";
+import { addedManagementPaths } from "../../../plan/management-path.ts";
 import { IMPACT_CLASSES } from "../../../plan/operation.ts";
 import { type Reason, deviceReason } from "../../../plan/review/reason.ts";
-import { profileManagementPaths } from "../../../plan/section/management-access.ts";
+import { managementHints, profileManagementPaths, referredRoots } from "../../../plan/section/management-access.ts";
 import type { CacheKind } from "../../caches.ts";
 import { loadSectionBase } from "../../transactions/section-base.ts";
 import type { PendingChange } from "../pending-change.ts";
 import { storedSection } from "../plan-document.ts";
 import { planContents } from "../stored-plan.ts";
 import type { GoalContext } from "./changed-goals.ts";
-import type { Schema } from "../../../model/schema.ts";
 
 const RAISED: CacheKind<readonly Reason[]> = { name: "raised-impact", bytes: () => 500 };
 
@@ -30,36 +31,43 @@ export async function impactStaleness(context: GoalContext, { plan, body }: Pend
     const device = await store.device(entry.device);
     if (device === undefined) continue;
     const profile = context.profileOf(device);
-    const key = `${entry.section} ${settingsDigest(profile)}`;
-    const reasons = await caches.load(RAISED, key, () => raisedImpact(context, entry.section, profile));
+    const address = isIP(device.host) === 0 ? undefined : device.host;
+    const key = `${entry.section} ${device.host} ${settingsDigest(profile)}`;
+    const reasons = await caches.load(RAISED, key, () => raisedImpact(context, entry.section, profile, address));
     if (reasons.length > 0) return reasons;
   }
   return [];
 }
 
-function settingsDigest({ managementPaths, quirks }: DeviceProfile): string {
-  return digestOf(JSON.stringify([managementPaths, quirks.sessionReset, quirks.wholeDevice]));
+/** Releases up to 0.12 marked fewer nodes. Their profiles lack `routingInstances`, so their plans never have the present digest. */
+function settingsDigest({ managementPaths, routingInstances, userLeafs, quirks }: DeviceProfile): string {
+  const references = quirks.softReferences.map(({ from, to }) => [from, to]);
+  return digestOf(
+    JSON.stringify([managementPaths, routingInstances, userLeafs, references, quirks.sessionReset, quirks.wholeDevice]),
+  );
 }
 
 async function raisedImpact(
   { store, read, schemaOf }: GoalContext,
   digest: string,
   profile: DeviceProfile,
+  address: string | undefined,
 ): Promise<readonly Reason[]> {
   const section = await storedSection(store, digest);
   // Most plans pass one of two cheap tests, so that no whole configuration is loaded.
-  const { managementPaths, quirks } = profile;
-  const near = pathsNear(section, [...managementPaths, ...quirks.sessionReset, ...quirks.wholeDevice]);
-  if (near.length === 0) return [];
-  const schema = await schemaOf(section.moduleSet);
   const earlier = await readKnowledge(read, section.profile);
-  // Releases up to 0.11 ignored a management path that omits the keys of a list.
-  const omitsKeys = managementPaths.some((path) => near.includes(path) && mayOmitKeys(schema, path));
-  if (!omitsKeys && settingsDigest(earlier.profile) === settingsDigest(profile)) return [];
+  if (settingsDigest(earlier.profile) === settingsDigest(profile)) return [];
+  const schema = await schemaOf(section.moduleSet);
+  const { managementPaths, quirks } = profile;
+  const earlierHints = managementHints(earlier.profile);
+  const hints = managementHints(profile);
+  const named = [...managementPaths, ...referredRoots(profile, schema), ...quirks.sessionReset, ...quirks.wholeDevice];
+  if (isDeepStrictEqual(earlierHints, hints) && !isNearAny(section, named)) return [];
 
   const { operations, planned, expected } = await loadSectionBase(read, schema, section);
+  const added = [planned, expected].flatMap((tree) => addedManagementPaths(tree, address, earlierHints, hints));
   const classified = classifyOperations(operations, {
-    managementPaths: profileManagementPaths(managementPaths, planned, expected),
+    managementPaths: [...profileManagementPaths(profile, planned, expected), ...added],
     sessionReset: new Set(quirks.sessionReset),
     wholeDevice: new Set(quirks.wholeDevice),
   });
@@ -68,16 +76,16 @@ async function raisedImpact(
     return IMPACT_CLASSES.indexOf(impact) < IMPACT_CLASSES.indexOf(reviewed);
   });
   if (raised === undefined) return [];
-  const message = `the profile of ${section.name} now gives the impact class ${raised.impact} to the change at ${formatInstancePath(raised.path)}`;
+  const message = `the profile of ${section.name} may now give the impact class ${raised.impact} to the change at ${formatInstancePath(raised.path)}`;
   return [deviceReason("impact-changed", section.name, message)];
 }
 
-/** The paths at, above or below an operation whose class can still rise. Keys and modules are not compared. */
-function pathsNear({ operations }: PlanSection, paths: readonly string[]): readonly string[] {
+/** Is a path at, above or below an operation whose class can still rise? Keys and modules are not compared. */
+function isNearAny({ operations }: PlanSection, paths: readonly string[]): boolean {
   const unmarked = operations.filter(({ impact }) => impact !== "management-path");
   const nodes = unmarked.flatMap((operation) => [operation, ...(operation.implied ?? [])]);
   const changed = [...new Set(nodes.map(({ path }) => schemaPathOf(path)))].map(withoutModules);
-  return paths.filter((path) => {
+  return paths.some((path) => {
     const named = withoutModules(schemaPathOf(path));
     return changed.some((each) => isAtOrBelow(each, named) || isAtOrBelow(named, each));
   });
@@ -85,9 +93,4 @@ function pathsNear({ operations }: PlanSection, paths: readonly string[]): reado
 
 function withoutModules(schemaPath: string): string {
   return schemaPath.split("/").map(localName).join("/");
-}
-
-/** The parser requires the keys of each list but the last. */
-function mayOmitKeys(schema: Schema, path: string): boolean {
-  return !path.endsWith("]") || parseInstancePath(schema, path).kind === "error";
 }

@@ -7,6 +7,7 @@ import { impactStaleness } from "../../../server/plans/staleness/raised-impact.t
 import { unusableRules } from "../../../server/policies/unusable-validation-rules.ts";
 import { serverContext } from "../../../server/server-context.ts";
 import { checkBase } from "../../../server/transactions/check-base.ts";
+import { jsonTree } from "../../support/json-tree.ts";
 import { DEVICE, PlanningLab } from "../../support/planning-lab.ts";
 
 const MODULE = `module box { namespace "urn:box"; prefix b;
@@ -42,17 +43,31 @@ test.each([
   [{ managementPaths: ["/box:line"] }, ["impact-changed"]],
   [{ managementPaths: ["/box:line/input"] }, ["impact-changed"]],
   [{ quirks: { ...noQuirks, sessionReset: ["/box:line"] } }, ["impact-changed"]],
+  [{ userLeafs: ["/box:line/box:id"] }, ["impact-changed"]],
+  [{ userLeafs: ["/box:line/box:acl"] }, []],
   [{ managementPaths: ["/box:line[id='console']", "/box:line/acl"] }, []],
 ])("an open plan is stale only if the new profile raises its impact class (%#)", async (profile, codes) => {
   expect(await preflightCodes(profile)).toEqual(codes);
 });
 
+test("an open plan is stale if a new management path refers to a node that it changes", async () => {
+  await lab.close();
+  const text = MODULE.replace("list line", 'leaf ssh { type leafref { path "/line/id"; } } list line');
+  const running = { "box:ssh": "vty", "box:line": [{ id: "vty" }] };
+  lab = await PlanningLab.open({ modules: [{ name: "box", text }] }, (schema) => jsonTree(schema, running));
+  await lab.plan(PUT);
+  [{ plan }] = await lab.store.plans();
+  expect(await preflightCodes({ managementPaths: ["/box:ssh"] })).toEqual(["impact-changed"]);
+  expect(await preflightCodes({ managementPaths: ["/box:ssh"], routingInstances: ["/box:line"] })).toEqual([]);
+});
+
 test("a plan of a release that ignored a list among the management paths is stale", async () => {
-  lab.changeProfile({ managementPaths: ["/box:line"], quirks: noQuirks });
+  lab.changeProfile({ managementPaths: ["/box:line"], routingInstances: [], quirks: noQuirks });
   const context = contextOf(lab);
   const { documents } = lab.store;
   const { memory } = JSON.parse(await documents.getText(section.profile));
-  const profile = await documents.put(knowledgeDocument(context.profileOf(await context.device(DEVICE)), memory));
+  const { routingInstances: _, ...earlier } = context.profileOf(await context.device(DEVICE));
+  const profile = await documents.put(knowledgeDocument(earlier, memory));
   const unmarked = await documents.put(JSON.stringify({ ...section, profile }));
   const contents = JSON.parse(await documents.getText(plan.contents));
   contents.sections[0].section = unmarked;

@@ -1,0 +1,42 @@
+import { expect, test } from "vitest";
+import { formatInstancePath } from "../../../model/path.ts";
+import { compileYang } from "../../../model/yang/compile-yang.ts";
+import { addedManagementPaths } from "../../../plan/management-path.ts";
+import { profileManagementPaths } from "../../../plan/section/management-access.ts";
+import { jsonTree } from "../../support/json-tree.ts";
+import { valueOf } from "../../support/results.ts";
+
+const text = `module m { namespace "urn:m"; prefix m;
+  list filter { key name; leaf name { type string; } }
+  list vrf { key name; leaf name { type leafref { path "../config/name"; } } container config { leaf name { type string; } } }
+  list interface { key name; leaf name { type string; } leaf ip { type string; } leaf filter { type string; } }
+  container ssh { leaf filter { type string; } leaf vrf { type leafref { path "/vrf/config/name"; } } } }`;
+const schema = valueOf(compileYang([{ name: "m", text }], { implement: "all", features: "all" }));
+const tree = jsonTree(schema, {
+  "m:filter": [{ name: "a" }, { name: "b" }, { name: "c" }],
+  "m:vrf": [{ name: "default", config: { name: "default" } }],
+  "m:interface": [
+    { name: "e0", ip: "192.0.2.1/24", filter: "a" },
+    { name: "e1", ip: "2001:db8::1/64", filter: "b" },
+    { name: "e2", filter: "c" },
+  ],
+  "m:ssh": { filter: "c", vrf: "default" },
+});
+const softReferences = [{ from: "/ssh|interface/filter", to: "/filter/name" }];
+const texts = (paths) => [...new Set(paths.map((path) => formatInstancePath(path)))].sort();
+
+test.each([
+  [[], ["/m:filter[name='c']", "/m:ssh", "/m:vrf[name='default']"]],
+  [["/m:vrf"], ["/m:filter[name='c']", "/m:ssh"]],
+])("a management path covers the nodes that it refers to, except in %j", (routingInstances, paths) => {
+  const profile = { managementPaths: ["/m:ssh"], routingInstances, quirks: { softReferences } };
+  expect(texts(profileManagementPaths(profile, tree, tree))).toEqual(paths);
+});
+
+test.each([
+  ["192.0.2.1", ["/m:filter[name='a']"]],
+  [undefined, ["/m:filter[name='a']", "/m:filter[name='b']"]],
+])("a new soft reference is followed from each interface that may have the address %s", (address, paths) => {
+  const earlier = { userLeafs: [], softReferences: [] };
+  expect(texts(addedManagementPaths(tree, address, earlier, { ...earlier, softReferences }))).toEqual(paths);
+});
