@@ -117,7 +117,7 @@ test("the server's diagnostics find their fields", () => {
 });
 
 test("an invalid field of the document is shown without its name, whatever the message says", () => {
-  const text = documentOf({ ...edit(STORED), name: "no spaces" });
+  const text = documentOf({ ...edit(STORED), name: "no spaces", parameters: {} });
   const [error] = readSubmission([{ name: SOURCE, text }]).diagnostics;
   const [{ path, message }] = problemsOf([{ ...error, message: "reworded" }], text);
   expect(path).toEqual(["name"]);
