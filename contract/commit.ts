@@ -8,7 +8,7 @@ export interface PutCommit {
   readonly link: CommitLink;
   /** The origins that the put reads or changes. Their last applied commits must be among its ancestors. */
   readonly checked: readonly string[];
-  /** The origins whose last applied commit it becomes. */
+  /** The origins whose last applied commit it becomes. None for a put of single files. */
   readonly origins: readonly string[];
   /** Digest of a CommitHistory. */
   readonly history: string;
@@ -33,6 +33,11 @@ export function shortCommit(id: string): string {
 /** `9b20c6f1d3e8 (pull request 42)`. */
 export function commitText({ id, pullRequest }: CommitLink): string {
   return pullRequest === undefined ? shortCommit(id) : `${shortCommit(id)} (pull request ${pullRequest.number})`;
+}
+
+/** The origins that the put's files belong to. */
+export function homeOrigins({ origins, checked }: PutCommit): readonly string[] {
+  return origins.length > 0 ? origins : checked;
 }
 
 /** The keys of the locks that keep two commits from being applied to an origin at once. */

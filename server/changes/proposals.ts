@@ -70,7 +70,7 @@ async function compile(context: ServerContext, request: ProposalRequest): Promis
       const agent = document.retry === undefined ? request.agent : undefined;
       const compiled = await compilePut({ ...context, agent }, document, {
         driftOf: (id) => knownDrift(context, id),
-        hasCommit: submission.commit !== undefined,
+        commit: submission.commit,
         hiddenOf: async (service) => (await hiddenParameters(context))(documentsOf(service), service.targets),
         roles,
         unread,

@@ -16,13 +16,13 @@ import {
 import type { Repair, Repairs } from "../../services/ownership/apply-changes.ts";
 import { instancesEqual } from "../../services/ownership/instance-differences.ts";
 import type { PutInstance } from "../../services/ownership/propose.ts";
-import { waitingDevices } from "../../services/resources/conditions.ts";
 import { reasonsIn } from "../../services/status.ts";
 import { RefusedError } from "../refused-error.ts";
 import type { KnownDrift } from "./known-drift.ts";
 import type { PutDocuments } from "./put-documents.ts";
 import { type RevertFinder, type RevertedPut, revertFinder } from "./reverted-puts.ts";
 import type { DocumentTerms } from "./newer-puts/comparison.ts";
+import { mayChange } from "./unrecorded-inputs.ts";
 
 export interface PutTerms extends DocumentTerms {
   /** Without it, every target counts as drifted. */
@@ -128,7 +128,8 @@ async function classify(classifier: Classifier, each: SubmittedInstance, place: 
   const revert = isSame && !documents.renames.has(name) ? undefined : await findRevert(classifier, name, place);
   if (revert !== undefined) return classifyReverted(classifier, each, place, revert);
   const needsRepair = isRepaired(name) && !isSpared(documents, service, classifier.repairs);
-  if (!isSame || needsRepair || (await mayChange(documents, service))) return { kind: "changed" };
+  if (!isSame || needsRepair || (await mayChange(documents.store, service, documents.renames.get(name))))
+    return { kind: "changed" };
   return { kind: "unchanged", service };
 }
 
@@ -227,23 +228,6 @@ function repairTest({
     throw new RefusedError(`cannot repair ${unknown.join(", ")}: no submitted document defines such a service`, []);
   return (name) => names.has(name) && stored.get(name)?.paused !== true;
 }
-
-/** The same document can give another output if a precondition is met now, or the value behind a `secretRef` changed. */
-async function mayChange({ store, renames }: PutDocuments, service: ServiceState): Promise<boolean> {
-  if (waitingDevices(service).length > 0) return true;
-  for (const id of service.targets) {
-    const links = (await store.desiredDevice(id))?.links ?? [];
-    const owners = getOrCreate(
-      secretOwners,
-      links,
-      () => new Set(links.flatMap((link) => (link.value?.kind === "sealed" ? link.service : []))),
-    );
-    if (owners.has(renames.get(service.name) ?? service.name)) return true;
-  }
-  return false;
-}
-
-const secretOwners = new WeakMap<object, ReadonlySet<string>>();
 
 /** A service is repaired where it is inconsistent or known to have drifted. Adds the other known drift to `left`. */
 async function chooseRepairs(

@@ -27,7 +27,7 @@ import { putNotes } from "./put-notes.ts";
 import { poolSources, refuseShrunkPools } from "./put-pools.ts";
 import { holdersAfterSplits } from "./put-splits.ts";
 import { targetFinder } from "./put-targets.ts";
-import { providerConfigs } from "./resources/provider-configs.ts";
+import { keptConfigs, providerConfigs } from "./resources/provider-configs.ts";
 import { includableServices } from "./resources/retry-options.ts";
 import { retryWaiting, waitingWarnings, withoutRefusedRetries } from "./resources/retry-waiting.ts";
 
@@ -74,11 +74,14 @@ async function compileChanges(
     [...devices, ...choice.alsoRead],
     [...names, ...others].map((name) => renames.get(name) ?? name),
   );
+  const written = choice.compiled.map((each) => each.written);
+  const configs = await providerConfigs(store, definitions);
   const targets: CompileOptions = {
     targetOf: targetFinder(context, records, state, await schemasFor(context, state)),
     canonicalText: (json) => canonicalText(json as object),
     breathe: breather(),
-    providerConfigs: await providerConfigs(store, definitions),
+    providerConfigs: configs,
+    keptConfigs: await keptConfigs(store, configs, written),
     repairs: choice.repairs,
   };
   const sources = await poolSources(context, store, {
@@ -98,10 +101,7 @@ async function compileChanges(
   const removal = (name: string): Change => ({ kind: "remove", name });
   const formerNames = (puts: readonly string[]): readonly string[] => puts.flatMap((name) => renames.get(name) ?? []);
   const alongside = [...choice.removed, ...formerNames(names)].map(removal);
-  const inputs = {
-    written: choice.compiled.map(({ written }) => written),
-    definitions: [...choice.inputs.definitions.values()],
-  };
+  const inputs = { written, definitions: [...choice.inputs.definitions.values()] };
   const outputs = orRefuse(await compileSubmission(prepared, { ...options, alongside }, inputs));
   const puts = await withEarlierOutput(
     withOrigins(submission, outputs, stored),

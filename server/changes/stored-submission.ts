@@ -8,6 +8,7 @@ import { inTurns } from "../../runtime/in-turns.ts";
 import { type Submission, readSubmissionInSteps } from "../../services/documents/documents.ts";
 import type { CacheContext } from "../caches.ts";
 import { readFiles } from "../services/read-files.ts";
+import { isDefect } from "../defect.ts";
 
 type StoredSubmission = SubmissionDocument | EncryptedSubmission;
 
@@ -35,6 +36,14 @@ export async function decryptedSubmission(store: GraphStore, digest: string): Pr
   if (stored.format === "tenure-submission/1") return stored;
   const files = JSON.parse(await store.documents.decrypt(stored.files)) as SubmissionDocument["files"];
   return { ...stored, format: "tenure-submission/1", files };
+}
+
+/** Undefined if the submission was pruned or its key is missing. */
+export function readableSubmission(store: GraphStore, digest: string): Promise<SubmissionDocument | undefined> {
+  return decryptedSubmission(store, digest).catch((error: unknown) => {
+    if (isDefect(error)) throw error;
+    return undefined;
+  });
 }
 
 export async function submittedServices(stored: StoredSubmission): Promise<readonly string[]> {

@@ -1,5 +1,5 @@
 /** Finds the changes of a commit's plan that the plan of an unapplied ancestor had already. */
-import { type PutCommit, commitText } from "../../contract/commit.ts";
+import { type PutCommit, commitText, homeOrigins } from "../../contract/commit.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -7,8 +7,10 @@ import { appendTo } from "../../model/grouped.ts";
 import type { PlannedInstance } from "../../plan/documents/plan-document.ts";
 import { INHERITED, PARTLY_INHERITED, withoutMarks } from "../../plan/review/services/inherited.ts";
 import { readHeader } from "../plans/plan-document.ts";
-import { planCommit, unlessPruned } from "../plans/stored-plan.ts";
+import { unlessPruned } from "../plans/stored-plan.ts";
 import { ancestorsOf, appliedTo } from "./origins.ts";
+import type { CacheContext } from "../caches.ts";
+import { planSubject } from "../plans/plan-subject.ts";
 
 const UNWRITTEN = Object.values(PlanState).filter(
   (state) => state !== PlanState.applied && state !== PlanState.partial,
@@ -20,12 +22,12 @@ interface EarlierChange {
 }
 
 export async function withInherited(
-  store: GraphStore,
+  context: CacheContext,
   commit: PutCommit | undefined,
   instances: readonly PlannedInstance[],
 ): Promise<readonly PlannedInstance[]> {
-  if (commit === undefined) return instances;
-  const earlier = await earlierChanges(store, commit);
+  if (commit === undefined || instances.length === 0) return instances;
+  const earlier = await earlierChanges(context, commit);
   return instances.map((instance) => {
     const changes = earlier.get(instance.service) ?? [];
     const same = changes.find((each) => canonicalJson(each.instance) === canonicalJson(instance));
@@ -40,12 +42,13 @@ export async function withInherited(
 }
 
 /** By service, oldest first. */
-async function earlierChanges(store: GraphStore, own: PutCommit): Promise<ReadonlyMap<string, EarlierChange[]>> {
-  const ancestors = new Set(await ancestorsOf(store, own));
-  ancestors.delete(own.link.id);
+async function earlierChanges(context: CacheContext, own: PutCommit): Promise<ReadonlyMap<string, EarlierChange[]>> {
+  const { store } = context;
+  const ancestors = await ancestorsSinceApplied(context, own);
   const changes = new Map<string, EarlierChange[]>();
+  if (ancestors.size === 0) return changes;
   for (const { plan } of [...(await store.plans(UNWRITTEN))].sort((a, b) => a.opened.localeCompare(b.opened))) {
-    const commit = await unlessPruned(planCommit(store, plan));
+    const { commit } = await planSubject(context, plan);
     if (commit === undefined || commit.unmerged || !ancestors.has(commit.link.id)) continue;
     if (!(await unlessPruned(isUnapplied(store, commit)))) continue;
     const { instances = [] } = (await unlessPruned(readHeader(store, plan.digest))) ?? {};
@@ -54,9 +57,25 @@ async function earlierChanges(store: GraphStore, own: PutCommit): Promise<Readon
   return changes;
 }
 
-export async function isUnapplied(store: GraphStore, commit: PutCommit): Promise<boolean> {
+/** Without the applied commits, and without their ancestors where a plan still has those. */
+async function ancestorsSinceApplied(context: CacheContext, own: PutCommit): Promise<ReadonlySet<string>> {
+  const { store } = context;
+  const ancestors = new Set(await ancestorsOf(store, own));
+  ancestors.delete(own.link.id);
+  for (const applied of appliedTo(store, homeOrigins(own))) {
+    ancestors.delete(applied.commit);
+    const cause = (await store.revision(applied.revision))?.cause;
+    const view = cause !== undefined && "plan" in cause ? await store.plan(cause.plan) : undefined;
+    const commit = view && (await planSubject(context, view.plan)).commit;
+    if (commit?.link.id !== applied.commit) continue;
+    for (const id of (await unlessPruned(ancestorsOf(store, commit))) ?? []) ancestors.delete(id);
+  }
+  return ancestors;
+}
+
+async function isUnapplied(store: GraphStore, commit: PutCommit): Promise<boolean> {
   const ancestors = await ancestorsOf(store, commit);
-  return appliedTo(store, commit.origins).every(
+  return appliedTo(store, homeOrigins(commit)).every(
     (last) => last.commit !== commit.link.id && ancestors.includes(last.commit),
   );
 }

@@ -4,14 +4,9 @@ import type { Submission } from "../../contract/workflows.ts";
 import type { AppliedCommit } from "../../graph/access/origin-log.ts";
 import { sharedDocument } from "../../graph/documents/shared-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
-import type { Diagnostic } from "../../model/diagnostic.ts";
 import { isAtOrBelow } from "../../model/path.ts";
-import { instancesEqual } from "../../services/ownership/instance-differences.ts";
-import type { CompiledSubmission } from "../changes/compile-context.ts";
-import { RefusedError, refusedBecause } from "../refused-error.ts";
+import { refusedBecause } from "../refused-error.ts";
 import type { Reason } from "../../plan/review/reason.ts";
-
-type OriginDiagnosticCode = "commit-diverged";
 
 export function commitOf(submission: Submission | undefined): PutCommit | undefined {
   return submission?.kind === "put" ? submission.commit : undefined;
@@ -28,9 +23,14 @@ export async function ancestorsOf(store: GraphStore, { history }: PutCommit): Pr
   return (await sharedDocument<CommitHistory>((each) => store.documents.getText(each), history)).ancestors;
 }
 
+/** The commits that this one includes, or replaces on request. */
+export async function coveredCommits(store: GraphStore, commit: PutCommit): Promise<ReadonlySet<string>> {
+  return new Set([commit.link.id, ...(await ancestorsOf(store, commit)), ...(commit.overrides ?? [])]);
+}
+
 /** A last applied commit that this one is not known to descend from. */
-async function missingCommit(store: GraphStore, commit: PutCommit): Promise<AppliedCommit | undefined> {
-  const known = new Set([commit.link.id, ...(await ancestorsOf(store, commit)), ...(commit.overrides ?? [])]);
+export async function missingCommit(store: GraphStore, commit: PutCommit): Promise<AppliedCommit | undefined> {
+  const known = await coveredCommits(store, commit);
   return appliedTo(store, commit.checked).find((applied) => !known.has(applied.commit));
 }
 
@@ -46,49 +46,6 @@ export async function commitStaleness(store: GraphStore, commit: PutCommit | und
       remedy: `put a commit that includes ${applied}`,
     },
   ];
-}
-
-export async function refuseDiverged(
-  store: GraphStore,
-  commit: PutCommit | undefined,
-  compiled: CompiledSubmission,
-): Promise<void> {
-  const missing = commit && (await missingCommit(store, commit));
-  if (commit === undefined || missing === undefined) return;
-  const undone = await undoneBy(store, compiled);
-  const message =
-    `commit ${shortCommit(commit.link.id)} does not descend from ${shortCommit(missing.commit)}, the last applied commit of ${missing.origin}` +
-    (undone.length === 0 ? "" : `; the put would ${undone.join(", ")}`);
-  const remedy = `merge or rebase onto ${shortCommit(missing.commit)}; to replace it anyway, use --allow-diverged`;
-  const diagnostic: Diagnostic = {
-    code: "commit-diverged" satisfies OriginDiagnosticCode,
-    severity: "error",
-    message,
-    places: [],
-    remedy,
-  };
-  throw new RefusedError(message, [diagnostic]);
-}
-
-const SHOWN = 30;
-
-async function undoneBy(store: GraphStore, { proposal: { body }, state }: CompiledSubmission): Promise<string[]> {
-  const stored = new Map((await store.definitions()).map(({ name, document }) => [name, document]));
-  const all = [
-    ...body.services.flatMap(({ kind, name }) => (kind === "remove" ? [`remove service ${name}`] : [])),
-    ...body.services.flatMap((write) => {
-      const present = state.services.get(write.name);
-      const differs = write.kind === "put" && present !== undefined && !instancesEqual(present, write);
-      return differs ? [`change or revert service ${write.name}`] : [];
-    }),
-    ...body.definitions.flatMap(({ name, document }) =>
-      (stored.get(name) ?? document) === document ? [] : [`change or revert definition ${name}`],
-    ),
-    ...body.services.flatMap(({ kind, name }) =>
-      kind === "put" && !state.services.has(name) ? [`create or restore service ${name}`] : [],
-    ),
-  ];
-  return all.length <= SHOWN ? all : [...all.slice(0, SHOWN), `and make ${String(all.length - SHOWN)} more changes`];
 }
 
 /** A repeat for an earlier revision changes nothing. */

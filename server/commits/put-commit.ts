@@ -7,6 +7,7 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { isAtOrBelow } from "../../model/path.ts";
 import { type RequestError, conflict } from "../request-error.ts";
 import { appliedTo } from "./origins.ts";
+import { fileCommits } from "./file-commits.ts";
 
 type CommitDiagnosticCode = "commit-missing";
 
@@ -26,14 +27,15 @@ export async function putCommit(store: GraphStore, named: NamedCommit, content: 
   const { link, ancestors, authors, unmerged } = named;
   const present = await trackedOrigins(store, content.services);
   const checked = [...new Set([...content.directories, ...present])].sort();
-  const missing = appliedTo(store, checked)
+  const { directories } = content;
+  const ofFiles = directories.length > 0 ? [] : await fileCommits(store, content.services);
+  const missing = [...appliedTo(store, checked), ...ofFiles]
     .map(({ commit }) => commit)
     .filter((commit) => commit !== link.id && !ancestors.includes(commit));
   const [first] = missing;
   if (first !== undefined && named.shallow === true && named.allowDiverged !== true)
     throw shallowClone(`commit ${shortCommit(link.id)} descends from ${shortCommit(first)}, the last applied commit`);
   const history: CommitHistory = { format: "tenure-commit-history/1", ancestors };
-  const { directories } = content;
   // Origins below a directory are put with it.
   const below = appliedTo(store, directories)
     .map(({ origin }) => origin)
@@ -41,7 +43,7 @@ export async function putCommit(store: GraphStore, named: NamedCommit, content: 
   return {
     link,
     checked,
-    origins: directories.length > 0 ? [...new Set([...directories, ...below])] : present,
+    origins: [...new Set([...directories, ...below])],
     history: await store.documents.put(canonicalJson(history)),
     authors,
     overrides: named.allowDiverged === true && missing.length > 0 ? [...new Set(missing)] : undefined,

@@ -1,5 +1,5 @@
 /** An approval must not outlive the intent that it approved: a later commit ends the earlier plans that wrote nothing. */
-import { type PutCommit, shortCommit } from "../../contract/commit.ts";
+import { type PutCommit, homeOrigins, shortCommit } from "../../contract/commit.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -24,14 +24,15 @@ export async function supersedeAncestors(
   plan: string,
   waitsFor: (earlier: PlanView) => Promise<boolean>,
 ): Promise<void> {
-  if (commit.unmerged === true) return;
+  if (commit.unmerged === true || commit.origins.length === 0) return;
   const ancestors = new Set((await ancestorsOf(store, commit)).filter((each) => each !== commit.link.id));
   const known = new Set(store.superseded.table.map((each) => each.plan));
   for (const view of await store.plans(Object.values(PlanState).filter((state) => !WRITTEN.includes(state)))) {
     const earlier = known.has(view.plan.plan) ? undefined : await unlessPruned(planCommit(store, view.plan));
     if (earlier === undefined || !ancestors.has(earlier.link.id)) continue;
     if (await waitsFor(view)) continue;
-    if (earlier.origins.length > 0 && earlier.origins.every((origin) => commit.origins.includes(origin)))
+    const origins = homeOrigins(earlier);
+    if (origins.length > 0 && origins.every((origin) => commit.origins.includes(origin)))
       await supersede(store, view, laterCommitText(commit.link.id, plan));
   }
 }

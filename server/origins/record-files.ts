@@ -8,8 +8,7 @@ import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { isSubmitted, originFinder } from "../../services/documents/origins.ts";
 import type { CacheContext } from "../caches.ts";
-import { decryptedSubmission, storedSubmission } from "../changes/stored-submission.ts";
-import { isDefect } from "../defect.ts";
+import { readableSubmission, storedSubmission } from "../changes/stored-submission.ts";
 import { inGroups } from "../in-groups.ts";
 import { planSubject } from "../plans/plan-subject.ts";
 import { planContents, unlessPruned } from "../plans/stored-plan.ts";
@@ -49,7 +48,7 @@ export async function recordFiles(
   for (const { origin, commit: applied } of store.origins.table) {
     if (commit?.link.id !== applied || !commit.origins.includes(origin)) continue;
     const before = store.originFiles.table.origins.find((each) => each.origin === origin);
-    // Single files say nothing about the others.
+    // Plans of releases up to 0.12 have origins for single files too. These say nothing about the other files.
     const kept = isSubmitted({ directories }, origin) ? { services: [], definitions: [] } : before;
     if (kept === undefined) continue;
     const own = filed.services.filter(({ directory }) => isSubmitted({ directories: [origin] }, directory));
@@ -119,9 +118,7 @@ interface Filed extends Pick<OriginFiles, "services" | "definitions"> {
 
 export async function readFiled({ store, caches }: CacheContext, document: string): Promise<Filed | undefined> {
   // A missing key must not fail a revision whose devices are written. The origin is then reported as unknown.
-  const submission = await decryptedSubmission(store, document).catch((error: unknown) => {
-    if (isDefect(error)) throw error;
-  });
+  const submission = await readableSubmission(store, document);
   if (!submission) return undefined;
   const read = await readFiles(caches, submission.files);
   if (read.kind === "error") return undefined;

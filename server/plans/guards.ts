@@ -7,7 +7,8 @@
 import type { ProposalRequest } from "../../contract/activities/plan.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { CompiledSubmission } from "../changes/compile-context.ts";
-import { commitOf, commitStaleness, refuseDiverged } from "../commits/origins.ts";
+import { commitOf, commitStaleness } from "../commits/origins.ts";
+import { refuseDiverged } from "../commits/diverged.ts";
 import { supersededReasons } from "../commits/superseded.ts";
 import { complianceStaleness, unversionedInputs, withCompliance } from "../compliance/plan-gate.ts";
 import { refuseOutOfScope } from "../identity/scopes/proposal-scope.ts";
@@ -35,7 +36,6 @@ import { refuseUnguardedManagement, refuseUnmatchedLines, refuseUnsafeTest } fro
 import { refuseUnusedChecks } from "./planning/target-checks.ts";
 import { validationInputs, validationStaleness } from "./staleness/changed-validation.ts";
 import { heldChanges } from "./holds/held-changes.ts";
-import { refuseSkippedCommit } from "./holds/skipped-commit.ts";
 import { refuseUnusableRules, unusableRules } from "../policies/unusable-validation-rules.ts";
 import { refuseIdleCanary } from "../transactions/rollout/rollout-terms.ts";
 import { impactStaleness } from "./staleness/raised-impact.ts";
@@ -122,7 +122,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   impact: { staleBecause: impactStaleness },
   canaries: { refusePlanned: ({ store }, { request }) => refuseIdleCanary(store, request) },
   // Each approval asks too, with `heldChangesOf`.
-  holds: { refuse: ({ store }, _, request) => refuseSkippedCommit(store, request?.submission), blockedBy: heldChanges },
+  holds: { blockedBy: heldChanges },
   quarantine: { blockedBy: ({ store }, { devices }) => quarantineReasons(store, devices) },
   pauses: {
     refuse: async ({ store }, { proposal }) => {

@@ -21,6 +21,7 @@ import { staleSummary } from "./staleness/stale-summary.ts";
 import { noteWarnings } from "../../plan/review/header-notes.ts";
 import { type Reason, reasonMessages } from "../../plan/review/reason.ts";
 import { workflowUrl } from "../system/temporal-links.ts";
+import { staleHoldWarnings } from "./holds/stale-warnings.ts";
 
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
@@ -109,6 +110,7 @@ async function remarksOn(
   const parts = await unlessPruned(planParts(store, plan));
   const overrides = (await planCommit(store, plan))?.overrides ?? [];
   const skipsChecks = written.length > 0 && parts?.options.serviceChecks === "skip";
+  const changesDevices = parts !== undefined && written.length > 0 && plan.direction !== "accept";
   const weakTransports = await transportRemarks(store, written);
   return {
     weakTransports,
@@ -121,6 +123,7 @@ async function remarksOn(
       ...(skipsChecks ? ["the health checks of services are skipped"] : []),
       ...weakTransports,
       ...reasonMessages(blockedBy),
+      ...(changesDevices ? await staleHoldWarnings(context, { ...parts, plan: plan.plan, blockedBy }) : []),
       ...Object.values(await moveWarnings(store, plan.body)).flat(),
     ],
   };

@@ -80,6 +80,8 @@ export interface ResourceOptions {
   /** Without it, `allocate()` is an error. */
   readonly allocator?: Allocator;
   readonly providerConfigs?: ReadonlyMap<string, ProviderConfig>;
+  /** By service, for those that keep the earlier text of a vendor document. */
+  readonly keptConfigs?: ReadonlyMap<string, ReadonlyMap<string, ProviderConfig>> | undefined;
   /** Changes of the same proposal that are already compiled. */
   readonly alongside?: readonly Change[];
   /** By device id, the resources of each instance's last put. Without them, no item counts as deleted from a list. */

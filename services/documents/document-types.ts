@@ -7,6 +7,7 @@ import type { Removal } from "../instance-details.ts";
 import type { Pool } from "../pools/pool-types.ts";
 import type { Target } from "./targets.ts";
 import type { RuleInsert, RuleValue } from "./rule-fields.ts";
+import type { UsedDocument } from "../instance-details.ts";
 
 export interface Rule {
   /** Path template: `${..}` only in quoted key values. */
@@ -78,6 +79,8 @@ export interface InstanceDocument extends Intents {
   readonly pinned?: boolean | undefined;
   /** For an upgrade: the digest of the definition, which only the history may have. */
   readonly storedDefinition?: string | undefined;
+  /** Earlier texts of nested definitions and vendor documents, to be used instead of the newest. */
+  readonly keptDocuments?: readonly UsedDocument[] | undefined;
   readonly description?: string | undefined;
   readonly team?: string | undefined;
   /** Present if this is a resource document. */

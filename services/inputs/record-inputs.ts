@@ -27,7 +27,9 @@ export function withInputs(
   return puts.map((put) => {
     const instance = instances.get(put.name);
     if (instance === undefined) return put;
-    const vendor = [...log.vendorDocumentsOf(put.name)].flatMap((name) => stored.get(CONFIG_PREFIX + name) ?? []);
+    const vendor = [...log.vendorDocumentsOf(put.name)]
+      .map((name) => CONFIG_PREFIX + name)
+      .flatMap((name) => instance.keptDocuments?.find((each) => each.name === name) ?? stored.get(name) ?? []);
     const documents: readonly UsedDocument[] = [...(put.details?.documents ?? []), ...vendor].sort((a, b) =>
       compareText(a.name, b.name),
     );

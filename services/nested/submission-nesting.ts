@@ -5,6 +5,7 @@ import type { KnownDefinition } from "../compile/prepare-instances.ts";
 import type { DefinitionDocument, InstanceDocument } from "../documents/document-types.ts";
 import { type DefinitionSources, findDefinition } from "../documents/find-definition.ts";
 import { Nesting } from "./nesting.ts";
+import { findUsed } from "./used-definitions.ts";
 
 export interface DefinitionLibrary extends DefinitionSources {
   readonly digestOf: (definition: DefinitionDocument) => string;
@@ -39,8 +40,9 @@ export async function withNested(
   const nestings = new Map([["", shared]]);
   const resolved = new Map<InstanceDocument, KnownDefinition>();
   for (const [instance, found] of known) {
-    const key = older.get(instance.name) ?? "";
-    const whole = await getOrCreate(nestings, key, () => nestingFor(instance.name, library, given)).resolve(found);
+    const kept = (instance.keptDocuments ?? []).map(({ document }) => document);
+    const key = [older.get(instance.name) ?? "", ...kept].join(" ");
+    const whole = await getOrCreate(nestings, key, () => nestingFor(instance, library, given)).resolve(found);
     if (whole !== undefined) resolved.set(instance, whole);
   }
   const faults = [...nestings.values()].flatMap((each) => each.errors);
@@ -50,12 +52,13 @@ export async function withNested(
 }
 
 function nestingFor(
-  instance: string | undefined,
+  instance: InstanceDocument | undefined,
   library: DefinitionLibrary,
   given: (definition: DefinitionDocument) => KnownDefinition,
 ): Nesting {
   return new Nesting(async (rule) => {
-    const found = findDefinition({ ...rule, name: instance }, library);
+    const kept = findUsed(instance?.keptDocuments ?? [], rule.definition);
+    const found = findDefinition({ ...rule, name: instance?.name, storedDefinition: kept?.document }, library);
     if (found.kind === "error") return found;
     if (found.value.kind === "given") return ok(given(found.value.definition));
     return ok(await storedIn(library, found.value.document, rule.definition.name));

@@ -2,7 +2,7 @@
 import { compareText } from "../../model/compare-text.ts";
 import { type Result, failure, ok, sourceError } from "../../model/diagnostic.ts";
 import type { KnownDefinition } from "../compile/prepare-instances.ts";
-import type { DefinitionDocument } from "../documents/document-types.ts";
+import type { DefinitionDocument, InstanceDocument } from "../documents/document-types.ts";
 import type { UsedDocument } from "../instance-details.ts";
 import { Nesting } from "./nesting.ts";
 import { definitionsIn } from "./parts.ts";
@@ -35,12 +35,20 @@ export async function withRecordedNested(
   read: (document: string, name: string) => Promise<DefinitionDocument>,
 ): Promise<Result<KnownDefinition>> {
   const nesting = new Nesting(async ({ definition: { name, version }, definitionPosition }) => {
-    const used = documents.find(
-      (each) => each.name === name && (version === undefined ? each.pinned !== true : each.version === version),
-    );
+    const used = findUsed(documents, { name, version });
     if (used !== undefined) return ok({ definition: await read(used.document, name), document: used.document });
     return failure([sourceError("unknown-definition", `definition ${name} was not recorded`, definitionPosition)]);
   });
   const resolved = await nesting.resolve(known);
   return resolved === undefined ? failure(nesting.errors) : ok(resolved);
+}
+
+/** The recorded document that a reference to a nested definition resolved to. */
+export function findUsed(
+  documents: readonly UsedDocument[],
+  { name, version }: InstanceDocument["definition"],
+): UsedDocument | undefined {
+  return documents.find(
+    (each) => each.name === name && (version === undefined ? each.pinned !== true : each.version === version),
+  );
 }

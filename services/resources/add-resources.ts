@@ -87,7 +87,7 @@ async function compileDevice(
   resources: readonly ExpandedResource[],
   changes: readonly Change[],
   target: InstanceTarget,
-  { providerConfigs = new Map(), inputLog, previous: lastPuts, repairs }: ResourceOptions,
+  { providerConfigs = new Map(), keptConfigs, inputLog, previous: lastPuts, repairs }: ResourceOptions,
 ): Promise<Result<readonly InstanceOnDevice[]>> {
   const { id: device, schema, readRules, desired = { items: new Map(), links: [] } } = target;
   const family = familyOf(readRules === undefined ? [...schema.roots.values()] : managedRoots(schema, readRules));
@@ -95,7 +95,10 @@ async function compileDevice(
   const replaced = replacedOn(device, changes);
   const previous = new Map([...replaced.keys()].map((service) => [service, lastPuts?.get(service)?.get(device) ?? []]));
   const isRepaired = (service: string): boolean => repairs === undefined || repairs(service, device) !== undefined;
-  const mapped = mapDevice({ resources, replaced, previous, isRepaired, desired }, { target, family, providerConfigs });
+  const mapped = mapDevice(
+    { resources, replaced, previous, isRepaired, desired },
+    { target, family, providerConfigs, keptConfigs },
+  );
   if (mapped.kind === "error") return mapped;
   const byService = grouped(mapped.value, ({ service }) => service);
   const summaries = new Map(mapped.value.map(({ resource, summary }) => [resource, summary]));

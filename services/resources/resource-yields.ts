@@ -44,19 +44,21 @@ export interface MappingContext {
   readonly target: CompileTarget;
   readonly family: ModelFamily;
   readonly providerConfigs: ReadonlyMap<string, ProviderConfig>;
+  /** By service, for those that keep the earlier text of a vendor document. */
+  readonly keptConfigs?: ReadonlyMap<string, ReadonlyMap<string, ProviderConfig>> | undefined;
 }
 
 export function resourceYields(
   resource: ExpandedResource,
   { view, read, starts, isForeign }: Pass,
-  { target, family, providerConfigs }: MappingContext,
+  { target, family, providerConfigs, keptConfigs }: MappingContext,
 ): MappedResource {
   const { service, rule, spec, summary } = resource;
   const { kind, exclusive } = rule;
   const config = providerConfigFor(
     rule,
     { family: family.name, providerConfigRef: target.metadata?.providerConfigRef },
-    providerConfigs,
+    keptConfigs?.get(service) ?? providerConfigs,
   );
   if (config.kind === "error")
     return { service, resource, summary, yields: [], errors: config.diagnostics, preconditions: [] };

@@ -2,6 +2,7 @@
 import { isEntry, isOrder } from "./ordered-list.ts";
 import type { Plan } from "./plan.ts";
 import { type Place, type Table, deviceOf, differing } from "./tables.ts";
+import type { Put } from "./reference.ts";
 
 /** A node's new value in the form of `Plan.changes`. A new entry is also a change of its action. */
 export function nodeChanges(place: Place, value: string | undefined, isNew: boolean): string[] {
@@ -19,6 +20,9 @@ export function unreadChanges(before: Table<string>, after: Table<string>, unrea
 export class Holds {
   /** The plans whose condition nobody has lifted. */
   readonly #binding = new Set<Plan>();
+
+  /** A later commit of their directory was applied. The model does not follow whether it reverted their documents. */
+  readonly #overtaken = new Set<Plan>();
 
   get plans(): Plan[] {
     return [...this.#binding];
@@ -40,9 +44,23 @@ export class Holds {
     if (plan.ask.kind !== "put" || plan.ask.directory === undefined) this.lift(plan);
   }
 
+  noteApplied({ directory, commit = 0 }: Put): void {
+    for (const plan of this.#binding) {
+      const { ask } = plan;
+      if (ask.kind === "put" && ask.directory === directory && (ask.commit ?? commit) < commit)
+        this.#overtaken.add(plan);
+    }
+  }
+
+  /** Like `sharedBy`, without the holds that a Git revert may have ended. */
+  forbiddenTo(plan: Plan, devices: readonly string[]): string[] {
+    const certain = this.plans.filter((each) => !this.#overtaken.has(each));
+    return this.sharedBy(plan, devices, certain);
+  }
+
   /** The changes of the plan on these devices that another plan holds. */
-  sharedBy(plan: Plan, devices: readonly string[] = plan.devices): string[] {
-    const held = this.plans.filter((each) => each !== plan).flatMap(({ changes }) => changes);
+  sharedBy(plan: Plan, devices: readonly string[] = plan.devices, holders: readonly Plan[] = this.plans): string[] {
+    const held = holders.filter((each) => each !== plan).flatMap(({ changes }) => changes);
     return plan.changes.filter((change) => held.includes(change) && devices.includes(deviceOf(change)));
   }
 }

@@ -131,7 +131,7 @@ export function* attemptFaults(
   const staleness = stalenessOf(network, plan);
   const hasEffect = revision !== undefined || applied.length > 0;
   if (staleness !== undefined && hasEffect) yield `plan law 5: applied although ${staleness}`;
-  for (const change of network.holds.sharedBy(plan, applied))
+  for (const change of network.holds.forbiddenTo(plan, applied))
     yield `plan law 7: sent ${change}, which another plan holds`;
   const isWhole = plan.policy === "all-or-nothing";
   for (const device of tried) {

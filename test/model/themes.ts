@@ -37,7 +37,12 @@ const leafEdit = record({ kind: constant("leaf" as const), leaf: constantFrom("a
 const fieldEdit = (...fields: readonly Partial<Instance>[]): fc.Arbitrary<FileEdit> =>
   constantFrom(...fields).map((each) => ({ kind: "fields", fields: each }));
 const targetEdit = fieldEdit(
-  ...[["core"], ["e1"], ["e2"], ["core", "e1"], ["e1", "e2"], [CLI, "e1"]].map((targets) => ({ targets })),
+  { targets: ["core"] },
+  { targets: ["e1"] },
+  { targets: ["e2"] },
+  { targets: ["core", "e1"] },
+  { targets: ["e1", "e2"] },
+  { targets: [CLI, "e1"] },
 );
 const fileEdit = (...kinds: readonly ("none" | "delete" | "move" | "rename")[]): fc.Arbitrary<FileEdit> =>
   constantFrom(...kinds).map((kind) => ({ kind }));
@@ -365,7 +370,8 @@ export function openingOf({ opening = constant([]) }: Theme): fc.Arbitrary<Step[
 }
 
 export function stepOf({ weights, services, places, edits, fates, perDevice }: Theme): fc.Arbitrary<Step> {
-  const [service, place] = [constantFrom(...services), constantFrom(...places)];
+  const service = constantFrom(...services);
+  const place = constantFrom(...places);
   const planning = {
     policy: sometimes(perDevice).map((each) => (each ? "per-device" : "all-or-nothing")),
     fate: weighted<Planning["fate"]>(

@@ -111,29 +111,76 @@ test("withdrawing the plan ends the hold, unless a directory still has the chang
   await expectHeldBy(held, later);
 });
 
-test("a single file with a later commit does not supersede a held directory", async () => {
-  const [first] = await site.imported(["single1", "single2"]);
-  const file = (name, mtu) => ({
-    name: `${name}.yaml`,
-    text: mtuService({ name, definition: name, mtu, targets: [name] }),
+/** A directory in Git with the services NAME1 and NAME2, each on the device of its name. Commit 0 is applied. */
+async function repository(name: string) {
+  const devices = await site.imported([`${name}1`, `${name}2`]);
+  const idOf = (index: number) => Buffer.from(`${name}${index}`).toString("hex").padEnd(40, "0");
+  const commit = (index: number) => ({
+    id: idOf(index),
+    ancestors: Array.from({ length: index }, (_, at) => idOf(at)),
   });
-  const ids = ["1", "2", "3"].map((digit) => digit.repeat(40));
-  const commit = (index) => ({ id: ids[index], ancestors: ids.slice(0, index) });
-  const post = (body) => site.api.post("/services", { mode: "plan", ...body });
-  async function putDirectory(index, mtu) {
-    const files = [file("single1", mtu), file("single2", 2000)].map((each) => ({ ...each, directory: "single" }));
-    return site.planOf(await post({ files, directories: ["single"], repair: false, commit: commit(index) }));
+  const file = (service: string, mtu: number, folder = name) => ({
+    name: `${folder}/${service}.yaml`,
+    directory: folder,
+    text: mtuService({ name: service, definition: service, mtu, targets: [service] }),
+  });
+  const post = (body: object) => site.api.post("/services", { mode: "plan", ...body });
+  async function putDirectory(index: number, mtus: number[], prune = true) {
+    const files = mtus.map((mtu, at) => file(`${name}${at + 1}`, mtu));
+    return site.planOf(await post({ files, directories: [name], repair: false, prune, commit: commit(index) }));
   }
-  await site.apply(await putDirectory(0, 2000));
-  const held = await putDirectory(1, 9000);
+  const putSecond = (index: number, mtu: number, folder = name) =>
+    post({ files: [file(`${name}2`, mtu, `/clone/${folder}`)], commit: commit(index) });
+  const origin = async () => (await site.status()).origins?.find((each) => each.origin === name);
+  await site.apply(await putDirectory(0, [2000, 2000]));
+  return { putDirectory, putSecond, origin, idOf, mtus: () => devices.map((each) => mtuOn(each)) };
+}
+
+test("a single file applies only itself of its commit, and a Git revert undoes it", async () => {
+  const { putDirectory, putSecond, origin, idOf, mtus } = await repository("single");
+  const held = await putDirectory(1, [9000, 2000]);
   await approve(held, HOLD);
-  const files = [file("single2", 3000)];
-  expect(failureOf(await site.submitted(await post({ files, commit: commit(2) }))).message).toContain(
-    "without --commit",
-  );
-  expect((await site.apply(await site.planOf(await post({ files })))).state).toBe("applied");
+  const { message } = await site.refusal(approve(await putDirectory(2, [9000, 3000])));
+  expect(message).toContain("tenure service put FILE --commit HEAD");
+  await site.apply(await site.planOf(await putSecond(2, 3000)));
+  expect(await origin()).toMatchObject({ state: "behind", applied: { commit: { id: idOf(0) } } });
+  expect(failureOf(await site.submitted(await putSecond(1, 2000))).message).toContain("does not descend");
   await new DirectoryLab(site, "single").tenure(0, "plan", "apply", held.plan);
-  expect(mtuOn(first)).toBe("9000");
+  expect((await putDirectory(1, [9000, 2000])).operations).toBe(0);
+  expect(mtus()).toEqual(["9000", "3000"]);
+
+  await site.apply(await putDirectory(3, [2000, 2000]));
+  expect(mtus()).toEqual(["2000", "2000"]);
+  expect(await origin()).toMatchObject({ state: "up-to-date" });
+
+  await site.apply(await site.planOf(await putSecond(4, 4000, "hotfix")));
+  expect(await origin()).toMatchObject({ state: "changed" });
+  expect((await putDirectory(5, [2000, 2000])).operations).toBe(0);
+});
+
+test("a Git revert ends the hold, but a commit that only omits the operations does not", async () => {
+  const { putDirectory, mtus } = await repository("revert");
+  await approve(await putDirectory(1, [9000, 2000]), SATURDAY);
+  await putDirectory(2, [2000, 2000]);
+  await site.apply(await putDirectory(3, [9000, 2000]));
+  expect(mtus()).toEqual(["9000", "2000"]);
+
+  const removal = await putDirectory(4, [9000]);
+  await approve(removal, SATURDAY);
+  expect((await putDirectory(5, [9000], false)).state).toBe("applied");
+  await expectHeldBy(removal, await putDirectory(6, [9000]));
+});
+
+test("a plan warns of the held plan that it would make stale", async () => {
+  const { lab, put } = await directory("w");
+  const tolerant = await lab.plan("set", "w", MTU, "1400", "--allow-unrelated");
+  await approve(tolerant, HOLD);
+  const held = await put();
+  expect(held.text).toContain(`tenure plan refresh ${tolerant.plan}`);
+  await approve(held, SATURDAY);
+  const unrelated = await lab.plan("set", "w", "/system/contact", "x");
+  expect(unrelated.text).toContain(`tenure plan refresh ${held.plan}`);
+  expect(unrelated.text).not.toContain(tolerant.plan);
 });
 
 test("a stale or partial plan keeps its hold once its window has closed", async () => {

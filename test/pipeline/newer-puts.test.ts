@@ -13,6 +13,11 @@ beforeAll(async () => {
 afterAll(() => site.stop());
 
 const MTU = "/interfaces/interface[name=eth0]/mtu";
+const OPENCONFIG = {
+  modules: SMALL_MODULES,
+  initialConfigXml:
+    '<interfaces xmlns="urn:test:openconfig-interfaces"><interface><name>eth0</name><config><name>eth0</name></config></interface></interfaces>',
+};
 
 /** A directory with one service on one device, both called `name`. */
 async function directory(name: string, ...options: string[]) {
@@ -48,7 +53,7 @@ test("it survives other changes, a move, a rename and a new definition, until th
   const { lab, definition, service, putAlone, mtu } = await directory("a");
   await putAlone(service(3000));
   const listed =
-    /Not corrected\n.*differs from its file since revision \d+ \(service put\) by anna: "Ticket 12"\n.*port.yaml: set parameters.mtu: 3000\n/u;
+    /Not corrected\n.*differs from its file since revision \d+ \(service put\) by anna: "Ticket 12"\n.*port.yaml: set parameters.mtu: 3000\n.*Git revert.*--repair a/u;
   await lab.write("other.yaml", ...ruled("a-other", ["a"], [{ path: "/system/contact", value: "x" }]));
   expect(await lab.put()).toMatchObject({ operations: 1, text: expect.stringMatching(listed) });
 
@@ -148,6 +153,49 @@ test.each(["variable", "definition"])("a newer nested definition does not hide a
   expect(mtu()).toBe("4001");
 });
 
+test("a changed secret or a rename does not bring a newer nested definition along", async () => {
+  const { lab, definition, service, putAlone, mtu } = await directory("nested");
+  const key = join(site.folder, "nested-key");
+  await writeFile(key, "first-secret", { mode: 0o600 });
+  const inner = (value?: string) => ({ ...definition(value), name: "nested-inner" });
+  await lab.write("definition.yaml", inner(), {
+    ...definition(),
+    rules: [{ path: "/system/management/shared-secret", value: { secretRef: `file:${key}` } }],
+    definitions: [{ definition: "nested-inner", parameters: { mtu: 2000 } }],
+  });
+  await lab.put();
+  await putAlone(inner("${params.mtu + 1}"));
+  expect((await lab.put()).state).toBe("applied");
+  await writeFile(key, "second-secret");
+  expect(await lab.put()).toMatchObject({ operations: 1, text: expect.stringContaining("shared-secret") });
+  await lab.write("port.yaml", service(2000, { name: "nested-new", renamedFrom: "nested" }));
+  expect((await lab.put()).operations).toBe(0);
+  expect(mtu()).toBe("2000");
+});
+
+test("a changed secret does not bring a newer vendor document along", async () => {
+  const { lab, putAlone } = await directory("vendor");
+  const [device] = await site.imported(["vendor2"], OPENCONFIG);
+  const key = join(site.folder, "vendor-key");
+  await writeFile(key, "first-secret", { mode: 0o600 });
+  const config = (bgpName: string) => ({
+    kind: "providerConfig",
+    name: "site",
+    family: "openconfig",
+    spec: { bgpName },
+  });
+  const common = { targets: ["vendor2"], providerConfigRef: "site" };
+  const peer = { address: "10.0.0.2", peerAs: 2, password: { secretRef: `file:${key}` } };
+  await lab.write("bgp.yaml", config("underlay"), { ...common, kind: "BGP", name: "bgp", spec: { asn: 1 } });
+  await lab.write("peer.yaml", { ...common, kind: "BGPPeer", name: "peer", spec: peer });
+  await lab.put();
+  await putAlone(config("overlay"));
+  await writeFile(key, "second-secret");
+  expect((await lab.put()).operations).toBe(1);
+  expect(device.configXml("running")).toMatch(/underlay.*second-secret/su);
+  expect((await lab.put()).state).toBe("applied");
+});
+
 test("a newer rename or removal stays", async () => {
   const { lab, service, mtu } = await directory("f");
   await site.apply(await site.put(JSON.stringify(service(2000, { name: "f-new", renamedFrom: "f" }))));
@@ -178,11 +226,7 @@ test("a file that was put alone and then changed back has changed", async () => 
 
 test("a resource keeps its newer spec through a rename", async () => {
   const { lab, putAlone } = await directory("i");
-  await site.imported(["i2"], {
-    modules: SMALL_MODULES,
-    initialConfigXml:
-      '<interfaces xmlns="urn:test:openconfig-interfaces"><interface><name>eth0</name><config><name>eth0</name></config></interface></interfaces>',
-  });
+  await site.imported(["i2"], OPENCONFIG);
   const uplink = (mtu: number) => ({ kind: "Interface", name: "i-eth0", targets: ["i2"], spec: { name: "eth0", mtu } });
   await lab.write("uplink.yaml", uplink(2000));
   await lab.put();

@@ -9,10 +9,11 @@ import type { RequestContext } from "../../server/request-context.ts";
 
 export async function startUpkeep(
   context: RoleContext,
-  { store, schemaOf, scope, tasks }: RequestContext,
+  { store, caches, schemaOf, scope, tasks }: RequestContext,
 ): Promise<UpkeepService> {
   const service = await UpkeepService.open({
     store,
+    caches,
     schemaOf,
     settings: context.config.upkeep,
     clock: () => new Date(),

@@ -53,6 +53,7 @@ function notCorrectedLines(difference: Difference): readonly string[] {
         edits.length === 0
           ? `To make ${file} agree, copy it from: tenure service export ${service} --out DIR`
           : `To make the file agree, edit ${fileEditsText(file, { edits, remaining: 0 })}`,
+        `To apply the file instead, as after a Git revert, put it alone or add --repair ${service}`,
       ];
   }
 }

@@ -6,7 +6,7 @@ import type { InstanceDocument } from "../../../services/documents/document-type
 import { isSubmitted } from "../../../services/documents/origins.ts";
 import { revisionFacts } from "../../history/revision-facts.ts";
 import { filedService, hasFiledDocument, isSameFile } from "../../origins/filed-service.ts";
-import { type Comparison, isOwnPut } from "./comparison.ts";
+import { type Comparison, type FilePlace, isOwnPut } from "./comparison.ts";
 import { documentDecision } from "./document-history.ts";
 import { plannedPut } from "./last-files.ts";
 
@@ -31,7 +31,7 @@ export async function compareService(
   const { submission, services, deviceIds, deviceNames } = comparison;
   const directory = comparison.directories.get(written.position.source);
   if (directory === undefined || !isSubmitted(submission, directory)) return FILE;
-  const file = filedService(written, directory, deviceIds);
+  const file = { ...filedService(written, directory, deviceIds), source: written.position.source };
   const liveFile = filedService(live, directory, deviceIds);
   // The put reports a device that does not exist.
   if (liveFile.devices.length + liveFile.selectors.length < live.targets.length) return FILE;
@@ -41,13 +41,17 @@ export async function compareService(
   return compareStored(comparison, file, service);
 }
 
-async function compareStored(comparison: Comparison, file: FiledService, service: ServiceState): Promise<Standing> {
+async function compareStored(
+  comparison: Comparison,
+  file: FiledService & FilePlace,
+  service: ServiceState,
+): Promise<Standing> {
   const { history, last, deviceNames } = comparison;
   const filed = last.services.get(service.name) ?? (await last.search(service.name, file.directory));
   if (filed !== undefined && hasFiledDocument(service, filed, deviceNames)) return FILE;
   if (await isReverted(comparison, service.name, filed ?? file)) return FILE;
   const { decision, before } = await documentDecision(history, service);
-  if (before !== "unknown" && (await isOwnPut(comparison, decision, file.directory))) return FILE;
+  if (before !== "unknown" && (await isOwnPut(comparison, decision, file))) return FILE;
   if (filed === undefined)
     return (await wasFiled(comparison, file, service)) ? { kind: "newer", decision, service } : FILE;
   return isSameFile(filed, file, deviceNames) ? { kind: "newer", decision, service } : { kind: "both", decision };
@@ -64,7 +68,7 @@ async function wasFiled(comparison: Comparison, file: FiledService, service: Ser
   return wasFiled(comparison, file, before);
 }
 
-async function compareRemoved(comparison: Comparison, file: FiledService): Promise<Standing> {
+async function compareRemoved(comparison: Comparison, file: FiledService & FilePlace): Promise<Standing> {
   const filed = comparison.last.services.get(file.name);
   if (filed === undefined || !isSameFile(filed, file, comparison.deviceNames)) return FILE;
   const revision = (await comparison.serviceEnds()).get(file.name);
@@ -74,7 +78,7 @@ async function compareRemoved(comparison: Comparison, file: FiledService): Promi
     return pruned === undefined ? FILE : { kind: "removed", decision: { revision: pruned.revision } };
   }
   const decision = await revisionFacts(comparison.history, revision);
-  if (decision.kind === "decommission" || (await isOwnPut(comparison, decision, file.directory))) return FILE;
+  if (decision.kind === "decommission" || (await isOwnPut(comparison, decision, file))) return FILE;
   return { kind: "removed", decision };
 }
 

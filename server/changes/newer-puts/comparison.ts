@@ -1,4 +1,6 @@
 /** What the comparisons of files with stored services and definitions share. */
+import { basename, join, normalize } from "node:path";
+import type { PutCommit } from "../../../contract/commit.ts";
 import type { SubmissionDocument } from "../../../contract/documents.ts";
 import type { Difference, FileRemedy } from "../../../plan/documents/difference.ts";
 import type { PlainJson } from "../../../plan/documents/plain-json.ts";
@@ -8,9 +10,11 @@ import { isSubmitted } from "../../../services/documents/origins.ts";
 import type { DocumentSources } from "../compile-context.ts";
 import type { RevertFinder } from "../reverted-puts.ts";
 import { type LastFiles, plannedPut } from "./last-files.ts";
+import { coveredCommits } from "../../commits/origins.ts";
+import { readableSubmission } from "../stored-submission.ts";
 
 export interface DocumentTerms {
-  readonly hasCommit?: boolean;
+  readonly commit?: PutCommit | undefined;
   /** The names of a service's secret parameters. Without it, all count as secret. */
   readonly hiddenOf?: (service: ServiceState) => Promise<readonly string[]>;
 }
@@ -27,14 +31,33 @@ export interface Comparison extends DocumentSources, DocumentTerms {
   readonly serviceEnds: () => Promise<ReadonlyMap<string, number>>;
 }
 
-/** Such a put is not newer than the files. They can still differ from it, for example after stored revisions were lost. */
+export interface FilePlace {
+  readonly directory: string;
+  /** The file's name in the submission. */
+  readonly source: string;
+}
+
+/**
+ * Whether the revision put the file's directory, or the file alone from a commit that this one includes.
+ * Such a put is not newer than the file. They can still differ, after a Git revert or a loss of stored revisions.
+ */
 export async function isOwnPut(
-  { history, hasCommit = false }: Comparison,
+  { history, commit }: Comparison,
   { plan }: RevisionFacts,
-  directory: string,
+  { directory, source }: FilePlace,
 ): Promise<boolean> {
   const put = plan === undefined ? undefined : await plannedPut(history, (await history.plan(plan))?.plan);
-  return put !== undefined && isSubmitted(put, directory) && (put.hasCommit || !hasCommit);
+  if (put === undefined) return false;
+  if (isSubmitted(put, directory)) return put.commit !== undefined || commit === undefined;
+  if (put.directories !== undefined || put.commit === undefined || commit === undefined) return false;
+  if (!(await coveredCommits(history, commit)).has(put.commit.link.id)) return false;
+  const { files = [] } = (await readableSubmission(history, put.document)) ?? {};
+  return files.some((file) => hasPath(file, normalize(source)));
+}
+
+/** A single file comes with its absolute directory: `/home/anna/git/network/port.yaml` has the path `network/port.yaml`. */
+function hasPath({ name, directory = "" }: SubmissionDocument["files"][number], path: string): boolean {
+  return normalize(name) === path || join(directory, basename(name)).endsWith(join("/", path));
 }
 
 export function newerPut(name: string, decision: RevisionFacts, remedy: FileRemedy): Difference {

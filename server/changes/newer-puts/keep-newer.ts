@@ -26,6 +26,7 @@ import { type Comparison, type DocumentTerms, newerPut } from "./comparison.ts";
 import { namesChangedBy } from "./document-history.ts";
 import { lastFiles } from "./last-files.ts";
 import { definitionDigest, newerDefinition } from "./newer-definitions.ts";
+import { mayChange } from "../unrecorded-inputs.ts";
 
 export interface NewerPuts {
   readonly notCorrected: Difference[];
@@ -54,6 +55,7 @@ export async function keepNewerPuts(
   const kept = new Set(result.notCorrected.map(({ service }) => service));
   const definitions = files.definitions.filter(({ name }) => !kept.has(name));
   const inputs = kept.size === 0 ? sources.present : inputsAfter(sources.present, definitions);
+  const texts = { store: sources.store, inputs, kept };
   const written = new Map(files.instances.map((each) => [each.name, each]));
   const instances: InstanceDocument[] = [];
   const breathe = breather();
@@ -62,7 +64,7 @@ export async function keepNewerPuts(
     const { name } = file;
     const standing = await compareService(comparison, written.get(name) ?? file, file);
     if (standing.kind === "file") instances.push(file);
-    else if (standing.kind === "same") instances.push(...withoutUpgrade(inputs, file, standing.service, kept));
+    else if (standing.kind === "same") instances.push(...(await withoutUpgrade(texts, file, standing.service)));
     else if (standing.kind === "both" || isRepaired(comparison, name)) {
       instances.push(file);
       result.undone.push({ service: name, reason: "revert", decision: standing.decision });
@@ -73,7 +75,7 @@ export async function keepNewerPuts(
     } else {
       const stored = await storedDocument(comparison, file, standing.service);
       const edits = documentEdits(file, stored, (await sources.hiddenOf?.(standing.service)) ?? ["params"]);
-      instances.push(...withoutUpgrade(inputs, stored, standing.service, kept));
+      instances.push(...(await withoutUpgrade(texts, stored, standing.service)));
       result.notCorrected.push(
         newerPut(name, standing.decision, { kind: "service", file: file.position.source, edits }),
       );
@@ -93,13 +95,13 @@ async function comparisonFor(
   sources: DocumentSources & DocumentTerms,
   submission: SubmissionDocument,
 ): Promise<Comparison> {
-  const { history, store, caches, hasCommit = false } = sources;
+  const { history, store, caches, commit } = sources;
   const devices = await store.devices();
   let ends: ReturnType<Comparison["serviceEnds"]> | undefined;
   return {
     ...sources,
     submission,
-    last: lastFiles({ store: history, caches }, submission, hasCommit),
+    last: lastFiles({ store: history, caches }, submission, commit !== undefined),
     services: new Map((await store.services()).map((each) => [each.name, each])),
     directories: new Map(submission.files.map(({ name, directory }) => [name, directory])),
     deviceIds: new Map(devices.map(({ name, id }) => [name, id])),
@@ -141,25 +143,32 @@ async function storedDocument(
   return { ...stored, position, ...(renamedFrom && { renamedFrom }) };
 }
 
+interface NewerTexts extends Pick<DocumentSources, "store"> {
+  readonly inputs: PresentInputs;
+  /** The definitions whose newer put stays. */
+  readonly kept: ReadonlySet<string>;
+}
+
 /**
- * The newer put of a `kept` definition may have left this service on the earlier text. No file asks to upgrade it.
- * Only a service's own definition can be pinned by digest, so one that is behind a nested document is left out,
- * unless another of its inputs has changed.
+ * The newer put of a definition may have left this service on the earlier text. No file asks to upgrade it.
+ * It keeps the earlier text of a nested or vendor document until another of its recorded inputs changes.
+ * Until then it is left out, unless it is renamed or a secret may have changed.
  */
-function withoutUpgrade(
-  inputs: PresentInputs,
+async function withoutUpgrade(
+  { store, inputs, kept }: NewerTexts,
   instance: InstanceDocument,
   service: ServiceState,
-  kept: ReadonlySet<string>,
-): readonly InstanceDocument[] {
+): Promise<readonly InstanceDocument[]> {
   const behind = documentsOf(service).filter(
     ({ name, document }) =>
       kept.has(name) && !name.startsWith(POOL_PREFIX) && inputs.definitions.get(name)?.document !== document,
   );
-  const isNested = behind.some(({ name }) => name !== service.definition.name);
-  if (isNested && instance.name === service.name && !hasOtherChange(inputs, service, behind)) return [];
   const isOwn = behind.some(({ name }) => name === service.definition.name);
-  return [isOwn ? { ...instance, storedDefinition: service.definition.document } : instance];
+  const pinned = isOwn ? { ...instance, storedDefinition: service.definition.document } : instance;
+  const keptDocuments = behind.filter(({ name }) => name !== service.definition.name);
+  if (keptDocuments.length === 0 || hasOtherChange(inputs, service, behind)) return [pinned];
+  const isNeeded = instance.name !== service.name || (await mayChange(store, service));
+  return isNeeded ? [{ ...pinned, keptDocuments }] : [];
 }
 
 /** Whether a put would compile the service even if the documents that it is `behind` had not changed. */

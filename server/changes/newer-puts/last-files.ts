@@ -11,6 +11,7 @@ import { appliedTo } from "../../commits/origins.ts";
 import { filesOf, readFiled } from "../../origins/record-files.ts";
 import { planContents, unlessPruned } from "../../plans/stored-plan.ts";
 import { storedSubmission } from "../stored-submission.ts";
+import type { PutCommit } from "../../../contract/commit.ts";
 
 export interface LastFiles {
   readonly services: ReadonlyMap<string, FiledService>;
@@ -69,7 +70,7 @@ async function filedInLastPlan(context: CacheContext, directory: string): Promis
 
 export interface PlannedPut extends Pick<SubmissionDocument, "directories"> {
   readonly document: string;
-  readonly hasCommit: boolean;
+  readonly commit: PutCommit | undefined;
   /** It compiles stored services with the present inventory and definitions, as a source sync does. */
   readonly isRefresh: boolean;
 }
@@ -83,5 +84,5 @@ export async function plannedPut(store: GraphStore, plan: PlanRecord | undefined
   const stored = await unlessPruned(storedSubmission(store, document));
   if (stored === undefined) return undefined;
   const isRefresh = stored.refresh !== undefined && stored.upgrade === undefined;
-  return { document, directories: stored.directories, hasCommit: commit !== undefined, isRefresh };
+  return { document, directories: stored.directories, commit, isRefresh };
 }

@@ -23,6 +23,7 @@ export async function newerDefinition(
   const decision = await revisionFacts(history, stored.revision);
   // After a revert, the file's definition is stored again and the reverted services are left out.
   if (decision.kind === "revert" || decision.kind === "rollback") return undefined;
-  if (await isOwnPut(comparison, decision, filed.directory)) return undefined;
+  const place = { directory: filed.directory, source: given.position.source };
+  if (await isOwnPut(comparison, decision, place)) return undefined;
   return newerPut(given.name, decision, { kind: "definition", file: given.position.source, edits: [] });
 }

@@ -4,7 +4,7 @@ import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { type Condition, heldText } from "../../../plan/approval/approval-window.ts";
-import { type NodeChange, changeKey } from "../../../plan/approval/node-changes.ts";
+import { type NodeChange, commonChanges, isAmong } from "../../../plan/approval/node-changes.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
 import type { PendingWrites } from "../pending-change.ts";
@@ -13,6 +13,7 @@ import { planCommit, planParts, unlessPruned } from "../stored-plan.ts";
 import { type Hold, approvedHold, isReleased, unmetHold, unmetHolds } from "./holds.ts";
 import { type HoldContext, changesOn, pendingChanges } from "./planned-changes.ts";
 import { type ChangesByDevice, type UnsentChange, firstUnsent } from "./unsent-changes.ts";
+import { plannedPut } from "../../changes/newer-puts/last-files.ts";
 
 interface Sender {
   /** Absent in a preview. */
@@ -90,7 +91,7 @@ async function refreshedPlans(store: GraphStore, view: PlanView | undefined): Pr
 /** Most plans share nothing with a hold, so the history is read last. */
 async function firstShared(context: HoldContext, hold: Hold, sender: Sender): Promise<UnsentChange | undefined> {
   const shared = await sharedChanges(context, hold, sender);
-  if (shared.size === 0 || (await isReleased(context.store, hold))) return undefined;
+  if (shared.size === 0 || (await isReleased(context, hold))) return undefined;
   return firstUnsent(context, hold, shared);
 }
 
@@ -99,15 +100,15 @@ async function sharedChanges(context: HoldContext, { view }: Hold, sender: Sende
   const parts = await planParts(context.store, view.plan);
   if (parts === undefined) return shared;
   for (const device of sender.devices) {
-    const held = new Set((await changesOn(context, parts, device)).map(changeKey));
-    if (held.size === 0) continue;
-    const changes = (await sender.changesOn(device)).filter((change) => held.has(changeKey(change)));
+    const held = await changesOn(context, parts, device);
+    if (held.length === 0) continue;
+    const changes = commonChanges(held, await sender.changesOn(device));
     if (changes.length > 0) shared.set(device, changes);
   }
   return shared;
 }
 
-/** The plan and its window come first and the node last, because a forge's status and the journal cut long texts. */
+/** The plan and its window come first, because a forge's status and the journal cut long texts. */
 async function heldReason(
   store: GraphStore,
   { view, window }: Hold,
@@ -120,11 +121,14 @@ async function heldReason(
   const state = view.state === PlanState.held ? "is held" : `(${view.state}) was approved`;
   const remedy = `tenure plan lift ${plan}`;
   const advice = isRefreshed ? "Approve with --at or --hold, or run" : "To send its change with another plan, run";
+  const isDirectory = (await plannedPut(store, view.plan))?.directories !== undefined;
+  const ownFile = `tenure service put FILE${commit === undefined ? "" : " --commit HEAD"}`;
+  const alternative = isDirectory && !isRefreshed ? `. To send only the change of another file, run: ${ownFile}` : "";
   const name = (await store.device(device))?.name ?? device;
   return {
     code: "held-change",
     subject: { kind: "plan", name: plan },
-    message: `plan ${plan}${source} ${state} for ${heldText(window)}. ${advice}: ${remedy} (both change ${name} ${pathWords(path)})`,
+    message: `plan ${plan}${source} ${state} for ${heldText(window)}. ${advice}: ${remedy} (both change ${name} ${pathWords(path)})${alternative}`,
     remedy,
   };
 }
@@ -132,12 +136,12 @@ async function heldReason(
 /** Whether the plan has a hold, and a later plan still has each of its changes. Then the later one waits for it. */
 export async function isCarriedBy(context: HoldContext, view: PlanView, later: PlanParts): Promise<boolean> {
   const hold = await unmetHold(context.store, view);
-  if (hold === undefined || (await isReleased(context.store, hold))) return false;
+  if (hold === undefined || (await isReleased(context, hold))) return false;
   const parts = await planParts(context.store, view.plan);
   if (parts === undefined || view.plan.operations === 0) return false;
   for (const { device } of parts.sections) {
-    const kept = new Set((await changesOn(context, later, device)).map(changeKey));
-    if (!(await changesOn(context, parts, device)).every((change) => kept.has(changeKey(change)))) return false;
+    const isKept = isAmong(await changesOn(context, later, device));
+    if (!(await changesOn(context, parts, device)).every(isKept)) return false;
   }
   return true;
 }

@@ -15,7 +15,9 @@ import {
 import { plannedPut } from "../../changes/newer-puts/last-files.ts";
 import { conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
-import { committedRevision } from "../stored-plan.ts";
+import { committedRevision, unlessPruned } from "../stored-plan.ts";
+import type { CacheContext } from "../../caches.ts";
+import { isRevertedInGit } from "./reverted-commit.ts";
 
 export interface Hold {
   readonly view: PlanView;
@@ -67,8 +69,10 @@ export async function unmetHold(store: GraphStore, view: PlanView): Promise<Hold
   return hold === undefined || isMet(hold) || (await isLifted(store, hold)) ? undefined : hold;
 }
 
-/** Whether the hold ended with its plan, or passed to a refresh. Reads all plans. */
-export async function isReleased(store: GraphStore, { view }: Hold): Promise<boolean> {
+/** Whether the hold ended with its plan or a Git revert, or passed to a refresh. Reads all plans. */
+export async function isReleased(context: CacheContext, { view }: Hold): Promise<boolean> {
+  const { store } = context;
+  if ((await unlessPruned(isRevertedInGit(context, view))) === true) return true;
   if (!FINAL_PLAN_STATES.has(view.state)) return false;
   if (!(await isHandedOn(store, view))) return isDropped(store, view);
   candidatesOf(store).plans.delete(view.plan.plan);
@@ -110,7 +114,7 @@ async function isDropped(store: GraphStore, view: PlanView): Promise<boolean> {
   if (!DECLINED.includes(state) || store.losses.latest?.plans?.includes(plan.plan) === true) return false;
   if ((await committedRevision(store, view)) !== undefined) return false;
   const put = await plannedPut(store, plan);
-  if (put !== undefined && (put.directories !== undefined || put.hasCommit || put.isRefresh)) return false;
+  if (put !== undefined && (put.directories !== undefined || put.commit !== undefined || put.isRefresh)) return false;
   return (await refreshesOf(store, plan.plan)).length === 0;
 }
 

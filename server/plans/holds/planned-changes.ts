@@ -9,7 +9,7 @@ import type { PlannedWrites } from "../../transactions/paused-writes.ts";
 import { storedSection } from "../plan-document.ts";
 import type { PlanParts } from "../plan-scope.ts";
 
-export type HoldContext = Pick<CompileContext, "store" | "schemaOf">;
+export type HoldContext = Pick<CompileContext, "store" | "caches" | "schemaOf">;
 
 export async function changesOn(
   context: HoldContext,

@@ -2,9 +2,8 @@
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { PruneReport, PruneRequest } from "../../../graph/history/prune.ts";
 import type { NodeChange } from "../../../plan/approval/node-changes.ts";
-import { isUnapplied } from "../../commits/inherited-changes.ts";
 import { planScope } from "../plan-scope.ts";
-import { planCommit, planParts, unlessPruned } from "../stored-plan.ts";
+import { planParts, unlessPruned } from "../stored-plan.ts";
 import { type Hold, isReleased, liftHold, unmetHold } from "./holds.ts";
 import { type HoldContext, changesOn } from "./planned-changes.ts";
 import { firstUnsent } from "./unsent-changes.ts";
@@ -26,7 +25,7 @@ export async function pruneWithHolds(
     if (hold === undefined || hold.since >= request.before.toISOString()) continue;
     const isHeld = await unlessPruned(hasHeldChange(context, hold));
     if (view.state !== PlanState.partial) {
-      if (isHeld === true && !(await isReplacedInGit(context, hold))) kept.push(hold);
+      if (isHeld === true) kept.push(hold);
     } else if (isHeld === false && mode === "prune") {
       // A partial plan is never pruned, but the plans that completed it are.
       await liftHold(store, view.plan.plan, { actor: request.actor, comment: "later plans have its changes" });
@@ -42,14 +41,8 @@ export async function pruneWithHolds(
 
 async function hasHeldChange(context: HoldContext, hold: Hold): Promise<boolean> {
   const parts = await planParts(context.store, hold.view.plan);
-  if (parts === undefined || (await isReleased(context.store, hold))) return false;
+  if (parts === undefined || (await isReleased(context, hold))) return false;
   const changes = new Map<string, readonly NodeChange[]>();
   for (const { device } of planScope(parts)) changes.set(device, await changesOn(context, parts, device));
   return (await firstUnsent(context, hold, changes)) !== undefined;
-}
-
-/** A later commit was applied without the change, so nothing carries it any more. */
-async function isReplacedInGit({ store }: HoldContext, { view }: Hold): Promise<boolean> {
-  const commit = await planCommit(store, view.plan);
-  return commit !== undefined && view.latest.revision === undefined && !(await isUnapplied(store, commit));
 }

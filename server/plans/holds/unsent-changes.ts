@@ -1,7 +1,7 @@
 /** A change is no longer held once it was sent, by its own plan or by a correction in its window. */
 import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
-import { type NodeChange, changeKey } from "../../../plan/approval/node-changes.ts";
+import { type NodeChange, isAmong } from "../../../plan/approval/node-changes.ts";
 import { appliedDevices, planParts, unlessPruned } from "../stored-plan.ts";
 import type { Hold } from "./holds.ts";
 import { type HoldContext, changesOn } from "./planned-changes.ts";
@@ -41,8 +41,8 @@ async function removeSent(
   const parts = written.length === 0 ? undefined : await planParts(context.store, plan);
   if (parts === undefined) return;
   for (const [device, changes] of written) {
-    const sent = new Set((await changesOn(context, parts, device)).map(changeKey));
-    const left = changes.filter((change) => !sent.has(changeKey(change)));
+    const isSent = isAmong(await changesOn(context, parts, device));
+    const left = changes.filter((change) => !isSent(change));
     if (left.length === 0) unsent.delete(device);
     else unsent.set(device, left);
   }

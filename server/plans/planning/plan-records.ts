@@ -204,7 +204,7 @@ async function effectsOf(
     statusChanges({ statuses: changedStatuses(body, submission, services) }, names),
   );
   const changes = await redactedInstanceChanges(context, body, services);
-  const instances = await withInherited(store, commitOf(submission), changes);
+  const instances = await withInherited(context, commitOf(submission), changes);
   const compliance = body.basis.compliance?.accepted;
   // A rollback returns to earlier inputs, which is no change in a source.
   const sources = submission?.kind === "put" ? await sourceChanges(store, body, services, names) : [];

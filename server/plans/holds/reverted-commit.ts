@@ -1,0 +1,68 @@
+/**
+ * A hold ends once a commit is applied that restores every document which the held commit changed.
+ * Operations cannot show that: a later plan also lacks them if it has no `--prune`, or if the service is paused.
+ */
+import { type PutCommit, homeOrigins } from "../../../contract/commit.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
+import type { PlanView } from "../../../graph/reads.ts";
+import type { RevisionBody } from "../../../services/desired-state.ts";
+import type { CacheContext } from "../../caches.ts";
+import { plannedPut } from "../../changes/newer-puts/last-files.ts";
+import { ancestorsOf } from "../../commits/origins.ts";
+import { hasFiledDocument } from "../../origins/filed-service.ts";
+import { readFiled } from "../../origins/record-files.ts";
+import { planSubject } from "../plan-subject.ts";
+import { revisionBody } from "../stored-plan.ts";
+
+export async function isRevertedInGit(context: CacheContext, held: PlanView): Promise<boolean> {
+  const { store } = context;
+  const { commit } = await planSubject(context, held.plan);
+  const body = commit && (await revisionBody(store, held.plan.body));
+  if (commit === undefined || body === undefined) return false;
+  for (const { plan, opened } of await store.plans([PlanState.applied])) {
+    if (opened < held.opened || !(await putsDescendant(context, plan, commit))) continue;
+    if ((await compareFiles(context, plan, body)) !== "as-before") continue;
+    // If the held commit changed no document, its operations come from the inventory or a secret.
+    return (await compareFiles(context, held.plan, body)) === "changed";
+  }
+  return false;
+}
+
+async function putsDescendant(context: CacheContext, plan: PlanRecord, held: PutCommit): Promise<boolean> {
+  const { commit } = await planSubject(context, plan);
+  const origins = homeOrigins(held);
+  if (commit === undefined || commit.unmerged === true || origins.length === 0) return false;
+  if (!origins.every((origin) => commit.origins.includes(origin))) return false;
+  return (await ancestorsOf(context.store, commit)).includes(held.link.id);
+}
+
+/** Compares the plan's files with the documents that the held revision would replace. */
+async function compareFiles(
+  context: CacheContext,
+  plan: PlanRecord,
+  { services, definitions, basis }: RevisionBody,
+): Promise<"as-before" | "changed" | "unknown"> {
+  const { store } = context;
+  const put = await plannedPut(store, plan);
+  const filed = put && (await readFiled(context, put.document));
+  if (filed === undefined) return "unknown";
+  const texts = new Map(filed.definitions.map(({ name, document }) => [name, document]));
+  const earlierTexts = new Map(basis.definitions.map(({ name, document }) => [name, document]));
+  if (definitions.some(({ name }) => texts.get(name) !== earlierTexts.get(name))) return "changed";
+
+  const files = new Map(filed.services.map((each) => [each.name, each]));
+  const revisions = new Map(basis.services.map(({ name, revision }) => [name, revision]));
+  const devices = new Map((await store.devices()).map(({ id, name }) => [id, name]));
+  const oldest = (await store.prunedAt())?.revision ?? 0;
+  for (const { name } of services) {
+    const file = files.get(name);
+    const revision = revisions.get(name);
+    if (file === undefined && revision === undefined) continue;
+    if (file === undefined || revision === undefined) return "changed";
+    const before = await store.service(name, { revision: Math.max(revision, oldest) });
+    if (before?.revision !== revision) return "unknown";
+    if (!hasFiledDocument(before, file, devices)) return "changed";
+  }
+  return "as-before";
+}
