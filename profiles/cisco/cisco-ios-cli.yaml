@@ -16,7 +16,7 @@ shell:
   setup: [terminal length 0, terminal width 511]
   end: end
   guards:
-    - { command: show privilege, refuse: 'level is (?!15)', problem: "below privilege level 15, lines are hidden" }
+    - { command: show privilege, refuse: 'level is (?!15)', accept: 'level is \d', problem: "below privilege level 15, lines are hidden" }
   write: ios-archive
   untested: true
   warnings:

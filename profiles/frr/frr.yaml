@@ -15,6 +15,9 @@ shell:
   guards:
     - { command: show watchfrr, refuse: '^\S+\s+(?:Down|Init|Connecting|Unresponsive)', problem: a daemon is down }
   write: terminal
+  # FRR also refuses lines without %, and prints % for some that it accepts. For those, a read decides.
+  errors: ['^% (?:Configuration failed|Command incomplete|Specify remote-as|Create the peer-group first)', '^\w+ is not running$']
+  fillsBlocks: false
   warnings: ["^The route-map '.*' does not exist", '^For this router-id change to take effect']
   save: { command: write memory, success: '\[OK\]|Configuration saved' }
   interfaces:

@@ -48,7 +48,7 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
       signal,
       deadline,
       timeouts: replyTimeouts(profile),
-      anyPrompt: new RegExp(rules.prompt ?? "#$", "u"),
+      rules,
     };
     const shell = new Shell(await connection.openShell(), options);
     await prepare(shell, request);
@@ -88,7 +88,7 @@ async function enable(shell: Shell, password: string | undefined): Promise<void>
   const until = (line: string): boolean => asks(line) || shell.isPrompt(line);
   await shell.runAndLearn("enable", { until });
   if (asks(shell.prompt) && password !== undefined && !/\p{Cc}/u.test(password))
-    await shell.runAndLearn(password, { until, echo: "", shown: "enable" });
+    await shell.runAndLearn(password, { until, echo: "", shown: "enable", secrets: [password] });
   if (shell.prompt.endsWith("#")) return;
   throw new ProviderError({
     code: "AuthenticationFailed",

@@ -7,7 +7,7 @@ import { type Result, formatDiagnostic } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { ShellRules } from "../../plan/device/profile/cli-rules.ts";
 import { ProviderError } from "../error.ts";
-import { type RawRead, digestOfParts, withReplyDigest } from "../read.ts";
+import { type ConfigRead, type RawRead, digestOfParts, withReplyDigest } from "../read.ts";
 import { deviceText } from "../transport/device-text.ts";
 import { type Shell, matchesAny, rowsOf } from "./shell.ts";
 
@@ -29,19 +29,18 @@ export async function readRunning(shell: Shell, rules: ShellRules, schema: Schem
       "repeat the command; add lines that always change to dialect.ignore",
     );
   requireDaemons(shell, dialect.daemons, await runningDaemons(shell, rules));
-  const facts = { datastore: "running", defaultsMode: "explicit", basicMode: "explicit" } as const;
-  const parse: RawRead["parse"] = () =>
-    withReplyDigest(
-      {
-        ...facts,
-        tree: parsed(
-          shell,
-          located("reply", () => treeOfLines(schema, dialect, lines)),
-        ),
-      },
-      digest,
-    );
-  return { digest, parse };
+  return { digest, parse: () => withReplyDigest(configRead(shell, schema, lines), digest) };
+}
+
+/** A read in configuration mode, between two commands of a write. */
+export async function readInMode(shell: Shell, show: string, prompt: string, schema: Schema): Promise<ConfigRead> {
+  const dialect = requireDialect(shell, schema);
+  return configRead(shell, schema, await readLines(shell, { ...shell.rules, show }, dialect, prompt));
+}
+
+function configRead(shell: Shell, schema: Schema, lines: readonly Line[]): ConfigRead {
+  const tree = located("reply", () => treeOfLines(schema, requireDialect(shell, schema), lines));
+  return { datastore: "running", defaultsMode: "explicit", basicMode: "explicit", tree: parsed(shell, tree) };
 }
 
 function textOf(lines: readonly Line[]): string {
@@ -52,11 +51,13 @@ async function readLines(
   shell: Shell,
   { show = "", end, failures = [] }: ShellRules,
   dialect: Dialect,
+  prompt = shell.prompt,
 ): Promise<readonly Line[]> {
   const hasEnd = (text: string): boolean => end === undefined || text.trimEnd().endsWith(`\n${end}`);
   let split = located("reply", (): readonly Line[] => []);
   const output = await shell.run(show, {
     timeout: "read",
+    until: (line) => line === prompt,
     isWhole: (text) => (split = located("reply", () => splitLines(text, dialect))).kind === "ok" && hasEnd(text),
   });
   const lines = parsed(shell, split);
@@ -78,11 +79,19 @@ function parsed<T>(shell: Shell, result: Result<T>): T {
 
 /** Sorted. Runs the guards too. */
 export async function runningDaemons(shell: Shell, { daemons, guards = [] }: ShellRules): Promise<readonly string[]> {
-  for (const { command, refuse, problem } of guards) {
-    const row = rowsOf(await shell.run(command)).find((each) => matchesAny([refuse], each));
+  for (const { command, refuse, accept, problem } of guards) {
+    const row = rowsOf(await probe(shell, command, accept)).find((each) => matchesAny([refuse], each));
     if (row !== undefined) throw incomplete(shell, `${problem}: ${deviceText(row)}`, "correct that on the device");
   }
-  return daemons === undefined ? [] : [...((await shell.run(daemons)).match(/\S+/gu) ?? [])].sort();
+  return daemons === undefined ? [] : [...((await probe(shell, daemons)).match(/\S+/gu) ?? [])].sort();
+}
+
+/** A refused command proves nothing. With `accept`, neither does any answer but that one. */
+async function probe(shell: Shell, command: string, accept?: string): Promise<string> {
+  const output = await shell.run(command);
+  const has = (patterns?: readonly string[]): boolean => rowsOf(output).some((row) => matchesAny(patterns, row));
+  if (accept === undefined ? !has(shell.rules.failures) : has([accept])) return output;
+  throw incomplete(shell, `"${command}" printed: ${deviceText(output) || "nothing"}`);
 }
 
 /** A new daemon is refused too: its lines would be imported, and its next stop would go unnoticed. */

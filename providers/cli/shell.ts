@@ -2,7 +2,9 @@
 import type { Duplex } from "node:stream";
 import { stripVTControlCharacters } from "node:util";
 import type { ReplyTimeouts } from "../../plan/device/profile/write-rules.ts";
+import type { ShellRules } from "../../plan/device/profile/cli-rules.ts";
 import { ProviderError } from "../error.ts";
+import { deviceText } from "../transport/device-text.ts";
 import {
   MAX_REPLY_BYTES,
   type SessionLimits,
@@ -20,6 +22,8 @@ export interface Reply {
 export interface Expectation {
   /** For errors. Default: the command. */
   readonly shown?: string;
+  /** Words that no error may quote. */
+  readonly secrets?: readonly string[];
   readonly timeout?: "request" | "read" | "commit";
   /** Default: the command. Empty for input that is not echoed. */
   readonly echo?: string;
@@ -32,15 +36,22 @@ export interface Expectation {
 export interface ShellOptions extends SessionLimits {
   readonly target: string;
   readonly timeouts: ReplyTimeouts;
-  readonly anyPrompt: RegExp;
+  readonly rules: ShellRules;
 }
 
 const TAIL = 600;
 const SILENCE_MS = 2000;
 const PAGER = /^\W*more\b.{0,12}--\W*$/iu;
+const QUESTION = /[?:]$|\?\s*[[(].*[\])]$|\[confirm\]$|\by(?:es)?\/no?\b|\bpress .*(?:key|enter|return)/iu;
+const MAX_ANSWERS = 100;
+/** A supervisor's number, as in `r1(s1)#`, is no mode. */
+const MODE = String.raw`\((?!s\d\))([^()]+)\)#$`;
 
 export class Shell {
   readonly target: string;
+  readonly rules: ShellRules;
+  /** The shortest time that a command has taken. */
+  roundTripMs = Infinity;
   /** The prompt outside configuration mode. */
   prompt = "";
   readonly #stream: Duplex;
@@ -52,6 +63,7 @@ export class Shell {
 
   constructor(stream: Duplex, options: ShellOptions) {
     this.target = options.target;
+    this.rules = options.rules;
     this.#stream = stream;
     this.#options = options;
     stream.setEncoding("utf8").on("data", (text: string) => {
@@ -66,7 +78,18 @@ export class Shell {
       });
   }
 
-  readonly isPrompt = (line: string): boolean => this.#options.anyPrompt.test(line);
+  readonly isPrompt = (line: string): boolean =>
+    matchesAny([this.rules.prompt ?? "#$"], line) && !(line.endsWith("]") && QUESTION.test(line));
+
+  /** Empty if the prompt names none. */
+  modeOf(prompt: string): string {
+    return new RegExp(this.rules.mode ?? MODE, "u").exec(prompt)?.[1] ?? "";
+  }
+
+  /** Until the session may send nothing more. */
+  get timeLeftMs(): number {
+    return this.#options.deadline - performance.now();
+  }
 
   async run(command: string, expectation: Expectation = {}): Promise<string> {
     return (await this.send(command, expectation)).output;
@@ -79,27 +102,78 @@ export class Shell {
     return reply.output;
   }
 
-  /** Without a command, it only waits. After any error, the session is over. */
+  /** Answers the questions that the profile lists. Without a command, it only waits. After any error, the session is over. */
   async send(command: string | undefined, expectation: Expectation): Promise<Reply> {
-    const { timeout = "request", shown = command, echo = command ?? "", isWhole } = expectation;
+    const { shown = command ?? "", until = (line: string) => line === this.prompt } = expectation;
+    if (!mayAsk(command, expectation)) return this.#exchange(command, expectation);
+    const answerTo = (line: string): string | undefined =>
+      this.rules.questions?.find(({ asks }) => matchesAny([asks], line))?.answer;
+    const orQuestion: Expectation = {
+      ...expectation,
+      shown,
+      until: (line, before) => until(line, before) || answerTo(line) !== undefined,
+    };
+    let reply = await this.#exchange(command, orQuestion);
+    for (let count = 0; count < MAX_ANSWERS; count += 1) {
+      const answer = answerTo(reply.prompt);
+      if (answer === undefined) return reply;
+      const next = await this.#exchange(answer, { ...orQuestion, echo: answer });
+      reply = { output: reply.output + next.output, prompt: next.prompt };
+    }
+    throw this.#leaveUnanswered(orQuestion);
+  }
+
+  async #exchange(command: string | undefined, expectation: Expectation): Promise<Reply> {
+    const { timeout = "request", shown = command } = expectation;
     const limitMs = remainingMs(this.target, this.#options, this.#options.timeouts[`${timeout}Ms`]);
+    const started = performance.now();
     if (command !== undefined && this.#failure === undefined) {
       this.#received = this.#tail = "";
       this.#stream.write(`${command}\n`);
     }
     const timer = setTimeout(() => {
-      this.#fail(timedOut(this.target, shown, timeout, limitMs));
+      const lastLine = timeout === "read" ? "" : this.#lastRow(expectation);
+      this.#fail(timedOut(this.target, { command: shown, timeout, limitMs, lastLine }));
     }, limitMs);
     try {
-      for (;;) {
-        if (this.#failure !== undefined) throw this.#failure;
-        const reply = this.#reply(echo, expectation.until);
-        if (reply !== undefined && (isWhole?.(reply.output) !== false || !(await this.#more(SILENCE_MS)))) return reply;
-        if (reply === undefined) await this.#more();
-      }
+      const reply = await this.#awaitReply(command, expectation);
+      if (command !== undefined) this.roundTripMs = Math.min(this.roundTripMs, performance.now() - started);
+      return reply;
     } finally {
       clearTimeout(timer);
     }
+  }
+
+  async #awaitReply(command: string | undefined, expectation: Expectation): Promise<Reply> {
+    const { echo = command ?? "", isWhole, until } = expectation;
+    for (;;) {
+      if (this.#failure !== undefined) throw this.#failure;
+      const reply = this.#reply(echo, until);
+      if (reply !== undefined) {
+        if (isWhole?.(reply.output) !== false || !(await this.#more(SILENCE_MS))) return reply;
+        continue;
+      }
+      const isAsking = mayAsk(command, expectation) && this.#reply(echo, (line) => QUESTION.test(line)) !== undefined;
+      if (!(await this.#more(isAsking ? SILENCE_MS : undefined))) throw this.#leaveUnanswered(expectation);
+    }
+  }
+
+  /** Any key might mean yes, so the session is closed instead. */
+  #leaveUnanswered(expectation: Expectation): ProviderError {
+    const question = this.#lastRow(expectation);
+    const message = `${this.target} asked "${question}" after "${expectation.shown ?? ""}", and Tenure did not answer. To answer it, add it to shell.questions in the profile`;
+    this.#fail(new ProviderError({ code: "Unreachable", message }));
+    return new ProviderError({
+      code: "DeviceRejected",
+      message,
+      reports: [{ type: "application", tag: "operation-failed", severity: "error", message: question, info: [] }],
+    });
+  }
+
+  /** Not the first row: an echo that was cut short may hold a part of a secret. */
+  #lastRow({ secrets }: Expectation): string {
+    const afterFirst = plain(this.#tail).replace(/^.*/u, "");
+    return deviceText(rowsOf(afterFirst).at(-1) ?? "", secrets);
   }
 
   #reply(echo: string, until: Expectation["until"] = (line) => line === this.prompt): Reply | undefined {
@@ -139,10 +213,24 @@ function plain(text: string): string {
   return stripVTControlCharacters(text).replace(/[\r\0]/gu, "");
 }
 
-function timedOut(target: string, command: string | undefined, timeout: string, limitMs: number): ProviderError {
+/** A login banner or a configuration can have any text. */
+function mayAsk(command: string | undefined, { timeout }: Expectation): boolean {
+  return command !== undefined && timeout !== "read";
+}
+
+interface Wait {
+  readonly command: string | undefined;
+  readonly timeout: string;
+  readonly limitMs: number;
+  readonly lastLine: string;
+}
+
+function timedOut(target: string, { command, timeout, limitMs, lastLine }: Wait): ProviderError {
+  const after = command === undefined ? "the login" : `"${command}"`;
+  const received = lastLine === "" ? "" : `; its last line was "${lastLine}"`;
   return new ProviderError({
     code: "Unreachable",
-    message: `${target} showed no prompt within ${formatSeconds(limitMs)} after ${command === undefined ? "the login" : `"${command}"`}`,
+    message: `${target} showed no prompt within ${formatSeconds(limitMs)} after ${after}${received}`,
     details: [{ fieldPath: `timeouts.${timeout}`, description: "exceeded" }],
     remedy: `raise timeouts.${timeout}, or correct shell.prompt in the profile`,
   });

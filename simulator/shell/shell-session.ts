@@ -1,5 +1,5 @@
 /** One login to a simulated IOS or EOS device: its modes and its operational commands. */
-import { type Block, INVALID, configure, modeOf } from "./config-lines.ts";
+import { type Block, INVALID, configure, modeOf, printConfig } from "./config-lines.ts";
 import type { ShellDevice } from "./shell-device.ts";
 
 const NO_TIMER = "%No Rollback Confirmed Change pending";
@@ -47,6 +47,9 @@ export class ShellSession {
     if (this.#banner !== undefined || line.startsWith("banner ")) return this.#bannerRow(line);
     if (line.startsWith("do ")) return this.#exec(line.slice(3));
     if (this.#session !== undefined && line.startsWith("commit")) return this.#commit(this.#session, line);
+    // On EOS, the configuration as it would be after the commit.
+    if (this.#session !== undefined && line === "show session-config")
+      return `${printConfig(this.#modes[0] ?? this.#device.running, "eos")}end`;
     if (line === "end") this.#modes = [];
     else if (line.startsWith("exit")) this.#modes.pop();
     else return configure(this.#modes, line, this.#device.platform);

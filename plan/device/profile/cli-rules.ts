@@ -22,6 +22,22 @@ const patterns = z
     }
   });
 
+const sessionCommand = command.exactOptional();
+const sessionCommands = z.strictObject({
+  enter: sessionCommand.describe("Enters configuration mode."),
+  leave: sessionCommand.describe("Leaves configuration mode from any depth."),
+  exit: sessionCommand.describe("Leaves a mode that a line without a pattern has opened."),
+  exec: sessionCommand.describe("Runs the operational {command} in configuration mode."),
+  commit: sessionCommand.describe("Puts the lines into effect. Without it, they act at once."),
+  discard: sessionCommand.describe("Drops uncommitted lines."),
+  pending: sessionCommand.describe("Prints the whole configuration with the uncommitted lines."),
+  probe: sessionCommand.describe("Shows whether the device has a rollback timer."),
+  timed: sessionCommand.describe("Starts the rollback timer."),
+  timers: sessionCommand.describe("Shows the running timers."),
+  confirm: sessionCommand.describe("Stops the timer and keeps the change."),
+  cancel: sessionCommand.describe("Rolls the change back."),
+});
+
 export const cliRules = z.object({
   dialect: z
     .strictObject({
@@ -40,6 +56,8 @@ export const cliRules = z.object({
   shell: z
     .strictObject({
       prompt: regExp.exactOptional().describe("Any prompt, as a whole line."),
+      mode: regExp.exactOptional().describe("Its first group is the mode in a prompt."),
+      commands: sessionCommands.exactOptional().describe("The fixed commands of a write."),
       enable: z.boolean().exactOptional().describe("Send enable at a prompt that ends with >."),
       setup: z.array(command).min(1).exactOptional().describe("Commands that turn paging off."),
       version: command.exactOptional().describe("The command whose output announces is matched against."),
@@ -48,19 +66,24 @@ export const cliRules = z.object({
       failures: regExps.describe("Lines that make a read fail."),
       daemons: command.exactOptional().describe("Lists the daemons that contribute to the configuration."),
       guards: z
-        .array(z.strictObject({ command, refuse: regExp, problem: z.string() }))
+        .array(z.strictObject({ command, refuse: regExp, accept: regExp.exactOptional(), problem: z.string() }))
         .exactOptional()
-        .describe("A read fails if a line of the command's output matches refuse."),
+        .describe("A read fails if a line of the command's output matches refuse, or none matches accept."),
       write: z
         .enum(["terminal", "eos-session", "ios-archive", "none"])
         .exactOptional()
         .describe("How changes are made. Default: none."),
       untested: z.boolean().exactOptional().describe("The first write needs a passed device test."),
-      warnings: regExps.describe("Output of a configuration command that is no failure."),
+      errors: regExps.describe("Output with which the device refuses a configuration command."),
+      warnings: regExps.describe("Output of a configuration command that is no failure, and needs no read."),
+      fillsBlocks: z
+        .boolean()
+        .exactOptional()
+        .describe("The device adds lines of its own to a new block. Default: true."),
       questions: z
         .array(z.strictObject({ asks: regExp, answer: z.string().regex(/^\w*$/) }))
         .exactOptional()
-        .describe("Questions that configuration commands ask."),
+        .describe("Questions that commands ask."),
       save: z.strictObject({ command, success: regExp }).exactOptional().describe("Saves the configuration."),
       interfaces: statusRule.describe("Prints the status of interfaces."),
       bgp: statusRule.describe("Prints the status of BGP sessions."),
@@ -83,9 +106,10 @@ export function extendedCliRules(base: CliRules, own: CliRules): CliRules {
     });
     return { ...a, ...b, ...Object.fromEntries(lists) };
   };
+  const commands = own.shell?.commands && { commands: merged(base.shell?.commands, own.shell.commands) };
   return {
     ...(own.dialect && { dialect: merged(base.dialect, own.dialect) }),
-    ...(own.shell && { shell: merged(base.shell, own.shell) }),
+    ...(own.shell && { shell: { ...merged(base.shell, own.shell), ...commands } }),
   };
 }
 

@@ -64,6 +64,10 @@ const GENERIC_CLI: Partial<DeviceProfile> = {
     setup: ["terminal length 0"],
     version: "show version",
     show: "show running-config",
+    errors: [
+      String.raw`^(?:% ?)?(?:Invalid (?:input|command)|(?:Unknown|Unrecognized|Incomplete|Ambiguous) command|[Ss]yntax error)`,
+      String.raw`^(?:% ?)?(?:Error:|ERROR:|Command rejected|Failed to commit)|^.{0,20}uthorization (?:failed|denied)`,
+    ],
     failures: [
       String.raw`^(?:%|Error:|ERROR:|[Ss]yntax error|[Uu]nknown command|Invalid input|Command authorization failed)`,
       String.raw`^\S+: \S+: (?:command )?not found|^\S.{0,60}: %[A-Z\d_]+-\d-[A-Z\d_]+:`,

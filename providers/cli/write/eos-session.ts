@@ -3,16 +3,18 @@ import { randomUUID } from "node:crypto";
 import { digestOfParts } from "../../read.ts";
 import type { PendingCommitReply } from "../../write.ts";
 import { type Shell, rowsOf } from "../shell.ts";
-import { type Mechanism, enter, modeOf, refusal, timerRuns } from "./mechanism.ts";
+import { type Mechanism, enter, refusal, timerRuns } from "./mechanism.ts";
+import { filled, sessionCommands } from "./session-commands.ts";
 
-const SHOW = "show configuration sessions";
 const TIMED = "pendingCommitTimer";
 
 export function eosSession(shell: Shell): Mechanism {
+  const commands = sessionCommands("eos-session", shell.rules);
+  const outside = shell.modeOf(shell.prompt);
   let session = "";
   const abandon = async (): Promise<void> => {
-    await shell.runAndLearn("end");
-    await shell.run(`configure session ${session} abort`);
+    await shell.runAndLearn(commands.leave);
+    await shell.run(filled(commands.cancel, { session }));
   };
   return {
     isAtomic: true,
@@ -20,21 +22,25 @@ export function eosSession(shell: Shell): Mechanism {
       for (const [name, state] of await sessionStates(shell))
         if (state === TIMED) throw timerRuns(shell, `session ${name}`);
     },
-    begin: (_change, timer) => enter(shell, `configure session ${(session = nameOf(timer?.id))}`),
+    begin(_change, timer) {
+      session = nameOf(timer?.id);
+      return enter(shell, filled(commands.enter, { session }));
+    },
     async finish(timer) {
-      const command =
-        timer === undefined ? "commit" : `commit timer ${new Date(timer.seconds * 1000).toISOString().slice(11, 19)}`;
+      const time = timer && new Date(timer.seconds * 1000).toISOString().slice(11, 19);
+      const command = time === undefined ? commands.commit : filled(commands.timed, { time });
       const output = await shell.runAndLearn(command, { timeout: "commit" });
-      const isOpen = modeOf(shell.prompt).startsWith("conf");
+      const isOpen = shell.modeOf(shell.prompt) !== outside;
       if (isOpen) await abandon();
       if (isOpen || /^%/mu.test(output) || (timer !== undefined && (await sessionStates(shell)).get(session) !== TIMED))
         throw refusal(shell, command, output);
     },
     abandon,
+    show: commands.pending,
     confirmedCommit: {
       persistent: true,
-      confirm: (id) => settle(shell, id === undefined ? session : nameOf(id), "commit"),
-      cancel: (id) => settle(shell, id === undefined ? session : nameOf(id), "abort"),
+      confirm: (id) => settle(shell, id === undefined ? session : nameOf(id), "confirm"),
+      cancel: (id) => settle(shell, id === undefined ? session : nameOf(id), "cancel"),
     },
   };
 }
@@ -43,20 +49,21 @@ function nameOf(id: string = randomUUID()): string {
   return `tenure-${digestOfParts([id]).slice(0, 12)}`;
 }
 
-/** An abort also removes a session that a lost connection left uncommitted. A confirm must not commit one. */
-async function settle(shell: Shell, name: string, verb: "commit" | "abort"): Promise<PendingCommitReply> {
+/** A cancel also removes a session that a lost connection left uncommitted. A confirm must not commit one. */
+async function settle(shell: Shell, name: string, verb: "confirm" | "cancel"): Promise<PendingCommitReply> {
   const state = (await sessionStates(shell)).get(name);
-  if (state !== TIMED && !(state === "pending" && verb === "abort"))
+  if (state !== TIMED && !(state === "pending" && verb === "cancel"))
     return { kind: "not-pending", message: `session ${name} has no commit timer` };
-  const command = `configure session ${name} ${verb}`;
+  const command = filled(sessionCommands("eos-session", shell.rules)[verb], { session: name });
   const output = await shell.runAndLearn(command, { timeout: "commit" });
   if ((await sessionStates(shell)).get(name) === state) throw refusal(shell, command, output);
   return { kind: "done", warnings: [] };
 }
 
 async function sessionStates(shell: Shell): Promise<ReadonlyMap<string, string>> {
-  const output = await shell.run(SHOW);
-  if (!/^Maximum number of pending sessions/mu.test(output)) throw refusal(shell, SHOW, output, "Unreachable");
+  const { timers } = sessionCommands("eos-session", shell.rules);
+  const output = await shell.run(timers);
+  if (!/^Maximum number of pending sessions/mu.test(output)) throw refusal(shell, timers, output, "Unreachable");
   return new Map(
     rowsOf(output).map((row) => {
       const [name = "", state = ""] = row.replace(/^\*\s*/u, "").split(/\s+/u);

@@ -3,29 +3,34 @@ import { ProviderError } from "../../error.ts";
 import type { PendingCommitReply } from "../../write.ts";
 import { type Shell, rowsOf } from "../shell.ts";
 import { type Mechanism, enter, refusal, terminal, timerRuns } from "./mechanism.ts";
+import { filled, sessionCommands } from "./session-commands.ts";
 
-const SHOW = "show archive config rollback timer";
+const NO_ARCHIVE = /Archive feature not enabled|Archive path not configured/iu;
 const START = "Time configured";
 const MAX_MINUTES = 120;
 
 export async function iosArchive(shell: Shell): Promise<Mechanism> {
   const direct = terminal(shell);
-  if (!(await shell.run("show archive")).includes("next archive file")) return direct;
+  const commands = sessionCommands("ios-archive", shell.rules);
+  const archive = await shell.run(commands.probe);
+  if (NO_ARCHIVE.test(archive)) return direct;
   let started: string | undefined;
   return {
     ...direct,
     async requireIdle() {
+      if (!archive.includes("next archive file")) throw failedProbe(refusal(shell, commands.probe, archive));
       const pending = await pendingTimer(shell);
       if (pending !== undefined) throw timerRuns(shell, pending);
     },
     async begin(change, timer) {
       if (timer === undefined) return direct.begin(change, timer);
-      const command = `configure terminal revert timer ${String(minutesOf(timer.seconds))}`;
+      const command = filled(commands.timed, { minutes: String(minutesOf(timer.seconds)) });
       const mode = await enter(shell, command, "Backing up current running config");
-      started = await pendingTimer(shell, `do ${SHOW}`).catch(async (error: unknown) => {
+      const show = filled(commands.exec, { command: commands.timers });
+      started = await pendingTimer(shell, show).catch(async (error: unknown) => {
         // No later session could tell that this timer is ours.
         await direct.abandon();
-        await shell.run("configure revert now", { timeout: "commit" });
+        await shell.run(commands.cancel, { timeout: "commit" });
         throw error;
       });
       if (started === undefined) {
@@ -37,10 +42,18 @@ export async function iosArchive(shell: Shell): Promise<Mechanism> {
     },
     confirmedCommit: {
       persistent: true,
-      confirm: (id) => settle(shell, started ?? id, "configure confirm"),
-      cancel: (id) => settle(shell, started ?? id, "configure revert now"),
+      confirm: (id) => settle(shell, started ?? id, commands.confirm),
+      cancel: (id) => settle(shell, started ?? id, commands.cancel),
     },
   };
+}
+
+function failedProbe({ message }: ProviderError): ProviderError {
+  return new ProviderError({
+    code: "ProtocolError",
+    message: `cannot tell whether the device has a rollback timer: ${message}`,
+    remedy: "allow the user this command; if the release has no archive, set shell.write to terminal in the profile",
+  });
 }
 
 /** Rounded down: after the confirm window, Tenure takes a change that is still there to be permanent. */
@@ -64,7 +77,10 @@ async function settle(shell: Shell, own: string | undefined, command: string): P
 }
 
 /** Any other answer leaves the state unknown, like no answer. */
-async function pendingTimer(shell: Shell, command = SHOW): Promise<string | undefined> {
+async function pendingTimer(
+  shell: Shell,
+  command = sessionCommands("ios-archive", shell.rules).timers,
+): Promise<string | undefined> {
   const output = await shell.run(command, { until: shell.isPrompt });
   if (output.includes("No Rollback Confirmed Change pending")) return undefined;
   const facts = rowsOf(output).filter((row) => [START, "Timer value", "User"].some((label) => row.startsWith(label)));

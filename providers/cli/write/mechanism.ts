@@ -2,7 +2,8 @@
 import { ProviderError, type ProviderErrorCode } from "../../error.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import type { Change, ConfirmedCommit, RollbackTimer } from "../../write.ts";
-import type { Shell } from "../shell.ts";
+import { type Shell, matchesAny, rowsOf } from "../shell.ts";
+import { filled, sessionCommands } from "./session-commands.ts";
 
 export interface Mechanism {
   /** Lines have no effect before `finish`. */
@@ -14,35 +15,50 @@ export interface Mechanism {
   readonly finish: (timer: RollbackTimer | undefined) => Promise<void>;
   /** Leaves configuration mode after a refusal. */
   readonly abandon: () => Promise<unknown>;
+  /** Prints, in configuration mode, the configuration with the lines sent so far. */
+  readonly show: string | undefined;
   readonly confirmedCommit?: ConfirmedCommit;
 }
 
-/** Lines act at once. */
+/** Lines act at once, or with the profile's commit command. */
 export function terminal(shell: Shell): Mechanism {
-  const end = async (): Promise<void> => {
-    await shell.runAndLearn("end", { timeout: "commit" });
+  const commands = sessionCommands("terminal", shell.rules);
+  const { commit, discard, pending, exec } = commands;
+  const outside = shell.modeOf(shell.prompt);
+  const run = (command: string): Promise<string> => shell.runAndLearn(command, { timeout: "commit" });
+  const leaveAfter = async (command: string | undefined): Promise<void> => {
+    if (command !== undefined) await run(command);
+    if (command === undefined || shell.modeOf(shell.prompt) !== outside) await run(commands.leave);
   };
   return {
-    isAtomic: false,
+    isAtomic: commit !== undefined,
     requireIdle: () => Promise.resolve(),
-    begin: () => enter(shell, "configure terminal"),
-    finish: end,
-    abandon: end,
+    begin: () => enter(shell, commands.enter),
+    async finish() {
+      if (commit === undefined) return leaveAfter(undefined);
+      const output = await run(commit);
+      const isRefused = hasKnownError(shell, output);
+      if (shell.modeOf(shell.prompt) !== outside) await leaveAfter(isRefused ? discard : undefined);
+      if (isRefused) throw refusal(shell, commit, output);
+    },
+    abandon: () => leaveAfter(discard),
+    show: commit === undefined ? filled(exec, { command: shell.rules.show ?? "" }) : pending,
   };
 }
 
-/** Empty outside configuration mode. A supervisor's number, as in `r1(s1)#`, is no mode. */
-export function modeOf(prompt: string): string {
-  return /\((?!s\d\))([^()]+)\)#$/u.exec(prompt)?.[1] ?? "";
-}
-
-/** The output must contain `expected`. */
+/** Returns the mode. The output must contain `expected`. */
 export async function enter(shell: Shell, command: string, expected = ""): Promise<string> {
   const { output, prompt } = await shell.send(command, { until: shell.isPrompt, timeout: "commit" });
-  const hasEntered = modeOf(prompt).startsWith("conf");
-  if (hasEntered && output.includes(expected)) return modeOf(prompt);
-  if (hasEntered) await shell.runAndLearn("end");
-  throw refusal(shell, command, output, /\block/iu.test(output) ? "LockDenied" : "DeviceRejected");
+  const mode = shell.modeOf(prompt);
+  const hasEntered = mode !== shell.modeOf(shell.prompt);
+  if (hasEntered && output.includes(expected)) return mode;
+  if (hasEntered) await shell.runAndLearn(sessionCommands("terminal", shell.rules).leave);
+  const answer = output.trim() || `the prompt ${prompt}; check shell.mode in the profile`;
+  throw refusal(shell, command, answer, /\block/iu.test(output) ? "LockDenied" : "DeviceRejected");
+}
+
+export function hasKnownError({ rules }: Shell, output: string): boolean {
+  return rowsOf(output).some((row) => matchesAny(rules.errors, row) && !matchesAny(rules.warnings, row));
 }
 
 export function refusal(

@@ -3,7 +3,7 @@ import type { Command } from "../../../plan/cli/commands.ts";
 import type { ShellRules } from "../../../plan/device/profile/cli-rules.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import { type Reply, type Shell, matchesAny, rowsOf } from "../shell.ts";
-import { modeOf, refusal } from "./mechanism.ts";
+import { refusal } from "./mechanism.ts";
 
 /** `modes` are the current ones, outermost first. Returns the warnings. Throws DeviceRejected for any other output. */
 export async function sendCommand(
@@ -19,9 +19,9 @@ export async function sendCommand(
     .filter((row) => row !== "^")
     .map((row) => deviceText(row, secrets));
   if (!rows.every((row) => matchesAny(rules.warnings, row))) throw refusal(shell, shown, rows.join("\n"));
-  let mode = modeOf(prompt);
+  let mode = shell.modeOf(prompt);
   const isNew = mode !== "" && !modes.includes(mode);
-  if (effect === "unknown" && isNew) mode = modeOf((await shell.send("exit", { until: shell.isPrompt })).prompt);
+  if (effect === "unknown" && isNew) mode = shell.modeOf((await shell.send("exit", { until: shell.isPrompt })).prompt);
   if (effect === "leaves") modes.pop();
   if (effect === "enters" ? !isNew : mode !== modes.at(-1))
     throw refusal(shell, shown, `the unexpected prompt ${prompt}`);
