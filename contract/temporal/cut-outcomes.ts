@@ -19,7 +19,7 @@ export function cutOutcomes(outcomes: readonly DeviceOutcome[]): readonly Device
   const differences = Math.min(50, Math.ceil(DIFFERENCES / Math.max(1, outcomes.length)));
   let left = DIFFERENCES;
   let warningsLeft = WARNINGS;
-  return outcomes.map(({ warnings: all = [], reason, ...outcome }) => {
+  return outcomes.map(({ warnings: all = [], reason, undo: _undo, ...outcome }) => {
     const warnings = all.slice(0, warningsLeft).map((each) => cutText(each, WARNING_CHARACTERS));
     warningsLeft -= warnings.length;
     const kept = outcome.differences.slice(0, Math.min(differences, left));
@@ -35,6 +35,7 @@ export function cutOutcomes(outcomes: readonly DeviceOutcome[]): readonly Device
         path: cutText(each.path, PATH_CHARACTERS),
         expected: each.expected === undefined ? undefined : cutText(each.expected, VALUE_CHARACTERS),
         found: each.found === undefined ? undefined : cutText(each.found, VALUE_CHARACTERS),
+        ...(each.lines !== undefined && { lines: cutText(each.lines, PATH_CHARACTERS) }),
       })),
     };
   });

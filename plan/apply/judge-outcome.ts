@@ -8,6 +8,7 @@ import { type Compensation, type CompensationFacts, planCompensation, refusalsLi
 import { differencesLine, pathsLine } from "./differences.ts";
 import { differencesFromBefore } from "./side-effects.ts";
 import { touchedBy } from "./touched.ts";
+import { type FinalVerdict, REMOVED_BY_OTHERS, type Verdict, undone } from "./verdict.ts";
 import { type HeldState, type PlannedChange, changesSince, heldState, verifyExpected } from "./verify-change.ts";
 import { byAuthorship } from "./write-answers.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
@@ -33,21 +34,6 @@ export interface Evidence extends CompensationFacts {
   /** Set once compensation has been tried, with the device's refusal if there was one. */
   readonly tried?: { readonly rejection: string | undefined };
 }
-
-export interface FinalVerdict {
-  readonly kind: "applied" | "not-applied" | "rolled-back" | "compensated" | "compensation-refused" | "unknown";
-  /** Operations towards the state that the outcome names. None: the whole read equals that state. */
-  readonly differences: readonly Operation[];
-  /** Sentences for the message. */
-  readonly says: readonly string[];
-}
-
-export type Verdict =
-  | FinalVerdict
-  /** The device's timer or a cancel has yet to undo the change. */
-  | { readonly kind: "pending" }
-  /** `unseen` is the inverse of accepted operations that the device does not show. */
-  | { readonly kind: "compensate"; readonly operations: readonly Operation[]; readonly unseen: readonly Operation[] };
 
 const NO_SIGN_OF_COMMIT =
   "No read showed the commit, and the device refused to cancel it. If it is pending all the same, its timer will roll it back";
@@ -83,17 +69,17 @@ function afterConfirm(change: PlannedChange, evidence: Evidence): FinalVerdict {
   const held = heldSinceWrite(change, evidence);
   const isUnproven = held === "either" && confirm !== "done" && !timerMayRun;
   if (held === "previous" || (isUnproven && confirm === "none")) {
-    const lost = "lost the change, perhaps in a reboot";
-    const late = `rolled back before Tenure could confirm${confirm === "done" ? `, or ${lost}` : ""}`;
-    const cause = evidence.commitClass === "direct" ? lost : late;
-    return undone("rolled-back", differencesFromBefore(change, live), [`the device ${cause}`]);
+    const left = differencesFromBefore(change, live);
+    if (evidence.commitClass === "direct") return undone("compensated", left, live, [REMOVED_BY_OTHERS]);
+    const orLost = confirm === "done" ? ", or lost the change, perhaps in a reboot" : "";
+    return undone("rolled-back", left, live, [`the device rolled back before Tenure could confirm${orLost}`]);
   }
   if (isUnproven) {
     const says = ["the confirm was not answered, and a read cannot show which secret is in effect"];
     return { kind: "unknown", differences: [], says };
   }
   const { mismatches: differences } = verifyExpected(change, live);
-  const line = differencesLine(differences);
+  const line = differencesLine(differences, live.tree);
   if (held === "neither") {
     const says = [`the device matches neither the plan nor its previous configuration: ${line}`];
     return { kind: "unknown", differences, says };
@@ -126,6 +112,7 @@ function afterAbort(change: PlannedChange, evidence: Evidence): Verdict {
     return undone(
       commit === "rejected" && commits === 1 && !wasLive ? "not-applied" : "rolled-back",
       differences,
+      live,
       says,
     );
   }
@@ -191,8 +178,8 @@ function compensated(
   if (problems.length > 0) return { kind: "compensation-refused", differences, says: problems };
   const unverified = `No read showed the write of ${pathsLine(hidden)}. The device accepted the inverse, which a read cannot verify`;
   // Without an inverse: every request failed, or the device still shows what it was asked to delete or move.
-  if (compensations === 0) return undone("not-applied", differences, ["No read shows any part of the write"]);
-  return undone("compensated", differences, hidden.length > 0 ? [unverified] : []);
+  if (compensations === 0) return undone("not-applied", differences, live, ["No read shows any part of the write"]);
+  return undone("compensated", differences, live, hidden.length > 0 ? [unverified] : []);
 }
 
 /**
@@ -211,10 +198,4 @@ function isSuspect(change: PlannedChange, evidence: Evidence): (difference: Oper
   const tops = new Set([...accepted, ...(compensations > 0 ? possible : [])].map(topOf));
   const isForeign = touchedBy(unwritten);
   return (each) => appeared(each) && !isForeign(each) && (each.op === "create" || tops.has(topOf(each)));
-}
-
-/** Tenure cannot know who made the differences, so it only names them. */
-function undone(kind: FinalVerdict["kind"], differences: readonly Operation[], says: readonly string[]): FinalVerdict {
-  const named = `The device differs from its configuration before the plan; Tenure did not change this back: ${differencesLine(differences)}`;
-  return { kind, differences, says: differences.length === 0 ? says : [...says, named] };
 }

@@ -8,10 +8,12 @@ import type { ServerDefaultsMode } from "../compare/compare.ts";
 import { compareSeen, isDeviceMade } from "../device/compare-device.ts";
 import type { KnownDevice } from "../device/device-words.ts";
 import { type Operation, operationPath } from "../operation.ts";
-import { differencesLine } from "./differences.ts";
+import { type BlockChange, isAdoptable } from "./cli/filled-blocks.ts";
+import { wholeLine } from "./cli/line-differences.ts";
+import { differencesLine, differingLines } from "./differences.ts";
 import { overwrites, touchedBy } from "./touched.ts";
 
-export interface PlannedChange {
+export interface PlannedChange extends BlockChange {
   readonly device: KnownDevice;
   readonly operations: readonly Operation[];
   /** The configuration before the change. */
@@ -50,7 +52,7 @@ function towardsExpected({ expected, device, operations: written }: PlannedChang
 
 export function verifyExpected(change: PlannedChange, live: Live): Verification {
   const differing = towardsExpected(change, live);
-  const made = new Set(differing.filter(isMadeBy(change)));
+  const made = new Set(differing.filter(isMadeBy(change, live)));
   const madePaths = new Set([...made].map(operationPath));
   return {
     mismatches: differing.filter((operation) => !made.has(operation)),
@@ -58,12 +60,21 @@ export function verifyExpected(change: PlannedChange, live: Live): Verification 
   };
 }
 
-function isMadeBy({ operations, device }: PlannedChange): (operation: Operation) => boolean {
+function isMadeBy(change: PlannedChange, live: Live): (operation: Operation) => boolean {
+  const { operations, device } = change;
   const created = new Set(operations.filter(({ op }) => op === "create").map(operationPath));
   const isMade = isDeviceMade(device.quirks);
+  const cameWithEntry = (operation: Operation): boolean =>
+    isWithin(parentPathText(operationPath(operation)), created) &&
+    differingLines([operation], live.tree).every((line) => isAdoptable(change, line));
   return (operation) =>
-    (operation.op === "delete" && isWithin(parentPathText(operationPath(operation)), created)) ||
+    (operation.op === "delete" && cameWithEntry(operation)) ||
     ((operation.op === "delete" || operation.op === "replace") && isMade(operation));
+}
+
+/** What `verifyExpected` adopts on a CLI device. */
+export function adoptedLines(change: PlannedChange, live: Live): readonly string[] {
+  return differingLines(towardsExpected(change, live).filter(isMadeBy(change, live)), live.tree).map(wholeLine);
 }
 
 /** Mismatches at the paths that the plan touches. */
@@ -81,8 +92,12 @@ export function heldState(change: PlannedChange, live: Live): HeldState {
   return isPrevious ? "previous" : "neither";
 }
 
-export function verificationFailure({ operations }: PlannedChange, mismatches: readonly Operation[]): string {
-  const failure = `verification failed, running differs from the plan: ${differencesLine(mismatches)}`;
+export function verificationFailure(
+  { operations }: PlannedChange,
+  mismatches: readonly Operation[],
+  read?: DataTree,
+): string {
+  const failure = `verification failed, running differs from the plan: ${differencesLine(mismatches, read)}`;
   const modulesOf = (list: readonly Operation[]): readonly string[] => [
     ...new Set(list.flatMap(({ path }) => path[0]?.module ?? [])),
   ];

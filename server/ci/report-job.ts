@@ -8,7 +8,7 @@ import { laterCommitText, supersede, supersededText } from "../commits/supersede
 import type { PullRequest } from "../forges/forge.ts";
 import { decide } from "../plans/decisions/decide.ts";
 import { reviewOf } from "../plans/plan-review.ts";
-import { isOpen, isUndecided, planOutcomes, waitsFor, stateReasons } from "../plans/plan-views.ts";
+import { isOpen, isUndecided, planOutcomes, waitsFor, presentReasons } from "../plans/plan-views.ts";
 import { mergeBlockers, releaseIfReverted, writtenPlans } from "./applied-pulls.ts";
 import { appliedCommits, applyJobs } from "./branch-history.ts";
 import { jsonDigest } from "./change-digest.ts";
@@ -127,8 +127,7 @@ async function planFacts(store: GraphStore, view: PlanView, earlier: readonly Pl
     digest,
     state: view.state,
     superseded: supersededText(store, view),
-    reason: view.latest.reason,
-    reasons: stateReasons(view),
+    ...(await presentReasons(store, view)),
     staleSummary: await staleSummary(store, view, { outcomes }),
     revision: view.latest.revision,
     waitsFor: await waitsFor(store, view),

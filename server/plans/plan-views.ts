@@ -10,7 +10,7 @@ import { planSubject } from "./plan-subject.ts";
 import { sourceOf } from "../../contract/decision-source.ts";
 import type { CacheContext } from "../caches.ts";
 import { requester } from "../../contract/attribution.ts";
-import { REASON_CODES, type Reason } from "../../plan/review/reason.ts";
+import { REASON_CODES, type Reason, deviceOf, deviceReason, reasonsLine } from "../../plan/review/reason.ts";
 
 export async function planSummary(context: CacheContext, view: PlanView): Promise<PlanSummary> {
   const { store } = context;
@@ -36,11 +36,31 @@ export async function planSummary(context: CacheContext, view: PlanView): Promis
     proposal: plan.proposal,
     follows: plan.follows,
     followsAs: plan.followsAs,
-    reason: latest.reason,
-    reasons: stateReasons(view),
+    ...(await presentReasons(store, view)),
     revision: latest.revision,
     waitsFor: await waitsFor(store, view),
   };
+}
+
+/** Recovery can resolve a device after its plan has ended. The reason then names the later outcome. */
+export async function presentReasons(
+  store: GraphStore,
+  view: PlanView,
+): Promise<Pick<PlanSummary, "reason" | "reasons">> {
+  const stored = { reason: view.latest.reason, reasons: stateReasons(view) };
+  const wasUnresolved = ({ code, remedy }: Reason): boolean => code === "unfinished" && remedy !== undefined;
+  if (stored.reasons?.some(wasUnresolved) !== true) return stored;
+  const outcomes = await planOutcomes(store, await store.outcomes(view.plan.plan));
+  const resolved = outcomes.filter(({ kind }) => kind !== "unknown" && kind !== "compensation-refused");
+  const reasons = stored.reasons.map((reason) => {
+    const outcome = wasUnresolved(reason) ? resolved.find(({ name }) => name === deviceOf(reason)) : undefined;
+    return outcome === undefined
+      ? reason
+      : deviceReason("unfinished", outcome.name, `${outcome.name} ended ${outcome.kind}`);
+  });
+  return reasons.every((each, at) => each === stored.reasons?.[at])
+    ? stored
+    : { reason: reasonsLine(reasons), reasons };
 }
 
 /** A reason that was stored only as a sentence stays whole, and gets the plan's state as its code. */
@@ -101,7 +121,7 @@ export async function planOutcomes(
 ): Promise<readonly PlanOutcome[]> {
   return Promise.all(
     outcomes.map(async ({ device, outcome }) => {
-      const { kind, message, reason, observation, differences, warnings = [], test, rejected } = outcome;
+      const { kind, message, reason, observation, differences, undo, warnings = [], test, rejected } = outcome;
       return {
         device,
         name: (await store.device(device))?.name ?? device,
@@ -110,6 +130,7 @@ export async function planOutcomes(
         reason,
         observation,
         differences,
+        ...(undo && { undo }),
         ...(warnings.length === 0 ? {} : { warnings }),
         ...(rejected === true ? { rejected } : {}),
         ...(test === undefined ? {} : { test }),

@@ -140,8 +140,8 @@ function* nothingRemains(device: DeviceEvidence, { change }: Evidence): Iterable
   const { outcome, running, foreign = "" } = device;
   if (outcome === undefined || outcome.kind === "applied" || outcome.kind === "unknown") return;
   const { kind } = outcome;
-  const canRollBack = device.kind.commitClass !== "direct" || device.events.some((event) => event.kind === "reboot");
-  if (kind === "rolled-back" && !canRollBack) yield "rolled-back without a rollback timer or a reboot";
+  const canRollBack = device.kind.commitClass !== "direct";
+  if (kind === "rolled-back" && !canRollBack) yield "rolled-back without a rollback timer";
   if (linkIs(running, change.before + foreign)) return;
   const said = JSON.stringify(outcome);
   if ((kind !== "compensation-refused" && !device.hasSideEffects) || /(restored|back to) its previous/u.test(said))

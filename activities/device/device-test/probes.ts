@@ -158,7 +158,12 @@ function readRollback(attempt: DeviceAttempt, note: Note): Promise<void> {
     const differences = changesSince(attempt.base, attempt.base.planned, running);
     if (differences.length === 0) note("rollback", "passed", "the timer restored the previous configuration");
     else if ((await attempt.held(running)) === "planned") noteNoRollback(attempt, note);
-    else note("rollback", "failed", `running differs from the read before the test: ${differencesLine(differences)}`);
+    else
+      note(
+        "rollback",
+        "failed",
+        `running differs from the read before the test: ${differencesLine(differences, running.tree)}`,
+      );
   });
 }
 
@@ -225,7 +230,7 @@ function save(attempt: DeviceAttempt, note: Note): Promise<void> {
     await attempt.fence("edit");
     const result = await saveAfterChange(session);
     if (result.kind === "saved") await readStartup(session, note, "save");
-    else if (result.kind === "failed") note("save", "failed", result.message, { save: "none" });
+    else if (result.kind === "failed") note("save", "failed", result.message);
     else note("save", "skipped", `saving is off for ${attempt.device.name}`);
   });
 }
@@ -249,13 +254,14 @@ async function readStartup(
 
 function readRestored(attempt: DeviceAttempt, note: Note): Promise<void> {
   return withReadSession(attempt, async ({ readRunning }) => {
-    const differences = changesSince(attempt.base, attempt.base.planned, await readRunning());
+    const running = await readRunning();
+    const differences = changesSince(attempt.base, attempt.base.planned, running);
     if (differences.length === 0) note("restore", "passed", "running equals the read before the test");
     else
       note(
         "restore",
         "failed",
-        `running differs from the read before the test: ${differencesLine(differences)}. Run: tenure drift ${attempt.device.name}`,
+        `running differs from the read before the test: ${differencesLine(differences, running.tree)}. Run: tenure drift ${attempt.device.name}`,
       );
   });
 }

@@ -1,5 +1,5 @@
 /** Carries out the decision to confirm. Ends with a journalled outcome, or throws and is called again. */
-import type { FinalVerdict } from "../../../plan/apply/judge-outcome.ts";
+import type { FinalVerdict } from "../../../plan/apply/verdict.ts";
 import { isLesson } from "../../../plan/device/device-memory.ts";
 import type { ProviderError } from "../../../providers/error.ts";
 import { learnedFromWrite } from "../../../server/devices/behaviour/learned-behaviour.ts";
@@ -49,9 +49,9 @@ async function readBack(session: WriteSession): Promise<void> {
   if (!("says" in verdict)) throw new StepError("busy", "the commit is still pending");
   if (verdict.kind === "applied") return finishApplied(session, running, verdict);
   const { trouble } = attempt.progress;
-  const isRolledBack = verdict.kind === "rolled-back";
-  if (isRolledBack) await tryLocks(session, () => foreignEdits(session, running));
-  const cause = isRolledBack && trouble ? `Last error: ${trouble}` : undefined;
+  const isGone = verdict.kind !== "unknown";
+  if (isGone) await tryLocks(session, () => foreignEdits(session, running));
+  const cause = isGone && trouble ? `Last error: ${trouble}` : undefined;
   await finish(attempt, { ...verdict, running, says: [...verdict.says, cause] });
 }
 

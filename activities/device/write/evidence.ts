@@ -1,5 +1,6 @@
 /** Gathers the journalled evidence about a device for the pure verdict. */
-import { type Evidence, type Verdict, judgeOutcome } from "../../../plan/apply/judge-outcome.ts";
+import { type Evidence, judgeOutcome } from "../../../plan/apply/judge-outcome.ts";
+import type { Verdict } from "../../../plan/apply/verdict.ts";
 import type { AuthorshipRun } from "../../../plan/apply/write-answers.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 

@@ -42,7 +42,7 @@ export async function finish(
       kind,
       message: message === "" ? undefined : message,
       observation,
-      differences: differencesOf(differences),
+      differences: differencesOf(differences, running?.tree),
     },
   ]);
   await attempt.report({ ...facts, ...(outcome && { outcome }) });
@@ -58,5 +58,5 @@ async function warnOfLostChanges(attempt: DeviceAttempt, running: Snapshot): Pro
   const seen = await attempt.observed(attempt.progress.seen);
   const lost = seen === undefined ? [] : lostInRollback(attempt.base, seen, running);
   if (lost.length > 0)
-    attempt.warn(`the rollback also undid values that the plan did not set: ${differencesLine(lost)}`);
+    attempt.warn(`the rollback also undid values that the plan did not set: ${differencesLine(lost, seen)}`);
 }

@@ -33,7 +33,8 @@ export function readAfterLoss(attempt: DeviceAttempt): Promise<void> {
       if (held !== "planned") awaitLateCommit(session);
       if (held !== "previous" && !hasNoTimer) throw new StepError("busy", "a commit may still be pending");
       const wasPending = attempt.progress.commit === "effective";
-      return { verdict: judgeAfterLoss(attempt.base, { live, isConfirmed, wasPending }), running: live };
+      const isDirect = attempt.progress.commitClass === "direct";
+      return { verdict: judgeAfterLoss(attempt.base, { live, isConfirmed, wasPending, isDirect }), running: live };
     });
     if (verdict.kind === "applied" && isConfirmed) await attempt.report({ saving: await saveAfterChange(session) });
     else if (verdict.kind === "applied") attempt.warn(MAY_BE_UNSAVED);

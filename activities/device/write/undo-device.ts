@@ -1,5 +1,5 @@
 /** Carries out the decision to abort. Ends with a journalled outcome, or throws and is called again. */
-import type { FinalVerdict } from "../../../plan/apply/judge-outcome.ts";
+import type { FinalVerdict } from "../../../plan/apply/verdict.ts";
 import type { ProviderError } from "../../../providers/error.ts";
 import { foreignEdits } from "./candidate.ts";
 import { compensate } from "./compensate.ts";

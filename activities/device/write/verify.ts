@@ -3,14 +3,21 @@ import { Context } from "@temporalio/activity";
 import type { AdoptedDocument } from "../../../contract/documents.ts";
 import type { DeviceFacts } from "../../../contract/transaction-record.ts";
 import { isWithin } from "../../../model/path.ts";
-import { touchedMismatches, verificationFailure, verifyExpected } from "../../../plan/apply/verify-change.ts";
+import {
+  adoptedLines,
+  touchedMismatches,
+  verificationFailure,
+  verifyExpected,
+} from "../../../plan/apply/verify-change.ts";
 import { operationPath } from "../../../plan/operation.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import { canonicalText } from "../../../graph/documents/typed-documents.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { StepError, failureKind } from "./step-error.ts";
 import { type WriteSession, isRunningLockRefused, withReadSession, withWriteSession } from "./write-session.ts";
 
+const SHOWN_LINES = 8;
 const LOGIN_ATTEMPTS = 3;
 const LOGIN_PAUSE_MS = 1_000;
 
@@ -26,7 +33,7 @@ export async function verifyDevice(attempt: DeviceAttempt): Promise<void> {
   });
   if (state === "sent") return verifyRead(attempt, running, "later");
   const mismatches = touchedMismatches(attempt.base, running);
-  if (mismatches.length > 0) throw new StepError("failed", verificationFailure(attempt.base, mismatches));
+  if (mismatches.length > 0) throw new StepError("failed", verificationFailure(attempt.base, mismatches, running.tree));
 }
 
 /** Verifies from a second login while the session that wrote stays open. */
@@ -69,8 +76,11 @@ export async function verifyRead(attempt: DeviceAttempt, running: Snapshot, when
   const { mismatches, adopted: items } = verifyExpected(base, running);
   if (mismatches.length > 0) {
     await attempt.report(when === "at-once" ? ours : { seen: await attempt.keep(running) });
-    throw new StepError("failed", verificationFailure(base, mismatches));
+    throw new StepError("failed", verificationFailure(base, mismatches, running.tree));
   }
+  const lines = adoptedLines(base, running).map((line) => JSON.stringify(line));
+  if (lines.length > 0)
+    attempt.warn(`the device added lines, which are adopted with the change: ${namesText(lines, SHOWN_LINES)}`);
   const document: AdoptedDocument = { format: "tenure-adopted/1", device: device.id, items };
   const adopted = items.length === 0 ? {} : { adopted: await services.documents.put(canonicalText(document)) };
   const state = progress.commitClass === "direct" ? "confirmed" : "verified";

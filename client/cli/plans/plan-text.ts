@@ -136,7 +136,7 @@ export function resultLines(plan: PlanDetail): readonly string[] {
 const DEVICE_STATES: Readonly<Record<Exclude<PlanOutcome["kind"], "applied">, string>> = {
   "not-applied": "not changed by this plan",
   "rolled-back": "rolled back to its previous configuration",
-  compensated: "Tenure restored its previous configuration",
+  compensated: "has its previous configuration again",
   "compensation-refused": "may still hold part of the change",
   unknown: "may or may not hold the change",
 };
@@ -163,7 +163,7 @@ export function outcomeLines(outcomes: readonly PlanOutcome[]): readonly string[
 
 function deviceLines(
   label: string,
-  { name, kind, message, warnings = [], differences, test }: PlanOutcome,
+  { name, kind, message, warnings = [], differences, undo = [], test }: PlanOutcome,
 ): readonly string[] {
   const detail = message?.startsWith(`${name}: `) ? message.slice(name.length + 2) : message;
   return [
@@ -171,8 +171,10 @@ function deviceLines(
     ...(kind === "applied" ? [] : [`  state: ${deviceStateText(kind, differences.length > 0)}`]),
     ...warnings.map((warning) => `  warning: ${warning}`),
     ...differences.map(
-      ({ path, expected, found }) => `  ${path}: expected ${expected ?? "nothing"}, found ${found ?? "nothing"}`,
+      ({ path, expected = "nothing", found = "nothing", lines }) =>
+        `  ${lines ?? `${path}: expected ${expected}, found ${found}`}`,
     ),
+    ...(undo.length === 0 ? [] : ["  commands of the undo:", ...undo.map((command) => `    ${command}`)]),
     ...(test === undefined ? [] : ["", ...reportLines(name, test)]),
   ];
 }

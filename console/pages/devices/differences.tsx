@@ -25,6 +25,10 @@ type Direction = "enforce" | "accept";
 
 interface Difference {
   readonly path: string;
+  /** The parents, or the blocks of a CLI device. */
+  readonly heading: string;
+  /** In the title of a plan. */
+  readonly label: string;
   readonly directions: readonly Direction[];
   /** Computed for the visible page only. */
   readonly rows: () => readonly ReviewRow[];
@@ -58,10 +62,12 @@ export function Differences({ device, section }: DifferencesProps): ReactNode {
 function List(props: { readonly device: DeviceView; readonly differences: readonly Difference[] }): ReactNode {
   const { device, differences } = props;
   const [page, pager] = usePage(differences, PAGE);
-  const newPlan = useNewPlan(({ direction, path }: { readonly direction: Direction; readonly path: string }) => {
-    const title = shortened(`${VERBS[direction].toLowerCase()} drift on ${device.name}: ${pathWords(path)}`);
-    return api.call("POST /v1/plans", { body: { direction, devices: [device.id], paths: [path], title } });
-  });
+  const newPlan = useNewPlan(
+    ({ direction, path, label }: Pick<Difference, "path" | "label"> & { readonly direction: Direction }) => {
+      const title = shortened(`${VERBS[direction].toLowerCase()} drift on ${device.name}: ${label}`);
+      return api.call("POST /v1/plans", { body: { direction, devices: [device.id], paths: [path], title } });
+    },
+  );
   const isOperator = useRole("operator");
   return (
     <>
@@ -71,22 +77,22 @@ function List(props: { readonly device: DeviceView; readonly differences: readon
       </p>
       <Failure error={newPlan.error} />
       <ul className="differences">
-        {page.map(({ path, directions, rows }, index) => (
+        {page.map(({ path, heading, label, directions, rows }, index) => (
           <li key={pager.offset + index}>
             <div>
               <code className="muted">
-                <Text>{pathWords(`/${pathSegments(path).slice(0, -1).join("/")}`)}</Text>
+                <Text>{heading}</Text>
               </code>
               <PagedDiff rows={rows()} />
             </div>
             {isOperator && (
-              <fieldset className="row" aria-label={visibleText(pathWords(path))} disabled={newPlan.isPending}>
+              <fieldset className="row" aria-label={visibleText(label)} disabled={newPlan.isPending}>
                 {directions.map((direction) => (
                   <button
                     key={direction}
                     type="button"
                     onClick={() => {
-                      newPlan.mutate({ direction, path });
+                      newPlan.mutate({ direction, path, label });
                     }}
                   >
                     {VERBS[direction]}…
@@ -105,7 +111,7 @@ function List(props: { readonly device: DeviceView; readonly differences: readon
 function differencesOf(section: PlanSection): readonly Difference[] {
   const changes = section.operations.map(
     (operation): Difference => ({
-      path: operation.path,
+      ...placeOf(operation),
       directions: ["enforce", "accept"],
       rows: () => operationRows(section, operation),
     }),
@@ -113,10 +119,21 @@ function differencesOf(section: PlanSection): readonly Difference[] {
   return sortNaturally([...changes, ...section.findings.filter(isUndecided).map(undecided)], ({ path }) => path);
 }
 
+function placeOf({
+  path,
+  lines,
+}: Pick<PlanSection["operations"][number], "path" | "lines">): Pick<Difference, "path" | "heading" | "label"> {
+  if (lines === undefined)
+    return { path, heading: pathWords(`/${pathSegments(path).slice(0, -1).join("/")}`), label: pathWords(path) };
+  const { context, before, after } = lines;
+  return { path, heading: context.join(" > "), label: [...context, before[0] ?? after[0]].join(" > ") };
+}
+
 /** Without the parents, which the heading names, unless the device would also delete something elsewhere. */
 function operationRows(section: PlanSection, operation: PlanSection["operations"][number]): readonly ReviewRow[] {
   const { lines, cause } = reviewDevice({ ...section, operations: [operation], findings: [] }, "enforce");
-  const parents = operation.implied === undefined ? pathSegments(operation.path).length - 1 : 0;
+  const depth = operation.lines?.context.length ?? pathSegments(operation.path).length - 1;
+  const parents = operation.implied === undefined ? depth : 0;
   const rows = lines.slice(parents).map((line) => ({ ...line, depth: line.depth - parents }));
 
   return cause === undefined || cause === "drift" ? rows : [...rows, { kind: "note", depth: 0, text: cause }];
@@ -126,7 +143,7 @@ function operationRows(section: PlanSection, operation: PlanSection["operations"
 function undecided(finding: Finding): Difference {
   const isSecret = finding.kind === "left-alone" && finding.reason === "secret-changed";
   return {
-    path: findingPaths(finding)[0] ?? "/",
+    ...placeOf({ path: findingPaths(finding)[0] ?? "/" }),
     directions: isSecret ? ["enforce", "accept"] : ["accept"],
     rows: () => [{ kind: "note", depth: 0, text: findingNote(finding).text }],
   };

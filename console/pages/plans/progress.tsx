@@ -71,11 +71,12 @@ function deviceRows(
   );
 }
 
-function detailsOf({ kind, message, warnings = [], differences }: PlanOutcome): readonly string[] {
+function detailsOf({ kind, message, warnings = [], differences, undo = [] }: PlanOutcome): readonly string[] {
   const reference = kind === "applied" || kind === "unknown" ? "the plan" : "the previous configuration";
   return [
     ...(message === undefined ? [] : [message]),
-    ...differences.map(({ path }) => `Differs from ${reference}: ${pathWords(path)}`),
+    ...differences.map(({ path, lines }) => `Differs from ${reference}: ${lines ?? pathWords(path)}`),
     ...warnings.map((text) => `Warning: ${text}`),
+    ...(undo.length === 0 ? [] : ["Commands of the undo:", ...undo]),
   ];
 }

@@ -89,7 +89,15 @@ const planOutcome = schemaOf<Omit<DeviceOutcome, "transaction"> & { readonly nam
     message: text,
     reason: reasonFacts.optional().describe("Why the change was not applied to the device."),
     observation: text.describe("The digest of the read that shows the outcome."),
-    differences: z.array(z.object({ path: z.string(), expected: text, found: text })),
+    differences: z.array(
+      z.object({
+        path: z.string(),
+        expected: text,
+        found: text,
+        lines: text.describe("The same for people, on a CLI device."),
+      }),
+    ),
+    undo: strings.optional().describe("The commands that were sent to a CLI device to undo the change."),
     warnings: strings.optional(),
     rejected: z.literal(true).optional().describe("The device rejected the change, and would reject a retry."),
     test: testReport.optional(),

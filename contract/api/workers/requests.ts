@@ -16,8 +16,8 @@ const count = z.number().int().min(0).exactOptional();
 const maybeText = z.string().optional();
 
 const difference = z
-  .object({ path: z.string(), expected: maybeText, found: maybeText })
-  .transform(({ path, expected, found }) => ({ path, expected, found }));
+  .object({ path: z.string(), expected: maybeText, found: maybeText, lines: text })
+  .transform(({ expected, found, ...rest }) => ({ ...rest, expected, found }));
 
 const outcome = z
   .object({
@@ -26,6 +26,7 @@ const outcome = z
     message: maybeText,
     observation: maybeText,
     differences: z.array(difference),
+    undo: strings.exactOptional(),
   })
   .transform(({ message, observation, ...rest }) => ({ ...rest, message, observation }));
 

@@ -2,6 +2,9 @@
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import type { DataTree } from "../../../model/tree.ts";
+import { differencesLine } from "../../../plan/apply/differences.ts";
+import { type Live, changesSince } from "../../../plan/apply/verify-change.ts";
+import { operationPath } from "../../../plan/operation.ts";
 import { type StaleReason, checkStale } from "../../../plan/stale.ts";
 import type { ConfigRead } from "../../../providers/read.ts";
 import type { SectionBase } from "../../transactions/section-base.ts";
@@ -44,9 +47,20 @@ export function staleReasons({ base, device, tree, basicMode, unrelated }: LiveD
     compare: { defaultsMode: basicMode, device: base.device },
     softReferences: base.profile.quirks.softReferences,
   });
-  return verdict.kind === "fresh"
-    ? []
-    : verdict.reasons.map((each) => ({ code: CODES[each.kind], message: reasonLine(each) }));
+  if (verdict.kind === "fresh") return [];
+  return verdict.reasons.map((each) => ({
+    code: CODES[each.kind],
+    message: changedLinesText(each, base, { tree, basicMode }) ?? reasonLine(each),
+  }));
+}
+
+/** Undefined except on a CLI device. */
+function changedLinesText(reason: StaleReason, base: SectionBase, live: Live): string | undefined {
+  if (reason.kind !== "observation-changed" || base.section.cli === undefined) return undefined;
+  const paths = new Set(reason.paths.map(({ path }) => path));
+  const changes = changesSince(base, base.planned, live).filter((each) => paths.has(operationPath(each)));
+  if (changes.length === 0) return undefined;
+  return `the running configuration changed since the plan: ${differencesLine(changes, live.tree)}`;
 }
 
 function reasonLine(reason: StaleReason): string {
