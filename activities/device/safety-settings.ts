@@ -1,7 +1,7 @@
 /** Refuses work on a device whose profile has a safety setting that its modules cannot use. */
 import type { Schema } from "../../model/schema.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { type Work, safetyErrors } from "../../runtime/safety-settings.ts";
+import { type Work, safetyErrors } from "../../server/devices/safety-errors.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 
 export async function requireSafetySettings(work: Work, profile: DeviceProfile, schema: Schema): Promise<void> {

@@ -34,6 +34,7 @@ import { refuseRetiredKeys } from "../secrets/retired-keys.ts";
 import { cliBlockers, untestedWrite } from "./planning/cli-refusals.ts";
 import { refuseUnguardedManagement, refuseUnmatchedLines, refuseUnsafeTest } from "./planning/section-refusals.ts";
 import { refuseUnusedChecks } from "./planning/target-checks.ts";
+import { unusableProfiles } from "./planning/unusable-profiles.ts";
 import { validationInputs, validationStaleness } from "./staleness/changed-validation.ts";
 import { heldChanges } from "./holds/held-changes.ts";
 import { refuseUnusableRules, unusableRules } from "../policies/unusable-validation-rules.ts";
@@ -119,6 +120,8 @@ const GUARDS: Readonly<Record<string, Guard>> = {
     refusePlanned: (context, { request, sections, unread }) => refuseOperations(context, request, sections, unread),
   },
   managementAccess: { refusePlanned: (_, planned) => refuseUnguardedManagement(planned) },
+  // The device worker refuses a new plan, with `requireSafetySettings`.
+  profilePaths: { blockedBy: unusableProfiles },
   impact: { staleBecause: impactStaleness },
   canaries: { refusePlanned: ({ store }, { request }) => refuseIdleCanary(store, request) },
   // Each approval asks too, with `heldChangesOf`.

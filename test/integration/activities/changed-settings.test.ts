@@ -50,6 +50,15 @@ test.each([
   expect(await preflightCodes(profile)).toEqual(codes);
 });
 
+test.each([
+  { managementPaths: ["/box:lime"] },
+  { userLeafs: ["/box:line"] },
+  { quirks: { ...noQuirks, secrets: [{ path: "/box:line/box:pasword", returned: "stable" }] } },
+])("a profile path that became unusable blocks an open plan until it is corrected: %j", async (profile) => {
+  expect(await preflightCodes(profile)).toEqual(["profile-unusable"]);
+  expect(await preflightCodes({ userLeafs: [] })).toEqual([]);
+});
+
 test("an open plan is stale if a new management path refers to a node that it changes", async () => {
   await lab.close();
   const text = MODULE.replace("list line", 'leaf ssh { type leafref { path "/line/id"; } } list line');

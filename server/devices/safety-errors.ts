@@ -1,17 +1,17 @@
 /** The safety settings of a profile that a device's modules cannot use. */
-import type { Diagnostic } from "../model/diagnostic.ts";
-import { getOrCreate } from "../model/grouped.ts";
-import type { Schema } from "../model/schema.ts";
-import type { DeviceProfile } from "../plan/device/device-profile.ts";
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import type { Schema } from "../../model/schema.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import {
   type PathField,
   type PathSetting,
   type UnusableSetting,
   pathSettings,
   unusableSettings,
-} from "../plan/device/profile/path-settings.ts";
-import { profileCatalog } from "../plan/device/profile/profile-catalog.ts";
-import { readBuiltInProfiles } from "./built-in-profiles.ts";
+} from "../../plan/device/profile/path-settings.ts";
+import { profileCatalog } from "../../plan/device/profile/profile-catalog.ts";
+import { readBuiltInProfiles } from "../../runtime/built-in-profiles.ts";
 
 export type Work = "read" | "change";
 
