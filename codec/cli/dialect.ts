@@ -11,6 +11,7 @@ export interface DialectSource {
   readonly blocks?: readonly { readonly start: string; readonly end?: string }[];
   readonly refused?: readonly string[];
   readonly indent?: number;
+  readonly negation?: string;
   readonly ordered?: boolean;
   /** The daemons that ran when the module was generated. */
   readonly daemons?: readonly string[];
@@ -20,6 +21,7 @@ export interface Dialect extends Layout {
   readonly root: Pattern;
   readonly refused: readonly RegExp[];
   readonly indent: string;
+  readonly negation: string;
   readonly daemons: readonly string[];
 }
 
@@ -27,14 +29,27 @@ export interface Dialect extends Layout {
 export function readDialect(source: DialectSource): Dialect {
   const { patterns = [], ignore = [], blocks = [], refused = [], indent = 1, ordered = false, daemons = [] } = source;
   const regExp = (text: string): RegExp => new RegExp(text, "u");
+  const root = cachedPatterns(patterns, ordered, source.negation);
   return {
-    root: readPatterns(patterns, ordered),
+    root,
+    negation: root.negation,
     ignore: ignore.map(regExp),
     blocks: blocks.map(({ start, end }) => ({ start: regExp(start), end })),
     refused: refused.map(regExp),
     indent: " ".repeat(indent),
     daemons,
   };
+}
+
+const KEPT_PATTERNS = 16;
+const parsed = new Map<string, Pattern>();
+
+/** A profile and the modules of its devices have the same patterns, and a large dialect is costly to parse. */
+function cachedPatterns(texts: readonly string[], isOrdered: boolean, negation: string | undefined): Pattern {
+  if (parsed.size > KEPT_PATTERNS) parsed.clear();
+  return getOrCreate(parsed, [isOrdered, negation, ...texts].join("\0"), () =>
+    readPatterns(texts, isOrdered, negation),
+  );
 }
 
 const dialects = new WeakMap<SchemaModule, Dialect>();

@@ -1,16 +1,11 @@
 /** Finds the pattern of one line. */
 import { getOrCreate, grouped } from "../../model/grouped.ts";
 import { readNumbers } from "./number-set.ts";
-import { type Pattern, REST_TYPES, type Slot, UNMATCHED, WORD_TYPES, isBlock } from "./pattern.ts";
+import { type Pattern, type Slot, UNMATCHED, isBlock } from "./pattern.ts";
 import { secretStart } from "./secret-words.ts";
+import { type Word, joinWords } from "./words.ts";
 
-export interface Word {
-  readonly text: string;
-  /** The white space before it. */
-  readonly gap: string;
-  /** It comes from a parameter, so it never counts as a keyword. */
-  readonly isParameter?: boolean;
-}
+export { type Word, joinWords, wordsOf } from "./words.ts";
 
 export interface Step {
   readonly pattern: Pattern;
@@ -39,27 +34,18 @@ export interface MatchOptions {
   readonly isLoose?: boolean;
 }
 
-const NO: Word = { text: "no", gap: "" };
-
-export function wordsOf(text: string): readonly Word[] {
-  return Array.from(text.matchAll(/(\s*)(\S+)/gu), ([, gap = "", word = ""]) => ({ text: word, gap }));
-}
-
-export function joinWords(words: readonly Word[]): string {
-  return words.map(({ text, gap }, at) => (at === 0 ? text : gap + text)).join("");
-}
-
 /** Undefined only if `parent` can have no lines. A negated line of a group is `no GROUP REST`. */
 export function matchLine(parent: Pattern, words: readonly Word[], options: MatchOptions): Match | undefined {
-  const isNegated = isLiteral(words[0], "no", options) && words.length > 1;
-  const opposite = isNegated ? words.slice(1) : [NO, ...words];
+  const no: Word = { text: parent.negation, gap: "" };
+  const isNegated = isLiteral(words[0], no.text, options) && words.length > 1;
+  const opposite = isNegated ? words.slice(1) : [no, ...words];
   const own = stated(parent, words, options) ?? negated(parent, opposite, options);
   if (own !== undefined) return { ...own, groups: [], words };
   const plain = isNegated ? opposite : words;
   for (const pattern of candidates(parent, plain, options).filter(({ has }) => has.inline !== undefined)) {
     const [head, rest] = [plain.slice(0, pattern.tokens.length), plain.slice(pattern.tokens.length)];
     const group = rest.length === 0 ? undefined : stepOf(pattern, head, options);
-    const inner = group && matchLine(pattern, isNegated ? [NO, ...rest] : rest, options);
+    const inner = group && matchLine(pattern, isNegated ? [no, ...rest] : rest, options);
     if (group !== undefined && inner !== undefined) return { ...inner, groups: [group, ...inner.groups] };
   }
   const step = unmatchedStep(parent, words, options.hasChildren === true);
@@ -141,32 +127,37 @@ function stepOf(
   tokens = pattern.tokens,
 ): Step | undefined {
   const last = tokens.at(-1);
-  if (words.length > tokens.length && !(typeof last === "object" && REST_TYPES.has(last.type))) return undefined;
+  if (words.length > tokens.length && !(typeof last === "object" && last.shape === undefined)) return undefined;
   const keys: string[] = [];
   let value: string | undefined;
   for (const [at, token] of tokens.entries()) {
     if (typeof token === "string") {
       if (!isLiteral(words[at], token, options)) return undefined;
     } else if (at < words.length || token.isOptional !== true) {
-      const text = at < words.length ? slotText(token, words, at, pattern.has.default) : undefined;
+      const text = at < words.length ? slotText(token, words, at, pattern) : undefined;
       if (text === undefined) return undefined;
       if (token.role === "key") keys.push(text);
       else value = text;
-    }
+    } else if (token.role === "key") keys.push("");
   }
   return { pattern, keys, value };
 }
 
-function slotText({ type }: Slot, words: readonly Word[], at: number, hidden: unknown): string | undefined {
-  if (type === "note" || type === "secret") return joinWords(words.slice(at));
-  const text = words
-    .slice(at, REST_TYPES.has(type) ? undefined : at + 1)
-    .map((word) => word.text)
-    .join(" ");
-  if (type === "numbers" && words[at]?.isParameter === true) return readNumbers(text) && text;
-  if (text === hidden) return text;
-  if (type === "numbers") return readNumbers(text.replace(/^add /u, "")) && text;
-  if (type === "text") return secretStart(joinWords(words)) === undefined ? text : undefined;
+function slotText({ type, shape }: Slot, words: readonly Word[], at: number, pattern: Pattern): string | undefined {
+  if (shape === undefined) return restText(type, words, at, pattern);
+  const text = words[at]?.text ?? "";
   if (type === "number" && Number(text) >= 2 ** 32) return undefined;
-  return (WORD_TYPES[type]?.test(text) ?? type.split("|").includes(text)) ? text : undefined;
+  return shape.test(text) || text === pattern.has.default ? text : undefined;
+}
+
+function restText(type: string, words: readonly Word[], at: number, { has, value }: Pattern): string | undefined {
+  const rest = words.slice(at);
+  if (type === "note" || type === "secret") return joinWords(rest);
+  const text = rest.map((word) => word.text).join(" ");
+  if (type === "numbers" && words[at]?.isParameter === true) return readNumbers(text) && text;
+  if (text === has.default) return text;
+  if (type === "numbers") return readNumbers(text.replace(/^add /u, "")) && text;
+  // The keywords before a marked secret introduce that secret, and not this text.
+  const suspect = value?.type === "secret" ? text : joinWords(words);
+  return has.public !== undefined || secretStart(suspect) === undefined ? text : undefined;
 }

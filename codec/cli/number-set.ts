@@ -23,3 +23,14 @@ export function numbersText(numbers: Iterable<number>): string {
   }
   return ranges.map(([from, to]) => (from === to ? from : `${String(from)}-${String(to)}`)).join(",") || "none";
 }
+
+/** The set after `10`, `add 10`, `remove 10` or `except 10`. Undefined, as a set or a result, stands for all VLANs. */
+export function editedNumbers(present: readonly number[] | undefined, edit: string): string | undefined {
+  const [verb, list] = edit.split(" ");
+  if (list === undefined) return edit;
+  const given = new Set(readNumbers(list));
+  if (verb === "add") return present && numbersText(new Set([...present, ...given]));
+  const all = Array.from({ length: LARGEST - 1 }, (_, at) => at + 1);
+  const start = verb === "remove" ? (present ?? all) : all;
+  return numbersText(start.filter((each) => !given.has(each)));
+}

@@ -1,4 +1,7 @@
 /** The line patterns of a CLI dialect. `docs/reference/dialects.md` describes their syntax. */
+import type { Term } from "./grammar/term.ts";
+import type { Selector } from "./patterns/selector.ts";
+import type { Template } from "./patterns/template.ts";
 
 /** These take one word. */
 export const WORD_TYPES: Readonly<Record<string, RegExp>> = {
@@ -13,41 +16,88 @@ export const WORD_TYPES: Readonly<Record<string, RegExp>> = {
 /** These take the rest of the line. */
 export const REST_TYPES: ReadonlySet<string> = new Set(["text", "note", "secret", "numbers"]);
 
-export const PROPERTIES = [
-  "block",
-  "default",
-  "defines",
-  "erases",
-  "exit",
-  "fixed",
-  "full",
-  "inline",
-  "late",
-  "like",
-  "members",
-  "negate",
-  "name",
-  "names",
-  "needs",
-  "with",
-  "no",
-  "ordered",
-  "permanent",
-  "ranges",
-  "readonly",
-  "remove",
-  "resets",
-  "text",
-  "toggle",
-  "unset",
-  "vanishes",
-] as const;
+/** The kind of each argument. A flag needs none. */
+export const PROPERTIES = {
+  adds: "commands",
+  block: "flag",
+  daemon: "text",
+  default: "text",
+  defines: "flag",
+  drops: "selector",
+  erases: "text",
+  excludes: "selector",
+  exit: "text",
+  fixed: "flag",
+  full: "flag",
+  "held-by": "selector",
+  hidden: "flag",
+  ignored: "flag",
+  inline: "flag",
+  late: "flag",
+  leaves: "commands",
+  like: "text",
+  members: "text",
+  merges: "flag",
+  name: "text",
+  names: "text",
+  needs: "text",
+  negate: "text",
+  no: "flag",
+  ordered: "flag",
+  overlaps: "flag",
+  owns: "selector",
+  permanent: "flag",
+  public: "flag",
+  ranges: "flag",
+  readonly: "flag",
+  refers: "selector",
+  refused: "flag",
+  remove: "commands",
+  requires: "selector",
+  resets: "flag",
+  syntax: "grammar",
+  text: "flag",
+  toggle: "flag",
+  unset: "flag",
+  vanishes: "flag",
+  with: "text",
+} as const;
+
+export type Property = keyof typeof PROPERTIES;
+
+export type Condition = { readonly test: "if" | "unless" | "given" } & (
+  | { readonly selector: Selector }
+  | { readonly variable: string; readonly grammar: Term }
+);
+
+/** A property with its parsed argument. */
+export interface Rule {
+  readonly name: Property;
+  readonly argument: string | true;
+  readonly selector?: Selector;
+  readonly commands?: readonly Template[];
+  readonly grammar?: Term;
+  readonly conditions: readonly Condition[];
+  /** The remedy when it refuses a command. */
+  readonly why?: string;
+}
+
+/** A command that the device stores in other words. */
+export interface Spelling {
+  readonly grammar: Term;
+  readonly commands: readonly Template[];
+  readonly conditions: readonly Condition[];
+}
 
 export interface Slot {
   readonly role: "key" | "value";
   readonly name: string;
-  /** A type name, or alternatives such as `in|out`. */
+  /** How it is stored: a type name, or alternatives such as `in|out`. */
   readonly type: string;
+  /** The word that a read accepts. Undefined: it takes the rest of the line. */
+  readonly shape: RegExp | undefined;
+  /** What a command may have. */
+  readonly accepts: Term;
   readonly isOptional?: boolean;
 }
 
@@ -60,8 +110,16 @@ export interface Pattern {
   readonly tokens: readonly Token[];
   readonly keys: readonly Slot[];
   readonly value: Slot | undefined;
-  /** A property without an argument is `true`. */
-  readonly has: Readonly<Partial<Record<(typeof PROPERTIES)[number], string | true>>>;
+  /** The properties without conditions. One without an argument is `true`. */
+  readonly has: Readonly<Partial<Record<Property, string | true>>>;
+  /** The properties as the profile states them. */
+  readonly ownRules: readonly Rule[];
+  /** Those, and the rules that shorthands imply. */
+  readonly rules: readonly Rule[];
+  /** Of the commands in its block or group. */
+  readonly spellings: readonly Spelling[];
+  /** The dialect's negation word. */
+  readonly negation: string;
   /** Its place among its siblings, which is the order of writing. */
   readonly rank: number;
   /** Its entries keep the device's order. */

@@ -10,6 +10,8 @@ export interface Statement {
   readonly node: DataNode;
 }
 
+export const MASK = "(secret)";
+
 /** In document order. The value and body of the parent's own line are not among them. */
 export function statementsIn(parent: Pattern, children: Children): readonly Statement[] {
   return [...children.values()].flatMap((node) => {
@@ -34,6 +36,13 @@ export function valueIn({ pattern, node }: Statement): Value | undefined {
   return leaf?.kind === "leaf" ? leaf.value : undefined;
 }
 
+/** Undefined if the line has no value. */
+export function valueText(statement: Statement): string | undefined {
+  if (statement.pattern.kind === "numbers") return numbersText(numbersIn(statement.node));
+  const value = valueIn(statement);
+  return (value && displayValue(value)) || undefined;
+}
+
 export function bodyOf(node: DataNode): string | undefined {
   const leaf = childrenIn(node).get(idOf(BODY));
   return leaf?.kind === "leaf" ? displayValue(leaf.value) : undefined;
@@ -55,20 +64,35 @@ export function hasSecret(statement: Statement): boolean {
 export function ownText(statement: Statement, instead?: string): string {
   const { pattern, node } = statement;
   const value = valueIn(statement);
-  const shown = instead ?? (pattern.kind === "numbers" ? numbersText(numbersIn(node)) : value && displayValue(value));
+  const shown = instead ?? valueText(statement);
   const keys = pattern.name === UNMATCHED ? keysIn(node).map(withoutCount) : keysIn(node);
   const wordOf = (token: Token): string | undefined =>
     typeof token === "string" ? token : token.role === "key" ? keys[pattern.keys.indexOf(token)] : shown;
   const text = pattern.tokens.map(wordOf).filter(Boolean).join(" ");
-  return value?.type === "boolean" && displayValue(value) === "false" ? `no ${text}` : text;
+  return value?.type === "boolean" && displayValue(value) === "false" ? `${pattern.negation} ${text}` : text;
 }
 
-/** `no` stays the first word. */
-export function inGroup(group: string, text: string): string {
+/** The last statement's line, with the words of the groups before it. `instead` replaces the value. */
+export function wholeText(chain: readonly Statement[], instead?: string): string {
+  const own = chain.at(-1);
+  return own === undefined ? "" : inGroup(groupText(chain.slice(0, -1)), ownText(own, instead), own.pattern.negation);
+}
+
+export function maskedText(chain: readonly Statement[]): string {
+  return wholeText(chain, chain.slice(-1).some(hasSecret) ? MASK : undefined);
+}
+
+/** The words that a line below these statements repeats. */
+export function groupText(above: readonly Statement[]): string {
+  return above.at(-1)?.pattern.has.inline === undefined ? "" : wholeText(above);
+}
+
+/** The negation word stays the first. */
+export function inGroup(group: string, text: string, no = "no"): string {
   if (group === "") return text;
-  return text.startsWith("no ") ? `no ${group} ${text.slice(3)}` : `${group} ${text}`;
+  return text.startsWith(`${no} `) ? `${no} ${group} ${negation(text, no)}` : `${group} ${text}`;
 }
 
-export function negation(text: string): string {
-  return text.startsWith("no ") ? text.slice(3) : `no ${text}`;
+export function negation(text: string, no = "no"): string {
+  return text.startsWith(`${no} `) ? text.slice(no.length + 1) : `${no} ${text}`;
 }

@@ -67,7 +67,7 @@ function ipv4AddressAndPrefix(text: string): string {
   return length === undefined ? text : `${text.slice(0, slash)}/${String(length)}`;
 }
 
-function ipv6Prefix(text: string): string {
+export function ipv6Prefix(text: string): string {
   const slash = text.indexOf("/");
   const length = prefixLength(text, slash, 128);
   const groups = length === undefined ? undefined : parseIpv6(text.slice(0, slash));
@@ -75,7 +75,7 @@ function ipv6Prefix(text: string): string {
   return `${formatIpv6(clearHostBits(groups, length, 16))}/${String(length)}`;
 }
 
-function ipv4Prefix(text: string): string {
+export function ipv4Prefix(text: string): string {
   const slash = text.indexOf("/");
   const length = prefixLength(text, slash, 32);
   const octets = length === undefined ? undefined : parseIpv4(text, 0, slash);
@@ -124,7 +124,7 @@ function parseIpv4(text: string, start: number, end: number): readonly number[] 
 }
 
 /** Eight groups of 16 bits. */
-function parseIpv6(text: string): readonly number[] | undefined {
+export function parseIpv6(text: string): readonly number[] | undefined {
   const groups: number[] = [];
   let gap = -1;
   let at = 0;

@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { type DialectSource, readDialect } from "../../../codec/cli/dialect.ts";
 import { type Pattern, idOf, needsChild } from "../../../codec/cli/pattern.ts";
-import { isRegExp, readPatterns } from "../../../codec/cli/read-patterns.ts";
+import { isRegExp } from "../../../codec/cli/grammar/word-types.ts";
 import { CliTextError } from "../../../codec/cli/split-lines.ts";
 import type { DeviceQuirks } from "../device-quirks.ts";
 
@@ -11,16 +11,7 @@ const regExps = z.array(regExp).exactOptional();
 const command = z.string().regex(/^[ -~]+$/, "expected one line of ASCII text");
 const statusRule = z.strictObject({ command, patterns: z.array(regExp).min(1) }).exactOptional();
 
-const patterns = z
-  .union([z.string().transform((text) => [text]), z.array(z.string())])
-  .superRefine((texts, context) => {
-    try {
-      readPatterns(texts, false);
-    } catch (error) {
-      if (!(error instanceof CliTextError)) throw error;
-      context.addIssue(`pattern line ${String(error.line)}: ${error.message}`);
-    }
-  });
+const patterns = z.union([z.string().transform((text) => [text]), z.array(z.string())]);
 
 const sessionCommand = command.exactOptional();
 const sessionCommands = z.strictObject({
@@ -48,6 +39,11 @@ export const cliRules = z.object({
         .exactOptional()
         .describe("Text blocks. Without end, a delimiter follows the start."),
       refused: regExps.describe("Text that no command may contain."),
+      negation: z
+        .string()
+        .regex(/^[a-z]+$/, "expected one word")
+        .exactOptional()
+        .describe("The word that negates a line. Default: no."),
       indent: z.int().min(1).max(8).exactOptional().describe("Spaces for each level of printed text."),
       ordered: z.boolean().exactOptional().describe("The order of unmatched top-level lines counts."),
     })
@@ -111,6 +107,16 @@ export function extendedCliRules(base: CliRules, own: CliRules): CliRules {
     ...(own.dialect && { dialect: merged(base.dialect, own.dialect) }),
     ...(own.shell && { shell: { ...merged(base.shell, own.shell), ...commands } }),
   };
+}
+
+export function patternProblem(dialect: DialectSource): string | undefined {
+  try {
+    readDialect(dialect);
+    return undefined;
+  } catch (error) {
+    if (!(error instanceof CliTextError)) throw error;
+    return `pattern line ${String(error.line)}: ${error.message}`;
+  }
 }
 
 /** Adds what the patterns say about the device's behaviour. */

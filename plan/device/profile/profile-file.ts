@@ -175,6 +175,7 @@ export interface ProfileFile {
   readonly modulePrefixes: readonly string[];
   readonly settings: z.output<typeof settings>;
   readonly quirks: Partial<DeviceQuirks>;
+  readonly isBuiltIn?: boolean;
   /** Source position of a field. */
   readonly placeOf: (field: readonly (string | number)[]) => SourcePosition;
 }

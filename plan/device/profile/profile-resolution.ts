@@ -5,7 +5,7 @@ import type { DeviceQuirks } from "../device-quirks.ts";
 import { type ProfileFile, profileProblem } from "./profile-file.ts";
 import { readRules } from "./read-rules.ts";
 import { standardProfile } from "./standard-profile.ts";
-import { extendedCliRules, withPatternQuirks } from "./cli-rules.ts";
+import { extendedCliRules, patternProblem, withPatternQuirks } from "./cli-rules.ts";
 
 export interface ProviderProfile {
   readonly provider: string;
@@ -26,8 +26,15 @@ export function resolveProfiles(
   const problems: Diagnostic[] = [];
   for (const file of files) {
     const found = resolve(file, { files, bases }, []);
-    if (typeof found === "string") problems.push(profileProblem(found, file.placeOf(["extends"])));
-    else resolved.push(found);
+    if (typeof found === "string") {
+      problems.push(profileProblem(found, file.placeOf(["extends"])));
+      continue;
+    }
+    // Patterns may use the types and blocks of the base, so they are checked only now.
+    const isChecked = file.isBuiltIn !== true && file.settings.dialect?.patterns !== undefined;
+    const problem = isChecked ? patternProblem(found.profile.dialect ?? {}) : undefined;
+    if (problem === undefined) resolved.push(found);
+    else problems.push(profileProblem(problem, file.placeOf(["dialect", "patterns"])));
   }
   return problems.length === 0 ? ok(resolved) : failure(problems);
 }
@@ -93,6 +100,7 @@ function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): De
     [...rules.flatMap((rule): unknown => variants(rule)), ...(base.quirks[list as keyof DeviceQuirks] ?? [])],
   ]);
   const cli = extendedCliRules(base, settings);
+  let quirks: DeviceQuirks | undefined;
   return {
     ...base,
     ...settings,
@@ -100,12 +108,16 @@ function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): De
     ...(settings.timeouts && { timeouts: { ...base.timeouts, ...settings.timeouts } }),
     ...(settings.options && { options: { ...base.options, ...settings.options } }),
     ...(settings.errors && { errors: [...settings.errors, ...(base.errors ?? [])] }),
+    ...(file.isBuiltIn === true && { builtIn: true }),
     name,
     announces,
     managementPaths: [...(settings.managementPaths ?? []).flatMap(variants), ...base.managementPaths],
     routingInstances: [...(settings.routingInstances ?? []).flatMap(variants), ...(base.routingInstances ?? [])],
     userLeafs:
       settings.userLeafs?.length === 0 ? [] : [...(settings.userLeafs ?? []).flatMap(variants), ...base.userLeafs],
-    quirks: withPatternQuirks({ ...base.quirks, ...Object.fromEntries(lists) }, cli.dialect),
+    // Most processes use no CLI profile, and need not parse its patterns.
+    get quirks() {
+      return (quirks ??= withPatternQuirks({ ...base.quirks, ...Object.fromEntries(lists) }, cli.dialect));
+    },
   };
 }

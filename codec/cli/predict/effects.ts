@@ -1,0 +1,105 @@
+/** Sets or removes one line, with all that the device does besides. */
+import type { Value } from "../../../model/value.ts";
+import type { Dialect } from "../dialect.ts";
+import { type Rule, type Spelling, needsChild } from "../pattern.ts";
+import type { Template } from "../patterns/template.ts";
+import { type Statement, bodyOf, valueText } from "../statements.ts";
+import { type ActiveRule, type LineScope, activeRules, decidingRule, lineScope } from "./conditions.ts";
+import type { Journal } from "./journal.ts";
+import { checkName, checkOverwriting, checkRemoval, checkSetting, checkSupported } from "./preconditions.ts";
+import { type Scope, select } from "./select.ts";
+import { configLine, lastOf } from "./state.ts";
+import { type Chain, type Entry, type Holder, findEntry, isGroup } from "./store.ts";
+
+/** One command, or a command that it stands for or causes. */
+export interface Run {
+  readonly dialect: Dialect;
+  readonly journal: Journal;
+  readonly isLenient: boolean;
+  readonly secret: Value | undefined;
+  /** The text block of the command. */
+  readonly body: string | undefined;
+  /** The device does this by itself. */
+  readonly isDerived: boolean;
+  /** The rules and spellings that led here. None of them applies again, so every prediction ends. */
+  readonly causes: readonly (Rule | Spelling)[];
+  readonly runTemplate: (run: Run, scope: Scope, template: Template) => unknown;
+}
+
+export function setLine(run: Run, chain: Chain): void {
+  const { journal, isDerived } = run;
+  const line = lastOf(chain);
+  const old = findEntry(journal.top, chain);
+  if (old !== undefined && isSameLine(old, line)) return noteStated(run, old.chain, false);
+  const scope = lineScope(journal.top, chain, old);
+  const scopes = [...missingGroups(journal.top, chain), scope];
+  const isHidden = isHiddenLine(scope);
+  if (!isDerived) for (const each of scopes) checkSupported(each);
+  if (!run.isLenient) {
+    for (const each of scopes) checkSetting(each, run.dialect.daemons);
+    if (old === undefined) checkName(scope);
+    else if (!isHidden) checkOverwriting(scope, old);
+  }
+  if (decidingRule(scope, "ignored") !== undefined) return;
+  noteStated(run, chain, isHidden);
+  if (isHidden && old !== undefined) journal.remove(old, isDerived);
+  if (!isHidden && !needsChild(line.pattern)) journal.set(chain, isDerived);
+  for (const each of isHidden ? [scope] : scopes) {
+    for (const active of activeRules(each, "drops", "adds")) applyEffect(run, active, victimsOf(active, false));
+  }
+}
+
+export function removeLine(run: Run, entry: Entry): void {
+  const scope = lineScope(run.journal.top, entry.chain, entry);
+  if (!run.isLenient) checkRemoval(scope);
+  // The rules may look at the lines inside it, so they are evaluated first.
+  const rules = [...activeRules(scope, "owns", "leaves")];
+  const effects = rules.map((active) => ({ active, victims: victimsOf(active, !run.isDerived) }));
+  noteStated(run, entry.chain, true);
+  run.journal.remove(entry, run.isDerived);
+  for (const { active, victims } of effects) applyEffect(run, active, victims);
+}
+
+/** An empty block that the device does not show still exists there, so only a group's removal has effects. */
+export function removeEmptied(run: Run): void {
+  for (const entry of run.journal.emptied()) {
+    if (isGroup(entry)) removeLine(derived(run), entry);
+    else run.journal.remove(entry, true);
+  }
+}
+
+export function noteStated({ journal, isDerived }: Run, chain: Chain, isAbsent: boolean): void {
+  if (!isDerived) journal.stated.push({ ...configLine(chain), isAbsent });
+}
+
+function isSameLine(old: Statement, line: Statement): boolean {
+  return valueText(old) === valueText(line) && bodyOf(old.node) === bodyOf(line.node);
+}
+
+function isHiddenLine(scope: LineScope): boolean {
+  if (decidingRule(scope, "hidden") !== undefined) return true;
+  return decidingRule(scope, "default")?.rule.argument === (valueText(lastOf(scope.line)) ?? "");
+}
+
+function missingGroups(top: Holder, chain: Chain): readonly LineScope[] {
+  const groups = chain.flatMap((each, at) => (isGroup(each) ? [chain.slice(0, at + 1)] : []));
+  return groups.filter((group) => findEntry(top, group) === undefined).map((group) => lineScope(top, group));
+}
+
+/** Only a removal that a command states can take the line's own group or block with it. */
+function victimsOf(active: ActiveRule, includesParents: boolean): readonly Entry[] {
+  const isParent = (entry: Entry): boolean => findEntry(active.top, active.line.slice(0, entry.chain.length)) === entry;
+  const entries = select(active, active.selector).map(({ entry }) => entry);
+  return includesParents ? entries : entries.filter((entry) => !isParent(entry));
+}
+
+function derived(run: Run): Run {
+  return { ...run, isDerived: true, isLenient: true, body: undefined };
+}
+
+function applyEffect(run: Run, active: ActiveRule, victims: readonly Entry[]): void {
+  const inner = { ...derived(run), causes: [...run.causes, active.rule] };
+  for (const entry of victims) if (findEntry(active.top, entry.chain) === entry) removeLine(inner, entry);
+  if (run.causes.includes(active.rule)) return;
+  for (const template of active.rule.commands ?? []) run.runTemplate(inner, active, template);
+}

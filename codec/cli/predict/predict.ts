@@ -1,0 +1,134 @@
+/** Predicts what a device does with one command: configuration, mode and command in; configuration and mode out. */
+import type { Value } from "../../../model/value.ts";
+import type { Dialect } from "../dialect.ts";
+import { matchLine } from "../match-line.ts";
+import { UNMATCHED } from "../pattern.ts";
+import { withoutRanges } from "../read-lines.ts";
+import { CliTextError, type Line, splitLines } from "../split-lines.ts";
+import { negation } from "../statements.ts";
+import { wordsOf } from "../words.ts";
+import { type Run, removeEmptied, removeLine, setLine } from "./effects.ts";
+import { Journal, type LineChange, type StatedLine } from "./journal.ts";
+import { chainOfSteps, patternOf } from "./line-commands.ts";
+import { type Refusal, Refused } from "./refusal.ts";
+import { checkSyntax, runCommand, runTemplate } from "./run-command.ts";
+import { type CliState, blockOf } from "./state.ts";
+import { type Chain, findEntry } from "./store.ts";
+
+export type { LineChange, StatedLine };
+
+export interface PredictOptions {
+  /** Skips the preconditions that depend on other lines, for text whose order a planner will choose. */
+  readonly isLenient?: boolean;
+  /** The enclosing modes are not tried. */
+  readonly staysInMode?: boolean;
+  /** If the line has no pattern, it enters a mode. */
+  readonly opensBlock?: boolean;
+  /** Stored in place of the secret in the command's text. */
+  readonly secret?: Value | undefined;
+}
+
+export interface Effect {
+  /** `unknown`: no pattern explains the command, and the state is a guess. */
+  readonly kind: "accepted" | "unknown";
+  readonly state: CliState;
+  readonly changes: readonly LineChange[];
+  /** The lines that the command states, in the device's spelling, whether or not they change. */
+  readonly stated: readonly StatedLine[];
+}
+
+export type Prediction = Effect | Refusal;
+
+/** Pure. A text block is one command with several rows. */
+export function predict(dialect: Dialect, state: CliState, command: string, options: PredictOptions = {}): Prediction {
+  const journal = new Journal(state);
+  const rollBack = journal.savepoint();
+  try {
+    const { text, body } = lineOf(dialect, command);
+    const { isLenient = false, secret } = options;
+    const run: Run = { dialect, journal, isLenient, secret, body, isDerived: false, causes: [], runTemplate };
+    const known = modeAfterExit(state.modeChain, command.trim()) ?? runKnown(run, state.modeChain, text, options);
+    const mode = known ?? runUnknown(run, state.modeChain, text, options);
+    removeEmptied(run);
+    const kind = known === undefined ? "unknown" : "accepted";
+    return { kind, state: journal.commit(mode), changes: journal.changes, stated: journal.stated };
+  } catch (error) {
+    rollBack();
+    if (error instanceof Refused) return error.refusal;
+    throw error;
+  }
+}
+
+/** A comment has an empty text. */
+function lineOf(dialect: Dialect, command: string): Pick<Line, "text" | "body"> {
+  try {
+    const [line, second = line?.children[0]] = splitLines(command, dialect);
+    if (second !== undefined) throw new Refused("syntax", "it has several lines", "write one command a line");
+    return line ?? { text: "" };
+  } catch (error) {
+    throw error instanceof CliTextError ? new Refused("syntax", error.message, "write the whole text block") : error;
+  }
+}
+
+/** The mode and those around it, innermost first. */
+function modesAround(mode: Chain): readonly Chain[] {
+  return mode.length === 0 ? [mode] : [mode, ...modesAround(blockOf(mode))];
+}
+
+/** Undefined unless the command only leaves modes. */
+function modeAfterExit(mode: Chain, text: string): Chain | undefined {
+  if (text === "end") return [];
+  if (/^(?:exit?|quit)$/u.test(text)) return blockOf(mode);
+  const isLeft = (each: Chain): boolean => {
+    const exit = each.at(-1)?.pattern.has.exit;
+    return exit === text || (text.startsWith("exit-") && String(exit).startsWith(text));
+  };
+  const left = modesAround(mode).find(isLeft);
+  return left && blockOf(left);
+}
+
+function runKnown(run: Run, mode: Chain, text: string, options: PredictOptions): Chain | undefined {
+  if (text === "") return mode;
+  // A line that the device shows is not an abbreviation, nor a command of another mode.
+  const isShown = (each: string): boolean =>
+    findEntry(run.journal.top, unmatchedLine(run, mode, each, options)) !== undefined;
+  if (isShown(text) || isShown(negation(text, run.dialect.negation))) return undefined;
+  const modes = options.staysInMode === true ? [mode] : modesAround(mode);
+  // The keywords of an unknown block are unknown too, so `host` in it must not become `hostname`.
+  const mayAbbreviate = patternOf(run, mode).name !== UNMATCHED;
+  for (const each of modes) {
+    const next = commandsIn(run, each, text)
+      .map((command) => runCommand(run, each, command, mayAbbreviate))
+      .at(-1);
+    if (next !== undefined) return next;
+  }
+  for (const each of modes) checkSyntax(run, each, text);
+  return undefined;
+}
+
+/** `vlan 10,20` and its negation stand for two commands each. */
+function commandsIn(run: Run, mode: Chain, text: string): readonly string[] {
+  const verb = text.startsWith(`${run.dialect.negation} `) ? `${run.dialect.negation} ` : "";
+  const lines = withoutRanges(patternOf(run, mode), { text: text.slice(verb.length), number: 1, children: [] });
+  return lines.map((line) => verb + line.text);
+}
+
+/** Empty if the line has a pattern. */
+function unmatchedLine(run: Run, mode: Chain, text: string, { opensBlock = false }: PredictOptions): Chain {
+  const options = { absence: "none", hasChildren: opensBlock, hasBody: run.body !== undefined } as const;
+  const match = matchLine(patternOf(run, mode), wordsOf(text), options);
+  return match?.step.pattern.name === UNMATCHED ? chainOfSteps(run, mode, [...match.groups, match.step]) : [];
+}
+
+/** The guess: the command removes its opposite, or else the device stores it as it is. */
+function runUnknown(run: Run, mode: Chain, text: string, options: PredictOptions): Chain {
+  const opposite = findEntry(run.journal.top, unmatchedLine(run, mode, negation(text, run.dialect.negation), options));
+  const line = unmatchedLine(run, mode, text, options);
+  if (opposite !== undefined) {
+    removeLine(run, opposite);
+    return (line.length === 0 ? runCommand(run, mode, text) : undefined) ?? mode;
+  }
+  if (line.length === 0) throw new Refused("syntax", "the line is nested too deeply", "add a pattern for its block");
+  setLine(run, line);
+  return options.opensBlock === true ? line : mode;
+}
