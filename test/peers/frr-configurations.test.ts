@@ -1,0 +1,99 @@
+/**
+ * Convergence on other projects' configurations, which are not in this repository. See "Real FRR" in CONTRIBUTING.md.
+ * Each file is one test: from an empty router to the file, on to the next file, and back to empty. The router judges.
+ */
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import {
+  daemonsFor,
+  portable,
+  printedBy,
+  putFile,
+  routerWith,
+  runningText,
+  settingsOf,
+} from "../support/cli/frr-goals.ts";
+import { commandLine, summary } from "../support/cli/lab.ts";
+import { startSite } from "../support/pipeline-site.ts";
+
+const FOLDER = process.env["TENURE_FRR_CONFIGS"];
+const RELEASE = process.env["TENURE_FRR_RELEASE"] ?? "8.4";
+/** The path of frr-reload.py, to measure it in place of Tenure. */
+const RELOAD = process.env["TENURE_FRR_RELOAD"];
+
+const files = FOLDER === undefined ? [] : readdirSync(FOLDER).sort();
+const textOf = (at) => portable(readFileSync(join(FOLDER, files[at % files.length]), "utf8"));
+
+let site;
+const names = new Map();
+const counts = {};
+
+async function byTenure(router, text) {
+  const cli = commandLine(site);
+  if (!names.has(router)) {
+    names.set(router, `r${names.size}`);
+    await cli.add(names.get(router), router.port, router.login);
+  }
+  const planned = await cli.tenure(`load ${names.get(router)} @ --replace / --json`, text);
+  if (planned.code !== 0) return { isSuccess: false, report: planned.text };
+  const plan = JSON.parse(planned.out);
+  if (plan.plan === undefined) return { isSuccess: true, report: planned.out };
+  const report = summary(await site.apply(plan));
+  return { isSuccess: report.startsWith("applied"), report };
+}
+
+async function byReload(router, text) {
+  await putFile(router, text);
+  const script = 'mkdir -p /var/log/frr; python3 "$0" --reload /run/goal.conf >/dev/null 2>&1';
+  const child = router.spawn("timeout", "200", "sh", "-c", script, RELOAD);
+  const code = await new Promise((resolve) => child.on("close", resolve));
+  return { isSuccess: code === 0, report: `exit code ${code}` };
+}
+
+async function move(router, goal) {
+  const before = settingsOf(await runningText(router));
+  const { isSuccess, report } = await (RELOAD === undefined ? byTenure : byReload)(router, goal.printed);
+  const after = settingsOf(await runningText(router));
+  const wanted = settingsOf(goal.printed);
+  const missing = wanted.filter((line) => !after.includes(line));
+  const extra = after.filter((line) => !wanted.includes(line));
+  const details = { report, missing: missing.slice(0, 5), extra: extra.slice(0, 5) };
+  if (missing.length + extra.length === 0)
+    return { score: isSuccess ? "converged" : "converged with an error", details };
+  if (isSuccess) return { score: "falsely reported", details };
+  return { score: after.join("\n") === before.join("\n") ? "unchanged" : "half changed", details };
+}
+
+describe.skipIf(FOLDER === undefined)(`FRR ${RELEASE}`, () => {
+  beforeAll(async () => {
+    if (RELOAD === undefined) site = await startSite();
+  });
+
+  afterAll(async () => {
+    process.stdout.write(`moves: ${JSON.stringify(counts)}\n`);
+    await site?.stop();
+  });
+
+  for (const [at, file] of files.entries())
+    test(`${file} converges`, { timeout: 900_000 }, async () => {
+      const texts = { "from empty": textOf(at), "to the next file": textOf(at + 1), "to empty": "" };
+      const daemons = daemonsFor(Object.values(texts).join("\n"));
+      const start = async (text) => {
+        const { router } = await routerWith(RELEASE, daemons, text);
+        onTestFinished(() => router.stop());
+        return router;
+      };
+      let router = await start("");
+      const failures = [];
+      for (const [name, text] of Object.entries(texts)) {
+        const { score, details } = await move(router, await printedBy(RELEASE, daemons, text));
+        counts[score] = (counts[score] ?? 0) + 1;
+        if (score === "converged") continue;
+        failures.push(name);
+        process.stdout.write(`${score}: ${file} ${name}: ${JSON.stringify(details)}\n`);
+        router = await start(text);
+      }
+      expect(failures).toEqual([]);
+    });
+});
