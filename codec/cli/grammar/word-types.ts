@@ -1,6 +1,7 @@
 /** The built-in types of a grammar: which words a command may have, and how a device stores them. */
 import { ipv4Prefix, ipv6Address, ipv6Prefix, parseIpv6 } from "../../../model/values/canonical-address.ts";
 import { readNumbers } from "../number-set.ts";
+import { float, hex } from "./number-formats.ts";
 import { ANY_WORD, NotationError, REST, type Term, type WordTerm, keyword } from "./term.ts";
 
 type Read = WordTerm["read"];
@@ -89,6 +90,9 @@ const WORDS: Readonly<Record<string, Omit<WordTerm, "kind" | "type">>> = {
   "ipv4-prefix": { read: ipv4Network, readPair: withNetmask },
   "ipv6-prefix": { read: ipv6Network },
   dotted: { read: dotted },
+  float: { read: float },
+  hex: { read: hex },
+  lowercase: { read: (text) => text.toLowerCase() },
   community: { read: community, sortKey: (text) => COMMUNITIES.get(text) ?? text },
 };
 

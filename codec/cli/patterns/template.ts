@@ -10,6 +10,7 @@ export type Template = Route<string>;
 const FUNCTIONS = new Map<string, (first: string, second: string) => string | number>([
   ["or", (first, second) => first || second],
   ["plus", (first, second) => Number(first) + Number(second)],
+  ["subtract", (first, second) => Number(first) - Number(second)],
   ["times", (first, second) => Number(first) * Number(second)],
   ["divide", (first, second) => Math.floor(Number(first) / Number(second))],
   ["min", (first, second) => Math.min(Number(first), Number(second))],
