@@ -67,7 +67,7 @@ export type Property = keyof typeof PROPERTIES;
 
 export type Condition = { readonly test: "if" | "unless" | "given" } & (
   | { readonly selector: Selector }
-  | { readonly variable: string; readonly grammar: Term }
+  | { readonly expression: string; readonly grammar: Term }
 );
 
 /** A property with its parsed argument. */

@@ -5,7 +5,7 @@ import { NotationError, type Term } from "../grammar/term.ts";
 import { isRegExp } from "../grammar/word-types.ts";
 import { type Condition, PROPERTIES, type Property, type Rule } from "../pattern.ts";
 import { type Selector, readSelector } from "./selector.ts";
-import { readTemplates } from "./template.ts";
+import { checkFunctions, readTemplates } from "./template.ts";
 
 /** What the pattern texts have declared so far. */
 export interface Declared {
@@ -36,9 +36,10 @@ export function readCondition(word: string, declared: Declared): Condition {
   const { name, argument } = split(word);
   if (!isTest(name)) throw new NotationError(`a spelling can have only %if, %unless and %given, not %${name}`);
   const text = required(name, argument);
-  const [, variable, grammar = ""] = /^\$([\w-]+) =(.*)$/u.exec(text) ?? [];
-  if (variable === undefined) return { test: name, selector: selectorOf(text, declared) };
-  return { test: name, variable, grammar: readGrammar(grammar, declared.types) };
+  const [, expression, grammar = ""] = /^(\$.*?) =(.*)$/u.exec(text) ?? [];
+  if (expression === undefined) return { test: name, selector: selectorOf(text, declared) };
+  checkFunctions(expression);
+  return { test: name, expression, grammar: readGrammar(grammar, declared.types) };
 }
 
 export function selectorOf(text: string, { selectors, types }: Declared): Selector {

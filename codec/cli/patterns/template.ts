@@ -27,12 +27,17 @@ const CALL = /\$\(([^)]*)\)/gu;
 const EXPRESSION = new RegExp(`( ?)(?:${VARIABLE.source}|${CALL.source})`, "gu");
 
 /** Throws NotationError. */
-export function readTemplates(text: string): readonly Template[] {
+export function checkFunctions(text: string): void {
   for (const [, call = ""] of text.matchAll(CALL)) {
     const [name = ""] = members(call);
     if (!FUNCTIONS.has(name))
       throw new NotationError(`no function ${name}; known: ${[...FUNCTIONS.keys()].join(", ")}`);
   }
+}
+
+/** Throws NotationError. */
+export function readTemplates(text: string): readonly Template[] {
+  checkFunctions(text);
   const commands = text.replace(/<([\w-]+)>/gu, "$$$1").split(" ; ");
   return commands.filter(Boolean).map((each) => readRoute(each, String));
 }

@@ -5,6 +5,7 @@ import { matchGrammar } from "../grammar/match-grammar.ts";
 import { type Variables, WILDCARD, slotsIn } from "../grammar/term.ts";
 import type { Condition, Property, Rule } from "../pattern.ts";
 import { type Selector, selectorText } from "../patterns/selector.ts";
+import { filled } from "../patterns/template.ts";
 import { MASK, type Statement, hasSecret, keysIn, ownText, valueText } from "../statements.ts";
 import { wordsOf } from "../words.ts";
 import { type Scope, exists, isBound, select } from "./select.ts";
@@ -70,8 +71,8 @@ const binding = new WeakMap<Selector, boolean>();
 
 function matchesOf(scope: Scope, condition: Condition): readonly Variables[] {
   const { variables } = scope;
-  if ("variable" in condition) {
-    const parse = matchGrammar(condition.grammar, wordsOf(variables[condition.variable] ?? ""), { variables });
+  if ("expression" in condition) {
+    const parse = matchGrammar(condition.grammar, wordsOf(filled(condition.expression, variables)), { variables });
     return parse === undefined ? [] : [{ ...variables, ...parse.values }];
   }
   const { selector, test } = condition;
