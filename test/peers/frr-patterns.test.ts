@@ -1,0 +1,18 @@
+/** The patterns of the FRR profile, and the commands that FRR lists, on real routers. */
+import { describe, expect, test } from "vitest";
+import { FRR_RELEASES } from "../support/cli/frr-releases.ts";
+import { lacksRouters } from "../support/cli/lab.ts";
+import { proveSubject } from "../support/cli/proof/prove-subject.ts";
+import { SUBJECTS } from "../support/cli/proof/subjects.ts";
+
+const isLong = process.env["TENURE_TEST_LONG"] !== undefined;
+
+describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", (release) => {
+  test.for(SUBJECTS)("sets, changes and removes lines of $name as predicted", { timeout: 900_000 }, async (subject) => {
+    const modes = subject.modes.filter((mode) => (mode.release ?? release) === release);
+    const slice = { ...subject, modes: modes.slice(0, 1) };
+    const proof = await (isLong ? proveSubject(subject, release) : proveSubject(slice, release, { every: 20 }));
+    expect(proof.problems).toEqual([]);
+    expect(proof.tried).toBeGreaterThan(0);
+  });
+});

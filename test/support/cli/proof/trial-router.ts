@@ -1,0 +1,54 @@
+/** A real FRR router that returns to a known configuration, whatever a trial did to it. */
+import { startFrr } from "../frr-releases.ts";
+import { openVtysh } from "../vtysh-session.ts";
+
+export class TrialRouter {
+  readonly #release: string;
+  readonly #daemons: readonly string[];
+  #router;
+  #session;
+
+  constructor(release: string, daemons: readonly string[]) {
+    this.#release = release;
+    this.#daemons = daemons;
+  }
+
+  /** A new router, with the ports e1 and e2. */
+  async restart(): Promise<void> {
+    await this.stop();
+    this.#router = await startFrr(this.#release, "trial", this.#daemons);
+    await this.#router.run("sh", "-c", "ip link add e1 up type veth peer name e2 && ip link set e2 up");
+    this.#session = await openVtysh(this.#router);
+    await this.#session.send("configure");
+  }
+
+  /** In the present mode. Returns the router's answer. */
+  async send(command: string): Promise<string> {
+    const { output } = await this.#session.send(command);
+    return output.trim();
+  }
+
+  /** From the top level. Returns the answers, each after its command. */
+  async configure(commands: readonly string[]): Promise<readonly string[]> {
+    const answers = [];
+    for (const command of ["end", "configure", ...commands]) {
+      const answer = await this.send(command);
+      if (answer !== "") answers.push(`${command}: ${answer}`);
+    }
+    return answers;
+  }
+
+  async running(): Promise<string> {
+    const text = await this.send("do show running-config");
+    return text.slice(text.indexOf("frr version")).replace(/\nend$/u, "");
+  }
+
+  async daemons(): Promise<readonly string[]> {
+    return (await this.send("do show daemons")).split(/\s+/u);
+  }
+
+  async stop(): Promise<void> {
+    await this.#session?.close();
+    await this.#router?.stop();
+  }
+}
