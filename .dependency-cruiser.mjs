@@ -106,6 +106,13 @@ export default {
       "graph/ stores; it starts no workflow and calls no provider.",
     ),
     {
+      name: "simulator-knows-no-dialect",
+      comment: "A simulated shell that used the predictor or a profile would agree with them by construction.",
+      severity: "error",
+      from: { path: "^(simulator/|codec/(?!cli/))" },
+      to: { path: "^codec/cli/" },
+    },
+    {
       name: "graph-only-stores",
       comment:
         "Rules belong in server/. Only approvals are counted here, because that must be atomic with their write.",

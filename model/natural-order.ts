@@ -20,7 +20,8 @@ export function sortNaturally<T>(values: Iterable<T>, textOf: (value: T) => stri
     .map(({ value }) => value);
 }
 
-function sortKey(text: string): string {
+/** Keys compare as plain strings. */
+export function sortKey(text: string): string {
   return (text.includes(":") ? text.replace(HEX_GROUPS, decimalGroups) : text).replace(NUMBER, padded);
 }
 

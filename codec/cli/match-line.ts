@@ -56,7 +56,7 @@ export function unmatchedStep(parent: Pattern, words: readonly Word[], hasChildr
   const pattern = parent.children.get(UNMATCHED);
   const text = joinWords(words);
   // In a key chain, this is the number of a key.
-  const start = hasChildren && /^key \d+$/u.test(text) ? undefined : secretStart(text);
+  const start = hasChildren && /^key \d+$/u.test(text) ? undefined : hiddenFrom(parent, words);
   return (
     pattern && {
       pattern,
@@ -64,6 +64,20 @@ export function unmatchedStep(parent: Pattern, words: readonly Word[], hasChildr
       value: start === undefined ? undefined : text.slice(start),
     }
   );
+}
+
+/** The offset of the secret in a line without a pattern. A line that starts as a `secret-word` pattern has one too. */
+function hiddenFrom(parent: Pattern, words: readonly Word[]): number | undefined {
+  const options = { absence: "none" } as const;
+  const starts = candidates(parent, words, options).flatMap((pattern) => {
+    const { value, tokens } = pattern;
+    if (value?.type !== "secret" || value.shape === undefined) return [];
+    const at = tokens.indexOf(value);
+    const fits = at < words.length && stepOf(pattern, words.slice(0, at), options, tokens.slice(0, at)) !== undefined;
+    return fits ? joinWords(words).length - joinWords(words.slice(at)).length : [];
+  });
+  const guessed = secretStart(joinWords(words));
+  return starts.length === 0 ? guessed : Math.min(...starts, guessed ?? Infinity);
 }
 
 type Found = Pick<Match, "step" | "isAbsent">;
@@ -100,19 +114,37 @@ function meansAbsence(parent: Pattern, { has: { no } }: Pattern, { absence, glob
   return absence === "declared" && no !== undefined && globals?.has(String(no)) !== true;
 }
 
-const indexes = new WeakMap<Pattern, ReadonlyMap<string, readonly Pattern[]>>();
+interface Index {
+  readonly all: readonly Pattern[];
+  /** By the first keyword. The empty word has those that start with a slot. */
+  readonly byFirst: ReadonlyMap<string, readonly Pattern[]>;
+  /** By the first two keywords, including the patterns without a second one. */
+  readonly bySecond: ReadonlyMap<string, readonly Pattern[]>;
+}
+
+const indexes = new WeakMap<Pattern, Index>();
 
 /** Those with more keywords first. */
-function candidates(parent: Pattern, [first]: readonly Word[], { isLoose }: MatchOptions): readonly Pattern[] {
-  const index = getOrCreate(indexes, parent, () => {
-    const keywords = ({ tokens }: Pattern): number => tokens.filter((token) => typeof token === "string").length;
-    const named = [...parent.children.values()].filter(({ name }) => name !== UNMATCHED);
-    return grouped(
-      named.sort((a, b) => keywords(b) - keywords(a)),
-      ({ tokens: [token] }) => (typeof token === "string" ? token : ""),
-    );
-  });
-  return isLoose === true ? [...index.values()].flat() : (index.get(first?.text ?? "") ?? index.get("") ?? []);
+function candidates(parent: Pattern, [first, second]: readonly Word[], { isLoose }: MatchOptions): readonly Pattern[] {
+  const { all, byFirst, bySecond } = getOrCreate(indexes, parent, () => indexOf(parent));
+  if (isLoose === true) return all;
+  const start = first?.text ?? "";
+  return bySecond.get(`${start} ${second?.text ?? ""}`) ?? byFirst.get(start) ?? byFirst.get("") ?? [];
+}
+
+function indexOf({ children }: Pattern): Index {
+  const keywords = ({ tokens }: Pattern): number => tokens.filter((token) => typeof token === "string").length;
+  const keywordAt = ({ tokens }: Pattern, at: number): string => (typeof tokens[at] === "string" ? tokens[at] : "");
+  const all = [...children.values()].filter(({ name }) => name !== UNMATCHED).sort((a, b) => keywords(b) - keywords(a));
+  const byFirst = grouped(all, (pattern) => keywordAt(pattern, 0));
+  const bySecond = new Map<string, readonly Pattern[]>();
+  for (const [first, patterns] of byFirst) {
+    for (const second of new Set(patterns.map((pattern) => keywordAt(pattern, 1)))) {
+      const fitting = patterns.filter((pattern) => [second, ""].includes(keywordAt(pattern, 1)));
+      bySecond.set(`${first} ${second}`, fitting);
+    }
+  }
+  return { all, byFirst, bySecond };
 }
 
 function isLiteral(word: Word | undefined, keyword: string, { isLoose }: MatchOptions): boolean {

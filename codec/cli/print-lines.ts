@@ -20,7 +20,7 @@ export function linesIn(
   order: Order = inPatternOrder,
 ): readonly PrintedLine[] {
   return order(statementsIn(parent, children)).flatMap((each) => {
-    const text = inGroup(group, ownText(each));
+    const text = inGroup(group, ownText(each), parent.negation);
     return each.pattern.has.inline === undefined
       ? { ...each, group, text }
       : linesIn(each.pattern, childrenIn(each.node), text, order);

@@ -75,8 +75,10 @@ function freeStep(place: Place, { step, words }: Match, line: Line): Step {
   };
   if (fits(step)) return step;
   let other = step.pattern.name === UNMATCHED ? step : (unmatchedStep(place.pattern, words, false) ?? step);
-  if (other !== step && step.pattern.value?.type === "secret")
-    other = { ...other, keys: [joinWords(words.slice(0, step.pattern.tokens.length - 1))], value: step.value };
+  if (other !== step && step.pattern.value?.type === "secret") {
+    const at = step.pattern.tokens.indexOf(step.pattern.value);
+    other = { ...other, keys: [joinWords(words.slice(0, at))], value: joinWords(words.slice(at)) || undefined };
+  }
   for (let count = 1; ; count += 1) {
     const counted = { ...other, keys: [repeatedKey(other.keys[0] ?? "", count)] };
     if (fits(counted)) return counted;

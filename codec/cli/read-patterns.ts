@@ -44,7 +44,7 @@ function addLines(parent: Draft, lines: readonly PatternLine[], outer: readonly 
     const properties = all.filter((word) => word.startsWith("%"));
     try {
       if (line.text.startsWith("@")) declare(section, words, properties);
-      else if (words.includes("=>")) parent.spellings.push(spellingOf(words, properties, declared));
+      else if (words.includes("=>")) parent.spellings.push(spellingOf(line, words, properties, declared));
       else addPattern(section, line, words, [...readRules(properties, declared), ...section.common]);
     } catch (error) {
       throw error instanceof NotationError ? new CliTextError(line, `${words.join(" ")}: ${error.message}`) : error;
@@ -61,7 +61,13 @@ function declare({ declared, common }: Section, words: readonly string[], proper
   else throw new NotationError(`${directive} is not one of @type, @condition, @define NAME, @use NAME and @each`);
 }
 
-function spellingOf(words: readonly string[], properties: readonly string[], declared: Declared): Spelling {
+function spellingOf(
+  line: PatternLine,
+  words: readonly string[],
+  properties: readonly string[],
+  declared: Declared,
+): Spelling {
+  if (line.children.length > 0) throw new NotationError("a spelling can have no lines below it");
   const arrow = words.indexOf("=>");
   return {
     grammar: readGrammar(words.slice(0, arrow).join(" "), declared.types),

@@ -68,7 +68,7 @@ const targetOf = (place: string) => (place.endsWith(".ts") ? place : join(place,
 const proberOf = (place: string) => (place.endsWith(".ts") ? place : join(place, "prober.ts"));
 const up = (file: string) => "../".repeat(file.split("/").length - 1) || "./";
 
-/** Imports of values where the table allows types, and the rule that refuses each. */
+/** Imports between places that the table connects, and the rule that refuses each. */
 const VALUE_IMPORTS = [
   ["api/reads-store.ts", "graph/target.ts", "adapters-use-server"],
   ["activities/control/reads-store.ts", "graph/target.ts", "adapters-use-server"],
@@ -76,6 +76,8 @@ const VALUE_IMPORTS = [
   ["worker/plans.ts", "plan/target.ts", "worker-only-wires"],
   ["client/loads-schemas.ts", "contract/api/routes.ts", "clients-load-no-schemas"],
   ["console/loads-schemas.ts", "contract/api/routes.ts", "clients-load-no-schemas"],
+  ["simulator/predicts.ts", "codec/cli/predict/predict.ts", "simulator-knows-no-dialect"],
+  ["codec/passes-on.ts", "codec/cli/predict/predict.ts", "simulator-knows-no-dialect"],
   ["client/calls.ts", "contract/api/client.ts", undefined],
 ] as const;
 

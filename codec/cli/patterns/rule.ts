@@ -52,6 +52,7 @@ export function selectorOf(text: string, { selectors, types }: Declared): Select
 }
 
 function split(word: string): { readonly name: string; readonly argument: string | undefined } {
+  if (/^[^=]*="[^"]*$/u.test(word)) throw new NotationError(`a closing quote is missing after ${word}`);
   const [, name = "", argument] = /^%([^=]*)(?:="?(.*?)"?)?$/u.exec(word) ?? [];
   return { name, argument };
 }

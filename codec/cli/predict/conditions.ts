@@ -8,7 +8,7 @@ import { type Selector, selectorText } from "../patterns/selector.ts";
 import { filled } from "../patterns/template.ts";
 import { MASK, type Statement, hasSecret, keysIn, ownText, valueText } from "../statements.ts";
 import { wordsOf } from "../words.ts";
-import { type Scope, exists, isBound, select } from "./select.ts";
+import { type Scope, exists, isBound, select, selectLast } from "./select.ts";
 import { blockOf, lastOf } from "./state.ts";
 import type { Chain, Holder } from "./store.ts";
 
@@ -76,8 +76,9 @@ function matchesOf(scope: Scope, condition: Condition): readonly Variables[] {
     return parse === undefined ? [] : [{ ...variables, ...parse.values }];
   }
   const { selector, test } = condition;
+  if (test === "given") return [selectLast(scope, selector)?.variables ?? variables];
   const binds = getOrCreate(binding, selector, () => selector.some(({ steps }) => steps.flatMap(slotsIn).length > 0));
-  if (binds && test !== "unless") return select(scope, selector).map((each) => each.variables);
+  if (binds && test === "if") return select(scope, selector).map((each) => each.variables);
   return exists(scope, selector) ? [variables] : [];
 }
 

@@ -1,6 +1,7 @@
 /** Finds the lines that a selector names. */
+import { compareText } from "../../../model/compare-text.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
-import { sortNaturally } from "../../../model/natural-order.ts";
+import { sortKey } from "../../../model/natural-order.ts";
 import { matchGrammar } from "../grammar/match-grammar.ts";
 import { ANY_REST, type Term, type Variables, WILDCARD, partsOf } from "../grammar/term.ts";
 import type { Route, Selector } from "../patterns/selector.ts";
@@ -36,10 +37,22 @@ export function startOf({ block, line }: Scope, { start }: Route<unknown>): Chai
 
 /** In natural order. */
 export function select(scope: Scope, selector: Selector): readonly Found[] {
-  const found = [...matches(scope, selector)];
-  return found.length < 2
-    ? found
-    : sortNaturally(found, ({ entry }) => entry.chain.map((each) => ownText(each)).join("\n"));
+  return [...matches(scope, selector)].sort((a, b) => compareText(sortKeyOf(a.entry), sortKeyOf(b.entry)));
+}
+
+/** The last of `select`. Only a line that sorts after the best so far is parsed, and the newest are tried first. */
+export function selectLast(scope: Scope, selector: Selector): Found | undefined {
+  let last: Found | undefined;
+  function* later(lines: Iterable<Entry>): Iterable<Entry> {
+    for (const line of [...lines].reverse())
+      if (last === undefined || sortKeyOf(line) > sortKeyOf(last.entry)) yield line;
+  }
+  for (const found of matches(scope, selector, later)) last = found;
+  return last;
+}
+
+function sortKeyOf(entry: Entry): string {
+  return (entry.sortKey ??= sortKey(entry.chain.map((each) => ownText(each)).join("\n")));
 }
 
 export function exists(scope: Scope, selector: Selector): boolean {
@@ -56,25 +69,29 @@ export function isBound(selector: Selector, variables: Variables): boolean {
   });
 }
 
-function* matches(scope: Scope, selector: Selector): Generator<Found> {
+/** Chooses among the candidates for the last step. */
+type Narrow = (lines: Iterable<Entry>) => Iterable<Entry>;
+
+function* matches(scope: Scope, selector: Selector, narrow: Narrow = (lines) => lines): Generator<Found> {
   for (const route of selector) {
     const block = findHolder(scope.top, startOf(scope, route));
     if (block === undefined) continue;
-    for (const found of descend(block, route.steps, scope.variables))
+    for (const found of descend(block, route.steps, scope.variables, narrow))
       if (found.entry !== findEntry(scope.top, scope.line ?? [])) yield found;
   }
 }
 
-function* descend(block: Holder, [step, ...inner]: readonly Term[], outer: Variables): Iterable<Found> {
+function* descend(block: Holder, [step, ...inner]: readonly Term[], outer: Variables, narrow: Narrow): Iterable<Found> {
   if (step === undefined) return;
   const namesGroups = cachedParts(step).at(-1) !== ANY_REST;
-  for (const entry of candidates(block, step, inner, outer)) {
+  const lines = candidates(block, step, inner, outer);
+  for (const entry of inner.length === 0 ? narrow(lines) : lines) {
     if (isGroup(entry) && !namesGroups) continue;
     const parse = matchGrammar(step, wordsIn(entry), { variables: outer });
     if (parse === undefined) continue;
     const variables = { ...outer, ...parse.values };
     if (inner.length === 0) yield { entry, variables };
-    else yield* descend(entry, inner, variables);
+    else yield* descend(entry, inner, variables, narrow);
   }
 }
 

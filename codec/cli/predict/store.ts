@@ -32,6 +32,7 @@ export interface Entry extends Holder, Statement {
   readonly key: string;
   /** Orders it among its siblings. */
   readonly position: number;
+  sortKey?: string;
   words?: readonly Word[];
 }
 
