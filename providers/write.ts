@@ -29,6 +29,8 @@ export interface Change {
   readonly base: ConfigRead;
   /** The commands that the plan lists. A CLI writer sends these or nothing. Absent for an undo, which no plan lists. */
   readonly commands?: readonly string[];
+  /** The paths of lines in the order that those commands were derived with. */
+  readonly written?: readonly string[] | undefined;
   /** Clear text of a secret in `operations`. Never store or log it. */
   readonly reveal: (sealed: SealedValue, path: InstancePath) => string;
   /** A `commit` that sends a request for each operation reports the answers here, in order, so that only what was written is undone. */

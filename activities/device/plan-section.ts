@@ -29,7 +29,7 @@ import { isWordPath } from "../../codec/path/word-path.ts";
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
 import type { PlannedSection } from "../../contract/planned-devices.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
-import { plannedCommands } from "../../plan/cli/planned-commands.ts";
+import { gapEffects, plannedCommands } from "../../plan/cli/planned-commands.ts";
 import { changedLines } from "../../plan/cli/changed-lines.ts";
 import { withOverrides } from "./device-session.ts";
 import { earlySection } from "../../plan/documents/early-format.ts";
@@ -167,6 +167,7 @@ async function storeSection(
       : await optional<OwnersDocument>(documents, target.owners, "tenure-owners/1");
   const operations = owners === undefined ? plan.operations : withOwners(plan.operations, owners);
   const assigned = await optional<ChecksDocument>(documents, target.checks, "tenure-checks/1");
+  const { cli, effects = [] } = await commandsOf(request, plan);
   const section = planSection({
     device: target.device.id,
     name: target.device.name,
@@ -182,7 +183,8 @@ async function storeSection(
     defaultsMode: observed.read.basicMode,
     completeness: "complete",
     operations,
-    effects: plan.effects,
+    ...(cli && { cli }),
+    effects: [...plan.effects, ...effects],
     ...sectionChecks(assigned, {
       schema: observed.tree.schema,
       profile: request.knowledge.profile,
@@ -198,26 +200,36 @@ async function storeSection(
   return documents.put(sectionDocument(request.options.earlyFormat === undefined ? complete : earlySection(complete)));
 }
 
-/** Adds the lines and commands of a CLI device. */
-function withLines(
-  section: PlanSection,
-  { observed, purpose, knowledge, target }: SectionRequest,
-  plan: DevicePlan,
-): PlanSection {
+/** Adds the lines of a CLI device. */
+function withLines(section: PlanSection, { observed }: SectionRequest, plan: DevicePlan): PlanSection {
   if (plan.operations.length === 0 || dialectOf(observed.tree.schema) === undefined) return section;
   const operations = section.operations.map((each, at) => {
     const lines = changedLines(observed.tree, plan.expected, plan.operations[at]?.path ?? []);
     return { ...each, ...(lines && { lines }) };
   });
-  const cli = purpose === "plan" ? plannedCommands(observed.tree, plan.expected) : undefined;
-  if (cli?.kind === "error")
+  return { ...section, operations };
+}
+
+/** The commands of a CLI device. An atomic commit has no gaps between them. */
+async function commandsOf(request: SectionRequest, plan: DevicePlan): Promise<Pick<PlanSection, "cli" | "effects">> {
+  const { observed, purpose, knowledge, target, documents, write } = request;
+  if (purpose !== "plan" || plan.operations.length === 0 || dialectOf(observed.tree.schema) === undefined) return {};
+  const wish = await optional<WishDocument>(documents, target.wish, "tenure-wish/1");
+  const planned = plannedCommands(observed.tree, plan.expected, { written: wish?.written });
+  if (planned.kind === "error") {
+    const shown = planned.diagnostics.slice(0, SHOWN_ERRORS).map(({ message }) => message);
+    const more = planned.diagnostics.length - shown.length;
     throw new RefusedError(
-      `${cli.diagnostics[0]?.message ?? ""}. Nothing was sent.`,
-      cli.diagnostics.slice(0, SHOWN_ERRORS),
+      `${shown.join("; ")}${more > 0 ? ` (and ${more} more)` : ""}. Nothing was sent.`,
+      planned.diagnostics.slice(0, SHOWN_ERRORS),
     );
+  }
+  if (planned.value === undefined) return {};
+  const { gaps: _gaps, undoGaps: _undoGaps, ...cli } = planned.value;
   const { shell, options } = withOverrides(knowledge.profile, target.device);
   const untested = shell?.untested === true && options?.["writeUntested"] !== "true";
-  return { ...section, operations, ...(cli?.value && { cli: { ...cli.value, ...(untested && { untested }) } }) };
+  const effects = write?.sequence === undefined ? [] : gapEffects(planned.value, plan.operations);
+  return { cli: { ...cli, ...(untested && { untested }) }, effects };
 }
 
 async function optional<T extends { readonly format: string }>(

@@ -2,6 +2,7 @@
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Schema, SchemaModule } from "../../model/schema.ts";
 import { BODY, CLI_MODULE, NUMBER, type Pattern, type Slot } from "./pattern.ts";
+import type { PolicySource } from "./policy-source.ts";
 import { readPatterns } from "./read-patterns.ts";
 import type { Layout } from "./split-lines.ts";
 
@@ -13,6 +14,8 @@ export interface DialectSource {
   readonly indent?: number;
   readonly negation?: string;
   readonly ordered?: boolean;
+  readonly patternOrder?: boolean;
+  readonly policy?: PolicySource;
   /** The daemons that ran when the module was generated. */
   readonly daemons?: readonly string[];
 }
@@ -23,6 +26,9 @@ export interface Dialect extends Layout {
   readonly indent: string;
   readonly negation: string;
   readonly daemons: readonly string[];
+  /** The device needs lines in the order of their patterns, whatever their author's order. */
+  readonly keepsPatternOrder: boolean;
+  readonly policy: PolicySource | undefined;
 }
 
 /** Throws CliTextError for an invalid pattern. */
@@ -38,6 +44,8 @@ export function readDialect(source: DialectSource): Dialect {
     refused: refused.map(regExp),
     indent: " ".repeat(indent),
     daemons,
+    keepsPatternOrder: source.patternOrder ?? true,
+    policy: source.policy,
   };
 }
 
@@ -68,7 +76,8 @@ list interface { key name; leaf name { type string; } leaf state { type string; 
 list bgp-neighbor { key "name vrf"; leaf name { type string; } leaf vrf { type string; } leaf state { type string; } } }`;
 
 export function dialectModule(source: DialectSource): string {
-  const json = JSON.stringify(source, [...Object.keys(source).sort(), "start", "end"]).replaceAll("'", "\\u0027");
+  const keys = [...Object.keys(source).sort(), "start", "end", ...nestedKeys(source.policy).sort()];
+  const json = JSON.stringify(source, keys).replaceAll("'", "\\u0027");
   return [
     `module ${CLI_MODULE} { yang-version 1.1; namespace "urn:tenure:cli"; prefix cli;`,
     "extension secret; extension dialect { argument json; }",
@@ -78,6 +87,11 @@ export function dialectModule(source: DialectSource): string {
     STATUS,
     "}\n",
   ].join("\n");
+}
+
+function nestedKeys(value: unknown): string[] {
+  if (typeof value !== "object" || value === null) return [];
+  return Object.entries(value).flatMap(([key, member]) => [key, ...nestedKeys(member)]);
 }
 
 function statement({ name, kind, keys, value, has, isOrdered, children }: Pattern): string {

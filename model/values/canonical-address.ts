@@ -110,7 +110,7 @@ function clearHostBits(parts: readonly number[], length: number, width: number):
 }
 
 /** Four octets in a part of a text. */
-function parseIpv4(text: string, start: number, end: number): readonly number[] | undefined {
+export function parseIpv4(text: string, start: number, end: number): readonly number[] | undefined {
   const octets: number[] = [];
   for (let at = start; octets.length < 4; ) {
     const dot = text.indexOf(".", at);

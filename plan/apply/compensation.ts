@@ -1,6 +1,6 @@
 /** The inverse of a change, derived from the before-image and judged operation by operation. */
 import { formatInstancePath, isAtOrBelow } from "../../model/path.ts";
-import { type DataTree, findNode, segmentOf } from "../../model/tree.ts";
+import { type DataTree, findNode } from "../../model/tree.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
 import { secretReturnOf } from "../device/secrets/secret-rule.ts";
 import { writtenSecrets } from "../device/secrets/written-secrets.ts";
@@ -12,7 +12,7 @@ import { type Live, type PlannedChange, changesSince, verifyExpected } from "./v
 import { type AuthorshipRun, byAuthorship } from "./write-answers.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { PathIndex } from "../../model/paths/path-index.ts";
-import { lineEdits } from "../cli/line-edits.ts";
+import { undoCommands } from "../cli/commands.ts";
 
 export interface CompensationFacts {
   readonly live: Live;
@@ -70,15 +70,10 @@ export function planCompensation(change: PlannedChange, facts: CompensationFacts
 
 /** A CLI write erases some unchanged lines and sets them again. Returns a test: does this inverse restore one? */
 function isErasedLine({ planned, operations }: PlannedChange): (inverse: Operation) => boolean {
-  const root = dialectOf(planned.schema)?.root;
+  const dialect = dialectOf(planned.schema);
   const sent = new PathIndex<true>();
-  for (const edit of root === undefined
-    ? []
-    : lineEdits(root, planned.roots, applyOperations(planned, operations).roots))
-    sent.add(
-      [...edit.above, edit].map(({ node }) => segmentOf(node)),
-      true,
-    );
+  const commands = dialect && undoCommands(dialect, planned, applyOperations(planned, operations)).commands;
+  for (const { path } of commands?.flatMap(({ changes }) => changes) ?? []) sent.add(path, true);
   return ({ op, path }) => op === "create" && sent.overlaps(path);
 }
 

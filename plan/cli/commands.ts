@@ -1,75 +1,78 @@
 /** The commands that turn one configuration into another. */
 import type { Dialect } from "../../codec/cli/dialect.ts";
 import { numbersText } from "../../codec/cli/number-set.ts";
-import { UNMATCHED, isBlock } from "../../codec/cli/pattern.ts";
-import { withBody } from "../../codec/cli/print-lines.ts";
-import {
-  type Statement,
-  hasSecret,
-  inGroup,
-  keysIn,
-  negation,
-  numbersIn,
-  ownText,
-} from "../../codec/cli/statements.ts";
+import { UNMATCHED } from "../../codec/cli/pattern.ts";
+import type { LineChange } from "../../codec/cli/predict/predict.ts";
+import { stateOf } from "../../codec/cli/predict/state.ts";
+import { numbersIn, ownText } from "../../codec/cli/statements.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
-import { formatInstancePath } from "../../model/path.ts";
-import { type DataTree, childrenIn, nodeKey, segmentOf } from "../../model/tree.ts";
-import { characterProblem, editProblem } from "./edit-problems.ts";
-import { type LineEdit, lineEdits } from "./line-edits.ts";
+import { groupBy } from "../../model/grouped.ts";
+import { type DataTree, findNode } from "../../model/tree.ts";
+import { type LineEdit, hasRule, lineEdits } from "./line-edits.ts";
+import { collidingAddresses } from "./order/collisions.ts";
+import { type Gap, replacementGap } from "./order/gaps.ts";
+import { schedule } from "./order/schedule.ts";
+import type { Obstacle, Script } from "./order/script.ts";
+import { type Command, runStep } from "./order/session.ts";
+import { settingStep } from "./order/steps.ts";
+import { pathOf, quotedLine, shownLine } from "./placed-lines.ts";
 
-export interface Command {
-  /** A text block has several rows. */
-  readonly text: string;
-  /** With a mask for its secret. */
-  readonly shown: string;
-  /** What it does to the mode. An unmatched line may or may not enter one. */
-  readonly mode: "enters" | "leaves" | "stays" | "unknown";
-  readonly depth: number;
-  /** The key of the top-level node that it belongs to. */
-  readonly top: string;
-}
+export type { Command, Gap };
 
 export interface Commands {
   readonly commands: readonly Command[];
   /** The lines whose effect and removal the dialect does not know. */
   readonly unmatched: readonly string[];
   readonly warnings: readonly string[];
+  readonly gaps: readonly Gap[];
+}
+
+export interface CommandOptions {
+  /** The paths of lines in their author's order. */
+  readonly written?: readonly string[] | undefined;
+}
+
+export interface Undo {
+  readonly commands: readonly Command[];
+  readonly gaps: readonly Gap[];
+  /** Why some lines are not restored. */
+  readonly left: readonly string[];
 }
 
 export type CommandDiagnosticCode = "cli-command";
 
-const MASK = "(secret)";
-
-export function commandsBetween(dialect: Dialect, before: DataTree, after: DataTree): Result<Commands> {
-  const edits = lineEdits(dialect.root, before.roots, after.roots);
-  const problems: Diagnostic<CommandDiagnosticCode>[] = [];
-  const commands: Command[] = [];
-  const open: Command[][] = [];
-  for (const edit of edits) {
-    const own = commandsOf(dialect, edit, open);
-    commands.push(...own);
-    const firstRows = own.map(({ text }) => (edit.pattern.has.text === undefined ? text : text.replace(/\n.*/su, "")));
-    const problem =
-      [ownText(edit, edit.pattern.kind === "numbers" || edit.action === "remove" ? "" : undefined), ...firstRows]
-        .map((text) => characterProblem(dialect, text))
-        .find(Boolean) ?? editProblem(dialect, edit, after.roots);
-    if (problem === undefined) continue;
-    const path = formatInstancePath([...edit.above, edit].map(({ node }) => segmentOf(node)));
-    const message = `cannot ${edit.action === "remove" ? "remove" : "write"} ${JSON.stringify(shownLine(edit))}: ${problem}`;
-    problems.push({ code: "cli-command", severity: "error", message, places: [{ kind: "instance", path }] });
+/** Fails unless the commands are predicted to end in `after`. */
+export function commandsBetween(
+  dialect: Dialect,
+  before: DataTree,
+  after: DataTree,
+  { written = [] }: CommandOptions = {},
+): Result<Commands> {
+  const { script, stuck } = schedule({ dialect, before, after, written, refused: [] });
+  const edits = lineEdits({ above: [], pattern: dialect.root, before: before.roots, after: after.roots });
+  if (stuck.size > 0) {
+    const causes = [...stuck].filter(([, obstacle]) => "reason" in obstacle);
+    return failure((causes.length > 0 ? causes : [...stuck]).map(diagnosticOf));
   }
-  if (problems.length > 0) return failure(problems);
-  const unmatched = edits.filter((edit) => edit.pattern.name === UNMATCHED && !isAclEntry(edit));
+  const changes = script.commands.flatMap((command) => command.changes);
   return ok({
-    commands: [...commands, ...leave(open, 0)],
-    unmatched: unmatched.map(shownLine),
-    warnings: edits.flatMap(warningsOf),
+    commands: script.commands,
+    unmatched: changes.filter(isUnknown).map(shownLine),
+    warnings: edits.flatMap((edit) => [...numberWarnings(edit, before), ...addressWarnings(edit, before, after)]),
+    gaps: distinct([...script.gaps, ...replacementGaps(script, edits)]),
   });
 }
 
-function isAclEntry(edit: LineEdit): boolean {
-  return edit.above.at(-1)?.pattern.has.ordered !== undefined && /^(?:permit|deny|remark) /u.test(ownText(edit));
+/** Goes as far towards `target` as is safe without the `refused` commands. */
+export function undoCommands(
+  dialect: Dialect,
+  now: DataTree,
+  target: DataTree,
+  refused: readonly Command[] = [],
+): Undo {
+  const { script, stuck } = schedule({ dialect, before: now, after: target, written: [], refused });
+  const left = Array.from(stuck, (each) => diagnosticOf(each).message);
+  return { commands: script.commands, gaps: distinct(script.gaps), left };
 }
 
 /** Indented by mode. */
@@ -77,81 +80,54 @@ export function commandLines(commands: readonly Command[], form: "text" | "shown
   return commands.flatMap((command) => (" ".repeat(command.depth) + command[form]).split("\n"));
 }
 
-/** `open` holds the commands that enter and leave each current mode. */
-function commandsOf(dialect: Dialect, edit: LineEdit, open: Command[][]): readonly Command[] {
-  const top = nodeKey((edit.above[0] ?? edit).node);
-  const isUnmatched = edit.pattern.name === UNMATCHED;
-  const enters = edit.action === "set" && isBlock(edit.pattern) && !(isUnmatched && childrenIn(edit.node).size === 0);
-  const chain = enters ? [...edit.above, edit] : edit.above;
-  const blocks = chain.flatMap((each, at) => (isBlock(each.pattern) ? { ...each, above: chain.slice(0, at) } : []));
-  const modes = blocks.map((block, depth): Command[] => {
-    const exit = String(block.pattern.has.exit ?? "exit");
-    return [
-      { text: inGroup(groupOf(block), ownText(block)), shown: shownLine(block), mode: "enters", depth, top },
-      { text: exit, shown: exit, mode: "leaves", depth, top },
-    ];
+function diagnosticOf([edit, obstacle]: readonly [LineEdit, Obstacle]): Diagnostic<CommandDiagnosticCode> {
+  const reason = "reason" in obstacle ? obstacle.reason : "it is safe only after another change, which cannot be made";
+  const message = `cannot ${edit.action === "remove" ? "remove" : "write"} ${quotedLine(edit)}: ${reason}`;
+  return { code: "cli-command", severity: "error", message, places: [{ kind: "instance", path: edit.id }] };
+}
+
+function isUnknown(change: LineChange): boolean {
+  const isAclEntry =
+    change.above.at(-1)?.pattern.has.ordered !== undefined && /^(?:permit|deny|remark) /u.test(ownText(change));
+  return change.pattern.name === UNMATCHED && !change.isDerived && !isAclEntry;
+}
+
+/** A line that excludes its predecessor cannot be made before the break, in any order. */
+function replacementGaps(
+  { task: { dialect, before, after }, reader }: Script,
+  edits: readonly LineEdit[],
+): readonly Gap[] {
+  const state = stateOf(before);
+  return edits.flatMap((edit) => {
+    const successor = collidingAddresses(edit, after).find((line) => findNode(before, pathOf(line)) === undefined);
+    if (successor !== undefined) return replacementGap(successor, [edit]);
+    if (edit.action === "remove" || !hasRule(edit.pattern, "excludes") || reader.read(edit)?.part !== undefined)
+      return [];
+    const sent = runStep(dialect, { state, open: [] }, settingStep(dialect, state, edit));
+    const blockers =
+      sent.kind === "sent" ? [] : sent.blockers.filter(({ path }) => findNode(after, path) === undefined);
+    return blockers.length === 0 ? [] : replacementGap(edit, blockers);
   });
-  let shared = 0;
-  while (shared < modes.length && open[shared]?.[0]?.text === modes[shared]?.[0]?.text) shared += 1;
-  const moves = [...leave(open, shared), ...modes.slice(shared).flatMap((mode) => mode.slice(0, 1))];
-  open.push(...modes.slice(shared));
-  if (enters) return moves;
-  const masked = hasSecret(edit) ? textsOf(dialect, edit, MASK) : [];
-  const place = { mode: isUnmatched ? "unknown" : "stays", depth: modes.length, top } as const;
-  return [...moves, ...textsOf(dialect, edit).map((text, at) => ({ ...place, text, shown: masked[at] ?? text }))];
 }
 
-function leave(open: Command[][], depth: number): readonly Command[] {
-  return open
-    .splice(depth)
-    .reverse()
-    .flatMap((mode) => mode.slice(1));
+function distinct(gaps: readonly Gap[]): readonly Gap[] {
+  return groupBy(gaps, ({ subject }) => subject).map(([first]) => first);
 }
 
-function groupOf({ above }: Pick<LineEdit, "above">): string {
-  return above.reduce((group, each) => (isBlock(each.pattern) ? "" : inGroup(group, ownText(each))), "");
-}
-
-function shownLine(edit: Statement & Pick<LineEdit, "above">): string {
-  return inGroup(groupOf(edit), ownText(edit, hasSecret(edit) ? MASK : undefined));
-}
-
-function textsOf(dialect: Dialect, edit: LineEdit, mask?: string): readonly string[] {
-  const {
-    pattern: { has, kind, keys, tokens, value },
-    node,
-  } = edit;
-  const group = groupOf(edit);
-  const line = (instead: string | undefined): string => inGroup(group, ownText(edit, instead));
-  if (edit.action !== "remove")
-    return kind === "numbers"
-      ? numberChanges(edit).map(line)
-      : [withBody(dialect, { ...edit, group, text: line(mask) }, ["^"])];
-  // In EOS, `no` overrides what a neighbor inherits, and `default` removes the line.
-  const verb = edit.above.at(-1)?.pattern.has.negate;
-  const removal = (text: string): string =>
-    verb === undefined ? negation(text) : `${String(verb)} ${text.replace(/^no /u, "")}`;
-  if (has.remove === undefined) return [removal(line(has.full === undefined && tokens.at(-1) === value ? "" : mask))];
-  const keyOf = (_: string, name: string): string => keysIn(node)[keys.findIndex((key) => key.name === name)] ?? "";
-  return [inGroup(group, String(has.remove).replace(/<([\w-]+)>/gu, keyOf))];
-}
-
-/** Without `add`, the command replaces the whole set. */
-function numberChanges({ node, old }: LineEdit): readonly string[] {
-  const parts = (numbers: readonly number[]): readonly string[] =>
-    numbersText(numbers).match(/\w.{0,150}(?=,|$)/gu) ?? [];
-  if (old === undefined) return parts(numbersIn(node)).map((part, at) => (at === 0 ? part : `add ${part}`));
-  const change = (verb: string, from: readonly number[], without: ReadonlySet<number>): readonly string[] =>
-    parts(from.filter((each) => !without.has(each))).flatMap((part) => (part === "none" ? [] : `${verb} ${part}`));
+/** The configuration does not show which address of a subnet is the primary one. */
+function addressWarnings(edit: LineEdit, before: DataTree, after: DataTree): readonly string[] {
+  const kept = collidingAddresses(edit, after).find((line) => findNode(before, pathOf(line)) !== undefined);
+  if (kept === undefined) return [];
   return [
-    ...change("add", numbersIn(node), new Set(numbersIn(old))),
-    ...change("remove", numbersIn(old), new Set(numbersIn(node))),
+    `if ${quotedLine(edit)} is the primary address of its subnet, the port may also lose ${JSON.stringify(shownLine(kept))}; check it afterwards`,
   ];
 }
 
-function warningsOf(edit: LineEdit): readonly string[] {
-  if (edit.pattern.kind !== "numbers" || edit.old !== undefined) return [];
+function numberWarnings(edit: LineEdit, before: DataTree): readonly string[] {
+  if (edit.pattern.kind !== "numbers" || (edit.action === "set" && findNode(before, edit.path) !== undefined))
+    return [];
   const subject = [...edit.above, edit].map((each) => ownText(each, "")).join(": ");
-  const [listed, hidden] = [numbersText(numbersIn(edit.node)), String(edit.pattern.has.default ?? "its default")];
+  const listed = numbersText(numbersIn(edit.node));
+  const hidden = String(edit.pattern.has.default ?? "its default");
   return [`${subject} changes from ${edit.action === "set" ? `${hidden} to ${listed}` : `${listed} to ${hidden}`}`];
 }

@@ -1,17 +1,8 @@
 /** Why a line must not be sent: the device would take it for something other than the plan says. */
 import type { Dialect } from "../../codec/cli/dialect.ts";
 import { matchLine, wordsOf } from "../../codec/cli/match-line.ts";
-import { type Pattern, UNMATCHED, idOf, isBlock } from "../../codec/cli/pattern.ts";
-import {
-  type Statement,
-  bodyOf,
-  hasSecret,
-  keysIn,
-  ownText,
-  statementsIn,
-  valueIn,
-} from "../../codec/cli/statements.ts";
-import { type Children, childrenIn } from "../../model/tree.ts";
+import { type Pattern, UNMATCHED, isBlock } from "../../codec/cli/pattern.ts";
+import { type Statement, bodyOf, hasSecret, keysIn, ownText, valueIn } from "../../codec/cli/statements.ts";
 import type { LineEdit } from "./line-edits.ts";
 
 /** They leave the mode or act at once. EOS and FRR accept some operational commands in any mode. */
@@ -28,11 +19,13 @@ export function characterProblem({ refused }: Pick<Dialect, "refused">, text: st
   return rule && `the device does not store a line that matches /${rule.source}/ as it is written`;
 }
 
-export function editProblem(dialect: Dialect, edit: LineEdit, roots: Children): string | undefined {
+export function editProblem(dialect: Dialect, edit: LineEdit): string | undefined {
   const chain = [...edit.above, edit];
-  if (edit.problem !== undefined) return edit.problem;
-  if (edit.pattern.has.fixed !== undefined && (edit.action === "remove" || edit.old !== undefined))
-    return "the device would erase other lines with it; create a new block instead";
+  const unsendable = characterProblem(
+    dialect,
+    ownText(edit, edit.pattern.kind === "numbers" || edit.action === "remove" ? "" : undefined),
+  );
+  if (unsendable !== undefined) return unsendable;
   if (chain.some(({ pattern }) => pattern.has.readonly !== undefined)) return "the profile marks it as read-only";
   const parents = [dialect.root, ...edit.above.map(({ pattern }) => pattern)];
   for (const [depth, statement] of chain.entries()) {
@@ -41,7 +34,7 @@ export function editProblem(dialect: Dialect, edit: LineEdit, roots: Children): 
       statement.pattern.name === UNMATCHED ? unmatchedProblem(statement, around) : spellingProblem(statement, around);
     if (problem !== undefined) return problem;
   }
-  return edit.action === "set" ? (contextProblem(edit, roots) ?? bodyProblem(dialect, edit)) : undefined;
+  return edit.action === "set" ? bodyProblem(dialect, edit) : undefined;
 }
 
 /** The line must read back as the same node. */
@@ -108,33 +101,6 @@ function removesMore({ children }: Pattern, text: string): boolean {
           : token !== undefined && words.length < tokens.length;
       }),
   );
-}
-
-function contextProblem(edit: LineEdit, roots: Children): string | undefined {
-  const {
-    pattern: { has },
-    node,
-    above,
-    old,
-  } = edit;
-  if (old === undefined && has.names !== undefined && !new RegExp(String(has.names), "u").test(keysIn(node).join(" ")))
-    return "the device does not have it and cannot create it; write the whole name, as the device shows it";
-  const group = above.at(-1);
-  const defines = ({ has: own }: Pattern): boolean => own.defines !== undefined;
-  const required = [...(group?.pattern.children.values() ?? [])].filter(defines);
-  if (
-    group &&
-    required.length > 0 &&
-    !statementsIn(group.pattern, childrenIn(group.node)).some((each) => defines(each.pattern))
-  )
-    return `${ownText(group)} needs one of ${required.map(({ name }) => name).join(", ")}`;
-  if (has.needs === undefined) return undefined;
-  const isMet = [roots, ...above.map((each) => childrenIn(each.node))].some((each) =>
-    each.has(idOf(String(has.needs))),
-  );
-  return isMet === ownText(edit).startsWith("no ")
-    ? `${isMet ? "with" : "without"} ${String(has.needs)} the device does not show this line; if it is a default, leave it out`
-    : undefined;
 }
 
 function bodyProblem({ blocks }: Dialect, edit: LineEdit): string | undefined {

@@ -91,7 +91,7 @@ export const sectionService = z.strictObject({
 
 /** Something that the plan takes away or opens, in vendor-neutral words. */
 export const sectionEffect = z.strictObject({
-  /** A resource kind, or `reference` for another node that is still referred to. */
+  /** A resource kind, `reference` for another node that is still referred to, or `gap` between the commands of a CLI device. */
   kind: text,
   message: text,
   /** The paths of the operations behind it, which are `disruptive`. None if it affects nothing that existed. */

@@ -17,6 +17,10 @@ export const sectionCli = z.strictObject({
   commands: described(texts, "In the order of sending, indented by mode, with secrets masked."),
   unsure: described(texts, "Why an undo by commands may fail."),
   warnings: texts,
+  written: optional(
+    texts,
+    "The paths of changed lines in their author's order, if that decides the order of commands.",
+  ),
   untested: optional(marker, "The device needs a passed device test."),
 });
 

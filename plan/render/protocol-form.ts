@@ -30,6 +30,8 @@ export interface PlannedOperations {
   readonly patchId: string;
   /** Name of the device, which gNMI has in the prefix. */
   readonly target?: string;
+  /** For a CLI device: the paths of lines in their author's order. */
+  readonly written?: readonly string[] | undefined;
 }
 
 export interface ProtocolText {
@@ -52,10 +54,13 @@ export function writeInProtocol(form: ProtocolForm, planned: PlannedOperations):
       const dialect = dialectOf(observed.schema);
       if (dialect === undefined)
         return failure([{ code: "cli-command", severity: "error", message: "this is not a CLI device", places: [] }]);
-      return mapOk(commandsBetween(dialect, observed, applyOperations(observed, operations)), ({ commands }) => ({
-        requests: commandLines(commands, "text").map((line) => `${line}\n`),
-        wholeLists: [],
-      }));
+      return mapOk(
+        commandsBetween(dialect, observed, applyOperations(observed, operations), planned),
+        ({ commands }) => ({
+          requests: commandLines(commands, "text").map((line) => `${line}\n`),
+          wholeLists: [],
+        }),
+      );
     }
     case "restconf": {
       const patch = renderYangPatch(observed.schema, operations, { patchId, reveal: "fingerprint" });

@@ -32,6 +32,7 @@ export async function renderPlan(
         operations: must("plan section", operationsFromDocuments(schema, section.operations)),
         patchId: `${plan}/${name}`,
         target: name,
+        written: section.cli?.written,
       });
       return written.kind === "ok"
         ? { name, ...written.value, problems: [] }

@@ -80,7 +80,8 @@ function refuseUnapprovedSequence({ attempt: { base, job }, writer }: WriteSessi
 /** A section without a list of commands allows none. */
 async function approvedChange(attempt: DeviceAttempt, running: Snapshot): Promise<Change> {
   const change = await attempt.change(attempt.base.operations, running);
-  return { ...change, commands: attempt.approved.section.cli?.commands ?? [] };
+  const { commands = [], written } = attempt.approved.section.cli ?? {};
+  return { ...change, commands, written };
 }
 
 async function stageApproved(session: WriteSession, change: Change): Promise<void> {

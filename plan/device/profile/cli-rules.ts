@@ -5,6 +5,7 @@ import { type Pattern, idOf, needsChild } from "../../../codec/cli/pattern.ts";
 import { isRegExp } from "../../../codec/cli/grammar/word-types.ts";
 import { CliTextError } from "../../../codec/cli/split-lines.ts";
 import type { DeviceQuirks } from "../device-quirks.ts";
+import { cliPolicy } from "./cli-policy.ts";
 
 const regExp = z.string().min(1).refine(isRegExp, "expected a regular expression");
 const regExps = z.array(regExp).exactOptional();
@@ -46,6 +47,11 @@ export const cliRules = z.object({
         .describe("The word that negates a line. Default: no."),
       indent: z.int().min(1).max(8).exactOptional().describe("Spaces for each level of printed text."),
       ordered: z.boolean().exactOptional().describe("The order of unmatched top-level lines counts."),
+      patternOrder: z
+        .boolean()
+        .exactOptional()
+        .describe("The order of the patterns overrides the author's. Default: true."),
+      policy: cliPolicy,
     })
     .exactOptional()
     .describe("The configuration syntax of a CLI device."),

@@ -55,12 +55,14 @@ export function cliWriter(shell: Shell, profile: DeviceProfile, mechanism: Mecha
 
 function commandsOf(
   shell: Shell,
-  { base: { tree }, operations, reveal, commands: listed }: Change,
+  { base: { tree }, operations, reveal, commands: listed, written }: Change,
 ): readonly Command[] {
   const revealed = operations.map((each) =>
     "after" in each ? ({ ...each, after: revealNode(each.after, each.path, { reveal }) } as Operation) : each,
   );
-  const rendered = commandsBetween(requireDialect(shell, tree.schema), tree, applyOperations(tree, revealed));
+  const rendered = commandsBetween(requireDialect(shell, tree.schema), tree, applyOperations(tree, revealed), {
+    written,
+  });
   if (rendered.kind === "error")
     throw new ProviderError({ code: "UnsupportedField", message: rendered.diagnostics[0]?.message ?? "" });
   if (listed !== undefined) requireListed(listed, rendered.value.commands);

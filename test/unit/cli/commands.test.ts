@@ -153,7 +153,7 @@ test.for([
   ["ios", block("interface Loopback1", "hostname other"), "top-level line hostname"],
   ["eos", "no vlan 10,20", "edits a list"],
   ["ios", block("interface Port-channel1", "switchport trunk allowed vlan remove 10"), "edits a list"],
-  ["ios", "vlan 10", "without vtp-mode"],
+  ["ios", "vlan 10", 'it needs "vtp mode'],
   ["ios", "no router bgp", "may remove other lines"],
   ["ios", "no router bgp 1", "may take it for router-bgp"],
   ["ios", "access-list 10 permit any", "read-only"],
@@ -182,20 +182,13 @@ test("an entry of an ACL without numbers is only appended, and its removal has n
 });
 
 test.for([
-  [
-    "frr",
-    ...["G", "192.0.2.9"].map((peer) =>
-      bgp("neighbor G peer-group", "neighbor 192.0.2.9 peer-group G", `neighbor ${peer} remote-as 2`),
-    ),
-    "the member 192.0.2.9",
-  ],
   ["ios", "ip cef", "ip cef\nno ip cef", "would remove the line ip cef"],
   [
     "frr",
     ...[["neighbor 192.0.2.9 remote-as 2"], []].map((peer) =>
       bgp(...peer, "address-family ipv4 unicast", " neighbor 192.0.2.9 weight 5"),
     ),
-    "still has lines under address-family",
+    'it needs "neighbor 192.0.2.9',
   ],
   ["ios", block("vrf definition A", "rd 1:1"), block("vrf definition A", "rd 1:2"), "would erase other lines"],
 ])("%s refuses a change that takes other lines with it", ([platform, before, after, says]) => {

@@ -1,0 +1,90 @@
+/**
+ * Temporary lines that make an unsafe edit safe. Nothing here removes them: the goal lacks them, so their removal is an
+ * ordinary edit, of the write and of any undo.
+ */
+import { isBlock } from "../../../codec/cli/pattern.ts";
+import { hasSecret } from "../../../codec/cli/statements.ts";
+import { sortNaturally } from "../../../model/natural-order.ts";
+import type { LineEdit } from "../line-edits.ts";
+import { lineText } from "../placed-lines.ts";
+import type { Channel } from "../policy/channels.ts";
+import { type FilterName, type PolicyLine, filterId, renamed } from "../policy/policy-lines.ts";
+import { makeEdit } from "./make-edit.ts";
+import type { Script, Tolerance } from "./script.ts";
+import { type Step, stepBeside, typed } from "./steps.ts";
+
+/**
+ * A new route-map entry matches every route until it has a `match` line. With the opposite action it may do what the rest of
+ * the map does anyway, as a last `deny` does. It gets its real action when it is complete.
+ */
+export function createInverted(script: Script, edit: LineEdit, tolerance: Tolerance): boolean {
+  const line = script.reader.read(edit);
+  if (line?.part?.role !== "entry" || !isBlock(edit.pattern) || script.judge.now.lines.has(edit.id)) return false;
+  const text = lineText(edit, line.part.permits ? "deny" : "permit");
+  return script.add(stepBeside(script.state, edit, text), tolerance) === undefined;
+}
+
+/** Copies the filter as it is, and switches its users to the copy. Returns the copy's id. */
+export function switchToCopy(script: Script, filter: FilterName): string | undefined {
+  const { judge, state } = script;
+  const name = freeName(script, filter);
+  const users = judge.now.filters
+    .usersOf(filter.id)
+    .filter(({ part }) => part === undefined || judge.isInUse(part.filter.id));
+  if (users.length === 0 || users.some(({ line }) => hasSecret(line))) return undefined;
+  const entries = judge.now.filters.entriesOf(filter.id).flatMap((lines) => copyOfEntry(script, lines, name));
+  const switches = sortNaturally(users, ({ id }) => id).map(({ line, text, uses }) => {
+    const places = uses.filter(({ id }) => id === filter.id).sort((a, b) => b.at - a.at);
+    return stepBeside(
+      state,
+      line,
+      places.reduce((result, use) => renamed(result, use, name), text),
+    );
+  });
+  const obstacle = script.allOrNone([...entries, ...switches].map((step) => () => script.add(step)));
+  return obstacle === undefined ? filterId(filter.source, name) : undefined;
+}
+
+function freeName({ judge }: Script, { name, source }: FilterName): string {
+  for (let count = 1; ; count += 1) {
+    const candidate = `${name}-tenure-tmp${count === 1 ? "" : String(count)}`;
+    const id = filterId(source, candidate);
+    const isTaken = [judge.old, judge.now, judge.goal].some(
+      ({ filters }) => filters.has(id) || filters.usersOf(id).length > 0,
+    );
+    if (!isTaken) return candidate;
+  }
+}
+
+function copyOfEntry({ state }: Script, lines: readonly PolicyLine[], name: string): readonly Step[] {
+  const head = lines.find(({ part }) => part?.role === "entry");
+  if (head?.part === undefined) return [];
+  const step = stepBeside(state, head.line, renamed(head.text, head.part.filter, name));
+  const clauses = lines.filter((each) => each !== head && each.line.pattern.value?.type !== "note");
+  clauses.sort((a, b) => a.line.pattern.rank - b.line.pattern.rank || (a.text < b.text ? -1 : 1));
+  return [{ ...step, lines: [...step.lines, ...clauses.map(({ text }) => typed(text))] }];
+}
+
+/** Creates a peer in the shut-down state. */
+export function createHeld(script: Script, edit: LineEdit, tolerance: Tolerance): boolean {
+  const { policy, negation } = script.task.dialect;
+  const command = policy?.peers?.holdNew;
+  const createsPeer =
+    edit.action === "set" && script.reader.read(edit)?.facts.some(({ role }) => role === "peer") === true;
+  if (command === undefined || !createsPeer) return false;
+  const obstacle = script.allOrNone([
+    () => script.add(stepBeside(script.state, edit, command)),
+    () => makeEdit(script, edit, tolerance),
+    () => script.add(stepBeside(script.state, edit, `${negation} ${command}`)),
+  ]);
+  return obstacle === undefined;
+}
+
+/** The steps that shut down the peers of these channels. */
+export function holdSteps({ task, state }: Script, channels: readonly Channel[]): readonly Step[] {
+  const command = task.dialect.policy?.peers?.hold;
+  const peers = new Map(channels.map((channel) => [channel.name, channel]));
+  return sortNaturally([...peers.values()], ({ name }) => name).flatMap(({ peer, line }) =>
+    peer === undefined || command === undefined ? [] : stepBeside(state, line, command.split("$peer").join(peer.peer)),
+  );
+}

@@ -1,0 +1,41 @@
+/** A gap is a time between two commands in which the device does something that neither configuration does. */
+import { type InstancePath, formatInstancePath } from "../../../model/path.ts";
+import { type PlacedLine, pathOf, quotedLine } from "../placed-lines.ts";
+import type { Channel } from "../policy/channels.ts";
+import type { Command } from "./session.ts";
+
+export interface Gap {
+  readonly message: string;
+  /** The lines that are missing for a time. For a gap in a policy, the line that creates the peer or uses the filter. */
+  readonly paths: readonly InstancePath[];
+  /** The line whose command opens the gap. */
+  readonly cause: InstancePath;
+  /** Of several gaps with one subject, the first is reported. */
+  readonly subject: string;
+}
+
+const NAMED_LINES = 3;
+
+export function missingLinesGap({ shown, path }: Command, lines: readonly PlacedLine[]): Gap {
+  const message = `${JSON.stringify(shown)} removes ${linesText(lines)} until ${lines.length === 1 ? "it is" : "they are"} written again`;
+  return { message, paths: lines.map(pathOf), cause: path, subject: formatInstancePath(path) };
+}
+
+export function replacementGap(line: PlacedLine, blockers: readonly PlacedLine[]): Gap {
+  const message = `${linesText(blockers)} must be removed before ${quotedLine(line)} is written`;
+  return { message, paths: blockers.map(pathOf), cause: pathOf(line), subject: linesText(blockers) };
+}
+
+export function policyGap({ shown, path }: Command, kind: "leak" | "loss", { name, line }: Channel): Gap {
+  const harm =
+    kind === "loss"
+      ? "loses routes that both configurations pass"
+      : "may pass routes that neither configuration allows";
+  const message = `${name} ${harm}, from ${JSON.stringify(shown)} until its change is complete`;
+  return { message, paths: [pathOf(line)], cause: path, subject: `${kind} ${name}` };
+}
+
+function linesText(lines: readonly PlacedLine[]): string {
+  const named = lines.slice(0, NAMED_LINES).map(quotedLine).join("; ");
+  return lines.length > NAMED_LINES ? `${named} and ${String(lines.length - NAMED_LINES)} more` : named;
+}

@@ -1,0 +1,99 @@
+/** What to do when no edit can be made, from the harmless to the harmful. */
+import { lineAt } from "../../../codec/cli/predict/state.ts";
+import { type LineEdit, editOf } from "../line-edits.ts";
+import { type PlacedLine, pathOf } from "../placed-lines.ts";
+import { createHeld, createInverted, holdSteps, switchToCopy } from "./detours.ts";
+import { makeEdit, removeLines } from "./make-edit.ts";
+import type { Obstacle, Script, Tolerance } from "./script.ts";
+import type { Progress } from "./wait-rules.ts";
+
+export interface Remedy {
+  /** The obstacles that it is tried on. */
+  readonly against: readonly Obstacle["kind"][];
+  readonly opensGap?: true;
+  /** Whether it added commands. */
+  apply(progress: Progress, edit: LineEdit, obstacle: Obstacle): boolean;
+}
+
+const MAX_BLOCKER_DEPTH = 2;
+const BLOCKING: Tolerance = ["early", "erasure", "loss"];
+const ANY: Remedy["against"] = ["harm", "erasure", "refused", "waits"];
+
+export const REMEDIES: readonly Remedy[] = [
+  {
+    against: ["refused"],
+    apply: ({ script }, edit, obstacle) => isInFilter(script, edit) && clearEntry(script, obstacle),
+  },
+  { against: ["harm"], apply: ({ script }, edit, obstacle) => isUnsafe(obstacle) && createInverted(script, edit, []) },
+  { against: ["harm"], apply: (progress, edit, obstacle) => isUnsafe(obstacle) && copy(progress, edit, "map") },
+  {
+    against: ["harm", "refused"],
+    apply: (progress, edit, obstacle) => isUnsafe(obstacle) && copy(progress, edit, "list"),
+  },
+  { against: ["harm"], apply: tolerating(["early"]) },
+  { against: ["harm"], apply: ({ script }, edit) => createHeld(script, edit, []) },
+  {
+    against: ["erasure", "refused"],
+    opensGap: true,
+    apply: ({ script }, edit) => force(script, edit, BLOCKING) === undefined,
+  },
+  { against: ["waits"], apply: tolerating(["early"]) },
+  { against: ["waits"], apply: ({ script }, edit) => createInverted(script, edit, []) || createHeld(script, edit, []) },
+  { against: ["harm"], opensGap: true, apply: tolerating(BLOCKING) },
+  { against: ["harm"], opensGap: true, apply: ({ script }, edit) => createInverted(script, edit, BLOCKING) },
+  { against: ANY, opensGap: true, apply: ({ script }, edit) => withPeersDown(script, edit) },
+  {
+    against: ANY,
+    opensGap: true,
+    apply: ({ script }, edit) => force(script, edit, [...BLOCKING, "leak"]) === undefined,
+  },
+];
+
+function tolerating(tolerance: Tolerance): Remedy["apply"] {
+  return ({ script }, edit) => makeEdit(script, edit, tolerance) === undefined;
+}
+
+function isUnsafe(obstacle: Obstacle): boolean {
+  return obstacle.kind !== "harm" || obstacle.harms.some(({ kind }) => kind !== "early");
+}
+
+function isInFilter({ reader }: Script, edit: LineEdit): boolean {
+  return reader.read(edit)?.part !== undefined;
+}
+
+/** Two entries cannot swap their rules on a device that drops duplicates, until one is removed. */
+function clearEntry(script: Script, obstacle: Obstacle): boolean {
+  const blockers = presentBlockers(script, obstacle);
+  return blockers.length > 0 && removeLines(script, blockers, ["early"]) === undefined;
+}
+
+function presentBlockers({ state }: Script, obstacle: Obstacle): readonly PlacedLine[] {
+  return obstacle.kind === "refused" ? obstacle.blockers.flatMap((line) => lineAt(state, pathOf(line)) ?? []) : [];
+}
+
+/** Maps come first: they are short, and their lists may then need no copy. */
+function copy({ script, copied }: Progress, edit: LineEdit, kind: "map" | "list"): boolean {
+  const filter = script.reader.read(edit)?.part?.filter;
+  if (filter === undefined || copied.has(filter.id) || (filter.source.clauses === undefined) !== (kind === "list"))
+    return false;
+  const id = switchToCopy(script, filter);
+  if (id !== undefined) copied.add(filter.id).add(id);
+  return id !== undefined;
+}
+
+/** Also removes blockers that the goal has. They are written again. */
+function force(script: Script, edit: LineEdit, tolerance: Tolerance, depth = 0): Obstacle | undefined {
+  const obstacle = makeEdit(script, edit, tolerance);
+  const blockers = obstacle === undefined ? [] : presentBlockers(script, obstacle);
+  if (blockers.length === 0 || depth > MAX_BLOCKER_DEPTH) return obstacle;
+  const removals = blockers.map((line) => () => force(script, editOf("remove", line), tolerance, depth + 1));
+  return script.allOrNone([...removals, () => force(script, edit, tolerance, depth + 1)]);
+}
+
+function withPeersDown(script: Script, edit: LineEdit): boolean {
+  const obstacle = force(script, edit, BLOCKING);
+  if (obstacle?.kind !== "harm") return obstacle === undefined;
+  const leaking = obstacle.harms.flatMap(({ kind, channels }) => (kind === "leak" ? channels() : []));
+  const holds = holdSteps(script, leaking).map((step) => () => script.add(step, BLOCKING));
+  return script.allOrNone([...holds, () => force(script, edit, BLOCKING)]) === undefined;
+}

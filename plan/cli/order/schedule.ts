@@ -1,0 +1,172 @@
+/**
+ * Orders the commands between two configurations, in rounds. A round compares the predicted configuration with the goal,
+ * and makes each edit that need not wait, that the device would accept and that does no harm. If it makes none, a remedy follows.
+ *
+ * To append `route-map OUT permit 30` with a `match` line to a map in use:
+ * 1. The entry would pass every route, and the `match` needs the entry. The remedy creates `route-map OUT deny 30`.
+ * 2. The action is still harmful, but the `match` is not.
+ * 3. The action is now safe.
+ */
+import { type CliState, lineAt, stateOf, treeOf } from "../../../codec/cli/predict/state.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
+import { formatInstancePath, isAtOrBelow } from "../../../model/path.ts";
+import { NO_CHILDREN, childrenOf, findNode } from "../../../model/tree.ts";
+import { type LineEdit, lineEdits } from "../line-edits.ts";
+import { TooComplexError } from "../policy/diagrams.ts";
+import { createHeld } from "./detours.ts";
+import { isDone, makeEdit } from "./make-edit.ts";
+import { inPreferredOrder } from "./preferred-order.ts";
+import { REMEDIES, type Remedy } from "./remedies.ts";
+import { type Obstacle, Script, type Task } from "./script.ts";
+import { type Progress, waitsAmong } from "./wait-rules.ts";
+import type { Waits } from "./waits.ts";
+
+export interface Scheduled {
+  readonly script: Script;
+  /** The edits that could not be made. */
+  readonly stuck: Stuck;
+}
+
+type Stuck = ReadonlyMap<LineEdit, Obstacle>;
+
+/** A line that keeps returning contradicts another one. */
+const MAX_WRITES = 6;
+const MAX_REMEDIES = 2;
+/** One remedy often frees other edits. With more stuck edits than this, all get it at once, because each would cost a round. */
+const FEW_EDITS = 100;
+
+export function schedule(task: Task): Scheduled {
+  try {
+    return new Scheduler(task, true).run();
+  } catch (error) {
+    if (!(error instanceof TooComplexError)) throw error;
+    return new Scheduler(task, false).run();
+  }
+}
+
+class Scheduler implements Progress {
+  readonly script: Script;
+  readonly goal: CliState;
+  readonly copied = new Set<string>();
+  readonly #writes = new Map<string, number>();
+  readonly #remedied = new Map<Remedy, Map<string, number>>();
+
+  constructor(task: Task, isExact: boolean) {
+    this.script = new Script(task, isExact);
+    this.goal = stateOf(task.after);
+  }
+
+  run(): Scheduled {
+    const { script } = this;
+    const { dialect, after } = script.task;
+    for (;;) {
+      const sides = { above: [], pattern: dialect.root, before: treeOf(script.state).roots, after: after.roots };
+      const edits = inPreferredOrder(script, lineEdits(sides));
+      const waits = waitsAmong(this, edits);
+      const stuck = this.#makeAll(edits, waits);
+      if (stuck.size < edits.length) this.#retryFilters(stuck, waits);
+      else if (!this.#remedy(stuck, waits)) {
+        script.add({ blocks: [], lines: [] });
+        return { script, stuck };
+      }
+    }
+  }
+
+  #makeAll(edits: readonly LineEdit[], waits: Waits): Stuck {
+    const stuck = new Map<LineEdit, Obstacle>();
+    for (const edit of edits) {
+      const obstacle = isDone(this.script.state, edit) ? undefined : this.#make(edit, waits);
+      if (obstacle === undefined) waits.made(edit);
+      else stuck.set(edit, obstacle);
+    }
+    return stuck;
+  }
+
+  #make(edit: LineEdit, waits: Waits): Obstacle | undefined {
+    const writes = this.#writes.get(edit.id) ?? 0;
+    if (writes >= MAX_WRITES) return { kind: "impossible", reason: this.#conflictOf(edit) };
+    if (waits.awaitedBy(edit) !== undefined) return { kind: "waits" };
+    const start = this.script.commands.length;
+    const obstacle = makeEdit(this.script, edit);
+    if (obstacle !== undefined) return obstacle;
+    this.#writes.set(edit.id, writes + 1);
+    this.#rewriteErased(start);
+    return undefined;
+  }
+
+  #conflictOf({ id }: LineEdit): string {
+    const other = [...this.script.commands]
+      .reverse()
+      .find(({ changes }) => changes.some(({ path }) => isAtOrBelow(id, formatInstancePath(path))));
+    return `${JSON.stringify(other?.shown ?? "")} would undo that; the device cannot have both, so change one of the two lines`;
+  }
+
+  /** When each entry of a list waits for the next one, going backwards saves a round for each. */
+  #retryFilters(stuck: Stuck, waits: Waits): void {
+    const entries = [...stuck.keys()].filter((edit) => this.script.reader.read(edit)?.part?.role === "entry");
+    this.#makeAll(entries.reverse(), waits);
+  }
+
+  /** Closes a gap at once, instead of in the next round. */
+  #rewriteErased(start: number): void {
+    const { script } = this;
+    const { dialect, after } = script.task;
+    const erased = script.commands
+      .slice(start)
+      .flatMap(({ changes }) => (script.lostBy(changes).length > 0 ? changes : []));
+    const edits = erased.flatMap(({ action, path }) => {
+      const node = findNode(after, path);
+      const above = lineAt(this.goal, path)?.above;
+      if (action === "set" || node === undefined || above === undefined) return [];
+      return lineEdits({
+        above,
+        pattern: above.at(-1)?.pattern ?? dialect.root,
+        before: NO_CHILDREN,
+        after: childrenOf([node]),
+      });
+    });
+    for (const edit of edits.sort(byPatterns))
+      if (makeEdit(script, edit)?.kind === "harm") createHeld(script, edit, []);
+  }
+
+  /** An edit that depends on an impossible one gets no remedy, and no gap is opened in a policy that cannot be completed. */
+  #remedy(stuck: Stuck, waits: Waits): boolean {
+    const edits = [...stuck.keys()];
+    const impossible = edits.filter((edit) => stuck.get(edit)?.kind === "impossible");
+    // The device may refuse a line because the impossible one is missing.
+    const refused = impossible.length === 0 ? [] : edits.filter((edit) => lacksPrerequisite(stuck.get(edit)));
+    const withheld = waits.withDependents([...impossible, ...refused]);
+    const isPolicy = (edit: LineEdit): boolean => this.script.reader.read(edit) !== undefined;
+    const free = edits.filter((edit) => waits.awaitedBy(edit) === undefined);
+    const candidates = [...free, ...waits.innermostFirst(edits)].filter((edit) => !withheld.has(edit));
+    const forGaps = impossible.some(isPolicy) ? candidates.filter((edit) => !isPolicy(edit)) : candidates;
+    return REMEDIES.some((remedy) => this.#apply(remedy, remedy.opensGap ? forGaps : candidates, stuck));
+  }
+
+  #apply(remedy: Remedy, edits: readonly LineEdit[], stuck: Stuck): boolean {
+    const { script } = this;
+    const first = script.commands.length;
+    const remedied = getOrCreate(this.#remedied, remedy, () => new Map());
+    for (const edit of edits) {
+      const obstacle = stuck.get(edit);
+      const count = remedied.get(edit.id) ?? 0;
+      if (obstacle === undefined || !remedy.against.includes(obstacle.kind) || count >= MAX_REMEDIES) continue;
+      const start = script.commands.length;
+      if (isDone(script.state, edit) || !remedy.apply(this, edit, obstacle)) continue;
+      remedied.set(edit.id, count + 1);
+      this.#rewriteErased(start);
+      if (stuck.size <= FEW_EDITS) break;
+    }
+    return script.commands.length > first;
+  }
+}
+
+function lacksPrerequisite(obstacle: Obstacle | undefined): boolean {
+  return obstacle?.kind === "refused" && obstacle.blockers.length === 0;
+}
+
+function byPatterns(a: LineEdit, b: LineEdit): number {
+  const others = [...b.above, b];
+  const differences = [...a.above, a].map(({ pattern }, at) => pattern.rank - (others[at]?.pattern.rank ?? -1));
+  return differences.find((each) => each !== 0) ?? a.above.length - b.above.length;
+}

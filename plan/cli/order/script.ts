@@ -1,0 +1,155 @@
+/** The commands chosen so far. A step joins them only if the device would accept it, and it does no harm beyond the tolerated. */
+import type { Dialect } from "../../../codec/cli/dialect.ts";
+import { needsChild } from "../../../codec/cli/pattern.ts";
+import type { LineChange } from "../../../codec/cli/predict/predict.ts";
+import { type CliState, lineAt, stateOf } from "../../../codec/cli/predict/state.ts";
+import { formatInstancePath } from "../../../model/path.ts";
+import { type DataTree, findNode } from "../../../model/tree.ts";
+import { characterProblem } from "../edit-problems.ts";
+import { type PlacedLine, allLines, linesFrom, pathOf } from "../placed-lines.ts";
+import { type Harm, type PolicyChange, PolicyJudge } from "../policy/policy-judge.ts";
+import { type PolicyLine, PolicyReader } from "../policy/policy-lines.ts";
+import { type Gap, missingLinesGap, policyGap } from "./gaps.ts";
+import { type Command, type Refusal, type Sent, type Session, runStep } from "./session.ts";
+import type { Step } from "./steps.ts";
+
+export interface Task {
+  readonly dialect: Dialect;
+  readonly before: DataTree;
+  readonly after: DataTree;
+  /** The paths of lines in their author's order. */
+  readonly written: readonly string[];
+  /** Commands that must not be sent. */
+  readonly refused: readonly Command[];
+}
+
+/** `erasure`: a removal also deletes other lines that both configurations have. */
+export type Tolerance = readonly (Harm["kind"] | "erasure")[];
+
+export type Obstacle =
+  | { readonly kind: "waits" | "erasure" }
+  | { readonly kind: "harm"; readonly harms: readonly Harm[] }
+  /** The device would accept it in another state, such as one without the blockers. */
+  | { readonly kind: "refused"; readonly reason: string; readonly blockers: readonly PlacedLine[] }
+  | { readonly kind: "impossible"; readonly reason: string };
+
+export class Script {
+  readonly task: Task;
+  readonly reader: PolicyReader;
+  readonly commands: Command[] = [];
+  readonly gaps: Gap[] = [];
+  readonly #isExact: boolean;
+  readonly #refused: ReadonlySet<string>;
+  readonly #inverses: PolicyChange[] = [];
+  #session: Session;
+  #judge: PolicyJudge | undefined;
+
+  constructor(task: Task, isExact: boolean) {
+    this.task = task;
+    this.reader = new PolicyReader(task.dialect.policy);
+    this.#isExact = isExact;
+    this.#refused = new Set(task.refused.filter(({ mode }) => mode !== "leaves").map(commandKey));
+    this.#session = { state: stateOf(task.before), open: [] };
+  }
+
+  get state(): CliState {
+    return this.#session.state;
+  }
+
+  /** Reads both configurations, so it is created only when a policy changes. */
+  get judge(): PolicyJudge {
+    const { dialect, before, after } = this.task;
+    const linesIn = ({ roots }: DataTree): readonly PolicyLine[] => this.reader.readAll(allLines(dialect.root, roots));
+    return (this.#judge ??= new PolicyJudge(dialect.policy?.peers, linesIn(before), linesIn(after), this.#isExact));
+  }
+
+  preview(step: Step): Sent | Refusal {
+    return runStep(this.task.dialect, this.#session, step);
+  }
+
+  /** Runs the parts in turn. If one meets an obstacle, nothing that they added is kept. */
+  allOrNone(parts: readonly (() => Obstacle | undefined)[]): Obstacle | undefined {
+    const start = {
+      session: this.#session,
+      commands: this.commands.length,
+      gaps: this.gaps.length,
+      inverses: this.#inverses.length,
+    };
+    for (const part of parts) {
+      const obstacle = part();
+      if (obstacle === undefined) continue;
+      this.#session = start.session;
+      this.commands.length = start.commands;
+      this.gaps.length = start.gaps;
+      for (const inverse of this.#inverses.splice(start.inverses).reverse()) this.judge.apply(inverse);
+      return obstacle;
+    }
+    return undefined;
+  }
+
+  add(step: Step, tolerance: Tolerance = []): Obstacle | undefined {
+    const sent = this.preview(step);
+    if (sent.kind === "refused") return obstacleOf(sent);
+    return this.allOrNone(
+      sent.commands.map((command) => () => {
+        this.#session = sent;
+        return this.#append(command, step, tolerance);
+      }),
+    );
+  }
+
+  /** The lines of both configurations that the changes removed. Filters are judged by their routes instead. */
+  lostBy(changes: readonly LineChange[], state = this.state): readonly PlacedLine[] {
+    const { before, after } = this.task;
+    const removed = changes.filter(({ action, path }) => action === "remove" && findNode(after, path) !== undefined);
+    return removed.flatMap(linesFrom).filter((line) => {
+      const path = pathOf(line);
+      if (needsChild(line.pattern) || findNode(before, path) === undefined || findNode(after, path) === undefined)
+        return false;
+      return lineAt(state, path) === undefined && this.reader.read(line)?.part === undefined;
+    });
+  }
+
+  #append(command: Command, { removes }: Step, tolerance: Tolerance): Obstacle | undefined {
+    if (this.#refused.size > 0 && this.#refused.has(commandKey(command)))
+      return { kind: "impossible", reason: `the command ${JSON.stringify(command.shown)} failed` };
+    // The rows of a text block are checked with their edit.
+    const hasBody = command.changes.some(({ pattern }) => pattern.has.text !== undefined);
+    const reason = characterProblem(this.task.dialect, hasBody ? command.text.replace(/\n.*/su, "") : command.text);
+    if (reason !== undefined) return { kind: "impossible", reason };
+    this.commands.push(command);
+    const lost = this.lostBy(command.changes);
+    const isErasure =
+      removes !== undefined && lost.some((line) => formatInstancePath(pathOf(line)) !== formatInstancePath(removes));
+    if (isErasure && !tolerance.includes("erasure")) return { kind: "erasure" };
+    const harms = this.#harmsOf(command.changes);
+    if (harms.some(({ kind }) => !tolerance.includes(kind))) return { kind: "harm", harms };
+    if (lost.length > 0) this.gaps.push(missingLinesGap(command, lost));
+    for (const { kind, channels } of harms)
+      if (kind !== "early") this.gaps.push(...channels().map((channel) => policyGap(command, kind, channel)));
+    return undefined;
+  }
+
+  #harmsOf(changes: readonly LineChange[]): readonly Harm[] {
+    const change = new Map<string, PolicyLine | undefined>();
+    for (const each of changes) {
+      const replaced = each.old === undefined ? [] : [{ ...each, node: each.old }];
+      for (const { id } of this.reader.readAll(each.action === "remove" ? linesFrom(each) : replaced))
+        change.set(id, undefined);
+      for (const line of this.reader.readAll(each.action === "set" ? [each] : [])) change.set(line.id, line);
+    }
+    if (change.size === 0) return [];
+    const { judge } = this;
+    this.#inverses.push(new Map(Array.from(change.keys(), (id) => [id, judge.now.lines.get(id)])));
+    return judge.judge(change);
+  }
+}
+
+function commandKey({ path, shown }: Command): string {
+  return `${formatInstancePath(path)}\n${shown}`;
+}
+
+function obstacleOf({ cause, reason, remedy, blockers }: Refusal): Obstacle {
+  const text = remedy === "" ? reason : `${reason}; ${remedy}`;
+  return cause === "precondition" ? { kind: "refused", reason: text, blockers } : { kind: "impossible", reason: text };
+}

@@ -1,0 +1,76 @@
+/** Runs a step on the predicted device, with the commands that leave and enter modes. */
+import type { Dialect } from "../../../codec/cli/dialect.ts";
+import { type LineChange, type Prediction, predict } from "../../../codec/cli/predict/predict.ts";
+import type { CliState } from "../../../codec/cli/predict/state.ts";
+import { type InstancePath, segmentKey } from "../../../model/path.ts";
+import { type Block, type Step, type Typed, typed } from "./steps.ts";
+
+export interface Command {
+  /** A text block has several rows. */
+  readonly text: string;
+  /** With a mask for its secret. */
+  readonly shown: string;
+  /** What it does to the mode. An unmatched line may or may not enter one. */
+  readonly mode: "enters" | "leaves" | "stays" | "unknown";
+  readonly depth: number;
+  /** The key of the top-level node that it belongs to. */
+  readonly top: string;
+  /** Of the line or block that it addresses. */
+  readonly path: InstancePath;
+  readonly changes: readonly LineChange[];
+  /** False for a line without a pattern, whose changes are a guess. */
+  readonly isPredicted: boolean;
+}
+
+export interface Session {
+  readonly state: CliState;
+  readonly open: readonly Block[];
+}
+
+export interface Sent extends Session {
+  readonly kind: "sent";
+  readonly commands: readonly Command[];
+}
+
+export type Refusal = Extract<Prediction, { kind: "refused" }>;
+
+interface Move {
+  readonly line: Typed;
+  readonly mode: "enters" | "leaves" | "stays";
+  readonly depth: number;
+}
+
+export function runStep(dialect: Dialect, session: Session, step: Step): Sent | Refusal {
+  const commands: Command[] = [];
+  let { state } = session;
+  for (const { line, mode, depth } of movesOf(session.open, step)) {
+    const { text, shown, secret } = line;
+    const result = predict(dialect, state, text, { opensBlock: mode === "enters", secret });
+    if (result.kind === "refused") return result;
+    const { changes } = result;
+    const path = line.path ?? result.stated[0]?.path ?? state.mode;
+    const top = path[0] === undefined ? "" : segmentKey(path[0]);
+    const isPredicted = result.kind === "accepted";
+    commands.push({
+      text,
+      shown,
+      mode: isPredicted || mode !== "stays" ? mode : "unknown",
+      depth,
+      top,
+      path,
+      changes,
+      isPredicted,
+    });
+    state = result.state;
+  }
+  return { kind: "sent", state, open: step.blocks, commands };
+}
+
+function movesOf(open: readonly Block[], { blocks, lines }: Step): readonly Move[] {
+  let shared = 0;
+  while (shared < blocks.length && open[shared]?.text === blocks[shared]?.text) shared += 1;
+  const exits = open.map(({ exit }, depth): Move => ({ line: typed(exit), mode: "leaves", depth }));
+  const entries = blocks.map((line, depth): Move => ({ line, mode: "enters", depth }));
+  const own = lines.map((line): Move => ({ line, mode: "stays", depth: blocks.length }));
+  return [...exits.slice(shared).reverse(), ...entries.slice(shared), ...own];
+}

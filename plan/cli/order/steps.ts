@@ -1,0 +1,112 @@
+/** The commands for one line, with the blocks that they are sent in. */
+import type { Dialect } from "../../../codec/cli/dialect.ts";
+import { numbersText } from "../../../codec/cli/number-set.ts";
+import { UNMATCHED, isBlock } from "../../../codec/cli/pattern.ts";
+import { removalOf } from "../../../codec/cli/predict/relations.ts";
+import { type CliState, lineAt, nodeAt } from "../../../codec/cli/predict/state.ts";
+import { withBody } from "../../../codec/cli/print-lines.ts";
+import { MASK, groupText, hasSecret, numbersIn, valueIn } from "../../../codec/cli/statements.ts";
+import type { InstancePath } from "../../../model/path.ts";
+import { type DataNode, childrenIn } from "../../../model/tree.ts";
+import type { Value } from "../../../model/value.ts";
+import type { LineEdit } from "../line-edits.ts";
+import { type PlacedLine, blocksAround, lineText, pathOf, shownLine } from "../placed-lines.ts";
+
+export interface Typed {
+  readonly text: string;
+  readonly shown: string;
+  /** Of the line that it addresses. Without one, its first change counts. */
+  readonly path?: InstancePath;
+  readonly secret?: Value | undefined;
+}
+
+export interface Block extends Typed {
+  readonly exit: string;
+}
+
+export interface Step {
+  readonly blocks: readonly Block[];
+  readonly lines: readonly Typed[];
+  /** Set if its purpose is to remove this line. */
+  readonly removes?: InstancePath;
+}
+
+export function settingStep(dialect: Dialect, state: CliState, edit: LineEdit): Step {
+  const { pattern, node, path } = edit;
+  const blocks = openBlocks(state, edit);
+  const hasMode = isBlock(pattern) && (pattern.name !== UNMATCHED || childrenIn(node).size > 0);
+  if (hasMode) return { blocks: [...blocks, blockOf(edit)], lines: [] };
+  if (pattern.kind === "numbers")
+    return {
+      blocks,
+      lines: numberChanges(node, nodeAt(state, path)).map((part) => ({ ...typed(lineText(edit, part)), path })),
+    };
+  const whole = (text: string): string => withBody(dialect, { ...edit, group: groupText(edit.above), text }, ["^"]);
+  return {
+    blocks,
+    lines: [{ text: whole(lineText(edit)), shown: whole(shownLine(edit)), path, secret: secretOf(edit) }],
+  };
+}
+
+export function removalStep(state: CliState, line: PlacedLine): Step {
+  const path = pathOf(line);
+  const masked = removalOf(state, path, MASK);
+  const commands = removalOf(state, path).map((text, at) => ({
+    text,
+    shown: masked[at] ?? text,
+    path,
+    secret: secretOf(line),
+  }));
+  const entered = commands.slice(0, -1).map((command) => ({ ...command, exit: exitOf(line) }));
+  return { blocks: [...openBlocks(state, line), ...entered], lines: commands.slice(-1), removes: path };
+}
+
+/** Sends `text`, which has no secret, in the block of the line. */
+export function stepBeside(state: CliState, line: PlacedLine, text: string): Step {
+  const blocks = openBlocks(state, line);
+  if (!isBlock(line.pattern) || line.pattern.name === UNMATCHED) return { blocks, lines: [typed(text)] };
+  return { blocks: [...blocks, { ...typed(text), exit: exitOf(line) }], lines: [] };
+}
+
+export function typed(text: string): Typed {
+  return { text, shown: text };
+}
+
+/** A block is entered as the device has it now: `route-map M permit 10` would change a `deny` entry. */
+function openBlocks(state: CliState, line: PlacedLine): readonly Block[] {
+  return blocksAround(line).map((block) => {
+    const present = block.pattern.value && lineAt(state, pathOf(block));
+    return blockOf(present ?? block);
+  });
+}
+
+function blockOf(line: PlacedLine): Block {
+  return {
+    text: lineText(line),
+    shown: shownLine(line),
+    path: pathOf(line),
+    secret: secretOf(line),
+    exit: exitOf(line),
+  };
+}
+
+function exitOf({ pattern }: PlacedLine): string {
+  return String(pattern.has.exit ?? "exit");
+}
+
+function secretOf(line: PlacedLine): Value | undefined {
+  return hasSecret(line) ? valueIn(line) : undefined;
+}
+
+/** Without `add`, the command replaces the whole set. */
+function numberChanges(node: DataNode, old: DataNode | undefined): readonly string[] {
+  const parts = (numbers: readonly number[]): readonly string[] =>
+    numbersText(numbers).match(/\w.{0,150}(?=,|$)/gu) ?? [];
+  if (old === undefined) return parts(numbersIn(node)).map((part, at) => (at === 0 ? part : `add ${part}`));
+  const change = (verb: string, from: readonly number[], without: ReadonlySet<number>): readonly string[] =>
+    parts(from.filter((each) => !without.has(each))).flatMap((part) => (part === "none" ? [] : `${verb} ${part}`));
+  return [
+    ...change("add", numbersIn(node), new Set(numbersIn(old))),
+    ...change("remove", numbersIn(old), new Set(numbersIn(node))),
+  ];
+}

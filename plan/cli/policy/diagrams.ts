@@ -1,0 +1,171 @@
+/**
+ * A filter as a function from routes to outcomes: an ordered decision diagram with shared nodes.
+ *
+ * A branch asks one question about a route: a bit of its prefix, or a condition that is known only by its text.
+ * `permit 128.0.0.0/1 le 32` is "bit 0 ? pass : no match". Equal functions are the same object, so a comparison of two
+ * large lists visits only the routes on which they differ.
+ */
+import { getOrCreate } from "../../../model/grouped.ts";
+
+export interface Outcome {
+  readonly verdict: "pass" | "block" | "no-match";
+  /** The lines that change a passed route, by attribute. */
+  readonly settings: Readonly<Record<string, string>>;
+}
+
+interface Leaf extends Outcome {
+  readonly id: number;
+  readonly question: number;
+}
+
+interface Branch {
+  readonly id: number;
+  readonly question: number;
+  readonly no: Diagram;
+  readonly yes: Diagram;
+}
+
+export type Diagram = Leaf | Branch;
+
+/** `direct` gives the result if no question is needed for it. */
+interface Operator {
+  readonly name: string;
+  readonly direct: (a: Diagram, b: Diagram) => Diagram | undefined;
+  readonly results: Map<number, Diagram>;
+}
+
+export const PASS: Leaf = { id: 0, question: Infinity, verdict: "pass", settings: {} };
+export const BLOCK: Leaf = { id: 1, question: Infinity, verdict: "block", settings: {} };
+export const NO_MATCH: Leaf = { id: 2, question: Infinity, verdict: "no-match", settings: {} };
+
+/** Lower numbers ask about the prefix. */
+const FIRST_CONDITION = 256;
+const MAX_DEPTH = 1500;
+const MAX_STEPS = 5_000_000;
+/** Conditions can multiply the size of a diagram; prefixes only add to it. */
+const CONDITION_COST = 10;
+
+export class TooComplexError extends Error {}
+
+export class Diagrams {
+  /** If false, each combination is a condition of its own, so filters are equal only if their entries are. */
+  readonly isExact: boolean;
+  readonly #branches = new Map<number, Map<number, Branch>>();
+  readonly #leaves = new Map<string, Leaf>([["[]", PASS]]);
+  readonly #conditions = new Map<string, number>();
+  readonly #first = operator("first", firstMatch);
+  readonly #guard = operator("guard", guarded);
+  readonly #series = operator("series", (a, b) => this.#inSeries(a, b));
+  #nextId = 3;
+  #steps = 0;
+
+  constructor(isExact: boolean) {
+    this.isExact = isExact;
+  }
+
+  branch(question: number, no: Diagram, yes: Diagram): Diagram {
+    if (no === yes) return no;
+    const known = getOrCreate(this.#branches, question, () => new Map());
+    return getOrCreate(known, pairOf(no, yes), () => ({ id: this.#nextId++, question, no, yes }));
+  }
+
+  /** Passes the routes that meet it. Conditions with different texts count as independent. */
+  condition(text: string): Diagram {
+    const question = getOrCreate(this.#conditions, text, () => FIRST_CONDITION + this.#conditions.size);
+    return this.branch(question, BLOCK, PASS);
+  }
+
+  passWith(settings: Outcome["settings"]): Diagram {
+    const key = JSON.stringify(Object.entries(settings).sort(([a], [b]) => (a < b ? -1 : 1)));
+    return getOrCreate(this.#leaves, key, () => ({ ...PASS, id: this.#nextId++, settings }));
+  }
+
+  /** `b` decides the routes that `a` does not match. */
+  first(a: Diagram, b: Diagram): Diagram {
+    return this.#withinFilter(this.#first, a, b);
+  }
+
+  /** `result` for the routes that `condition` passes; no match for the others. */
+  guard(condition: Diagram, result: Diagram): Diagram {
+    return this.#withinFilter(this.#guard, condition, result);
+  }
+
+  /** A route must pass both. */
+  series(a: Diagram, b: Diagram): Diagram {
+    return this.#combine(this.#series, a, b, 0);
+  }
+
+  /** Whether some route, on which the first two diagrams differ, has outcomes that satisfy `test`. */
+  someDifference(diagrams: readonly Diagram[], test: (...outcomes: Outcome[]) => boolean): boolean {
+    const seen = new Set<string>();
+    const open = [diagrams];
+    for (let nodes = open.pop(); nodes !== undefined; nodes = open.pop()) {
+      if (nodes[0] === nodes[1]) continue;
+      const key = nodes.map(({ id }) => id).join();
+      if (seen.has(key)) continue;
+      seen.add(key);
+      if (nodes.every(isLeaf)) {
+        if (test(...nodes)) return true;
+        continue;
+      }
+      const question = Math.min(...nodes.map((node) => node.question));
+      this.#count(question, 0);
+      for (const side of ["no", "yes"] as const) open.push(nodes.map((node) => answered(node, question, side)));
+    }
+    return false;
+  }
+
+  #withinFilter(how: Operator, a: Diagram, b: Diagram): Diagram {
+    if (this.isExact) return this.#combine(how, a, b, 0);
+    return how.direct(a, b) ?? this.condition(`${how.name} ${String(pairOf(a, b))}`);
+  }
+
+  #combine(how: Operator, a: Diagram, b: Diagram, depth: number): Diagram {
+    const known = how.direct(a, b) ?? how.results.get(pairOf(a, b));
+    if (known !== undefined) return known;
+    const question = Math.min(a.question, b.question);
+    this.#count(question, depth);
+    const no = this.#combine(how, answered(a, question, "no"), answered(b, question, "no"), depth + 1);
+    const yes = this.#combine(how, answered(a, question, "yes"), answered(b, question, "yes"), depth + 1);
+    const result = this.branch(question, no, yes);
+    how.results.set(pairOf(a, b), result);
+    return result;
+  }
+
+  #inSeries(a: Diagram, b: Diagram): Diagram | undefined {
+    if (a === BLOCK || b === PASS) return a;
+    if (a === PASS || b === BLOCK) return b;
+    return isLeaf(a) && isLeaf(b) ? this.passWith({ ...a.settings, ...b.settings }) : undefined;
+  }
+
+  #count(question: number, depth: number): void {
+    this.#steps += question < FIRST_CONDITION ? 1 : CONDITION_COST;
+    if (this.isExact && (this.#steps > MAX_STEPS || depth > MAX_DEPTH)) throw new TooComplexError();
+  }
+}
+
+function operator(name: string, direct: Operator["direct"]): Operator {
+  return { name, direct, results: new Map() };
+}
+
+function firstMatch(a: Diagram, b: Diagram): Diagram | undefined {
+  if (a === NO_MATCH) return b;
+  return isLeaf(a) || b === NO_MATCH ? a : undefined;
+}
+
+function guarded(condition: Diagram, result: Diagram): Diagram | undefined {
+  if (!isLeaf(condition)) return undefined;
+  return condition.verdict === "pass" ? result : NO_MATCH;
+}
+
+function isLeaf(diagram: Diagram): diagram is Leaf {
+  return diagram.question === Infinity;
+}
+
+function answered(diagram: Diagram, question: number, side: "no" | "yes"): Diagram {
+  return isLeaf(diagram) || diagram.question !== question ? diagram : diagram[side];
+}
+
+function pairOf(a: Diagram, b: Diagram): number {
+  return a.id * 2 ** 26 + b.id;
+}

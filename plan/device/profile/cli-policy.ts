@@ -1,0 +1,48 @@
+/** The profile field `dialect.policy`: which lines of a CLI device are filters and BGP peers. */
+import { z } from "zod";
+import { isRegExp } from "../../../codec/cli/grammar/word-types.ts";
+import { CLAUSE_ROLES, PEER_ROLES } from "../../../codec/cli/policy-source.ts";
+
+function lines(...groups: readonly string[]): z.ZodString {
+  const hasGroups = (text: string): boolean => groups.every((name) => text.includes(`(?<${name}>`));
+  return z
+    .string()
+    .min(1)
+    .refine(isRegExp, "expected a regular expression")
+    .refine(hasGroups, `expected the named groups ${groups.join(", ")}`);
+}
+
+const action = z.enum(["permit", "deny"]).exactOptional();
+const command = z
+  .string()
+  .regex(/^[ ->@-~]+$/, "expected one line of ASCII text without a question mark")
+  .exactOptional();
+
+const filter = z.strictObject({
+  kind: z.string().min(1).describe("Filters of one kind share their names."),
+  entry: lines("name", "seq", "action").describe("An entry of the filter."),
+  uses: z.array(lines("name")).describe("Lines that refer to it."),
+  prefixes: z.boolean().exactOptional().describe("Its rules are prefixes with ge and le."),
+  any: z.array(z.string()).exactOptional().describe("Rules that match every route."),
+  missing: action.describe("Its result if it is not defined. Default: deny."),
+  empty: action.describe("Its result if it is defined without entries. Default: deny."),
+  clauses: z.partialRecord(z.enum(CLAUSE_ROLES), lines()).exactOptional().describe("The lines inside an entry."),
+});
+
+const peers = z.strictObject({
+  scope: lines("router", "peer").describe("Finds the router, address family and peer of a line."),
+  roles: z.partialRecord(z.enum(PEER_ROLES), lines()).describe("What a line does to its peer or router."),
+  families: z.array(z.string()).exactOptional().describe("The address families that are active by default."),
+  strict: z.boolean().exactOptional().describe("By default a peer without a filter exchanges no routes."),
+  hold: command.describe("Shuts down $peer."),
+  holdNew: command.describe("While this line is set, new peers are shut down."),
+});
+
+export const cliPolicy = z
+  .strictObject({
+    filters: z.array(filter),
+    peers: peers.exactOptional(),
+    origins: z.array(lines()).exactOptional().describe("Lines that originate routes."),
+  })
+  .exactOptional()
+  .describe("Filters and BGP peers, for a safe order of commands.");
