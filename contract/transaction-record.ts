@@ -1,4 +1,5 @@
 /** An open transaction as the transaction journal holds it, and the requests that device workers make about it. */
+import type { SentCommands } from "../plan/apply/cli/line-authors.ts";
 import type { AuthorshipRun } from "../plan/apply/write-answers.ts";
 import type { CheckTiming } from "../plan/documents/health-check.ts";
 import type { CommitClass } from "../plan/device/profile/write-rules.ts";
@@ -31,6 +32,11 @@ export interface DeviceFacts {
   readonly authorship?: readonly AuthorshipRun[];
   /** The device acknowledged the inverse of the operations that no read showed. */
   readonly unseenUndone?: boolean;
+  /** How far the latest write to a CLI device has got. */
+  readonly commands?: CommandRecord;
+  readonly undos?: readonly UndoRecord[];
+  /** Identifies the command of each refusal in those undos. */
+  readonly undoRefusals?: readonly string[];
   /** Persist id of the latest commit. */
   readonly commitId?: string;
   /** The device refused the running lock while the commit was pending, so a granted lock shows that none is. */
@@ -65,6 +71,19 @@ export interface DeviceFacts {
   /** Digest of the behaviour that the write showed, a Lesson. It is recorded with the outcome. */
   readonly learned?: string;
   readonly outcome?: DeviceOutcome;
+}
+
+export interface CommandRecord extends SentCommands {
+  /** Digests of the observations after these numbers of commands. */
+  readonly reads: readonly { readonly after: number; readonly observation: string }[];
+}
+
+/** One visit of an undo to configuration mode. */
+interface UndoRecord extends CommandRecord {
+  /** Digest of the observation that its commands were derived from. */
+  readonly before: string;
+  /** Digest of the list of their predicted effects. */
+  readonly effects: string;
 }
 
 /** A session in which a worker may hold a device's locks. */
@@ -107,6 +126,8 @@ export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly reference: DeviceReference;
   /** Epoch milliseconds on the server's clock. */
   readonly sentAt?: number;
+  /** When a write of many commands last reported its progress. */
+  readonly activeAt?: number;
   /** By this time the device's rollback timer has certainly fired. */
   readonly rollbackBy?: number;
   /** The record of its writes is lost. `writer`: the transaction that may have a commit pending, if that is known. */

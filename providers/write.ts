@@ -8,6 +8,8 @@
 import type { InstancePath } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import type { SealedValue } from "../model/value.ts";
+import type { UndoLimits } from "../plan/apply/cli/allowed-undo.ts";
+import type { SentCommands } from "../plan/apply/cli/line-authors.ts";
 import type { PartAnswer } from "../plan/apply/write-answers.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
 import type { CommitClass, SaveMethod, WriteTraits } from "../plan/device/profile/write-rules.ts";
@@ -35,6 +37,17 @@ export interface Change {
   readonly reveal: (sealed: SealedValue, path: InstancePath) => string;
   /** A `commit` that sends a request for each operation reports the answers here, in order, so that only what was written is undone. */
   readonly onAnswer?: (part: PartAnswer) => void;
+  /** Makes a CLI writer send what it can of an undo, instead of refusing a change that it cannot write whole. */
+  readonly undo?: UndoLimits;
+  /** A CLI writer awaits this before each batch of commands, which it counts as sent, and at its end. */
+  readonly onProgress?: (progress: CommandProgress) => Promise<void>;
+}
+
+export interface CommandProgress extends SentCommands {
+  /** At the end: the index of the command that stopped the write. */
+  readonly failed?: number;
+  /** A read after `sent` commands. */
+  readonly read?: ConfigRead;
 }
 
 /** The change needs other commands than `Change.commands`, so the writer did not begin it. */

@@ -65,9 +65,10 @@ export function isUnresolved({ state, outcome, blocked }: DeviceProgress): boole
 
 function jobOf(header: TransactionHeader, progress: DeviceProgress, now: number): Omit<DeviceJob, "superseded"> {
   const { plan, unrelated, timing, decision } = header;
-  const { state, sentAt = now, rollbackBy = now } = progress;
+  const { state, sentAt = now, activeAt = sentAt, rollbackBy = now } = progress;
   const timerLeftMs = state === "sent" || state === "verified" ? Math.max(0, rollbackBy - now) : 0;
-  return { plan, unrelated, timing, ...(decision && { decision }), progress, sinceSentMs: now - sentAt, timerLeftMs };
+  const sinceSentMs = now - Math.max(sentAt, activeAt);
+  return { plan, unrelated, timing, ...(decision && { decision }), progress, sinceSentMs, timerLeftMs };
 }
 
 export interface OpenDevice {

@@ -10,9 +10,6 @@ import { differencesFromBefore, isSideEffect } from "./side-effects.ts";
 import { overwrites, touchedBy } from "./touched.ts";
 import { type Live, type PlannedChange, changesSince, verifyExpected } from "./verify-change.ts";
 import { type AuthorshipRun, byAuthorship } from "./write-answers.ts";
-import { dialectOf } from "../../codec/cli/dialect.ts";
-import { PathIndex } from "../../model/paths/path-index.ts";
-import { undoCommands } from "../cli/commands.ts";
 
 export interface CompensationFacts {
   readonly live: Live;
@@ -44,7 +41,7 @@ export function planCompensation(change: PlannedChange, facts: CompensationFacts
   const { accepted, possible, unwritten } = byAuthorship(change.operations, facts.authorship);
   const sent = [...accepted, ...possible];
   const [isSent, isUnwritten] = [touchedBy(sent), touchedBy(unwritten)];
-  const isCaused = written === undefined ? isErasedLine(change) : isSideEffect(change, { sent, written, live });
+  const isCaused = written === undefined ? () => false : isSideEffect(change, { sent, written, live });
   const reasonAgainst = judge(change, facts);
   const refused = [...overwrittenSecrets({ ...change, operations: sent })];
   const allowed = differencesFromBefore(change, live)
@@ -68,13 +65,20 @@ export function planCompensation(change: PlannedChange, facts: CompensationFacts
   };
 }
 
-/** A CLI write erases some unchanged lines and sets them again. Returns a test: does this inverse restore one? */
-function isErasedLine({ planned, operations }: PlannedChange): (inverse: Operation) => boolean {
-  const dialect = dialectOf(planned.schema);
-  const sent = new PathIndex<true>();
-  const commands = dialect && undoCommands(dialect, planned, applyOperations(planned, operations)).commands;
-  for (const { path } of commands?.flatMap(({ changes }) => changes) ?? []) sent.add(path, true);
-  return ({ op, path }) => op === "create" && sent.overlaps(path);
+/** Leaves out the inverse operations that need a secret which the device does not reveal. */
+export function withoutLostSecrets(change: PlannedChange, inverse: readonly Operation[]): Compensation {
+  const lost = inverse.filter((each) => !isReadable(change, each));
+  const refused = lost.map((each): RefusedInverse => ({ path: operationPath(each), reason: "unreadable-secret" }));
+  return {
+    operations: inverse.filter((each) => !lost.includes(each)),
+    refused: [...overwrittenSecrets(change), ...refused],
+  };
+}
+
+function isReadable({ device }: PlannedChange, inverse: Operation): boolean {
+  return [...writtenSecrets([inverse])].every(
+    ({ schema }) => secretReturnOf(device.quirks.secrets, schema) === "stable",
+  );
 }
 
 function judge(
@@ -84,18 +88,14 @@ function judge(
   const foreign = written === undefined ? verifyExpected(change, live).mismatches : changesSince(change, written, live);
   const isHalfOrdered =
     written === undefined && foreign.some(({ op }) => op === "move") && hasPartialOrder(change, live);
-  // A CLI write removes some lines before it sets them again.
-  const isHalfWritten = written === undefined && dialectOf(live.tree.schema) !== undefined;
   const isForeign = overwrites(isHalfOrdered ? foreign.filter(({ op }) => op !== "move") : foreign);
   return (inverse) => {
     const covers = (path: string): boolean =>
       pathsOf(inverse).some((own) => isAtOrBelow(path, formatInstancePath(own)));
-    if (isForeign(inverse) && !(isHalfWritten && inverse.op === "create")) return "changed-since";
+    if (isForeign(inverse)) return "changed-since";
     if (inverse.op !== "move" && unmanaged.live.some(covers)) return "changed-since";
     if (unmanaged.deleted.some(covers)) return "incomplete-before-image";
-    const secrets = [...writtenSecrets([inverse])];
-    const isReadable = secrets.every(({ schema }) => secretReturnOf(change.device.quirks.secrets, schema) === "stable");
-    return isReadable ? undefined : "unreadable-secret";
+    return isReadable(change, inverse) ? undefined : "unreadable-secret";
   };
 }
 

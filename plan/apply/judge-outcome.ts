@@ -4,6 +4,7 @@ import { secretReturnOf } from "../device/secrets/secret-rule.ts";
 import { writtenSecrets } from "../device/secrets/written-secrets.ts";
 import type { CommitClass } from "../device/profile/write-rules.ts";
 import type { Operation } from "../operation.ts";
+import { type CliEvidence, type CliFindings, cliFindings, cliOutcome } from "./cli/cli-evidence.ts";
 import { type Compensation, type CompensationFacts, planCompensation, refusalsLine } from "./compensation.ts";
 import { differencesLine, pathsLine } from "./differences.ts";
 import { differencesFromBefore } from "./side-effects.ts";
@@ -11,7 +12,6 @@ import { touchedBy } from "./touched.ts";
 import { type FinalVerdict, REMOVED_BY_OTHERS, type Verdict, undone } from "./verdict.ts";
 import { type HeldState, type PlannedChange, changesSince, heldState, verifyExpected } from "./verify-change.ts";
 import { byAuthorship } from "./write-answers.ts";
-import { dialectOf } from "../../codec/cli/dialect.ts";
 
 /** `PlannedChange.planned` is the read before the write, `written` the first read after it, `live` the latest. */
 export interface Evidence extends CompensationFacts {
@@ -31,6 +31,8 @@ export interface Evidence extends CompensationFacts {
   readonly compensations: number;
   /** The device acknowledged the inverse of the operations that no read showed. */
   readonly unseenUndone: boolean;
+  /** After an abort of a CLI device, this takes the place of `authorship`. */
+  readonly cli?: CliEvidence | undefined;
   /** Set once compensation has been tried, with the device's refusal if there was one. */
   readonly tried?: { readonly rejection: string | undefined };
 }
@@ -89,35 +91,52 @@ function afterConfirm(change: PlannedChange, evidence: Evidence): FinalVerdict {
 }
 
 function afterAbort(change: PlannedChange, evidence: Evidence): Verdict {
+  if (evidence.commits === 0) return { kind: "not-applied", differences: [], says: [] };
+  if (evidence.cli === undefined) {
+    const compensation = planCompensation(change, evidence);
+    return byRollback(change, evidence, compensation) ?? byInverse(change, evidence, compensation);
+  }
+  const findings = cliFindings(change, evidence.cli, evidence);
+  return byRollback(change, evidence, findings) ?? byCommands(change, evidence, findings);
+}
+
+/** Undefined unless the device has undone the change itself, or will. */
+function byRollback(change: PlannedChange, evidence: Evidence, compensation: Compensation): Verdict | undefined {
   const { commitClass, commits, commit, confirm, timerMayRun, cancelled, compensations, live } = evidence;
-  if (commits === 0) return { kind: "not-applied", differences: [], says: [] };
-  const differences = differencesFromBefore(change, live);
-  const compensation = planCompensation(change, evidence);
+  if (commitClass === "direct") return undefined;
   const held = heldSinceWrite(change, evidence);
-  const isGuarded = commitClass !== "direct" && confirm === "none";
-  const hasEnded = isGuarded && (cancelled || !timerMayRun);
+  const hasEnded = confirm === "none" && (cancelled || !timerMayRun);
   const isGone =
     compensations === 0 &&
     compensation.operations.length === 0 &&
     (held === "previous" || (held === "either" && hasEnded));
-  const wasShown = shownBy(change, evidence);
-  const wasLive = change.operations.some(wasShown);
+  const wasLive = change.operations.some(shownBy(change, evidence));
   // A `self-guarded` commit is judged from a later session, and the end of its own session rolls it back.
   const isExplained = hasEnded || wasLive || commit !== "effective" || commitClass === "self-guarded";
-  if (commitClass === "direct") {
-    if (isGone && byAuthorship(change.operations, evidence.authorship).accepted.length === 0)
-      return compensated(change, evidence, { operations: [], refused: [] }, []);
-  } else if (isGone && (isExplained || !evidence.wasPending)) {
-    const says = isExplained ? [] : [NO_SIGN_OF_COMMIT];
-    return undone(
-      commit === "rejected" && commits === 1 && !wasLive ? "not-applied" : "rolled-back",
-      differences,
-      live,
-      says,
-    );
+  if (isGone && (isExplained || !evidence.wasPending)) {
+    const kind = commit === "rejected" && commits === 1 && !wasLive ? "not-applied" : "rolled-back";
+    return undone(kind, differencesFromBefore(change, live), live, isExplained ? [] : [NO_SIGN_OF_COMMIT]);
   }
-  if (isGuarded && timerMayRun) return { kind: "pending" };
+  return confirm === "none" && timerMayRun ? { kind: "pending" } : undefined;
+}
 
+/** A line that no read shows gets no inverse. It may be a default, and its inverse a change: `shutdown` after `no shutdown`. */
+function byCommands(change: PlannedChange, { live, tried, compensations }: Evidence, findings: CliFindings): Verdict {
+  const { operations, foreign } = findings;
+  if (tried === undefined && operations.length > 0)
+    return { kind: "compensate", operations, unseen: [], spared: foreign.map(({ key }) => key) };
+  const differences = differencesFromBefore(change, live);
+  return cliOutcome(findings, { live, differences, wasUndone: compensations > 0, rejection: tried?.rejection });
+}
+
+function byInverse(change: PlannedChange, evidence: Evidence, compensation: Compensation): Verdict {
+  const { commitClass, compensations, authorship, live } = evidence;
+  const isUntouched =
+    compensations + compensation.operations.length + byAuthorship(change.operations, authorship).accepted.length === 0;
+  if (commitClass === "direct" && isUntouched && heldSinceWrite(change, evidence) === "previous")
+    return compensated(change, evidence, { operations: [], refused: [] }, []);
+  const differences = differencesFromBefore(change, live);
+  const wasShown = shownBy(change, evidence);
   const unshown = unshownInverse(change, evidence, differences);
   const hidden = unshown.filter((each) => !wasShown(each));
   // A change that was shown and is gone still gets its inverse once: a `direct` device has no rollback to explain it.
@@ -140,8 +159,6 @@ function unshownInverse(
   { authorship }: Evidence,
   differences: readonly Operation[],
 ): readonly Operation[] {
-  // A line that no read shows may be a default, and its inverse a change: `shutdown` after `no shutdown`.
-  if (dialectOf(change.planned.schema) !== undefined) return [];
   const differs = touchedBy(differences);
   return byAuthorship(change.operations, authorship)
     .accepted.filter((operation) => !differs(operation))

@@ -6,7 +6,6 @@ import { type Operation, operationNode } from "../operation.ts";
 import { PathIndex } from "../../model/paths/path-index.ts";
 import { touchedBy } from "./touched.ts";
 import { type Live, type PlannedChange, changesSince, verifyExpected } from "./verify-change.ts";
-import { dialectOf } from "../../codec/cli/dialect.ts";
 
 /** The operations that would restore the read before the write, without those on nodes that the device maintains. */
 export function differencesFromBefore(change: PlannedChange, live: Live): readonly Operation[] {
@@ -31,15 +30,10 @@ export function isSideEffect(
   const isAltered = touchedBy(verifyExpected(change, first).mismatches);
   const scopes = new PathIndex<"any" | "lost">();
   const leafLists = new PathIndex<"any" | "lost">();
-  // A CLI device may rewrite a line into another of its block, or at the top into another of its pattern.
-  const isCli = dialectOf(written.schema) !== undefined;
   for (const operation of sent) {
-    const { path } = operation;
-    const entries = isCli
-      ? path.slice(0, Math.max(path.length - 1, 1)).map((_, at) => path.slice(0, at + 1))
-      : entriesAbove(path);
+    const entries = entriesAbove(operation.path);
     for (const entry of entries) scopes.add(entry, entry === entries.at(-1) ? "any" : "lost");
-    if (isCli || operationNode(operation)?.kind === "leaf-list-entry")
+    if (operationNode(operation)?.kind === "leaf-list-entry")
       leafLists.add(listPath(operation.path), isAltered(operation) ? "any" : "lost");
   }
   return (inverse) =>

@@ -56,6 +56,7 @@ export async function reportFacts(
   // First, so that a later claim either sees the session or makes this report fail.
   if (sessions !== undefined) await transactions.recordSessions(claim, sessions);
   return transactions.advance(claim, ({ record, progress }, now) => {
+    if (facts.commands !== undefined) return { ...facts, activeAt: now, ...latestRollback({ record, progress }, now) };
     const startedTimer =
       facts.commit === "effective" && progress.commit !== "effective" && progress.commitClass !== "direct";
     return startedTimer ? { ...facts, rollbackBy: rollbackDeadline(record.timing, now) } : facts;
@@ -115,14 +116,18 @@ function journalled({ record, progress }: OpenDevice, write: WriteKind, now: num
       const commits = progress.commits + 1;
       const commitId = `${record.transaction}/${progress.device}/${commits}`;
       const sent = { state: "sent", commit: "unanswered", cancelled: false, commits, commitId, sentAt: now } as const;
-      if (progress.commitClass === "direct") return sent;
-      // The device may start its timer as late as its reply.
-      const delay = Math.min(replyTimeouts(progress.reference).commitMs, record.timing.confirmWindowMs);
-      return { ...sent, rollbackBy: rollbackDeadline(record.timing, now + delay) };
+      return { ...sent, ...latestRollback({ record, progress }, now) };
     }
     case "confirm":
       return { confirm: "unanswered" };
     case "undo":
       return {};
   }
+}
+
+/** For a commit that is sent now. The device may start its timer as late as its reply. */
+function latestRollback({ record, progress }: OpenDevice, now: number): Pick<DeviceProgress, "rollbackBy"> {
+  if (progress.commitClass === "direct") return {};
+  const delay = Math.min(replyTimeouts(progress.reference).commitMs, record.timing.confirmWindowMs);
+  return { rollbackBy: rollbackDeadline(record.timing, now + delay) };
 }

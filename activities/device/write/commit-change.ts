@@ -1,6 +1,7 @@
 /** The write sequence of each commit class, up to the decision. */
 import { isProvable } from "../../../plan/apply/judge-outcome.ts";
 import type { CommitClass } from "../../../plan/device/profile/write-rules.ts";
+import { holdsOurLines } from "./cli-journal.ts";
 import { compensate } from "./compensate.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
 import { authorshipOf } from "./evidence.ts";
@@ -69,7 +70,7 @@ async function tookEffect(session: WriteSession): Promise<boolean> {
     await verifyRead(attempt, running, "later");
     return true;
   }
-  if (held !== "previous") throw new StepError("failed", failure);
+  if (held !== "previous" || (await holdsOurLines(attempt, running))) throw new StepError("failed", failure);
   awaitLateCommit(session);
   if (commit !== "unanswered" || commits >= MAX_COMMITS) throw new StepError("failed", failure);
   await cancelPending(session);

@@ -1,7 +1,9 @@
 /** Undoes a committed change by writing its inverse. */
+import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { rebased } from "../../../plan/apply/verify-change.ts";
 import type { Operation } from "../../../plan/operation.ts";
 import { checkStaged, discardingOnError, foreignEdits, stage } from "./candidate.ts";
+import { undoLines } from "./cli-undo.ts";
 import type { Snapshot } from "./device-attempt.ts";
 import { verdictOn } from "./evidence.ts";
 import { freshAnswer } from "./fresh-answer.ts";
@@ -20,6 +22,8 @@ export async function compensate(session: WriteSession, running: Snapshot): Prom
   const { operations, unseen } = verdict;
   // Otherwise a part of an unanswered commit may still be on its way.
   if ((await attempt.held(running)) === "planned") await attempt.report({ commit: "effective" });
+  const dialect = dialectOf(attempt.base.schema);
+  if (dialect !== undefined) return undoLines(session, dialect, running);
   if (operations.length > 0) await countedInverse(session, operations, running);
   if (unseen.length === 0) return;
   awaitLateCommit(session);

@@ -2,6 +2,7 @@
 import { type Evidence, judgeOutcome } from "../../../plan/apply/judge-outcome.ts";
 import type { Verdict } from "../../../plan/apply/verdict.ts";
 import type { AuthorshipRun } from "../../../plan/apply/write-answers.ts";
+import { cliEvidence } from "./cli-journal.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 
 /** Before the decision, a device is judged only after it has failed, which aborts the transaction. */
@@ -30,6 +31,7 @@ export async function verdictOn(attempt: DeviceAttempt, live: Snapshot, tried?: 
     wasPending: progress.pendingBlocksLock === true,
     compensations: progress.compensations ?? 0,
     unseenUndone: progress.unseenUndone === true,
+    cli: decision === "abort" ? await cliEvidence(attempt) : undefined,
     ...(tried && { tried }),
   });
 }

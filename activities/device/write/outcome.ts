@@ -5,6 +5,7 @@ import type { DeviceFacts } from "../../../contract/transaction-record.ts";
 import { differencesLine, differencesOf } from "../../../plan/apply/differences.ts";
 import { lostInRollback } from "../../../plan/apply/verify-change.ts";
 import type { Operation } from "../../../plan/operation.ts";
+import { undoRows } from "./cli-journal.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 
 export interface Ending {
@@ -45,7 +46,8 @@ export async function finish(
       differences: differencesOf(differences, running?.tree),
     },
   ]);
-  await attempt.report({ ...facts, ...(outcome && { outcome }) });
+  const undo = await undoRows(attempt);
+  await attempt.report({ ...facts, ...(outcome && { outcome: undo.length === 0 ? outcome : { ...outcome, undo } }) });
 }
 
 /** Keeps a read of a device whose commit is pending: a rollback also undoes what others changed meanwhile. */

@@ -6,6 +6,7 @@ import { verifyExpected } from "../../../plan/apply/verify-change.ts";
 import { type PartAnswer, type WriteEnd, authorshipRuns } from "../../../plan/apply/write-answers.ts";
 import { type ProviderError, ProviderErrorCode, isProviderError } from "../../../providers/error.ts";
 import type { Change } from "../../../providers/write.ts";
+import { commandJournal } from "./cli-journal.ts";
 import { compensate } from "./compensate.ts";
 import type { DeviceAttempt } from "./device-attempt.ts";
 import { freshAnswer } from "./fresh-answer.ts";
@@ -22,8 +23,9 @@ export async function sendCommit(session: WriteSession, change: Change): Promise
   const onStart = (commitId: string): Promise<void> => freshAnswer(() => attempt.report({ commitId }));
   const timer = attempt.progress.commitClass === "direct" ? undefined : { seconds, id: pendingId(attempt), onStart };
   const parts: PartAnswer[] = [];
+  const onProgress = commandJournal(attempt, (commands) => attempt.report({ commands }));
   try {
-    const reply = await writer.commit({ ...change, onAnswer: (part) => parts.push(part) }, timer);
+    const reply = await writer.commit({ ...change, onProgress, onAnswer: (part) => parts.push(part) }, timer);
     attempt.noteWarnings(reply);
     if (lockTargets(session).length === 0 && reply.conditional !== true)
       attempt.warn("unguarded: written without a lock or entity-tag; the device was read right before the write");

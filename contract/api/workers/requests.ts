@@ -30,6 +30,13 @@ const outcome = z
   })
   .transform(({ message, observation, ...rest }) => ({ ...rest, message, observation }));
 
+const commandRecord = z.object({
+  accepted: z.int().min(0),
+  sent: z.int().min(0),
+  isRefused: flag,
+  reads: z.array(z.object({ after: z.int().min(0), observation: z.string() })),
+});
+
 const facts: z.ZodType<ReportedFacts> = z.strictObject({
   state: z.enum(WRITE_STATES).exactOptional(),
   edited: flag,
@@ -41,6 +48,9 @@ const facts: z.ZodType<ReportedFacts> = z.strictObject({
   authorship: z.array(z.object({ kind: z.enum(AUTHORSHIPS), count: z.number().int().min(1) })).exactOptional(),
   rehearsed: flag,
   unseenUndone: flag,
+  commands: commandRecord.exactOptional(),
+  undos: z.array(commandRecord.extend({ before: z.string(), effects: z.string() })).exactOptional(),
+  undoRefusals: strings.exactOptional(),
   commitId: z.string().exactOptional(),
   pendingBlocksLock: flag,
   hidesSessions: flag,

@@ -1,10 +1,20 @@
 /** How two configurations of a CLI device differ, line by line. */
 import type { Dialect } from "../../../codec/cli/dialect.ts";
 import { UNMATCHED, isBlock, needsChild } from "../../../codec/cli/pattern.ts";
-import { type Statement, bodyOf, hasSecret, inGroup, ownText } from "../../../codec/cli/statements.ts";
+import {
+  MASK,
+  type Statement,
+  bodyOf,
+  groupText,
+  hasSecret,
+  inGroup,
+  maskedText,
+  ownText,
+} from "../../../codec/cli/statements.ts";
 import { type InstancePath, formatInstancePath } from "../../../model/path.ts";
-import { type Children, type DataNode, type DataTree, childrenIn, segmentOf } from "../../../model/tree.ts";
+import { type Children, type DataNode, type DataTree, childrenIn } from "../../../model/tree.ts";
 import { displayValue } from "../../../model/value.ts";
+import { pathOf } from "../../cli/placed-lines.ts";
 
 /** Each number of a set counts as a line. A group, or a block that is shown only with lines in it, does not. */
 export interface LineDifference extends Statement {
@@ -22,8 +32,6 @@ interface LineText {
   /** Without its secret, which a device may store in another form. */
   readonly masked: string;
 }
-
-export const MASK = "(secret)";
 
 /** A block comes before its lines. */
 export function lineDifferences({ root }: Dialect, from: DataTree, to: DataTree): readonly LineDifference[] {
@@ -53,7 +61,7 @@ export function* differencesAt(
   const from = old && textOf({ pattern, node: old });
   const to = next && textOf({ pattern, node: next });
   if (!needsChild(pattern) && from?.exact !== to?.exact) {
-    const path = pathOf(chain);
+    const path = pathOf({ pattern, node, above });
     yield { pattern, node, path, key: formatInstancePath(path), above, from, to };
   }
   yield* differencesIn(pattern, chain, childrenIn(old), childrenIn(next));
@@ -64,10 +72,6 @@ function textOf(line: Statement): LineText {
   const own = ownText(line, line.pattern.kind === "numbers" ? number : undefined);
   const exact = [own, bodyOf(line.node) ?? []].flat().join("\n");
   return { exact, masked: hasSecret(line) ? ownText(line, MASK) : exact };
-}
-
-export function pathOf(chain: readonly Statement[]): InstancePath {
-  return chain.map(({ node }) => segmentOf(node));
 }
 
 /** The key of the block or group that holds the line. */
@@ -81,16 +85,9 @@ export function isKeyed({ pattern }: Statement): boolean {
 }
 
 /** As `router bgp 64500 > neighbor 192.0.2.1 shutdown`. */
-export function wholeLine({ above, from, to }: LineDifference): string {
-  const blocks: string[] = [];
-  let group = "";
-  for (const each of above.filter(({ pattern }) => pattern.kind !== "numbers")) {
-    group = inGroup(group, textOf(each).masked);
-    if (!isBlock(each.pattern)) continue;
-    blocks.push(group);
-    group = "";
-  }
-  return [...blocks, inGroup(group, (to ?? from)?.masked ?? "")].join(" > ");
+export function wholeLine({ pattern, above, from, to }: LineDifference): string {
+  const blocks = above.flatMap((each, at) => (isBlock(each.pattern) ? maskedText(above.slice(0, at + 1)) : []));
+  return [...blocks, inGroup(groupText(above), (to ?? from)?.masked ?? "", pattern.negation)].join(" > ");
 }
 
 /** `from` is the expected line, and `to` the one that was found. */

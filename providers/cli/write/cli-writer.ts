@@ -1,15 +1,16 @@
 /** The write primitives of a CLI device. */
-import { segmentKey } from "../../../model/path.ts";
+import { allowedUndo } from "../../../plan/apply/cli/allowed-undo.ts";
 import { type Command, commandsBetween } from "../../../plan/cli/commands.ts";
 import { firstDifference } from "../../../plan/cli/listed-commands.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import type { ShellRules } from "../../../plan/device/profile/cli-rules.ts";
 import { replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
-import { type Operation, operationPath } from "../../../plan/operation.ts";
+import type { Operation } from "../../../plan/operation.ts";
 import { revealNode } from "../../../plan/render/reveal.ts";
 import { ProviderError, isProviderError } from "../../error.ts";
 import { deviceError } from "../../transport/device-error.ts";
+import { formatSeconds } from "../../transport/limits.ts";
 import {
   type Change,
   type DeviceWriter,
@@ -20,10 +21,10 @@ import {
 } from "../../write.ts";
 import { requireDialect } from "../read-running.ts";
 import { type Shell, matchesAny } from "../shell.ts";
+import { CommandSender } from "./command-sender.ts";
 import { eosSession } from "./eos-session.ts";
 import { iosArchive } from "./ios-archive.ts";
 import { type Mechanism, refusal, terminal } from "./mechanism.ts";
-import { sendCommand } from "./send-command.ts";
 
 const MECHANISMS = { terminal, "eos-session": eosSession, "ios-archive": iosArchive };
 
@@ -43,7 +44,7 @@ export function cliWriter(shell: Shell, profile: DeviceProfile, mechanism: Mecha
   const { confirmedCommit, isAtomic } = mechanism;
   return {
     check: (change) => {
-      commandsOf(shell, change);
+      requireTime(shell, change, commandsOf(shell, change));
       return mechanism.requireIdle();
     },
     commit: (change, timer) => commit(session, change, timer),
@@ -55,14 +56,15 @@ export function cliWriter(shell: Shell, profile: DeviceProfile, mechanism: Mecha
 
 function commandsOf(
   shell: Shell,
-  { base: { tree }, operations, reveal, commands: listed, written }: Change,
+  { base: { tree }, operations, reveal, commands: listed, written, undo }: Change,
 ): readonly Command[] {
   const revealed = operations.map((each) =>
     "after" in each ? ({ ...each, after: revealNode(each.after, each.path, { reveal }) } as Operation) : each,
   );
-  const rendered = commandsBetween(requireDialect(shell, tree.schema), tree, applyOperations(tree, revealed), {
-    written,
-  });
+  const dialect = requireDialect(shell, tree.schema);
+  const target = applyOperations(tree, revealed);
+  if (undo !== undefined) return allowedUndo(dialect, tree, target, undo);
+  const rendered = commandsBetween(dialect, tree, target, { written });
   if (rendered.kind === "error")
     throw new ProviderError({ code: "UnsupportedField", message: rendered.diagnostics[0]?.message ?? "" });
   if (listed !== undefined) requireListed(listed, rendered.value.commands);
@@ -78,61 +80,59 @@ function requireListed(listed: readonly string[], commands: readonly Command[]):
   throw otherCommandsError(`the change now needs other commands than were approved, first ${place} of the plan's list`);
 }
 
-async function commit(
-  { shell, profile, mechanism }: Session,
-  change: Change,
-  timer?: RollbackTimer,
-): Promise<WriteReply> {
+/** Half of the session's time is kept for the verification and an undo. An undo itself gets as far as it can. */
+function requireTime(shell: Shell, { undo }: Change, { length }: readonly Command[], timerMs = Infinity): void {
+  const availableMs = Math.min(shell.timeLeftMs / 2, timerMs);
+  const neededMs = length * shell.roundTripMs;
+  if (undo !== undefined || neededMs <= availableMs) return;
+  throw new ProviderError({
+    code: "LimitExceeded",
+    message: `${String(length)} commands for ${shell.target} need at least ${formatSeconds(neededMs)}, and a write has ${formatSeconds(availableMs)}. Nothing was sent`,
+    remedy: "split the change, or raise confirmWindow and timeouts.commit",
+  });
+}
+
+type Phase = "begin" | "lines" | "finish";
+
+async function commit(session: Session, change: Change, timer?: RollbackTimer): Promise<WriteReply> {
+  const { shell, profile, mechanism } = session;
   const commands = commandsOf(shell, change);
-  // Recovery relies on it: no line is sent later than this.
-  const deadline = performance.now() + replyTimeouts(profile).commitMs;
-  const warnings: string[] = [];
-  const reached = new Set<string>();
-  let phase = "begin" as "begin" | "lines" | "finish";
+  // A line that arrived after the timer would stay. The device may have rounded the timer down.
+  const timerMs = timer === undefined || mechanism.isAtomic ? undefined : (timer.seconds * 1000) / 2;
+  requireTime(shell, change, commands, timerMs);
+  const deadline = timerMs === undefined ? undefined : performance.now() + timerMs;
+  const leaseMs = replyTimeouts(profile).commitMs / 2;
+  const sender = new CommandSender({ shell, mechanism, change, commands, leaseMs, deadline });
+  let phase: Phase = "begin";
   try {
-    const modes = [await mechanism.begin(change, timer)];
+    const mode = await mechanism.begin(change, timer);
     phase = "lines";
-    for (const command of commands) {
-      if (performance.now() > deadline) throw tooSlow(shell);
-      reached.add(command.top);
-      warnings.push(...(await sendCommand(shell, profile.shell ?? {}, command, modes)));
-    }
+    await sender.sendAll(mode);
+    if (mechanism.isAtomic) await sender.reserve(commands.length);
     phase = "finish";
     await mechanism.finish(timer);
   } catch (error) {
     if (!isProviderError(error)) throw error;
-    const isAnswered = error.code !== "Unreachable" && error.code !== "Cancelled";
-    if (isAnswered && phase === "lines") await mechanism.abandon().catch(() => undefined);
-    // Even a line that printed an error may have taken effect.
-    const isUnchanged = isAnswered && (phase === "begin" || (phase === "lines" && mechanism.isAtomic));
-    reportReached(change, reached);
-    const { message, reports, details, remedy, code } = error;
-    throw deviceError(
-      { message, reports, details, ...(isUnchanged ? { code, remedy } : { code: "OutcomeUnknown" }) },
-      profile.errors,
-    );
+    const failure = await abandon(session, error, phase);
+    await change.onProgress?.(mechanism.isAtomic ? { ...sender.progress, accepted: 0 } : sender.progress);
+    throw failure;
   }
-  return {
-    warnings: warnings.map((message) => ({
-      type: "application",
-      tag: "warning",
-      severity: "warning",
-      message,
-      info: [],
-    })),
-  };
+  await change.onProgress?.(sender.progress);
+  const report = { type: "application", tag: "warning", severity: "warning", info: [] } as const;
+  return { warnings: Array.from(sender.notices, (message) => ({ ...report, message })) };
 }
 
-/** A line may erase others of its top-level block, so all operations in a block that was entered may have had an effect. */
-function reportReached({ operations, onAnswer }: Change, reached: ReadonlySet<string>): void {
-  for (const operation of operations)
-    if (operation.path.slice(0, 1).some((top) => reached.has(segmentKey(top))))
-      onAnswer?.({ path: operationPath(operation), answer: "failed" });
-}
-
-function tooSlow(shell: Shell): ProviderError {
-  const message = `the commands for ${shell.target} took longer than timeouts.commit; raise it, or split the change`;
-  return new ProviderError({ code: "LimitExceeded", message, reports: refusal(shell, "", message).reports });
+/** Returns the error of the write. */
+async function abandon({ profile, mechanism }: Session, error: ProviderError, phase: Phase): Promise<ProviderError> {
+  const { message, reports, details, remedy, code } = error;
+  const isAnswered = code !== "Unreachable" && code !== "Cancelled";
+  if (isAnswered && phase === "lines") await mechanism.abandon().catch(() => undefined);
+  // Even a line that printed an error may have taken effect.
+  const isUnchanged = isAnswered && (phase === "begin" || (phase === "lines" && mechanism.isAtomic));
+  return deviceError(
+    { message, reports, details, ...(isUnchanged ? { code, remedy } : { code: "OutcomeUnknown" }) },
+    profile.errors,
+  );
 }
 
 function savingOf({ shell, profile, mechanism }: Session): Saving {

@@ -1,43 +1,57 @@
 /** Sends one configuration command, and judges its output and the mode after it. */
 import type { Command } from "../../../plan/cli/commands.ts";
-import type { ShellRules } from "../../../plan/device/profile/cli-rules.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import { type Reply, type Shell, matchesAny, rowsOf } from "../shell.ts";
-import { refusal } from "./mechanism.ts";
+import { hasKnownError, refusal } from "./mechanism.ts";
+import { sessionCommands } from "./session-commands.ts";
 
-/** `modes` are the current ones, outermost first. Returns the warnings. Throws DeviceRejected for any other output. */
-export async function sendCommand(
-  shell: Shell,
-  rules: ShellRules,
-  command: Command,
-  modes: string[],
-): Promise<readonly string[]> {
-  const { text, shown, mode: effect } = command;
-  const { output, prompt } = text.includes("\n") ? await sendBlock(shell, text) : await sendLine(shell, rules, command);
-  const secrets = text.split(" ").filter((word) => word.length > 1 && !shown.split(" ").includes(word));
-  const rows = rowsOf(output)
-    .filter((row) => row !== "^")
-    .map((row) => deviceText(row, secrets));
-  if (!rows.every((row) => matchesAny(rules.warnings, row))) throw refusal(shell, shown, rows.join("\n"));
-  let mode = shell.modeOf(prompt);
-  const isNew = mode !== "" && !modes.includes(mode);
-  if (effect === "unknown" && isNew) mode = shell.modeOf((await shell.send("exit", { until: shell.isPrompt })).prompt);
-  if (effect === "leaves") modes.pop();
-  if (effect === "enters" ? !isNew : mode !== modes.at(-1))
-    throw refusal(shell, shown, `the unexpected prompt ${prompt}`);
-  if (effect === "enters") modes.push(mode);
-  return rows;
+export interface Answer extends Reply {
+  /** `unknown`: the profile does not know the output, so a read must decide. */
+  readonly kind: "accepted" | "refused" | "unknown" | "wrong-mode";
 }
 
-async function sendLine(shell: Shell, { questions = [] }: ShellRules, { text, shown }: Command): Promise<Reply> {
-  const answerTo = (line: string): string | undefined => questions.find(({ asks }) => matchesAny([asks], line))?.answer;
-  const reply = await shell.send(text, {
-    shown,
-    timeout: "commit",
-    until: (line) => shell.isPrompt(line) || answerTo(line) !== undefined,
-  });
-  const answer = answerTo(reply.prompt);
-  return answer === undefined ? reply : shell.send(answer, { shown, timeout: "commit", until: shell.isPrompt });
+/** `modes` are the current ones, outermost first. The output is one line, without the command's secret. */
+export async function sendCommand(shell: Shell, command: Command, modes: string[]): Promise<Answer> {
+  const { text, shown } = command;
+  const secrets = text.split(" ").filter((word) => word.length > 1 && !shown.split(" ").includes(word));
+  const reply = text.includes("\n")
+    ? await sendBlock(shell, text)
+    : await shell.send(text, { shown, secrets, timeout: "commit", until: shell.isPrompt });
+  const output = deviceText(reply.output.replace(/^\s*\^\s*$/mu, ""), secrets);
+  if (hasKnownError(shell, reply.output)) return { ...reply, kind: "refused", output };
+  const prompt = await leaveUnplannedMode(shell, command, reply.prompt, modes);
+  const isKnown = isHarmless(shell, reply.output);
+  const mode = shell.modeOf(prompt);
+  const hasStayed = mode === modes.at(-1);
+  if (command.mode === "enters") {
+    if (hasStayed && !isKnown) return { kind: "refused", output, prompt };
+    // A nested mode may repeat the prompt of its parent.
+    const hasEntered = hasStayed ? modes.length > 1 : mode !== "" && !modes.includes(mode);
+    modes.push(mode);
+    return { kind: hasEntered ? "accepted" : "wrong-mode", output, prompt };
+  }
+  if (command.mode === "leaves") modes.pop();
+  if (mode !== modes.at(-1)) return { kind: "wrong-mode", output, prompt };
+  return { kind: isKnown ? "accepted" : "unknown", output, prompt };
+}
+
+/** Indented rows continue the message above them. */
+function isHarmless({ rules }: Shell, output: string): boolean {
+  const firstRows = rowsOf(output.trimStart().replace(/^[ \t].*/gmu, ""));
+  return firstRows.every((row) => matchesAny(rules.warnings, row));
+}
+
+/** A line without a pattern may open a mode. Returns the prompt. */
+async function leaveUnplannedMode(
+  shell: Shell,
+  command: Command,
+  prompt: string,
+  modes: readonly string[],
+): Promise<string> {
+  const mode = shell.modeOf(prompt);
+  if (command.mode !== "unknown" || mode === "" || modes.includes(mode)) return prompt;
+  const { exit } = sessionCommands("terminal", shell.rules);
+  return (await shell.send(exit, { until: shell.isPrompt })).prompt;
 }
 
 /** The text follows only if the device asks for it. Otherwise its rows would run as commands. */

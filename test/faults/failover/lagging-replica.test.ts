@@ -143,7 +143,7 @@ describe.skipIf(lacksPostgres)("cases 321, 375-377: a lagging replica", { timeou
         isChanged === isWanted ? "in-sync" : "drift",
       );
       if (ended && device.name !== "n3")
-        expect(outcome.kind).toMatch(isChanged ? /^applied/u : /not-applied|rolled-back/u);
+        expect(outcome.kind).toMatch(isChanged ? /^applied/u : /not-applied|rolled-back|compensated/u);
     }
 
     // The other server's graph was ahead too, which is no second loss.

@@ -115,7 +115,7 @@ function scripted(...replies) {
     deadline: Infinity,
     timeouts: { requestMs: 60_000, readMs: 60_000 },
   };
-  return Object.assign(new Shell(Duplex.from({ readable, writable }), { ...limits, target: "r1", anyPrompt: /#$/u }), {
+  return Object.assign(new Shell(Duplex.from({ readable, writable }), { ...limits, target: "r1", rules: {} }), {
     prompt: "r1#",
   });
 }
