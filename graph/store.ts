@@ -212,6 +212,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       clock,
       writing,
       record,
+      openTransactions: () => transactions.list(),
       isAnswered: async (key) => (await reads.answerTo("prune", key)) !== undefined,
     };
     return {

@@ -140,6 +140,8 @@ export interface ItemPut {
   readonly item: Item;
   readonly setBy: Setter;
   readonly retained: boolean;
+  /** The node only moves here from another dialect, and has had its value since this revision. */
+  readonly keptSince?: number | undefined;
 }
 
 export interface LinkKey {

@@ -14,6 +14,7 @@ import { linkedNode } from "./ownership/link-index.ts";
 import { byKey } from "../model/compare-text.ts";
 import { grouped } from "../model/grouped.ts";
 import { requirementsOf } from "./exclusive/foreign-entries.ts";
+import { patternPath, storedPath } from "./dialects/text-paths.ts";
 
 export type StatusCause =
   /** `writers` gives the service that last wrote a path, or ended its case, in the submission. */
@@ -74,7 +75,7 @@ export function servicesNear(drafts: ReadonlyMap<DeviceId, DeviceDraft>): Set<st
     let roots: ReadonlySet<string> | undefined;
     for (const link of draft.links()) {
       const changed = link.absent === true ? (roots ??= new Set([...touched].flatMap(subtreeRoots))) : touched;
-      if (watchedPaths(link).some((path) => changed.has(path))) near.add(link.service);
+      if (watchedPaths(draft, link).some((path) => changed.has(path))) near.add(link.service);
       // A default is in effect or not by the nodes around it.
       else if (touched.size > 0 && draft.item(link.path) === undefined && requiresDefault(draft.schema, link))
         near.add(link.service);
@@ -85,10 +86,11 @@ export function servicesNear(drafts: ReadonlyMap<DeviceId, DeviceDraft>): Set<st
 
 /** Paths that the statuses of these services are judged by: when one of them changes, a status may be another. */
 export function judgedPaths(services: Iterable<string>, draft: DeviceDraft): readonly string[] {
-  return [...services].flatMap((service) => draft.linksOf(service).flatMap(watchedPaths));
+  return [...services].flatMap((service) => draft.linksOf(service).flatMap((link) => watchedPaths(draft, link)));
 }
 
-function watchedPaths({ path, insert }: ServiceLink): readonly string[] {
+function watchedPaths({ schema }: DeviceDraft, { path, insert, absent }: ServiceLink): readonly string[] {
+  if (absent === true) return [...new Set([path, patternPath(schema, path)])];
   return insert === undefined ? [path] : [path, listPathText(path)];
 }
 
@@ -106,7 +108,7 @@ export function unmetRequirement(
 ): Unmet | undefined {
   const item = draft.item(link.path)?.item;
   if (link.absent === true)
-    return draft.subtree(link.path).some((path) => isConfigured(draft.item(path)?.item))
+    return draft.subtree(storedPath(draft, link.path)).some((path) => isConfigured(draft.item(path)?.item))
       ? { kind: "differs", found: item && itemValue(item) }
       : undefined;
   if (item === undefined) return isDefaultInEffect(draft, link) ? undefined : { kind: "missing", found: undefined };

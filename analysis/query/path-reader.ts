@@ -13,9 +13,10 @@ import { hiddenTest, rootsOf } from "./query-model.ts";
 import { neededPaths, schemaPathOfNode, subtreePaths, unionOf } from "./schema-paths.ts";
 import type { Answer, NodeReader, QueryModel, Unanswerable } from "./subject.ts";
 import { eitherShape, schemaShape } from "./value-shape.ts";
+import { withTextLines } from "./text-lines.ts";
 
 /** A path without module names that several managed models have is read in each of them. */
-export function pathReader(text: string, model: QueryModel): NodeReader | Unanswerable {
+export function pathReader(text: string, model: QueryModel, readsLines = false): NodeReader | Unanswerable {
   const roots = rootsOf(model).map(({ id }) => `/${id}`);
   const meanings = pathMeanings(model.schema, text, { hasData: (root) => roots.includes(root), whole: "pattern" });
   if (meanings.kind === "error") return unanswerable("not-in-model", meanings.diagnostics);
@@ -24,7 +25,10 @@ export function pathReader(text: string, model: QueryModel): NodeReader | Unansw
     byRoot.size === 1
       ? [...byRoot.values()]
       : roots.map((root) => byRoot.get(root)).filter((path) => path !== undefined);
-  const readers = paths.map((path) => patternReader(path, model));
+  const readers = paths.map((path) => {
+    const reader = patternReader(path, model);
+    return "read" in reader ? withTextLines(reader, path, model, readsLines) : reader;
+  });
   const [first] = readers;
   if (first === undefined || byRoot.size < meanings.value.length)
     return unanswerable("not-evaluated", [ambiguity(text, meanings.value)]);

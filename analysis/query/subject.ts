@@ -12,7 +12,7 @@ import type { ValueShape } from "./value-shape.ts";
 import { schemaPathOf } from "../../model/path.ts";
 
 /** A short path in which list keys may be omitted, or a resource kind. */
-export type Subject = { readonly path: string } | { readonly kind: string };
+export type Subject = { readonly path: string; readonly readsLines?: true } | { readonly kind: string };
 
 export interface LinesSubject {
   readonly lines: string;
@@ -21,6 +21,8 @@ export interface LinesSubject {
 
 export interface QueryModel {
   readonly schema: Schema;
+  /** Of a CLI device whose dialect has changed: the schema that it had first. */
+  readonly firstSchema?: Schema | undefined;
   /** Without one, all modules are managed, and secrets are known by their names and the `tenure-secret` extension. */
   readonly profile?: DeviceProfile | undefined;
 }

@@ -101,7 +101,8 @@ function changesOf(
     }
     case "condition": {
       const id = conditionId(record.body.subject, record.body.type);
-      const text = form({ ...record.body, time: record.time });
+      const { foundAt: time = record.time, ...condition } = record.body;
+      const text = form({ ...condition, time });
       return prior.conditions.has(id)
         ? [{ kind: "update", node: "Condition", rows: [{ id, form: text }] }]
         : [{ kind: "create", node: "Condition", rows: [{ id, subject: subjectKey(record.body.subject), form: text }] }];

@@ -162,7 +162,7 @@ async function writtenVersions(
   const versions = (await putsOf(writes)).map((each): NodeVersion => {
     const { item, setBy, retained } = each;
     const before = earlier.get(item.path)?.form;
-    const since = before !== undefined && saysTheSame(before, each) ? before.since : revision;
+    const since = each.keptSince ?? (before !== undefined && saysTheSame(before, each) ? before.since : revision);
     return { path: item.path, from: revision, form: { item, retained, setBy, since } };
   });
   for (const path of writes.remove)

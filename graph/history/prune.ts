@@ -63,6 +63,8 @@ export interface PruneContext {
   readonly writing: Mutex["run"];
   /** Appends a record and brings it into the graph. Needs: called inside `writing`. */
   readonly record: (entry: JournalEntry) => Promise<JournalRecord>;
+  /** Recovery needs the documents that they name. */
+  readonly openTransactions: () => readonly object[];
   /** Whether this key was answered. */
   readonly isAnswered: (key: string) => Promise<boolean>;
 }
@@ -150,6 +152,7 @@ async function plan(context: PruneContext, drop: readonly SegmentSpan[], plansSi
   const than = now - RETENTION_DAYS * DAY_MS;
   const seen = journal.last.n;
   const retention = await openRetention(documents, sealedDocuments);
+  for (const transaction of context.openTransactions()) retention.scan(JSON.stringify(transaction));
   const leftovers = async (): Promise<Leftovers> => {
     const unneeded = await retention.unneeded(than);
     const unneededNow = async (): Promise<Unneeded> => {

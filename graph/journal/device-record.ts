@@ -39,6 +39,8 @@ export interface DeviceRecord {
   readonly save?: boolean | undefined;
   readonly commitClass?: "two-phase" | "self-guarded" | "direct" | "read-only" | undefined;
   readonly moduleSet: Digest | undefined;
+  /** Of a CLI device whose dialect has changed: the module set that it had before the first change. */
+  readonly firstModuleSet?: Digest | undefined;
   /** Digest of the capabilities that the device advertised with that module set. */
   readonly announcement: Digest | undefined;
   /** Digest of the modules that the user gave with `--yang`. */

@@ -61,6 +61,8 @@ export interface ConditionEntry {
   readonly revision: number | undefined;
   /** Digest of the document that shows it: an observation, or what a device taught. */
   readonly observation: Digest | undefined;
+  /** When it was found, if this record only carries it over to another revision. */
+  readonly foundAt?: string;
 }
 
 /**

@@ -6,6 +6,7 @@ import { isSet } from "../compare/set-content.ts";
 import type { DeviceQuirks, VolatileRule } from "./device-quirks.ts";
 import { NodePatterns } from "./profile/node-patterns.ts";
 import { mayContain } from "../../model/packed-entries.ts";
+import { volatileLines } from "./profile/text-settings.ts";
 
 /** Without reserved nodes and volatile entries. The same tree where there are none; `left` is told of each reserved node. */
 export function withoutReserved(
@@ -25,8 +26,10 @@ export function withoutVolatile(
   { volatile = [] }: Pick<DeviceQuirks, "volatile">,
   left: (path: InstancePath) => void = () => undefined,
 ): DataTree {
-  return without(tree, new NodePatterns(volatile.map(({ path }) => path)), (node, path) => {
-    const goes = volatile.some((rule) => isVolatile(node, rule));
+  const lines = volatileLines(tree, volatile);
+  const named = new NodePatterns(lines);
+  return without(tree, new NodePatterns([...volatile.map(({ path }) => path), ...lines]), (node, path) => {
+    const goes = named.names(path) || volatile.some((rule) => isVolatile(node, rule));
     if (goes) left(path);
     return goes;
   });

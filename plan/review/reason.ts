@@ -21,6 +21,7 @@ export const REASON_CODES = [
   "compliance-changed",
   "validation-changed",
   "impact-changed",
+  "commands-changed",
   "stale",
   // Its writes must wait.
   "paused",

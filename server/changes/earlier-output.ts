@@ -21,8 +21,11 @@ import type { LastPuts, PutSources } from "./last-puts.ts";
 import { NATIVE } from "../../resources/kinds/native.ts";
 import { placementsEqual } from "../../services/ownership/draft/device-draft.ts";
 import { resourcesOn } from "../../services/instance-details.ts";
+import type { DialectContext } from "../dialects/present-modules.ts";
+import { earlierLinks } from "../dialects/translate.ts";
 
 export async function withEarlierOutput(
+  context: DialectContext,
   puts: readonly PutInstance[],
   sources: PutSources,
   lastPuts: LastPuts,
@@ -34,7 +37,7 @@ export async function withEarlierOutput(
     const outputs: (readonly ServiceLink[])[] = [];
     for (const name of new Set([put.name, ...predecessors.map(({ service }) => service)]))
       outputs.push(await storedOutput({ name, put }, sources, lastPuts, unrecorded));
-    const links = [...outputs.flat(), ...(await revertedLinks(put, sources))];
+    const links = [...outputs.flat(), ...(await revertedLinks(context, put, sources))];
     const reverted = sources.choice.reverted.get(put.name)?.decision.revision;
     result.push(
       links.length === 0
@@ -46,11 +49,15 @@ export async function withEarlierOutput(
 }
 
 /** The links of the put that was reverted. A node that the revert restored cannot stay without being in the document. */
-async function revertedLinks(put: PutInstance, { documents, choice }: PutSources): Promise<readonly ServiceLink[]> {
+async function revertedLinks(
+  context: DialectContext,
+  put: PutInstance,
+  { documents, choice }: PutSources,
+): Promise<readonly ServiceLink[]> {
   const revert = choice.reverted.get(put.name);
   if (typeof revert?.last !== "object") return [];
-  const { history, store, renames } = documents;
-  const then = await history.linksOf(revert.last.name, { revision: revert.last.at });
+  const { store, renames } = documents;
+  const then = await earlierLinks(context, revert.last.name, revert.last.at);
   if (revert.isRepaired) return then.filter(({ device }) => choice.repairs(put.name, device));
   const stated = [...put.yields].flatMap(([device, all]) => all.map(({ text }) => ({ device, path: text })));
   const known = new Set([...then, ...stated].map(linkedNode));

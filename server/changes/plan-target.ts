@@ -15,6 +15,8 @@ import { servicesOfDriftPlan, targetChecks } from "../plans/planning/target-chec
 import { RefusedError } from "../refused-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { policyDocument } from "../validation-policy.ts";
+import { updateDialect } from "../dialects/update-dialect.ts";
+import { inDialect } from "../dialects/translate.ts";
 
 export async function planTarget(
   context: ServerContext,
@@ -22,6 +24,7 @@ export async function planTarget(
 ): Promise<PlanTarget> {
   const { device, proposal, options } = request;
   const { store, validationPolicy: policy } = context;
+  await updateDialect(context, device);
   const record = await context.device(device);
   const known = proposal === undefined && options === undefined ? await rememberedGoal(context, device) : undefined;
   const { current, desired } = known === undefined ? await loadGoal(context, record) : { current: known };
@@ -49,6 +52,7 @@ export async function planTarget(
   }
   const document = await sharedDocument<ProposalDocument>(context.read, proposal);
   const body = await sharedDocument<RevisionBody>(context.read, document.body);
+  refuseOtherBasis(record, body);
   const [writes] = entriesFor(body.devices, [device]);
   const goalAfter = writes === undefined ? goalBefore : await context.goals.goalAfter(desired, writes);
   if (writes !== undefined && (writes.moduleSet ?? desired.moduleSet) === desired.moduleSet)
@@ -116,12 +120,18 @@ async function earlierGoal(
   const since = await seenRevision(context.store, device);
   if (since === undefined || since >= current) return undefined;
   if (since >= (await context.store.newestRevision({ kind: "device", id: device }))) return undefined;
-  const then = await context.store.desiredDevice(device, { revision: since }).catch((error: unknown) => {
+  const stored = await context.store.desiredDevice(device, { revision: since }).catch((error: unknown) => {
     if (isStoreError(error, "pruned")) return undefined;
     throw error;
   });
+  const then = stored && (await inDialect(context, stored, moduleSet));
   if (then?.moduleSet !== moduleSet) return undefined;
   return { since, goal: await context.desiredGoal(then) };
+}
+
+function refuseOtherBasis({ id, name, moduleSet }: DeviceRecord, { basis }: RevisionBody): void {
+  if (entriesFor(basis.devices, [id]).every((each) => each.moduleSet === moduleSet)) return;
+  throw new RefusedError(`the YANG modules of ${name} changed during planning; submit the change again`, []);
 }
 
 /** Configurations of different module sets cannot be compared. */

@@ -104,6 +104,7 @@ async function compileChanges(
   const inputs = { written, definitions: [...choice.inputs.definitions.values()] };
   const outputs = orRefuse(await compileSubmission(prepared, { ...options, alongside }, inputs));
   const puts = await withEarlierOutput(
+    context,
     withOrigins(submission, outputs, stored),
     { documents, choice, state, options },
     lastPuts,

@@ -18,6 +18,7 @@ import { stateFor } from "./narrow-state.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import type { ServerContext } from "../server-context.ts";
 import type { Item } from "../../model/item.ts";
+import { inDialect, inDialectsOf } from "../dialects/translate.ts";
 
 /** Refused if a path or service of the plan has changed since. */
 export async function compileRevert(context: ServerContext, plan: string): Promise<CompiledSubmission> {
@@ -27,7 +28,8 @@ export async function compileRevert(context: ServerContext, plan: string): Promi
   const now = await currentState(context, view, revision);
   const states =
     revision === undefined ? await aroundWrites(context, view, now) : await aroundRevision(context, revision, now);
-  const [before, after] = [await withCurrentKey(context, states.before), await withCurrentKey(context, states.after)];
+  const before = await withCurrentKey(context, await inDialectsOf(context, states.before, now));
+  const after = await withCurrentKey(context, await inDialectsOf(context, states.after, now));
   const then = withoutChange({ before, after, now }, plan);
   if (then.kind === "error")
     throw new RefusedError(
@@ -90,8 +92,10 @@ async function aroundWrites(
     const desired = operations > 0 && applied.has(device) ? await store.desiredDevice(device, { revision }) : undefined;
     if (desired === undefined) continue;
     const items = await overwrittenItems(context, await readFormat<PlanSection>(read, section, sectionFormat), desired);
-    before.set(device, { ...desired, items });
-    after.set(device, desired);
+    // Here, because the statuses of `now` need no translation.
+    const { moduleSet } = now.devices.get(device) ?? desired;
+    before.set(device, await inDialect(context, { ...desired, items }, moduleSet));
+    after.set(device, await inDialect(context, desired, moduleSet));
   }
   return { before: { ...now, revision, devices: before }, after: { ...now, devices: after }, now };
 }

@@ -13,6 +13,7 @@ import { findDevices } from "../devices/find-device.ts";
 import { revisionOf } from "../history/revision-query.ts";
 import { type ChangeContext, startChange } from "./start-change.ts";
 import { withoutDecommissioned } from "../devices/lifecycle/earlier-state.ts";
+import { inDialectsOf } from "../dialects/translate.ts";
 
 export async function submitRollback(
   context: ChangeContext,
@@ -56,7 +57,7 @@ export async function compileRollback(
   const restorable = await withoutDecommissioned(store, then);
   const made = rollback({
     now,
-    then: await withCurrentKey(context, restorable.state),
+    then: await withCurrentKey(context, await inDialectsOf(context, restorable.state, now)),
     schemas: await schemasFor(context, now),
     devices,
   });

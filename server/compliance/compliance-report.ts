@@ -98,7 +98,9 @@ function ruleView(rule: StoredRule, waiverView = waiverTerms): RuleView {
   const { name, description, severity, devices, subject, where, condition, required, unique, uniqueBy, shared } = rule;
   return {
     ...{ name, description, severity, devices, where, condition, required, unique, uniqueBy, shared },
-    ...("kind" in subject ? { resource: subject.kind } : subject),
+    ...("kind" in subject && { resource: subject.kind }),
+    ...("path" in subject && { path: subject.path }),
+    ...("lines" in subject && subject),
     waivers: rule.waivers.map(waiverView),
   };
 }

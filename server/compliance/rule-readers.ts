@@ -11,13 +11,15 @@ import type { StoredRule } from "./stored-rules.ts";
 
 export type RuleContext = Pick<CompileContext, "store" | "caches" | "schemaOf" | "profileOf">;
 
-const models = new WeakMap<Schema, WeakMap<object, QueryModel>>();
+const models = new WeakMap<Schema, WeakMap<object, Map<Schema | undefined, QueryModel>>>();
 
 /** The same object for the same modules and profile, because resolved paths are cached by it. */
 export async function modelOf(context: RuleContext, record: DeviceRecord, moduleSet: string): Promise<QueryModel> {
   const [schema, profile] = [await context.schemaOf(moduleSet), context.profileOf?.(record)];
-  const known = getOrCreate(models, schema, () => new WeakMap<object, QueryModel>());
-  return getOrCreate(known, profile ?? schema, () => ({ schema, profile }));
+  const firstSchema = record.firstModuleSet === undefined ? undefined : await context.schemaOf(record.firstModuleSet);
+  const byProfile = getOrCreate(models, schema, () => new WeakMap());
+  const known = getOrCreate(byProfile, profile ?? schema, () => new Map<Schema | undefined, QueryModel>());
+  return getOrCreate(known, firstSchema, () => ({ schema, firstSchema, profile }));
 }
 
 export async function fleetOf(

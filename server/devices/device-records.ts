@@ -5,6 +5,7 @@ import { type MetadataChange, changedMetadata } from "../../model/device-metadat
 import type { ServerContext } from "../server-context.ts";
 import { RefusedError } from "../refused-error.ts";
 import { noteChangedDevice } from "./lifecycle/replacement.ts";
+import { updateIfPossible } from "../dialects/update-dialect.ts";
 
 export function inventorySteps(context: ServerContext): InventoryControl {
   const { store } = context;
@@ -25,9 +26,11 @@ export function inventorySteps(context: ServerContext): InventoryControl {
           key,
         });
       else await store.updateDevice({ id: device.id, set, actor, key });
+      await updateIfPossible(context, device.id);
     },
 
     async deviceReference({ device }) {
+      await updateIfPossible(context, device);
       const record = await context.device(device);
       // A read may have waited for the lock while the device was decommissioned.
       if (record.state === "removed") throw new RefusedError(`device ${record.name} was removed`, []);

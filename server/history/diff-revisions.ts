@@ -16,13 +16,14 @@ import type { ServerContext } from "../server-context.ts";
 import { hiddenParameters, redactedParameters } from "../services/hidden-parameters.ts";
 import { hideNamed } from "../../services/review/parameter-secrets.ts";
 import { items } from "../../services/review/stored-json.ts";
-import { must } from "../../graph/documents/typed-documents.ts";
+import { canonicalText, must } from "../../graph/documents/typed-documents.ts";
 import { treeFromItems } from "../../codec/items.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import { isWithin, parentPathText } from "../../model/path.ts";
 import { changedLines } from "../../plan/cli/changed-lines.ts";
 import { idOf } from "../../codec/cli/pattern.ts";
+import { inDialectsOf } from "../dialects/translate.ts";
 
 interface Span {
   readonly from: number;
@@ -35,14 +36,22 @@ export async function diffRevisions(context: ServerContext, { from, to }: Span, 
   await revisionOf(store, { revision: Math.max(from, to) });
   const names = await deviceNames(store);
   const name = (id: string): string => names.get(id) ?? id;
-  const [before, after] = [await servicesAt(store, from), await servicesAt(store, to)];
+  let before = await servicesAt(store, from);
+  let after = await servicesAt(store, to);
   const devices: DeviceDiff[] = [];
   for (const id of await writtenBetween(store, { from, to })) {
-    const [old, now] = [
-      await store.desiredDevice(id, { revision: from }),
-      await store.desiredDevice(id, { revision: to }),
-    ];
-    devices.push(await withLines(context, diffDevice(name(id), old, now), old, now));
+    const first = await store.desiredDevice(id, { revision: from });
+    const second = await store.desiredDevice(id, { revision: to });
+    // Lines are compared in the newer dialect.
+    const newer = { devices: byId(from <= to ? second : first) };
+    const was = await inDialectsOf(context, { devices: byId(first), services: before }, newer);
+    const is = await inDialectsOf(context, { devices: byId(second), services: after }, newer);
+    before = was.services;
+    after = is.services;
+    const old = was.devices.get(id);
+    const now = is.devices.get(id);
+    const diff = { ...diffDevice(name(id), old, now), moduleSets: diffModuleSets(name(id), first, second) };
+    devices.push(await withLines(context, diff, old, now));
   }
   devices.sort((a, b) => compareText(a.device, b.device));
   const [hidden, redacted] = [await hiddenParameters(context), await redactedParameters(context, mayExport)];
@@ -121,10 +130,25 @@ async function withLines(
   return { ...diff, items };
 }
 
-function diffDevice(device: string, old: DesiredDevice | undefined, now: DesiredDevice | undefined): DeviceDiff {
+function byId(desired: DesiredDevice | undefined): ReadonlyMap<string, DesiredDevice> {
+  return new Map(desired && [[desired.device, desired]]);
+}
+
+function diffModuleSets(
+  device: string,
+  old: DesiredDevice | undefined,
+  now: DesiredDevice | undefined,
+): DiffView["moduleSets"] {
+  return old?.moduleSet === now?.moduleSet ? [] : [{ device, before: old?.moduleSet, after: now?.moduleSet }];
+}
+
+function diffDevice(
+  device: string,
+  old: DesiredDevice | undefined,
+  now: DesiredDevice | undefined,
+): Omit<DeviceDiff, "moduleSets"> {
   return {
     device,
-    moduleSets: old?.moduleSet === now?.moduleSet ? [] : [{ device, before: old?.moduleSet, after: now?.moduleSet }],
     items: keysOf(old?.items, now?.items).flatMap((path) => {
       const [before, after] = [old?.items.get(path)?.item, now?.items.get(path)?.item];
       const isSame = before !== undefined && after !== undefined && itemsEqual(before, after);
@@ -186,7 +210,9 @@ function diffStatuses(before: Services, after: Services, names: ReadonlyMap<stri
   const view = (of: ServiceState | undefined) => (of === undefined ? undefined : statusView(of.status, names));
   return keysOf(before, after).flatMap((service) => {
     const [old, now] = [view(before.get(service)), view(after.get(service))];
-    return JSON.stringify(old) === JSON.stringify(now) ? [] : [{ service, before: old, after: now }];
+    return canonicalText({ status: old }) === canonicalText({ status: now })
+      ? []
+      : [{ service, before: old, after: now }];
   });
 }
 

@@ -14,6 +14,8 @@ import type { RequestContext } from "../request-context.ts";
 import { validPath } from "./desired-configuration.ts";
 import type { CacheContext } from "../caches.ts";
 import { revisionPeople } from "./revision-people.ts";
+import { patternPath } from "../../services/dialects/text-paths.ts";
+import { lineHistory } from "../dialects/line-history.ts";
 
 export async function listRevisions(
   context: CacheContext,
@@ -51,23 +53,25 @@ export async function nodeHistory(
  * removed. Error 400 if none of them has the path and nothing is stored under it.
  */
 async function versionsOf(
-  { store, schemas }: RequestContext,
+  context: RequestContext,
   device: string,
   path: string,
 ): Promise<{ readonly text: string; readonly versions: readonly ItemVersion[] }> {
+  const { store, schemas } = context;
   const desired = await store.desiredDevice(device);
   const texts = new Set<string>();
   let refused: Result<never> | undefined;
   for (const { moduleSet } of await store.moduleSets(device)) {
-    const parsed = parseDevicePath(await schemas.get(moduleSet), desired, path);
-    if (parsed.kind === "ok") texts.add(formatInstancePath(parsed.value.path));
+    const schema = await schemas.get(moduleSet);
+    const parsed = parseDevicePath(schema, desired, path);
+    if (parsed.kind === "ok") texts.add(patternPath(schema, formatInstancePath(parsed.value.path)));
     else refused ??= parsed;
   }
   const isUnparsed = texts.size === 0;
   texts.add(path);
   let pruned: readonly ItemVersion[] = [];
   for (const text of texts) {
-    const versions = await store.history(device, text);
+    const versions = await (desired ? lineHistory(context, desired, text) : store.history(device, text));
     if (versions.some(({ kind }) => kind !== "pruned")) return { text, versions };
     if (!isUnparsed) pruned = versions;
   }

@@ -19,6 +19,7 @@ import { recordFiles } from "../origins/record-files.ts";
 import { changedDevices } from "../plans/unfinished-plans.ts";
 import { commitWritten } from "./commit-written.ts";
 import { objections } from "../plans/objections.ts";
+import { presentBody } from "../dialects/present-body.ts";
 
 export function revisionSteps(context: ServerContext): Pick<GraphActivities, "commitRevision"> {
   return {
@@ -32,7 +33,7 @@ interface BodyCommit extends CommitRequest {
 }
 
 export async function commitBody(context: ServerContext, request: BodyCommit): Promise<CommitResult> {
-  const body = request.body === undefined ? emptyBody : (JSON.parse(await context.read(request.body)) as RevisionBody);
+  const body = request.body === undefined ? emptyBody : await presentBody(context, request.body);
   const { cause } = request;
   const record = cause.kind === "change" ? (await context.store.plan(cause.plan))?.plan : undefined;
   const { submission } = record?.direction === "change" ? await planContents(context.store, record) : request;

@@ -40,6 +40,7 @@ import { heldChanges } from "./holds/held-changes.ts";
 import { refuseUnusableRules, unusableRules } from "../policies/unusable-validation-rules.ts";
 import { refuseIdleCanary } from "../transactions/rollout/rollout-terms.ts";
 import { impactStaleness } from "./staleness/raised-impact.ts";
+import { commandStaleness } from "./staleness/changed-commands.ts";
 
 type Reasons = Promise<readonly Reason[]>;
 
@@ -116,6 +117,7 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   deviceTests: { refusePlanned: refuseUnsafeTest },
   unmatchedLines: { refusePlanned: (_, planned) => refuseUnmatchedLines(planned) },
   cliWrites: { blockedBy: cliBlockers, refusesPlan: true, stopsWrite: untestedWrite },
+  cliCommands: { staleBecause: commandStaleness },
   ownershipOnly: {
     refusePlanned: (context, { request, sections, unread }) => refuseOperations(context, request, sections, unread),
   },

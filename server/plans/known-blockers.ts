@@ -11,6 +11,8 @@ import type { GoalContext } from "./staleness/changed-goals.ts";
 import { isLostDocument, isStoreError } from "../../graph/store-error.ts";
 import { UnknownProfileError } from "../devices/behaviour/profile-of.ts";
 import { errorAnswer } from "../request-error.ts";
+import { sectionsInUse } from "../dialects/present-section.ts";
+import { UntranslatableError } from "../dialects/translate.ts";
 
 type Parts = PlanParts & Pick<PendingWrites, "plan" | "options">;
 
@@ -31,7 +33,8 @@ export async function knownBlockers(context: GoalContext, parts: Parts, kind?: s
     if (section === undefined) {
       const changes = await desiredChanges(context, each);
       if (changes.length > 0) writes.push({ device, changes, desired: each.writes, services });
-    } else if ((await sectionFacts(context, section)).operations > 0) writes.push({ device, section });
+    } else if ((await sectionFacts(context, section)).operations > 0)
+      writes.push(...(await sectionsInUse(context, [{ device, section }])));
   }
   return blockedBy(context, {
     plan: parts.plan,
@@ -60,7 +63,8 @@ export async function previewBlockers(context: GoalContext, parts: Parts, kind?:
 /** For `catch`. A damaged document or a missing profile must neither hide a plan nor count as "no objection". */
 export function notChecked(error: unknown): readonly Reason[] {
   const isDamage = isLostDocument(error) || (isStoreError(error) && error.code.startsWith("document-"));
-  if (!(error instanceof Error) || !(isDamage || error instanceof UnknownProfileError)) throw error;
+  const isOfProfile = error instanceof UnknownProfileError || error instanceof UntranslatableError;
+  if (!(error instanceof Error) || !(isDamage || isOfProfile)) throw error;
   const remedy = errorAnswer(error)?.body.remedy ?? "tenure admin check";
   return [{ code: "not-checked", message: `cannot check whether the change may be applied: ${error.message}`, remedy }];
 }

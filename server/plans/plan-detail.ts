@@ -22,6 +22,7 @@ import { noteWarnings } from "../../plan/review/header-notes.ts";
 import { type Reason, reasonMessages } from "../../plan/review/reason.ts";
 import { workflowUrl } from "../system/temporal-links.ts";
 import { staleHoldWarnings } from "./holds/stale-warnings.ts";
+import { presentBody } from "../dialects/present-body.ts";
 
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
@@ -36,7 +37,9 @@ export async function planLine(context: RequestContext, view: PlanView): Promise
 
 async function planBlockers(context: RequestContext, { plan }: PlanView): Promise<readonly Reason[]> {
   const parts = await planParts(context.store, plan);
-  return parts === undefined ? [] : knownBlockers(context, { ...parts, plan: plan.plan }, parts.submission?.kind);
+  if (parts === undefined) return [];
+  const body = plan.body === undefined ? undefined : await presentBody(context, plan.body);
+  return knownBlockers(context, { ...parts, body, plan: plan.plan }, parts.submission?.kind);
 }
 
 export async function planDetail(context: RequestContext, view: PlanView): Promise<PlanDetail> {

@@ -57,9 +57,12 @@ export async function fleetAt(
   const devices: FleetDevice[] = [];
   for (const record of records) {
     const moduleSet = wasRemovedBy(record, revision) ? undefined : moduleSets.get(record.id)?.moduleSet;
-    const key = JSON.stringify([moduleSet, record.provider, record.chosenProfile ?? record.profile]);
-    if (moduleSet !== undefined && !models.has(key))
-      models.set(key, { schema: await context.schemaOf(moduleSet), profile: context.profileOf(record) });
+    const first = record.firstModuleSet;
+    const key = JSON.stringify([moduleSet, first, record.provider, record.chosenProfile ?? record.profile]);
+    if (moduleSet !== undefined && !models.has(key)) {
+      const firstSchema = first === undefined ? undefined : await context.schemaOf(first);
+      models.set(key, { schema: await context.schemaOf(moduleSet), firstSchema, profile: context.profileOf(record) });
+    }
     devices.push({ record, model: models.get(key) });
   }
   return { revision, devices: sortNaturally(devices, ({ record }) => record.name) };

@@ -9,6 +9,7 @@ import type { ServerContext } from "../server-context.ts";
 import { type PlannedWrites, pausedServiceReasons } from "./paused-writes.ts";
 import { objections } from "../plans/objections.ts";
 import type { Reason } from "../../plan/review/reason.ts";
+import { sectionsInUse } from "../dialects/present-section.ts";
 
 export async function checkBase(context: ServerContext, question: BaseQuestion): Promise<BaseVerdict> {
   const { store } = context;
@@ -22,8 +23,13 @@ export async function checkBase(context: ServerContext, question: BaseQuestion):
   if (stale.length > 0) return { kind: "stale", ...objections(stale) };
   const blocked =
     devices.length === 0
-      ? await pausedReleases(store, sections, body)
-      : await blockedBy(context, { plan, options, devices, writes: entriesFor(sections, writes) });
+      ? await pausedReleases(store, await sectionsInUse(context, sections), body)
+      : await blockedBy(context, {
+          plan,
+          options,
+          devices,
+          writes: await sectionsInUse(context, entriesFor(sections, writes)),
+        });
   return blocked.length === 0 ? { kind: "valid" } : { kind: "paused", ...objections(blocked) };
 }
 

@@ -17,6 +17,8 @@ import type { ServerContext } from "../server-context.ts";
 import { contentsOf } from "./record-outcomes.ts";
 import { entriesFor } from "../../graph/documents/shared-documents.ts";
 import { storedSection } from "../plans/plan-document.ts";
+import { updateIfPossible } from "../dialects/update-dialect.ts";
+import { sectionsInUse } from "../dialects/present-section.ts";
 
 export function participantOf({ device, reference, commitClass, operations, health }: DeviceProgress): Participant {
   return {
@@ -43,6 +45,7 @@ export async function beginTransaction(
     return { kind: refusal.code === "expired" ? "expired" : "aborted", reason: refusal.message };
   if (!(await isPartOfPlan(context, input)))
     return { kind: "aborted", reason: `transaction ${transaction} is not part of plan ${input.plan}` };
+  for (const { device } of input.devices) await updateIfPossible(context, device);
   await openTransaction(context, input, { parent });
   if ((await store.decision(transaction)) !== undefined)
     await store.transactions.decide({ transaction, value: "abort", deadline: undefined });
@@ -84,7 +87,7 @@ async function openTransaction(
 ): Promise<void> {
   const { devices: targets, keys: _keys, ...header } = input;
   const devices: Record<string, DeviceProgress> = {};
-  for (const target of targets) {
+  for (const target of await sectionsInUse(context, targets)) {
     const { device, section, operations } = target;
     const { write, checks } = await storedSection(context.store, section);
     const reference = await context.referenceOf(await context.device(device));
@@ -162,11 +165,13 @@ async function inputOf(context: ServerContext, view: PlanView, part: PlanPart): 
 /** Picks up addresses, credentials and profiles that changed since the transaction was opened. */
 export async function refreshReferences(context: ServerContext, transaction: string): Promise<void> {
   const devices: Record<string, Partial<DeviceProgress>> = {};
-  for (const { device, recorded, reference: known } of Object.values(
-    context.store.transactions.get(transaction).devices,
-  )) {
+  const { concluded, devices: open } = context.store.transactions.get(transaction);
+  for (const { device, recorded, reference: known } of Object.values(open)) {
     if (recorded === true) continue;
-    const reference = await context.referenceOf(await context.device(device));
+    const present = await context.referenceOf(await context.device(device));
+    // A quarantined device may have moved to another dialect. Recovery still reads it with that of its section.
+    const { moduleSet, announcement } = present.provider === "cli" && concluded === true ? known : present;
+    const reference = { ...present, moduleSet, announcement };
     if (JSON.stringify(reference) !== JSON.stringify(known)) devices[device] = { reference };
   }
   if (Object.keys(devices).length > 0) await context.store.transactions.update(transaction, { devices });

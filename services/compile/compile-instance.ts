@@ -21,6 +21,7 @@ import { claimScopes, claimYields } from "../exclusive/rule-claims.ts";
 import { withKeyYields } from "./key-yields.ts";
 import type { Steps } from "../../model/steps.ts";
 import { linesYields } from "../lines/line-yields.ts";
+import { withNamedLines } from "../dialects/named-yields.ts";
 
 interface Compilation {
   readonly service: string;
@@ -52,7 +53,7 @@ export function* compileInstance(
         if (result === undefined) yield;
         else results.push(result);
   const stated = allOk(results);
-  const all = stated.kind === "ok" ? withKeyYields(stated.value.flat(), target) : stated;
+  const all = stated.kind === "ok" ? withKeyYields(withNamedLines(stated.value.flat(), target.schema), target) : stated;
   if (all.kind === "ok") return all;
   const distinct = new Map(all.diagnostics.map((each) => [JSON.stringify(each), each]));
   return failure(

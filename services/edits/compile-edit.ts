@@ -19,10 +19,11 @@ import { withPlacement } from "../compile/entry-keys.ts";
 import { type NodePlace, type YieldContext, absentYield, nodeYields } from "../compile/node-yields.ts";
 import type { Yield } from "../compile/yield.ts";
 import { MANUAL_EDIT } from "../desired-state.ts";
-import { parseDevicePath, parseEditedPath } from "./device-path.ts";
+import { parseDevicePath, parseEditedPath, storedNode } from "./device-path.ts";
 import type { CompiledEdit, Edit, LoadEdit, SetEdit } from "./edit.ts";
 import { type EditTarget, fileYields } from "./file-yields.ts";
 import { deletedWith, withKeyTargets } from "./key-target-edits.ts";
+import { withNamedLines } from "../dialects/named-yields.ts";
 
 export type EditDiagnosticCode = "edit-path" | "not-set";
 
@@ -36,7 +37,7 @@ export function compileEdit(given: Edit, target: EditTarget): Result<CompiledEdi
   if (edit.kind === "load") return compileLoad(edit, context);
   const parsed = parseEditedPath(target.schema, target.desired, edit.path);
   if (parsed.kind === "error") return parsed;
-  const { path, schema } = parsed.value;
+  const { path, schema } = edit.kind === "set" ? parsed.value : storedNode(target.schema, target.desired, parsed.value);
   if (schema === undefined)
     return failure([
       editProblem("edit-path", `cannot ${edit.kind} the whole configuration`, "tenure load DEVICE FILE --replace /"),
@@ -44,12 +45,21 @@ export function compileEdit(given: Edit, target: EditTarget): Result<CompiledEdi
   const place = { path, schema, position: writer };
   if (edit.kind === "set") {
     const yields = setYields(edit, place, context);
-    return yields.kind === "ok" ? withKeyTargets({ yields: yields.value, clear: [] }, context) : yields;
+    return yields.kind === "ok" ? withKeyTargets(namedEdit(yields.value, target), context) : yields;
   }
   return mapOk(absentYield(place, context), () => ({
     yields: [],
     clear: [formatInstancePath(deletedWith(target.schema, path))],
   }));
+}
+
+/** A CLI line that states a default deletes its node. */
+function namedEdit(given: readonly Yield[], { schema }: EditTarget): CompiledEdit {
+  const yields = withNamedLines(given, schema);
+  return {
+    yields: yields.filter(({ absent }) => absent !== true),
+    clear: yields.flatMap(({ absent, text }) => (absent === true ? text : [])),
+  };
 }
 
 /** In `set r1 vlans vlan 20`, what looks like the value ends the path. A YAML map or list is always a value. */
@@ -99,7 +109,8 @@ function compileLoad(
 ): Result<CompiledEdit> {
   const read = fileYields(file, base, target);
   if (read.kind === "error") return read;
-  const { yields, skipped = [], clear: negated = [] } = read.value;
+  const { skipped = [], clear: negated = [] } = read.value;
+  const { yields, clear: defaults } = namedEdit(read.value.yields, target);
   const subtrees = replace.map((text): Result<string> => {
     const parsed = parseDevicePath(target.schema, target.desired, text);
     if (parsed.kind === "error") return parsed;
@@ -115,10 +126,13 @@ function compileLoad(
   });
   const clear = allOk(subtrees);
   if (clear.kind === "error") return clear;
-  return mapOk(withKeyTargets({ yields, clear: [...clear.value, ...negated] }, { base, target }), (edit) => ({
-    ...edit,
-    skipped,
-  }));
+  return mapOk(
+    withKeyTargets({ yields, clear: [...clear.value, ...negated, ...defaults] }, { base, target }),
+    (edit) => ({
+      ...edit,
+      skipped,
+    }),
+  );
 }
 
 function startOf(source: string): SourcePosition {

@@ -1,17 +1,29 @@
 import { childrenNamed, parseShortPath } from "../../codec/path/short-path.ts";
 import { type InstancePath, formatInstancePath, formatSegment, isInSubtree } from "../../model/path.ts";
-import { type PathResult, readProblem } from "../../model/paths/path-diagnostic.ts";
+import { type PathResult, pathOk, readProblem } from "../../model/paths/path-diagnostic.ts";
 import type { ResolvedPath } from "../../model/paths/resolve-path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DesiredDevice } from "../desired-state.ts";
+import { storedPath } from "../dialects/text-paths.ts";
+import { parseInstancePath } from "../../model/paths/parse-path.ts";
 
 /** A short path on one device. If several models have it, the one that holds the device's configuration is meant. */
 export function parseDevicePath(
   schema: Schema,
   desired: DesiredDevice | undefined,
   text: string,
+  lines: "stored" | "as-written" = "stored",
 ): PathResult<ResolvedPath> {
-  return parseShortPath(schema, text, { hasData: (root) => hasData(desired, root) });
+  const parsed = parseShortPath(schema, text, { hasData: (root) => hasData(desired, root) });
+  return parsed.kind === "ok" && lines === "stored" ? pathOk(storedNode(schema, desired, parsed.value)) : parsed;
+}
+
+/** The node that holds a CLI line which the path names by its text. Any other path is returned as it is. */
+export function storedNode(schema: Schema, desired: DesiredDevice | undefined, given: ResolvedPath): ResolvedPath {
+  const text = formatInstancePath(given.path);
+  const stored = storedPath({ schema, item: (path) => desired?.items.get(path) }, text);
+  const parsed = stored === text ? undefined : parseInstancePath(schema, stored);
+  return parsed?.kind === "ok" ? parsed.value : given;
 }
 
 /** Also refuses a short path that fits only an unused model, while a model with the same top-level name is in use. */
@@ -20,7 +32,7 @@ export function parseEditedPath(
   desired: DesiredDevice | undefined,
   text: string,
 ): PathResult<ResolvedPath> {
-  const parsed = parseDevicePath(schema, desired, text);
+  const parsed = parseDevicePath(schema, desired, text, "as-written");
   if (parsed.kind === "error") return parsed;
   const { path } = parsed.value;
   const [root] = path;

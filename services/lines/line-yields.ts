@@ -14,6 +14,8 @@ import { secretReferenceOf } from "../compile/secret-reference.ts";
 import type { Yield } from "../compile/yield.ts";
 import type { Rule } from "../documents/document-types.ts";
 import { type FilledLine, filledLines } from "./line-template.ts";
+import { absencePath } from "../dialects/text-paths.ts";
+import { schemaAlong } from "../../plan/schema-along.ts";
 
 type Yields = Result<readonly Yield[]>;
 
@@ -105,6 +107,16 @@ function lineYields(place: Place, line: FilledLine, round: LinesRound): Yields {
   const problem = lineProblem(match, line, round.rule.absent);
   if (problem !== undefined) return refused(problem);
   const base = { ...round.base, writer: line.position };
+  if (
+    line.children.length === 0 &&
+    round.rule.absent &&
+    own.pattern.kind !== "numbers" &&
+    match.step.value !== undefined
+  ) {
+    const path = absencePath(own);
+    const schema = schemaAlong(own.schema, path).at(-1) ?? own.node.schema;
+    return ok([{ ...bareYield({ path, schema }, base), absent: true }]);
+  }
   if (line.children.length === 0 && (match.isAbsent || round.rule.absent)) {
     const numbers =
       own.pattern.kind === "numbers" && !match.isAbsent ? [...walkNode(own.path, own.node)].slice(1) : [own];
@@ -122,7 +134,7 @@ function lineYields(place: Place, line: FilledLine, round: LinesRound): Yields {
 function lineProblem({ step, words, isAbsent }: Match, line: FilledLine, isAbsentRule: boolean): string | undefined {
   if (isAbsent && isAbsentRule) return "the line states a default, which cannot be absent";
   const { value, pattern } = step;
-  const removesLine = isAbsent || (isAbsentRule && line.children.length === 0 && pattern.kind !== "numbers");
+  const removesLine = isAbsent || (isAbsentRule && line.children.length === 0 && pattern.value?.type === "secret");
   if (removesLine && value !== undefined && value !== pattern.has.default)
     return "the line would be removed whatever its value; if you mean that, write no and the line without its value, in a rule without absent";
   const references = line.words.filter(({ reference }) => reference !== undefined);

@@ -22,6 +22,7 @@ import { release } from "./draft/release.ts";
 import { restoreNodes, restoreRests } from "./draft/restore-nodes.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Change } from "./change.ts";
+import { storedPath } from "../dialects/text-paths.ts";
 
 /** Whether a service is put whole on a device, overrides and drift included: in any case, or if it changes there. */
 export type Repair = "always" | "if-changed";
@@ -135,7 +136,7 @@ export function applyChanges(
       const { service, yields, before, held, removal, drops } = change;
       const effective = effectiveYields(change);
       for (const path of absentPaths(effective))
-        deleteNodes(draft, draft.subtree(path), { kind: "service", service }, explain);
+        deleteNodes(draft, draft.subtree(storedPath(draft, path)), { kind: "service", service }, explain);
       const [once, lasting] = [yields.filter((each) => each.once), yields.filter((each) => !each.once)];
       const after = assertYields(draft, service, lasting, explain, held.outputs);
       if (once.length > 0) assertYields(draft, service, once, explain, held.outputs);

@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { createECDH, createHash, createPrivateKey } from "node:crypto";
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { type Simulator, startSimulator } from "../../simulator/simulator.ts";
 import type { Netbox } from "../support/netbox/one-device.ts";
 import { USER } from "../support/pipeline-world.ts";
@@ -20,27 +20,23 @@ export function temporaryFolder(): string {
   return mkdtempSync(join(tmpdir(), "tenure-compat-"));
 }
 
-export function packFixture(folder: string, release: string): void {
+export function archiveOf(release: string): string {
+  return join(RELEASES, release, "files.tar.gz");
+}
+
+export function packFixture(folder: string, archive: string): void {
   // Temporal stores the path of its database. A placeholder of equal length keeps the file valid.
   const database = join(folder, "data", "temporal", "temporal.db");
   const placeholder = "/fixture".padEnd(folder.length, "-");
   writeFileSync(database, readFileSync(database, "latin1").replaceAll(folder, placeholder), "latin1");
   const omitted = ["secret-keys", "signing-key", "api.json", "owner.json"].map((name) => `--exclude=${name}`);
-  mkdirSync(join(RELEASES, release), { recursive: true });
-  execFileSync("tar", [
-    "-czf",
-    join(RELEASES, release, "files.tar.gz"),
-    "--numeric-owner",
-    ...omitted,
-    "-C",
-    folder,
-    ".",
-  ]);
+  mkdirSync(dirname(archive), { recursive: true });
+  execFileSync("tar", ["-czf", archive, "--numeric-owner", ...omitted, "-C", folder, "."]);
 }
 
-export function unpackFixture(release: string): string {
+export function unpackFixture(archive: string): string {
   const folder = temporaryFolder();
-  execFileSync("tar", ["-xzf", join(RELEASES, release, "files.tar.gz"), "-C", folder]);
+  execFileSync("tar", ["-xzf", archive, "-C", folder]);
   writeSecretKey(join(folder, "data"));
   return folder;
 }
@@ -65,13 +61,19 @@ export function startDevices(folder: string): Promise<Simulator[]> {
 export function redirectTo(devices: readonly Simulator[], netbox: Netbox): NodeJS.ProcessEnv {
   const ports = devices.map(({ name, port }) => [PORTS[name as keyof typeof PORTS], port]);
   return {
-    NODE_OPTIONS: `--import=${new URL("redirect-ports.mjs", import.meta.url).href}`,
-    TENURE_TEST_PORTS: JSON.stringify({ ...Object.fromEntries(ports), [NETBOX_PORT]: new URL(netbox.url).port }),
+    ...redirectPorts({ ...Object.fromEntries(ports), [NETBOX_PORT]: new URL(netbox.url).port }),
     TENURE_TEST_NETBOX: netbox.readToken,
   };
 }
 
-function hostKey(): string {
+export function redirectPorts(ports: Readonly<Record<number, number | string>>): NodeJS.ProcessEnv {
+  return {
+    NODE_OPTIONS: `--import=${new URL("redirect-ports.mjs", import.meta.url).href}`,
+    TENURE_TEST_PORTS: JSON.stringify(ports),
+  };
+}
+
+export function hostKey(): string {
   const secret = derived("fixture host key");
   const curve = createECDH("prime256v1");
   curve.setPrivateKey(secret);

@@ -3,7 +3,16 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { TWO_PORTS, interfaceXml, mtuPath, mtuService } from "../support/pipeline-site.ts";
-import { PORTS, RELEASES, SOURCE, packFixture, startDevices, temporaryFolder, writeSecretKey } from "./fixture.ts";
+import {
+  PORTS,
+  RELEASES,
+  SOURCE,
+  archiveOf,
+  packFixture,
+  startDevices,
+  temporaryFolder,
+  writeSecretKey,
+} from "./fixture.ts";
 import { Installation } from "./installation.ts";
 import { BEFORE_UPGRADE, OFFLINE, ONLINE, STORED, type StepResult } from "./steps.ts";
 import { commandLines, fieldsOf, routeLines } from "./surface.ts";
@@ -143,7 +152,7 @@ async function recordFiles(tenure: Installation, release: string): Promise<void>
     await device.stop();
   }
   if (failed !== undefined) throw new Error(JSON.stringify(failed));
-  packFixture(process.cwd(), release);
+  packFixture(process.cwd(), archiveOf(release));
 }
 
 /** The times of a watch's rounds depend on when the fixture is opened. */

@@ -2,7 +2,7 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Simulator } from "../../simulator/simulator.ts";
 import { startNetbox } from "../support/netbox/one-device.ts";
-import { redirectTo, startDevices, unpackFixture, writeSecretKey } from "./fixture.ts";
+import { archiveOf, redirectTo, startDevices, unpackFixture, writeSecretKey } from "./fixture.ts";
 import { Installation } from "./installation.ts";
 import { type StepResult, runSteps } from "./steps.ts";
 
@@ -16,7 +16,7 @@ export interface UpgradeResults extends Readonly<Record<keyof Steps | "restored"
 
 /** Opens the fixture of a release with the given checkout and runs the steps. Changes the working directory meanwhile. */
 export async function runUpgrade(checkout: string, release: string, steps: Steps): Promise<UpgradeResults> {
-  const [before, folder] = [process.cwd(), unpackFixture(release)];
+  const [before, folder] = [process.cwd(), unpackFixture(archiveOf(release))];
   const devices = await startDevices(folder);
   process.chdir(folder);
   try {

@@ -46,6 +46,7 @@ import { WatchSchedules } from "../../runtime/temporal/watch-schedules.ts";
 import { type RequestContext, requestContext } from "../../server/request-context.ts";
 import { Tasks } from "../../server/tasks.ts";
 import { logDefect } from "../../activities/to-application-failure.ts";
+import { startDialectUpdates } from "../../server/dialects/start-updates.ts";
 
 export interface StartedServer {
   readonly api: string;
@@ -87,6 +88,8 @@ export async function startServer(
   const losses = new LossService(server, logger);
   closers.push(await losses.start());
   closers.push(await superviseRecovery({ context: server, temporal, tasks, timing }));
+  const dialects = startDialectUpdates(server);
+  closers.push(dialects.stop);
   closers.push(watchWaitingResources(server));
   const webhooks = await startWebhooks(config.webhooks, { ...server, publicUrl: config.auth.publicUrl });
   closers.push(webhooks.close);
@@ -115,7 +118,7 @@ export async function startServer(
     workerToken: workerToken(),
   });
   closers.push(() => served.close());
-  const ready = graph.store.graph.opened.then(() => webhooks.positioned);
+  const ready = graph.store.graph.opened.then(() => Promise.all([webhooks.positioned, dialects.tried]));
   ready.catch(() => undefined);
   return {
     ready,

@@ -30,6 +30,10 @@ export const revisionCause = z
       submission: z.string(),
       title: z.string().optional(),
       comment: z.string().optional(),
+      translates: z
+        .int()
+        .optional()
+        .describe("Set if it only moves a CLI device, as of this revision, to another dialect."),
       ...changeCause,
     }),
     z.object({ kind: z.literal("accept"), plan }),

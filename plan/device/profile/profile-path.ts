@@ -37,7 +37,7 @@ function isImplemented(schema: Schema, module: string): boolean {
 }
 
 /** A string says why the text is no path. */
-function patternOf(text: string): PathPattern | string {
+export function patternOf(text: string): PathPattern | string {
   const spelled = scanPath(text, "doubling");
   if (spelled.kind === "error") return spelled.diagnostics.map(({ message }) => message).join("; ");
   const pattern: PathSegment[] = [];

@@ -6,6 +6,7 @@ import { type ProfileFile, profileProblem } from "./profile-file.ts";
 import { readRules } from "./read-rules.ts";
 import { standardProfile } from "./standard-profile.ts";
 import { extendedCliRules, patternProblem, withPatternQuirks } from "./cli-rules.ts";
+import { withNamedPaths, withNamedQuirks } from "./text-settings.ts";
 
 export interface ProviderProfile {
   readonly provider: string;
@@ -111,13 +112,20 @@ function extended({ builtIn: _, ...base }: DeviceProfile, file: ProfileFile): De
     ...(file.isBuiltIn === true && { builtIn: true }),
     name,
     announces,
-    managementPaths: [...(settings.managementPaths ?? []).flatMap(variants), ...base.managementPaths],
+    managementPaths: withNamedPaths(
+      [...(settings.managementPaths ?? []).flatMap(variants), ...base.managementPaths],
+      cli.dialect,
+    ),
     routingInstances: [...(settings.routingInstances ?? []).flatMap(variants), ...(base.routingInstances ?? [])],
     userLeafs:
       settings.userLeafs?.length === 0 ? [] : [...(settings.userLeafs ?? []).flatMap(variants), ...base.userLeafs],
     // Most processes use no CLI profile, and need not parse its patterns.
     get quirks() {
-      return (quirks ??= withPatternQuirks({ ...base.quirks, ...Object.fromEntries(lists) }, cli.dialect));
+      quirks ??= withPatternQuirks(
+        withNamedQuirks({ ...base.quirks, ...Object.fromEntries(lists) }, cli.dialect),
+        cli.dialect,
+      );
+      return quirks;
     },
   };
 }

@@ -45,6 +45,7 @@ import { fileOf } from "../../../services/instance-details.ts";
 import { readWholeContent } from "../../../codec/json/content-reader.ts";
 import { type FirstNodes, firstNodes } from "./first-nodes.ts";
 import { nodeCount } from "../../../graph/baseline/columns.ts";
+import { presentObservation, updateIfPossible } from "../../dialects/update-dialect.ts";
 
 /** Of the configurations that are imported at once: about 20 of 10,000 leafs. An import holds some 50 bytes for each. */
 const MAX_IMPORTED_CHARACTERS = 4 * 1024 * 1024;
@@ -57,7 +58,12 @@ export function observationSteps(
 > {
   const imports = new SizeGate(MAX_IMPORTED_CHARACTERS);
   return {
-    async importObservation(request) {
+    async importObservation(given) {
+      // The read may be older than a restart that changed the dialect.
+      const isUpdated = await updateIfPossible(context, given.device);
+      const request = isUpdated
+        ? { ...given, observation: await presentObservation(context, given.observation) }
+        : given;
       const document = await readObservation(context.read, request.observation);
       const text = await context.read(document.content);
       return imports.run(text.length, () => importRead(context, request, { document, text }));

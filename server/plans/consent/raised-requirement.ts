@@ -15,6 +15,7 @@ import { planContents } from "../stored-plan.ts";
 import { planRequirement } from "./plan-requirement.ts";
 import type { ConsentContext } from "./touched-teams.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
+import { sectionsInUse } from "../../dialects/present-section.ts";
 
 type PolicyContext = ConsentContext & { readonly approvalPolicy?: ApprovalPolicy };
 
@@ -46,7 +47,8 @@ export async function raisedRequirement(
   const { record: plan, devices } = open;
   const { approval: fixed, direction } = plan;
   if (fixed === undefined || direction === "export") return [];
-  const { sections, unreachable, submission } = await planContents(context.store, plan);
+  const { sections: planned, unreachable, submission } = await planContents(context.store, plan);
+  const sections = await sectionsInUse(context, body === undefined ? entriesFor(planned, devices) : planned);
   const own = plan.body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, plan.body);
   // Once the body is committed, the teams that the plan itself assigned are stored.
   const assigned = new Map(
@@ -55,7 +57,7 @@ export async function raisedRequirement(
   try {
     const { approval, consent = [] } = await planRequirement(context, policy, {
       direction,
-      ...(body === undefined ? { sections: entriesFor(sections, devices) } : { sections, unreachable, body }),
+      ...(body === undefined ? { sections } : { sections, unreachable, body }),
       isOwnershipOnly: ownershipMode(submission) !== undefined,
       isCovered: ({ service, team }) => assigned.get(service) === team,
     });

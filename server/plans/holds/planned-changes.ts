@@ -8,8 +8,12 @@ import type { CompileContext } from "../../changes/compile-context.ts";
 import type { PlannedWrites } from "../../transactions/paused-writes.ts";
 import { storedSection } from "../plan-document.ts";
 import type { PlanParts } from "../plan-scope.ts";
+import { presentSection } from "../../dialects/present-section.ts";
+import { cliDevice } from "../../dialects/present-modules.ts";
+import { namedPathOf } from "../../../services/dialects/text-paths.ts";
+import type { Schema } from "../../../model/schema.ts";
 
-export type HoldContext = Pick<CompileContext, "store" | "caches" | "schemaOf">;
+export type HoldContext = Pick<CompileContext, "store" | "caches" | "schemaOf" | "profileOf">;
 
 export async function changesOn(
   context: HoldContext,
@@ -17,17 +21,33 @@ export async function changesOn(
   device: string,
 ): Promise<readonly NodeChange[]> {
   const [read] = entriesFor(sections, [device]);
-  if (read !== undefined) return sectionChanges(context, read.section);
+  if (read !== undefined) return sectionChanges(context, await presentSection(context, read));
   if (!unreachable.some((each) => each.device === device)) return [];
   const { put = [], remove = [] } = body?.devices.find((each) => each.device === device) ?? {};
-  return itemChanges(
+  const changes = itemChanges(
     put.map(({ item }) => item),
     remove,
+  );
+  const moduleSet = (await cliDevice(context, device))?.record.moduleSet;
+  if (moduleSet === undefined) return changes;
+  const schema = await context.schemaOf(moduleSet);
+  return changes.flatMap((change) => namedChanges(schema, change));
+}
+
+/** The line may have got a pattern since the plan was made. */
+function namedChanges(schema: Schema, change: NodeChange): readonly NodeChange[] {
+  const line = namedPathOf(schema, change.path)?.lines.at(-1);
+  if (line === undefined) return [change];
+  const common = { path: line.path, causes: [], implied: [], impact: "ordinary" } as const;
+  return operationChanges(
+    change.effect === "delete"
+      ? { ...common, op: "delete", before: line.node }
+      : { ...common, op: "create", after: line.node },
   );
 }
 
 export async function pendingChanges(context: HoldContext, planned: PlannedWrites): Promise<readonly NodeChange[]> {
-  if ("section" in planned) return sectionChanges(context, planned.section);
+  if ("section" in planned) return sectionChanges(context, await presentSection(context, planned));
   const { put = [], remove = [] } = planned.desired ?? {};
   const changed = new Set(planned.changes.map(({ path }) => path));
   return itemChanges(

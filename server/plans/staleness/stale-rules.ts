@@ -3,13 +3,14 @@ import type { ProposalDocument } from "../../../contract/documents.ts";
 import { entriesFor, sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../../graph/reads.ts";
-import type { RevisionBody } from "../../../services/desired-state.ts";
 import { basisReasons } from "../../../services/ownership/basis.ts";
 import { type GoalContext, changedWrite, hasChangedGoal } from "./changed-goals.ts";
 import { staleBecause, deviceStaleBecause, voidBecause } from "../guards.ts";
 import { planCommit } from "../stored-plan.ts";
 import { storedSection } from "../plan-document.ts";
 import { type Reason, deviceReason, withCommand } from "../../../plan/review/reason.ts";
+import { presentBody } from "../../dialects/present-body.ts";
+import { sectionsInUse } from "../../dialects/present-section.ts";
 
 export interface StaleCause {
   readonly reason: Reason;
@@ -41,7 +42,7 @@ export async function* staleCauses(context: GoalContext, question: StaleQuestion
   const { plan } = view.plan;
   const causes = (reasons: readonly Reason[], device?: string): readonly StaleCause[] =>
     reasons.map((reason) => ({ reason: withRefresh(reason, plan), ...(device !== undefined && { device }) }));
-  const pending = body === undefined ? undefined : await sharedDocument<RevisionBody>(context.read, body);
+  const pending = body === undefined ? undefined : await presentBody(context, body);
   const anyDevice = devices[0] ?? sections[0]?.device;
   const voided = await voidBecause(context, { opened: view.opened, body: pending, anyDevice });
   yield* causes(voided);
@@ -56,7 +57,7 @@ export async function* staleCauses(context: GoalContext, question: StaleQuestion
   yield* causes(await staleBecause(context, asked, question.reuse && ((ask, key) => reuse(undefined, ask, key))));
   for (const device of devices) {
     yield* causes(await deviceStaleBecause(store, device), device);
-    for (const { section } of entriesFor(sections, [device])) {
+    for (const { section } of await sectionsInUse(context, entriesFor(sections, [device]))) {
       if (checkRead !== undefined) yield* causes(await checkRead(section), device);
       if (change === undefined)
         yield* causes(await reuse(device, () => changedGoal(context, view.plan, section)), device);
@@ -78,10 +79,10 @@ async function assertedBody({ read }: GoalContext, plan: PlanRecord): Promise<st
 }
 
 /** The basis of a revision body is the desired state that it was computed from. */
-async function changedBasis({ store, read }: GoalContext, body: string, only: readonly string[] | undefined): Reasons {
-  const { basis: whole } = await sharedDocument<RevisionBody>(read, body);
+async function changedBasis(context: GoalContext, body: string, only: readonly string[] | undefined): Reasons {
+  const { basis: whole } = await presentBody(context, body);
   const basis = only === undefined ? whole : { ...whole, devices: entriesFor(whole.devices, only) };
-  const state = await store.desiredState({
+  const state = await context.store.desiredState({
     devices: basis.devices.map((each) => each.device),
     services: basis.pools === undefined ? basis.services.map((each) => each.name) : "all",
   });

@@ -21,7 +21,12 @@ export function ruleDefinition(value: PositionedValue, data: RuleData): Result<D
     ...(description !== undefined && { description }),
     severity,
     devices: deviceList(data.devices),
-    subject: lines !== undefined ? { lines, forbidden } : path === undefined ? { kind: resource ?? "" } : { path },
+    subject:
+      lines !== undefined
+        ? { lines, forbidden }
+        : path === undefined
+          ? { kind: resource ?? "" }
+          : { path, ...linesMark(data) },
     ...(where !== undefined && { where }),
     ...(condition !== undefined && { condition }),
     required: data.required === true,
@@ -116,4 +121,8 @@ function splitErrors({ devices, waivers, positionOf }: ComplianceRule): readonly
     ...split(devices, ["devices"]),
     ...waivers.flatMap((waiver, index) => split(waiver.devices, ["waivers", index, "devices"])),
   ];
+}
+
+function linesMark({ where, condition, uniqueBy }: RuleData): { readonly readsLines?: true } {
+  return /\bline\b/u.test(JSON.stringify([where, condition, uniqueBy])) ? { readsLines: true } : {};
 }

@@ -6,7 +6,8 @@ import type { StateValue } from "../../compile/condition.ts";
 export const RULE_PREFIX = "compliance.";
 
 export type RuleSubject =
-  | { readonly path: string }
+  /** `readsLines`: an expression names `line`, the list of the CLI lines without a pattern. */
+  | { readonly path: string; readonly readsLines?: true }
   | { readonly kind: string }
   | { readonly lines: string; readonly forbidden: boolean };
 

@@ -6,6 +6,7 @@ import { DeviceDraft } from "../draft/device-draft.ts";
 import type { Explanation } from "../explanation.ts";
 import { requirementText } from "../draft/list-order.ts";
 import { requirementsOf } from "../../exclusive/foreign-entries.ts";
+import { storedPath } from "../../dialects/text-paths.ts";
 
 type Override = Extract<Explanation, { readonly kind: "overrides" }>;
 
@@ -48,7 +49,7 @@ function writers(draft: DeviceDraft, explained: readonly Explanation[]): (link: 
       for (const root of subtreeRoots(each.path)) written.set(root, each.service);
   }
   return ({ path, absent, insert }) => {
-    if (absent === true) return written.get(path);
+    if (absent === true) return written.get(storedPath(draft, path));
     if (draft.item(path) === undefined) return subtreeRoots(path).flatMap((root) => deleted.get(root) ?? [])[0];
     return insert && written.get(listPathText(path));
   };
