@@ -1,5 +1,5 @@
 /** Sample lines for the patterns and spellings of a mode. */
-import type { Term } from "../../../../codec/cli/grammar/term.ts";
+import { type Term, partsOf } from "../../../../codec/cli/grammar/term.ts";
 import type { Pattern } from "../../../../codec/cli/pattern.ts";
 import { formsOf } from "../../../../codec/cli/predict/forms.ts";
 import { type Samples, WORDS, inAnyOrder, inSequence, numbersIn, repeated } from "./samples.ts";
@@ -16,7 +16,15 @@ export function profileSamples(block: Pattern): readonly ProfileCommand[] {
   return formsOf(block)
     .filter(({ meaning }) => meaning.kind !== "remove" && meaning.isNegated !== true)
     .filter(({ meaning }) => meaning.pattern?.has.readonly === undefined)
-    .map(({ meaning, grammar }) => ({ pattern: meaning.pattern, samples: samplesOf(grammar) }));
+    .map(({ meaning, grammar }) => ({ pattern: meaning.pattern, samples: [...samplesOf(grammar), ...defaultSamples(meaning.pattern, grammar)] }));
+}
+
+/** The line with each value that the profile calls a default. */
+function defaultSamples(pattern: Pattern | undefined, grammar: Term): Samples {
+  if (pattern?.value === undefined) return [];
+  const isValue = (term: Term) => term.kind === "slot" && term.name.endsWith(`.${pattern.value.name}`);
+  const lineWith = (value) => partsOf(grammar).map((term) => (isValue(term) ? value : samplesOf(term)[0]));
+  return pattern.rules.filter(({ name }) => name === "default").map(({ argument }) => lineWith(argument).join(" "));
 }
 
 function samplesOf(term: Term): Samples {

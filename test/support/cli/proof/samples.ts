@@ -47,5 +47,11 @@ export const WORDS: Readonly<Record<string, Samples>> = {
   ASNUM: ["64510", "64511"],
   FILENAME: ["/var/tmp/one", "/var/tmp/two"],
   PATH: ["/var/tmp/one", "/var/tmp/two"],
+  BANDWIDTH: ["1250000", "2e5"],
+  BITPATTERN: ["0x0A", "0x00000011"],
+  PERCENTAGE: ["0.5", "2"],
+  METRIC: ["12", "24"],
+  "HH:MM:SS": ["01:00:00", "02:00:00"],
+  MONTH: ["Jan", "Feb"],
   WORD: ["ONE", "TWO"],
 };

@@ -1,0 +1,34 @@
+/** PIM, IGMP, MLD and MSDP. */
+import type { Subject } from "../subject.ts";
+
+const IPV4 = /^ip (?:pim|igmp|msdp|ssmpingd|multicast)/u;
+const IPV6 = /^ipv6 (?:pim|mld|ssmpingd|multicast)/u;
+
+export const MULTICAST_SUBJECTS: readonly Subject[] = [
+  {
+    name: "pim",
+    daemons: ["zebra", "pimd", "pim6d"],
+    modes: [
+      {
+        enter: "interface e1",
+        setup: "interface e1; ip pim; interface e2; ip pim",
+        only: IPV4,
+        stories: ["ip igmp; ip pim drpriority 7; ip mroute e2 239.1.1.1; no ip igmp; no ip pim"],
+      },
+      { enter: "interface e1", only: IPV4 },
+      { enter: "", only: IPV4 },
+      { enter: "vrf blue", only: /^ip pim rp/u },
+      { enter: "router pim", release: "10" },
+      { enter: "interface e1", setup: "interface e1; ipv6 pim", only: IPV6, release: "10" },
+      { enter: "", only: IPV6, release: "10" },
+      { enter: "router pim6", release: "10" },
+    ],
+    replace: [
+      [/(join|-group) 192/u, "$1 239"],
+      [/(join|-group) 2001/u, "$1 ff05"],
+      [/ 10(\.\S+\/)/u, " 239$1"],
+      [/ fd(\S+\/)/u, " ff$1"],
+    ],
+    excluded: [],
+  },
+];
