@@ -13,6 +13,7 @@ const FUNCTIONS = new Map<string, (first: string, second: string) => string | nu
   ["subtract", (first, second) => Number(first) - Number(second)],
   ["times", (first, second) => Number(first) * Number(second)],
   ["divide", (first, second) => Math.floor(Number(first) / Number(second))],
+  ["decimals", (text, count) => Number(text).toFixed(Math.min(Math.abs(Number(count)), 20))],
   ["min", (first, second) => Math.min(Number(first), Number(second))],
   ["next", (last, step) => (Math.floor(Number(last) / Number(step)) + 1) * Number(step)],
   ["union", (first, second) => sortNaturally(new Set(members(`${first} ${second}`)), String).join(" ")],

@@ -11,11 +11,11 @@ export const MULTICAST_SUBJECTS: readonly Subject[] = [
     modes: [
       {
         enter: "interface e1",
-        setup: "interface e1; ip pim; interface e2; ip pim",
+        setup: "access-list ONE permit any; ip prefix-list ONE permit any; interface e1; ip pim",
         only: IPV4,
-        stories: ["ip igmp; ip pim drpriority 7; ip mroute e2 239.1.1.1; no ip igmp; no ip pim"],
+        stories: ["ip igmp; ip pim drpriority 7; no ip igmp; no ip pim"],
       },
-      { enter: "interface e1", only: IPV4 },
+      { enter: "interface e1", only: /^ip (?:igmp|pim)(?!.*bsm)/u },
       { enter: "", only: IPV4 },
       { enter: "vrf blue", only: /^ip pim rp/u },
       { enter: "router pim", release: "10" },
@@ -24,11 +24,13 @@ export const MULTICAST_SUBJECTS: readonly Subject[] = [
       { enter: "router pim6", release: "10" },
     ],
     replace: [
+      [/^no (ip pim rp keep-alive-timer).*/u, "$1 185"],
+[/igmp join-group/u, "igmp join"],
       [/(join|-group) 192/u, "$1 239"],
       [/(join|-group) 2001/u, "$1 ff05"],
       [/ 10(\.\S+\/)/u, " 239$1"],
       [/ fd(\S+\/)/u, " ff$1"],
     ],
-    excluded: [],
+    excluded: [[/static-group|ssmpingd \S/u, "needs multicast routing and the address in the kernel"], [/msdp timers/u, "refused, as FRR swaps the timers"], [/^ipv6 pim active-active/u, "FRR does not save it"]],
   },
 ];
