@@ -18,7 +18,15 @@ shell:
   # FRR also refuses lines without %, and prints % for some that it accepts. For those, a read decides.
   errors: ['^% (?:Configuration failed|Command incomplete|Specify remote-as|Create the peer-group first)', '^\w+ is not running$']
   fillsBlocks: false
-  warnings: ["^The route-map '.*' does not exist", '^For this router-id change to take effect']
+  warnings:
+    - "^The route-map '.*' does not exist"
+    - '^For this router-id change to take effect'
+    - '^% OSPF: Reference bandwidth is changed'
+    - 'Please ensure reference bandwidth is consistent'
+    - '^% Echo mode works correctly'
+    - '^Please be aware that removing the password'
+    - '^No Path to RP address'
+    - '^Static Route to \S+ not installed currently'
   save: { command: write memory, success: '\[OK\]|Configuration saved' }
   interfaces:
     command: show interface vrf all

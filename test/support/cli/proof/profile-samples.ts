@@ -16,7 +16,10 @@ export function profileSamples(block: Pattern): readonly ProfileCommand[] {
   return formsOf(block)
     .filter(({ meaning }) => meaning.kind !== "remove" && meaning.isNegated !== true)
     .filter(({ meaning }) => meaning.pattern?.has.readonly === undefined)
-    .map(({ meaning, grammar }) => ({ pattern: meaning.pattern, samples: [...samplesOf(grammar), ...defaultSamples(meaning.pattern, grammar)] }));
+    .map(({ meaning, grammar }) => ({
+      pattern: meaning.pattern,
+      samples: [...samplesOf(grammar), ...defaultSamples(meaning.pattern, grammar)],
+    }));
 }
 
 /** The line with each value that the profile calls a default. */

@@ -7,4 +7,11 @@ import { MULTICAST_SUBJECTS } from "./subjects/multicast.ts";
 import { POLICY_SUBJECTS } from "./subjects/policy.ts";
 import { ZEBRA_SUBJECTS } from "./subjects/zebra.ts";
 
-export const SUBJECTS: readonly Subject[] = [...POLICY_SUBJECTS, ...BGP_SUBJECTS, ...ZEBRA_SUBJECTS, ...LINK_STATE_SUBJECTS, ...MULTICAST_SUBJECTS, ...DISTANCE_VECTOR_SUBJECTS];
+export const SUBJECTS: readonly Subject[] = [
+  ...POLICY_SUBJECTS,
+  ...BGP_SUBJECTS,
+  ...ZEBRA_SUBJECTS,
+  ...LINK_STATE_SUBJECTS,
+  ...MULTICAST_SUBJECTS,
+  ...DISTANCE_VECTOR_SUBJECTS,
+];

@@ -7,7 +7,7 @@ import { commandsBetween } from "../../../../plan/cli/commands.ts";
 import { type Mode, commandsIn } from "./subject.ts";
 import type { TrialRouter } from "./trial-router.ts";
 
-const REFUSAL = /(?:^|: )%/u;
+const REFUSAL = /(?:^|: )%(?! OSPF: Reference bandwidth| Echo mode works)/u;
 
 /** The trials in one mode. Each starts from the mode's set-up. */
 export class Trials {

@@ -7,7 +7,11 @@ export const DISTANCE_VECTOR_SUBJECTS: readonly Subject[] = [
   {
     name: "rip",
     daemons: ["zebra", "ripd", "ripngd"],
-replace: [[/hmac-sha-\d+/u, "hmac-sha-256"], [/(lifetime .*:.*:.*:.* )\d+$/u, "$12030"], [/ 1(?= Jan| Feb| 1993| 2030)/gu, " 10"]],
+    replace: [
+      [/hmac-sha-\d+/u, "hmac-sha-256"],
+      [/(lifetime .*:.*:.*:.* )\d+$/u, "$12030"],
+      [/ 1(?= Jan| Feb| 1993| 2030)/gu, " 10"],
+    ],
     modes: [
       { enter: "router rip", stories: ["passive-interface e1; passive-interface default; no passive-interface e2"] },
       { enter: "router ripng" },
@@ -18,8 +22,8 @@ replace: [[/hmac-sha-\d+/u, "hmac-sha-256"], [/(lifetime .*:.*:.*:.* )\d+$/u, "$
   {
     name: "eigrp",
     daemons: ["zebra", "eigrpd"],
-replace: [[/passive-interface \S+/u, "passive-interface e1"]],
-excluded: [[/metric \d+ 0|active-time disabled/u, "refused, as FRR prints another line"]],
+    replace: [[/passive-interface \S+/u, "passive-interface e1"]],
+    excluded: [[/metric \d+ 0|active-time disabled/u, "refused, as FRR prints another line"]],
     modes: [
       { enter: "router eigrp 13", setup: EIGRP_PORT },
       {
@@ -41,7 +45,7 @@ excluded: [[/metric \d+ 0|active-time disabled/u, "refused, as FRR prints anothe
   {
     name: "nhrp",
     daemons: ["zebra", "nhrpd"],
-excluded: [[/^ip nhrp map \S+:/u, "the other address family"]],
+    excluded: [[/^ip nhrp map \S+:/u, "the other address family"]],
     modes: [
       { enter: "interface e1", only: /^(?:ip(?:v6)? nhrp|tunnel)/u },
       { enter: "", only: /^nhrp/u },

@@ -7,7 +7,9 @@ const LABEL_BLOCKS = [
   [/local-block (\d+) \d+/u, "local-block 300$1 31000"],
 ] as const;
 /** On an absent line, these negations set something. Tenure removes only lines that exist. */
-const NEVER_SENT = [[/^no (.*(?:send-extra-data|virtual-link \S+|ospf6 neighbor \S+|mpls-te export)(?: zebra)?).*/u, "$1; no $1"]] as const;
+const NEVER_SENT = [
+  [/^no (.*(?:send-extra-data|virtual-link \S+|ospf6 neighbor \S+|mpls-te export)(?: zebra)?).*/u, "$1; no $1"],
+] as const;
 const TRAFFIC_ENG = "segment-routing; traffic-eng";
 const POLICY = `${TRAFFIC_ENG}; policy color 1 endpoint 192.0.2.9`;
 
@@ -33,6 +35,7 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
           "area 1 nssa no-summary; area 1 nssa translate-always; area 1 stub",
           "area 1 stub; area 0.0.0.1 range 10.0.0.0/8; network 10.0.0.0/8 area 1",
           "segment-routing on; segment-routing node-msd 8; router ospf vrf blue; router ospf; mpls-te on",
+          "area 2 virtual-link 192.0.2.9 hello-interval 3 dead-interval 12; area 2 virtual-link 192.0.2.9",
           "passive-interface default; no passive-interface e1",
         ],
       },
@@ -40,22 +43,38 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
         enter: "router ospf",
         setup: "router ospf; capability opaque; mpls-te on; segment-routing on",
         stories: ["segment-routing global-block 17000 18000; no segment-routing global-block; no router ospf"],
-only: /^(?:mpls-te|segment-routing|pce) (?!on)/u,
+        only: /^(?:mpls-te|segment-routing|pce) (?!on)/u,
       },
       { enter: "", only: /^router ospf$/u, stories: ["router ospf; segment-routing global-block 17000 18000"] },
       { enter: "router ospf", setup: "frr defaults datacenter", only: /^log-adj/u },
       { enter: "router ospf vrf blue", only: /^(?:network|redistribute|ospf router-id)/u },
     ],
-    replace: [...LABEL_BLOCKS, ...NEVER_SENT, [/^router-info area .*/u, "router-info area"], [/^area (\S+) flood.*/u, "area $1 authentication; $&"]],
-    excluded: [[/^(?:ip|redistribute) ospf \d+/u, "needs a second ospfd"], [/^ospf (?:auth|message|abr-type$)/u, "crashes ospfd; Tenure sends another spelling"],
-[/^ip ospf mpls ldp-sync$/u, "FRR 8.4 cannot remove it"], [/^router-info as/u, "ospfd keeps the first scope until it restarts"]],
+    replace: [
+      [/ retransmit-window \d+/u, ""],
+      ...LABEL_BLOCKS,
+      ...NEVER_SENT,
+      [/^router-info area .*/u, "router-info area"],
+      [/^area (\S+) flood.*/u, "area $1 authentication; $&"],
+    ],
+    excluded: [
+      [/^(?:ip|redistribute) ospf \d+/u, "needs a second ospfd"],
+      [/^ospf (?:auth|message|abr-type$)/u, "crashes ospfd; Tenure sends another spelling"],
+      [/^ip ospf mpls ldp-sync$/u, "FRR 8.4 cannot remove it"],
+      [/^router-info as/u, "ospfd keeps the first scope until it restarts"],
+    ],
   },
   {
     name: "ospf6",
     daemons: ["zebra", "ospf6d"],
-    modes: [{ enter: "interface e1", setup: "router ospf6", only: /^ipv6 ospf6/u }, { enter: "router ospf6", stories: ["area 1 stub; area 0.0.0.1 range fd00::/8", "area 1 nssa; area 1 nssa range fd00::/8 cost 5"] }],
+    modes: [
+      { enter: "interface e1", setup: "router ospf6", only: /^ipv6 ospf6/u },
+      {
+        enter: "router ospf6",
+        stories: ["area 1 stub; area 0.0.0.1 range fd00::/8", "area 1 nssa; area 1 nssa range fd00::/8 cost 5"],
+      },
+    ],
     replace: [[/area [A-Z]+/u, "area 7"], [/hmac-sha-\d+/u, "hmac-sha-256"], ...NEVER_SENT],
-excluded: [[/^(?:router-id|interface) /u, "spellings of older releases, which Tenure translates"]],
+    excluded: [[/^(?:router-id|interface) /u, "spellings of older releases, which Tenure translates"]],
   },
   {
     name: "isis",
@@ -86,23 +105,36 @@ excluded: [[/^(?:router-id|interface) /u, "spellings of older releases, which Te
       { enter: "router isis ONE; segment-routing srv6", release: "10" },
       { enter: "router isis ONE; segment-routing srv6; node-msd", release: "10" },
     ],
-    excluded: [[/^dataplane (?:srv6|ip)|^redistribute \S+ table level/u, "FRR 10.3 lists it and does not support it"], [/router isis TWO/u, "Tenure refuses a negation with the wrong tag"]],
-replace: [NET, ...LABEL_BLOCKS, ...NEVER_SENT, [/(?:refresh-interval|lifetime) (?:level-\d )?\d+/u, "$&0"], [/max-lifetime \d+/u, "$&0"]],
+    excluded: [
+      [/^dataplane (?:srv6|ip)|^redistribute \S+ table level/u, "FRR 10.3 lists it and does not support it"],
+      [/router isis TWO/u, "Tenure refuses a negation with the wrong tag"],
+    ],
+    replace: [
+      NET,
+      ...LABEL_BLOCKS,
+      ...NEVER_SENT,
+      [/(?:refresh-interval|lifetime) (?:level-\d )?\d+/u, "$&0"],
+      [/max-lifetime \d+/u, "$&0"],
+    ],
   },
   {
     name: "openfabric",
     daemons: ["zebra", "fabricd"],
     modes: [
-      { enter: "interface e1", setup: "interface e1; ip router openfabric ONE", only: /^(?:ip\S* router )?openfabric/u },
+      {
+        enter: "interface e1",
+        setup: "interface e1; ip router openfabric ONE",
+        only: /^(?:ip\S* router )?openfabric/u,
+      },
       { enter: "router openfabric ONE" },
     ],
     replace: [NET, [/refresh-interval \d\d?$/u, "refresh-interval 500"], [/lifetime \d{3}$/u, "$&0"]],
-excluded: [[/^redistribute \S+ table(?!-)/u, "refused, as FRR 10 prints another line"]],
+    excluded: [[/^redistribute \S+ table(?!-)/u, "refused, as FRR 10 prints another line"]],
   },
   {
     name: "ldp",
     daemons: ["zebra", "ldpd"],
-excluded: [[/^label local advertise$/u, "sets nothing"]],
+    excluded: [[/^label local advertise$/u, "sets nothing"]],
     modes: [
       { enter: "mpls ldp; address-family ipv4" },
       { enter: "mpls ldp; address-family ipv6" },
@@ -115,8 +147,8 @@ excluded: [[/^label local advertise$/u, "sets nothing"]],
   {
     name: "pathd",
     daemons: ["zebra", "pathd -M pathd_pcep"],
-replace: [[/0x0A/u, "0x0000000a"]],
-excluded: [[/^(?:timer|source-address)$/u, "sets nothing"]],
+    replace: [[/0x0A/u, "0x0000000a"]],
+    excluded: [[/^(?:timer|source-address)$/u, "sets nothing"]],
     modes: [
       { enter: POLICY, setup: `${TRAFFIC_ENG}; segment-list ONE; exit; segment-list TWO` },
       { enter: `${POLICY}; candidate-path preference 1 name low dynamic` },
@@ -124,7 +156,7 @@ excluded: [[/^(?:timer|source-address)$/u, "sets nothing"]],
       { enter: `${TRAFFIC_ENG}; segment-list ONE` },
       { enter: `${TRAFFIC_ENG}; pcep; pce-config ONE` },
       { enter: `${TRAFFIC_ENG}; pcep; pce ONE`, setup: `${TRAFFIC_ENG}; pcep; pce-config ONE` },
-{ enter: `${TRAFFIC_ENG}; pcep; pcc`, setup: `${TRAFFIC_ENG}; pcep; pce ONE; address ip 127.0.0.1` },
+      { enter: `${TRAFFIC_ENG}; pcep; pcc`, setup: `${TRAFFIC_ENG}; pcep; pce ONE; address ip 127.0.0.1` },
     ],
   },
 ];

@@ -25,12 +25,16 @@ export const MULTICAST_SUBJECTS: readonly Subject[] = [
     ],
     replace: [
       [/^no (ip pim rp keep-alive-timer).*/u, "$1 185"],
-[/igmp join-group/u, "igmp join"],
+      [/igmp join-group/u, "igmp join"],
       [/(join|-group) 192/u, "$1 239"],
       [/(join|-group) 2001/u, "$1 ff05"],
       [/ 10(\.\S+\/)/u, " 239$1"],
       [/ fd(\S+\/)/u, " ff$1"],
     ],
-    excluded: [[/static-group|ssmpingd \S/u, "needs multicast routing and the address in the kernel"], [/msdp timers/u, "refused, as FRR swaps the timers"], [/^ipv6 pim active-active/u, "FRR does not save it"]],
+    excluded: [
+      [/static-group|ssmpingd \S/u, "needs multicast routing and the address in the kernel"],
+      [/msdp timers/u, "refused, as FRR swaps the timers"],
+      [/^ipv6 pim active-active/u, "FRR does not save it"],
+    ],
   },
 ];

@@ -23,10 +23,12 @@ export const ZEBRA_SUBJECTS: readonly Subject[] = [
       },
       { enter: "line vty" },
     ],
-    excluded: [[/^service integrated/u, "belongs to one login"],
-[/^service \w+-warning|^log daemon/u, "FRR prints another line than it takes"],
-[/^log immediate|^debug zebra dplane/u, "FRR does not always print it"],
-[/^debug static \S+ /u, "the profile takes one topic a line"]],
+    excluded: [
+      [/^service integrated/u, "belongs to one login"],
+      [/^service \w+-warning|^log daemon/u, "FRR prints another line than it takes"],
+      [/^log immediate|^debug zebra dplane/u, "FRR does not always print it"],
+      [/^debug static \S+ /u, "the profile takes one topic a line"],
+    ],
   },
   {
     name: "zebra",
@@ -35,34 +37,56 @@ export const ZEBRA_SUBJECTS: readonly Subject[] = [
       {
         enter: "interface e1",
         only: /^(?:ip(?:v6)? (?:address|nd)|bandwidth|description|evpn|link-detect|mpls [ed]|multicast|shutdown)/u,
-stories: ["ipv6 nd ra-interval 5; ipv6 nd ra-lifetime 15; ipv6 nd ra-lifetime 90; ipv6 nd ra-interval 30"],
+        stories: ["ipv6 nd ra-interval 5; ipv6 nd ra-lifetime 15; ipv6 nd ra-lifetime 90; ipv6 nd ra-interval 30"],
       },
       { enter: "", only: ROUTING_TABLE },
       { enter: "", only: /^(?:zebra|evpn|mpls label|affinity-map|pseudowire)/u },
       { enter: "vrf blue", only: ROUTING_TABLE },
-      { enter: "interface e1; link-params", setup: "affinity-map ONE bit-position 1; affinity-map TWO bit-position 2; interface e1; link-params; enable" },
+      {
+        enter: "interface e1; link-params",
+        setup: "affinity-map ONE bit-position 1; affinity-map TWO bit-position 2; interface e1; link-params; enable",
+      },
       { enter: "pseudowire pw1" },
     ],
-    replace: [[/ label ONE.*/u, " label e1:one"], [/min \d+ max \d+/u, "min 0 max 99"], [/^max-bw \S+/u, "max-bw 2000000000"]],
-    excluded: [[/^evpn mh (?:es-|bypass)/u, "FRR 8.4 needs a bond"], [/router-id \S+ vrf/u, "FRR 8.4 needs the VRF in the kernel"],
-[/^ipv6 router-id|bind \S+ explicit-null/u, "refused, as FRR 8.4 saves another line"],
-[/^multicast$|on-rib-process/u, "cannot be removed"], [/^ip table range/u, "needs a restart"]],
+    replace: [
+      [/ label ONE.*/u, " label e1:one"],
+      [/min \d+ max \d+/u, "min 0 max 99"],
+      [/^max-bw \S+/u, "max-bw 2000000000"],
+    ],
+    excluded: [
+      [/^evpn mh (?:es-|bypass)/u, "FRR 8.4 needs a bond"],
+      [/router-id \S+ vrf/u, "FRR 8.4 needs the VRF in the kernel"],
+      [/^ipv6 router-id|bind \S+ explicit-null/u, "refused, as FRR 8.4 saves another line"],
+      [/^multicast$|on-rib-process/u, "cannot be removed"],
+      [/^ip table range/u, "needs a restart"],
+    ],
   },
   {
     name: "static",
     daemons: ["zebra", "staticd", "bfdd"],
     modes: [
-      { enter: "", only: /^ip(?:v6)? m?route /u, stories: [...STATIC_ROUTES, "ip route 10.4.0.0/16 192.0.2.1 e1 color 3 onlink vrf blue nexthop-vrf red 9 tag 3"] },
+      {
+        enter: "",
+        only: /^ip(?:v6)? m?route /u,
+        stories: [
+          ...STATIC_ROUTES,
+          "ip route 10.4.0.0/16 192.0.2.1 e1 color 3 onlink vrf blue nexthop-vrf red 9 tag 3",
+        ],
+      },
       { enter: "vrf blue", only: /^ip(?:v6)? route /u, replace: [[/ table \d+/u, ""]], stories: STATIC_ROUTES },
     ],
     replace: [
       // Labels need MPLS in the kernel.
-[/ label \S+/gu, ""],
-[/( (?:nexthop-)?vrf \S+) .*/u, "$1"],
+      [/ label \S+/gu, ""],
+      [/( (?:nexthop-)?vrf \S+) .*/u, "$1"],
       [/segments \S+/gu, "segments fd00::1/fd00::2"],
       [/^((?:no )?ip route [\d.]+) [\d.]+/u, "$1 255.255.255.0"],
     ],
-    excluded: [[/[.:]\d Null0|[A-Z]\w+ color/u, "refused, as FRR drops a part of it"], [/table .* vrf/u, "needs VRFs that are namespaces"], [/^ip route \S+:|^ip route .* 2001:/u, "the other address family"]],
+    excluded: [
+      [/[.:]\d Null0|[A-Z]\w+ color/u, "refused, as FRR drops a part of it"],
+      [/table .* vrf/u, "needs VRFs that are namespaces"],
+      [/^ip route \S+:|^ip route .* 2001:/u, "the other address family"],
+    ],
   },
   {
     name: "srv6",
@@ -77,7 +101,11 @@ stories: ["ipv6 nd ra-interval 5; ipv6 nd ra-lifetime 15; ipv6 nd ra-lifetime 90
         release: "10",
       })),
     ],
-    replace: [[/\w+::\/\d+/u, "fd00::/56"], [/func-bits \d+/u, "func-bits 18"], [/-len \d+/gu, "-len 28"]],
+    replace: [
+      [/\w+::\/\d+/u, "fd00::/56"],
+      [/func-bits \d+/u, "func-bits 18"],
+      [/-len \d+/gu, "-len 28"],
+    ],
   },
   {
     name: "bfd",
@@ -103,14 +131,29 @@ stories: ["ipv6 nd ra-interval 5; ipv6 nd ra-lifetime 15; ipv6 nd ra-lifetime 90
       [/backup-idx \S+/u, "backup-idx 1"],
       [/ip-protocol [A-Z]+/u, "ip-protocol udp"],
       [/vrf [A-Z]+/u, "vrf default"],
-[/(nexthop (?:\S+ )?)(?:ONE|TWO)/u, "$1e1"], [/(range \d+) \d+/u, "$1 20000"],
+      [/(nexthop (?:\S+ )?)(?:ONE|TWO)/u, "$1e1"],
+      [/(range \d+) \d+/u, "$1 20000"],
     ],
-excluded: [[/^match ip-protocol$/u, "crashes pbrd 8.4"], [/^strip vlan| vni /u, "FRR prints another line than it takes"]],
+    excluded: [
+      [/^match ip-protocol$/u, "crashes pbrd 8.4"],
+      [/^strip vlan| vni /u, "FRR prints another line than it takes"],
+    ],
   },
   {
     name: "vrrp",
     daemons: ["zebra", "vrrpd"],
-    modes: [{ enter: "interface e1", setup: "interface e1; vrrp 13", only: /^vrrp/u, stories: ["vrrp 2 priority 5; no vrrp 2"] }, { enter: "", only: /^vrrp/u }],
-    replace: [[/interval \d\d$/u, "$&0"], [/vrrp \d+/u, "vrrp 13"]],
+    modes: [
+      {
+        enter: "interface e1",
+        setup: "interface e1; vrrp 13",
+        only: /^vrrp/u,
+        stories: ["vrrp 2 priority 5; no vrrp 2"],
+      },
+      { enter: "", only: /^vrrp/u },
+    ],
+    replace: [
+      [/interval \d\d$/u, "$&0"],
+      [/vrrp \d+/u, "vrrp 13"],
+    ],
   },
 ];
