@@ -1,5 +1,6 @@
 /** Tries every command that a router lists, and every pattern and spelling of the profile, in the modes of a subject. */
 import { dialectOf } from "../../../../codec/cli/dialect.ts";
+import { needsChild } from "../../../../codec/cli/pattern.ts";
 import { predict } from "../../../../codec/cli/predict/predict.ts";
 import { cliModel } from "../dialects.ts";
 import { listedCommands, listedSamples } from "./listed-commands.ts";
@@ -48,6 +49,7 @@ async function proveMode(router: TrialRouter, subject: Subject, mode: Mode, sele
   const own = profileSamples(blockAt(state.mode));
   // A pattern serves several modes and releases. The listed commands show whether it refuses too much.
   const isAccepted = (line) => predict(dialect, state, commandsIn(line)[0]).kind === "accepted";
+  const isSupported = (line) => predict(dialect, state, commandsIn(line)[0]).cause !== "syntax";
   const listed = listedCommands(await router.send("list")).map(listedSamples);
   const commands = withoutRepeats([
     ...listed.map((samples) => usable(samples, subject, mode)),
@@ -66,7 +68,7 @@ async function proveMode(router: TrialRouter, subject: Subject, mode: Mode, sele
     if (problem !== undefined) proof.problems.push(`[${commandsIn(mode.enter).at(-1) ?? ""}] ${problem}`);
   }
   for (const { pattern, samples } of own) {
-    if (pattern === undefined || usable(samples, subject, mode).length === 0) continue;
+    if (pattern === undefined || needsChild(pattern) || !usable(samples, subject, mode).some(isSupported)) continue;
     proof.patterns.set(pattern.name, proof.patterns.get(pattern.name) === true || trials.proved.has(pattern));
   }
 }

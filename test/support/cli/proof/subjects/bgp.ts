@@ -14,6 +14,7 @@ const WITH_PEER = `${BGP}; ${PEER} remote-as 64501`;
 const WITH_GROUP = `${BGP}; ${GROUP} peer-group; ${GROUP} remote-as 64501`;
 const WITH_MEMBER = `${WITH_GROUP}; ${PEER} peer-group UP`;
 const ONE_PEER = [/neighbor \S+/u, PEER] as const;
+const NETMASK = [/((?:aggregate-address|network) [\d.]+ (?:mask )?)[\d.]+/u, "$1255.255.255.0"] as const;
 const PEER_SETTING = /^neighbor \S+ (?!interface|peer-group|remote-as)/u;
 const ONLY_STORIES = /^$/u;
 
@@ -38,11 +39,13 @@ export const BGP_SUBJECTS: readonly Subject[] = [
     name: "bgp",
     daemons: ["zebra", "bgpd -M rpki -M bmp"],
     replace: [
+      NETMASK,
       [/^(dump bgp \S+ \S+) \S+/u, "$1 60"],
       [/(cache (?:tcp )?)\S+ [A-Z]+ (?=source|preference)/u, "$1127.0.0.1 3323 "],
     ],
     excluded: [
       [/^(?:vnc|rfp|vrf-policy) /u, "VNC needs a forwarder protocol, of which FRR has only an example"],
+      [/^bmp connect .* source-interface/u, "FRR 10 cannot remove it"],
       [/^bgp snmp/u, "needs the SNMP module"],
       [/^rpki (?:reset|start|stop)/u, "an action, not configuration"],
     ],
@@ -57,10 +60,10 @@ export const BGP_SUBJECTS: readonly Subject[] = [
         ],
       },
       { setup: "frr defaults datacenter", enter: BGP, only: /^timers|^bgp (?:log|ebgp|determ|default [sd]|network)/u },
-      { enter: "", only: /^(?:bgp (?!\S+-list|as-path|community)|dump bgp|router bgp|rpki)/u },
+      { enter: "", only: /^(?:bgp (?!\S+-list|as-path|community)|dump bgp|router bgp)/u },
       { enter: `${BGP}; segment-routing srv6` },
-      { enter: `${BGP}; bmp targets T` },
-      { enter: "rpki" },
+      { setup: `${BGP} vrf ONE`, enter: `${BGP}; bmp targets T` },
+      { enter: "rpki", stories: ["rpki polling_period 60; rpki expire_interval 600"] },
     ],
   },
   {
@@ -99,7 +102,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
   {
     name: "bgp-families",
     daemons: DAEMONS,
-    replace: [ONE_PEER],
+    replace: [ONE_PEER, NETMASK],
     modes: [
       { setup: WITH_PEER, enter: `${BGP}; ${IPV4}` },
       { setup: WITH_PEER, enter: `${BGP}; ${IPV6}` },
@@ -119,6 +122,8 @@ export const BGP_SUBJECTS: readonly Subject[] = [
     name: "bgp-evpn",
     daemons: DAEMONS,
     replace: [ONE_PEER],
+    excluded: [[/ ethtag /u, "a test aid, which FRR prints in a form that it does not accept"],
+    [/^route-target both/u, "in a VRF, FRR 8.4 crashes when such a target is removed; Tenure sends import and export"]],
     modes: [
       { setup: `${WITH_PEER}; ${EVPN}; ${PEER} activate; advertise-all-vni`, enter: `${BGP}; ${EVPN}` },
       { setup: `${BGP}; ${EVPN}; advertise-all-vni`, enter: `${BGP}; ${EVPN}; vni 9` },
@@ -132,7 +137,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
         only: ONLY_STORIES,
         stories: [
           `${BGP}; ${EVPN}; advertise-all-vni; advertise-default-gw; vni 5; rd 1:1; route-target both 1:1`,
-          `${BGP}; ${EVPN}; advertise-all-vni; ${TENANT}; ${EVPN}; advertise ipv4 unicast; route-target both 1:1`,
+          `${BGP}; ${EVPN}; advertise-all-vni; ${TENANT}; ${EVPN}; advertise ipv4 unicast; route-target import 1:1`,
         ],
       },
     ],
