@@ -7,6 +7,8 @@ const PROMPT = /(?:^|\n)([\w.-]+(?:\([^()\n]*\))?#) ?$/u;
 export async function openVtysh(router) {
   const child = router.spawn("sh", "-c", "TERM=dumb COLUMNS=5000 exec vtysh 2>&1");
   const closed = once(child, "close");
+  // A write to a vtysh that has ended fails in `reply`.
+  child.stdin.on("error", () => {});
   const chunks = child.stdout.setEncoding("utf8")[Symbol.asyncIterator]();
 
   async function reply() {

@@ -82,7 +82,7 @@ function usable(samples: Samples, { replace = [], excluded = [] }: Subject, mode
   if (mode.only?.test(samples[0].replace(/^no /u, "")) === false) return [];
   return samples
     .map((line) => replacements.reduce((text, [from, to]) => text.replace(from, to), line))
-    .filter((line) => !excluded.some(([pattern]) => pattern.test(line.replace(/^no /u, ""))));
+    .filter((line) => !excluded.some(([pattern]) => pattern.test(line) || pattern.test(line.replace(/^no /u, ""))));
 }
 
 /** A pattern mostly gives the same samples as the router's command. */

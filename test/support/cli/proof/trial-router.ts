@@ -2,6 +2,8 @@
 import { startFrr } from "../frr-releases.ts";
 import { openVtysh } from "../vtysh-session.ts";
 
+const HANG_MS = 20_000;
+
 export class TrialRouter {
   readonly #release: string;
   readonly #daemons: readonly string[];
@@ -24,8 +26,16 @@ export class TrialRouter {
 
   /** In the present mode. Returns the router's answer. */
   async send(command: string): Promise<string> {
-    const { output } = await this.#session.send(command);
-    return output.trim();
+    // Some values send a daemon into an endless loop. Stopping the router also ends vtysh.
+    const timer = setTimeout(() => void this.#router.stop(), HANG_MS);
+    try {
+      const { output } = await this.#session.send(command);
+      return output.trim();
+    } catch (cause) {
+      throw new Error(`no answer to "${command}"`, { cause });
+    } finally {
+      clearTimeout(timer);
+    }
   }
 
   /** From the top level. Returns the answers, each after its command. */

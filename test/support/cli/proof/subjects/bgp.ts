@@ -13,6 +13,7 @@ const PORT = "neighbor e1";
 const WITH_PEER = `${BGP}; ${PEER} remote-as 64501`;
 const WITH_GROUP = `${BGP}; ${GROUP} peer-group; ${GROUP} remote-as 64501`;
 const WITH_MEMBER = `${WITH_GROUP}; ${PEER} peer-group UP`;
+const EVPN_ROUTE = "ethtag 1 label 2 esi 00:11:22:33:44:55:66:77:88:99 gwip 192.0.2.1 routermac 02:00:00:00:00:01";
 const ONE_PEER = [/neighbor \S+/u, PEER] as const;
 const NETMASK = [/((?:aggregate-address|network) [\d.]+ (?:mask )?)[\d.]+/u, "$1255.255.255.0"] as const;
 const PEER_SETTING = /^neighbor \S+ (?!interface|peer-group|remote-as)/u;
@@ -28,6 +29,12 @@ function inheritance(enter: string): readonly Mode[] {
     mode(WITH_GROUP, `$1${GROUP} $2; exit; ${BGP}; ${PEER} peer-group UP`),
   ];
 }
+
+const ODD_REMOVALS = [
+  [/^no .* bfd (?:profile|check)/u, "without such a line, FRR turns BFD on; Tenure sends nothing"],
+  [/^no .* remote-as/u, "FRR ignores a wrong AS and deletes the neighbor; Tenure refuses"],
+  [/^no .* path-attribute \S+ \d/u, "with a number, it crashes FRR 10; Tenure sends none"],
+] as const;
 
 const OTHER_FAMILIES = ["multicast", "labeled-unicast", "vpn", "flowspec"].flatMap((safi) => [
   `ipv4 ${safi}`,
@@ -70,7 +77,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
     name: "bgp-neighbors",
     daemons: [...DAEMONS, "bfdd"],
     replace: [ONE_PEER],
-    excluded: [[/\d (?:peer-group$|interface(?! [A-Z]))/u, "an address as the name of a group or port"]],
+    excluded: [[/\d (?:peer-group$|interface(?! [A-Z]))/u, "an address as the name of a group or port"], ...ODD_REMOVALS],
     modes: [
       { setup: WITH_PEER, enter: BGP, only: /^neighbor/u },
       {
@@ -98,11 +105,11 @@ export const BGP_SUBJECTS: readonly Subject[] = [
       },
     ],
   },
-  { name: "bgp-groups", daemons: DAEMONS, modes: [...inheritance(BGP), ...inheritance(`${BGP}; ${IPV4}`)] },
+  { name: "bgp-groups", daemons: DAEMONS, excluded: [[/^no /u, "the other subjects try the removals"]], modes: [...inheritance(BGP), ...inheritance(`${BGP}; ${IPV4}`)] },
   {
     name: "bgp-families",
     daemons: DAEMONS,
-    replace: [ONE_PEER, NETMASK],
+    replace: [ONE_PEER, NETMASK, [/(dampening \d+) (?!750)\d+ \d+ \d+/u, "$1 700 2100 30"]],
     modes: [
       { setup: WITH_PEER, enter: `${BGP}; ${IPV4}` },
       { setup: WITH_PEER, enter: `${BGP}; ${IPV6}` },
@@ -121,8 +128,8 @@ export const BGP_SUBJECTS: readonly Subject[] = [
   {
     name: "bgp-evpn",
     daemons: DAEMONS,
-    replace: [ONE_PEER],
-    excluded: [[/ ethtag /u, "a test aid, which FRR prints in a form that it does not accept"],
+    replace: [ONE_PEER, [/\S+ (rd \S+) ethtag .* routermac \S+/u, `10.0.0.0/8 $1 ${EVPN_ROUTE}`]],
+    excluded: [
     [/^route-target both/u, "in a VRF, FRR 8.4 crashes when such a target is removed; Tenure sends import and export"]],
     modes: [
       { setup: `${WITH_PEER}; ${EVPN}; ${PEER} activate; advertise-all-vni`, enter: `${BGP}; ${EVPN}` },
