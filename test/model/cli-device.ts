@@ -38,10 +38,24 @@ export class CliDevice {
     this.#shell.fault = isDown ? () => undefined : undefined;
   }
 
+  /** Refuses the command with this index in the next write, without a known error. `meanwhile` gives the nodes that a colleague sets just before. */
+  refuse(index: number, meanwhile: () => Table<string>): void {
+    const shell = this.#shell;
+    shell.fault = (_line, run) => {
+      const start = shell.log.indexOf("configure terminal");
+      if (start < 0 || shell.log.length < start + index + 2) return run();
+      shell.fault = undefined;
+      this.configure({ ...this.nodes(), ...meanwhile() });
+      return "The table is full";
+    };
+  }
+
   /** The commands of each visit to configuration mode since `clearLog`. */
   edits(): string[][] {
     const visits = this.#shell.log.join("\n").matchAll(/^configure terminal\n([^]*?)^end$/gmu);
-    return Array.from(visits, ([, lines]) => lines!.split("\n").filter((line) => line !== ""));
+    return Array.from(visits, ([, lines]) =>
+      lines!.split("\n").filter((line) => line !== "" && !line.startsWith("do show ")),
+    );
   }
 
   clearLog(): void {

@@ -102,6 +102,10 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
   "a CLI device receives the listed commands when sibling blocks have equal lines": [
     put("file", "s5", { kind: "fields", fields: { values: { a: "1" } } }),
   ],
+  "the undo of a refused CLI write leaves a colleague's line, and the next plan can write": [
+    put("file", "s5", { kind: "fields", fields: { values: { a: "2", b: "2" } } }, { ...WHOLE, fate: "disturbed" }),
+    put("file", "s5", NONE),
+  ],
   "an open plan does not write to an untested CLI device after the permission is withdrawn": [
     put("file", "s5", leaf("a", "2"), { ...WHOLE, fate: "open" }),
     { kind: "permission" },

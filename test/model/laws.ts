@@ -184,10 +184,17 @@ export function* invariantFaults(
   }
 }
 
-/** An applied CLI device received exactly the listed commands. Any other received none: no step fails after a write. */
+/** An applied CLI device received exactly the listed commands. Any other received none, or some of them and the undo that its outcome lists. */
 export function* commandFaults(received: readonly string[][], attempt: Attempt | undefined): Iterable<string> {
   const isApplied = attempt?.applied.includes(CLI) === true;
-  const listed = isApplied ? attempt.plan.commands : [];
+  const outcome = attempt?.outcomes.find(({ name }) => name === CLI);
+  const undo = outcome?.undo?.map((command) => command.trim()) ?? [];
+  const wasRefused = outcome?.message?.includes("The table is full") === true;
+  const begun = wasRefused ? attempt!.plan.commands.slice(0, received[0]?.length) : [];
+  const listed = isApplied ? attempt.plan.commands : [...begun, ...undo];
+  if (wasRefused && outcome.kind !== (undo.length > 0 ? "compensated" : "not-applied"))
+    yield `writing law 6, ${CLI}: ${outcome.kind} after an undo of ${undo.length} commands`;
+  if (wasRefused && outcome.differences.length !== 1) yield `writing law 6, ${CLI}: the colleague's line is not named`;
   if (!same(received.flat(), listed))
     yield `invariant 3, ${CLI}: received ${JSON.stringify(received.flat())}, but the approved commands are ${JSON.stringify(listed)}`;
   if (attempt?.decided && attempt.healthy.includes(CLI) && !isApplied)

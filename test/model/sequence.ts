@@ -4,7 +4,7 @@ import { apply, cancel, gateOf, hold, lift, overlap } from "./applying.ts";
 import { pickedPlan } from "./asks.ts";
 import { compare, compareDesired } from "./compare.ts";
 import type { Plan } from "./plan.ts";
-import { valueAt } from "./notation.ts";
+import { LEAFS, valueAt } from "./notation.ts";
 import { isOrder, withNode } from "./ordered-list.ts";
 import { request } from "./planning.ts";
 import type { Product } from "./product.ts";
@@ -150,10 +150,27 @@ export class Sequence extends Trial {
     await (plan?.state === "waiting" ? this.#decide(plan, step.fate) : compare(this));
   }
 
+  /** Laws 5 and 6 of writing: afterwards the device must have the colleague's line, and none of the plan's. */
+  async #applyDisturbed(plan: Plan): Promise<void> {
+    const { network, product } = this;
+    const place = LEAFS.map((leaf) => `${CLI} ${leaf}`).find((each) => !plan.writes.includes(each));
+    if (place === undefined || network.down.has(CLI)) return apply(this, plan);
+    const value = network.running[place] === "3" ? "2" : "3";
+    const last = plan.commands.findLastIndex((command) => command !== "exit");
+    product.cli.refuse(last, () => {
+      this.note(`  ${CLI} refuses ${plan.commands[last]}, and a colleague sets ${place} = ${value}`);
+      network.setRunning(withNode(network.running, place, value));
+      return { [place]: value };
+    });
+    await apply(this, plan);
+    product.cli.setDown(false);
+  }
+
   async #decide(plan: Plan, fate: Planning["fate"]): Promise<void> {
     const { plans, down } = this.network;
     if (fate === "open") return compare(this);
     if (fate === "hold" || fate === "window") return hold(this, plan, fate);
+    if (fate === "disturbed") return this.#applyDisturbed(plan);
     if (fate === "overlapping") {
       const open = plans.filter(
         ({ state, condition }) => state === "waiting" || (state === "held" && condition === "hold"),

@@ -11,8 +11,9 @@ export interface Planning {
   /**
    * What happens to the plan: it stays open, or is approved, perhaps with a condition or while a device is down.
    * `overlapping`: it is approved while the newest other open plan is between its write and its decision. Without one, it stays open.
+   * `disturbed`: the CLI device refuses its last line, just after a colleague has changed another.
    */
-  readonly fate: "open" | "approved" | Condition | "overlapping" | { readonly down: string };
+  readonly fate: "open" | "approved" | Condition | "overlapping" | "disturbed" | { readonly down: string };
   readonly isPreviewed: boolean;
   /** An agent makes the request, if it is one that an agent can make. */
   readonly byAgent?: boolean;

@@ -29,7 +29,7 @@ interface Theme {
   readonly services: readonly string[];
   readonly places: readonly string[];
   readonly edits: fc.Arbitrary<FileEdit>;
-  readonly fates: Partial<Record<"open" | "approved" | "down" | "held" | "overlapping", number>>;
+  readonly fates: Partial<Record<"open" | "approved" | "down" | "held" | "overlapping" | "disturbed", number>>;
   readonly perDevice: number;
 }
 
@@ -303,6 +303,7 @@ export const THEMES = {
     },
     services: ["s5", "s5", "s5", "s1"],
     places: LINES,
+    fates: { ...EVERYTHING.fates, disturbed: 4 },
     edits: weighted([2, linesEdit], [3, anyEdit], [1, fieldEdit({ targets: [CLI, "core"] })]),
   },
   "held plans": {
@@ -380,6 +381,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
       [fates.down ?? 0, record({ down: device })],
       [fates.held ?? 0, condition],
       [fates.overlapping ?? 0, constant("overlapping")],
+      [fates.disturbed ?? 0, constant("disturbed")],
     ),
     isPreviewed: sometimes(1),
     byAgent: sometimes(3),
