@@ -59,6 +59,7 @@ export function createDeviceReadActivities({ registry, documents }: DeviceReadOp
       observed: { ...wish.observed, tree: wish.observed.treeOf() },
       knowledge,
       access,
+      connection,
       write,
       documents,
     });

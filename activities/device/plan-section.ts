@@ -31,6 +31,14 @@ import type { PlannedSection } from "../../contract/planned-devices.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { gapEffects, plannedCommands } from "../../plan/cli/planned-commands.ts";
 import { changedLines } from "../../plan/cli/changed-lines.ts";
+import {
+  NO_RISK,
+  type SessionRisk,
+  sessionGapProblem,
+  withSessionImpact,
+} from "../../plan/cli/access/session-guard.ts";
+import type { DeviceConnection } from "../../providers/capability.ts";
+import { readSessionRisk } from "./session-risk.ts";
 import { withOverrides } from "./device-session.ts";
 import { earlySection } from "../../plan/documents/early-format.ts";
 
@@ -45,10 +53,15 @@ export interface SectionRequest {
   readonly decisionMs?: number;
   readonly knowledge: DeviceKnowledge;
   readonly access: ManagementAccess;
+  readonly connection: DeviceConnection;
   readonly observed: KeptObservation & { readonly tree: DataTree };
   /** Undefined for a read-only device. */
   readonly write: PlanSection["write"];
   readonly documents: DeviceDocuments;
+}
+
+interface GuardedPlan extends DevicePlan {
+  readonly risk: SessionRisk;
 }
 
 const SHOWN_ERRORS = 20;
@@ -57,7 +70,7 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
   const { target, observed, documents } = request;
   const proposal = await proposalFor(request);
   const input = await planningInput(request, proposal);
-  const plan = await inTurns(planDevice(input));
+  const plan = await withSessionRisk(request, await inTurns(planDevice(input)));
   if (request.purpose === "plan") {
     if (plan.operations.length > 0) await requireSafetySettings("change", input.profile, observed.tree.schema);
     refuseUnsendable(request, plan);
@@ -82,6 +95,19 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
     ...(undecided === 0 ? {} : { undecided }),
     ...(emptyPaths.length === 0 ? {} : { emptyPaths }),
     ...(taken === undefined ? {} : { accepted: await documents.put(canonicalText(taken)) }),
+  };
+}
+
+async function withSessionRisk(request: SectionRequest, plan: DevicePlan): Promise<GuardedPlan> {
+  const { purpose, connection, knowledge, observed } = request;
+  if (purpose !== "plan" || plan.operations.length === 0) return { ...plan, risk: NO_RISK };
+  const risk = await readSessionRisk(connection, knowledge.profile, observed.tree, plan.expected);
+  const effects = risk.message === undefined ? [] : [{ kind: "session", message: risk.message, operations: [] }];
+  return {
+    ...plan,
+    risk,
+    operations: withSessionImpact(plan.operations, risk),
+    effects: [...plan.effects, ...effects],
   };
 }
 
@@ -157,7 +183,7 @@ function refuseUnsendable(
 
 async function storeSection(
   request: SectionRequest,
-  plan: DevicePlan,
+  plan: GuardedPlan,
   proposal: ProposalDocument | undefined,
 ): Promise<string> {
   const { target, observed, documents, write } = request;
@@ -211,7 +237,7 @@ function withLines(section: PlanSection, { observed }: SectionRequest, plan: Dev
 }
 
 /** The commands of a CLI device. An atomic commit has no gaps between them. */
-async function commandsOf(request: SectionRequest, plan: DevicePlan): Promise<Pick<PlanSection, "cli" | "effects">> {
+async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<Pick<PlanSection, "cli" | "effects">> {
   const { observed, purpose, knowledge, target, documents, write } = request;
   if (purpose !== "plan" || plan.operations.length === 0 || dialectOf(observed.tree.schema) === undefined) return {};
   const wish = await optional<WishDocument>(documents, target.wish, "tenure-wish/1");
@@ -225,6 +251,8 @@ async function commandsOf(request: SectionRequest, plan: DevicePlan): Promise<Pi
     );
   }
   if (planned.value === undefined) return {};
+  const cut = write?.sequence === undefined ? undefined : sessionGapProblem(planned.value.gaps, plan.risk);
+  if (cut !== undefined) throw new RefusedError(`${cut}. Nothing was sent.`, []);
   const { gaps: _gaps, undoGaps: _undoGaps, ...cli } = planned.value;
   const { shell, options } = withOverrides(knowledge.profile, target.device);
   const untested = shell?.untested === true && options?.["writeUntested"] !== "true";

@@ -5,6 +5,7 @@ import { type Children, type DataTree, childrenIn } from "../../model/tree.ts";
 import { displayValue } from "../../model/value.ts";
 import type { ShellRules } from "../../plan/device/profile/cli-rules.ts";
 import {
+  type PrefixCount,
   type StatusKind,
   type StatusReader,
   type StatusSubject,
@@ -15,6 +16,7 @@ import {
 export function cliStatusReader(rules: ShellRules, kind: StatusKind): StatusReader | undefined {
   const [rule, list] = kind === "Interface" ? [rules.interfaces, "interface"] : [rules.bgp, "bgp-neighbor"];
   const paths = [`/${idOf("status")}/${list}`];
+  const hasCounts = rule?.patterns.some((each) => each.includes("(?<accepted>")) === true;
   const reader: StatusReader = {
     paths: () => paths,
     list: ({ roots }) =>
@@ -25,8 +27,22 @@ export function cliStatusReader(rules: ShellRules, kind: StatusKind): StatusRead
       }),
     enabled: (config) => (kind === "Interface" ? interfaces(config, false) : neighbors(config.roots, undefined)),
     ...(kind === "Interface" && { disabled: (config) => interfaces(config, true) }),
+    ...(hasCounts && { prefixes: { paths: () => paths, list: prefixCounts } }),
   };
   return rule && reader;
+}
+
+function prefixCounts({ roots }: DataTree): readonly PrefixCount[] {
+  return [...childrenIn(roots.get(idOf("status"))).values()].flatMap((session) => {
+    const [name = "", vrf] = keysIn(session);
+    return [...childrenIn(session).values()].flatMap((entry) => {
+      const [family = ""] = keysIn(entry);
+      const count = childrenIn(entry).get(idOf("accepted"));
+      return count?.kind === "leaf"
+        ? { ...subjectOf(name, vrf), family, accepted: Number(displayValue(count.value)) }
+        : [];
+    });
+  });
 }
 
 /** The name may be that of an interface, whose case counts. */

@@ -21,8 +21,9 @@ mount --bind /run/group /etc/group
 echo "$USER_KEY" >/run/authorized
 (umask 077; echo "$HOST_KEY" >/run/host-key)
 printf '%s\\n' 'HostKey /run/host-key' 'AuthorizedKeysFile /run/authorized' 'AllowUsers lab' 'AuthenticationMethods publickey' \\
-  'DisableForwarding yes' 'PrintLastLog no' 'PrintMotd no' >/run/sshd_config
+  'DisableForwarding yes' 'PrintMotd no' >/run/sshd_config
 mount -t tmpfs tmpfs /var/log
+touch /var/log/lastlog
 echo 'service integrated-vtysh-config' >/etc/frr/vtysh.conf
 touch /etc/frr/frr.conf
 chown -R frr:frr /run/frr /var/tmp /var/lib/frr /etc/frr

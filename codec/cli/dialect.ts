@@ -73,7 +73,8 @@ export function dialectOf({ modules }: Schema): Dialect | undefined {
 const ADDRESS_TYPES = ["peer", "address", "cidr", "prefix"];
 const STATUS = `container status { config false;
 list interface { key name; leaf name { type string; } leaf state { type string; } }
-list bgp-neighbor { key "name vrf"; leaf name { type string; } leaf vrf { type string; } leaf state { type string; } } }`;
+list bgp-neighbor { key "name vrf"; leaf name { type string; } leaf vrf { type string; } leaf state { type string; }
+list family { key name; leaf name { type string; } leaf accepted { type uint32; } } } }`;
 
 export function dialectModule(source: DialectSource): string {
   const keys = [...Object.keys(source).sort(), "start", "end", ...nestedKeys(source.policy).sort()];

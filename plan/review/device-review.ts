@@ -2,7 +2,12 @@
 import { sortNaturally } from "../../model/natural-order.ts";
 import { isWithin, parentPathText } from "../../model/path.ts";
 import { causeText } from "../attribute.ts";
-import { type PlanDirection, type PlanSection, disruptivePaths } from "../documents/plan-document.ts";
+import {
+  type PlanDirection,
+  type PlanSection,
+  type SectionEffect,
+  disruptivePaths,
+} from "../documents/plan-document.ts";
 import type { OperationDocument } from "../documents/operation-json.ts";
 import type { SourceChange } from "../documents/source-change.ts";
 import { type Finding, findingPaths } from "../finding.ts";
@@ -46,6 +51,12 @@ const RISKS: Readonly<Partial<Record<ImpactClass, { readonly label: string; read
   "whole-device": { label: "whole device", text: "this change affects the whole device." },
   "session-reset": { label: "session reset", text: "this change may reset protocol sessions." },
 };
+
+const EFFECT_TOPICS = new Map([
+  ["reference", "broken references"],
+  ["gap", "gaps between commands"],
+  ["session", "risks to Tenure's session"],
+]);
 
 export function reviewDevice(
   section: PlanSection,
@@ -100,15 +111,18 @@ export function reviewDevice(
         sortNaturally(lines, ({ path }) => path).flatMap((line) => ownershipNote(service, line) ?? []),
       ),
       ...(direction === "accept" ? acceptedNotes(section) : findingNotes(section, direction, all)),
-      ...(section.effects ?? []).map(({ kind, message }) =>
-        warning(`${message}.`, kind === "reference" ? "broken references" : `effects on ${kind} resources`),
-      ),
+      ...(section.effects ?? []).map(effectNote),
       ...(section.completeness === "complete" ? [] : [warning("only part of the running configuration was read.")]),
       ...(section.checks ?? []).map((check) => note(checkText(check))),
       ...[...(section.cli?.warnings ?? []), ...(section.cli?.unsure ?? [])].map((text) => warning(`${text}.`)),
       ...writeNotes(section),
     ].map((each) => (isRisky && each.limit !== undefined ? risk(each.text) : each)),
   };
+}
+
+function effectNote({ kind, message }: SectionEffect): Note {
+  if (kind === "policy") return note(message);
+  return warning(`${message}.`, EFFECT_TOPICS.get(kind) ?? `effects on ${kind} resources`);
 }
 
 /** `commits` has those of the inherited services. Empty for an operation of the plan's own commit. */

@@ -3,6 +3,7 @@ import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { type PathPattern, matchPattern } from "../../model/paths/path-pattern.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
+import { referredPaths } from "../cli/references.ts";
 import type { DeviceProfile } from "../device/device-profile.ts";
 import { readProfilePath } from "../device/profile/profile-path.ts";
 import type { Finding } from "../finding.ts";
@@ -11,14 +12,18 @@ import { SchemaReferences } from "../order/schema-references.ts";
 import type { PlanningInput } from "./planning-input.ts";
 
 /** An ACL that the plan binds to the management interface counts too. */
-export function managementOf({ profile, access, observed }: PlanningInput, expected: DataTree): Management {
+export function managementOf(input: PlanningInput, expected: DataTree): Management {
+  const { profile, observed } = input;
+  // The device is asked for the session's path, which is more exact than its address.
+  const isTraced = profile.shell?.access !== undefined;
+  const access = isTraced ? { ...input.access, address: undefined } : input.access;
   const hints = managementHints(profile);
   const now = findManagementPath(observed.tree, access, hints);
   const named = patternsOf(observed.tree.schema, profile.managementPaths);
   const selected = profileManagementPaths(profile, observed.tree, expected);
   // A profile that names the interface or the listening endpoint makes the address unnecessary.
   const isNamed = named.some((pattern) => namesEndpoint(pattern) && pathsIn(observed.tree, pattern).length > 0);
-  const missing = now.missing.filter((each) => each === "user" || !isNamed);
+  const missing = now.missing.filter((each) => each === "user" || !(isNamed || isTraced));
   return {
     paths: [...selected, ...now.paths, ...findManagementPath(expected, access, hints).paths],
     findings: missing.length === 0 ? [] : [{ kind: "management-path-unknown", path: "/", missing }],
@@ -39,7 +44,7 @@ export function profileManagementPaths(
   const found = [before, after].flatMap((tree) => {
     const selected = named.flatMap((pattern) => pathsIn(tree, pattern));
     const referred = referredNodes(tree, selected, profile.quirks.softReferences);
-    return [...selected, ...withoutRoutingInstances(profile, tree, referred)];
+    return [...selected, ...withoutRoutingInstances(profile, tree, [...referred, ...referredPaths(tree, selected)])];
   });
   // The ancestors of a named node count even if no read shows it.
   return [...named, ...found];

@@ -6,6 +6,8 @@ import { NOT_SAVED, NO_ROLLBACK } from "./device-limits.ts";
 
 export interface SectionRisk extends Pick<PlanSection, "name" | "impact"> {
   readonly write?: SectionWrite | undefined;
+  /** The path of the session to a CLI device, and the changed lines on it. */
+  readonly sessionRisk?: string | undefined;
 }
 
 const WRITE_WARNINGS = {
@@ -34,7 +36,9 @@ export function writeWarnings(sections: readonly SectionRisk[]): readonly string
 export function unguardedManagementRefusal(sections: readonly SectionRisk[]): string | undefined {
   const names = namesOf(sections, (section) => isDirect(section) && "management-path" in section.impact);
   if (names === undefined) return undefined;
-  return `${names}: the change touches management access and there is no automatic rollback (commit class direct). No plan was made. Make sure that you have console access, then repeat the command with --allow-management-path`;
+  const traced = sections.find((section) => isDirect(section) && section.sessionRisk !== undefined);
+  const detail = traced?.sessionRisk === undefined ? "" : ` On ${traced.name}, ${traced.sessionRisk}.`;
+  return `${names}: the change touches management access and there is no automatic rollback (commit class direct).${detail} No plan was made. Make sure that you have console access, then repeat the command with --allow-management-path`;
 }
 
 function isDirect({ write }: SectionRisk): boolean {

@@ -34,6 +34,7 @@ softReferences:
   - { from: /router-bgp/address-family?/neighbor/prefix-list-in|prefix-list-out, to: /ip-prefix-list/name }
   - { from: /interface/vrf, to: /vrf-instance/name }
   - { from: /interface/ip-access-group-in|ip-access-group-out, to: /ip-access-list/name }
+  - { from: /management-ssh/ip-access-group-in, to: /ip-access-list/name }
 
 dialect:
   ordered: false
@@ -52,6 +53,10 @@ dialect:
       ssh-key {note}
     aaa %inline
     management ssh %vanishes %block
+      ip access-group {word} in %refers="/ip access-list [standard] $value"
+      ip access-group {list:word} vrf <vrf> in %refers="/ip access-list [standard] $list"
+      ipv6 access-group {word} in %refers="/ipv6 access-list [standard] $value"
+      ipv6 access-group {list:word} vrf <vrf> in %refers="/ipv6 access-list [standard] $list"
     dns domain {word}
     ip name-server <server:text>
     vrf instance <name> %late
@@ -66,6 +71,7 @@ dialect:
     ip community-list %inline %ordered %readonly
     ip access-list <name:text> %late %ordered
       <seq:number> {rule:text} %name=entry %unset
+    ipv6 access-list <name:text> %late %ordered %like=ip-access-list
     ip prefix-list <name> %late
       seq <seq:number> {rule:text} %unset
     ip prefix-list <name> seq <seq:number> {rule:text} %unset

@@ -37,7 +37,9 @@ softReferences:
   - { from: /router-bgp/address-family?/neighbor/prefix-list-in|prefix-list-out, to: /ip-prefix-list/name }
   - { from: /interface/vrf-forwarding, to: /vrf-definition/name }
   - { from: /interface/ip-access-group-in|ip-access-group-out, to: /ip-access-list/name }
-  - { from: /terminal-line/access-class-in, to: /ip-access-list/name }
+  - { from: /terminal-line/access-class-in|access-class-in-vrf-also, to: /ip-access-list/name }
+  - { from: /terminal-line/ipv6-access-class-in|ipv6-access-class-in-vrf-also, to: /ipv6-access-list/name }
+  - { from: /terminal-line/access-class-in|access-class-in-vrf-also, to: /access-list/number }
 
 dialect:
   ordered: false
@@ -82,6 +84,7 @@ dialect:
     ip access-list <kind:standard|extended> <name> %late %ordered
       <seq:number> remark <remark:note>
       <seq:number> {rule:text} %name=entry %unset
+    ipv6 access-list <name> %late %ordered
     ip prefix-list <name> %inline %late
       description {note}
       seq <seq:number> {rule:text} %unset %full
@@ -178,7 +181,10 @@ dialect:
     ntp server <server:text>
     banner <kind> %text
     line <name:text> %name=terminal-line %permanent %names=^$
-      access-class {word} in
+      access-class {word} in %drops="access-class * in vrf-also"
+      access-class {word} in vrf-also %drops="access-class * in"
+      ipv6 access-class {word} in %drops="ipv6 access-class * in vrf-also"
+      ipv6 access-class {word} in vrf-also %drops="ipv6 access-class * in"
       exec-timeout {text} %default="10 0" %remove="exec-timeout 10 0"
       password {secret}
       transport input {text} %remove="default transport input"

@@ -37,6 +37,79 @@ shell:
       - '^Instance (?<instance>\S+):'
       - '^BGP neighbor (?:is|on) \*?(?<name>\S+)[,:] '
       - '^\s+BGP state = (?<state>\w+)'
+      - '^ For address family: (?<family>.+)'
+      - '^  (?<accepted>\d+) accepted(?: prefixes|,)'
+  access:
+    # vtysh has no command that shows its session.
+    session: { patterns: ['^Last login: .* from (?<source>\S+)'] }
+    ports:
+      command: show interface vrf all
+      patterns:
+        - '^Interface (?<name>\S+) is '
+        - '^  vrf: (?<vrf>\S+)'
+        - '^  inet6? (?<address>\S+/\d+)'
+        - '^  (?<loopback>flags: .*LOOPBACK|Interface Type VRF)'
+        - '^  Master interface: (?<master>\S+)'
+        - '^  Interface Type (?<stacked>Vlan|macvlan)'
+        - '^  Parent interface: (?<parent>\S+)'
+    route:
+      ipv4: show ip route vrf {vrf} {address}
+      ipv6: show ipv6 route vrf {vrf} {address}
+      patterns:
+        - '^Routing entry for (?<prefix>\S+)'
+        - '^  Known via "(?<protocol>\w+).*, (?<best>best)'
+        - '^  Known via (?<preferred>"kernel", distance 0),'
+        - '^  [ *q] +(?<gateway>[\da-f]*[.:][\da-f.:]+)(?!.* inactive)(?:.*\(vrf (?<vrf>[^)]+)\))?'
+        - '^  [ *q] .*(?:, via|directly connected,) (?<port>[^\s,(]+)(?!.* inactive)'
+    peers:
+      bgp:
+        ipv4: show bgp vrf {vrf} ipv4 unicast {prefix}
+        ipv6: show bgp vrf {vrf} ipv6 unicast {prefix}
+        patterns:
+          - '^    \S.* from (?:[^\s(]+\()?(?<peer>[^\s()]+)\)? \('
+          - '^      Origin .*, (?<best>best|multipath)\b'
+          - '^  (?<imported>Imported from) '
+    harmless:
+      - '^(?:[^>]+ > )?(?:neighbor \S+ |(?:ip |ipv6 )?\w+-list \S+ )?(?:description|remark) '
+      - '^router [^>]+ > (?:no )?(?:bgp )?log-'
+    carriers:
+      port:
+        # Addresses and routing protocols have their own rules.
+        - line: '^interface (?<name>\S+) [^>]*> (?!(?:no )?(?:ip |ipv6 )?(?:address|router|ospf6?|isis|openfabric|rip|ripng|eigrp|babel|pim|igmp|mld|multicast|link-params)\b)'
+        - line: '^vrf (?<vrf>\S+) > (?:vni|netns) '
+      address:
+        - line: '^interface (?<name>\S+) [^>]*> ip(?:v6)? address (?<address>[^\s/]+)'
+      destination:
+        - line: '^(?:vrf (?<vrf>\S+) > )?ip(?:v6)? route (?<prefix>\S+)'
+        - line: '^interface [^>]+ > ip(?:v6)? address (?:\S+ peer )?(?<prefix>\S+)'
+        - line: '^router [^>]+?(?: vrf (?<vrf>\S+))? > (?:.* )?(?:aggregate-address|summary-address|area \S+ range) (?<prefix>\S+)'
+      link:
+        - { line: '^interface (?<name>\S+) [^>]*> (?:ip|(?<family>ipv6)) (?:router |(?=ospf.* area ))(?<protocol>\w+)', gives: protocol, existing: true }
+        - { line: '^router (?<protocol>\w+)[^>]*?(?: vrf (?<vrf>\S+))? > (?:network|interface) (?:(?<prefix>\S+/\d+)|(?<name>\S+))', gives: protocol, existing: true }
+        - { line: '^router (?<protocol>bgp) [^>]+?(?: vrf (?<vrf>\S+))? > neighbor (?<next>(?<neighbor>[\da-f]*[.:][\da-f.:]+)|(?<name>\S+)) (?:remote-as|peer-group|interface)\b', gives: peer, existing: true }
+        - { line: '^router (?<protocol>bgp) [^>]+?(?: vrf (?<vrf>\S+))? > bgp listen range (?<prefix>\S+) peer-group (?<next>\S+)', gives: peer, existing: true }
+      protocol:
+        - line: '^interface (?<name>\S+) [^>]*> (?:no )?(?:ip |(?<family>ipv6) )?(?:router )?(?<protocol>ospf6?|isis|openfabric|rip|ripng|eigrp|babel|nhrp) '
+        - line: '^router (?!bgp)(?<protocol>\w+)[^>]*?(?: vrf (?<vrf>\S+))?(?:$| > (?!network |redistribute |default-information ))'
+        - line: '^router (?<protocol>\w+)[^>]*?(?: vrf (?<vrf>\S+))? > network (?<name>[^\s/]+)$'
+        - line: '^router (?<protocol>bgp) [^>]+?(?: vrf (?<vrf>\S+))? > (?!(?:no )?neighbor |address-family |bgp listen range |bmp )'
+        - line: '^router (?<protocol>bgp) [^>]+?(?: vrf (?<vrf>\S+))? > address-family (?<family>\S+) \S+ > (?:table-map|distance|import|bgp dampening|r[dt] vpn|route-map vpn)\b'
+        - line: '^(?<protocol>bgp) (?:no-rib|graceful-shutdown|suppress-fib-pending)'
+        - line: '^(?:vrf (?<vrf>\S+) > )?(?:ip|(?<family>ipv6)) (?:protocol|nht) (?<protocol>\w+) route-map '
+      gateway:
+        - line: '^(?:vrf (?<vrf>\S+) > )?(?:no )?(?:ip|(?<family>ipv6)) (?:nht resolve|router-id |(?:nht|protocol) any )'
+      peer:
+        - { line: '^router bgp [^>]+?(?: vrf (?<vrf>\S+))? > (?:no )?neighbor (?<name>\S+) ', gives: protocol }
+        - { line: '^router bgp [^>]+?(?: vrf (?<vrf>\S+))? > neighbor (?<name>\S+) (?:.* )?peer-group (?<next>\S+)$', gives: peer }
+        - { line: '^router bgp [^>]+?(?: vrf (?<vrf>\S+))? > bgp listen range (?<prefix>\S+) peer-group (?<next>\S+)', gives: peer }
+        - line: '^router bgp [^>]+?(?: vrf (?<vrf>\S+))? > address-family (?<family>\S+) \S+ > (?:no )?neighbor (?<name>\S+) '
+        # These reset the session in any address family.
+        - line: '^router bgp [^>]+?(?: vrf (?<vrf>\S+))? > [^>]+ > (?:no )?neighbor (?<name>\S+) (?:activate|maximum-prefix |route-\w+-client|addpath|capability)'
+      advertised:
+        - { line: '^interface (?<name>\S+) [^>]*> (?:ip|(?<family>ipv6)) (?:router |(?=ospf.* area ))(?<protocol>\w+)', existing: true }
+        - { line: '^router (?<protocol>\w+)[^>]*?(?: vrf (?<vrf>\S+))? > (?:[^>]+ > )?(?:network|interface) (?:(?<prefix>\S+/\d+)|(?<name>\S+))', existing: true }
+        - { line: '^router (?<protocol>\w+)[^>]*?(?: vrf (?<vrf>\S+))? > (?:address-family (?<family>\S+) \S+ > )?(?:redistribute (?:ipv\d )?(?:connected|local)|default-information)\b', existing: true }
+        - line: '^router (?<protocol>bgp) [^>]+?(?: vrf (?<vrf>\S+))? > [^>]+ > aggregate-address (?<prefix>\S+)'
 
 softReferences:
   - { from: /route-map/match-ip-address-prefix-list, to: /ip-prefix-list/name }

@@ -11,10 +11,15 @@ import { type ReadConfig, digestOfParts, readsOf } from "../read.ts";
 import type { ProviderRegistry } from "../registry.ts";
 import { connectSsh } from "../transport/ssh-connection.ts";
 import type { WriteConfig } from "../write.ts";
+import type { TraceSession } from "../session-route.ts";
+import { loginGreeting } from "./access/login-greeting.ts";
+import { type Ends, traceSession } from "./access/trace-session.ts";
 import { readRunning, runningDaemons } from "./read-running.ts";
 import { readStatus } from "./read-status.ts";
 import { Shell, rowsOf } from "./shell.ts";
 import { cliWriter, mechanismOf } from "./write/cli-writer.ts";
+
+const ipAddress = z.union([z.ipv4(), z.ipv6()], "expected an IP address");
 
 export const cliProvider: Provider = {
   name: "cli",
@@ -23,6 +28,8 @@ export const cliProvider: Provider = {
   profileOptions: z.strictObject({
     writeUntested: z.enum(["true", "false"]).optional(),
     disabledDaemons: z.string().optional(),
+    managementSource: ipAddress.optional(),
+    managementAddress: ipAddress.optional(),
   }),
   isOnlyByName: true,
   connect: connectCli,
@@ -32,7 +39,7 @@ export function register(registry: ProviderRegistry): void {
   registry.register(cliProvider);
 }
 
-type CliConnection = DeviceConnection & ListModules & FetchModule & ReadConfig & ReadState & WriteConfig;
+type CliConnection = DeviceConnection & ListModules & FetchModule & ReadConfig & ReadState & WriteConfig & TraceSession;
 
 async function connectCli(request: ConnectRequest): Promise<CliConnection> {
   const { endpoint, credentials, profile, signal, deadline } = request;
@@ -67,12 +74,25 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
         name === CLI_MODULE ? dialectModule({ ...dialect, daemons: await runningDaemons(shell, rules) }) : undefined,
       ...readsOf((schema) => readRunning(shell, rules, schema)),
       readState: (schema, path) => readStatus(shell, profile, schema, path),
+      traceSession: (access) =>
+        traceSession({
+          rules: access,
+          run: (command) => shell.run(command, { timeout: "read" }),
+          greeting: () => loginGreeting(connection.openShell, options.timeouts.requestMs),
+          socket: { source: localAddress, address },
+          stated: statedEnds(request),
+        }),
       writer: (own) => mechanism && cliWriter(shell, own, mechanism),
     };
   } catch (error) {
     destroy();
     throw error;
   }
+}
+
+function statedEnds({ profile }: ConnectRequest): Ends {
+  const stated = (name: string): string | undefined => ipAddress.safeParse(profile.options?.[name]).data;
+  return { source: stated("managementSource"), address: stated("managementAddress") };
 }
 
 /** A login banner may imitate a prompt, so only one that follows the echo of a command counts. */

@@ -4,6 +4,7 @@ import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { ProviderError } from "../error.ts";
 import { stateFromJson } from "../read-state.ts";
 import { deviceText } from "../transport/device-text.ts";
+import { type Groups, groupsIn, recordsOf, refusalIn, valuesOf } from "./output-groups.ts";
 import { readRunning } from "./read-running.ts";
 import type { Shell } from "./shell.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -14,8 +15,6 @@ const LISTS = [
   ["interface", "interfaces"],
   ["bgp-neighbor", "bgp"],
 ] as const;
-const REFUSAL =
-  /^(?:% ?(?:Invalid|Unknown|Incomplete|Ambiguous|Permission)|.{0,20}uthorization (?:failed|denied)|\w+ is not running).*/mu;
 
 export async function readStatus(
   shell: Shell,
@@ -30,7 +29,7 @@ export async function readStatus(
     const rule = rules[field];
     if (rule === undefined) continue;
     const output = await shell.run(rule.command, { timeout: "read" });
-    const [refusal] = REFUSAL.exec(output) ?? [];
+    const refusal = refusalIn(output);
     if (refusal !== undefined)
       throw new ProviderError({
         code: "DeviceRejected",
@@ -41,23 +40,42 @@ export async function readStatus(
   return stateFromJson(schema, JSON.stringify({ [idOf("status")]: status }), { target: shell.target, profile });
 }
 
-type Row = Record<"name" | "vrf" | "state", string>;
+interface Row extends Record<"name" | "vrf" | "state", string> {
+  readonly family?: readonly FamilyCount[];
+}
 
-/** The group `name` starts a row, and `state` ends it. `vrf` is that row's VRF, and `instance` that of all later rows. */
+interface FamilyCount {
+  readonly name: string;
+  readonly accepted: number;
+}
+
+/** The group `name` starts a row, which needs a `state`. `vrf` is that row's VRF, and `instance` that of all later rows. */
 export function statusRows(output: string, patterns: readonly string[]): readonly Row[] {
-  const tests = patterns.map((each) => new RegExp(each, "u"));
   const rows = new Map<string, Row>();
-  let instance = "default";
-  let open: Omit<Row, "state"> | undefined;
-  for (const groups of output.split("\n").flatMap((line) => tests.map((test) => test.exec(line)?.groups ?? {}))) {
-    const { name, vrf, state } = groups;
-    instance = groups["instance"] ?? instance;
-    if (name !== undefined) open = { name, vrf: instance };
-    if (open === undefined) continue;
-    open.vrf = vrf ?? open.vrf;
-    if (state === undefined) continue;
-    rows.set(`${open.name} ${open.vrf}`, { ...open, state: state.toLowerCase() });
-    open = undefined;
+  for (const record of recordsOf(withInstances(groupsIn(output, patterns)), "name")) {
+    const [name = ""] = valuesOf(record, "name");
+    const [state] = valuesOf(record, "state");
+    const [vrf = "default"] = [...valuesOf(record, "vrf"), record[0]?.["instance"]];
+    const family = familyCounts(record);
+    if (state !== undefined)
+      rows.set(`${name} ${vrf}`, { name, vrf, state: state.toLowerCase(), ...(family.length > 0 && { family }) });
   }
   return [...rows.values()];
+}
+
+function withInstances(found: readonly Groups[]): readonly Groups[] {
+  let instance: string | undefined;
+  return found.map((groups) => {
+    instance = groups["instance"] ?? instance;
+    return { ...groups, instance };
+  });
+}
+
+/** None unless every address family has its count. */
+function familyCounts(record: readonly Groups[]): readonly FamilyCount[] {
+  const counts = recordsOf(record, "family").map((each) => ({
+    name: valuesOf(each, "family")[0] ?? "",
+    accepted: Number(valuesOf(each, "accepted")[0]),
+  }));
+  return counts.every(({ accepted }) => Number.isInteger(accepted)) ? counts : [];
 }

@@ -2,7 +2,8 @@
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { ipVersionOf, splitPrefix } from "../kinds/fields.ts";
 import type { InterfaceSpec } from "../kinds/interface.ts";
-import { plainAddress, prefixContains } from "../kinds/notation.ts";
+import { prefixContains } from "../../model/values/address-bits.ts";
+import { plainAddress } from "../kinds/notation.ts";
 import type { RouteSpec } from "../kinds/routing.ts";
 import { subjectKey } from "../read-resources.ts";
 import { type ConfigChange, type DeviceObject, SIDES, type Side } from "./config-change.ts";

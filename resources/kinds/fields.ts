@@ -1,6 +1,7 @@
 /** Field types that several kinds share. */
 import { z } from "zod";
-import { addressBits, asPlain, parseVlans } from "./notation.ts";
+import { addressBits } from "../../model/values/address-bits.ts";
+import { asPlain, parseVlans } from "./notation.ts";
 import { ipv6Address, ipv6AddressAndPrefix } from "../../model/values/canonical-address.ts";
 
 export function integer(min: number, max: number): z.ZodInt {

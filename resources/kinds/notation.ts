@@ -1,4 +1,5 @@
 /** The usual notations of values. Each function returns undefined for a text that is not in its notation. */
+import { addressBits } from "../../model/values/address-bits.ts";
 import { ipv6Address } from "../../model/values/canonical-address.ts";
 
 /** `65546`, or `1.10` (RFC 5396). */
@@ -55,30 +56,6 @@ export function maskLength(mask: string | undefined): number | undefined {
 /** Lower case and compressed. A host name stays as it is. */
 export function plainAddress(address: string): string {
   return address.includes(":") ? ipv6Address(address.toLowerCase()) : address;
-}
-
-/** Of a valid address. */
-export function addressBits(address: string): string {
-  const bits = (parts: readonly string[], radix: number, width: number): string =>
-    parts.map((part) => Number.parseInt(part, radix).toString(2).padStart(width, "0")).join("");
-  if (!address.includes(":")) return bits(address.split("."), 10, 8);
-  const [head = "", tail = ""] = address.split("::").map((half) =>
-    half
-      .split(":")
-      .filter((group) => group !== "")
-      .map((group) => (group.includes(".") ? addressBits(group) : bits([group], 16, 16)))
-      .join(""),
-  );
-  return head.padEnd(128 - tail.length, "0") + tail;
-}
-
-/** `inner` is an address or a prefix. */
-export function prefixContains(prefix: string, inner: string): boolean {
-  const [address = "", length] = prefix.split("/");
-  const [other = "", otherLength = "128"] = inner.split("/");
-  const isSameVersion = address.includes(":") === other.includes(":");
-  const network = addressBits(address).slice(0, Number(length));
-  return isSameVersion && Number(otherLength) >= Number(length) && addressBits(other).startsWith(network);
 }
 
 /** A route distinguisher or route target, with its AS number as a plain number. */

@@ -3,7 +3,7 @@ import { compareText } from "../../model/compare-text.ts";
 import type { ResourceRequest } from "../family.ts";
 import { type IpVersion, IP_VERSIONS, splitPrefix } from "../kinds/fields.ts";
 import type { InterfaceSpec } from "../kinds/interface.ts";
-import { addressBits, prefixContains } from "../kinds/notation.ts";
+import { addressBits, prefixContains } from "../../model/values/address-bits.ts";
 import type { ConfigNode } from "./config-node.ts";
 
 type Request = ResourceRequest<InterfaceSpec>;

@@ -22,7 +22,7 @@ export interface ReferenceContext {
   readonly ownersIn: ((path: string) => readonly string[]) | undefined;
 }
 
-const MAX_USERS = 50;
+export const MAX_USERS = 50;
 
 export function referenceEffects({ trees, change, softReferences, ownersIn }: ReferenceContext): readonly Effect[] {
   const { after } = trees;
@@ -60,11 +60,12 @@ function userTexts(references: readonly BrokenReference[], ownersIn: ReferenceCo
     const services = getOrCreate(users, user ?? wordsOf(holder), () => new Set());
     for (const service of own.length > 0 || user === undefined ? own : around) services.add(service);
   }
-  return sortNaturally([...users], ([user]) => user).map(([user, services]) =>
-    services.size === 0
-      ? user
-      : `${user} (service${services.size === 1 ? "" : "s"} ${namesText(sortNaturally([...services], String))})`,
-  );
+  return sortNaturally([...users], ([user]) => user).map(([user, services]) => withServices(user, [...services]));
+}
+
+export function withServices(user: string, services: readonly string[]): string {
+  if (services.length === 0) return user;
+  return `${user} (service${services.length === 1 ? "" : "s"} ${namesText(sortNaturally(services, String))})`;
 }
 
 /**

@@ -9,6 +9,7 @@ import { findEffects } from "../../resources/effects/find-effects.ts";
 import { managementObjects } from "../../resources/effects/management-objects.ts";
 import { familyOf } from "../../resources/families.ts";
 import type { ModelFamily } from "../../resources/family.ts";
+import { withLineReferences } from "../references/line-references.ts";
 import { type ReferenceContext, objectDependencies, referenceEffects } from "../references/reference-effects.ts";
 
 export function familyFor(schema: Schema, profile: DeviceProfile | undefined): ModelFamily | undefined {
@@ -20,11 +21,9 @@ export function changeReader(profile: DeviceProfile | undefined, ownersIn?: Refe
     const family = familyFor(before.schema, profile);
     const change = family && new ConfigChange(family, before, after);
     const softReferences = profile?.quirks.softReferences;
+    const context = { trees: { before, after }, change, softReferences, ownersIn };
     return {
-      effects: [
-        ...(change ? findEffects(change) : []),
-        ...referenceEffects({ trees: { before, after }, change, softReferences, ownersIn }),
-      ],
+      effects: [...(change ? findEffects(change) : []), ...withLineReferences(referenceEffects(context), context)],
       dependencies: () => (change ? objectDependencies(change) : []),
       managementPaths: (access, paths, isTouched) =>
         change ? managementObjects(change, { ...access, paths, isTouched }) : [],

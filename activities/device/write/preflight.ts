@@ -7,6 +7,7 @@ import { staleReasons } from "../../../server/plans/staleness/device-changes.ts"
 import { refuseOtherModules } from "../device-documents.ts";
 import { checkStaged, discardOwn, discardingOnError, foreignEdits, stage } from "./candidate.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
+import { refuseNewSessionRisk } from "./session-check.ts";
 import { StepError } from "./step-error.ts";
 import { type WriteSession, lockTargets, tryLocks, withReadSession, withWriteSession } from "./write-session.ts";
 import { fewReasons, reasonsLine } from "../../../plan/review/reason.ts";
@@ -40,6 +41,7 @@ export async function withStagedChange(session: WriteSession, next: (change: Cha
     await refuseStale(attempt, running);
     if (foreign !== undefined) throw new StepError("stale", `${foreign}; nothing was discarded, nothing sent`);
     await rebase(attempt, running);
+    await refuseNewSessionRisk(session);
     const change = await approvedChange(attempt, running);
     if (writer.candidate !== undefined) await attempt.fence("edit");
     await discardingOnError(session, async () => {

@@ -35,7 +35,7 @@ export function policyGap({ shown, path }: Command, kind: "leak" | "loss", { nam
   return { message, paths: [pathOf(line)], cause: path, subject: `${kind} ${name}` };
 }
 
-function linesText(lines: readonly PlacedLine[]): string {
+export function linesText(lines: readonly PlacedLine[]): string {
   const named = lines.slice(0, NAMED_LINES).map(quotedLine).join("; ");
   return lines.length > NAMED_LINES ? `${named} and ${String(lines.length - NAMED_LINES)} more` : named;
 }

@@ -5,6 +5,7 @@ import { type Pattern, idOf, needsChild } from "../../../codec/cli/pattern.ts";
 import { isRegExp } from "../../../codec/cli/grammar/word-types.ts";
 import { CliTextError } from "../../../codec/cli/split-lines.ts";
 import type { DeviceQuirks } from "../device-quirks.ts";
+import { cliAccess } from "./cli-access.ts";
 import { cliPolicy } from "./cli-policy.ts";
 
 const regExp = z.string().min(1).refine(isRegExp, "expected a regular expression");
@@ -89,6 +90,7 @@ export const cliRules = z.object({
       save: z.strictObject({ command, success: regExp }).exactOptional().describe("Saves the configuration."),
       interfaces: statusRule.describe("Prints the status of interfaces."),
       bgp: statusRule.describe("Prints the status of BGP sessions."),
+      access: cliAccess.exactOptional().describe("Finds the lines that carry Tenure's session."),
     })
     .exactOptional()
     .describe("The commands of a CLI session."),

@@ -1,5 +1,6 @@
 /** The `network` statements of an OSPF process, which enable it on every interface whose address they match. */
-import { addressBits, dottedQuad } from "../../kinds/notation.ts";
+import { addressBits } from "../../../model/values/address-bits.ts";
+import { dottedQuad } from "../../kinds/notation.ts";
 import type { ConfigNode } from "../../mapping/config-node.ts";
 
 export interface Statement {

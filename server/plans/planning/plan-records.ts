@@ -181,8 +181,9 @@ async function reviewSections(
     const { name } = await context.device(device);
     const document = await storedSection(context.store, section);
     if (options.agent === undefined) await recordDriftAtPlanning(context, direction, document);
-    const { impact, write, cli } = document;
-    outlines.push({ device, name, section, operations, impact, write, unsure: cli?.unsure[0] });
+    const { impact, write, cli, effects } = document;
+    const sessionRisk = effects?.find(({ kind }) => kind === "session")?.message;
+    outlines.push({ device, name, section, operations, impact, write, sessionRisk, unsure: cli?.unsure[0] });
   }
   return outlines;
 }

@@ -17,9 +17,9 @@ mount -t sysfs sysfs /sys
 mountpoint -q /dev || mount -t devtmpfs devtmpfs /dev
 mkdir -p /dev/pts
 mount -t devpts devpts /dev/pts
-for folder in /run/frr /var/tmp /etc/frr; do mount -t tmpfs -o mode=755 tmpfs $folder; done
+for folder in /run/frr /var/tmp /var/log /etc/frr; do mount -t tmpfs -o mode=755 tmpfs $folder; done
 echo 'service integrated-vtysh-config' >/etc/frr/vtysh.conf
-touch /etc/frr/frr.conf
+touch /etc/frr/frr.conf /var/log/lastlog
 chown -R frr:frr /run/frr /var/tmp /etc/frr
 ln -s /usr/lib/uml /var/tmp/lib
 modprobe -d /var/tmp -a ipv6 vrf bridge vxlan

@@ -1,6 +1,7 @@
 import { type Capability, type Found, type ResourceRequest, type Unread, ownedNodesOnly } from "../../../family.ts";
 import { named } from "../../../kinds/kind.ts";
-import { addressBits, areaId } from "../../../kinds/notation.ts";
+import { addressBits } from "../../../../model/values/address-bits.ts";
+import { areaId } from "../../../kinds/notation.ts";
 import { type OspfInterface, type OspfSpec, withoutUnitZero } from "../../../kinds/routing.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
 import { allInterfaces, interfaceNamed, nameOf, native, prefixesOf, typeAndNumber, vrfOf } from "../native.ts";

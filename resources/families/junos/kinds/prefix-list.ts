@@ -2,7 +2,7 @@ import { grouped } from "../../../../model/grouped.ts";
 import type { Capability, ResourceRequest } from "../../../family.ts";
 import { splitPrefix } from "../../../kinds/fields.ts";
 import { named } from "../../../kinds/kind.ts";
-import { addressBits } from "../../../kinds/notation.ts";
+import { addressBits } from "../../../../model/values/address-bits.ts";
 import {
   type PrefixEntry,
   type PrefixListSpec,

@@ -1,0 +1,23 @@
+/** Routes change without any change of configuration, so the path of the session is traced again before a write. */
+import { sessionGapProblem, withSessionImpact } from "../../../plan/cli/access/session-guard.ts";
+import { plannedCommands } from "../../../plan/cli/planned-commands.ts";
+import { readSessionRisk } from "../session-risk.ts";
+import { StepError } from "./step-error.ts";
+import type { WriteSession } from "./write-session.ts";
+
+export async function refuseNewSessionRisk(session: WriteSession): Promise<void> {
+  const problem = await newSessionRisk(session);
+  if (problem !== undefined)
+    throw new StepError("stale", `${problem}. Run: tenure plan refresh ${session.attempt.job.plan}`);
+}
+
+async function newSessionRisk({ attempt, connection, writer }: WriteSession): Promise<string | undefined> {
+  const { profile, planned, expected, operations, section } = attempt.base;
+  if (profile.shell?.access === undefined) return undefined;
+  const risk = await readSessionRisk(connection, profile, planned, expected);
+  if (withSessionImpact(operations, risk).some(({ impact }, at) => impact !== operations[at]?.impact))
+    return `${risk.message ?? ""}. This was not approved as a change to management access`;
+  if (writer.sequence === undefined || section.effects?.some(({ kind }) => kind === "gap") !== true) return undefined;
+  const commands = plannedCommands(planned, expected, { written: section.cli?.written });
+  return commands.kind === "ok" ? sessionGapProblem(commands.value?.gaps ?? [], risk) : undefined;
+}

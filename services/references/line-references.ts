@@ -1,0 +1,24 @@
+/** The effects of a CLI change that leaves lines without the map, list or block that they name. */
+import { formatInstancePath } from "../../model/path.ts";
+import { PathIndex } from "../../model/paths/path-index.ts";
+import { type PlacedLine, pathOf, quotedLine } from "../../plan/cli/placed-lines.ts";
+import { missingTargets } from "../../plan/cli/references.ts";
+import { namesText } from "../../plan/text/value-text.ts";
+import type { Effect } from "../../resources/effects/find-effects.ts";
+import { MAX_USERS, type ReferenceContext, withServices } from "./reference-effects.ts";
+
+/** They replace those of the `known` effects that report the same removal. */
+export function withLineReferences(known: readonly Effect[], { trees, ownersIn }: ReferenceContext): readonly Effect[] {
+  const userText = (line: PlacedLine): string =>
+    withServices(quotedLine(line), ownersIn?.(formatInstancePath(pathOf(line))) ?? []);
+  const targets = missingTargets(trees.before, trees.after);
+  const effects = targets.map(({ name, users, removed }): Effect => {
+    const named = namesText(users.map(userText), MAX_USERS);
+    return removed.length > 0
+      ? { kind: "reference", message: `${name} is removed, but is still used by ${named}`, paths: removed }
+      : { kind: "reference", message: `${name} does not exist, but is used by ${named}`, paths: users.map(pathOf) };
+  });
+  const reported = new PathIndex<true>();
+  for (const path of targets.flatMap(({ removed }) => removed)) reported.add(path, true);
+  return [...known.filter(({ paths }) => !paths.some((path) => reported.overlaps(path))), ...effects];
+}
