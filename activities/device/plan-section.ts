@@ -253,10 +253,11 @@ async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<P
   if (planned.value === undefined) return {};
   const cut = write?.sequence === undefined ? undefined : sessionGapProblem(planned.value.gaps, plan.risk);
   if (cut !== undefined) throw new RefusedError(`${cut}. Nothing was sent.`, []);
-  const { gaps: _gaps, undoGaps: _undoGaps, ...cli } = planned.value;
+  const { gaps: _gaps, undoGaps: _undoGaps, affected, ...cli } = planned.value;
   const { shell, options } = withOverrides(knowledge.profile, target.device);
   const untested = shell?.untested === true && options?.["writeUntested"] !== "true";
-  const effects = write?.sequence === undefined ? [] : gapEffects(planned.value, plan.operations);
+  const gaps = write?.sequence === undefined ? [] : gapEffects(planned.value, plan.operations);
+  const effects = [...gaps, ...affected.map((message) => ({ kind: "policy", message, operations: [] }))];
   return { cli: { ...cli, ...(untested && { untested }) }, effects };
 }
 

@@ -20,6 +20,8 @@ export interface FilterSource {
   /** What it does if it is not defined, and if it is defined without entries. Default: deny. */
   readonly missing?: "permit" | "deny";
   readonly empty?: "permit" | "deny";
+  /** The directions in which an edit needs a soft refresh of the peers that it is bound to. */
+  readonly refresh?: readonly ("in" | "out")[];
   /** The lines inside an entry. */
   readonly clauses?: Readonly<Partial<Record<ClauseRole, string>>>;
 }
@@ -51,4 +53,15 @@ export interface PeerSource {
   /** Commands in the router's block: shut down `$peer`; create peers in that state. */
   readonly hold?: string;
   readonly holdNew?: string;
+  readonly refresh?: RefreshSource;
+}
+
+export interface RefreshSource {
+  /** Commands in configuration mode: for `$peer`; for the peers of a listen range, which are in `$group`. */
+  readonly command?: string;
+  readonly range?: string;
+  /** Its named groups in the router's line are further variables. */
+  readonly router?: string;
+  /** A new or removed binding needs a refresh too. */
+  readonly bindings?: boolean;
 }

@@ -16,6 +16,7 @@ import type { Obstacle, Script } from "./order/script.ts";
 import { type Command, runStep } from "./order/session.ts";
 import { settingStep } from "./order/steps.ts";
 import { pathOf, quotedLine, shownLine } from "./placed-lines.ts";
+import { refreshAfter } from "./policy/refresh.ts";
 
 export type { Command, Gap };
 
@@ -24,6 +25,8 @@ export interface Commands {
   /** The lines whose effect and removal the dialect does not know. */
   readonly unmatched: readonly string[];
   readonly warnings: readonly string[];
+  /** The users of each changed list or map. */
+  readonly affected: readonly string[];
   readonly gaps: readonly Gap[];
 }
 
@@ -55,10 +58,15 @@ export function commandsBetween(
     return failure((causes.length > 0 ? causes : [...stuck]).map(diagnosticOf));
   }
   const changes = script.commands.flatMap((command) => command.changes);
+  const refresh = refreshAfter(script);
   return ok({
-    commands: script.commands,
+    commands: [...script.commands, ...refresh.commands],
+    affected: refresh.affected,
     unmatched: changes.filter(isUnknown).map(shownLine),
-    warnings: edits.flatMap((edit) => [...numberWarnings(edit, before), ...addressWarnings(edit, before, after)]),
+    warnings: [
+      ...edits.flatMap((edit) => [...numberWarnings(edit, before), ...addressWarnings(edit, before, after)]),
+      ...refresh.warnings,
+    ],
     gaps: distinct([...script.gaps, ...replacementGaps(script, edits)]),
   });
 }
@@ -72,7 +80,7 @@ export function undoCommands(
 ): Undo {
   const { script, stuck } = schedule({ dialect, before: now, after: target, written: [], refused });
   const left = Array.from(stuck, (each) => diagnosticOf(each).message);
-  return { commands: script.commands, gaps: distinct(script.gaps), left };
+  return { commands: [...script.commands, ...refreshAfter(script).commands], gaps: distinct(script.gaps), left };
 }
 
 /** Indented by mode. */

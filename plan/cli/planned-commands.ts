@@ -16,7 +16,7 @@ import {
 } from "./commands.ts";
 import { lineEdits } from "./line-edits.ts";
 
-export interface PlannedCommands extends SectionCli {
+export interface PlannedCommands extends SectionCli, Pick<Commands, "affected"> {
   readonly gaps: readonly Gap[];
   readonly undoGaps: readonly Gap[];
 }
@@ -29,7 +29,8 @@ export function plannedCommands(
 ): Result<PlannedCommands | undefined> {
   const dialect = dialectOf(before.schema);
   if (dialect === undefined) return ok(undefined);
-  return mapOk(inBestOrder(dialect, before, after, options), ({ commands, unmatched, warnings, gaps, written }) => {
+  return mapOk(inBestOrder(dialect, before, after, options), (best) => {
+    const { commands, unmatched, warnings, affected, gaps, written } = best;
     const undo = undoCommands(dialect, after, before);
     const unsure = [
       ...unmatched.map(
@@ -42,6 +43,7 @@ export function plannedCommands(
       unsure: [...new Set(unsure)],
       warnings,
       ...(written && { written }),
+      affected,
       gaps,
       undoGaps: undo.gaps,
     };

@@ -91,7 +91,10 @@ export const sectionService = z.strictObject({
 
 /** Something that the plan takes away or opens, in vendor-neutral words. */
 export const sectionEffect = z.strictObject({
-  /** A resource kind, `reference` for another node that is still referred to, or `gap` between the commands of a CLI device. */
+  /**
+   * A resource kind, or `reference` for another node that is still referred to. On a CLI device also `gap` between its
+   * commands, `policy` for the peers of a changed filter, and `session` for Tenure's own.
+   */
   kind: text,
   message: text,
   /** The paths of the operations behind it, which are `disruptive`. None if it affects nothing that existed. */

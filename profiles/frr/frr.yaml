@@ -19,6 +19,7 @@ shell:
   errors: ['^% (?:Configuration failed|Command incomplete|Specify remote-as|Create the peer-group first)', '^\w+ is not running$']
   fillsBlocks: false
   warnings:
+    - '^% BGP: No .* peer belonging to peer-group'
     - "^The route-map '.*' does not exist"
     - '^For this router-id change to take effect'
     - '^% OSPF: Reference bandwidth is changed'
@@ -126,6 +127,8 @@ dialect:
   policy:
     filters:
       - kind: route-map
+        # FRR waits for `bgp route-map delay-timer`, which can outlast a health check.
+        refresh: [in, out]
         entry: '^route-map (?<name>\S+) (?<action>permit|deny) (?<seq>\d+)'
         clauses:
           match: '^match '
@@ -137,30 +140,35 @@ dialect:
           - ' (?:call|table-map|suppress-map|unsuppress-map|advertise-map) (?<name>\S+)'
           - ' (?:non-)?exist-map (?<name>\S+)'
       - kind: ipv6 prefix-list
+        refresh: [in]
         entry: '^ipv6 prefix-list (?<name>\S+)(?: seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+))?'
         prefixes: true
         any: [any]
         empty: permit
         uses: ['\b(?:ipv6|ospf6|ripng)\b.*?(?<variant> next-hop)? (?:prefix-list|\w+-list prefix) (?<name>\S+)']
       - kind: ip prefix-list
+        refresh: [in]
         entry: '^ip prefix-list (?<name>\S+)(?: seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+))?'
         prefixes: true
         any: [any]
         empty: permit
         uses: ['(?<variant> next-hop| route-source)? (?:prefix-list|\w+-list prefix) (?<name>\S+)']
       - kind: ipv6 access-list
+        refresh: [in]
         entry: '^ipv6 access-list (?<name>\S+)(?: seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+))?'
         any: [any]
         uses:
           - '> match ipv6 (?:address|(?<variant>next-hop)) (?<name>\S+)$'
           - ' (?:ipv6|ospf6|ripng) (?:.* )?(?:distribute-list|import-list|export-list|access-class) (?!prefix )(?<name>\S+)'
       - kind: access-list
+        refresh: [in]
         entry: '^access-list (?<name>\S+)(?: seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+))?'
         any: [any, ip any any]
         uses:
           - '> match ip (?:address|(?<variant>next-hop|route-source)) (?<name>\S+)$'
           - ' (?:distribute-list|import-list|export-list|access-class) (?!prefix )(?<name>\S+)'
       - kind: as-path list
+        refresh: [in]
         entry: '^bgp as-path access-list (?<name>\S+) seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+)'
         any: ['.*']
         uses: ['> (?:match as-path|neighbor \S+ filter-list|set as-path \w+ as-path-access-list) (?<name>\S+)']
@@ -180,6 +188,10 @@ dialect:
       strict: true
       hold: neighbor $peer shutdown
       holdNew: bgp default shutdown
+      refresh:
+        router: ' (?<instance>(?:vrf|view) \S+)'
+        command: do clear bgp $instance $family $peer soft $direction
+        range: do clear bgp $instance $family peer-group $group soft $direction
       roles:
         peer: '> (?:neighbor|bgp listen range) \S+ (?:remote-as |peer-group |interface .*(?:remote-as|peer-group) )'
         group: '> neighbor \S+ peer-group$'

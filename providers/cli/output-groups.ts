@@ -12,7 +12,7 @@ export function refusalIn(output: string): string | undefined {
 /** The named groups of each match, by line and then by pattern. */
 export function groupsIn(output: string, patterns: readonly string[]): readonly Groups[] {
   const tests = patterns.map((each) => new RegExp(each, "u"));
-  return output.split("\n").flatMap((line) => tests.flatMap((test) => test.exec(line)?.groups ?? []));
+  return output.split("\n").flatMap((line) => tests.flatMap<Groups>((test) => test.exec(line)?.groups ?? []));
 }
 
 /** Each match with the group `start` begins a record. */

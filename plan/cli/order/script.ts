@@ -63,6 +63,10 @@ export class Script {
     return (this.#judge ??= new PolicyJudge(dialect.policy?.peers, linesIn(before), linesIn(after), this.#isExact));
   }
 
+  get touchesPolicy(): boolean {
+    return this.#inverses.length > 0;
+  }
+
   preview(step: Step): Sent | Refusal {
     return runStep(this.task.dialect, this.#session, step);
   }

@@ -20,6 +20,8 @@ export interface Command {
   readonly changes: readonly LineChange[];
   /** False for a line without a pattern, whose changes are a guess. */
   readonly isPredicted: boolean;
+  /** An operational command, such as a soft refresh. It changes no line. */
+  readonly isAction?: true;
 }
 
 export interface Session {

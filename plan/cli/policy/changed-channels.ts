@@ -1,45 +1,60 @@
-/** The BGP peers whose filters differ between two configurations. */
-import type { Dialect } from "../../../codec/cli/dialect.ts";
-import type { DataTree } from "../../../model/tree.ts";
-import { allLines } from "../placed-lines.ts";
-import { Channels } from "./channels.ts";
-import { Diagrams } from "./diagrams.ts";
-import { Filters } from "./filters.ts";
-import { type PeerScope, PolicyReader } from "./policy-lines.ts";
-import { type Gate, RoutingPolicy, changedBetween } from "./routing-policy.ts";
+/** The BGP peers and other lines whose filters differ between two configurations. */
+import type { PeerSource } from "../../../codec/cli/policy-source.ts";
+import { appendTo } from "../../../model/grouped.ts";
+import { type Channel, Channels } from "./channels.ts";
+import type { FilterName } from "./policy-lines.ts";
+import { type Gate, type RoutingPolicy, changedBetween } from "./routing-policy.ts";
 
-export interface ChangedChannel extends PeerScope {
-  readonly direction: "in" | "out";
-  /** The filters that it gains or loses, and those of its filters that change themselves or through another one. */
-  readonly filters: readonly string[];
+export interface ChangedChannel extends Channel {
+  /** The peer's group. */
+  readonly group: string | undefined;
+  /** Its filters that change, themselves or through another one. */
+  readonly edited: readonly FilterName[];
+  /** The ids of the lists and maps whose lines change. */
+  readonly causes: readonly string[];
+  /** It gains or loses a filter. */
+  readonly isRebound: boolean;
+  /** It has no filter, and the rule for such peers changes (RFC 8212). */
+  readonly hasNewDefault: boolean;
 }
 
-/** Of peers that are up in both configurations. */
-export function changedChannels(dialect: Dialect, before: DataTree, after: DataTree): readonly ChangedChannel[] {
-  const peers = dialect.policy?.peers;
-  if (peers === undefined) return [];
-  const reader = new PolicyReader(dialect.policy);
-  const policyOf = ({ roots }: DataTree): RoutingPolicy =>
-    new RoutingPolicy(
-      peers,
-      new Filters(new Diagrams(false), new Map()),
-      reader.readAll(allLines(dialect.root, roots)),
-    );
-  const old = policyOf(before);
-  const next = policyOf(after);
-  const parts = changedBetween(old, next).flatMap(({ part }) => (part?.role === undefined ? [] : part.filter.id));
-  const edited = next.filters.withDependents(parts);
-  return new Channels([old, next], peers.families).all.flatMap(({ peer, direction }) => {
-    if (peer === undefined || direction === undefined || !old.isUp(peer) || !next.isUp(peer)) return [];
-    const had = idsOf(old.gateOf(peer, direction));
-    const has = idsOf(next.gateOf(peer, direction));
-    const filters = [...new Set([...has, ...had])].filter(
-      (id) => edited.has(id) || had.includes(id) !== has.includes(id),
-    );
-    return filters.length === 0 ? [] : { ...peer, direction, filters };
+/** Only peers that are up, and lines that exist, in both configurations. */
+export function changedChannels(
+  peers: PeerSource | undefined,
+  old: RoutingPolicy,
+  next: RoutingPolicy,
+): readonly ChangedChannel[] {
+  const causesOf = causesByFilter(old, next);
+  return new Channels([old, next], peers?.families).all.flatMap((channel) => {
+    const { peer } = channel;
+    const had = channel.gateIn(old);
+    const has = channel.gateIn(next);
+    const isKept = peer === undefined ? Array.isArray(had) : old.isUp(peer) && next.isUp(peer);
+    const edited = filtersOf(has).filter(({ id }) => causesOf.has(id));
+    const isRebound = idsOf(had) !== idsOf(has);
+    const hasNewDefault = !isRebound && (had === "closed") !== (has === "closed");
+    if (!isKept || (edited.length === 0 && !isRebound && !hasNewDefault)) return [];
+    const causes = [...new Set(edited.flatMap(({ id }) => causesOf.get(id) ?? []))];
+    return { ...channel, group: peer && next.groupOf(peer), edited, causes, isRebound, hasNewDefault };
   });
 }
 
-function idsOf(gate: Gate): readonly string[] {
-  return gate === "closed" ? [] : gate.map(({ id }) => id);
+/** For each filter, the changed filters that it is or uses. A remark is no change. */
+function causesByFilter(old: RoutingPolicy, next: RoutingPolicy): ReadonlyMap<string, readonly string[]> {
+  const changed = changedBetween(old, next).flatMap(({ part }) => (part?.role === undefined ? [] : part.filter.id));
+  const causes = new Map<string, string[]>();
+  for (const cause of new Set(changed))
+    for (const id of next.filters.withDependents([cause])) appendTo(causes, id, cause);
+  return causes;
+}
+
+function filtersOf(gate: Gate | undefined): readonly FilterName[] {
+  return typeof gate === "object" ? gate : [];
+}
+
+function idsOf(gate: Gate | undefined): string {
+  return filtersOf(gate)
+    .map(({ id }) => id)
+    .sort()
+    .join("\n");
 }

@@ -147,7 +147,7 @@ type Groups = Readonly<Record<string, string | undefined>>;
 /** `ipv4-unicast` and `ipv4 unicast` are one family. */
 function scopeOf(own: Groups, place: Groups = {}): PeerScope {
   const group = (name: string): string => own[name] ?? place[name] ?? "";
-  return { router: group("router"), peer: group("peer"), family: group("family").replaceAll("-", " ") };
+  return { router: group("router"), peer: group("peer"), family: group("family").replace(/^(\w+)-/u, "$1 ") };
 }
 
 function nameIn(source: FilterSource, match: RegExpExecArray, start: number): FilterName {

@@ -26,7 +26,18 @@ const filter = z.strictObject({
   any: z.array(z.string()).exactOptional().describe("Rules that match every route."),
   missing: action.describe("Its result if it is not defined. Default: deny."),
   empty: action.describe("Its result if it is defined without entries. Default: deny."),
+  refresh: z
+    .array(z.enum(["in", "out"]))
+    .exactOptional()
+    .describe("Directions in which an edit needs a soft refresh."),
   clauses: z.partialRecord(z.enum(CLAUSE_ROLES), lines()).exactOptional().describe("The lines inside an entry."),
+});
+
+const refresh = z.strictObject({
+  command: command.describe("Refreshes $peer in $family and $direction, from configuration mode."),
+  range: command.describe("The same for the peers of a listen range, which are in $group."),
+  router: lines().exactOptional().describe("Its named groups in the router's line are further variables."),
+  bindings: z.boolean().exactOptional().describe("A new or removed binding needs a refresh too."),
 });
 
 const peers = z.strictObject({
@@ -36,6 +47,7 @@ const peers = z.strictObject({
   strict: z.boolean().exactOptional().describe("By default a peer without a filter exchanges no routes."),
   hold: command.describe("Shuts down $peer."),
   holdNew: command.describe("While this line is set, new peers are shut down."),
+  refresh: refresh.exactOptional(),
 });
 
 export const cliPolicy = z

@@ -18,7 +18,7 @@ const dialect = dialectOf(frr.schema);
 function expectSafe(start, goal, { commands, gaps }) {
   let state = stateOf(start);
   const trees = [start];
-  for (const { text } of commands) {
+  for (const { text } of commands.filter(({ isAction }) => !isAction)) {
     state = predict(dialect, state, text).state;
     if (treeOf(state).roots !== trees.at(-1).roots) trees.push(treeOf(state));
   }

@@ -1,0 +1,90 @@
+/** Names the peers that a change of policy affects, and applies it to the routes that they have already exchanged. */
+import { filled } from "../../../codec/cli/patterns/template.ts";
+import type { RefreshSource } from "../../../codec/cli/policy-source.ts";
+import { appendTo } from "../../../model/grouped.ts";
+import { sortNaturally } from "../../../model/natural-order.ts";
+import { namesText } from "../../text/value-text.ts";
+import type { Script } from "../order/script.ts";
+import type { Command } from "../order/session.ts";
+import { type ChangedChannel, changedChannels } from "./changed-channels.ts";
+
+export interface Refresh {
+  /** They follow the last line of the change. */
+  readonly commands: readonly Command[];
+  /** The users of each changed list or map. */
+  readonly affected: readonly string[];
+  readonly warnings: readonly string[];
+}
+
+const MAX_NAMES = 50;
+
+export function refreshAfter(script: Script): Refresh {
+  if (!script.touchesPolicy) return { commands: [], affected: [], warnings: [] };
+  const peers = script.task.dialect.policy?.peers;
+  const source = peers?.refresh ?? {};
+  const channels = sortNaturally(changedChannels(peers, script.judge.old, script.judge.now), ({ id }) => id);
+  // Inbound first, so that no peer is sent a route that is about to be filtered.
+  const stale = ["in", "out"].flatMap((way) =>
+    channels.filter((each) => each.direction === way && isStale(each, source)),
+  );
+  const texts = new Set(stale.flatMap((channel) => commandFor(channel, source) ?? []));
+  const manual = stale.filter((channel) => commandFor(channel, source) === undefined).map(channelText);
+  return {
+    commands: Array.from(texts, actionCommand),
+    affected: affectedTexts(channels),
+    warnings:
+      manual.length === 0
+        ? []
+        : [
+            `the new policy takes effect only after a soft refresh of ${namesText(manual, MAX_NAMES)}, which Tenure does not send`,
+          ],
+  };
+}
+
+export function actionCommand(text: string): Command {
+  return {
+    text,
+    shown: text,
+    mode: "stays",
+    depth: 0,
+    top: "",
+    path: [],
+    changes: [],
+    isPredicted: true,
+    isAction: true,
+  };
+}
+
+/** Whether the device keeps the results of the old policy. */
+function isStale(
+  { peer, direction, edited, isRebound, hasNewDefault }: ChangedChannel,
+  { bindings }: RefreshSource,
+): boolean {
+  if (peer === undefined || direction === undefined) return false;
+  if (hasNewDefault || (isRebound && bindings === true)) return true;
+  return edited.some(({ source }) => source.refresh?.includes(direction) === true);
+}
+
+function commandFor({ peer, group, direction }: ChangedChannel, source: RefreshSource): string | undefined {
+  if (peer === undefined) return undefined;
+  const template = peer.peer.includes("/") ? source.range : source.command;
+  const instance = new RegExp(source.router ?? "", "u").exec(peer.router)?.groups;
+  return template && filled(template, { ...instance, ...peer, group, direction });
+}
+
+function affectedTexts(channels: readonly ChangedChannel[]): readonly string[] {
+  const users = new Map<string, string[]>();
+  for (const channel of channels) {
+    const isBindingOnly = channel.causes.length === 0 && channel.peer !== undefined;
+    for (const cause of isBindingOnly ? ["the peers' filter settings"] : channel.causes)
+      appendTo(users, cause, channelText(channel));
+  }
+  return Array.from(
+    users,
+    ([cause, names]) => `The change to ${cause} affects ${namesText([...new Set(names)], MAX_NAMES)}`,
+  );
+}
+
+function channelText({ name, peer, direction }: ChangedChannel): string {
+  return peer === undefined ? name : `${name} (${peer.family} ${direction ?? ""})`;
+}

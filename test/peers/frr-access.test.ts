@@ -1,0 +1,138 @@
+/** Management access and soft refreshes on real FRR. SSH reaches r1's loopback over OSPF, through a port forward on r2. */
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { createServer } from "node:net";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { FrrRouter } from "../../client/demo/frr-router.ts";
+import { FRR_RELEASES, startFrr } from "../support/cli/frr-releases.ts";
+import { commandLine, lacksRouters, summary } from "../support/cli/lab.ts";
+import { openVtysh } from "../support/cli/vtysh-session.ts";
+import { eventually } from "../support/eventually.ts";
+import { startSite } from "../support/pipeline-site.ts";
+
+const IS_LONG = process.env["TENURE_TEST_LONG"] !== undefined;
+
+const routing = (id, peer) => `interface lo
+ ip ospf area 0
+interface to-r${peer}
+ ip ospf network point-to-point
+ ip ospf hello-interval 1
+ ip ospf dead-interval 40
+ ip ospf area 0
+router ospf
+ timers throttle lsa all 0
+ timers lsa min-arrival 0
+router bgp 6450${id}
+ no bgp ebgp-requires-policy
+ no bgp network import-check
+ neighbor 10.1.0.${peer} remote-as external
+ neighbor 10.1.0.${peer} timers connect 1
+ address-family ipv4 unicast`;
+
+const CUSTOMER_FILTERS = `  neighbor 10.1.0.2 prefix-list CUST in
+ip prefix-list CUST seq 5 permit 172.16.1.0/24
+ip prefix-list CUST seq 10 permit 172.16.2.0/24`;
+
+const KEEP_PREFIXES = `checks:
+  - { check: bgp-prefixes, percent: 100, delay: 3s, settle: 1s, hold: 0s }
+`;
+
+async function configure(vtysh, lines) {
+  for (const line of ["configure", ...lines.split("\n"), "end"]) await vtysh.send(line);
+}
+
+/** The addresses are set outside FRR. The link `customer` carries only BGP. */
+function addAddresses(router, id, peer) {
+  const script = `ip link add customer link to-r${peer} up type macvlan
+ip address add 192.0.2.${id}/32 dev lo
+ip address add 10.0.0.${id}/24 dev to-r${peer}
+ip address add 10.1.0.${id}/24 dev customer`;
+  return router.run("sh", "-ec", script);
+}
+
+describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", { timeout: 240_000 }, (release) => {
+  let site, cli, r1, r2, console1, console2, forward;
+  let source = "192.0.2.2";
+  const show = async (command) => (await console1.send(`show ${command}`)).output;
+  const accepts = (count) =>
+    eventually(`${count} prefixes`, async () => (await show("bgp neighbors")).match(` ${count} accepted`)?.[0]);
+  const load = async (lines, options = "") =>
+    (await cli.tenure(`load r1 @${options}`, lines)).text.replace(/\s+/gu, " ");
+
+  beforeAll(async () => {
+    site = await startSite();
+    cli = commandLine(site);
+    r1 = await startFrr(release, "r1");
+    r2 = await FrrRouter.start("r2", ["zebra", "ospfd", "bgpd"]);
+    await r1.connect(r2);
+    await addAddresses(r1, 1, 2);
+    await addAddresses(r2, 2, 1);
+    console1 = await openVtysh(r1);
+    console2 = await openVtysh(r2);
+    await configure(console1, `${routing(1, 2)}\n${CUSTOMER_FILTERS}`);
+    await configure(console2, `${routing(2, 1)}\nnetwork 172.16.1.0/24\nnetwork 172.16.2.0/24\nnetwork 172.16.3.0/24`);
+    await r1.run("/usr/sbin/sshd", "-f", "/run/sshd_config", "-o", "PidFile=none");
+    await eventually("OSPF routes", async () => (await r2.reaches("192.0.2.1", source)) || undefined);
+    forward = createServer({ noDelay: true }, (socket) => {
+      const relay = r2.spawn("socat", "-", `TCP:192.0.2.1:22,nodelay,bind=${source}`);
+      socket.pipe(relay.stdin).on("error", () => socket.destroy());
+      relay.stdout.pipe(socket).on("error", () => relay.stdin.end());
+    });
+    await once(forward.listen(0, "127.0.0.1"), "listening");
+    await cli.add("r1", forward.address().port, r1.login);
+    await accepts(2);
+  }, 240_000);
+
+  afterAll(async () => {
+    forward?.close();
+    await Promise.all([console1?.close(), console2?.close()]);
+    await Promise.all([site?.stop(), r1?.stop(), r2?.stop()]);
+  });
+
+  test("a passive uplink needs the management option", async () => {
+    const refusal = await load("interface to-r2\n ip ospf passive");
+    expect(refusal).toContain("session from 192.0.2.2 returns through to-r2 (ospf route 192.0.2.2/32)");
+    expect(refusal).toContain("--allow-management-path");
+  });
+
+  test("no option allows a gap in the session's own adjacency", async () => {
+    const text = await load("interface to-r2\n ip ospf area 1", " --allow-management-path");
+    expect(text).toContain("Split the plan");
+  });
+
+  test("a prefix that is added to a customer's list is accepted, without a warning about access", async () => {
+    const plan = await cli.plan("load r1 @", "ip prefix-list CUST seq 15 permit 172.16.3.0/24");
+    const shown = await cli.ok(`plan show ${plan.plan}`);
+    expect(shown).toContain("ip prefix-list CUST affects peer 10.1.0.2");
+    expect(shown).toContain("do clear bgp ipv4 unicast 10.1.0.2 soft in");
+    expect(shown).not.toMatch(/management|Tenure's session/u);
+    expect(summary(await site.apply(plan))).toBe("applied: r1 applied.");
+    await accepts(3);
+  });
+
+  test("lost prefixes fail the check, and the undo brings them back", async () => {
+    const checks = join(site.folder, "checks.yaml");
+    writeFileSync(checks, KEEP_PREFIXES);
+    const outcome = await cli.apply(`load r1 @ --checks ${checks}`, "ip prefix-list CUST seq 1 deny 172.16.2.0/24");
+    expect(outcome).toMatch(/r1 compensated.*had 3 accepted prefixes \(IPv4 Unicast\) and has 2/u);
+    await accepts(3);
+    expect(await show("bgp neighbors")).toContain("Connections established 1; dropped 0");
+  });
+
+  test("nothing is sent if the session has moved to the changed peer since the plan was made", async () => {
+    const plan = await cli.plan("load r1 @", "router bgp 64501\n neighbor 10.1.0.2 shutdown");
+    source = "172.16.1.1";
+    await r2.run("ip", "address", "add", `${source}/32`, "dev", "customer");
+    expect(summary(await site.apply(plan))).toContain("returns through customer (bgp route 172.16.1.0/24)");
+    expect(await show("running-config")).not.toContain("shutdown");
+  });
+
+  test.runIf(IS_LONG)("without the login's source the guard stays on, until the source is stated", async () => {
+    await r1.run("rm", "/var/log/lastlog");
+    expect(await load("ip route 203.0.113.0/24 Null0")).toMatch(/unknown path.*--allow-management-path/u);
+    await cli.ok(`device set r1 --provider-option managementSource=${source}`);
+    expect(await load("ip route 203.0.113.0/24 Null0")).toContain("To approve");
+    expect(await load("ip route 172.16.1.0/25 Null0")).toContain("--allow-management-path");
+  });
+});

@@ -1,0 +1,272 @@
+/** Which changes may cut Tenure's session. The routers' answers have the format of FRR 8.4 and 10. */
+import { describe, expect, test } from "vitest";
+import { formatInstancePath } from "../../../model/path.ts";
+import { addressRisk, sessionGapProblem, sessionRisk } from "../../../plan/cli/access/session-guard.ts";
+import { profileManagementPaths } from "../../../plan/section/management-access.ts";
+import { traceSession } from "../../../providers/cli/access/trace-session.ts";
+import { cliModel } from "../../support/cli/dialects.ts";
+import { valueOf } from "../../support/results.ts";
+
+const frr = await cliModel("frr");
+const ios = await cliModel("cisco-ios-cli");
+const rules = frr.profile.shell.access;
+
+const WORKER = "203.0.113.9";
+const port = (name, ...rows) => [`Interface ${name} is up`, ...rows].join("\n  ");
+const PORTS = [
+  port("lo", "flags: <UP,LOOPBACK>", "inet 192.0.2.1/32"),
+  port("e1", "inet 10.0.1.1/24", "inet6 2001:db8:1::1/64"),
+  port("e2", "inet 10.0.2.1/24"),
+  port("e3", "inet 10.0.3.1/24"),
+  port("bond0"),
+  port("e4", "Master interface: bond0"),
+  port("bond0.9", "vrf: mgmt", "inet 10.0.9.1/24", "Interface Type Vlan", "Parent interface: bond0"),
+].join("\n");
+
+const CONFIG = `ip route 0.0.0.0/0 10.0.3.2
+vrf mgmt
+ ip route 198.51.100.0/24 10.0.9.2
+interface lo
+ ip address 192.0.2.1/32
+ ip ospf area 0
+interface e1
+ description uplink
+ ip ospf area 0.0.0.1
+interface e2
+ ip router isis CORE
+router ospf
+router isis CORE
+ net 49.0001.0000.0000.0001.00
+router bgp 64500
+ neighbor RR peer-group
+ neighbor RR remote-as 64500
+ neighbor 192.0.2.7 peer-group RR
+ neighbor 10.0.3.2 remote-as 64503
+ address-family ipv4 unicast
+  network 192.0.2.0/24
+  neighbor RR route-map IN in
+  neighbor 10.0.3.2 prefix-list CUST in
+route-map IN permit 10
+ call INNER
+route-map INNER permit 10
+ match ip address prefix-list NOC
+ip prefix-list NOC seq 5 permit 203.0.113.0/24
+ip prefix-list CUST seq 5 permit any
+`;
+
+const after = (line, added) => CONFIG.replace(`${line}\n`, `${line}\n${added}\n`);
+const without = (line) => CONFIG.replace(`${line}\n`, "");
+const CHANGES = {
+  description: CONFIG.replace("uplink", "core"),
+  newPeer: after("64503", " neighbor 10.0.1.5 remote-as 64505"),
+  otherRoute: `${CONFIG}ip route 203.0.113.128/25 Null0`,
+  passive: after("interface e1", " ip ospf passive"),
+  ospfProcess: after("router ospf", " passive-interface default"),
+  loopbackArea: without(" ip ospf area 0"),
+  loopbackAddress: without(" ip address 192.0.2.1/32"),
+  isisNet: CONFIG.replace("49.0001", "49.0002"),
+  shutE2: after("interface e2", " shutdown"),
+  shutMember: `${CONFIG}interface e4\n shutdown`,
+  specificRoute: `${CONFIG}ip route 203.0.113.8/30 Null0`,
+  defaultRoute: without("ip route 0.0.0.0/0 10.0.3.2"),
+  vrfRoute: after("vrf mgmt", " ip route 203.0.113.0/24 Null0"),
+  ipv6Route: `${CONFIG}ipv6 route 2001:db8:9::/64 Null0`,
+  group: after("64503", " neighbor RR shutdown"),
+  calledList: `${CONFIG}ip prefix-list NOC seq 1 deny any`,
+  customerList: `${CONFIG}ip prefix-list CUST seq 1 deny any`,
+  network: without("  network 192.0.2.0/24"),
+};
+const before = frr.read(CONFIG);
+const goals = Object.entries(CHANGES).map(([name, text]) => [name, frr.read(text)]);
+
+function route(prefix, protocol, ...hops) {
+  const distance = protocol === "kernel" ? 0 : 20;
+  const head = `Routing entry for ${prefix}\n  Known via "${protocol}", distance ${distance}, metric 0, best`;
+  return [head, ...hops].join("\n  ");
+}
+
+/** By default through a port forward. `answers` are found by the end of a command. */
+function trace(
+  answers,
+  { sources = [WORKER, WORKER], socket = { source: "127.0.0.1", address: "127.0.0.1" }, stated = {} } = {},
+) {
+  const known = Object.entries({ "interface vrf all": PORTS, ...answers });
+  const greetings = sources.map((source) => `Last login: Tue Jan  1 10:00:00 2030 from ${source}`);
+  const run = async (command) => known.find(([end]) => command.endsWith(end))?.[1] ?? "";
+  return traceSession({ rules, run, greeting: async () => greetings.pop() ?? "", socket, stated });
+}
+
+function guarded(session) {
+  return goals
+    .flatMap(([name, goal]) => (sessionRisk(rules, session, before, goal).changed.length > 0 ? name : []))
+    .join(" ");
+}
+
+const toWorker = (...parts) => ({ [`default ${WORKER}`]: route(...parts) });
+const dialing = (address) => ({ socket: { source: WORKER, address } });
+const OVER_OSPF = toWorker("203.0.113.0/24", "ospf", "* 10.0.1.2, via e1, weight 1");
+const OUT_OF_BAND = { [`mgmt ${WORKER}`]: route("0.0.0.0/0", "kernel", "* 10.0.9.2, via bond0.9") };
+const OSPF_CHANGES = "passive ospfProcess loopbackArea loopbackAddress";
+
+describe("the guarded changes", () => {
+  test.each([
+    ["OSPF behind a port forward", OVER_OSPF, {}, `${OSPF_CHANGES} specificRoute`],
+    ["OSPF behind a jump host", OVER_OSPF, { socket: { address: "192.0.2.1" } }, `${OSPF_CHANGES} specificRoute`],
+    [
+      "OSPF to the uplink's address",
+      OVER_OSPF,
+      { ...dialing("10.0.1.1"), sources: [] },
+      "passive ospfProcess specificRoute",
+    ],
+    [
+      "stated addresses",
+      OVER_OSPF,
+      { sources: [], stated: { source: WORKER, address: "10.0.1.1" } },
+      "passive ospfProcess specificRoute",
+    ],
+    [
+      "a neighbor that learns the loopback",
+      { "default 10.0.1.2": route("10.0.1.0/24", "connected", "* directly connected, e1") },
+      { sources: ["10.0.1.2"] },
+      OSPF_CHANGES,
+    ],
+    [
+      "IS-IS with ECMP",
+      toWorker("203.0.113.0/24", "isis", "* 10.0.1.2, via e1", "* 10.0.2.2, via e2"),
+      dialing("10.0.1.1"),
+      "isisNet shutE2 specificRoute",
+    ],
+    [
+      "a static route out and BGP in",
+      toWorker("0.0.0.0/0", "static", "* 10.0.3.2, via e3"),
+      dialing("192.0.2.1"),
+      "loopbackAddress specificRoute defaultRoute customerList network",
+    ],
+    ["a management VRF on a bond", { ...OVER_OSPF, ...OUT_OF_BAND }, dialing("10.0.9.1"), "shutMember vrfRoute"],
+    ["a management VRF behind a port forward", OUT_OF_BAND, {}, "shutMember vrfRoute"],
+    [
+      "IPv6",
+      { "default 2001:db8:9::9": route("::/0", "static", "* fe80::2, via e1") },
+      { ...dialing("2001:db8:1::1"), sources: ["2001:db8:9::9"] },
+      "ipv6Route",
+    ],
+    ["the loopback of the worker's host", {}, { sources: ["127.0.0.1"] }, ""],
+  ])("with %s", async (_, answers, options, expected) => {
+    expect(guarded(await trace(answers, options))).toBe(expected);
+  });
+
+  test("with a BGP route from a reflector, which resolves over OSPF", async () => {
+    const answers = {
+      ...toWorker("203.0.113.0/24", "bgp", "  192.0.2.8 (recursive), weight 1", "*   10.0.1.2, via e1, weight 1"),
+      "unicast 203.0.113.0/24": `    10.0.3.2 from 10.0.3.2 (10.0.3.2)
+      Origin IGP, valid, external
+    192.0.2.8 (metric 10) from rr1(192.0.2.7) (192.0.2.8)
+      Origin IGP, localpref 200, valid, internal, best (Local Pref)`,
+      "default 192.0.2.7": route("192.0.2.7/32", "ospf", "* 10.0.1.2, via e1"),
+    };
+    expect(guarded(await trace(answers, dialing("10.0.1.1")))).toBe(
+      `${OSPF_CHANGES} specificRoute group calledList network`,
+    );
+  });
+
+  test("with an unknown path are all but the harmless ones", () => {
+    expect(`description ${guarded({ kind: "unknown", reason: "" })}`).toBe(Object.keys(CHANGES).join(" "));
+  });
+});
+
+test.each([
+  ["no source is reported", OVER_OSPF, { sources: [] }, "managementSource"],
+  ["another login interferes", OVER_OSPF, { sources: [WORKER, "127.0.0.1"] }, "managementSource"],
+  [
+    "a proxy on the device hides the source",
+    OVER_OSPF,
+    { ...dialing("198.51.100.1"), sources: ["::1"] },
+    "managementSource",
+  ],
+  ["the worker's address is translated", OVER_OSPF, { ...dialing("10.0.2.1"), sources: [] }, "managementSource"],
+  ["a command is refused", { ...OVER_OSPF, "10.0.1.2": "% Unknown command" }, {}, "printed: % Unknown command"],
+  ["no interface is shown", { "interface vrf all": "" }, {}, "shows no interface"],
+  ["no route is shown", {}, {}, "no route to"],
+  ["an inactive route hides the one in use", { [WORKER]: "Routing entry for 203.0.113.0/25" }, {}, "not in use"],
+  ["the peer is not shown", toWorker("0.0.0.0/0", "bgp", "* 10.0.1.2, via e1"), {}, "no peer"],
+  ["a name is unsafe in a command", { "interface vrf all": port("e1", "vrf: a?") }, {}, "cannot be used"],
+])("the path is unknown if %s", async (_, answers, options, reason) => {
+  expect(await trace(answers, options)).toEqual({ kind: "unknown", reason: expect.stringContaining(reason) });
+});
+
+test("a gap is refused only on the session's own path", async () => {
+  const goal = CONFIG.replace("area 0.0.0.1", "area 0.0.0.2");
+  const { gaps } = valueOf(frr.plan(CONFIG, goal));
+  const problem = (session) => sessionGapProblem(gaps, sessionRisk(rules, session, before, frr.read(goal)));
+  expect(problem(await trace(OVER_OSPF))).toMatch(/ip ospf area.*Split the plan/u);
+  expect(problem(await trace(OUT_OF_BAND))).toBeUndefined();
+});
+
+test("without access rules, a gap in the session's address is refused", () => {
+  const config = "vrf definition M\ninterface Vlan10\n ip address 10.0.1.1 255.255.255.0";
+  const { gaps } = valueOf(ios.plan(config, `${config}\n vrf forwarding M`));
+  expect(sessionGapProblem(gaps, addressRisk(ios.read(config), "10.0.1.1"))).toContain("Split the plan");
+  expect(sessionGapProblem(gaps, addressRisk(ios.read(config), "10.0.2.1"))).toBeUndefined();
+});
+
+test("a profile's own rules follow a VLAN to its trunks and their members, and read netmasks", () => {
+  const carriers = {
+    destination: [{ line: String.raw`^ip route (?:vrf (?<vrf>\S+) )?(?<prefix>\S+) (?<mask>\S+)` }],
+    port: [
+      { line: String.raw`^interface (?<name>Vlan(?<next>\d+))$`, gives: "vlan" },
+      { line: String.raw`^interface (?<name>Port-channel(?<next>\d+))$`, gives: "channel" },
+      { line: String.raw`^interface (?<name>\S+) > ` },
+    ],
+    vlan: [
+      { line: String.raw`^interface (?<next>\S+) > switchport trunk allowed vlan (?<numbers>\S+)`, gives: "port" },
+    ],
+    channel: [{ line: String.raw`^interface (?<next>\S+) > channel-group (?<name>\d+)`, gives: "port" }],
+  };
+  const config = `ip route vrf M 0.0.0.0 0.0.0.0 10.0.1.2
+interface Vlan10
+interface Port-channel1
+ switchport trunk allowed vlan 5-15
+interface Port-channel2
+ switchport trunk allowed vlan 20
+interface Ethernet1
+ channel-group 1 mode on
+interface Ethernet2
+ channel-group 2 mode on`;
+  const routes = [{ address: WORKER, vrf: "M", prefix: "0.0.0.0/0", ports: ["Vlan10"], gateways: [], peers: [] }];
+  const session = { kind: "traced", source: WORKER, ports: [], routes };
+  const isGuarded = (from, to) =>
+    sessionRisk({ carriers }, session, ios.read(config), ios.read(config.replace(from, to))).changed.length > 0;
+  expect(isGuarded("10.0.1.2", "10.0.1.3")).toBe(true);
+  expect(isGuarded("Ethernet1", "Ethernet1\n shutdown")).toBe(true);
+  expect(isGuarded("Ethernet2", "Ethernet2\n shutdown")).toBe(false);
+});
+
+describe.each([
+  [
+    "cisco-ios-cli",
+    "line vty 0 4",
+    [
+      ["access-class NOC in vrf-also", "ip access-list standard"],
+      ["ipv6 access-class NOC in", "ipv6 access-list"],
+    ],
+  ],
+  [
+    "arista-eos-cli",
+    "management ssh",
+    [
+      ["ip access-group NOC in", "ip access-list"],
+      ["ip access-group NOC vrf MGMT in", "ip access-list standard"],
+      ["ipv6 access-group NOC in", "ipv6 access-list"],
+    ],
+  ],
+])("on %s", (name, block, bindings) => {
+  test.each(bindings)("the ACL in %s is management access", async (binding, list) => {
+    const { profile, read } = await cliModel(name);
+    const tree = read(`${list} NOC\n 10 permit any\n${list} OTHER\n 10 permit any\n${block}\n ${binding}`);
+    const paths = profileManagementPaths(profile, tree, tree)
+      .map((path) => formatInstancePath(path))
+      .join("\n");
+    expect(paths).toMatch(/access-list.*NOC/u);
+    expect(paths).not.toContain("OTHER");
+  });
+});

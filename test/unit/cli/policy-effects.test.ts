@@ -1,0 +1,105 @@
+import { expect, test } from "vitest";
+import { dialectOf } from "../../../codec/cli/dialect.ts";
+import { commandLines, commandsBetween, undoCommands } from "../../../plan/cli/commands.ts";
+import { statusRows } from "../../../providers/cli/read-status.ts";
+import { effectMessages } from "../../../services/resources/read-change.ts";
+import { cliModel } from "../../support/cli/dialects.ts";
+import { valueOf } from "../../support/results.ts";
+
+const frr = await cliModel("frr");
+const dialect = dialectOf(frr.schema);
+
+const CONFIG = `router bgp 64500
+ neighbor G peer-group
+ neighbor G remote-as 64501
+ neighbor 10.0.0.1 peer-group G
+ neighbor 10.0.0.2 peer-group G
+ neighbor 10.0.0.3 peer-group G
+ neighbor 10.0.0.3 shutdown
+ bgp listen range 10.9.0.0/16 peer-group G
+ address-family ipv4 unicast
+  redistribute static route-map INNER
+  neighbor G route-map OUTER out
+  neighbor 10.0.0.2 route-map OWN out
+  neighbor 10.0.0.2 prefix-list SENT out
+router bgp 64500 vrf red
+ no bgp default ipv4-unicast
+ neighbor e1 interface remote-as external
+ address-family ipv6 labeled-unicast
+  neighbor e1 activate
+  neighbor e1 prefix-list NETS in
+route-map OUTER permit 10
+ call INNER
+route-map INNER permit 10
+ match ip address prefix-list NETS
+route-map OWN permit 10
+ip prefix-list NETS seq 5 permit 10.1.0.0/16
+ip prefix-list SENT seq 5 permit 10.1.0.0/16
+ipv6 prefix-list NETS seq 5 permit 2001:db8::/32
+`;
+const MORE_NETS = `${CONFIG}ip prefix-list NETS seq 9 permit any`;
+
+const planned = (goal) => valueOf(frr.plan(CONFIG, goal));
+const refreshes = (lines) => lines.flatMap((line) => /^do clear bgp (.*)/u.exec(line)?.[1] ?? []);
+const warnings = (before, after) => effectMessages(frr.profile, frr.read(before), frr.read(after));
+
+test("a changed list names its users through maps, calls and groups", () => {
+  expect(planned(MORE_NETS).affected).toEqual([
+    'The change to ip prefix-list NETS affects "redistribute static route-map INNER" in router bgp 64500, address-family ipv4 unicast, peer 10.0.0.1 of router bgp 64500 (ipv4 unicast out), peer 10.9.0.0/16 of router bgp 64500 (ipv4 unicast out)',
+  ]);
+});
+
+test.each([
+  ["a list in a route map", MORE_NETS, ["ipv4 unicast 10.0.0.1 soft out", "ipv4 unicast peer-group G soft out"]],
+  [
+    "an inbound list in a VRF",
+    `${CONFIG}ipv6 prefix-list NETS seq 9 permit any`,
+    ["vrf red ipv6 labeled-unicast e1 soft in"],
+  ],
+  [
+    "the rule for peers without a filter",
+    CONFIG.replace("red\n", "red\n no bgp ebgp-requires-policy\n"),
+    ["vrf red ipv6 labeled-unicast e1 soft out"],
+  ],
+  ["an outbound list", `${CONFIG}ip prefix-list SENT seq 9 permit any`, []],
+  ["a binding", CONFIG.replace("OWN out", "INNER out"), []],
+  ["a description", `${CONFIG}ip prefix-list NETS description ours`, []],
+])("the soft refreshes after a change to %s, and after its undo", (_, goal, expected) => {
+  expect(refreshes(planned(goal).commands)).toEqual(expected);
+  expect(refreshes(commandLines(undoCommands(dialect, frr.read(goal), frr.read(CONFIG)).commands))).toEqual(expected);
+});
+
+test("a profile without a refresh command says that one is needed", () => {
+  const policy = { ...dialect.policy, peers: { ...dialect.policy.peers, refresh: { bindings: true } } };
+  const goal = frr.read(CONFIG.replace("OWN out", "INNER out"));
+  expect(valueOf(commandsBetween({ ...dialect, policy }, frr.read(CONFIG), goal)).warnings).toEqual([
+    expect.stringContaining("only after a soft refresh of peer 10.0.0.2"),
+  ]);
+});
+
+test("a reference to a missing map is reported only when it is new", () => {
+  const typo = CONFIG.replace("call INNER", "call TYPO");
+  expect(warnings(CONFIG, typo)).toEqual([
+    'route-map TYPO does not exist, but is used by "call TYPO" in route-map OUTER permit 10',
+  ]);
+  expect(warnings(typo, `${typo}ip route 10.0.0.0/8 Null0`)).toEqual([]);
+  expect(warnings(CONFIG, `${typo}route-map TYPO permit 10`)).toEqual([]);
+});
+
+test.each(["route-map OWN", "ip prefix-list NETS", "ipv6 prefix-list NETS"])(
+  "removing %s while it is in use gives one warning",
+  (name) => {
+    const goal = CONFIG.replace(new RegExp(`^${name} .*\n`, "mu"), "");
+    expect(warnings(CONFIG, goal)).toEqual([expect.stringContaining(`${name} is removed, but is still used by "`)]);
+  },
+);
+
+test("a session has prefix counts only if each of its address families has one", () => {
+  const session = `BGP neighbor is 10.0.0.1, remote AS 64501
+  BGP state = Established
+ For address family: IPv4 Unicast
+  7 accepted prefixes`;
+  const counts = (output) => statusRows(output, frr.profile.shell.bgp.patterns)[0].family;
+  expect(counts(session)).toEqual([{ name: "IPv4 Unicast", accepted: 7 }]);
+  expect(counts(`${session}\n For address family: IPv6 Unicast`)).toBeUndefined();
+});
