@@ -32,7 +32,7 @@ export function lineSearch(model: QueryModel, { kind, test }: TextMatcher): Line
         const path = `${above}/${formatSegment(segmentOf(node), node.schema.parent?.module)}`;
         const holder = childrenIn(node).get(idOf(pattern.value?.name ?? "")) ?? node;
         const isSecret = isHidden(holder.schema) || valueIn(line)?.kind === "sealed";
-        const text = inGroup(group, ownText(line, isSecret ? "" : undefined));
+        const text = inGroup(group, ownText(line, isSecret ? "" : undefined), line.pattern.negation);
         const isGroup = pattern.has.inline !== undefined;
         const hit = isGroup || known.has(path) || known.has(`${path}/${holder.schema.name}`) ? undefined : test(text);
         if (hit !== undefined && !text.split(" ").some(hasSecretValue)) lines.push({ ...hit, text, path });

@@ -1,8 +1,9 @@
 /** Finds the pattern of one line. */
 import { getOrCreate, grouped } from "../../model/grouped.ts";
+import { matchGrammar } from "./grammar/match-grammar.ts";
 import { readNumbers } from "./number-set.ts";
 import { type Pattern, type Slot, UNMATCHED, isBlock } from "./pattern.ts";
-import { secretStart } from "./secret-words.ts";
+import { hasSecretWord, secretStart } from "./secret-words.ts";
 import { type Word, joinWords } from "./words.ts";
 
 export { type Word, joinWords, wordsOf } from "./words.ts";
@@ -114,37 +115,19 @@ function meansAbsence(parent: Pattern, { has: { no } }: Pattern, { absence, glob
   return absence === "declared" && no !== undefined && globals?.has(String(no)) !== true;
 }
 
-interface Index {
-  readonly all: readonly Pattern[];
-  /** By the first keyword. The empty word has those that start with a slot. */
-  readonly byFirst: ReadonlyMap<string, readonly Pattern[]>;
-  /** By the first two keywords, including the patterns without a second one. */
-  readonly bySecond: ReadonlyMap<string, readonly Pattern[]>;
-}
-
-const indexes = new WeakMap<Pattern, Index>();
+const indexes = new WeakMap<Pattern, ReadonlyMap<string, readonly Pattern[]>>();
 
 /** Those with more keywords first. */
-function candidates(parent: Pattern, [first, second]: readonly Word[], { isLoose }: MatchOptions): readonly Pattern[] {
-  const { all, byFirst, bySecond } = getOrCreate(indexes, parent, () => indexOf(parent));
-  if (isLoose === true) return all;
-  const start = first?.text ?? "";
-  return bySecond.get(`${start} ${second?.text ?? ""}`) ?? byFirst.get(start) ?? byFirst.get("") ?? [];
-}
-
-function indexOf({ children }: Pattern): Index {
-  const keywords = ({ tokens }: Pattern): number => tokens.filter((token) => typeof token === "string").length;
-  const keywordAt = ({ tokens }: Pattern, at: number): string => (typeof tokens[at] === "string" ? tokens[at] : "");
-  const all = [...children.values()].filter(({ name }) => name !== UNMATCHED).sort((a, b) => keywords(b) - keywords(a));
-  const byFirst = grouped(all, (pattern) => keywordAt(pattern, 0));
-  const bySecond = new Map<string, readonly Pattern[]>();
-  for (const [first, patterns] of byFirst) {
-    for (const second of new Set(patterns.map((pattern) => keywordAt(pattern, 1)))) {
-      const fitting = patterns.filter((pattern) => [second, ""].includes(keywordAt(pattern, 1)));
-      bySecond.set(`${first} ${second}`, fitting);
-    }
-  }
-  return { all, byFirst, bySecond };
+function candidates(parent: Pattern, [first]: readonly Word[], { isLoose }: MatchOptions): readonly Pattern[] {
+  const index = getOrCreate(indexes, parent, () => {
+    const keywords = ({ tokens }: Pattern): number => tokens.filter((token) => typeof token === "string").length;
+    const named = [...parent.children.values()].filter(({ name }) => name !== UNMATCHED);
+    return grouped(
+      named.sort((a, b) => keywords(b) - keywords(a)),
+      ({ tokens: [token] }) => (typeof token === "string" ? token : ""),
+    );
+  });
+  return isLoose === true ? [...index.values()].flat() : (index.get(first?.text ?? "") ?? index.get("") ?? []);
 }
 
 function isLiteral(word: Word | undefined, keyword: string, { isLoose }: MatchOptions): boolean {
@@ -175,21 +158,29 @@ function stepOf(
   return { pattern, keys, value };
 }
 
-function slotText({ type, shape }: Slot, words: readonly Word[], at: number, pattern: Pattern): string | undefined {
-  if (shape === undefined) return restText(type, words, at, pattern);
+function slotText(slot: Slot, words: readonly Word[], at: number, pattern: Pattern): string | undefined {
+  const { type, shape } = slot;
+  if (shape === undefined) return restText(slot, words, at, pattern);
   const text = words[at]?.text ?? "";
   if (type === "number" && Number(text) >= 2 ** 32) return undefined;
   return shape.test(text) || text === pattern.has.default ? text : undefined;
 }
 
-function restText(type: string, words: readonly Word[], at: number, { has, value }: Pattern): string | undefined {
+function restText(
+  { type, accepts }: Slot,
+  words: readonly Word[],
+  at: number,
+  { has, value }: Pattern,
+): string | undefined {
   const rest = words.slice(at);
   if (type === "note" || type === "secret") return joinWords(rest);
   const text = rest.map((word) => word.text).join(" ");
   if (type === "numbers" && words[at]?.isParameter === true) return readNumbers(text) && text;
   if (text === has.default) return text;
   if (type === "numbers") return readNumbers(text.replace(/^add /u, "")) && text;
-  // The keywords before a marked secret introduce that secret, and not this text.
-  const suspect = value?.type === "secret" ? text : joinWords(words);
-  return has.public !== undefined || secretStart(suspect) === undefined ? text : undefined;
+  if (has.public === undefined && value?.type !== "secret")
+    return secretStart(joinWords(words)) === undefined ? text : undefined;
+  // The pattern says where its secret is, but only for the words that its grammar knows.
+  const isSuspect = has.public === undefined ? secretStart(text) !== undefined : hasSecretWord(text);
+  return isSuspect || matchGrammar(accepts, rest) === undefined ? undefined : text;
 }

@@ -91,7 +91,7 @@ function addPattern(section: Section, line: PatternLine, words: readonly string[
   const kept = like === undefined && line.children.length > 0 ? model : undefined;
   const ownRules = [...(kept?.ownRules ?? []), ...rules];
   const draft: Draft = {
-    tokens: withSyntax(tokens, ownRules),
+    tokens: withSyntax(withOptionalValue(tokens, kept), ownRules),
     has: unconditional(ownRules),
     ownRules,
     spellings: [...(model?.spellings ?? [])],
@@ -111,6 +111,12 @@ function isFree({ parent, seen }: Section, name: string, line: PatternLine, toke
   if (earlier === undefined) return true;
   const mayRepeat = earlier.isInserted === true || line.children.length > 0;
   return mayRepeat && parent.children.get(name)?.tokens.length === tokens.length;
+}
+
+/** A line that extends a block need not repeat its optional value. */
+function withOptionalValue(tokens: readonly Token[], extended: Draft | undefined): readonly Token[] {
+  const next = extended?.tokens[tokens.length];
+  return typeof next === "object" && next.role === "value" && next.isOptional === true ? [...tokens, next] : tokens;
 }
 
 function earlierPattern(blocks: readonly Draft[], name: string): Draft {

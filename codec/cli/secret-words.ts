@@ -19,6 +19,11 @@ const INTRODUCERS = [
 const HARMLESS =
   /^(?:description|remark|!!|\d+ remark|key chain|ntp (?:server|peer|trusted-key)|(?:no )?password (?:encryption |strength|minimum|policy)|ip ssh (?:server|client) algorithm)/u;
 
+/** Whether a word is a secret by its form, whatever precedes it. */
+export function hasSecretWord(text: string): boolean {
+  return SECRET_WORD.test(text) || FINGERPRINT.test(text);
+}
+
 /** The offset at which the secret starts. */
 export function secretStart(line: string): number | undefined {
   const shown = FINGERPRINT.exec(line);

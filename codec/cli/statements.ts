@@ -24,7 +24,8 @@ export function statementsIn(parent: Pattern, children: Children): readonly Stat
 export function inPatternOrder(statements: readonly Statement[]): readonly Statement[] {
   const isLater = ({ pattern, node }: Statement): number => {
     const [first] = pattern.children.values();
-    return Number(first?.has.defines !== undefined && !childrenIn(node).has(idOf(first.name)));
+    const isDefining = pattern.has.inline !== undefined && first?.rules.some(({ name }) => name === "owns") === true;
+    return Number(isDefining && !childrenIn(node).has(idOf(first.name)));
   };
   return sortNaturally(statements, ({ pattern, node }) =>
     pattern.isOrdered ? "" : nodeKey(node).replaceAll("']", "\0"),
@@ -95,4 +96,8 @@ export function inGroup(group: string, text: string, no = "no"): string {
 
 export function negation(text: string, no = "no"): string {
   return text.startsWith(`${no} `) ? text.slice(no.length + 1) : `${no} ${text}`;
+}
+
+export function withoutNegation(text: string, no: string): string {
+  return text.startsWith(`${no} `) ? negation(text, no) : text;
 }

@@ -10,10 +10,8 @@ export interface Word {
 
 /** The fingerprint of a secret counts as one word. */
 const WORD = /(\s*)(secret [^\s:]+:[0-9a-f]{12}(?!\S)|\S+)/gu;
-const IRREGULAR = /^$|^ | $| {2}|[^\S ]|secret /u;
 
 export function wordsOf(text: string): readonly Word[] {
-  if (!IRREGULAR.test(text)) return text.split(" ").map((word, at) => ({ text: word, gap: at === 0 ? "" : " " }));
   return Array.from(text.trimEnd().matchAll(WORD), ([, gap = "", word = ""]) => ({ text: word, gap }));
 }
 

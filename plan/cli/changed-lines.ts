@@ -32,7 +32,7 @@ export function changedLines(before: DataTree, after: DataTree, path: InstancePa
       for (const { nodes, isWhole } of sides) texts.push(rows(linesIn(parent, nodes, group), isWhole));
       return (old ?? next) && { context, before: texts[0] ?? [], after: texts[1] ?? [] };
     }
-    const text = inGroup(group, ownText({ pattern, node: next }));
+    const text = inGroup(group, ownText({ pattern, node: next }), pattern.negation);
     if (isBlock(pattern)) context.push(text);
     [parent, group] = [pattern, isBlock(pattern) ? "" : text];
   }

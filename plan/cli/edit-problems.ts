@@ -2,7 +2,15 @@
 import type { Dialect } from "../../codec/cli/dialect.ts";
 import { matchLine, wordsOf } from "../../codec/cli/match-line.ts";
 import { type Pattern, UNMATCHED, isBlock } from "../../codec/cli/pattern.ts";
-import { type Statement, bodyOf, hasSecret, keysIn, ownText, valueIn } from "../../codec/cli/statements.ts";
+import {
+  type Statement,
+  bodyOf,
+  hasSecret,
+  keysIn,
+  ownText,
+  valueIn,
+  withoutNegation,
+} from "../../codec/cli/statements.ts";
 import type { LineEdit } from "./line-edits.ts";
 
 /** They leave the mode or act at once. EOS and FRR accept some operational commands in any mode. */
@@ -58,7 +66,7 @@ function unmatchedProblem(statement: Statement, parents: readonly Pattern[]): st
   const text = ownText(statement);
   if (hasSecret(statement) || bodyOf(node) !== undefined) return `it has a secret or a text block; ${EXTEND}`;
   if (text !== keysIn(node)[0]) return "it occurs twice in its block";
-  const first = wordsOf(text.replace(/^no /u, "").toLowerCase())[0]?.text ?? "";
+  const first = wordsOf(withoutNegation(text, parent.negation).toLowerCase())[0]?.text ?? "";
   const isCommand = !/^\w/u.test(first) || first.startsWith("exit-") || COMMANDS.some((each) => each.startsWith(first));
   if (isCommand && parent.has.inline === undefined)
     return `it may be a command or a comment; if it is configuration, ${EXTEND}`;
@@ -75,10 +83,10 @@ function unmatchedProblem(statement: Statement, parents: readonly Pattern[]): st
 }
 
 /** As `allowed vlan remove 10` and `no vlan 10,20` do. */
-function editsNumbers({ children }: Pattern, text: string): boolean {
+function editsNumbers({ children, negation }: Pattern, text: string): boolean {
   return [...children.values()].some(({ kind, has, tokens }) => {
     const start = `${tokens.filter((token) => typeof token === "string").join(" ")} `;
-    const plain = text.replace(/^no /u, "");
+    const plain = withoutNegation(text, negation);
     return (
       plain.startsWith(start) &&
       (kind === "numbers" || (has.ranges !== undefined && /^\d/u.test(plain.slice(start.length))))
@@ -87,8 +95,8 @@ function editsNumbers({ children }: Pattern, text: string): boolean {
 }
 
 /** As `no router bgp` does. */
-function removesMore({ children }: Pattern, text: string): boolean {
-  const words = wordsOf(text.replace(/^no /u, "").toLowerCase());
+function removesMore({ children, negation }: Pattern, text: string): boolean {
+  const words = wordsOf(withoutNegation(text, negation).toLowerCase());
   return [...children.values()].some(
     ({ tokens, kind, name }) =>
       kind !== "leaf" &&

@@ -48,7 +48,8 @@ dialect:
     hostname {word}
     enable password {secret} %no
     username <name> %inline %remove="no username <name>"
-      privilege <level:number> role <role> secret {secret:secret} %defines
+      privilege <level:number> role <role> secret {secret:secret} %owns="username $name"
+      @each %requires="username $name ... secret ..."
       sshkey {note}
       ssh-key {note}
     aaa %inline
@@ -97,7 +98,7 @@ dialect:
       switchport trunk native vlan {number} %default=1
       switchport trunk allowed vlan {numbers} %default=all %with="switchport mode trunk"
       encapsulation dot1q vlan {number}
-      vrf {word} %erases="ip address,ipv6 address" %resets
+      vrf {word} %drops="(ip|ipv6) address ..." %owns="(ip|ipv6) address ..." %resets
       ip address {cidr} %full
       ip address <address:cidr> secondary
       ip address virtual {cidr} %full

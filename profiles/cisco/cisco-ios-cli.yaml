@@ -50,13 +50,16 @@ dialect:
     - { start: '^macro name ', end: "@" }
   refused: ['^.{254}']
   patterns: |
+    @condition addresses (ip|ipv6) address ... || ipv6 enable || ip ospf * area *
+    @condition ipv4-addresses ip address ... || ip ospf * area *
+    @type route-path [vrf *] <ipv4> <ipv4> * [<ipv4>]
     version {word} %readonly %permanent
     hostname {word} %permanent
     service password-encryption %no
     enable secret {secret}
     username <name> %inline %remove="no username <name>"
-      privilege <level:number> secret {secret:secret} %defines
-      secret {secret} %defines
+      privilege <level:number> secret {secret:secret} %owns="username $name"
+      secret {secret} %owns="username $name"
     crypto pki certificate chain <name> %ordered %readonly
     vtp mode {transparent|off} %readonly
     aaa %inline
@@ -73,7 +76,7 @@ dialect:
       route-target <direction:import|export> <target>
       address-family <afi> %exit=exit-address-family
         route-target <direction:import|export> <target>
-    vlan <id:number> %late %ranges %needs=vtp-mode
+    vlan <id:number> %late %ranges %requires="vtp mode (transparent|off)"
       name {note}
     # Removing one line of these lists removes the whole list.
     access-list <number> %inline %ordered %readonly
@@ -111,8 +114,8 @@ dialect:
       switchport mode {word}
       encapsulation dot1Q {text}
       mtu {number} %default=1500
-      vrf forwarding {word} %full %erases="ip address,ipv6 address,ipv6 enable,ip-ospf-area" %resets
-      ip vrf forwarding {word} %full %erases="ip address,ip-ospf-area" %resets
+      vrf forwarding {word} %full %drops=@addresses %owns=@addresses %resets
+      ip vrf forwarding {word} %full %drops=@ipv4-addresses %owns=@ipv4-addresses %resets
       ip address {text} %no %full
       ip address <address:address> <mask:address> secondary
       ipv6 address <address:cidr>
@@ -137,11 +140,14 @@ dialect:
       bgp log-neighbor-changes
       no bgp default ipv4-unicast
       network <network:text>
-      neighbor <peer:peer> %inline %remove="no neighbor <peer>" %erases=address-family %members=peer-group
-        peer-group %name=is-group %defines
-        remote-as {word} %defines %resets
-        peer-group {word} %defines %unset %resets
-        inherit peer-session {word} %defines %resets
+      neighbor <peer:peer> %inline %remove="no neighbor <peer>"
+        %owns="address-family ... > neighbor $peer"
+        %owns="neighbor $member" %if="neighbor <member> peer-group $peer"
+        peer-group %name=is-group %owns="neighbor $peer"
+        remote-as {word} %owns="neighbor $peer" %resets
+        peer-group {word} %owns="neighbor $peer" %unset %resets
+        inherit peer-session {word} %owns="neighbor $peer" %resets
+        @each %requires="neighbor $peer (remote-as|peer-group|inherit peer-session) ..."
         shutdown %no %resets
         description {note}
         password {secret} %resets
@@ -174,7 +180,8 @@ dialect:
         redistribute <source:connected|static> {options:text?} %unset
         neighbor <peer:peer> %inline %remove="no neighbor <peer>" %like=neighbor
     ip default-gateway {address} %full
-    ip route <route:text> %late=5
+    ip route <route:text> %overlaps
+      %excludes="ip route $path [(<number>|name|tag|track|permanent) ...]" %if="$route = <path:route-path> ..."
     logging host <host:text>
     snmp-server location {note}
     snmp-server contact {note}

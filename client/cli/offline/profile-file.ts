@@ -4,17 +4,19 @@ import { basename } from "node:path";
 import type { Result } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
-import { profileCatalog } from "../../../plan/device/profile/profile-catalog.ts";
+import { type ProfileCatalog, profileCatalog } from "../../../plan/device/profile/profile-catalog.ts";
 import { type ProfileFile, readProfileFile } from "../../../plan/device/profile/profile-file.ts";
 import { resolveProfiles } from "../../../plan/device/profile/profile-resolution.ts";
 import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
 import { CliError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
 
+let catalog: ProfileCatalog | undefined;
+
 /** The complete profile, with all inherited fields. A file may extend a built-in profile. */
 export async function loadProfile(nameOrFile: string): Promise<DeviceProfile> {
-  const { generic, vendors } = profileCatalog(await readBuiltInProfiles());
-  const bases = [...generic, ...vendors];
+  catalog ??= profileCatalog(await readBuiltInProfiles());
+  const bases = [...catalog.generic, ...catalog.vendors];
   const builtIn = bases.find(({ profile }) => profile.name === nameOrFile);
   if (builtIn !== undefined) return builtIn.profile;
   const [resolved] = valid(nameOrFile, resolveProfiles([await loadProfileFile(nameOrFile)], bases));

@@ -108,8 +108,9 @@ function keywordParses({ word, stored }: Term & { kind: "keyword" }, at: number,
   if (text === word) return [parsed(at + 1, words, FIT.keyword)];
   if (text === undefined || input.isTyped !== true) return NONE;
   if (!word.toLowerCase().startsWith(text.toLowerCase()) || !/^[a-z]/iu.test(word)) return NONE;
+  if (text.length === word.length) return [parsed(at + 1, words, FIT.typed)];
   const fit = word.startsWith(text) ? FIT.abbreviation : FIT.abbreviationInOtherCase;
-  return [{ ...parsed(at + 1, words, text.length === word.length ? FIT.typed : fit), expanded: ` ${stored}` }];
+  return [{ ...parsed(at + 1, words, fit), expanded: ` ${stored}` }];
 }
 
 function wordParses({ type, read, readPair }: WordTerm, at: number, { words }: Input): readonly Parse[] {

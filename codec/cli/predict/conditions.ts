@@ -6,7 +6,7 @@ import { type Variables, WILDCARD, slotsIn } from "../grammar/term.ts";
 import type { Condition, Property, Rule } from "../pattern.ts";
 import { type Selector, selectorText } from "../patterns/selector.ts";
 import { filled } from "../patterns/template.ts";
-import { MASK, type Statement, hasSecret, keysIn, ownText, valueText } from "../statements.ts";
+import { MASK, type Statement, hasSecret, keysIn, ownText, valueText, withoutNegation } from "../statements.ts";
 import { wordsOf } from "../words.ts";
 import { type Scope, exists, isBound, select, selectLast } from "./select.ts";
 import { blockOf, lastOf } from "./state.ts";
@@ -45,8 +45,7 @@ function slotValues(statement: Statement, mask?: string): Variables {
     if (slot.accepts.kind !== "word") Object.assign(variables, matchGrammar(slot.accepts, wordsOf(text ?? ""))?.values);
     variables[slot.name] = text;
   }
-  const positive = (text: string): string =>
-    text.startsWith(`${pattern.negation} `) ? text.slice(pattern.negation.length + 1) : text;
+  const positive = (text: string): string => withoutNegation(text, pattern.negation);
   return { line: positive(ownText(statement, mask)), stem: positive(ownText(statement, WILDCARD)), ...variables };
 }
 

@@ -2,6 +2,7 @@
 import { loadProfile } from "../../../client/cli/offline/profile-file.ts";
 import { dialectModule, dialectOf } from "../../../codec/cli/dialect.ts";
 import { configText } from "../../../codec/cli/print-lines.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { plannedCommands } from "../../../plan/cli/planned-commands.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
@@ -10,10 +11,14 @@ import { plainDevice } from "../../../plan/device/device-words.ts";
 import { readData } from "../../../plan/device/read-data-file.ts";
 import { valueOf } from "../results.ts";
 
+const schemas = new Map();
+
 export async function cliModel(name, daemons = []) {
   const profile = await loadProfile(name);
   const text = dialectModule({ ...profile.dialect, daemons });
-  const schema = valueOf(compileYang([{ name, text }], { implement: "all", features: "all" }));
+  const schema = getOrCreate(schemas, text, () =>
+    valueOf(compileYang([{ name, text }], { implement: "all", features: "all" })),
+  );
   const read = (config, isVerbatim = false) =>
     valueOf(readData(schema, { name: "config", text: `${config}\n!` }, { format: "cli", nodes: "config", isVerbatim }));
   const operations = (from, to) =>

@@ -5,7 +5,7 @@ import { related, removalOf, selectLines } from "../../../codec/cli/predict/rela
 import { stateOf, treeOf } from "../../../codec/cli/predict/state.ts";
 import { configText } from "../../../codec/cli/print-lines.ts";
 import { ownDialect, replayed } from "../../support/cli/transcript.ts";
-import { testSeed } from "../../support/seed.ts";
+import { runCount, testSeed } from "../../support/seed.ts";
 
 const own = ownDialect(`
 hostname {word}
@@ -58,7 +58,7 @@ test("every state keeps its value, in whatever order states are used", () => {
     }
     expect(treeOf(seen[0].state).roots).toBe(base.roots);
   });
-  fc.assert(property, { seed: testSeed(), numRuns: 6 });
+  fc.assert(property, { seed: testSeed(), numRuns: runCount(2, 200) });
 });
 
 test("a refusal of one part of a command leaves no other part behind", () => {
@@ -110,6 +110,17 @@ test("an encrypted secret can be set and removed", () => {
   const { state, changes } = predict(dialect, start, "unlock 1 (secret) all", { secret, isLenient: true });
   expect(textOf(state)).toContain("unlock 1 secret k1:abababababab all");
   expect(textOf(after(state, removalOf(state, changes[0].path)))).toBe("");
+});
+
+test("a later text extends a block without repeating its optional value", () => {
+  const extended = ownDialect("", { patterns: ["bgp <asn> {word?}\n  id {number}", "bgp <asn>\n  own {number}"] });
+  const session = "bgp 1 dot\n> bgp 1 dot\n> own 2\n+ bgp 1 dot > own 2";
+  expect(replayed(extended, session)).toBe(session);
+});
+
+test("a keyword in another case is not ambiguous", () => {
+  const session = "> via null0\n+ via Null0";
+  expect(replayed(ownDialect('via {text} %syntax="(Null0|</[a-z0-9]+/>)"'), session)).toBe(session);
 });
 
 test("a dialect can have another negation word", () => {

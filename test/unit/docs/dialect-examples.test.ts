@@ -1,5 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { BUILT_IN_TYPES } from "../../../codec/cli/grammar/word-types.ts";
+import { PROPERTIES } from "../../../codec/cli/pattern.ts";
+import { commandLines, commandsBetween } from "../../../plan/cli/commands.ts";
 import { ownDialect, replayed } from "../../support/cli/transcript.ts";
 
 const pages = ["dialects", "dialect-commands"]
@@ -22,3 +25,20 @@ test.each(examples.filter(({ kind }) => kind === "session"))(
     expect(replayed(ownDialect(patterns, FIELDS), text)).toBe(text);
   },
 );
+
+test.each(examples.filter(({ kind }) => kind === "change"))(
+  "the change under $heading has these commands",
+  ({ patterns, text }) => {
+    const { dialect, read } = ownDialect(patterns, FIELDS);
+    const rows = (marks) => text.split("\n").flatMap((row) => (marks.includes(row[0]) ? row.slice(2) : []));
+    const plan = commandsBetween(dialect, read(rows(" -").join("\n")), read(rows(" +").join("\n")));
+    if (plan.kind === "ok") expect(commandLines(plan.value.commands)).toEqual(rows(">"));
+    else expect(plan.diagnostics.map(({ message }) => message)).toEqual(rows("!"));
+  },
+);
+
+test("every property has an example, and every type is listed", () => {
+  const used = new Set(examples.flatMap(({ patterns }) => patterns.match(/(?<=%)[\w-]+/gu)));
+  expect(Object.keys(PROPERTIES).filter((name) => !used.has(name))).toEqual([]);
+  expect([...BUILT_IN_TYPES.keys()].filter((name) => !pages.includes(`\`${name}\``))).toEqual([]);
+});
