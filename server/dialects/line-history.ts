@@ -7,6 +7,8 @@ import type { DesiredDevice, DesiredItem } from "../../services/desired-state.ts
 import { dialectRevisions } from "./dialect-revisions.ts";
 import type { DialectContext } from "./present-modules.ts";
 import { inDialect } from "./translate.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { patternPath } from "../../services/dialects/text-paths.ts";
 
 /** Newest first, as `store.history`. A change of dialect is no version. `path` is in the device's present dialect. */
 export async function lineHistory(
@@ -39,6 +41,18 @@ export async function lineHistory(
   const versions = [...later, ...earlier].map((each, at, all) => ({ ...each, until: all[at - 1]?.from }));
   if (versions.length === 0) return stored;
   return pruned === 0 ? versions : [...versions, { kind: "pruned", until: versions.at(-1)?.from ?? pruned }];
+}
+
+/** As `store.evidence`, with that of the lines which the node has replaced. */
+export async function lineEvidence(
+  { store, schemaOf }: DialectContext,
+  device: string,
+  path: string,
+): ReturnType<GraphStore["evidence"]> {
+  const [last] = await dialectRevisions(store, device);
+  if (last === undefined) return store.evidence(device, path);
+  const schema = await schemaOf(last.to);
+  return (await store.evidence(device)).filter((each) => each.path === path || patternPath(schema, each.path) === path);
 }
 
 /** Leaves out the other top-level blocks that kept their paths, because translating costs by size. */

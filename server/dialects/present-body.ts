@@ -1,6 +1,6 @@
 /** The revision body of a plan that was made before its devices moved to another dialect. */
 import { entriesFor, sharedDocument } from "../../graph/documents/shared-documents.ts";
-import type { RevisionBody } from "../../services/desired-state.ts";
+import type { DeviceWrites, RevisionBody } from "../../services/desired-state.ts";
 import { translateBody } from "../../services/dialects/translate-body.ts";
 import { basisReasons } from "../../services/ownership/basis.ts";
 import { deviceAfter } from "../../services/ownership/writes-between.ts";
@@ -8,6 +8,7 @@ import type { CacheKind } from "../caches.ts";
 import { type DialectRevision, dialectRevisions } from "./dialect-revisions.ts";
 import type { DialectContext } from "./present-modules.ts";
 import { moveBetween, translateDesired } from "./translate.ts";
+import { withoutLinks } from "../../services/ownership/decommission.ts";
 
 interface DeviceRevision extends DialectRevision {
   readonly device: string;
@@ -19,6 +20,7 @@ const BODIES: CacheKind<RevisionBody> = { name: "present-bodies", bytes: (body) 
 export async function presentBody(context: DialectContext, digest: string): Promise<RevisionBody> {
   const { store, caches } = context;
   const stored = await sharedDocument<RevisionBody>((each) => store.documents.getText(each), digest);
+  if (stored.removedDevices !== undefined) return decommissioning(context, stored);
   const missed = await missedRevisions(context, stored);
   if (missed.length === 0) return stored;
   return caches.load(BODIES, `${digest} ${missed.map(({ revision }) => revision).join()}`, async () => {
@@ -26,6 +28,17 @@ export async function presentBody(context: DialectContext, digest: string): Prom
     for (const each of missed) body = await across(context, body, each);
     return body;
   });
+}
+
+/** Such a body ends all links of its devices, whatever their paths. Its basis names only their services. */
+async function decommissioning({ store }: DialectContext, body: RevisionBody): Promise<RevisionBody> {
+  const devices: DeviceWrites[] = [];
+  for (const writes of body.devices) {
+    const hasMoved = (await store.device(writes.device))?.firstModuleSet !== undefined;
+    const desired = hasMoved ? await store.desiredDevice(writes.device) : undefined;
+    devices.push(desired === undefined ? writes : withoutLinks(desired));
+  }
+  return { ...body, devices };
 }
 
 /** Oldest first for each device. */

@@ -9,6 +9,7 @@ import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import type { CacheKind } from "../caches.ts";
 import type { CompileContext } from "../changes/compile-context.ts";
+import { keptDocument } from "../devices/goal-cache.ts";
 
 export type DialectContext = Pick<CompileContext, "store" | "caches" | "schemaOf" | "profileOf">;
 
@@ -46,7 +47,9 @@ export async function presentModuleSet(
 ): Promise<string> {
   const { store, caches } = context;
   const present = await caches.load(PRESENT, `${profile.name} ${stored}`, () => generate(context, profile, stored));
-  for (const text of present.documents) await store.documents.put(text);
+  // The set is small, and keeps its large module from being pruned.
+  const isStored = present.digest === stored || (await keptDocument(store.documents, present.digest)) !== undefined;
+  if (!isStored) for (const text of present.documents) await store.documents.put(text);
   return present.digest;
 }
 

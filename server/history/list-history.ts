@@ -15,7 +15,7 @@ import { validPath } from "./desired-configuration.ts";
 import type { CacheContext } from "../caches.ts";
 import { revisionPeople } from "./revision-people.ts";
 import { patternPath } from "../../services/dialects/text-paths.ts";
-import { lineHistory } from "../dialects/line-history.ts";
+import { lineEvidence, lineHistory } from "../dialects/line-history.ts";
 
 export async function listRevisions(
   context: CacheContext,
@@ -44,7 +44,7 @@ export async function nodeHistory(
   const { store } = context;
   const { id } = await findDeviceAt(store, device, Number.MAX_SAFE_INTEGER);
   const { text, versions } = await versionsOf(context, id, path);
-  const evidence = await store.evidence(id, text);
+  const evidence = await lineEvidence(context, id, text);
   return Promise.all(versions.map((version) => historyLine(context, version, evidence)));
 }
 

@@ -1,7 +1,15 @@
 /** Takes devices out of every service, without changing the configuration of any device. */
 import { compareText } from "../../model/compare-text.ts";
 import { type SelectableDevice, filterDevices, isSelector, selectDevices } from "../../model/device-selector.ts";
-import type { DesiredState, DeviceId, RevisionBody, ServiceState, ServiceWrite } from "../desired-state.ts";
+import type {
+  DesiredDevice,
+  DesiredState,
+  DeviceId,
+  DeviceWrites,
+  RevisionBody,
+  ServiceState,
+  ServiceWrite,
+} from "../desired-state.ts";
 import type { InstanceDetails, InstanceInputs } from "../instance-details.ts";
 import { reasonsIn } from "../status.ts";
 import { basisOf } from "./basis.ts";
@@ -26,18 +34,7 @@ export function decommissionBody(state: DesiredState, departure: Departure): Rev
     .map((before) => ({ before, after: serviceWithout(before, departure) }));
   return {
     format: "tenure-revision/1",
-    devices: ids
-      .flatMap((id) => state.devices.get(id) ?? [])
-      .map(({ device, links }) => ({
-        device,
-        moduleSet: undefined,
-        put: [],
-        remove: [],
-        putLinks: [],
-        removeLinks: links
-          .map(({ service, path, relation }) => ({ service, path, relation }))
-          .sort((a, b) => compareText(JSON.stringify(a), JSON.stringify(b))),
-      })),
+    devices: ids.flatMap((id) => state.devices.get(id) ?? []).map(withoutLinks),
     services: changed.map(({ before: { name }, after }): ServiceWrite => {
       if (after === undefined) return { kind: "remove", name };
       const { definition, parameters, targets, details } = after;
@@ -52,6 +49,13 @@ export function decommissionBody(state: DesiredState, departure: Departure): Rev
     evidence: [],
     basis: basisOf(state, new Map(), { services: changed.map(({ before }) => before.name), definitions: [] }),
   };
+}
+
+export function withoutLinks({ device, links }: DesiredDevice): DeviceWrites {
+  const removeLinks = links
+    .map(({ service, path, relation }) => ({ service, path, relation }))
+    .sort((a, b) => compareText(JSON.stringify(a), JSON.stringify(b)));
+  return { device, moduleSet: undefined, put: [], remove: [], putLinks: [], removeLinks };
 }
 
 /** The instance on its other targets. Undefined if it has none. */

@@ -5,6 +5,10 @@ import { USER } from "../support/pipeline-world.ts";
 import { cliConfig, nodesInLines } from "./notation.ts";
 import type { Table } from "./tables.ts";
 
+export const PROFILE = { kind: "device-profile", name: "lab", provider: "cli", extends: "cisco-ios-cli" };
+/** It gives each NTP server another path, and changes no command. */
+export const OTHER_DIALECT = { patterns: "ntp server <clock:address>" };
+
 export class CliDevice {
   readonly #shell: ShellSimulator;
 
@@ -20,6 +24,7 @@ export class CliDevice {
   get settings(): object {
     return {
       provider: "cli",
+      profile: PROFILE.name,
       address: `127.0.0.1:${this.#shell.port}`,
       hostKey: { kind: "accept-new" },
       providerOptions: { writeUntested: "true" },

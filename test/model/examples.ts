@@ -112,6 +112,13 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "approve", pick: 0 },
     put("file", "s5", NONE, { ...APPROVED, isPreviewed: true }),
   ],
+  "an open plan and its revert outlast changes of the dialect": [
+    put("file", "s5", { kind: "fields", fields: { pooled: true } }, OPEN),
+    { kind: "dialect" },
+    { kind: "approve", pick: 0 },
+    { kind: "dialect" },
+    { kind: "revert", pick: 0, ...APPROVED },
+  ],
   "a later commit does not send a change that waits for its window": [
     put("commit", "s2", leaf("c", "2"), { ...APPROVED, fate: "window" }),
     { kind: "release", pick: 0 },

@@ -1,6 +1,6 @@
 /** The real server, store and workflows with four simulated devices. Each sequence starts from a copy of one data directory. */
 import assert from "node:assert/strict";
-import { cpSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { CliError } from "../../client/cli-error.ts";
@@ -20,7 +20,7 @@ import { type Netbox, startNetbox } from "../support/netbox/one-device.ts";
 import type { WorkerProcess } from "../support/pipeline-process.ts";
 import { CREDENTIALS, CREDENTIALS_ENV, USER } from "../support/pipeline-world.ts";
 import { type RawApi, rawApi } from "../support/raw-api.ts";
-import { CliDevice } from "./cli-device.ts";
+import { CliDevice, OTHER_DIALECT, PROFILE } from "./cli-device.ts";
 import { DEFINITION, MODULES, POLICY, POOL, documentFor, instanceDocument } from "./documents.ts";
 import { FIRST_PUT } from "./files.ts";
 import { Network } from "./network.ts";
@@ -45,6 +45,7 @@ const RESTCONF: DeviceKind = {
 export const KINDS: Table<DeviceKind> = { core: TWO_PHASE, e1: RESTCONF, e2: RESTCONF };
 
 const REPLACE = ' xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="replace"';
+const PROFILE_FILE = join("profiles", "lab.json");
 const AUTHOR = "author";
 
 /** Withholds a device's reply to its next write. */
@@ -101,6 +102,8 @@ export class Product {
     const sources = [{ name: "netbox", url: this.#netbox.url, token: `file:${token}`, policy: "per-device" }];
     writeFileSync(join(this.#folder, "config.yaml"), JSON.stringify({ approval: { policy: "policy.yaml" }, sources }));
     writeFileSync(join(this.#folder, "policy.yaml"), JSON.stringify(POLICY));
+    mkdirSync(join(this.#folder, "profiles"));
+    writeFileSync(join(this.#folder, PROFILE_FILE), JSON.stringify(PROFILE));
     await this.#open();
     for (const name of DEVICES) {
       const settings = name === CLI ? this.cli.settings : KINDS[name]!.settings(this.devices[name]!);
@@ -134,6 +137,17 @@ export class Product {
       this.configure(name, running);
     }
     await this.#open();
+  }
+
+  /** Open plans keep their workflows. */
+  async switchDialect(): Promise<void> {
+    const { running, worker } = this.#server!;
+    const file = join(this.#folder, PROFILE_FILE);
+    const dialect = readFileSync(file, "utf8").includes("dialect") ? undefined : OTHER_DIALECT;
+    writeFileSync(file, JSON.stringify({ ...PROFILE, dialect }));
+    await worker.shutDown();
+    this.#server = { running, worker: await startInProcess(this.#folder, running) };
+    this.#api = this.as(AUTHOR);
   }
 
   /** The device resets every connection. A closed port could be taken by another socket meanwhile. */

@@ -63,6 +63,8 @@ export class Sequence extends Trial {
         return lift(this, pickedPlan(network, step)!);
       case "permission":
         return this.#switchPermission();
+      case "dialect":
+        return this.#switchDialect();
       case "out-of-band":
         this.#outOfBand(step.place, step.value);
         return step.isChecked ? this.#read("drift", deviceOf(step.place)) : undefined;
@@ -133,6 +135,15 @@ export class Sequence extends Trial {
     if (expected !== "failed") network.unchecked.delete(device);
     if (expected === "drift") network.checked.set(device, network.running);
     else network.checked.delete(device);
+    await compare(this);
+  }
+
+  /** It makes a revision, and is no reason for a plan to be stale. */
+  async #switchDialect(): Promise<void> {
+    this.note(`restart with other patterns for ${CLI}`);
+    this.product.clearLogs();
+    await this.product.switchDialect();
+    this.network.setDesired(this.network.desired, this.revision + 1);
     await compare(this);
   }
 

@@ -61,6 +61,8 @@ export type Step =
   | { readonly kind: "lose"; readonly place: string; readonly value: string | undefined }
   | { readonly kind: "import" | "drift"; readonly device: string }
   | { readonly kind: "variable"; readonly device: string; readonly value: string }
+  /** The server restarts with other patterns for the CLI device, or with the first ones again. */
+  | { readonly kind: "dialect" }
   /** These three switch back if they are repeated. `permission` is the option `writeUntested` of the CLI device. */
   | { readonly kind: "permission" }
   | { readonly kind: "down"; readonly device: string }

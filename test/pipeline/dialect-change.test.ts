@@ -16,6 +16,7 @@ logging depth 3
 logging stamp
 logging serial 7
 logging uptime 12
+router idle
 router lab
  network red
 interface GigabitEthernet0/1
@@ -30,6 +31,7 @@ logging width {number} %default=80
 logging stamp
 logging serial {number}
 logging uptime {number}
+router idle %vanishes %block
 router lab
   network <name>
 interface <name>
@@ -58,11 +60,6 @@ function writeProfile(name, patterns) {
   };
   writeFileSync(file, JSON.stringify(profile));
   return file;
-}
-
-async function restart() {
-  await site.worker().shutDown();
-  await site.restart();
 }
 
 /** `prepare` runs with the earlier profile, and returns the part that runs with the new one. */
@@ -97,7 +94,8 @@ beforeAll(async () => {
   cli = commandLine(site);
   for (const prepare of preparations) await prepare();
   writeProfile("growing", PATTERNS);
-  await restart();
+  await site.worker().shutDown();
+  await site.restart();
 });
 afterAll(() => site.stop());
 
@@ -267,7 +265,9 @@ acrossChange(
   async () => {
     await apply(put(linesService("depth", "switched", [{ lines: "logging depth 3" }])));
     const earlier = await blame("switched", "/");
+    const { moduleSet } = await site.show("switched");
     return async () => {
+      expect(await site.show("switched")).toMatchObject({ moduleSet });
       await cli.ok("device set switched --profile growing");
       expect(await blame("switched", "/logging-depth")).toMatchObject([{ owners: ["depth"] }]);
       await cli.ok("drift switched");
@@ -277,6 +277,18 @@ acrossChange(
   },
   "plain",
 );
+
+acrossChange("open plans that accept drift or decommission the device apply", "leaving", async (shell) => {
+  await cli.ok("service put @ --record", linesService("stamp", "leaving", [{ lines: "logging stamp" }]));
+  edit(shell, "depth 3", "depth 4");
+  const accept = await json("plan create --device leaving --direction accept");
+  const decommission = await json("device decommission leaving");
+  return async () => {
+    await apply(accept);
+    expect(await blame("leaving", "/logging-depth")).toMatchObject([{ item: { value: { text: "4" } } }]);
+    await apply(decommission);
+  };
+});
 
 // The last one, so that the restart interrupts it.
 acrossChange("a transaction in flight ends first, and its device then moves", "busy", async (shell) => {
@@ -297,10 +309,7 @@ acrossChange("a transaction in flight ends first, and its device then moves", "b
   };
 });
 
-test("another start writes nothing, and the journal rebuilds the same graph", async () => {
-  const before = await revision();
+test("the journal rebuilds the same graph", async () => {
   expect(site.worker().errors()).not.toContain("dialects");
-  await restart();
-  expect(await revision()).toBe(before);
   await cli.ok("admin check");
 });

@@ -135,6 +135,8 @@ async function changedDrift(
   if (!hasDrift || isIdle(section))
     return hadDrift ? [deviceReason("stale", section.name, `the drift on ${section.name} was settled`)] : [];
   const [then, now] = [await readObservation(read, section.observation), await readObservation(read, observation)];
+  if (then.moduleSet !== now.moduleSet)
+    return [deviceReason("modules-changed", section.name, `the YANG modules of ${section.name} changed`)];
   return then.content === now.content
     ? []
     : [deviceReason("changed-out-of-band", section.name, `${section.name} was changed out of band`)];

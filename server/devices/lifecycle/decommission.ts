@@ -2,9 +2,7 @@
 import type { PlanControl } from "../../../contract/activities/plan.ts";
 import type { DecommissionRequest } from "../../../contract/api/changes/requests.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
-import { readFormat } from "../../../graph/documents/typed-documents.ts";
 import { isStoreError } from "../../../graph/store-error.ts";
-import type { RevisionBody } from "../../../services/desired-state.ts";
 import { type ChangeContext, startChange } from "../../changes/start-change.ts";
 import { committedRevision } from "../../plans/stored-plan.ts";
 import { RefusedError } from "../../refused-error.ts";
@@ -15,6 +13,7 @@ import { quarantineOf, releaseDevice } from "../../transactions/quarantine.ts";
 import { findDevices } from "../find-device.ts";
 import { lifecycleStaleness } from "./decommission-proposal.ts";
 import { fewReasons, reasonMessages, reasonsLine } from "../../../plan/review/reason.ts";
+import { presentBody } from "../../dialects/present-body.ts";
 
 export async function submitDecommission(
   context: ChangeContext,
@@ -31,8 +30,7 @@ export function decommissionSteps(context: ServerContext): Pick<PlanControl, "de
     async decommissionDevices({ plan }) {
       const view = await store.plan(plan);
       const digest = view?.plan.body;
-      const body =
-        digest === undefined ? undefined : await readFormat<RevisionBody>(context.read, digest, "tenure-revision/1");
+      const body = digest === undefined ? undefined : await presentBody(context, digest);
       if (view === undefined || body?.removedDevices === undefined)
         throw new RefusedError(`plan ${plan} decommissions no device`, []);
       // A repeat after the commit only finishes the work.

@@ -13,6 +13,8 @@ import { readHeader, readSection } from "../plan-document.ts";
 import { planScope } from "../plan-scope.ts";
 import { driftSource, startPlan } from "../start-plan.ts";
 import { type PlanContents, appliedDevices, committedRevision, planContents } from "../stored-plan.ts";
+import { sectionsInUse } from "../../dialects/present-section.ts";
+import type { DialectContext } from "../../dialects/present-modules.ts";
 
 /** Paths travel in workflow payloads. */
 const MAX_PATHS = 200;
@@ -66,7 +68,7 @@ export async function refreshPlan(
     throw conflict("wrong-state", `plan ${plan} changed ownership only and is recorded; nothing is left to send`);
   // Desired state has the change already, or there was none: plan what the remaining devices lack.
   const devices = await remainingDevices(store, plan, contents);
-  const paths = direction === "change" ? await touchedPaths(store, contents, devices) : contents.paths;
+  const paths = direction === "change" ? await touchedPaths(context, contents, devices) : contents.paths;
   return startPlan(context, {
     actor,
     follows,
@@ -87,15 +89,15 @@ async function remainingDevices(store: GraphStore, plan: string, contents: PlanC
 
 /** None, which means whole devices, unless one short list of paths is valid on all of them. */
 async function touchedPaths(
-  store: GraphStore,
+  context: DialectContext,
   contents: PlanContents,
   devices: readonly string[],
 ): Promise<readonly string[]> {
   const sections = contents.sections.filter(({ device }) => devices.includes(device));
   if (sections.length < devices.length) return [];
   const [paths, moduleSets] = [new Set<string>(), new Set<string>()];
-  for (const { section } of sections) {
-    const { operations, moduleSet } = await readSection(store, section);
+  for (const { section } of await sectionsInUse(context, sections)) {
+    const { operations, moduleSet } = await readSection(context.store, section);
     moduleSets.add(moduleSet);
     for (const { path } of operations) paths.add(path);
   }
