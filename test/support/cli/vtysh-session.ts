@@ -1,7 +1,8 @@
 /** One vtysh for many commands, because its start costs far more than a command. It shares no code with the provider. */
 import { once } from "node:events";
 
-const PROMPT = /(?:^|\n)([\w.-]+(?:\([^()\n]*\))?#) ?$/u;
+/** Some errors end without a newline. */
+const PROMPT = /(?:^|\n)(?:%.* )?([\w.-]+(?:\([^()\n]*\))?#) ?$/u;
 
 /** `send(line)` gives the output and the next prompt. */
 export async function openVtysh(router) {

@@ -68,6 +68,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
       },
       { setup: "frr defaults datacenter", enter: BGP, only: /^timers|^bgp (?:log|ebgp|determ|default [sd]|network)/u },
       { enter: "", only: /^(?:bgp (?!\S+-list|as-path|community)|dump bgp|router bgp)/u },
+      { setup: BGP, enter: `${TENANT}; ${IPV4}`, only: /^sid/u, release: "10" },
       { enter: `${BGP}; segment-routing srv6` },
       { setup: `${BGP} vrf ONE`, enter: `${BGP}; bmp targets T` },
       { enter: "rpki", stories: ["rpki polling_period 60; rpki expire_interval 600"] },
@@ -110,6 +111,10 @@ export const BGP_SUBJECTS: readonly Subject[] = [
     name: "bgp-families",
     daemons: DAEMONS,
     replace: [ONE_PEER, NETMASK, [/(dampening \d+) (?!750)\d+ \d+ \d+/u, "$1 700 2100 30"]],
+excluded: [[/^(?:rt|route-target)6 /u, "IPv6 redirect targets for Flowspec have no pattern"],
+[/^no import vrf/u, "without such a line, FRR 8 creates an instance; Tenure sends nothing"],
+[/^import vrf route-map/u, "shown as another line without an import; a story has it"],
+[/^sid vpn/u, "FRR 8 cannot remove it; the subject bgp tries it on FRR 10"]],
     modes: [
       { setup: WITH_PEER, enter: `${BGP}; ${IPV4}` },
       { setup: WITH_PEER, enter: `${BGP}; ${IPV6}` },
