@@ -31,6 +31,7 @@ import type { PlannedSection } from "../../contract/planned-devices.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { gapEffects, plannedCommands } from "../../plan/cli/planned-commands.ts";
 import { changedLines } from "../../plan/cli/changed-lines.ts";
+import { withDriftLines } from "../../plan/cli/drift-lines.ts";
 import {
   NO_RISK,
   type SessionRisk,
@@ -228,12 +229,12 @@ async function storeSection(
 
 /** Adds the lines of a CLI device. */
 function withLines(section: PlanSection, { observed }: SectionRequest, plan: DevicePlan): PlanSection {
-  if (plan.operations.length === 0 || dialectOf(observed.tree.schema) === undefined) return section;
+  if (dialectOf(observed.tree.schema) === undefined) return section;
   const operations = section.operations.map((each, at) => {
     const lines = changedLines(observed.tree, plan.expected, plan.operations[at]?.path ?? []);
     return { ...each, ...(lines && { lines }) };
   });
-  return { ...section, operations };
+  return { ...section, operations, findings: withDriftLines(section.findings, observed.tree) };
 }
 
 /** The commands of a CLI device. An atomic commit has no gaps between them. */

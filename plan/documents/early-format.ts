@@ -27,7 +27,7 @@ export const LATER_MEMBERS: Readonly<Record<"header" | "section", LaterMembers>>
     terms: ["/agent"],
   },
   section: {
-    notes: ["/operations/*/causes/*/repair", "/operations/*/lines"],
+    notes: ["/operations/*/causes/*/repair", "/operations/*/lines", "/findings/*/lines"],
     terms: ["/cli"],
   },
 };

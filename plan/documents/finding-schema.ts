@@ -2,6 +2,7 @@
 import * as z from "zod/mini";
 import { UNMANAGED_REASONS } from "../../model/unmanaged.ts";
 import { anyJson, count, optional, text, texts } from "./fields.ts";
+import { operationLines } from "./section-write.ts";
 import { insert } from "./operation-parts.ts";
 
 const path = text;
@@ -79,6 +80,8 @@ export const finding = z.discriminatedUnion("kind", [
     insert: optional(insert),
     /** The device is as it was wanted at this revision: what desired state got since, and nobody sent, goes when it takes over. */
     undoes: optional(count),
+    /** On a CLI device: `before` is running, and `after` is desired. */
+    lines: optional(operationLines),
   }),
   /**
    * Outside of the paths that a drift plan was narrowed to, and in it all the same, because `for` cannot do without:

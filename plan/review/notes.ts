@@ -109,11 +109,19 @@ export function findingNote(finding: Finding, pathText: (path: string) => string
 }
 
 function driftNote(finding: FindingOf<"drift">, path: string): Note {
-  const { op, scope, expected, found } = finding;
-  const difference = op === "move" ? "moved" : `desired ${valueText(expected)}, running ${valueText(found)}`;
-  return scope === "unrelated"
-    ? topicNote("Out-of-band change, not corrected by this plan", finding, `${path}: ${difference}`)
-    : warning(`overwrites an out-of-band change: ${path}: ${difference}`, "out-of-band changes are overwritten");
+  const text = driftText(finding, path);
+  return finding.scope === "unrelated"
+    ? topicNote("Out-of-band change, not corrected by this plan", finding, text)
+    : warning(`overwrites an out-of-band change: ${text}`, "out-of-band changes are overwritten");
+}
+
+function driftText({ op, expected, found, lines }: FindingOf<"drift">, path: string): string {
+  if (op === "move") return `${path}: moved`;
+  if (lines === undefined) return `${path}: desired ${valueText(expected)}, running ${valueText(found)}`;
+  const side = (rows: readonly string[]): string =>
+    namesText(rows.map((row) => JSON.stringify(row.trim()))) || "nothing";
+  const place = lines.context.length === 0 ? "" : `${lines.context.join(" > ")}: `;
+  return `${place}desired ${side(lines.after)}, running ${side(lines.before)}`;
 }
 
 function unmanagedNote(finding: FindingOf<"unmanaged">, path: string): Note {

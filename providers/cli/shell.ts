@@ -58,6 +58,7 @@ export class Shell {
   readonly #options: ShellOptions;
   #received = "";
   #tail = "";
+  #lastPrompt = "";
   #failure: ProviderError | undefined;
   #notify: (() => void) | undefined;
 
@@ -137,6 +138,7 @@ export class Shell {
     }, limitMs);
     try {
       const reply = await this.#awaitReply(command, expectation);
+      this.#lastPrompt = reply.prompt;
       if (command !== undefined) this.roundTripMs = Math.min(this.roundTripMs, performance.now() - started);
       return reply;
     } finally {
@@ -148,7 +150,7 @@ export class Shell {
     const { echo = command ?? "", isWhole, until } = expectation;
     for (;;) {
       if (this.#failure !== undefined) throw this.#failure;
-      const reply = this.#reply(echo, until);
+      const reply = this.#reply(echo, until) ?? (mayAsk(command, expectation) ? this.#gluedReply(echo) : undefined);
       if (reply !== undefined) {
         if (isWhole?.(reply.output) !== false || !(await this.#more(SILENCE_MS))) return reply;
         continue;
@@ -156,6 +158,14 @@ export class Shell {
       const isAsking = mayAsk(command, expectation) && this.#reply(echo, (line) => QUESTION.test(line)) !== undefined;
       if (!(await this.#more(isAsking ? SILENCE_MS : undefined))) throw this.#leaveUnanswered(expectation);
     }
+  }
+
+  /** Some messages lack their line break, so the unchanged prompt follows on the same line. */
+  #gluedReply(echo: string): Reply | undefined {
+    const prompt = this.#lastPrompt;
+    if (echo === "" || !this.isPrompt(prompt)) return undefined;
+    const reply = this.#reply(echo, (line) => line !== prompt && line.endsWith(prompt));
+    return reply && { output: `${reply.output}${reply.prompt.slice(0, -prompt.length)}\n`, prompt };
   }
 
   /** Any key might mean yes, so the session is closed instead. */

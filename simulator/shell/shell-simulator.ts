@@ -16,6 +16,9 @@ export interface ShellOptions {
 /** Returns the output of a line, which it may run. Undefined drops the connection. */
 export type LineFault = (line: string, run: () => string) => string | undefined;
 
+/** No prompt follows a pager or a question. */
+const WAITS = /(?:--More-- |\[confirm\])$/u;
+
 export class ShellSimulator {
   readonly device: ShellDevice;
   /** The lines received, without passwords for `enable`. */
@@ -74,9 +77,7 @@ export class ShellSimulator {
           wire.drop();
           return;
         }
-        print(
-          `${echo.slice(echoed)}\n${output.endsWith("--More-- ") ? output : `${output}${output && "\n"}${session.prompt}`}`,
-        );
+        print(`${echo.slice(echoed)}\n${WAITS.test(output) ? output : `${output}${output && "\n"}${session.prompt}`}`);
         echoed = 0;
       }
       if (session.echoes && typed.length > echoed) print(typed.slice(echoed));

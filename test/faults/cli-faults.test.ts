@@ -87,6 +87,16 @@ describe.concurrent("a write to a CLI device", { timeout: 180_000 }, () => {
     if (!(outcome.warnings ?? []).join().includes("not saved")) expect(isSaved, story).toBe(held === "planned");
   });
 
+  test("an unknown question ends the write, and does not keep its undo from the other lines", async ({ expect }) => {
+    const { shell, outcome, story } = await trial("ios", (line, run) => {
+      if (line === "ntp server b") run();
+      return line.endsWith("ntp server b") ? "Are you sure? [confirm]" : line.startsWith("no ntp") ? "" : run();
+    });
+    expect(outcome.message, story).toContain('Not undone: extra line "ntp server b". ');
+    expect(outcome.warnings.join(), story).toContain('asked "Are you sure? [confirm]" after "no ntp server b"');
+    expect(shell.device.text(), story).not.toContain("RED");
+  });
+
   test("another change's timer on IOS is never confirmed", async ({ expect }) => {
     let questions = 0;
     const { shell, outcome, held, story } = await trial("ios with archive", (line, run, device) => {

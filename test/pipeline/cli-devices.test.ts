@@ -175,6 +175,17 @@ test("a write that is repeated after a lost session is compared with the plan ag
   expect(shell.log.filter((line) => line === "configure terminal")).toHaveLength(1);
 });
 
+test("a plan names drift and the cause of its staleness as lines", async () => {
+  const { device } = await added("worded");
+  const port = device.linesOf("interface")[0];
+  port.lines[0].text = "description moved";
+  const plan = await cli.plan("load worded @", "ntp server 192.0.2.8");
+  port.lines.push({ text: "shutdown", lines: [] });
+  expect(summary(await site.apply(plan))).toContain('extra line "interface GigabitEthernet0/1 > shutdown"');
+  const { text } = await cli.tenure(`plan show ${plan.plan}`);
+  expect(text).toContain('interface GigabitEthernet0/1: desired "description uplink", running "description moved"');
+});
+
 test("a value that only a rule of the profile hides is listed as a fingerprint, and is sent", async () => {
   const shell = await addedWithProfile("hidden-notes");
   shell.device.linesOf("interface")[0].lines[0].text = "description other";

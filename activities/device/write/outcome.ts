@@ -33,7 +33,9 @@ export async function finish(
   const facts: Partial<DeviceFacts> = { blocked: "no", ...FACTS[kind] };
   const repair = `tenure plan create --device ${name} --direction enforce`;
   const quarantined = `Writes to ${name} are refused. Inspect it with: tenure drift ${name}; then run: tenure device resolve ${name}; to repair it: ${repair}`;
-  const drifted = kind !== "applied" && differences.length > 0 ? `To repair it, run: ${repair}` : undefined;
+  // The differences are probably a colleague's, so overwriting them is not the first advice.
+  const review = `To review that, and to revert or accept it, run: tenure drift ${name}`;
+  const drifted = kind !== "applied" && differences.length > 0 ? review : undefined;
   const message = [...says, facts.blocked === "conflict" ? quarantined : drifted].filter(Boolean).join(". ");
   if (kind === "rolled-back" && running !== undefined) await warnOfLostChanges(attempt, running);
   const observation = running === undefined ? attempt.progress.seen : await attempt.keep(running);

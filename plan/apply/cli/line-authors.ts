@@ -152,9 +152,11 @@ function insteadOfLine({ effect: { isPredicted, subject, lines }, appeared, isLa
   return { own, suspect: isPredicted || own.length > 0 ? [] : appeared };
 }
 
+const wordsOfLines = new WeakMap<LineDifference, ReadonlySet<string>>();
+
 /** The first value, which names the line's subject, and most of all. A bare number means nothing in another block. */
 function hasValues({ values, parent }: Subject, difference: LineDifference): boolean {
   if (values.every((value) => /^\d+$/u.test(value)) && parentKey(difference) !== parent) return false;
-  const words = new Set(comparableWords(wholeLine(difference)));
+  const words = getOrCreate(wordsOfLines, difference, () => new Set(comparableWords(wholeLine(difference))));
   return words.has(values[0] ?? "") && 2 * values.filter((value) => words.has(value)).length > values.length;
 }

@@ -2,7 +2,7 @@
 import type { Dialect } from "../../../codec/cli/dialect.ts";
 import { type LineChange, type Prediction, predict } from "../../../codec/cli/predict/predict.ts";
 import type { CliState } from "../../../codec/cli/predict/state.ts";
-import { type InstancePath, segmentKey } from "../../../model/path.ts";
+import type { InstancePath } from "../../../model/path.ts";
 import { type Block, type Step, type Typed, typed } from "./steps.ts";
 
 export interface Command {
@@ -13,8 +13,6 @@ export interface Command {
   /** What it does to the mode. An unmatched line may or may not enter one. */
   readonly mode: "enters" | "leaves" | "stays" | "unknown";
   readonly depth: number;
-  /** The key of the top-level node that it belongs to. */
-  readonly top: string;
   /** Of the line or block that it addresses. */
   readonly path: InstancePath;
   readonly changes: readonly LineChange[];
@@ -51,14 +49,12 @@ export function runStep(dialect: Dialect, session: Session, step: Step): Sent | 
     if (result.kind === "refused") return result;
     const { changes } = result;
     const path = line.path ?? result.stated[0]?.path ?? state.mode;
-    const top = path[0] === undefined ? "" : segmentKey(path[0]);
     const isPredicted = result.kind === "accepted";
     commands.push({
       text,
       shown,
       mode: isPredicted || mode !== "stays" ? mode : "unknown",
       depth,
-      top,
       path,
       changes,
       isPredicted,

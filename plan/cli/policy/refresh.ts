@@ -47,7 +47,6 @@ export function actionCommand(text: string): Command {
     shown: text,
     mode: "stays",
     depth: 0,
-    top: "",
     path: [],
     changes: [],
     isPredicted: true,

@@ -61,6 +61,7 @@ test("a profile gives the modes, the negation and the commit, and a nested mode 
 
 test.for([
   ["a known error", { "ntp s0": "Wrong parameter\n" }, "ntp s0; abort", "Wrong parameter"],
+  ["an error without a line break", { "ntp s0": "Wrong parameter[r1-cfg]" }, "ntp s0; abort", /Wrong parameter$/u],
   ["a refused commit", { commit: "Error: in use\n" }, "ntp s0; ntp s1; commit; abort", "in use"],
   [
     "unknown output for a line that is not shown",
