@@ -26,11 +26,11 @@ const files = FOLDER === undefined ? [] : readdirSync(FOLDER).sort();
 const textOf = (at) => portable(readFileSync(join(FOLDER, files[at % files.length]), "utf8"));
 
 let site;
+let cli;
 const names = new Map();
 const counts = {};
 
 async function byTenure(router, text) {
-  const cli = commandLine(site);
   if (!names.has(router)) {
     names.set(router, `r${names.size}`);
     await cli.add(names.get(router), router.port, router.login);
@@ -51,9 +51,9 @@ async function byReload(router, text) {
   return { isSuccess: code === 0, report: `exit code ${code}` };
 }
 
-async function move(router, goal) {
+async function move(router, goal, text) {
   const before = settingsOf(await runningText(router));
-  const { isSuccess, report } = await (RELOAD === undefined ? byTenure : byReload)(router, goal.printed);
+  const { isSuccess, report } = await (RELOAD === undefined ? byTenure : byReload)(router, text);
   const after = settingsOf(await runningText(router));
   const wanted = settingsOf(goal.printed);
   const missing = wanted.filter((line) => !after.includes(line));
@@ -67,7 +67,8 @@ async function move(router, goal) {
 
 describe.skipIf(FOLDER === undefined)(`FRR ${RELEASE}`, () => {
   beforeAll(async () => {
-    if (RELOAD === undefined) site = await startSite();
+    site = await startSite();
+    cli = commandLine(site);
   });
 
   afterAll(async () => {
@@ -87,7 +88,10 @@ describe.skipIf(FOLDER === undefined)(`FRR ${RELEASE}`, () => {
       let router = await start("");
       const failures = [];
       for (const [name, text] of Object.entries(texts)) {
-        const { score, details } = await move(router, await printedBy(RELEASE, daemons, text));
+        const goal = await printedBy(RELEASE, daemons, text);
+        // frr-reload.py needs the router's spelling. Tenure also gets the author's, if the router accepts all of it.
+        const isAsWritten = RELOAD === undefined && name === "from empty" && goal.refusals.length === 0;
+        const { score, details } = await move(router, goal, isAsWritten ? text : goal.printed);
         counts[score] = (counts[score] ?? 0) + 1;
         if (score === "converged") continue;
         failures.push(name);
