@@ -16,7 +16,7 @@ import { loginGreeting } from "./access/login-greeting.ts";
 import { type Ends, traceSession } from "./access/trace-session.ts";
 import { readRunning, runningDaemons } from "./read-running.ts";
 import { readStatus } from "./read-status.ts";
-import { Shell, rowsOf } from "./shell.ts";
+import { Shell, matchesAny, rowsOf } from "./shell.ts";
 import { cliWriter, mechanismOf } from "./write/cli-writer.ts";
 
 const ipAddress = z.union([z.ipv4(), z.ipv6()], "expected an IP address");
@@ -78,7 +78,12 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
         traceSession({
           rules: access,
           run: (command) => shell.run(command, { timeout: "read" }),
-          greeting: () => loginGreeting(connection.openShell, options.timeouts.requestMs),
+          greeting: () =>
+            loginGreeting(connection.openShell, {
+              limitMs: options.timeouts.requestMs,
+              isWanted: (line) => matchesAny(access.session.patterns, line),
+              isPrompt: shell.isPrompt,
+            }),
           socket: { source: localAddress, address },
           stated: statedEnds(request),
         }),

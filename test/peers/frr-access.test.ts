@@ -3,10 +3,13 @@ import { once } from "node:events";
 import { writeFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { FrrRouter } from "../../client/demo/frr-router.ts";
+import { Shell } from "../../providers/cli/shell.ts";
+import { ProviderError } from "../../providers/error.ts";
 import { FRR_RELEASES, startFrr } from "../support/cli/frr-releases.ts";
 import { commandLine, lacksRouters, summary } from "../support/cli/lab.ts";
+import { lacksUml, startUmlRouter } from "../support/cli/uml-router.ts";
 import { openVtysh } from "../support/cli/vtysh-session.ts";
 import { eventually } from "../support/eventually.ts";
 import { startSite } from "../support/pipeline-site.ts";
@@ -42,6 +45,17 @@ async function configure(vtysh, lines) {
   for (const line of ["configure", ...lines.split("\n"), "end"]) await vtysh.send(line);
 }
 
+/** The first command that matches gets this answer instead of being sent. */
+function failOnce(pattern, answer) {
+  const { send } = Shell.prototype;
+  const spy = vi.spyOn(Shell.prototype, "send").mockImplementation(function (command, expectation) {
+    if (!pattern.test(command ?? "")) return send.call(this, command, expectation);
+    spy.mockRestore();
+    return answer();
+  });
+  onTestFinished(() => spy.mockRestore());
+}
+
 /** The addresses are set outside FRR. The link `customer` carries only BGP. */
 function addAddresses(router, id, peer) {
   const script = `ip link add customer link to-r${peer} up type macvlan
@@ -52,7 +66,7 @@ ip address add 10.1.0.${id}/24 dev customer`;
 }
 
 describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", { timeout: 240_000 }, (release) => {
-  let site, cli, r1, r2, console1, console2, forward;
+  let site, cli, checks, r1, r2, console1, console2, forward;
   let source = "192.0.2.2";
   const show = async (command) => (await console1.send(`show ${command}`)).output;
   const accepts = (count) =>
@@ -63,6 +77,8 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
   beforeAll(async () => {
     site = await startSite();
     cli = commandLine(site);
+    checks = join(site.folder, "checks.yaml");
+    writeFileSync(checks, KEEP_PREFIXES);
     r1 = await startFrr(release, "r1");
     r2 = await FrrRouter.start("r2", ["zebra", "ospfd", "bgpd"]);
     await r1.connect(r2);
@@ -112,12 +128,28 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
   });
 
   test("lost prefixes fail the check, and the undo brings them back", async () => {
-    const checks = join(site.folder, "checks.yaml");
-    writeFileSync(checks, KEEP_PREFIXES);
     const outcome = await cli.apply(`load r1 @ --checks ${checks}`, "ip prefix-list CUST seq 1 deny 172.16.2.0/24");
     expect(outcome).toMatch(/r1 compensated.*had 3 accepted prefixes \(IPv4 Unicast\) and has 2/u);
     await accepts(3);
     expect(await show("bgp neighbors")).toContain("Connections established 1; dropped 0");
+  });
+
+  test("an outcome names the refresh that a lost session did not send", async () => {
+    failOnce(/^do clear/u, () => Promise.reject(new ProviderError({ code: "Unreachable", message: "lost" })));
+    const { outcomes } = await site.apply(
+      await cli.plan("load r1 @", "ip prefix-list CUST seq 20 permit 172.16.4.0/24"),
+    );
+    expect(outcomes[0].warnings.join("\n")).toMatch(/may not be in effect.*clear bgp ipv4 unicast 10.1.0.2 soft in/u);
+  });
+
+  test("an undo that is interrupted after the list is restored still sends the refresh", async () => {
+    const lines = "ip prefix-list CUST seq 1 deny 172.16.2.0/24\nip prefix-list UNUSED seq 5 permit any";
+    failOnce(/^no ip prefix-list UNUSED/u, async () => ({ output: "% Configuration failed", prompt: "r1(config)#" }));
+    const { outcomes } = await site.apply(await cli.plan(`load r1 @ --checks ${checks}`, lines));
+    expect(outcomes[0].undo.join("\n")).toMatch(/^no ip prefix-list CUST .*\nno ip prefix-list UNUSED .*\ndo clear/u);
+    await accepts(3);
+    await configure(console1, "no ip prefix-list UNUSED");
+    await cli.ok("device resolve r1");
   });
 
   test("nothing is sent if the session has moved to the changed peer since the plan was made", async () => {
@@ -136,3 +168,23 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
     expect(await load("ip route 172.16.1.0/25 Null0")).toContain("--allow-management-path");
   });
 });
+
+test.runIf(IS_LONG && !lacksRouters && !lacksUml)(
+  "a session in a VRF guards only that VRF",
+  { timeout: 240_000 },
+  async () => {
+    const site = await startSite();
+    onTestFinished(() => site.stop());
+    const setup = `ip link add oob up type vrf table 10
+ip link set mgmt master oob
+echo 1 >/proc/sys/net/ipv4/tcp_l3mdev_accept`;
+    const router = await startUmlRouter({ name: "r1", ports: [], daemons: ["zebra", "staticd"], setup });
+    onTestFinished(() => router.stop());
+    const cli = commandLine(site);
+    await cli.add("r1", router.port, router.login);
+    expect((await cli.tenure("load r1 @", "vrf oob\n ip route 198.18.0.1/32 Null0")).text).toContain(
+      "returns through mgmt",
+    );
+    expect(await cli.apply("load r1 @", "ip route 198.18.0.1/32 Null0")).toBe("applied: r1 applied.");
+  },
+);

@@ -76,6 +76,25 @@ async function storedEffects({ services }: DeviceAttempt, digest: string): Promi
   return JSON.parse(await services.documents.get(digest)) as readonly CommandEffect[];
 }
 
+/** The soft refreshes that the last visit of the undo did not get an answer to. */
+export async function owedByUndo(attempt: DeviceAttempt): Promise<readonly string[]> {
+  const last = attempt.progress.undos?.at(-1);
+  return last === undefined ? [] : actionsFrom(await storedEffects(attempt, last.effects), last.accepted);
+}
+
+/** The same for the write. */
+export async function owedByWrite(attempt: DeviceAttempt): Promise<readonly string[]> {
+  const dialect = dialectOf(attempt.base.schema);
+  if (dialect === undefined || attempt.progress.commands?.accepted === attempt.base.section.cli?.commands.length)
+    return [];
+  const { effects, accepted } = await writeRun(attempt, dialect);
+  return actionsFrom(effects, accepted);
+}
+
+function actionsFrom(effects: readonly CommandEffect[], start: number): readonly string[] {
+  return effects.slice(start).flatMap(({ isAction, rows }) => (isAction === true ? rows : []));
+}
+
 /** The commands of the undo, for the outcome. */
 export async function undoRows(attempt: DeviceAttempt): Promise<readonly string[]> {
   const rows: string[] = [];

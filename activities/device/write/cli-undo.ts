@@ -5,7 +5,7 @@ import { commandEffects } from "../../../plan/apply/cli/command-effects.ts";
 import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import { isProviderError } from "../../../providers/error.ts";
 import type { CommandProgress } from "../../../providers/write.ts";
-import { commandJournal } from "./cli-journal.ts";
+import { commandJournal, owedByUndo } from "./cli-journal.ts";
 import type { Snapshot } from "./device-attempt.ts";
 import { verdictOn } from "./evidence.ts";
 import { StepError } from "./step-error.ts";
@@ -47,12 +47,12 @@ async function visit(
   { dialect, running, refused }: Visit,
 ): Promise<string | undefined> {
   const verdict = await verdictOn(attempt, running);
-  if (verdict.kind !== "compensate") return undefined;
-  const undo = { refused, spared: verdict.spared ?? [] };
-  const target = applyOperations(running.tree, verdict.operations);
+  const { operations = [], spared = [] } = verdict.kind === "compensate" ? verdict : {};
+  const undo = { refused, spared, owed: await owedByUndo(attempt) };
+  const target = applyOperations(running.tree, operations);
   const commands = allowedUndo(dialect, running.tree, target, undo);
   if (commands.length === 0) return undefined;
-  const change = { ...(await attempt.change(verdict.operations, running)), undo };
+  const change = { ...(await attempt.change(operations, running)), undo };
   await attempt.fence("undo");
   await writer.check?.(change);
   const { undos = [], compensations = 0 } = attempt.progress;

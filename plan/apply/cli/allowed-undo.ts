@@ -3,6 +3,7 @@ import type { Dialect } from "../../../codec/cli/dialect.ts";
 import { formatInstancePath } from "../../../model/path.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { type Command, undoCommands } from "../../cli/commands.ts";
+import { actionCommand } from "../../cli/policy/refresh.ts";
 import { changedBy } from "./command-effects.ts";
 
 export interface UndoLimits {
@@ -10,21 +11,35 @@ export interface UndoLimits {
   readonly refused: readonly string[];
   /** The keys of lines that must stay. */
   readonly spared: readonly string[];
+  /** The soft refreshes that an earlier visit did not reach. */
+  readonly owed?: readonly string[];
 }
 
 /** Identifies a command without its values, which may be secret. */
-export function commandKey({ mode, shown, path }: Command): string {
+export function commandKey({ mode, shown, path, isAction }: Command): string {
+  if (isAction === true) return shown;
   return [mode, ...shown.split(" ", 1), formatInstancePath(path)].join(" ");
 }
 
 export function allowedUndo(dialect: Dialect, now: DataTree, target: DataTree, limits: UndoLimits): readonly Command[] {
+  const commands = withoutBarredLines(dialect, now, target, limits);
+  const own = commands.flatMap(({ isAction, text }) => (isAction === true ? text : []));
+  const actions = [...new Set([...(limits.owed ?? []), ...own])].filter((text) => !limits.refused.includes(text));
+  return [...commands.filter(isLine), ...actions.map(actionCommand)];
+}
+
+function isLine({ isAction }: Command): boolean {
+  return isAction !== true;
+}
+
+function withoutBarredLines(dialect: Dialect, now: DataTree, target: DataTree, limits: UndoLimits): readonly Command[] {
   const barred = new Map<string, Command>();
   for (;;) {
     const { commands } = undoCommands(dialect, now, target, [...barred.values()]);
     const destructive = removersOf(commands, new Set(limits.spared));
-    const unwanted = commands.filter(
-      (each) => destructive.has(each) || (each.mode !== "leaves" && limits.refused.includes(commandKey(each))),
-    );
+    const unwanted = commands
+      .filter(isLine)
+      .filter((each) => destructive.has(each) || (each.mode !== "leaves" && limits.refused.includes(commandKey(each))));
     if (unwanted.length === 0) return commands;
     const { size } = barred;
     for (const each of unwanted) barred.set(`${commandKey(each)} ${each.text}`, each);

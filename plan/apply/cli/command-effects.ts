@@ -12,6 +12,7 @@ export interface CommandEffect {
   /** As a plan lists it. */
   readonly rows: readonly string[];
   readonly isPredicted: boolean;
+  readonly isAction?: true | undefined;
   readonly lines: readonly LineEffect[];
   /** Absent if it only changes the mode. */
   readonly subject?: Subject | undefined;
@@ -48,7 +49,8 @@ export function commandEffects(commands: readonly Command[], trees: readonly Dat
       isInEntry: !isKeyed(line) && getOrCreate(entries, parentKey(line), () => hasEntryAsParent(line, trees)),
     };
     const lines = command.changes.flatMap(changedBy).map(lineEffect);
-    return { rows: commandLines([command]), isPredicted: command.isPredicted, lines, subject };
+    const { isPredicted, isAction } = command;
+    return { rows: commandLines([command]), isPredicted, isAction, lines, subject };
   });
 }
 

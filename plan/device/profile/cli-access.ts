@@ -16,7 +16,7 @@ const carrierRule = z.strictObject({
 export const cliAccess = z.strictObject({
   session: z
     .strictObject({ command: command.exactOptional(), patterns })
-    .describe("Prints the addresses of this session. Without a command, the first line of a login does."),
+    .describe("Prints the addresses of this session. Without a command, the login message does."),
   ports: z.strictObject({ command, patterns }).describe("Prints all interfaces with their addresses."),
   route: lookup.describe("Prints the route to {address} in {vrf}."),
   peers: z

@@ -1,7 +1,7 @@
 /** The file that `--checks` names. */
 import { z } from "zod";
 import { fieldProblems } from "../../../codec/yaml/document-fields.ts";
-import { type PositionedValue, plainData, readYaml } from "../../../codec/yaml/read-yaml.ts";
+import { type PositionedValue, jsonData, readYaml } from "../../../codec/yaml/read-yaml.ts";
 import { type Result, allOk, failure, mapOk, ok } from "../../../model/diagnostic.ts";
 import { checkProblem } from "./check-problem.ts";
 import { type CheckSpec, checkListSchema } from "./check-spec.ts";
@@ -21,7 +21,7 @@ export function readCheckFile(source: string, text: string): Result<readonly Che
 }
 
 export function readFields<T>(schema: z.ZodType<T>, document: PositionedValue): Result<T> {
-  const parsed = schema.safeParse(plainData(document), PLAIN_MESSAGES);
+  const parsed = schema.safeParse(jsonData(document), PLAIN_MESSAGES);
   if (parsed.success) return ok(parsed.data);
   return failure(
     fieldProblems(document, parsed.error).map(({ message, position }) =>

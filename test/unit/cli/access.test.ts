@@ -9,6 +9,7 @@ import { valueOf } from "../../support/results.ts";
 
 const frr = await cliModel("frr");
 const ios = await cliModel("cisco-ios-cli");
+const eos = await cliModel("arista-eos-cli");
 const rules = frr.profile.shell.access;
 
 const WORKER = "203.0.113.9";
@@ -243,7 +244,8 @@ interface Ethernet2
 
 describe.each([
   [
-    "cisco-ios-cli",
+    "IOS",
+    ios,
     "line vty 0 4",
     [
       ["access-class NOC in vrf-also", "ip access-list standard"],
@@ -251,7 +253,8 @@ describe.each([
     ],
   ],
   [
-    "arista-eos-cli",
+    "EOS",
+    eos,
     "management ssh",
     [
       ["ip access-group NOC in", "ip access-list"],
@@ -259,9 +262,8 @@ describe.each([
       ["ipv6 access-group NOC in", "ipv6 access-list"],
     ],
   ],
-])("on %s", (name, block, bindings) => {
-  test.each(bindings)("the ACL in %s is management access", async (binding, list) => {
-    const { profile, read } = await cliModel(name);
+])("on %s", (_, { profile, read }, block, bindings) => {
+  test.each(bindings)("the ACL in %s is management access", (binding, list) => {
     const tree = read(`${list} NOC\n 10 permit any\n${list} OTHER\n 10 permit any\n${block}\n ${binding}`);
     const paths = profileManagementPaths(profile, tree, tree)
       .map((path) => formatInstancePath(path))

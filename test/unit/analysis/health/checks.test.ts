@@ -213,6 +213,11 @@ describe("check files and options", () => {
     expect(errors(readCheckFile("c.yaml", `checks:\n  - ${check}`))).toMatch(new RegExp(`c.yaml:2:.*${message}`, "su"));
   });
 
+  it("read the percentage of a prefix check", () => {
+    const read = readCheckFile("c.yaml", "checks: [{ check: bgp-prefixes, percent: 90 }]");
+    expect(read).toMatchObject({ value: [{ percent: 90 }] });
+  });
+
   it("apply --settle where a check has no time of its own", async () => {
     const { checks } = await checkOptions({
       check: ["bgp-peer=2001:db8::1@red"],
