@@ -5,7 +5,7 @@ import type { DeviceFacts } from "../../../contract/transaction-record.ts";
 import { differencesLine, differencesOf } from "../../../plan/apply/differences.ts";
 import { lostInRollback } from "../../../plan/apply/verify-change.ts";
 import type { Operation } from "../../../plan/operation.ts";
-import { undoRows } from "./cli-journal.ts";
+import { owedByUndo, owedByWrite, undoRows } from "./cli-journal.ts";
 import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 
 export interface Ending {
@@ -38,6 +38,7 @@ export async function finish(
   const drifted = kind !== "applied" && differences.length > 0 ? review : undefined;
   const message = [...says, facts.blocked === "conflict" ? quarantined : drifted].filter(Boolean).join(". ");
   if (kind === "rolled-back" && running !== undefined) await warnOfLostChanges(attempt, running);
+  await warnOfOwedRefresh(attempt, kind);
   const observation = running === undefined ? attempt.progress.seen : await attempt.keep(running);
   const [outcome] = cutOutcomes([
     {
@@ -56,6 +57,15 @@ export async function finish(
 export async function keepPending(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
   const seen = await attempt.keep(running);
   if (seen !== attempt.progress.seen) await attempt.report({ seen, commit: "effective" });
+}
+
+/** No read shows that a session ended between the last line and its soft refresh. */
+async function warnOfOwedRefresh(attempt: DeviceAttempt, kind: DeviceOutcomeKind): Promise<void> {
+  const owed = await (kind === "applied" ? owedByWrite(attempt) : owedByUndo(attempt));
+  if (owed.length > 0)
+    attempt.warn(
+      `the routing policy may not be in effect. Run on the device, in configuration mode: ${owed.join("; ")}`,
+    );
 }
 
 async function warnOfLostChanges(attempt: DeviceAttempt, running: Snapshot): Promise<void> {
