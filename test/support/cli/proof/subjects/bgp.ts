@@ -78,7 +78,10 @@ export const BGP_SUBJECTS: readonly Subject[] = [
     name: "bgp-neighbors",
     daemons: [...DAEMONS, "bfdd"],
     replace: [ONE_PEER],
-    excluded: [[/\d (?:peer-group$|interface(?! [A-Z]))/u, "an address as the name of a group or port"], ...ODD_REMOVALS],
+    excluded: [
+      [/\d (?:peer-group$|interface(?! [A-Z]))/u, "an address as the name of a group or port"],
+      ...ODD_REMOVALS,
+    ],
     modes: [
       { setup: WITH_PEER, enter: BGP, only: /^neighbor/u },
       {
@@ -106,15 +109,28 @@ export const BGP_SUBJECTS: readonly Subject[] = [
       },
     ],
   },
-  { name: "bgp-groups", daemons: DAEMONS, excluded: [[/^no /u, "the other subjects try the removals"]], modes: [...inheritance(BGP), ...inheritance(`${BGP}; ${IPV4}`)] },
+  {
+    name: "bgp-groups",
+    daemons: DAEMONS,
+    excluded: [
+      [/^no /u, "the other subjects try the removals"],
+      [
+        / (?:local-role|dampening|addpath-rx-paths-limit|non-exist-map)| rtt \d+(?:;|$)/u,
+        "in groups, FRR shows other values than were typed",
+      ],
+    ],
+    modes: [...inheritance(BGP), ...inheritance(`${BGP}; ${IPV4}`)],
+  },
   {
     name: "bgp-families",
     daemons: DAEMONS,
     replace: [ONE_PEER, NETMASK, [/(dampening \d+) (?!750)\d+ \d+ \d+/u, "$1 700 2100 30"]],
-excluded: [[/^(?:rt|route-target)6 /u, "IPv6 redirect targets for Flowspec have no pattern"],
-[/^no import vrf/u, "without such a line, FRR 8 creates an instance; Tenure sends nothing"],
-[/^import vrf route-map/u, "shown as another line without an import; a story has it"],
-[/^sid vpn/u, "FRR 8 cannot remove it; the subject bgp tries it on FRR 10"]],
+    excluded: [
+      [/^(?:rt|route-target)6 /u, "IPv6 redirect targets for Flowspec have no pattern"],
+      [/^no import vrf/u, "without such a line, FRR 8 creates an instance; Tenure sends nothing"],
+      [/^import vrf route-map/u, "shown as another line without an import; a story has it"],
+      [/^sid vpn/u, "FRR 8 cannot remove it; the subject bgp tries it on FRR 10"],
+    ],
     modes: [
       { setup: WITH_PEER, enter: `${BGP}; ${IPV4}` },
       { setup: WITH_PEER, enter: `${BGP}; ${IPV6}` },
@@ -135,7 +151,11 @@ excluded: [[/^(?:rt|route-target)6 /u, "IPv6 redirect targets for Flowspec have 
     daemons: DAEMONS,
     replace: [ONE_PEER, [/\S+ (rd \S+) ethtag .* routermac \S+/u, `10.0.0.0/8 $1 ${EVPN_ROUTE}`]],
     excluded: [
-    [/^route-target both/u, "in a VRF, FRR 8.4 crashes when such a target is removed; Tenure sends import and export"]],
+      [
+        /^route-target both/u,
+        "in a VRF, FRR 8.4 crashes when such a target is removed; Tenure sends import and export",
+      ],
+    ],
     modes: [
       { setup: `${WITH_PEER}; ${EVPN}; ${PEER} activate; advertise-all-vni`, enter: `${BGP}; ${EVPN}` },
       { setup: `${BGP}; ${EVPN}; advertise-all-vni`, enter: `${BGP}; ${EVPN}; vni 9` },
