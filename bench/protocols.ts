@@ -21,6 +21,7 @@ import { type NetworkEncoding, generateNetwork } from "./model/generate.ts";
 import { benchModules } from "./model/modules.ts";
 import { PROTOCOLS, type Protocol, type ReadTask } from "./protocols/clients.ts";
 import { cliFigures } from "./protocols/cli-drift.ts";
+import { planningFigures } from "./protocols/cli-planning.ts";
 
 const DOCUMENT_BYTES = 10e6;
 const MAX_TIME_RATIO = 1.5;
@@ -33,6 +34,7 @@ export const protocolsBench: Bench = {
   sizes: {},
   parts: {
     cli: cliFigures,
+"cli-planning": planningFigures,
     ...Object.fromEntries(
       Object.entries(PROTOCOLS).map(([name, protocol]) => [
         name,

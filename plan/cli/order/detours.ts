@@ -10,8 +10,8 @@ import { lineText } from "../placed-lines.ts";
 import type { Channel } from "../policy/channels.ts";
 import { type FilterName, type PolicyLine, filterId, renamed } from "../policy/policy-lines.ts";
 import { makeEdit } from "./make-edit.ts";
-import type { Script, Tolerance } from "./script.ts";
-import { type Step, stepBeside, typed } from "./steps.ts";
+import type { Obstacle, Script, Tolerance } from "./script.ts";
+import { type Step, settingStep, stepBeside, typed } from "./steps.ts";
 
 /**
  * A new route-map entry matches every route until it has a `match` line. With the opposite action it may do what the rest of
@@ -24,14 +24,13 @@ export function createInverted(script: Script, edit: LineEdit, tolerance: Tolera
   return script.add(stepBeside(script.state, edit, text), tolerance) === undefined;
 }
 
-/** Copies the filter as it is, and switches its users to the copy. Returns the copy's id. */
-export function switchToCopy(script: Script, filter: FilterName): string | undefined {
+/** Copies the filter as it is, and switches its users to the copy. */
+export function switchToCopy(script: Script, filter: FilterName, name: string): Obstacle | undefined {
   const { judge, state } = script;
-  const name = freeName(script, filter);
   const users = judge.now.filters
     .usersOf(filter.id)
     .filter(({ part }) => part === undefined || judge.isInUse(part.filter.id));
-  if (users.length === 0 || users.some(({ line }) => hasSecret(line))) return undefined;
+  if (users.length === 0 || users.some(({ line }) => hasSecret(line))) return { kind: "waits" };
   const entries = judge.now.filters.entriesOf(filter.id).flatMap((lines) => copyOfEntry(script, lines, name));
   const switches = sortNaturally(users, ({ id }) => id).map(({ line, text, uses }) => {
     const places = uses.filter(({ id }) => id === filter.id).sort((a, b) => b.at - a.at);
@@ -41,11 +40,19 @@ export function switchToCopy(script: Script, filter: FilterName): string | undef
       places.reduce((result, use) => renamed(result, use, name), text),
     );
   });
-  const obstacle = script.allOrNone([...entries, ...switches].map((step) => () => script.add(step)));
-  return obstacle === undefined ? filterId(filter.source, name) : undefined;
+  return script.allOrNone([...entries, ...switches].map((step) => () => script.add(step)));
+  
 }
 
-function freeName({ judge }: Script, { name, source }: FilterName): string {
+/** A device may refuse a filter for a member while it inherits the same one. So the group uses a copy meanwhile. */
+export function bindBesideCopy(script: Script, edit: LineEdit): boolean {
+  const [filter] = script.reader.read(edit)?.uses ?? [];
+  if (edit.action === "remove" || filter === undefined) return false;
+  if (script.preview(settingStep(script.task.dialect, script.state, edit)).kind === "sent") return false;
+  return script.allOrNone([() => switchToCopy(script, filter, freeName(script, filter)), () => makeEdit(script, edit, ["early"])]) === undefined;
+}
+
+export function freeName({ judge }: Script, { name, source }: FilterName): string {
   for (let count = 1; ; count += 1) {
     const candidate = `${name}-tenure-tmp${count === 1 ? "" : String(count)}`;
     const id = filterId(source, candidate);

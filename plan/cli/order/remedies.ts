@@ -2,7 +2,8 @@
 import { lineAt } from "../../../codec/cli/predict/state.ts";
 import { type LineEdit, editOf } from "../line-edits.ts";
 import { type PlacedLine, pathOf } from "../placed-lines.ts";
-import { createHeld, createInverted, holdSteps, switchToCopy } from "./detours.ts";
+import { filterId } from "../policy/policy-lines.ts";
+import { bindBesideCopy, createHeld, createInverted, freeName, holdSteps, switchToCopy } from "./detours.ts";
 import { makeEdit, removeLines } from "./make-edit.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
 import type { Progress } from "./wait-rules.ts";
@@ -31,6 +32,7 @@ export const REMEDIES: readonly Remedy[] = [
     apply: (progress, edit, obstacle) => isUnsafe(obstacle) && copy(progress, edit, "list"),
   },
   { against: ["harm"], apply: tolerating(["early"]) },
+{ against: ["harm", "refused"], apply: ({ script }, edit) => bindBesideCopy(script, edit) },
   { against: ["harm"], apply: ({ script }, edit) => createHeld(script, edit, []) },
   {
     against: ["erasure", "refused"],
@@ -76,9 +78,11 @@ function copy({ script, copied }: Progress, edit: LineEdit, kind: "map" | "list"
   const filter = script.reader.read(edit)?.part?.filter;
   if (filter === undefined || copied.has(filter.id) || (filter.source.clauses === undefined) !== (kind === "list"))
     return false;
-  const id = switchToCopy(script, filter);
-  if (id !== undefined) copied.add(filter.id).add(id);
-  return id !== undefined;
+const name = freeName(script, filter);
+if (switchToCopy(script, filter, name) !== undefined) return false;
+copied.add(filter.id);
+copied.add(filterId(filter.source, name));
+return true;
 }
 
 /** Also removes blockers that the goal has. They are written again. */

@@ -6,7 +6,7 @@ import { type CliState, lineAt, stateOf } from "../../../codec/cli/predict/state
 import { formatInstancePath } from "../../../model/path.ts";
 import { type DataTree, findNode } from "../../../model/tree.ts";
 import { characterProblem } from "../edit-problems.ts";
-import { type PlacedLine, allLines, linesFrom, pathOf } from "../placed-lines.ts";
+import { type PlacedLine,  linesFrom, pathOf } from "../placed-lines.ts";
 import { type Harm, type PolicyChange, PolicyJudge } from "../policy/policy-judge.ts";
 import { type PolicyLine, PolicyReader } from "../policy/policy-lines.ts";
 import { type Gap, missingLinesGap, policyGap } from "./gaps.ts";
@@ -59,7 +59,7 @@ export class Script {
   /** Reads both configurations, so it is created only when a policy changes. */
   get judge(): PolicyJudge {
     const { dialect, before, after } = this.task;
-    const linesIn = ({ roots }: DataTree): readonly PolicyLine[] => this.reader.readAll(allLines(dialect.root, roots));
+    const linesIn = (tree: DataTree): readonly PolicyLine[] => this.reader.readConfiguration(dialect.root, tree);
     return (this.#judge ??= new PolicyJudge(dialect.policy?.peers, linesIn(before), linesIn(after), this.#isExact));
   }
 

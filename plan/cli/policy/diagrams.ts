@@ -6,6 +6,7 @@
  * large lists visits only the routes on which they differ.
  */
 import { getOrCreate } from "../../../model/grouped.ts";
+import { PairMap } from "./pair-map.ts";
 
 export interface Outcome {
   readonly verdict: "pass" | "block" | "no-match";
@@ -31,12 +32,15 @@ export type Diagram = Leaf | Branch;
 interface Operator {
   readonly name: string;
   readonly direct: (a: Diagram, b: Diagram) => Diagram | undefined;
-  readonly results: Map<number, Diagram>;
+  readonly results: PairMap<Diagram>;
 }
 
-export const PASS: Leaf = { id: 0, question: Infinity, verdict: "pass", settings: {} };
-export const BLOCK: Leaf = { id: 1, question: Infinity, verdict: "block", settings: {} };
-export const NO_MATCH: Leaf = { id: 2, question: Infinity, verdict: "no-match", settings: {} };
+/** That of a leaf, which follows all others. */
+const NO_QUESTION = 2 ** 29;
+
+export const PASS: Leaf = { id: 0, question: NO_QUESTION, verdict: "pass", settings: {} };
+export const BLOCK: Leaf = { id: 1, question: NO_QUESTION, verdict: "block", settings: {} };
+export const NO_MATCH: Leaf = { id: 2, question: NO_QUESTION, verdict: "no-match", settings: {} };
 
 /** Lower numbers ask about the prefix. */
 const FIRST_CONDITION = 256;
@@ -50,7 +54,8 @@ export class TooComplexError extends Error {}
 export class Diagrams {
   /** If false, each combination is a condition of its own, so filters are equal only if their entries are. */
   readonly isExact: boolean;
-  readonly #branches = new Map<number, Map<number, Branch>>();
+  /** By question. */
+readonly #branches: (PairMap<Branch> | undefined)[] = [];
   readonly #leaves = new Map<string, Leaf>([["[]", PASS]]);
   readonly #conditions = new Map<string, number>();
   readonly #first = operator("first", firstMatch);
@@ -65,8 +70,8 @@ export class Diagrams {
 
   branch(question: number, no: Diagram, yes: Diagram): Diagram {
     if (no === yes) return no;
-    const known = getOrCreate(this.#branches, question, () => new Map());
-    return getOrCreate(known, pairOf(no, yes), () => ({ id: this.#nextId++, question, no, yes }));
+    const known = (this.#branches[question] ??= new PairMap());
+    return known.get(no.id, yes.id) ?? known.add(no.id, yes.id, { id: this.#nextId++, question, no, yes });
   }
 
   /** Passes the routes that meet it. Conditions with different texts count as independent. */
@@ -117,19 +122,17 @@ export class Diagrams {
 
   #withinFilter(how: Operator, a: Diagram, b: Diagram): Diagram {
     if (this.isExact) return this.#combine(how, a, b, 0);
-    return how.direct(a, b) ?? this.condition(`${how.name} ${String(pairOf(a, b))}`);
+    return how.direct(a, b) ?? this.condition(`${how.name} ${String(a.id)} ${String(b.id)}`);
   }
 
   #combine(how: Operator, a: Diagram, b: Diagram, depth: number): Diagram {
-    const known = how.direct(a, b) ?? how.results.get(pairOf(a, b));
+    const known = how.direct(a, b) ?? how.results.get(a.id, b.id);
     if (known !== undefined) return known;
     const question = Math.min(a.question, b.question);
     this.#count(question, depth);
     const no = this.#combine(how, answered(a, question, "no"), answered(b, question, "no"), depth + 1);
     const yes = this.#combine(how, answered(a, question, "yes"), answered(b, question, "yes"), depth + 1);
-    const result = this.branch(question, no, yes);
-    how.results.set(pairOf(a, b), result);
-    return result;
+    return how.results.add(a.id, b.id, this.branch(question, no, yes));
   }
 
   #inSeries(a: Diagram, b: Diagram): Diagram | undefined {
@@ -145,7 +148,7 @@ export class Diagrams {
 }
 
 function operator(name: string, direct: Operator["direct"]): Operator {
-  return { name, direct, results: new Map() };
+  return { name, direct, results: new PairMap() };
 }
 
 function firstMatch(a: Diagram, b: Diagram): Diagram | undefined {
@@ -159,13 +162,9 @@ function guarded(condition: Diagram, result: Diagram): Diagram | undefined {
 }
 
 function isLeaf(diagram: Diagram): diagram is Leaf {
-  return diagram.question === Infinity;
+  return diagram.question === NO_QUESTION;
 }
 
 function answered(diagram: Diagram, question: number, side: "no" | "yes"): Diagram {
   return isLeaf(diagram) || diagram.question !== question ? diagram : diagram[side];
-}
-
-function pairOf(a: Diagram, b: Diagram): number {
-  return a.id * 2 ** 26 + b.id;
 }

@@ -7,10 +7,12 @@ import {
   type PeerRole,
   type PolicySource,
 } from "../../../codec/cli/policy-source.ts";
-import { UNMATCHED } from "../../../codec/cli/pattern.ts";
+import { type Pattern, UNMATCHED } from "../../../codec/cli/pattern.ts";
+import { statementsIn } from "../../../codec/cli/statements.ts";
 import { getOrCreate } from "../../../model/grouped.ts";
 import { formatInstancePath } from "../../../model/path.ts";
-import { type PlacedLine, blocksAround, lineText, pathOf, shownLine } from "../placed-lines.ts";
+import type { DataNode, DataTree } from "../../../model/tree.ts";
+import { type PlacedLine, blocksAround, lineText, linesFrom, pathOf, shownLine } from "../placed-lines.ts";
 
 export interface FilterName {
   /** Its kind and name, such as `route-map OUT`. */
@@ -64,6 +66,8 @@ export interface PolicyLine extends Meaning {
   readonly line: PlacedLine;
 }
 
+const topLevelLines = new WeakMap<PolicySource, WeakMap<DataNode, readonly PolicyLine[]>>();
+
 export class PolicyReader {
   readonly source: PolicySource;
   readonly #expressions = new Map<string, RegExp>();
@@ -82,7 +86,13 @@ export class PolicyReader {
     return meaning === false ? undefined : { ...meaning, id: formatInstancePath(pathOf(line)), line };
   }
 
-  /** An inline group is no line of its own. */
+  /** A plan reads several configurations that share most of their top-level nodes. */
+readConfiguration(root: Pattern, { roots }: DataTree): readonly PolicyLine[] {
+  const known = getOrCreate(topLevelLines, this.source, () => new WeakMap());
+  return statementsIn(root, roots).flatMap((top) => getOrCreate(known, top.node, () => this.readAll(linesFrom({ ...top, above: [] }))));
+}
+
+/** An inline group is no line of its own. */
   readAll(lines: readonly PlacedLine[]): readonly PolicyLine[] {
     return lines.flatMap((line) => (line.pattern.has.inline === undefined ? (this.read(line) ?? []) : []));
   }

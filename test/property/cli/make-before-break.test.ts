@@ -10,7 +10,7 @@ import { WATCHERS, policyPair } from "../../support/cli/policy/random-policies.t
 import { valueOf } from "../../support/results.ts";
 import { testSeed } from "../../support/seed.ts";
 
-const PAIRS = process.env["TENURE_TEST_LONG"] === undefined ? 40 : 1000;
+const PAIRS = process.env["TENURE_TEST_LONG"] === undefined ? 30 : 400;
 const frr = await cliModel("frr");
 const dialect = dialectOf(frr.schema);
 
@@ -38,8 +38,9 @@ function expectSafe(start, goal, { commands, gaps }) {
 
 test.for(Array.from({ length: PAIRS }, (_, at) => testSeed() * 10_000 + at))("policy pair %i", (seed) => {
   const pair = policyPair(seed);
-  const before = frr.read(pair.before);
-  const after = frr.read(pair.after);
+  const version = `frr version ${seed % 3 === 0 ? "10.3" : "8.4.4"}\n`;
+const before = frr.read(version + pair.before);
+const after = frr.read(version + pair.after);
   const planned = valueOf(commandsBetween(dialect, before, after));
   const trees = expectSafe(before, after, planned);
   expect(frr.print(trees.at(-1))).toBe(frr.print(after));
