@@ -34,7 +34,7 @@ export const protocolsBench: Bench = {
   sizes: {},
   parts: {
     cli: cliFigures,
-"cli-planning": planningFigures,
+    "cli-planning": planningFigures,
     ...Object.fromEntries(
       Object.entries(PROTOCOLS).map(([name, protocol]) => [
         name,

@@ -19,8 +19,11 @@ const MAX_RATIO = 12;
 
 export async function planningFigures({ runs }: BenchOptions): Promise<readonly Figure[]> {
   const { dialect = {}, quirks } = await loadProfile("frr");
-  const schema = must(compileYang([{ name: "frr", text: dialectModule(dialect) }], { implement: "all", features: "all" }));
-  const read = (text: string): DataTree => must(readData(schema, { name: "config", text }, { format: "cli", nodes: "config" }));
+  const schema = must(
+    compileYang([{ name: "frr", text: dialectModule(dialect) }], { implement: "all", features: "all" }),
+  );
+  const read = (text: string): DataTree =>
+    must(readData(schema, { name: "config", text }, { format: "cli", nodes: "config" }));
   // The small plan is repeated, so that both sides pay for their own garbage.
   const planning = (lines: number): (() => Promise<Sample>) => {
     const running = read(configOf(lines, false));
@@ -29,7 +32,10 @@ export async function planningFigures({ runs }: BenchOptions): Promise<readonly 
     return () => {
       const stop = startClock();
       for (let count = 0; count < repetitions; count += 1) {
-        const { operations } = compareGoal(goal, running, { defaultsMode: "explicit", device: { ...plainDevice, quirks } });
+        const { operations } = compareGoal(goal, running, {
+          defaultsMode: "explicit",
+          device: { ...plainDevice, quirks },
+        });
         must(plannedCommands(running, applyOperations(running, operations)));
       }
       const { wall, cpu } = stop();

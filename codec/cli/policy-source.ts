@@ -22,6 +22,8 @@ export interface FilterSource {
   readonly empty?: "permit" | "deny";
   /** The directions in which an edit needs a soft refresh of the peers that it is bound to. */
   readonly refresh?: readonly ("in" | "out")[];
+  /** The line that makes an entry of a map depend on the filter `$name`. */
+  readonly asClause?: string;
   /** The lines inside an entry. */
   readonly clauses?: Readonly<Partial<Record<ClauseRole, string>>>;
 }
@@ -53,6 +55,8 @@ export interface PeerSource {
   /** Commands in the router's block: shut down `$peer`; create peers in that state. */
   readonly hold?: string;
   readonly holdNew?: string;
+  /** Commands that create the map `$name` with one `permit` entry, and bind it to `$peer` in a `$direction`. */
+  readonly guard?: { readonly entry: string; readonly binding: string };
   readonly refresh?: RefreshSource;
 }
 

@@ -109,10 +109,10 @@ function replacementGaps(
   return edits.flatMap((edit) => {
     const successor = collidingAddresses(edit, after).find((line) => findNode(before, pathOf(line)) === undefined);
     if (successor !== undefined) return replacementGap(successor, [edit]);
-    if (edit.action === "remove" || !hasRule(edit.pattern, "excludes") ) return [];
-// Filters and their users are judged by their routes.
-const policy = reader.read(edit);
-if (policy !== undefined && (policy.part !== undefined || policy.uses.length > 0)) return [];
+    if (edit.action === "remove" || !hasRule(edit.pattern, "excludes")) return [];
+    // Filters and their users are judged by their routes.
+    const policy = reader.read(edit);
+    if (policy !== undefined && (policy.part !== undefined || policy.uses.length > 0)) return [];
     const sent = runStep(dialect, { state, open: [] }, settingStep(dialect, state, edit));
     const blockers =
       sent.kind === "sent" ? [] : sent.blockers.filter(({ path }) => findNode(after, path) === undefined);

@@ -36,6 +36,11 @@ export function hasRule({ rules }: Pattern, property: Property): boolean {
   return rules.some((rule) => rule.name === property);
 }
 
+/** Such as a neighbor: one command deletes all its lines. */
+export function isDeletableGroup(pattern: Pattern): boolean {
+  return pattern.has.inline !== undefined && hasRule(pattern, "remove");
+}
+
 function* removals(sides: Sides): Iterable<LineEdit> {
   // A neighbor goes before the blocks that hold its policies.
   const isLater = ({ pattern }: Statement): number =>

@@ -16,7 +16,7 @@ import { type EditConfig, renderEditConfig } from "./render-edit-config.ts";
 import { type GnmiSetRequest, type GnmiUpdate, renderGnmiSet } from "./render-gnmi-set.ts";
 import { renderYangPatch } from "./render-yang-patch.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
-import { commandLines, commandsBetween } from "../cli/commands.ts";
+import { commandLines, commandsBetween, undoCommands } from "../cli/commands.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
 
 export const PROTOCOL_FORMS = ["netconf", "restconf", "gnmi", "cli"] as const;
@@ -52,8 +52,7 @@ export function writeInProtocol(form: ProtocolForm, planned: PlannedOperations):
     }
     case "cli": {
       const dialect = dialectOf(observed.schema);
-      if (dialect === undefined)
-        return failure([{ code: "cli-command", severity: "error", message: "this is not a CLI device", places: [] }]);
+      if (dialect === undefined) return notCli();
       return mapOk(
         commandsBetween(dialect, observed, applyOperations(observed, operations), planned),
         ({ commands }) => ({
@@ -73,6 +72,19 @@ export function writeInProtocol(form: ProtocolForm, planned: PlannedOperations):
       return ok({ requests: [indented(setToJson(request))], wholeLists: wholeLists.map(formatInstancePath) });
     }
   }
+}
+
+/** The commands that would undo the whole change on a CLI device. Its gaps and what it leaves are comments. */
+export function writeUndo({ observed, operations }: PlannedOperations): Result<ProtocolText> {
+  const dialect = dialectOf(observed.schema);
+  if (dialect === undefined) return notCli();
+  const { commands, gaps, left } = undoCommands(dialect, applyOperations(observed, operations), observed);
+  const comments = [...gaps.map(({ message }) => `! gap: ${message}`), ...left.map((message) => `! ${message}`)];
+  return ok({ requests: [...commandLines(commands), ...comments].map((line) => `${line}\n`), wholeLists: [] });
+}
+
+function notCli(): Result<ProtocolText> {
+  return failure([{ code: "cli-command", severity: "error", message: "this is not a CLI device", places: [] }]);
 }
 
 function writeEdits(schema: Schema, edits: readonly EditConfig[]): Result<ProtocolText> {

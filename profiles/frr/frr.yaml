@@ -129,6 +129,7 @@ dialect:
       - kind: route-map
         # FRR waits for `bgp route-map delay-timer`, which can outlast a health check.
         refresh: [in, out]
+        asClause: call $name
         entry: '^route-map (?<name>\S+) (?<action>permit|deny) (?<seq>\d+)'
         clauses:
           match: '^match '
@@ -141,6 +142,7 @@ dialect:
           - ' (?:non-)?exist-map (?<name>\S+)'
       - kind: ipv6 prefix-list
         refresh: [in]
+        asClause: match ipv6 address prefix-list $name
         entry: '^ipv6 prefix-list (?<name>\S+)(?: seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+))?'
         prefixes: true
         any: [any]
@@ -148,6 +150,7 @@ dialect:
         uses: ['\b(?:ipv6|ospf6|ripng)\b.*?(?<variant> next-hop)? (?:prefix-list|\w+-list prefix) (?<name>\S+)']
       - kind: ip prefix-list
         refresh: [in]
+        asClause: match ip address prefix-list $name
         entry: '^ip prefix-list (?<name>\S+)(?: seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+))?'
         prefixes: true
         any: [any]
@@ -155,6 +158,7 @@ dialect:
         uses: ['(?<variant> next-hop| route-source)? (?:prefix-list|\w+-list prefix) (?<name>\S+)']
       - kind: ipv6 access-list
         refresh: [in]
+        asClause: match ipv6 address $name
         entry: '^ipv6 access-list (?<name>\S+)(?: seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+))?'
         any: [any]
         uses:
@@ -162,6 +166,7 @@ dialect:
           - ' (?:ipv6|ospf6|ripng) (?:.* )?(?:distribute-list|import-list|export-list|access-class) (?!prefix )(?<name>\S+)'
       - kind: access-list
         refresh: [in]
+        asClause: match ip address $name
         entry: '^access-list (?<name>\S+)(?: seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+))?'
         any: [any, ip any any]
         uses:
@@ -169,6 +174,7 @@ dialect:
           - ' (?:distribute-list|import-list|export-list|access-class) (?!prefix )(?<name>\S+)'
       - kind: as-path list
         refresh: [in]
+        asClause: match as-path $name
         entry: '^bgp as-path access-list (?<name>\S+) seq (?<seq>\d+) (?<action>permit|deny) (?<rule>.+)'
         any: ['.*']
         uses: ['> (?:match as-path|neighbor \S+ filter-list|set as-path \w+ as-path-access-list) (?<name>\S+)']
@@ -192,6 +198,7 @@ dialect:
         router: ' (?<instance>(?:vrf|view) \S+)'
         command: do clear bgp $instance $family $peer soft $direction
         range: do clear bgp $instance $family peer-group $group soft $direction
+      guard: { entry: route-map $name permit 10, binding: neighbor $peer route-map $name $direction }
       roles:
         peer: '> (?:neighbor|bgp listen range) \S+ (?:remote-as |peer-group |interface .*(?:remote-as|peer-group) )'
         group: '> neighbor \S+ peer-group$'

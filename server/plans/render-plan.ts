@@ -5,11 +5,13 @@ import { must, readObservation } from "../../graph/documents/typed-documents.ts"
 import type { GraphStore } from "../../graph/store.ts";
 import { operationsFromDocuments } from "../../plan/documents/operation-json.ts";
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
-import { PROTOCOL_FORMS, writeInProtocol } from "../../plan/render/protocol-form.ts";
+import { PROTOCOL_FORMS, writeInProtocol, writeUndo } from "../../plan/render/protocol-form.ts";
 import type { RequestContext } from "../request-context.ts";
 import { badRequest, notFound } from "../request-error.ts";
 import { findPlan } from "./find-plan.ts";
 import { readHeader, readSection } from "./plan-document.ts";
+
+const FORMS = [...PROTOCOL_FORMS, "undo"] as const;
 
 export async function renderPlan(
   { store, schemas }: RequestContext,
@@ -17,9 +19,9 @@ export async function renderPlan(
   protocol: string,
 ): Promise<readonly DeviceRequests[]> {
   const view = await findPlan(store, plan);
-  const form = PROTOCOL_FORMS.find((each) => each === protocol);
+  const form = FORMS.find((each) => each === protocol);
   if (form === undefined)
-    throw notFound("unknown-form", `unknown format ${protocol}; expected one of ${PROTOCOL_FORMS.join(", ")}`);
+    throw notFound("unknown-form", `unknown format ${protocol}; expected one of ${FORMS.join(", ")}`);
   const { scope, sections } = await readHeader(store, view.plan.digest);
   if (scope.kind === "host")
     throw badRequest(`plan ${plan} exports a goal file for host ${scope.host} and has no protocol request`);
@@ -27,13 +29,14 @@ export async function renderPlan(
     Object.entries(sections).map(async ([name, digest]) => {
       const section = await readSection(store, digest);
       const schema = await schemas.get(section.moduleSet);
-      const written = writeInProtocol(form, {
+      const planned = {
         observed: treeOfContent(schema, await observedContent(store, section)),
         operations: must("plan section", operationsFromDocuments(schema, section.operations)),
         patchId: `${plan}/${name}`,
         target: name,
         written: section.cli?.written,
-      });
+      };
+      const written = form === "undo" ? writeUndo(planned) : writeInProtocol(form, planned);
       return written.kind === "ok"
         ? { name, ...written.value, problems: [] }
         : { name, requests: [], wholeLists: [], problems: written.diagnostics };

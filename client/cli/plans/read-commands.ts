@@ -42,10 +42,11 @@ export function addPlanReads(plan: Command, cli: CliRun): void {
       "tenure plan show r1.plan",
     ],
     options: [
-      choice("--as <form>", "output format; a protocol shows the equivalent requests", [
-        ...["text", "markdown", "json"],
-        ...Object.keys(PROTOCOL_NAMES),
-      ]).default("text"),
+      choice(
+        "--as <form>",
+        "output format; a protocol shows the equivalent requests, undo the commands of a CLI undo",
+        [...["text", "markdown", "json"], ...Object.keys(PROTOCOL_NAMES), "undo"],
+      ).default("text"),
       option("--full", "list every service, node and warning that is otherwise counted"),
       option("--max-length <n>", "shorten Markdown to at most n characters; warnings, totals and the digest are kept"),
       option("--observation <device>", "print the running configuration that the plan is based on"),

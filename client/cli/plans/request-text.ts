@@ -12,10 +12,17 @@ export const PROTOCOL_NAMES: Readonly<Record<ProtocolForm, string>> = {
 };
 
 /** Requests go to standard output and stay valid in their format; remarks go to standard error. */
-export function printRequests(session: Session, form: ProtocolForm, devices: readonly DeviceRequests[]): ExitCode {
+export function printRequests(
+  session: Session,
+  as: ProtocolForm | "undo",
+  devices: readonly DeviceRequests[],
+): ExitCode {
+  const form = as === "undo" ? "cli" : as;
   const protocol = PROTOCOL_NAMES[form];
   session.remark(
-    `The plan as ${protocol} requests, for reading only: secrets are redacted, and devices may use another protocol.`,
+    as === "undo"
+      ? "The predicted undo of the whole plan. After a failure, Tenure derives the undo from a new read."
+      : `The plan as ${protocol} requests, for reading only: secrets are redacted, and devices may use another protocol.`,
   );
   session.result(devices, () =>
     devices

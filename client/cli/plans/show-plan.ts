@@ -10,7 +10,7 @@ import type { Session } from "../session.ts";
 import { type DisplayForm, displayLines, planDisplay, savedPlanDisplay } from "./plan-display.ts";
 
 export interface ShowOptions {
-  readonly as: DisplayForm | "json" | ProtocolForm;
+  readonly as: DisplayForm | "json" | ProtocolForm | "undo";
   readonly observation?: string;
   readonly out?: string;
   readonly full?: true;
@@ -31,8 +31,8 @@ function lengthLimit({ form }: Session, { as, observation, maxLength }: ShowOpti
   return Number(maxLength);
 }
 
-function isProtocol(form: string): form is ProtocolForm {
-  return Object.keys(PROTOCOL_NAMES).some((each) => each === form);
+function isProtocol(form: string): form is ProtocolForm | "undo" {
+  return form === "undo" || Object.keys(PROTOCOL_NAMES).some((each) => each === form);
 }
 
 async function showFile(

@@ -69,7 +69,7 @@ export const planRoutes = {
   "GET /v1/plans/:plan/as/:form": {
     role: "viewer",
     summary: "Render a plan as NETCONF, RESTCONF or gNMI requests",
-    description: "`form` is `netconf`, `restconf` or `gnmi`.",
+    description: "`form` is `netconf`, `restconf`, `gnmi`, `cli`, or `undo` for the predicted undo on CLI devices.",
     reply: z.array(deviceRequests),
   },
   "GET /v1/plans/:plan/observations/:device": {

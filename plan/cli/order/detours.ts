@@ -41,7 +41,6 @@ export function switchToCopy(script: Script, filter: FilterName, name: string): 
     );
   });
   return script.allOrNone([...entries, ...switches].map((step) => () => script.add(step)));
-  
 }
 
 /** A device may refuse a filter for a member while it inherits the same one. So the group uses a copy meanwhile. */
@@ -49,10 +48,44 @@ export function bindBesideCopy(script: Script, edit: LineEdit): boolean {
   const [filter] = script.reader.read(edit)?.uses ?? [];
   if (edit.action === "remove" || filter === undefined) return false;
   if (script.preview(settingStep(script.task.dialect, script.state, edit)).kind === "sent") return false;
-  return script.allOrNone([() => switchToCopy(script, filter, freeName(script, filter)), () => makeEdit(script, edit, ["early"])]) === undefined;
+  return (
+    script.allOrNone([
+      () => switchToCopy(script, filter, freeName(script, filter)),
+      () => makeEdit(script, edit, ["early"]),
+    ]) === undefined
+  );
 }
 
-export function freeName({ judge }: Script, { name, source }: FilterName): string {
+/**
+ * If a peer's list and map both change, either order may leak. A temporary map that matches the old lists and calls the old
+ * map does the work of all, so the lists can be switched behind it.
+ */
+export function rebindBehindGuard(script: Script, edit: LineEdit): boolean {
+  const { policy } = script.task.dialect;
+  const guard = policy?.peers?.guard;
+  const source = policy?.filters.find(({ clauses }) => clauses !== undefined);
+  const line = script.reader.read(edit);
+  const binding = line?.facts.find(({ role }) => role === "binding");
+  if (guard === undefined || source === undefined || binding === undefined || line?.uses[0]?.source === source)
+    return false;
+  const names = { name: freeName(script, { name: "guard", source }), peer: binding.peer, direction: binding.value };
+  const clauses = script.judge.now
+    .boundTo(binding, binding.value)
+    .flatMap(({ name, source: { asClause } }) => (asClause === undefined ? [] : filled(asClause, { name })));
+  const entry = { ...typed(filled(guard.entry, names)), exit: "exit" };
+  const obstacle = script.allOrNone([
+    () => script.add({ blocks: [entry], lines: clauses.sort().map(typed) }),
+    () => script.add(stepBeside(script.state, edit, filled(guard.binding, names))),
+    () => makeEdit(script, edit, ["early"]),
+  ]);
+  return obstacle === undefined;
+}
+
+function filled(command: string, values: Readonly<Record<string, string>>): string {
+  return command.replace(/\$([a-z]+)/gu, (variable, name: string) => values[name] ?? variable);
+}
+
+export function freeName({ judge }: Script, { name, source }: Pick<FilterName, "name" | "source">): string {
   for (let count = 1; ; count += 1) {
     const candidate = `${name}-tenure-tmp${count === 1 ? "" : String(count)}`;
     const id = filterId(source, candidate);
@@ -92,6 +125,6 @@ export function holdSteps({ task, state }: Script, channels: readonly Channel[])
   const command = task.dialect.policy?.peers?.hold;
   const peers = new Map(channels.map((channel) => [channel.name, channel]));
   return sortNaturally([...peers.values()], ({ name }) => name).flatMap(({ peer, line }) =>
-    peer === undefined || command === undefined ? [] : stepBeside(state, line, command.split("$peer").join(peer.peer)),
+    peer === undefined || command === undefined ? [] : stepBeside(state, line, filled(command, { peer: peer.peer })),
   );
 }

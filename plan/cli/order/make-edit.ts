@@ -4,7 +4,7 @@ import { type CliState, lineAt, nodeAt } from "../../../codec/cli/predict/state.
 import { formatInstancePath } from "../../../model/path.ts";
 import { findNode } from "../../../model/tree.ts";
 import { editProblem } from "../edit-problems.ts";
-import { type LineEdit, editOf, hasRule } from "../line-edits.ts";
+import { type LineEdit, editOf, hasRule, isDeletableGroup } from "../line-edits.ts";
 import { type PlacedLine, blocksAround, isSameLine, pathOf, quotedLine } from "../placed-lines.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
 import type { Sent } from "./session.ts";
@@ -62,7 +62,7 @@ function stepOf(script: Script, edit: LineEdit): Step {
   if (edit.action === "set") return settingStep(task.dialect, state, edit);
   const step = removalStep(state, edit);
   const group = hasRule(edit.pattern, "owns") ? lineAt(state, edit.path.slice(0, -1)) : undefined;
-  if (group?.pattern.has.inline === undefined || !hasRule(group.pattern, "remove")) return step;
+  if (group === undefined || !isDeletableGroup(group.pattern)) return step;
   const sent = script.preview(step);
   return sent.kind === "sent" && lineAt(sent.state, group.path) === undefined ? removalStep(state, group) : step;
 }

@@ -3,7 +3,15 @@ import { lineAt } from "../../../codec/cli/predict/state.ts";
 import { type LineEdit, editOf } from "../line-edits.ts";
 import { type PlacedLine, pathOf } from "../placed-lines.ts";
 import { filterId } from "../policy/policy-lines.ts";
-import { bindBesideCopy, createHeld, createInverted, freeName, holdSteps, switchToCopy } from "./detours.ts";
+import {
+  bindBesideCopy,
+  createHeld,
+  createInverted,
+  freeName,
+  holdSteps,
+  rebindBehindGuard,
+  switchToCopy,
+} from "./detours.ts";
 import { makeEdit, removeLines } from "./make-edit.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
 import type { Progress } from "./wait-rules.ts";
@@ -21,10 +29,8 @@ const BLOCKING: Tolerance = ["early", "erasure", "loss"];
 const ANY: Remedy["against"] = ["harm", "erasure", "refused", "waits"];
 
 export const REMEDIES: readonly Remedy[] = [
-  {
-    against: ["refused"],
-    apply: ({ script }, edit, obstacle) => isInFilter(script, edit) && clearEntry(script, obstacle),
-  },
+  // Detours without a gap.
+  { against: ["refused"], apply: clearEntry },
   { against: ["harm"], apply: ({ script }, edit, obstacle) => isUnsafe(obstacle) && createInverted(script, edit, []) },
   { against: ["harm"], apply: (progress, edit, obstacle) => isUnsafe(obstacle) && copy(progress, edit, "map") },
   {
@@ -32,17 +38,16 @@ export const REMEDIES: readonly Remedy[] = [
     apply: (progress, edit, obstacle) => isUnsafe(obstacle) && copy(progress, edit, "list"),
   },
   { against: ["harm"], apply: tolerating(["early"]) },
-{ against: ["harm", "refused"], apply: ({ script }, edit) => bindBesideCopy(script, edit) },
+  { against: ["harm", "refused"], apply: ({ script }, edit) => bindBesideCopy(script, edit) },
   { against: ["harm"], apply: ({ script }, edit) => createHeld(script, edit, []) },
-  {
-    against: ["erasure", "refused"],
-    opensGap: true,
-    apply: ({ script }, edit) => force(script, edit, BLOCKING) === undefined,
-  },
+  // The device needs this gap, and the waiting edits may be waiting for it.
+  { against: ["erasure", "refused"], opensGap: true, apply: blocking },
+  // Waiting is only a preference.
   { against: ["waits"], apply: tolerating(["early"]) },
   { against: ["waits"], apply: ({ script }, edit) => createInverted(script, edit, []) || createHeld(script, edit, []) },
-  { against: ["harm"], opensGap: true, apply: tolerating(BLOCKING) },
-  { against: ["harm"], opensGap: true, apply: ({ script }, edit) => createInverted(script, edit, BLOCKING) },
+  { against: ["harm", "waits"], apply: ({ script }, edit) => rebindBehindGuard(script, edit) },
+  // No safe order: block routes rather than leak them.
+  { against: ANY, opensGap: true, apply: blocking },
   { against: ANY, opensGap: true, apply: ({ script }, edit) => withPeersDown(script, edit) },
   {
     against: ANY,
@@ -50,6 +55,14 @@ export const REMEDIES: readonly Remedy[] = [
     apply: ({ script }, edit) => force(script, edit, [...BLOCKING, "leak"]) === undefined,
   },
 ];
+
+function blocking({ script }: Progress, edit: LineEdit): boolean {
+  return (
+    force(script, edit, BLOCKING) === undefined ||
+    createHeld(script, edit, BLOCKING) ||
+    createInverted(script, edit, BLOCKING)
+  );
+}
 
 function tolerating(tolerance: Tolerance): Remedy["apply"] {
   return ({ script }, edit) => makeEdit(script, edit, tolerance) === undefined;
@@ -59,12 +72,9 @@ function isUnsafe(obstacle: Obstacle): boolean {
   return obstacle.kind !== "harm" || obstacle.harms.some(({ kind }) => kind !== "early");
 }
 
-function isInFilter({ reader }: Script, edit: LineEdit): boolean {
-  return reader.read(edit)?.part !== undefined;
-}
-
 /** Two entries cannot swap their rules on a device that drops duplicates, until one is removed. */
-function clearEntry(script: Script, obstacle: Obstacle): boolean {
+function clearEntry({ script }: Progress, edit: LineEdit, obstacle: Obstacle): boolean {
+  if (script.reader.read(edit)?.part === undefined) return false;
   const blockers = presentBlockers(script, obstacle);
   return blockers.length > 0 && removeLines(script, blockers, ["early"]) === undefined;
 }
@@ -78,11 +88,11 @@ function copy({ script, copied }: Progress, edit: LineEdit, kind: "map" | "list"
   const filter = script.reader.read(edit)?.part?.filter;
   if (filter === undefined || copied.has(filter.id) || (filter.source.clauses === undefined) !== (kind === "list"))
     return false;
-const name = freeName(script, filter);
-if (switchToCopy(script, filter, name) !== undefined) return false;
-copied.add(filter.id);
-copied.add(filterId(filter.source, name));
-return true;
+  const name = freeName(script, filter);
+  if (switchToCopy(script, filter, name) !== undefined) return false;
+  copied.add(filter.id);
+  copied.add(filterId(filter.source, name));
+  return true;
 }
 
 /** Also removes blockers that the goal has. They are written again. */

@@ -12,6 +12,7 @@ import { getOrCreate } from "../../../model/grouped.ts";
 import { formatInstancePath, isAtOrBelow } from "../../../model/path.ts";
 import { NO_CHILDREN, childrenOf, findNode } from "../../../model/tree.ts";
 import { type LineEdit, lineEdits } from "../line-edits.ts";
+import type { PlacedLine } from "../placed-lines.ts";
 import { TooComplexError } from "../policy/diagrams.ts";
 import { createHeld } from "./detours.ts";
 import { isDone, makeEdit } from "./make-edit.ts";
@@ -136,10 +137,15 @@ class Scheduler implements Progress {
     // The device may refuse a line because the impossible one is missing.
     const refused = impossible.length === 0 ? [] : edits.filter((edit) => lacksPrerequisite(stuck.get(edit)));
     const withheld = waits.withDependents([...impossible, ...refused]);
-    const isPolicy = (edit: LineEdit): boolean => this.script.reader.read(edit) !== undefined;
+    const { reader, task } = this.script;
+    const isPolicy = (line: PlacedLine): boolean => reader.read(line) !== undefined;
+    const lacksDetour = task.refused.some(
+      ({ text, changes }) => text === reader.source.peers?.holdNew || changes.some(isPolicy),
+    );
     const free = edits.filter((edit) => waits.awaitedBy(edit) === undefined);
     const candidates = [...free, ...waits.innermostFirst(edits)].filter((edit) => !withheld.has(edit));
-    const forGaps = impossible.some(isPolicy) ? candidates.filter((edit) => !isPolicy(edit)) : candidates;
+    const forGaps =
+      lacksDetour || impossible.some(isPolicy) ? candidates.filter((edit) => !isPolicy(edit)) : candidates;
     return REMEDIES.some((remedy) => this.#apply(remedy, remedy.opensGap ? forGaps : candidates, stuck));
   }
 

@@ -6,7 +6,8 @@ import { type CliState, lineAt, stateOf } from "../../../codec/cli/predict/state
 import { formatInstancePath } from "../../../model/path.ts";
 import { type DataTree, findNode } from "../../../model/tree.ts";
 import { characterProblem } from "../edit-problems.ts";
-import { type PlacedLine,  linesFrom, pathOf } from "../placed-lines.ts";
+import { isDeletableGroup } from "../line-edits.ts";
+import { type PlacedLine, linesFrom, pathOf } from "../placed-lines.ts";
 import { type Harm, type PolicyChange, PolicyJudge } from "../policy/policy-judge.ts";
 import { type PolicyLine, PolicyReader } from "../policy/policy-lines.ts";
 import { type Gap, missingLinesGap, policyGap } from "./gaps.ts";
@@ -114,7 +115,7 @@ export class Script {
     });
   }
 
-  #append(command: Command, { removes }: Step, tolerance: Tolerance): Obstacle | undefined {
+  #append(command: Command, step: Step, tolerance: Tolerance): Obstacle | undefined {
     if (this.#refused.size > 0 && this.#refused.has(commandKey(command)))
       return { kind: "impossible", reason: `the command ${JSON.stringify(command.shown)} failed` };
     // The rows of a text block are checked with their edit.
@@ -123,15 +124,22 @@ export class Script {
     if (reason !== undefined) return { kind: "impossible", reason };
     this.commands.push(command);
     const lost = this.lostBy(command.changes);
-    const isErasure =
-      removes !== undefined && lost.some((line) => formatInstancePath(pathOf(line)) !== formatInstancePath(removes));
-    if (isErasure && !tolerance.includes("erasure")) return { kind: "erasure" };
+    if (!tolerance.includes("erasure") && this.#isErasure(step, command, lost)) return { kind: "erasure" };
     const harms = this.#harmsOf(command.changes);
     if (harms.some(({ kind }) => !tolerance.includes(kind))) return { kind: "harm", harms };
     if (lost.length > 0) this.gaps.push(missingLinesGap(command, lost));
     for (const { kind, channels } of harms)
       if (kind !== "early") this.gaps.push(...channels().map((channel) => policyGap(command, kind, channel)));
     return undefined;
+  }
+
+  #isErasure({ removes }: Step, { changes }: Command, lost: readonly PlacedLine[]): boolean {
+    if (removes === undefined) return false;
+    const isKeptGroup = ({ action, pattern, path }: LineChange): boolean =>
+      action === "remove" && isDeletableGroup(pattern) && findNode(this.task.after, path) !== undefined;
+    return (
+      changes.some(isKeptGroup) || lost.some((line) => formatInstancePath(pathOf(line)) !== formatInstancePath(removes))
+    );
   }
 
   #harmsOf(changes: readonly LineChange[]): readonly Harm[] {

@@ -6,7 +6,7 @@ import type { LineChange } from "../../../codec/cli/predict/predict.ts";
 import { appendTo } from "../../../model/grouped.ts";
 import { isAtOrBelow } from "../../../model/path.ts";
 import { PathIndex } from "../../../model/paths/path-index.ts";
-import { type LineEdit, hasRule } from "../line-edits.ts";
+import { type LineEdit, isDeletableGroup } from "../line-edits.ts";
 import { linesFrom, pathOf } from "../placed-lines.ts";
 import { peerKey } from "../policy/channels.ts";
 import { previewEdit } from "./make-edit.ts";
@@ -42,7 +42,7 @@ export function waitForSideEffects(script: Script, waits: Waits, edits: readonly
 function affectedBy({ reader }: Script, change: LineChange, { byPath, byPeer }: Pending): readonly LineEdit[] {
   if (change.action === "set") return byPath.at(change.path);
   const erased = linesFrom(change).flatMap((line) => byPath.at(pathOf(line)));
-  if (change.pattern.has.inline === undefined || !hasRule(change.pattern, "remove")) return erased;
+  if (!isDeletableGroup(change.pattern)) return erased;
   const scope = reader.read(change)?.scope;
   return [...erased, ...(scope === undefined ? byPath.below(change.path) : (byPeer.get(peerKey(scope)) ?? []))];
 }

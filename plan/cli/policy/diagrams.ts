@@ -55,7 +55,7 @@ export class Diagrams {
   /** If false, each combination is a condition of its own, so filters are equal only if their entries are. */
   readonly isExact: boolean;
   /** By question. */
-readonly #branches: (PairMap<Branch> | undefined)[] = [];
+  readonly #branches: (PairMap<Branch> | undefined)[] = [];
   readonly #leaves = new Map<string, Leaf>([["[]", PASS]]);
   readonly #conditions = new Map<string, number>();
   readonly #first = operator("first", firstMatch);

@@ -36,6 +36,7 @@ export class PairMap<Value> {
   #grow(): void {
     const old = this.#slots;
     this.#slots = new Int32Array(old.length * 2);
-    for (let at = 0; at < old.length; at += 3) if (old[at + 2] !== 0) this.#fill(old[at] ?? 0, old[at + 1] ?? 0, old[at + 2] ?? 0);
+    for (let at = 0; at < old.length; at += 3)
+      if (old[at + 2] !== 0) this.#fill(old[at] ?? 0, old[at + 1] ?? 0, old[at + 2] ?? 0);
   }
 }

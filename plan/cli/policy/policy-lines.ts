@@ -87,12 +87,14 @@ export class PolicyReader {
   }
 
   /** A plan reads several configurations that share most of their top-level nodes. */
-readConfiguration(root: Pattern, { roots }: DataTree): readonly PolicyLine[] {
-  const known = getOrCreate(topLevelLines, this.source, () => new WeakMap());
-  return statementsIn(root, roots).flatMap((top) => getOrCreate(known, top.node, () => this.readAll(linesFrom({ ...top, above: [] }))));
-}
+  readConfiguration(root: Pattern, { roots }: DataTree): readonly PolicyLine[] {
+    const known = getOrCreate(topLevelLines, this.source, () => new WeakMap());
+    return statementsIn(root, roots).flatMap((top) =>
+      getOrCreate(known, top.node, () => this.readAll(linesFrom({ ...top, above: [] }))),
+    );
+  }
 
-/** An inline group is no line of its own. */
+  /** An inline group is no line of its own. */
   readAll(lines: readonly PlacedLine[]): readonly PolicyLine[] {
     return lines.flatMap((line) => (line.pattern.has.inline === undefined ? (this.read(line) ?? []) : []));
   }

@@ -52,7 +52,7 @@ export class RoutingPolicy {
 
   gateOf(scope: PeerScope, direction: string): Gate {
     if (!this.isUp(scope)) return "closed";
-    const filters = this.#bound(scope, direction);
+    const filters = this.boundTo(scope, direction);
     return filters.length === 0 && this.#isStrict(scope) ? "closed" : filters;
   }
 
@@ -67,7 +67,7 @@ export class RoutingPolicy {
   }
 
   /** A member's filter replaces its group's filter of the same kind. */
-  #bound(scope: PeerScope, direction: string): readonly FilterName[] {
+  boundTo(scope: PeerScope, direction: string): readonly FilterName[] {
     const settings = [this.groupOf(scope), scope.peer].flatMap((peer) =>
       peer === undefined ? [] : this.#settings.at(keyOf("binding", scope.router, peer, scope.family)),
     );

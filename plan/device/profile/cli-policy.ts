@@ -13,10 +13,7 @@ function lines(...groups: readonly string[]): z.ZodString {
 }
 
 const action = z.enum(["permit", "deny"]).exactOptional();
-const command = z
-  .string()
-  .regex(/^[ ->@-~]+$/, "expected one line of ASCII text without a question mark")
-  .exactOptional();
+const command = z.string().regex(/^[ ->@-~]+$/, "expected one line of ASCII text without a question mark");
 
 const filter = z.strictObject({
   kind: z.string().min(1).describe("Filters of one kind share their names."),
@@ -30,12 +27,13 @@ const filter = z.strictObject({
     .array(z.enum(["in", "out"]))
     .exactOptional()
     .describe("Directions in which an edit needs a soft refresh."),
+  asClause: command.exactOptional().describe("Makes an entry of a map depend on the filter $name."),
   clauses: z.partialRecord(z.enum(CLAUSE_ROLES), lines()).exactOptional().describe("The lines inside an entry."),
 });
 
 const refresh = z.strictObject({
-  command: command.describe("Refreshes $peer in $family and $direction, from configuration mode."),
-  range: command.describe("The same for the peers of a listen range, which are in $group."),
+  command: command.exactOptional().describe("Refreshes $peer in $family and $direction, from configuration mode."),
+  range: command.exactOptional().describe("The same for the peers of a listen range, which are in $group."),
   router: lines().exactOptional().describe("Its named groups in the router's line are further variables."),
   bindings: z.boolean().exactOptional().describe("A new or removed binding needs a refresh too."),
 });
@@ -45,9 +43,13 @@ const peers = z.strictObject({
   roles: z.partialRecord(z.enum(PEER_ROLES), lines()).describe("What a line does to its peer or router."),
   families: z.array(z.string()).exactOptional().describe("The address families that are active by default."),
   strict: z.boolean().exactOptional().describe("By default a peer without a filter exchanges no routes."),
-  hold: command.describe("Shuts down $peer."),
-  holdNew: command.describe("While this line is set, new peers are shut down."),
   refresh: refresh.exactOptional(),
+  hold: command.exactOptional().describe("Shuts down $peer."),
+  holdNew: command.exactOptional().describe("While this line is set, new peers are shut down."),
+  guard: z
+    .strictObject({ entry: command, binding: command })
+    .exactOptional()
+    .describe("Creates the map $name, and binds it to $peer in a $direction."),
 });
 
 export const cliPolicy = z

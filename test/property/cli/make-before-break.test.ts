@@ -39,8 +39,8 @@ function expectSafe(start, goal, { commands, gaps }) {
 test.for(Array.from({ length: PAIRS }, (_, at) => testSeed() * 10_000 + at))("policy pair %i", (seed) => {
   const pair = policyPair(seed);
   const version = `frr version ${seed % 3 === 0 ? "10.3" : "8.4.4"}\n`;
-const before = frr.read(version + pair.before);
-const after = frr.read(version + pair.after);
+  const before = frr.read(version + pair.before);
+  const after = frr.read(version + pair.after);
   const planned = valueOf(commandsBetween(dialect, before, after));
   const trees = expectSafe(before, after, planned);
   expect(frr.print(trees.at(-1))).toBe(frr.print(after));
