@@ -24,6 +24,7 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", (release) => {
   let frr, dialect, router, host, vtysh, speakers, changing, factory;
 
   async function running() {
+    await vtysh.send("end");
     const { output } = await vtysh.send("show running-config");
     return frr.read(output.slice(output.indexOf("frr version")).replace(/^end$/mu, ""));
   }
@@ -34,7 +35,6 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", (release) => {
       expect((await vtysh.send(text)).output, text).not.toContain("%");
       await delay(pauseMs);
     }
-    await vtysh.send("end");
   }
 
   /** Waits until the router has this configuration and its neighbors have the routes that follow from it. */

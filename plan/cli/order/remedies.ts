@@ -76,7 +76,9 @@ function isUnsafe(obstacle: Obstacle): boolean {
 function clearEntry({ script }: Progress, edit: LineEdit, obstacle: Obstacle): boolean {
   if (script.reader.read(edit)?.part === undefined) return false;
   const blockers = presentBlockers(script, obstacle);
-  return blockers.length > 0 && removeLines(script, blockers, ["early"]) === undefined;
+  if (blockers.length === 0 || removeLines(script, blockers, ["early"]) !== undefined) return false;
+  makeEdit(script, edit);
+  return true;
 }
 
 function presentBlockers({ state }: Script, obstacle: Obstacle): readonly PlacedLine[] {

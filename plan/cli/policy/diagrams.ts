@@ -48,6 +48,7 @@ const MAX_DEPTH = 1500;
 const MAX_STEPS = 5_000_000;
 /** Conditions can multiply the size of a diagram; prefixes only add to it. */
 const CONDITION_COST = 10;
+const OUTCOME_COST = 50;
 
 export class TooComplexError extends Error {}
 
@@ -81,6 +82,7 @@ export class Diagrams {
   }
 
   passWith(settings: Outcome["settings"]): Diagram {
+    this.#steps += OUTCOME_COST;
     const key = JSON.stringify(Object.entries(settings).sort(([a], [b]) => (a < b ? -1 : 1)));
     return getOrCreate(this.#leaves, key, () => ({ ...PASS, id: this.#nextId++, settings }));
   }
