@@ -9,6 +9,7 @@ import type { LineEdit } from "../line-edits.ts";
 import { lineText } from "../placed-lines.ts";
 import type { Channel } from "../policy/channels.ts";
 import { type FilterName, type PolicyLine, filterId, renamed } from "../policy/policy-lines.ts";
+import { shutdownGap } from "./gaps.ts";
 import { makeEdit } from "./make-edit.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
 import { type Step, settingStep, stepBeside, typed } from "./steps.ts";
@@ -47,7 +48,9 @@ export function switchToCopy(script: Script, filter: FilterName, name: string): 
 export function bindBesideCopy(script: Script, edit: LineEdit): boolean {
   const [filter] = script.reader.read(edit)?.uses ?? [];
   if (edit.action === "remove" || filter === undefined) return false;
-  if (script.preview(settingStep(script.task.dialect, script.state, edit)).kind === "sent") return false;
+  const sent = script.preview(settingStep(script.task.dialect, script.state, edit));
+  const blockers = script.reader.readAll(sent.kind === "sent" ? [] : sent.blockers);
+  if (!blockers.some(({ uses }) => uses[0]?.id === filter.id)) return false;
   return (
     script.allOrNone([
       () => switchToCopy(script, filter, freeName(script, filter)),
@@ -120,11 +123,17 @@ export function createHeld(script: Script, edit: LineEdit, tolerance: Tolerance)
   return obstacle === undefined;
 }
 
-/** The steps that shut down the peers of these channels. */
-export function holdSteps({ task, state }: Script, channels: readonly Channel[]): readonly Step[] {
-  const command = task.dialect.policy?.peers?.hold;
-  const peers = new Map(channels.map((channel) => [channel.name, channel]));
-  return sortNaturally([...peers.values()], ({ name }) => name).flatMap(({ peer, line }) =>
-    peer === undefined || command === undefined ? [] : stepBeside(state, line, filled(command, { peer: peer.peer })),
-  );
+/** Shuts down the peers of these channels, for the sake of the edit. */
+export function shutDown(script: Script, channels: readonly Channel[], edit: LineEdit): Obstacle | undefined {
+  const command = script.task.dialect.policy?.peers?.hold;
+  const distinct = new Map(channels.map((channel) => [channel.name, channel]));
+  for (const channel of sortNaturally([...distinct.values()], ({ name }) => name)) {
+    if (channel.peer === undefined || command === undefined) continue;
+    script.gaps.push(shutdownGap(channel, edit));
+    const obstacle = script.add(stepBeside(script.state, channel.line, filled(command, { peer: channel.peer.peer })), [
+      "loss",
+    ]);
+    if (obstacle !== undefined) return obstacle;
+  }
+  return undefined;
 }

@@ -35,6 +35,11 @@ export function policyGap({ shown, path }: Command, kind: "leak" | "loss", { nam
   return { message, paths: [pathOf(line)], cause: path, subject: `${kind} ${name}` };
 }
 
+export function shutdownGap({ name, line }: Channel, cause: PlacedLine): Gap {
+  const message = `${name} loses routes and its session, because it is shut down while ${quotedLine(cause)} changes`;
+  return { message, paths: [pathOf(line)], cause: pathOf(cause), subject: `loss ${name}` };
+}
+
 export function linesText(lines: readonly PlacedLine[]): string {
   const named = lines.slice(0, NAMED_LINES).map(quotedLine).join("; ");
   return lines.length > NAMED_LINES ? `${named} and ${String(lines.length - NAMED_LINES)} more` : named;

@@ -8,8 +8,8 @@ import {
   createHeld,
   createInverted,
   freeName,
-  holdSteps,
   rebindBehindGuard,
+  shutDown,
   switchToCopy,
 } from "./detours.ts";
 import { makeEdit, removeLines } from "./make-edit.ts";
@@ -110,6 +110,5 @@ function withPeersDown(script: Script, edit: LineEdit): boolean {
   const obstacle = force(script, edit, BLOCKING);
   if (obstacle?.kind !== "harm") return obstacle === undefined;
   const leaking = obstacle.harms.flatMap(({ kind, channels }) => (kind === "leak" ? channels() : []));
-  const holds = holdSteps(script, leaking).map((step) => () => script.add(step, BLOCKING));
-  return script.allOrNone([...holds, () => force(script, edit, BLOCKING)]) === undefined;
+  return script.allOrNone([() => shutDown(script, leaking, edit), () => force(script, edit, BLOCKING)]) === undefined;
 }

@@ -33,8 +33,8 @@ type Stuck = ReadonlyMap<LineEdit, Obstacle>;
 /** A line that keeps returning contradicts another one. */
 const MAX_WRITES = 6;
 const MAX_REMEDIES = 2;
-/** One remedy often frees other edits. With more stuck edits than this, all get it at once, because each would cost a round. */
-const FEW_EDITS = 100;
+/** One remedy often frees other edits, but costs a round. When those rounds have tried this many edits, all get it at once. */
+const MAX_RETRIED_EDITS = 400;
 
 export function schedule(task: Task): Scheduled {
   try {
@@ -161,7 +161,7 @@ class Scheduler implements Progress {
       if (isDone(script.state, edit) || !remedy.apply(this, edit, obstacle)) continue;
       remedied.set(edit.id, count + 1);
       this.#rewriteErased(start);
-      if (stuck.size <= FEW_EDITS) break;
+      if (remedied.size * stuck.size <= MAX_RETRIED_EDITS) break;
     }
     return script.commands.length > first;
   }

@@ -59,3 +59,16 @@ test.for(Array.from({ length: PAIRS }, (_, at) => testSeed() * 10_000 + at))("po
   const refused = undo.commands.filter(({ changes }) => changes.length > 0).slice(seed % 2, 1 + (seed % 2));
   expectSafe(halfway, before, undoCommands(dialect, halfway, before, refused));
 });
+
+test("a map with too many outcomes to compare is edited behind a copy", () => {
+  const attributes = ["metric", "weight", "tag", "local-preference", "as-path prepend", "distance"];
+  const entry = (seq, value) =>
+    `route-map M permit ${seq}\n match metric ${seq}\n set ${attributes[seq % 6]} ${value}\n on-match next\n`;
+  const configOf = (offset) => {
+    const entries = Array.from({ length: 60 }, (_, at) => entry(at + 1, at + (at < 2 ? offset : 1)));
+    return frr.read(`${entries.join("")}ip protocol bgp route-map M`);
+  };
+  const { commands, gaps } = valueOf(commandsBetween(dialect, configOf(1), configOf(100)));
+  expect(commandLines(commands)).toContain("ip protocol bgp route-map M-tenure-tmp");
+  expect(gaps).toEqual([]);
+});
