@@ -8,7 +8,7 @@ const LABEL_BLOCKS = [
 ] as const;
 /** On an absent line, these negations set something. Tenure removes only lines that exist. */
 const NEVER_SENT = [
-  [/^no (.*(?:send-extra-data|virtual-link \S+|ospf6 neighbor \S+|mpls-te export)(?: zebra)?).*/u, "$1; no $1"],
+  [/^no (.*(?:send-extra-data|virtual-link \S+|ospf passive \S+|ospf6 neighbor \S+|mpls-te export)(?: zebra)?).*/u, "$1; no $1"],
 ] as const;
 const TRAFFIC_ENG = "segment-routing; traffic-eng";
 const POLICY = `${TRAFFIC_ENG}; policy color 1 endpoint 192.0.2.9`;
@@ -34,7 +34,6 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
           "area 1 stub no-summary; area 1 default-cost 5; no area 1 stub no-summary; area 1 nssa",
           "area 1 nssa no-summary; area 1 nssa translate-always; area 1 stub",
           "area 1 stub; area 0.0.0.1 range 10.0.0.0/8; network 10.0.0.0/8 area 1",
-          "segment-routing on; segment-routing node-msd 8; router ospf vrf blue; router ospf; mpls-te on",
           "area 2 virtual-link 192.0.2.9 hello-interval 3 dead-interval 12; area 2 virtual-link 192.0.2.9",
           "passive-interface default; no passive-interface e1",
         ],
@@ -45,19 +44,21 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
         stories: ["segment-routing global-block 17000 18000; no segment-routing global-block; no router ospf"],
         only: /^(?:mpls-te|segment-routing|pce) (?!on)/u,
       },
-      { enter: "", only: /^router ospf$/u, stories: ["router ospf; segment-routing global-block 17000 18000"] },
+      { enter: "", only: /^router ospf$/u, stories: ["router ospf; segment-routing global-block 17000 18000",
+"router ospf; segment-routing on; segment-routing node-msd 8; router ospf vrf blue; router ospf; mpls-te on",
+"interface lo; ip address 192.0.2.9/32; ip ospf area 0; router ospf; capability opaque; segment-routing on; segment-routing node-msd 8"] },
       { enter: "router ospf", setup: "frr defaults datacenter", only: /^log-adj/u },
       { enter: "router ospf vrf blue", only: /^(?:network|redistribute|ospf router-id)/u },
     ],
     replace: [
-      [/ retransmit-window \d+/u, ""],
+      [/(virtual-link.*) retransmit-window \d+/u, "$1"], [/(key-chain \S+) message.*/u, "$1"],
       ...LABEL_BLOCKS,
       ...NEVER_SENT,
       [/^router-info area .*/u, "router-info area"],
       [/^area (\S+) flood.*/u, "area $1 authentication; $&"],
     ],
     excluded: [
-      [/^(?:ip|redistribute) ospf \d+/u, "needs a second ospfd"],
+      [/^(?:ip|redistribute|router) ospf \d+/u, "needs a second ospfd"],
       [/^ospf (?:auth|message|abr-type$)/u, "crashes ospfd; Tenure sends another spelling"],
       [/^ip ospf mpls ldp-sync$/u, "FRR 8.4 cannot remove it"],
       [/^router-info as/u, "ospfd keeps the first scope until it restarts"],
@@ -87,6 +88,7 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
         stories: [
           "isis metric 500; isis metric level-1 7; isis metric level-2 7; no isis metric level-1; no isis metric",
           "ipv6 router isis ONE; isis passive; no ip router isis ONE; no ipv6 router isis ONE",
+          "isis fast-reroute ti-lfa level-1; isis fast-reroute ti-lfa level-2",
           "isis fast-reroute lfa; isis fast-reroute remote-lfa tunnel mpls-ldp",
         ],
       },
@@ -106,7 +108,7 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
       { enter: "router isis ONE; segment-routing srv6; node-msd", release: "10" },
     ],
     excluded: [
-      [/^dataplane (?:srv6|ip)|^redistribute \S+ table level/u, "FRR 10.3 lists it and does not support it"],
+      [/^dataplane (?:srv6|ip)|^redistribute \S+ table(?:-direct)? level/u, "FRR 10.3 lists it and does not support it"],
       [/router isis TWO/u, "Tenure refuses a negation with the wrong tag"],
     ],
     replace: [

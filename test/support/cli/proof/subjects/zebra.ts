@@ -110,6 +110,7 @@ export const ZEBRA_SUBJECTS: readonly Subject[] = [
   {
     name: "bfd",
     daemons: ["zebra", "bfdd"],
+replace: [[/(srv6-encap-data \S+).*/u, "$1"], [/(sbfd-echo.*) multihop/u, "$1"]],
     modes: [
       { enter: "bfd; peer 192.0.2.9" },
       { enter: "bfd; peer 192.0.2.9 multihop local-address 192.0.2.8" },
