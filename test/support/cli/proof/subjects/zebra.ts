@@ -78,6 +78,7 @@ export const ZEBRA_SUBJECTS: readonly Subject[] = [
     replace: [
       // Labels need MPLS in the kernel.
       [/ label \S+/gu, ""],
+[/bfd source/u, "bfd multi-hop source"],
       [/( (?:nexthop-)?vrf \S+) .*/u, "$1"],
       [/segments \S+/gu, "segments fd00::1/fd00::2"],
       [/^((?:no )?ip route [\d.]+) [\d.]+/u, "$1 255.255.255.0"],
