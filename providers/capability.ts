@@ -4,6 +4,8 @@
  */
 import type { ZodType } from "zod";
 import { ProviderError, ProviderErrorCode } from "./error.ts";
+import type { SessionRoute } from "../plan/cli/access/session-route.ts";
+import type { AccessRules } from "../plan/device/profile/cli-access.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
 
 export interface ChosenProfile {
@@ -203,6 +205,15 @@ export interface ListModules {
 export interface FetchModule {
   /** The YANG text, or undefined if the device does not serve it. Also called for imports that the list omits. */
   readonly fetchModule: (module: ModuleName) => Promise<string | undefined>;
+}
+
+export interface TraceSession {
+  /** Asks the device how this session reaches it. */
+  readonly traceSession: (rules: AccessRules) => Promise<SessionRoute>;
+}
+
+export function canTraceSession(connection: DeviceConnection): connection is DeviceConnection & TraceSession {
+  return "traceSession" in connection;
 }
 
 export function canListModules(connection: DeviceConnection): connection is DeviceConnection & ListModules {

@@ -2,8 +2,7 @@
 import type { DataTree } from "../../model/tree.ts";
 import { NO_RISK, type SessionRisk, addressRisk, sessionRisk } from "../../plan/cli/access/session-guard.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import type { DeviceConnection } from "../../providers/capability.ts";
-import { canTraceSession } from "../../providers/session-route.ts";
+import { type DeviceConnection, canTraceSession } from "../../providers/capability.ts";
 
 export async function readSessionRisk(
   connection: DeviceConnection,

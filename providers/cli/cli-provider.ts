@@ -4,14 +4,20 @@ import { dialectModule } from "../../codec/cli/dialect.ts";
 import { CLI_MODULE } from "../../codec/cli/pattern.ts";
 import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
 import { replyTimeouts } from "../../plan/device/profile/write-rules.ts";
-import type { ConnectRequest, DeviceConnection, FetchModule, ListModules, Provider } from "../capability.ts";
+import type {
+  ConnectRequest,
+  DeviceConnection,
+  FetchModule,
+  ListModules,
+  Provider,
+  TraceSession,
+} from "../capability.ts";
 import { ProviderError } from "../error.ts";
 import type { ReadState } from "../read-state.ts";
 import { type ReadConfig, digestOfParts, readsOf } from "../read.ts";
 import type { ProviderRegistry } from "../registry.ts";
 import { connectSsh } from "../transport/ssh-connection.ts";
 import type { WriteConfig } from "../write.ts";
-import type { TraceSession } from "../session-route.ts";
 import { loginGreeting } from "./access/login-greeting.ts";
 import { type Ends, traceSession } from "./access/trace-session.ts";
 import { readRunning, runningDaemons } from "./read-running.ts";
