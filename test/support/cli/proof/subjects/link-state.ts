@@ -8,7 +8,10 @@ const LABEL_BLOCKS = [
 ] as const;
 /** On an absent line, these negations set something. Tenure removes only lines that exist. */
 const NEVER_SENT = [
-  [/^no (.*(?:send-extra-data|virtual-link \S+|ospf passive \S+|ospf6 neighbor \S+|mpls-te export)(?: zebra)?).*/u, "$1; no $1"],
+  [
+    /^no (.*(?:send-extra-data|virtual-link \S+|ospf passive \S+|ospf6 neighbor \S+|mpls-te export)(?: zebra)?).*/u,
+    "$1; no $1",
+  ],
 ] as const;
 const TRAFFIC_ENG = "segment-routing; traffic-eng";
 const POLICY = `${TRAFFIC_ENG}; policy color 1 endpoint 192.0.2.9`;
@@ -44,14 +47,21 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
         stories: ["segment-routing global-block 17000 18000; no segment-routing global-block; no router ospf"],
         only: /^(?:mpls-te|segment-routing|pce) (?!on)/u,
       },
-      { enter: "", only: /^router ospf$/u, stories: ["router ospf; segment-routing global-block 17000 18000",
-"router ospf; segment-routing on; segment-routing node-msd 8; router ospf vrf blue; router ospf; mpls-te on",
-"interface lo; ip address 192.0.2.9/32; ip ospf area 0; router ospf; capability opaque; segment-routing on; segment-routing node-msd 8"] },
+      {
+        enter: "",
+        only: /^router ospf$/u,
+        stories: [
+          "router ospf; segment-routing global-block 17000 18000",
+          "router ospf; segment-routing on; segment-routing node-msd 8; router ospf vrf blue; router ospf; mpls-te on",
+          "interface lo; ip address 192.0.2.9/32; ip ospf area 0; router ospf; capability opaque; segment-routing on; segment-routing node-msd 8",
+        ],
+      },
       { enter: "router ospf", setup: "frr defaults datacenter", only: /^log-adj/u },
       { enter: "router ospf vrf blue", only: /^(?:network|redistribute|ospf router-id)/u },
     ],
     replace: [
-      [/(virtual-link.*) retransmit-window \d+/u, "$1"], [/(key-chain \S+) message.*/u, "$1"],
+      [/(virtual-link.*) retransmit-window \d+/u, "$1"],
+      [/(key-chain \S+) message.*/u, "$1"],
       ...LABEL_BLOCKS,
       ...NEVER_SENT,
       [/^router-info area .*/u, "router-info area"],
@@ -108,7 +118,10 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
       { enter: "router isis ONE; segment-routing srv6; node-msd", release: "10" },
     ],
     excluded: [
-      [/^dataplane (?:srv6|ip)|^redistribute \S+ table(?:-direct)? level/u, "FRR 10.3 lists it and does not support it"],
+      [
+        /^dataplane (?:srv6|ip)|^redistribute \S+ table(?:-direct)? level/u,
+        "FRR 10.3 lists it and does not support it",
+      ],
       [/router isis TWO/u, "Tenure refuses a negation with the wrong tag"],
     ],
     replace: [
@@ -149,8 +162,15 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
   {
     name: "pathd",
     daemons: ["zebra", "pathd -M pathd_pcep"],
-    replace: [[/0x0A/u, "0x0000000a"]],
-    excluded: [[/^(?:timer|source-address)$/u, "sets nothing"]],
+    replace: [
+      [/0x0A/u, "0x0000000a"],
+      [/^(timer \S+) 1$/u, "$1 5"],
+    ],
+    excluded: [
+      [/^(?:timer|source-address)$/u, "sets nothing"],
+      [/^address ipv6/u, "refused, as FRR prints it outside its block"],
+      [/^peer TWO|^msd$/u, "pathd deletes an empty pcc after it"],
+    ],
     modes: [
       { enter: POLICY, setup: `${TRAFFIC_ENG}; segment-list ONE; exit; segment-list TWO` },
       { enter: `${POLICY}; candidate-path preference 1 name low dynamic` },

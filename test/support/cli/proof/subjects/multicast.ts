@@ -32,7 +32,7 @@ export const MULTICAST_SUBJECTS: readonly Subject[] = [
       [/ fd(\S+\/)/u, " ff$1"],
     ],
     excluded: [
-[/discovery (?:interval 60|scope 31)$/u, "sets nothing"],
+      [/discovery (?:interval 60|scope 31)$/u, "sets nothing"],
       [/static-group|ssmpingd \S/u, "needs multicast routing and the address in the kernel"],
       [/msdp timers/u, "refused, as FRR swaps the timers"],
       [/^ipv6 pim active-active/u, "FRR does not save it"],

@@ -78,7 +78,7 @@ export const ZEBRA_SUBJECTS: readonly Subject[] = [
     replace: [
       // Labels need MPLS in the kernel.
       [/ label \S+/gu, ""],
-[/bfd source/u, "bfd multi-hop source"],
+      [/bfd source/u, "bfd multi-hop source"],
       [/( (?:nexthop-)?vrf \S+) .*/u, "$1"],
       [/segments \S+/gu, "segments fd00::1/fd00::2"],
       [/^((?:no )?ip route [\d.]+) [\d.]+/u, "$1 255.255.255.0"],
@@ -111,7 +111,10 @@ export const ZEBRA_SUBJECTS: readonly Subject[] = [
   {
     name: "bfd",
     daemons: ["zebra", "bfdd"],
-replace: [[/(srv6-encap-data \S+).*/u, "$1"], [/(sbfd-echo.*) multihop/u, "$1"]],
+    replace: [
+      [/(srv6-encap-data \S+).*/u, "$1"],
+      [/(sbfd-echo.*) multihop/u, "$1"],
+    ],
     modes: [
       { enter: "bfd; peer 192.0.2.9" },
       { enter: "bfd; peer 192.0.2.9 multihop local-address 192.0.2.8" },

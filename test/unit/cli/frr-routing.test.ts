@@ -1,0 +1,69 @@
+/** The FRR profile outside BGP. `test/peers/frr-patterns.test.ts` compares it with real routers. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { dialectOf } from "../../../codec/cli/dialect.ts";
+import { commandsBetween } from "../../../plan/cli/commands.ts";
+import { cliModel } from "../../support/cli/dialects.ts";
+import { replayed } from "../../support/cli/transcript.ts";
+import { valueOf } from "../../support/results.ts";
+
+const { schema, read } = await cliModel("frr");
+const dialect = dialectOf(schema);
+
+const manual = readFileSync(new URL("../../../docs/reference/frr-routing.md", import.meta.url), "utf8");
+const spellings = [...manual.matchAll(/^\| (both|[\d.]+) \| `(.+)` \| `(.+)` \|$/gmu)];
+
+/** The last row of the prediction. */
+function outcome(release, typed) {
+  const transcript = `frr version ${release}\n> ${typed.replaceAll(" > ", "\n> ")}`;
+  return replayed({ dialect, read }, transcript).split("\n").at(-1);
+}
+
+function sent(before, after) {
+  const onRelease = (config) => read(`frr version 8.4.4\n${config}`);
+  const { commands } = valueOf(commandsBetween(dialect, onRelease(before), onRelease(after)));
+  return commands
+    .filter(({ mode }) => mode !== "leaves")
+    .map(({ text }) => text)
+    .join("; ");
+}
+
+test("the manual's spellings give the lines that it shows", () => {
+  expect(spellings.length).toBeGreaterThan(10);
+  for (const [, release, typed, stored] of spellings) {
+    for (const each of release === "both" ? ["8.4", "10.3"] : [release])
+      expect(outcome(each, typed)).toBe(`+ ${stored}`);
+  }
+});
+
+test.each([
+  ["interface lo > ip ospf network point-to-point", "a loopback has no network type"],
+  ["router isis A > max-lsp-lifetime 1000", "at least 300 seconds longer"],
+  ["router isis A > advertise-high-metrics", "upgrade to FRR 10"],
+  ["bfd > peer 192.0.2.1 multihop", "add local-address"],
+])("%j is refused with a remedy", (typed, remedy) => {
+  expect(outcome("8.4", typed)).toContain(remedy);
+});
+
+test("OSPF networks are removed before an interface gets an area", () => {
+  expect(sent("router ospf\n network 10.0.0.0/8 area 0", "interface e1\n ip ospf area 0\nrouter ospf")).toBe(
+    "router ospf; no network 10.0.0.0/8 area 0; interface e1; ip ospf area 0",
+  );
+});
+
+test("segment routing ends before its area, and leaves no hidden setting", () => {
+  const ospf = "router ospf\n router-info area\n segment-routing on\n segment-routing node-msd 8";
+  expect(sent(`interface e1\n ip ospf area 0\n${ospf}`, "")).toBe(
+    "router ospf; no segment-routing node-msd; no router ospf; interface e1; no ip ospf area",
+  );
+});
+
+test("a block that a command inside it removed is entered again", () => {
+  const block = "interface e1\n link-params\n  enable";
+  expect(sent(`${block}\n  max-bw 2e+09`, block)).toBe("interface e1; link-params; no enable; link-params; enable");
+});
+
+test("an OSPFv3 key is removed with its value, as the short form crashes ospf6d", () => {
+  const key = "ipv6 ospf6 authentication key-id 1 hash-algo md5 key sesame";
+  expect(sent(`interface e1\n ${key}`, "")).toBe(`interface e1; no ${key}`);
+});
