@@ -64,9 +64,13 @@ export function runStep(dialect: Dialect, session: Session, step: Step): Sent | 
   return { kind: "sent", state, open: step.blocks, commands };
 }
 
+function staysOpen(open: Block | undefined, wanted: Block | undefined): boolean {
+  return open?.text === wanted?.text && open?.isRemoved !== true;
+}
+
 function movesOf(open: readonly Block[], { blocks, lines }: Step): readonly Move[] {
   let shared = 0;
-  while (shared < blocks.length && open[shared]?.text === blocks[shared]?.text) shared += 1;
+  while (shared < blocks.length && staysOpen(open[shared], blocks[shared])) shared += 1;
   const exits = open.map(({ exit }, depth): Move => ({ line: typed(exit), mode: "leaves", depth }));
   const entries = blocks.map((line, depth): Move => ({ line, mode: "enters", depth }));
   const own = lines.map((line): Move => ({ line, mode: "stays", depth: blocks.length }));

@@ -22,6 +22,8 @@ export interface Typed {
 
 export interface Block extends Typed {
   readonly exit: string;
+  /** A command inside it removes it, so a later step must enter it again. */
+  readonly isRemoved?: boolean;
 }
 
 export interface Step {
@@ -57,7 +59,7 @@ export function removalStep(state: CliState, line: PlacedLine): Step {
     path,
     secret: secretOf(line),
   }));
-  const entered = commands.slice(0, -1).map((command) => ({ ...command, exit: exitOf(line) }));
+  const entered = commands.slice(0, -1).map((command) => ({ ...command, exit: exitOf(line), isRemoved: true }));
   return { blocks: [...openBlocks(state, line), ...entered], lines: commands.slice(-1), removes: path };
 }
 

@@ -16,7 +16,13 @@ export const MULTICAST_SUBJECTS: readonly Subject[] = [
         stories: ["ip igmp; ip pim drpriority 7; no ip igmp; no ip pim"],
       },
       { enter: "interface e1", only: /^ip (?:igmp|pim)(?!.*bsm)/u },
-      { enter: "", only: IPV4 },
+      {
+        enter: "",
+        only: IPV4,
+        stories: [
+          "ip msdp mesh-group M source 192.0.2.1; ip msdp mesh-group M member 192.0.2.2; ip msdp mesh-group M source 192.0.2.3",
+        ],
+      },
       { enter: "vrf blue", only: /^ip pim rp/u },
       { enter: "router pim", release: "10" },
       { enter: "interface e1", setup: "interface e1; ipv6 pim", only: IPV6, release: "10" },
