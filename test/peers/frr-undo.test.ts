@@ -80,6 +80,12 @@ router bgp 64500
     expect(await running("few")).toBe(before);
   });
 
+  test("a default that the router hides is not inverted", async () => {
+    const { said, undo } = await load("few", "interface e1\n ip ospf transmit-delay 1");
+    expect(said).toMatch(/^aborted: few not-applied.*missing line "interface e1 > ip ospf transmit-delay 1"/u);
+    expect(undo).toBeUndefined();
+  });
+
   test("a read decides about unknown output", async () => {
     const refused = await load("few", "interface e1\n ip ospf area 0\nip route 10.9.0.0/16 Null0");
     expect(refused.said).toMatch(/^aborted: few not-applied.*remove all network commands/u);

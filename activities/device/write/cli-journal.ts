@@ -1,6 +1,7 @@
 /** Journals which commands a CLI device has been sent, and loads that as evidence. */
 import { type Dialect, dialectOf } from "../../../codec/cli/dialect.ts";
 import type { CommandRecord } from "../../../contract/transaction-record.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
 import { type CliEvidence, type CommandRun, cliFindings } from "../../../plan/apply/cli/cli-evidence.ts";
 import { type CommandEffect, commandEffects, wholeEffect } from "../../../plan/apply/cli/command-effects.ts";
 import { commandsBetween } from "../../../plan/cli/commands.ts";
@@ -45,11 +46,16 @@ export async function holdsOurLines(attempt: DeviceAttempt, live: Snapshot): Pro
   return ours.length + suspect.length > 0;
 }
 
+/** An undo asks for the evidence several times. */
+const derivedCommands = new WeakMap<DeviceAttempt["base"], ReturnType<typeof commandsBetween>>();
+
 /** Another release may have sent other commands, or kept no record of them. Then any of them may have run. */
 async function writeRun(attempt: DeviceAttempt, dialect: Dialect): Promise<CommandRun> {
   const { planned, expected, section } = attempt.base;
   const { commands: record, commit } = attempt.progress;
-  const derived = commandsBetween(dialect, planned, expected, { written: section.cli?.written });
+  const derived = getOrCreate(derivedCommands, attempt.base, () =>
+    commandsBetween(dialect, planned, expected, { written: section.cli?.written }),
+  );
   const commands = derived.kind === "ok" ? derived.value.commands : [];
   const effects = commandEffects(commands, [planned, expected]);
   if (record !== undefined && firstDifference(section.cli?.commands ?? [], commands) === undefined)

@@ -14,7 +14,7 @@ import type { WriteSession } from "./write-session.ts";
 /** Visits to configuration mode, over all sessions. Each costs a read. */
 const MAX_VISITS = 100;
 
-/** Throws if a part of the change has to stay. */
+/** A later read shows what had to stay. */
 export async function undoLines(session: WriteSession, dialect: Dialect, first: Snapshot): Promise<void> {
   const { attempt } = session;
   const refused = [...refusedTwice(attempt.progress.undoRefusals ?? [])];
@@ -58,7 +58,7 @@ async function visit(
   const { undos = [], compensations = 0 } = attempt.progress;
   const before = await attempt.keep(running);
   const effects = await attempt.services.documents.put(
-    JSON.stringify(commandEffects(commands, [running.tree, target])),
+    JSON.stringify(commandEffects(commands, [running.tree, target], new Set(spared))),
   );
   const journal = commandJournal(attempt, (record) =>
     attempt.report({ compensations: compensations + 1, undos: [...undos, { ...record, before, effects }] }),

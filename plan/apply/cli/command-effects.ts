@@ -36,8 +36,12 @@ export interface Subject {
   readonly isInEntry: boolean;
 }
 
-/** `trees` are the configurations before and after the commands. */
-export function commandEffects(commands: readonly Command[], trees: readonly DataTree[]): readonly CommandEffect[] {
+/** `trees` are the configurations before and after the commands. An undo may erase a `foreign` line and set it again, which does not make it ours. */
+export function commandEffects(
+  commands: readonly Command[],
+  trees: readonly DataTree[],
+  foreign: ReadonlySet<string> = new Set(),
+): readonly CommandEffect[] {
   const entries = new Map<string, boolean>();
   return commands.map((command) => {
     const [line] = command.changes.filter(({ isDerived }) => !isDerived).flatMap(changedBy);
@@ -48,7 +52,10 @@ export function commandEffects(commands: readonly Command[], trees: readonly Dat
       parent: parentKey(line),
       isInEntry: !isKeyed(line) && getOrCreate(entries, parentKey(line), () => hasEntryAsParent(line, trees)),
     };
-    const lines = command.changes.flatMap(changedBy).map(lineEffect);
+    const lines = command.changes
+      .flatMap(changedBy)
+      .filter(({ key }) => !foreign.has(key))
+      .map(lineEffect);
     const { isPredicted, isAction } = command;
     return { rows: commandLines([command]), isPredicted, isAction, lines, subject };
   });

@@ -29,9 +29,9 @@ function changeOf(model, from, to) {
   return { planned, expected: applyOperations(planned, operations), operations, device, profile };
 }
 
-function runOf({ planned, expected }) {
+function runOf({ planned, expected }, foreign = []) {
   const { commands } = valueOf(commandsBetween(dialectOf(planned.schema), planned, expected));
-  const effects = commandEffects(commands, [planned, expected]);
+  const effects = commandEffects(commands, [planned, expected], new Set(foreign));
   return { effects, accepted: commands.length, sent: commands.length, reads: [] };
 }
 
@@ -146,6 +146,11 @@ test("a line that no read shows is not-applied only if nothing else appeared wit
 test("a line that an interrupted undo has left is ours", () => {
   const undos = [runOf(changeOf(few, ROUTE, `${ROUTE};${OTHER}`))];
   expect(judged({ to: ROUTE, first: ROUTE, shown: OTHER, undos })).toBe(`no ${OTHER}`);
+});
+
+test("a colleague's line that an undo has set again is still not ours", () => {
+  const undos = [runOf(changeOf(few, ROUTE, OTHER), ["/tenure-cli:ip-route[prefix='10.2.0.0/16'][via='Null0']"])];
+  expect(judged({ to: ROUTE, first: ROUTE, shown: OTHER, undos })).toBe("compensated");
 });
 
 test("a line that the device adds to a new block is adopted and listed, unless its absence was asked for", () => {
