@@ -29,7 +29,7 @@ export function related(state: CliState, path: InstancePath, property: Property)
 }
 
 /** Like `pattern.has`, with the conditional properties too. */
-export function propertyAt(state: CliState, path: InstancePath, property: Property): string | true | undefined {
+function propertyAt(state: CliState, path: InstancePath, property: Property): string | true | undefined {
   const scope = scopeAt(state, path);
   return decidingRule(scope, property)?.rule.argument ?? lastOf(scope.line).pattern.has[property];
 }
