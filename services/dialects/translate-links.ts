@@ -28,12 +28,21 @@ export function translateLinks(translation: Translation, links: readonly Service
   for (const own of grouped(links, ({ service, relation }) => `${relation} ${service}`).values()) {
     const required = new Map(own.flatMap(({ path, value }) => (value === undefined ? [] : [[path, value] as const])));
     const byList = grouped(own, ({ path }) => listPathText(path));
+    const blocks = new Set(own.map(({ path }) => parentPathText(path)));
     for (const link of own) {
       const entries = link.exclusive === undefined ? [] : (byList.get(link.path) ?? []);
-      moved.set(link, [...translateLink(translation, link, required), ...newClaims(translation, link, entries)]);
+      const isPlace = link.relation === "owns" && blocks.has(link.path) && becomesPlace(translation.move(link.path));
+      const translated = translateLink(translation, isPlace ? { ...link, implied: true } : link, required);
+      moved.set(link, [...translated, ...newClaims(translation, link, entries)]);
     }
   }
   return moved;
+}
+
+/** `lines` state a block only for its position or its value. Otherwise it is the implied place of the lines in it. */
+function becomesPlace(move: LineMove | undefined): boolean {
+  if (move?.source?.pattern.isOrdered !== true || move.rest.length > 0) return false;
+  return move.targets.every(({ pattern, step }) => !pattern.isOrdered && step.value === undefined);
 }
 
 /** One link for each key. A stated link takes precedence over an implied one, and a value over a default. */

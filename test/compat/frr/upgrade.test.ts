@@ -43,7 +43,7 @@ test.skipIf(lacksRouters)("it opens without drift, and only the plan with correc
   expect(titled("corrected").staleReasons).toMatchObject([{ code: "commands-changed" }]);
   expect(titled("unchanged").staleReasons).toBeUndefined();
   expect(await run("blame r1 --json")).not.toMatch(/line\[|example-only/u);
-  expect(await run(`service put ${join(folder, "tuning.yaml")}`)).toMatch(/no changes/iu);
+  expect(await run(`service put ${join(folder, "tuning.yaml")}`)).toMatch(/^No changes/mu);
 
   await approve(titled("unchanged"));
   expect(await router.vtysh("show running-config")).toContain("ip ospf transmit-delay 3");
