@@ -1,4 +1,4 @@
-import type { ChangeOptions } from "../../../contract/api/changes/requests.ts";
+import type { ChangeOptions, PlanPermissions } from "../../../contract/api/changes/requests.ts";
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
@@ -8,6 +8,7 @@ import type { RequestContext } from "../../request-context.ts";
 import { type RequestError, conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
 import { isOnlyOnDevices, planContents } from "../stored-plan.ts";
+import type { PlanOptions } from "../../../contract/workflows.ts";
 
 export async function revertPlan(
   context: RequestContext,
@@ -19,12 +20,26 @@ export async function revertPlan(
   const refusal = await revertRefusal(context.store, view);
   if (refusal !== undefined) throw refusal;
   const { policy } = view.plan;
+  const { options } = await planContents(context.store, view.plan);
   const link = { kind: "revert", plan } as const;
   return startChange(context, link, {
-    change: { policy: change.rollout === undefined ? policy : "per-device", ...change },
+    change: { policy: change.rollout === undefined ? policy : "per-device", ...change, ...inherited(options, change) },
     actor,
     follows: link,
   });
+}
+
+/** What the plan was allowed to do, its revert may do too. Checks and a rollout describe the way forward only. */
+function inherited(earlier: PlanOptions, change: ChangeOptions): PlanPermissions {
+  if (change.mode === "record") return {};
+  const unmanaged = new Set([...(earlier.allowDeleteUnmanaged ?? []), ...(change.allowDeleteUnmanaged ?? [])]);
+  return {
+    unrelated: change.unrelated ?? earlier.unrelated,
+    managementPath: change.managementPath ?? earlier.managementPath,
+    unmatchedLines: change.unmatchedLines ?? earlier.unmatchedLines,
+    serviceChecks: change.serviceChecks ?? earlier.serviceChecks,
+    allowDeleteUnmanaged: unmanaged.size === 0 ? undefined : [...unmanaged],
+  };
 }
 
 export async function revertRefusal(store: GraphStore, view: PlanView): Promise<RequestError | undefined> {
