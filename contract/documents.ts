@@ -118,8 +118,6 @@ export interface ProposalFinding {
 
 export interface WishDocument extends DeviceWish {
   readonly format: "tenure-wish/1";
-  /** On a CLI device: the paths of typed lines, in their author's order. */
-  readonly written?: readonly string[];
 }
 
 /** Names of the services that own each item of a device, by instance path. */

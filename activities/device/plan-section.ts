@@ -42,6 +42,7 @@ import type { DeviceConnection } from "../../providers/capability.ts";
 import { readSessionRisk } from "./session-risk.ts";
 import { withOverrides } from "./device-session.ts";
 import { earlySection } from "../../plan/documents/early-format.ts";
+import { statedAbsences } from "../../plan/apply/cli/filled-blocks.ts";
 
 export interface SectionRequest {
   /** The section of a drift check is only displayed, so nothing in it is refused. */
@@ -259,7 +260,8 @@ async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<P
   const untested = shell?.untested === true && options?.["writeUntested"] !== "true";
   const gaps = write?.sequence === undefined ? [] : gapEffects(planned.value, plan.operations);
   const effects = [...gaps, ...affected.map((message) => ({ kind: "policy", message, operations: [] }))];
-  return { cli: { ...cli, ...(untested && { untested }) }, effects };
+  const absent = shell?.fillsBlocks === false ? [] : statedAbsences(wish?.clear ?? [], plan.operations);
+  return { cli: { ...cli, ...(absent.length > 0 && { absent }), ...(untested && { untested }) }, effects };
 }
 
 async function optional<T extends { readonly format: string }>(

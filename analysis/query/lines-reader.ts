@@ -1,9 +1,9 @@
 /** Required or forbidden lines of a compliance rule. Each node's value is true, or the text of a violation. */
-import { dialectOf } from "../../codec/cli/dialect.ts";
+import { type Dialect, dialectOf } from "../../codec/cli/dialect.ts";
 import { matchLine, wordsOf } from "../../codec/cli/match-line.ts";
 import { type PrintedLine, linesIn } from "../../codec/cli/print-lines.ts";
 import { type Context, contextIn, nodeOf, withoutRanges } from "../../codec/cli/read-lines.ts";
-import { type Line, located, splitLines } from "../../codec/cli/split-lines.ts";
+import { type Line, located } from "../../codec/cli/split-lines.ts";
 import { bodyOf, hasSecret, inGroup, negation, numbersIn, ownText } from "../../codec/cli/statements.ts";
 import { type Children, NO_CHILDREN, childrenIn, nodeKey } from "../../model/tree.ts";
 import { matchesWildcard } from "../../model/wildcard.ts";
@@ -13,8 +13,15 @@ import { treeInSteps } from "../../codec/items.ts";
 import { ANY_SHAPE } from "./value-shape.ts";
 import { idOf } from "../../codec/cli/pattern.ts";
 import { readNumbers } from "../../codec/cli/number-set.ts";
+import { type CliState, stateOf, withMode } from "../../codec/cli/predict/state.ts";
+import { respellLines } from "../../codec/cli/typed/respell-lines.ts";
+import { typedText } from "../../codec/cli/typed/typed-text.ts";
+import { predictLine } from "../../codec/cli/predict/predict.ts";
 
 interface Block extends Context {
+  readonly dialect: Dialect;
+  /** With the block as its mode. */
+  readonly state: CliState;
   readonly nodes: Children;
   readonly path: string;
   readonly isForbidden: boolean;
@@ -32,9 +39,9 @@ export function linesReader(
 ): NodeReader | Unanswerable {
   const dialect = dialectOf(schema);
   if (dialect === undefined) return { reason: "not-in-model", message: "lines need a device with the provider cli" };
-  const lines = located("lines", () => splitLines(text, dialect));
+  const lines = located("lines", () => typedText(text, dialect));
   if (lines.kind === "error") return { reason: "not-evaluated", message: lines.diagnostics[0]?.message ?? "" };
-  if (lines.value.length === 0) return { reason: "not-evaluated", message: "the rule has only comments" };
+  if (lines.value.lines.length === 0) return { reason: "not-evaluated", message: "the rule has only comments" };
   return {
     schemaPaths: "all",
     shape: ANY_SHAPE,
@@ -49,6 +56,8 @@ export function linesReader(
           gaps: [{ reason: "not-evaluated", message: "the configuration does not fit its dialect" }],
         };
       const top = {
+        dialect,
+        state: stateOf(tree.value),
         schema,
         pattern: dialect.root,
         schemas: schema.roots,
@@ -56,7 +65,8 @@ export function linesReader(
         path: "",
         isForbidden: forbidden,
       };
-      const all = yield* verdicts(top, lines.value);
+      const spelled = respellLines(dialect, top.state, { text: lines.value, isTolerant: true });
+      const all = yield* verdicts(top, spelled.lines);
       return {
         nodes: all.flatMap(({ path, value }) =>
           value === undefined ? [] : { path, value, isDefault: false, subtrees: [], schemaPaths: "all" },
@@ -77,18 +87,20 @@ function* verdicts(block: Block, rules: readonly Line[]): Steps<readonly Verdict
   for (const rule of rules.flatMap((each) => withoutRanges(block.pattern, each))) {
     yield;
     const { text, holdsByDefault } = meaningOf(block, rule);
-    const tested = present
+    const tested = [...present, ...unprintedBlocks(block, rule)]
       .map((line) => ({ line, matches: hasNumbers(line, rule, block.isForbidden) || matches(line, text, rule.body) }))
       .filter((each) => each.matches !== false);
     const found = tested.flatMap((each) => (each.matches === true ? each.line : []));
     const verdict = (line: string, value: Verdict["value"]): Verdict => ({ path: block.path + line, value });
     const doubts = tested.flatMap((each) => (each.matches === undefined ? verdict(shown(each.line), undefined) : []));
-    const hits = holdsByDefault || hasEveryNumber(block, present, rule) ? [spaced(rule.text)] : found.map(shown);
+    const isImplicit = holdsByDefault || hasEveryNumber(block, present, rule) || isHiddenSetting(block, rule);
+    const hits = isImplicit ? [spaced(rule.text)] : found.map(shown);
     if (rule.children.length > 0) {
       for (const line of found) {
         const inner = {
           ...contextIn(block, line.pattern, line.node),
           nodes: childrenIn(line.node),
+          state: withMode(block.state, [...block.state.modeChain, line]),
           path: `${block.path}${shown(line)} > `,
         };
         all.push(yield* verdicts({ ...block, ...inner }, rule.children));
@@ -152,6 +164,23 @@ function meaningOf(
   const hasVariant =
     text.startsWith("no ") && linesIn(block.pattern, block.nodes).some((line) => line.text.startsWith(start));
   return { text: spaced(text), holdsByDefault: !at.exists && !hasVariant };
+}
+
+/** The line is in effect but not printed, because other lines make it a default. */
+function isHiddenSetting({ dialect, state }: Block, rule: Line): boolean {
+  if (rule.text.includes("*")) return false;
+  const spelled = predictLine(dialect, state, rule, { staysInMode: true, isLenient: true, onlySpells: true });
+  if (spelled.kind !== "accepted" || spelled.stated.some(({ isAbsent }) => isAbsent)) return false;
+  const sent = predictLine(dialect, state, rule, { staysInMode: true });
+  return sent.kind === "accepted" && sent.changes.length === 0 && sent.stated.some(({ isAbsent }) => isAbsent);
+}
+
+/** An inner block with nothing but defaults exists, although the device does not print it. */
+function unprintedBlocks({ dialect, state, nodes }: Block, rule: Line): readonly PrintedLine[] {
+  if (state.mode.length === 0 || rule.children.length === 0 || rule.text.includes("*")) return [];
+  const sent = predictLine(dialect, state, rule, { staysInMode: true });
+  const entered = sent.kind === "accepted" && sent.changes.length === 0 ? sent.stated : [];
+  return entered.filter(({ node }) => !nodes.has(nodeKey(node))).map((line) => ({ ...line, group: "" }));
 }
 
 function hiddenNegations({ pattern, nodes }: Block): readonly string[] {

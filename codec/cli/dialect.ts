@@ -14,6 +14,7 @@ export interface DialectSource {
   readonly indent?: number;
   readonly negation?: string;
   readonly ordered?: boolean;
+  readonly complete?: boolean;
   readonly patternOrder?: boolean;
   readonly policy?: PolicySource;
   /** The daemons that ran when the module was generated. */
@@ -24,6 +25,8 @@ export interface Dialect extends Layout {
   readonly root: Pattern;
   readonly refused: readonly RegExp[];
   readonly indent: string;
+  /** The patterns cover all that the device prints. */
+  readonly isComplete: boolean;
   readonly negation: string;
   readonly daemons: readonly string[];
   /** The device needs lines in the order of their patterns, whatever their author's order. */
@@ -43,6 +46,7 @@ export function readDialect(source: DialectSource): Dialect {
     blocks: blocks.map(({ start, end }) => ({ start: regExp(start), end })),
     refused: refused.map(regExp),
     indent: " ".repeat(indent),
+    isComplete: source.complete === true,
     daemons,
     keepsPatternOrder: source.patternOrder ?? true,
     policy: source.policy,

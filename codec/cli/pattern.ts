@@ -54,6 +54,7 @@ export const PROPERTIES = {
   refused: "flag",
   remove: "commands",
   requires: "selector",
+  resends: "flag",
   resets: "flag",
   syntax: "grammar",
   text: "flag",
@@ -147,6 +148,11 @@ export function isBlock({ children, has }: Pattern): boolean {
 /** The device does not show it without a line in it. */
 export function needsChild({ has }: Pattern): boolean {
   return (has.inline ?? has.vanishes) !== undefined;
+}
+
+/** With or without conditions. */
+export function hasAnyRule({ rules }: Pattern, ...properties: readonly Property[]): boolean {
+  return rules.some(({ name }) => properties.includes(name));
 }
 
 /** A list cannot repeat a key, so the key of a repeated line ends with its count. */

@@ -7,7 +7,7 @@ import { type Match, type Step, joinWords, matchLine, unmatchedStep, wordsOf } f
 import { readNumbers } from "./number-set.ts";
 import { BODY, CLI_MODULE, NUMBER, type Pattern, UNMATCHED, idOf, needsChild, repeatedKey } from "./pattern.ts";
 import { CliTextError, type Line } from "./split-lines.ts";
-import { bodyOf, ownText } from "./statements.ts";
+import { type Statement, bodyOf, ownText } from "./statements.ts";
 import { parseValue } from "../../model/values/canonical-value.ts";
 
 /** The inside of a block or group. */
@@ -22,6 +22,10 @@ interface Place extends Context {
   /** Keeps defaults and empty blocks too, so that the text prints back. */
   readonly isVerbatim: boolean;
   readonly globals: ReadonlySet<string>;
+  /** Only for `literalChains`. */
+  readonly trace?:
+    | { readonly above: readonly Statement[]; readonly chains: Map<Line, readonly Statement[]> }
+    | undefined;
 }
 
 /** Throws CliTextError. */
@@ -30,6 +34,21 @@ export function treeOfLines(schema: Schema, { root }: Dialect, lines: readonly L
   const top: Place = { schema, pattern: root, schemas: schema.roots, nodes: new Map(), isVerbatim, globals };
   addLines(top, lines);
   return { schema, roots: top.nodes };
+}
+
+/** What a read makes of each line, from the top level down. Defaults, ranges and lines that are nested too deeply have no entry. */
+export function literalChains(
+  schema: Schema,
+  { root }: Dialect,
+  lines: readonly Line[],
+): ReadonlyMap<Line, readonly Statement[]> {
+  const globals = new Set(lines.map(({ text }) => text));
+  const trace = { above: [], chains: new Map<Line, readonly Statement[]>() };
+  addLines(
+    { schema, pattern: root, schemas: schema.roots, nodes: new Map(), isVerbatim: false, globals, trace },
+    lines,
+  );
+  return trace.chains;
 }
 
 function addLines(place: Place, lines: readonly Line[]): void {
@@ -42,11 +61,13 @@ function addLines(place: Place, lines: readonly Line[]): void {
       hasBody: line.body !== undefined,
     } as const;
     const match = matchLine(place.pattern, wordsOf(line.text), options);
+    if (match === undefined && place.trace !== undefined) continue;
     if (match === undefined) throw new CliTextError(line, "the line is nested too deeply; add a pattern for its block");
     if (match.isAbsent) continue;
     const inner = match.groups.reduce((at, group) => inside(at, group.pattern, merged(at, nodeOf(at, group))), place);
     const step = freeStep(inner, match, line);
     const node = merged(inner, nodeOf(inner, step, line.body));
+    inner.trace?.chains.set(line, [...inner.trace.above, { pattern: step.pattern, node }]);
     if (line.children.length > 0) addLines(inside(inner, step.pattern, node), line.children);
     if (!place.isVerbatim && needsChild(step.pattern) && childrenIn(node).size === 0) inner.nodes.delete(nodeKey(node));
   }
@@ -93,7 +114,8 @@ function merged({ nodes }: Place, node: DataNode): DataNode {
 }
 
 function inside(place: Place, pattern: Pattern, node: DataNode): Place {
-  return { ...place, ...contextIn(place, pattern, node), nodes: childrenIn(node) as Place["nodes"] };
+  const trace = place.trace && { ...place.trace, above: [...place.trace.above, { pattern, node }] };
+  return { ...place, ...contextIn(place, pattern, node), trace, nodes: childrenIn(node) as Place["nodes"] };
 }
 
 export function contextIn({ schema }: Context, pattern: Pattern, node: DataNode): Context {

@@ -21,6 +21,7 @@ export const sectionCli = z.strictObject({
     texts,
     "The paths of changed lines in their author's order, if that decides the order of commands.",
   ),
+  absent: optional(texts, "The paths of lines that the request rules out in new blocks. They are never adopted."),
   untested: optional(marker, "The device needs a passed device test."),
 });
 

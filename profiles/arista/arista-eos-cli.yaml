@@ -98,7 +98,7 @@ dialect:
       switchport trunk native vlan {number} %default=1
       switchport trunk allowed vlan {numbers} %default=all %with="switchport mode trunk"
       encapsulation dot1q vlan {number}
-      vrf {word} %drops="(ip|ipv6) address ..." %owns="(ip|ipv6) address ..." %resets
+      vrf {word} %drops="(ip|ipv6) address ..." %owns="(ip|ipv6) address ..." %resends %resets
       ip address {cidr} %full
       ip address <address:cidr> secondary
       ip address virtual {cidr} %full

@@ -114,8 +114,8 @@ dialect:
       switchport mode {word}
       encapsulation dot1Q {text}
       mtu {number} %default=1500
-      vrf forwarding {word} %full %drops=@addresses %owns=@addresses %resets
-      ip vrf forwarding {word} %full %drops=@ipv4-addresses %owns=@ipv4-addresses %resets
+      vrf forwarding {word} %full %drops=@addresses %owns=@addresses %resends %resets
+      ip vrf forwarding {word} %full %drops=@ipv4-addresses %owns=@ipv4-addresses %resends %resets
       ip address {text} %no %full
       ip address <address:address> <mask:address> secondary
       ipv6 address <address:cidr>

@@ -120,6 +120,7 @@ softReferences:
 # The patterns are in frr.d/.
 dialect:
   ordered: false
+  complete: true
   blocks: []
   ignore: ['^\s*[!#]']
   refused: ['\| ', '  ', '^.{1000}']

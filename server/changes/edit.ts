@@ -29,7 +29,9 @@ export async function submitEdit(
   actor: string,
 ): Promise<StartedSubmission> {
   const ids = (await findDevices(context.store, devices)).map(({ id }) => id);
-  return startChange(context, { kind: "edit", document: await storeEdit(context.store, ids, edit) }, { change, actor });
+  const isStrict = edit.kind === "load" && change.mode === "plan" && change.unmatchedLines === undefined;
+  const document = await storeEdit(context.store, ids, isStrict ? { ...edit, refusesUnmatched: true } : edit);
+  return startChange(context, { kind: "edit", document }, { change, actor });
 }
 
 export async function storeEdit(store: GraphStore, devices: readonly string[], edit: Edit): Promise<string> {
@@ -65,19 +67,21 @@ export async function compileStoredEdit(
   return {
     state,
     proposal: orRefuse(await inTurns(proposeEdit(state, await schemasFor(context, state), edits, actor))),
-    warnings: results.flatMap(({ id, device }) => skippedWarnings(id, device, edits.get(id)?.skipped ?? [])),
+    warnings: results.flatMap(({ id, device }) => loadWarnings(id, device, edits.get(id) ?? {})),
   };
 }
 
-function skippedWarnings(device: string, name: string, paths: readonly string[]): readonly ProposalFinding[] {
-  return paths.map((path) => ({
-    device,
-    name,
-    path,
-    code: "volatile-entry",
-    severity: "warning",
-    message: "not loaded, because the device's profile treats such an entry as state (volatile)",
-  }));
+function loadWarnings(
+  device: string,
+  name: string,
+  { skipped = [], notes = [] }: Partial<CompiledEdit>,
+): readonly ProposalFinding[] {
+  const warning = { device, name, severity: "warning" } as const;
+  const volatile = "not loaded, because the device's profile treats such an entry as state (volatile)";
+  return [
+    ...skipped.map((path) => ({ ...warning, path, code: "volatile-entry", message: volatile })),
+    ...notes.map((message) => ({ ...warning, path: "/", code: "cli-text", message })),
+  ];
 }
 
 async function compileSealed(edit: Edit, target: EditTarget, secrets: SecretKeeper): Promise<Result<CompiledEdit>> {

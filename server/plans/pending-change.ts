@@ -19,7 +19,7 @@ export interface SectionOutline extends SectionRisk {
   readonly section: string;
   readonly operations: number;
   /** Why the effect of a CLI command is not known, for the first such command. */
-  readonly unsure: string | undefined;
+  readonly unsure: readonly string[] | undefined;
 }
 
 /** A plan whose devices were read, before it is stored. */

@@ -2,7 +2,7 @@
 import type { DeviceMetadata } from "../../model/device-metadata.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import type { CompileTarget } from "./yield.ts";
-import type { DesiredDevice, DeviceId } from "../desired-state.ts";
+import type { DeviceId } from "../desired-state.ts";
 import { checkParameters } from "../documents/parameters.ts";
 import type { SecretKeeper } from "./secret-values.ts";
 import type { ReadRules } from "../../plan/device/profile/read-rules.ts";
@@ -71,8 +71,6 @@ export interface InstanceTarget extends CompileTarget {
   readonly secrets?: SecretKeeper;
   /** They select the model family. Default: every module is managed. */
   readonly readRules?: ReadRules | undefined;
-  /** The configuration that resources may refer to. Default: none. */
-  readonly desired?: Pick<DesiredDevice, "items" | "links"> | undefined;
 }
 
 export interface ResourceOptions {

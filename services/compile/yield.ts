@@ -5,7 +5,7 @@ import type { Item } from "../../model/item.ts";
 import type { InstancePath } from "../../model/path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { Value } from "../../model/value.ts";
-import type { LinkRelation, LinkScope, OnRemove, Placement } from "../desired-state.ts";
+import type { DesiredDevice, LinkRelation, LinkScope, OnRemove, Placement } from "../desired-state.ts";
 import type { Allocate } from "../pools/allocate-call.ts";
 import type { CompileBudget } from "./compile-budget.ts";
 import type { DeviceReads } from "../inputs/input-log.ts";
@@ -58,6 +58,8 @@ export interface CompileTarget {
   /** Gives the instance its values from pools. */
   readonly allocate?: Allocate | undefined;
   readonly schema: Schema;
+  /** The configuration that lines and resources may refer to. Default: none. */
+  readonly desired?: Pick<DesiredDevice, "items" | "links"> | undefined;
   /** Secret leafs take no literal, unless `acceptsLiteral` says so. */
   readonly isSecret: (node: DataSchemaNode) => boolean;
   readonly acceptsLiteral?: (node: DataSchemaNode) => boolean;

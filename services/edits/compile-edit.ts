@@ -104,35 +104,23 @@ function argumentData(name: string, text: string | undefined, isYaml: boolean): 
 }
 
 function compileLoad(
-  { file, replace = [] }: LoadEdit,
+  load: LoadEdit,
   { base, target }: YieldContext & { readonly target: EditTarget },
 ): Result<CompiledEdit> {
-  const read = fileYields(file, base, target);
+  const roots = allOk((load.replace ?? []).map((text) => parseDevicePath(target.schema, target.desired, text)));
+  if (roots.kind === "error") return roots;
+  const replace = roots.value.map(({ path }) => formatInstancePath(path));
+  const read = fileYields({ ...load, replace }, base, target);
   if (read.kind === "error") return read;
-  const { skipped = [], clear: negated = [] } = read.value;
-  const { yields, clear: defaults } = namedEdit(read.value.yields, target);
-  const subtrees = replace.map((text): Result<string> => {
-    const parsed = parseDevicePath(target.schema, target.desired, text);
-    if (parsed.kind === "error") return parsed;
-    const root = formatInstancePath(parsed.value.path);
-    if (yields.some((each) => isInSubtree(each.text, root))) return ok(root);
-    return failure([
-      editProblem(
-        "not-set",
-        `${file.name} has nothing at ${root}`,
-        "correct --replace, or delete the subtree with tenure delete",
-      ),
-    ]);
-  });
-  const clear = allOk(subtrees);
-  if (clear.kind === "error") return clear;
-  return mapOk(
-    withKeyTargets({ yields, clear: [...clear.value, ...negated, ...defaults] }, { base, target }),
-    (edit) => ({
-      ...edit,
-      skipped,
-    }),
-  );
+  const { skipped = [], clear: negated = [], written } = read.value;
+  const { yields, clear: defaults } =
+    written === undefined ? namedEdit(read.value.yields, target) : { ...read.value, clear: [] };
+  const empty = replace.filter((root) => !yields.some((each) => isInSubtree(each.text, root)));
+  const remedy = "correct --replace, or delete the subtree with tenure delete";
+  if (empty.length > 0)
+    return failure(empty.map((root) => editProblem("not-set", `${load.file.name} has nothing at ${root}`, remedy)));
+  const edit = withKeyTargets({ yields, clear: [...replace, ...negated, ...defaults] }, { base, target });
+  return mapOk(edit, (complete) => ({ ...read.value, ...complete, skipped }));
 }
 
 function startOf(source: string): SourcePosition {

@@ -19,6 +19,8 @@ export interface LoadEdit {
   readonly file: { readonly name: string; readonly text: string };
   /** Subtrees in which everything that the file lacks is deleted. */
   readonly replace?: readonly string[] | undefined;
+  /** The plan has no permission for CLI lines without a pattern. */
+  readonly refusesUnmatched?: true;
 }
 
 export interface CompiledEdit {
@@ -27,4 +29,8 @@ export interface CompiledEdit {
   readonly clear: readonly string[];
   /** Paths of the volatile entries that a load left out. */
   readonly skipped?: readonly string[];
+  /** Set for CLI text, whose derived lines are already among the yields: the paths of its lines in their order. */
+  readonly written?: readonly string[];
+  /** Warnings about lines of CLI text. */
+  readonly notes?: readonly string[];
 }

@@ -16,7 +16,7 @@ import { ruleProblem } from "../compile/rule-problem.ts";
 import type { CompileTarget, Yield } from "../compile/yield.ts";
 import type { DesiredDevice } from "../desired-state.ts";
 import { itemValue } from "../ownership/draft/assert-yields.ts";
-import type { LoadEdit } from "./edit.ts";
+import type { CompiledEdit, LoadEdit } from "./edit.ts";
 import { parseDevicePath } from "./device-path.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { loadedLines } from "../lines/loaded-lines.ts";
@@ -28,32 +28,32 @@ export interface EditTarget extends CompileTarget {
 
 type Yields = Result<readonly Yield[]>;
 
-interface FileYields {
-  readonly yields: readonly Yield[];
-  /** Paths of the volatile entries that were left out. */
-  readonly skipped?: readonly string[];
+interface FileYields extends Omit<CompiledEdit, "clear"> {
   readonly clear?: readonly string[];
 }
 
 const FINGERPRINT = /^secret [^\s:]+:[0-9a-f]{12}$/u;
 
-export function fileYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Result<FileYields> {
-  const read = readFile(file, base, target);
+/** Needs full paths in `replace`. */
+export function fileYields(load: LoadEdit, base: YieldBase, target: EditTarget): Result<FileYields> {
+  const read = readFile(load, base, target);
   if (read.kind === "error") return read;
   const kept = allOk(read.value.yields.map((each) => withStoredSecret(each, target)));
   return mapOk(kept, (yields) => ({ ...read.value, yields }));
 }
 
-function readFile(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Result<FileYields> {
+function readFile(
+  { file, replace = [], refusesUnmatched }: LoadEdit,
+  base: YieldBase,
+  target: EditTarget,
+): Result<FileYields> {
   const isYaml = /\.ya?ml$/iu.test(file.name);
   const dialect = isYaml ? undefined : dialectOf(target.schema);
-  if (dialect !== undefined && isCliText(file.text))
-    return mapOk(loadedLines(dialect, file, target), ({ tree, clear }) => ({
-      yields: itemsOf(tree)
-        .filter(isConfigured)
-        .map((item) => itemYield(item, base, target)),
-      clear,
-    }));
+  if (dialect !== undefined && isCliText(file.text)) {
+    // Whether another device has a rollback timer shows only when it is planned.
+    const unknownLines = refusesUnmatched && target.profile.shell?.write === "terminal" ? "all" : "none";
+    return loadedLines(dialect, { file, base, replaced: replace, unknownLines }, target);
+  }
   if (!isYaml && (looksLikeXml(file.text) || /^\s*[{[]/u.test(withoutTerminalLines(file.text))))
     return treeYields(file, base, target);
   return mapOk(yamlYields(file, base, target), (yields) => ({ yields }));

@@ -1,27 +1,26 @@
 /** Turns edits into a proposal. An edit owns nothing; like a later put, it overrides what services require. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { isConfigured } from "../../model/item.ts";
-import { formatInstancePath, subtreeRoots } from "../../model/path.ts";
+import { subtreeRoots } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { Steps } from "../../model/steps.ts";
-import { schemaAlong } from "../../plan/schema-along.ts";
-import type { Yield } from "../compile/yield.ts";
 import { type DesiredState, type DeviceId, MANUAL_EDIT, type Setter } from "../desired-state.ts";
-import { existsByItself, explainPut, structuralItem, yieldItem } from "../ownership/draft/assert-yields.ts";
 import { conflictsOf } from "../ownership/checks/conflicts.ts";
 import { deleteNodes } from "../ownership/draft/delete-nodes.ts";
 import { type DeviceDraft, draftsOf } from "../ownership/draft/device-draft.ts";
-import { endOtherCases } from "../ownership/draft/end-other-cases.ts";
 import { followEntries } from "../ownership/draft/follow-entries.ts";
 import type { Explanation } from "../ownership/explanation.ts";
 import { structuralOverrides } from "../ownership/checks/overrides.ts";
 import { placeEntries, placedLists } from "../ownership/draft/placement.ts";
-import type { DeviceRequest } from "../ownership/device-wish.ts";
+import { type DeviceRequest, writtenOrder } from "../ownership/device-wish.ts";
 import { type Proposal, proposalOf } from "../ownership/propose.ts";
 import { statusWrites } from "../ownership/put-statuses.ts";
 import { editProblem } from "./compile-edit.ts";
 import type { CompiledEdit } from "./edit.ts";
 import { keyProblems } from "../ownership/checks/key-references.ts";
+import { addDerivedLines } from "../lines/derived-lines.ts";
+import { withStoredYields } from "../lines/stored-yields.ts";
+import { writeNode } from "../ownership/draft/write-node.ts";
 
 /** Needs the same state as `propose`. Deleting a node that none of the devices has is an error. */
 export function* proposeEdit(
@@ -34,21 +33,32 @@ export function* proposeEdit(
   const explained: (readonly Explanation[])[] = [];
   const requests = new Map<DeviceId, DeviceRequest>();
   for (const [id, draft] of drafts) {
-    const edit = edits.get(id);
-    if (edit === undefined) continue;
+    const given = edits.get(id);
+    if (given === undefined) continue;
     yield;
+    const edit = asStored(draft, given);
     const applied = applyEdit(draft, edit, { kind: "edit", actor }, state.services);
     if (applied.kind === "error") return applied;
     explained.push(applied.value);
     const asserted = [...edit.yields.map(({ text }) => text), ...placedLists(edit.yields), ...edit.clear];
-    if (asserted.length + draft.touched().length > 0) requests.set(id, { asserted, clear: edit.clear });
+    if (asserted.length + draft.touched().length > 0)
+      requests.set(id, { asserted, clear: edit.clear, ...writtenOrder(draft, edit.written ?? []) });
   }
   const explanations = explained.flat();
   const [first] = edits.values();
-  if (explanations.length === 0 && first?.yields.length === 0) return failure([nothingToDo(first)]);
+  if (explanations.length === 0 && first?.yields.length === 0 && first.written === undefined)
+    return failure([nothingToDo(first)]);
   const statuses = statusWrites(state, drafts, [], { kind: "submission", writers: () => MANUAL_EDIT });
   const writes = { services: [], definitions: [], statuses };
   return ok(yield* proposalOf(state, { drafts, explanations, requests, writes }));
+}
+
+/** On a CLI device, setting a default deletes its line. */
+function asStored(draft: DeviceDraft, edit: CompiledEdit): CompiledEdit {
+  if (edit.written !== undefined) return edit;
+  const yields = withStoredYields(draft, [{ yields: edit.yields, before: [] }]).flatMap((each) => each.yields);
+  const defaults = yields.flatMap(({ absent, text }) => (absent === true ? text : []));
+  return { yields: yields.filter(({ absent }) => absent !== true), clear: [...edit.clear, ...defaults] };
 }
 
 function nothingToDo({ clear: [path] }: CompiledEdit): Diagnostic {
@@ -63,7 +73,7 @@ function nothingToDo({ clear: [path] }: CompiledEdit): Diagnostic {
 
 function applyEdit(
   draft: DeviceDraft,
-  { yields, clear }: CompiledEdit,
+  { yields, clear, written }: CompiledEdit,
   setBy: Setter,
   services: DesiredState["services"],
 ): Result<readonly Explanation[]> {
@@ -79,24 +89,8 @@ function applyEdit(
     .filter((path) => !kept.has(path) && isConfigured(draft.item(path)?.item));
   deleteNodes(draft, surplus, setBy, explain);
   for (const each of yields) writeNode(draft, each, setBy, explain);
+  if (written === undefined) addDerivedLines(draft, yields, explain, setBy);
   const errors = [...keyProblems(draft, yields), ...placeEntries(draft, yields, () => setBy, explain)];
   followEntries(draft, services);
   return errors.length > 0 ? failure(errors) : ok([...explain, ...structuralOverrides(draft, explain)]);
-}
-
-function writeNode(draft: DeviceDraft, node: Yield, setBy: Setter, explain: Explanation[]): void {
-  const by = { device: draft.base.device, service: MANUAL_EDIT };
-  for (const [index, schema] of schemaAlong(draft.schema, node.path).slice(0, -1).entries()) {
-    const ancestor = node.path.slice(0, index + 1);
-    const path = formatInstancePath(ancestor);
-    if (!existsByItself(schema) || draft.item(path) !== undefined) continue;
-    draft.put(structuralItem(draft, ancestor, schema), setBy);
-    draft.reorder(ancestor, "append", setBy);
-    explain.push({ kind: "created", ...by, path });
-  }
-  for (const path of endOtherCases(draft, node.path)) explain.push({ kind: "case-ended", ...by, path, by: node.text });
-  const before = draft.item(node.text)?.item;
-  draft.put(before?.kind === "entry" ? before : yieldItem(draft, node), setBy);
-  if (before === undefined) draft.reorder(node.path, "append", setBy);
-  explainPut(by.device, node, before, draft.linksAt(node.text), explain);
 }

@@ -1,7 +1,7 @@
 /** The `lines` of a rule. They are split into lines and words before any expression is evaluated. */
 import type { Dialect } from "../../codec/cli/dialect.ts";
 import { type Word, wordsOf } from "../../codec/cli/match-line.ts";
-import { type Line, located, splitLines } from "../../codec/cli/split-lines.ts";
+import { type Line, located } from "../../codec/cli/split-lines.ts";
 import { type Result, type SourcePosition, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { CompileBudget } from "../compile/compile-budget.ts";
@@ -9,6 +9,7 @@ import { stringTemplate } from "../compile/data-template.ts";
 import { type Scope, type Template, fill } from "../compile/expression.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { PositionedValue } from "../../codec/yaml/positioned-value.ts";
+import { type TypedText, typedText } from "../../codec/cli/typed/typed-text.ts";
 
 export interface FilledWord extends Word {
   /** A parameter that is a map, which only a secret reference can be. */
@@ -19,20 +20,27 @@ export interface FilledLine {
   readonly words: readonly FilledWord[];
   readonly body: string | undefined;
   readonly children: readonly FilledLine[];
+  /** Within the rule's text. */
+  readonly number: number;
   readonly position: SourcePosition;
+}
+
+export interface FilledText {
+  readonly layout: TypedText;
+  readonly lines: readonly FilledLine[];
 }
 
 /** Private-use characters around the index of an expression. */
 const PLACEHOLDER = /\uE000(\d+)\uE001/u;
 
-const layouts = new WeakMap<Template, WeakMap<Dialect, Result<readonly Line[]>>>();
+const layouts = new WeakMap<Template, WeakMap<Dialect, Result<TypedText>>>();
 
 export function filledLines(
   template: Template,
   dialect: Dialect,
   scope: Scope,
   budget: CompileBudget,
-): Result<readonly FilledLine[]> {
+): Result<FilledText> {
   const { parts, position: start } = template;
   const linesBefore = start.line - Number(!template.text.includes("\n"));
   const layout = getOrCreate(
@@ -40,7 +48,7 @@ export function filledLines(
     dialect,
     () => {
       const text = parts.map((part, at) => (typeof part === "string" ? part : `\uE000${String(at)}\uE001`)).join("");
-      return located(start.source, () => splitLines(text, dialect), linesBefore);
+      return located(start.source, () => typedText(text, dialect), linesBefore);
     },
   );
   const fillLine = ({ text, body, children, number }: Line): Result<FilledLine> => {
@@ -63,10 +71,12 @@ export function filledLines(
       words: words.value,
       body: block.value,
       children: below,
+      number,
       position,
     }));
   };
-  return layout.kind === "ok" ? allOk(layout.value.map(fillLine)) : layout;
+  if (layout.kind === "error") return layout;
+  return mapOk(allOk(layout.value.lines.map(fillLine)), (lines) => ({ layout: layout.value, lines }));
 }
 
 function filledWord(word: Word, filled: Result<PositionedValue>, position: SourcePosition): Result<FilledWord> {
@@ -81,14 +91,4 @@ function filledWord(word: Word, filled: Result<PositionedValue>, position: Sourc
   return failure([
     ruleProblem("rule-value", message, position, "text for one line; use for or when to repeat or omit a line"),
   ]);
-}
-
-/** Lines without expressions, as in a file. */
-export function plainLines(source: string, lines: readonly Line[]): readonly FilledLine[] {
-  return lines.map(({ text, body, children, number }) => ({
-    words: wordsOf(text),
-    body,
-    children: plainLines(source, children),
-    position: { source, line: number, column: 1 },
-  }));
 }

@@ -1,7 +1,7 @@
 /** The nodes that the `lines` of a rule state. A line with lines below it only names their place. */
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { type Match, matchLine } from "../../codec/cli/match-line.ts";
-import { type Pattern, UNMATCHED } from "../../codec/cli/pattern.ts";
+import { UNMATCHED } from "../../codec/cli/pattern.ts";
 import { type Context, contextIn, nodeOf } from "../../codec/cli/read-lines.ts";
 import { type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { type InstancePath, listPath } from "../../model/path.ts";
@@ -16,6 +16,8 @@ import type { Rule } from "../documents/document-types.ts";
 import { type FilledLine, filledLines } from "./line-template.ts";
 import { absencePath } from "../dialects/text-paths.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
+import { presentState } from "./present-lines.ts";
+import { spelledLines } from "./spelled-lines.ts";
 
 type Yields = Result<readonly Yield[]>;
 
@@ -25,7 +27,7 @@ export interface LinesRound extends YieldContext {
   readonly budget: CompileBudget;
 }
 
-export interface Place extends Context {
+interface Place extends Context {
   readonly path: InstancePath;
 }
 
@@ -34,7 +36,7 @@ interface Placed extends Place {
 }
 
 export function linesYields(template: Template, round: LinesRound): Yields {
-  const { schema, device } = round.target;
+  const { schema, device, desired } = round.target;
   const dialect = dialectOf(schema);
   if (dialect === undefined)
     return failure([
@@ -45,41 +47,20 @@ export function linesYields(template: Template, round: LinesRound): Yields {
         "a when condition that leaves it out",
       ),
     ]);
-  const lines = filledLines(template, dialect, round.scope, round.budget);
+  const filled = filledLines(template, dialect, round.scope, round.budget);
+  if (filled.kind === "error") return filled;
+  const lines = spelledLines(dialect, presentState(dialect, schema, desired?.items), filled.value);
   return lines.kind === "ok"
     ? blockYields({ schema, pattern: dialect.root, schemas: schema.roots, path: [] }, lines.value, round)
     : lines;
 }
 
 function blockYields(place: Place, lines: readonly FilledLine[], round: LinesRound): Yields {
-  const flat = lines[unindented(place, lines)];
-  if (flat !== undefined) return failure([ruleProblem("rule-value", UNINDENTED, flat.position)]);
   return mapOk(allOk(lines.map((line) => lineYields(place, line, round))), (all) => all.flat());
 }
 
-export const UNINDENTED = "the line belongs to the block above it; indent it";
-
-/** The index of an unmatched line that matches in the empty block before it, or -1. */
-export function unindented({ pattern }: Place, lines: readonly FilledLine[]): number {
-  const patternOf = (parent: Pattern, { words }: FilledLine): Pattern | undefined => {
-    const match = matchLine(parent, words, { absence: "any" });
-    const found = (match?.groups[0] ?? match?.step)?.pattern;
-    return found?.name === UNMATCHED ? undefined : found;
-  };
-  return lines.findIndex((line, at) => {
-    const above = lines[at - 1];
-    const block = above?.children.length === 0 ? patternOf(pattern, above) : undefined;
-    return (
-      block !== undefined &&
-      block.has.inline === undefined &&
-      !patternOf(pattern, line) &&
-      patternOf(block, line) !== undefined
-    );
-  });
-}
-
 /** The match of a line, its node, and the nodes of its inline groups. */
-export function placeLine(
+function placeLine(
   place: Place,
   line: FilledLine,
 ): { match: Match; own: Placed; chain: readonly Placed[] } | undefined {
@@ -143,7 +124,7 @@ function lineProblem({ step, words, isAbsent }: Match, line: FilledLine, isAbsen
   if (step.pattern.name !== UNMATCHED) return undefined;
   if (step.value !== undefined)
     return "the line seems to have a secret, and matches no pattern; add one to the device's profile";
-  const isKeyword = words[Number(words[0]?.text === "no")]?.isParameter === true;
+  const isKeyword = words[Number(words[0]?.text === pattern.negation)]?.isParameter === true;
   return isKeyword || words.some(({ text }) => /\s/u.test(text))
     ? "the line matches no pattern of the device's profile, so an expression cannot give its first word or several words"
     : undefined;
@@ -160,7 +141,7 @@ function statedYields(own: Placed, { step }: Match, line: FilledLine, { base, ta
           step.pattern.kind === "numbers" && step.value?.startsWith("add ") ? { ...made, relation: "depends" } : made,
         );
       if (!target.isSecret(node.schema)) return ok({ ...made, value: node.value });
-      const data = line.words.at(-1)?.reference;
+      const data = line.words.find((word) => word.reference !== undefined)?.reference;
       const reference = data && secretReferenceOf(data, made.text, true);
       if (reference !== undefined) return mapOk(reference, (secretRef) => ({ ...made, secretRef }));
       const expected = "an expression that gives { secretRef: env:NAME }";

@@ -1,80 +1,119 @@
-/** Configuration text for `tenure load`. A negated line deletes its node. */
+/** `tenure load` on a CLI device runs the text's commands on the desired configuration, and asks for their result. */
 import type { Dialect } from "../../codec/cli/dialect.ts";
-import { treeOfLines } from "../../codec/cli/read-lines.ts";
-import { CliTextError, type Line, located, splitLines } from "../../codec/cli/split-lines.ts";
-import type { Result } from "../../model/diagnostic.ts";
-import { type InstancePath, formatInstancePath } from "../../model/path.ts";
-import { type DataNode, type DataTree, walkNode } from "../../model/tree.ts";
-import { plainLines } from "./line-template.ts";
-import { type Place, UNINDENTED, placeLine, unindented } from "./line-yields.ts";
+import { readNumbers } from "../../codec/cli/number-set.ts";
+import { NUMBER } from "../../codec/cli/pattern.ts";
+import type { Effect } from "../../codec/cli/predict/predict.ts";
+import { type CliState, type ConfigLine, configLine, lineAt } from "../../codec/cli/predict/state.ts";
+import { located } from "../../codec/cli/split-lines.ts";
+import { statementsIn } from "../../codec/cli/statements.ts";
+import { type LineProblem, problemDiagnostic } from "../../codec/cli/typed/line-problems.ts";
+import { isFixedLine, onlyFixedLines, runText, writtenPaths } from "../../codec/cli/typed/run-text.ts";
+import type { TypedLine, Typing } from "../../codec/cli/typed/type-lines.ts";
+import { typedText } from "../../codec/cli/typed/typed-text.ts";
+import { type Result, failure, ok } from "../../model/diagnostic.ts";
+import { formatInstancePath, isInSubtree } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
+import type { DataTree } from "../../model/tree.ts";
+import { type TextCheck, textProblems } from "../../plan/cli/text-problems.ts";
+import type { YieldBase } from "../compile/node-yields.ts";
+import type { Yield } from "../compile/yield.ts";
 import type { DesiredDevice } from "../desired-state.ts";
-import { sameText } from "../../model/value.ts";
-import { UNMATCHED } from "../../codec/cli/pattern.ts";
+import type { CompiledEdit, LoadEdit } from "../edits/edit.ts";
+import { omittedValue, yieldsOfLine } from "./line-nodes.ts";
+import { entryPath } from "../ownership/draft/list-order.ts";
+import { NUMBER_EDIT, loadNotes, mergeProblem } from "./load-notes.ts";
+import { presentTree, shownTree } from "./present-lines.ts";
 
-export interface LoadedLines {
-  readonly tree: DataTree;
-  /** Subtrees in which everything that the text lacks is deleted. */
-  readonly clear: readonly string[];
+export interface TextLoad extends Pick<TextCheck, "unknownLines"> {
+  readonly file: LoadEdit["file"];
+  /** The paths of the subtrees that the text replaces. */
+  readonly replaced: readonly string[];
+  readonly base: YieldBase;
 }
 
-export function loadedLines(
-  dialect: Dialect,
-  { name, text }: { readonly name: string; readonly text: string },
-  { schema, desired }: { readonly schema: Schema; readonly desired: DesiredDevice },
-): Result<LoadedLines> {
-  const clear = new Set<string>();
-  const absent = new Map<string, boolean>();
-  const hasOtherValue = ({ path, node }: { readonly path: InstancePath; readonly node: DataNode }): boolean => {
-    const item = desired.items.get(formatInstancePath(path))?.item;
-    return (
-      node.kind === "leaf-list-entry" ||
-      (node.kind === "leaf" && item?.kind === "leaf" && !sameText(item.value, node.value))
-    );
-  };
-  /** `no` before an unmatched line that the device has states its absence. */
-  const placedAt = (place: Place, line: Line): ReturnType<typeof placeLine> => {
-    const forms = plainLines(name, [line, { ...line, text: line.text.replace(/^no\s+/u, "") }]);
-    const [own, positive] = forms.map((each) => placeLine(place, each));
-    const isUnmatched = [own, positive].every(
-      (each) => each?.match.step.pattern.name === UNMATCHED && each.match.step.value === undefined,
-    );
-    return positive &&
-      isUnmatched &&
-      /^no\s/u.test(line.text) &&
-      desired.items.has(formatInstancePath(positive.own.path))
-      ? { ...positive, match: { ...positive.match, isAbsent: true } }
-      : own;
-  };
-  const stated = (place: Place, lines: readonly Line[]): readonly Line[] => {
-    const flat = lines[unindented(place, plainLines(name, lines))];
-    if (flat !== undefined) throw new CliTextError(flat, UNINDENTED);
-    return lines.flatMap((line) => {
-      const placed = placedAt(place, line);
-      if (placed === undefined) return line;
-      const {
-        match: { step, isAbsent },
-        own,
-      } = placed;
-      const path = formatInstancePath(own.path);
-      if (absent.get(path) === !isAbsent)
-        throw new CliTextError(line, "the line contradicts an earlier one; state only the result");
-      absent.set(path, isAbsent);
-      const negatesValue = isAbsent && step.value !== undefined && step.value !== step.pattern.has.default;
-      if (negatesValue && [...walkNode(own.path, own.node)].some(hasOtherValue))
-        throw new CliTextError(
-          line,
-          "the line has another value on the device; to remove it whatever its value, leave the value out",
-        );
-      const adds = step.pattern.kind === "numbers" && step.value?.startsWith("add ") === true;
-      if (adds && !clear.has(path) && !desired.items.has(path))
-        throw new CliTextError(line, "the device has no list to add to, so it allows everything; state the whole list");
-      if (isAbsent || (step.pattern.kind === "numbers" && !adds)) clear.add(path);
-      return isAbsent ? [] : { ...line, children: stated(own, line.children) };
-    });
-  };
-  return located(name, () => {
-    const lines = stated({ schema, pattern: dialect.root, schemas: schema.roots, path: [] }, splitLines(text, dialect));
-    return { tree: treeOfLines(schema, dialect, lines), clear: [...clear] };
+interface LoadTarget {
+  readonly schema: Schema;
+  readonly desired: Pick<DesiredDevice, "items">;
+}
+
+export function loadedLines(dialect: Dialect, load: TextLoad, target: LoadTarget): Result<CompiledEdit> {
+  const { file, replaced, base, unknownLines } = load;
+  const text = located(file.name, () => typedText(file.text, dialect));
+  if (text.kind === "error") return text;
+  if (text.value.lines.length === 0) return ok({ yields: [], clear: [] });
+  const present = presentTree(dialect, target.schema, target.desired.items);
+  const isMerge = replaced.length === 0;
+  const isWhole = replaced.includes("/");
+  const start = isWhole ? onlyFixedLines(dialect, present) : remainder(dialect, target, replaced);
+  const fixed = isWhole ? statementsIn(dialect.root, start.roots).map((each) => configLine([each])) : [];
+  const run = runText(dialect, text.value, { start, replaced: isMerge ? undefined : present, keepsFixedLines: true });
+  const problems: LineProblem[] = [
+    ...textProblems(dialect, run, { present, isPlanned: true, unknownLines }),
+    ...run.typed.flatMap((each) => mergeProblem(dialect, each, isMerge) ?? []),
+  ];
+  if (problems.length > 0) return failure(problems.map((each) => problemDiagnostic(base.writer, each)));
+  const { yields, clear } = requestOf(run, base);
+  return ok({
+    yields: [...fixed.flatMap((line) => yieldsOfLine(line, base)), ...yields],
+    clear,
+    written: writtenPaths(run),
+    notes: loadNotes(text.value, run, isMerge),
   });
+}
+
+function remainder(dialect: Dialect, { schema, desired }: LoadTarget, replaced: readonly string[]): DataTree {
+  if (replaced.length === 0) return presentTree(dialect, schema, desired.items);
+  const isKept = (path: string): boolean => !replaced.some((root) => isInSubtree(path, root));
+  const items = Array.from(desired.items.values(), ({ item }) => item).filter(({ path }) => isKept(path));
+  const ordered = items.map((item) =>
+    item.kind === "order" ? { ...item, order: item.order.filter((key) => isKept(entryPath(item.path, key))) } : item,
+  );
+  return shownTree(
+    dialect,
+    schema,
+    ordered.filter((item) => item.kind !== "order" || item.order.length > 0),
+  );
+}
+
+/** Each line that a command states or changes is requested as it is at the end, even if desired state has it already. */
+function requestOf({ state, typed }: Typing, base: YieldBase): CompiledEdit {
+  const yields = new Map<string, Yield>();
+  const clear = new Set<string>();
+  for (const { line, prediction } of typed) {
+    if (prediction.kind === "refused") continue;
+    const writer = { ...base.writer, line: line.number };
+    for (const { path } of removedBy(prediction)) clear.add(formatInstancePath(path));
+    for (const final of keptBy(prediction, state)) {
+      const all = yieldsOfLine(final, { ...base, writer });
+      const own =
+        final.pattern.kind === "numbers"
+          ? numbersRequest(line, prediction, all)
+          : { yields: all, clear: omittedValue(final) };
+      for (const each of own.yields) yields.set(each.text, each);
+      for (const path of own.clear) clear.add(path);
+    }
+  }
+  return { yields: [...yields.values()], clear: [...clear] };
+}
+
+function removedBy({ stated, changes }: Effect): readonly ConfigLine[] {
+  const lines = [...stated.filter(({ isAbsent }) => isAbsent), ...changes.filter(({ action }) => action === "remove")];
+  return lines.filter((line) => !isFixedLine(line));
+}
+
+function keptBy({ stated, changes, implied }: Effect, end: CliState): readonly ConfigLine[] {
+  const derived = changes.filter(({ isDerived }) => isDerived);
+  return [...stated, ...derived, ...implied].flatMap((line) =>
+    isFixedLine(line) ? [] : (lineAt(end, line.path) ?? []),
+  );
+}
+
+/** `add` and `remove` ask only for their own numbers, so that one which was added out of band stays. */
+function numbersRequest({ text }: TypedLine["line"], { changes }: Effect, all: readonly Yield[]): CompiledEdit {
+  const path = all[0]?.text ?? "";
+  const [, verb, list = ""] = NUMBER_EDIT.exec(text) ?? [];
+  const isNew = changes.some(({ old }) => old === undefined);
+  if (verb === undefined || isNew) return { yields: all, clear: [path] };
+  const named = new Set(readNumbers(list)?.map((each) => `${path}/${NUMBER}[.='${String(each)}']`));
+  return { yields: all.filter((each) => each.text === path || named.has(each.text)), clear: [...named] };
 }

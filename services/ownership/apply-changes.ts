@@ -23,6 +23,8 @@ import { restoreNodes, restoreRests } from "./draft/restore-nodes.ts";
 import type { Explanation } from "./explanation.ts";
 import type { Change } from "./change.ts";
 import { storedPath } from "../dialects/text-paths.ts";
+import { addDerivedLines } from "../lines/derived-lines.ts";
+import { withStoredYields } from "../lines/stored-yields.ts";
 
 /** Whether a service is put whole on a device, overrides and drift included: in any case, or if it changes there. */
 export type Repair = "always" | "if-changed";
@@ -58,7 +60,7 @@ export function changesOn(
       draft.removeLink(link);
       draft.putLink({ ...link, service: change.name });
     }
-  const here = changes.flatMap((change) => {
+  const stated = changes.flatMap((change) => {
     const put = change.kind === "put" ? change : undefined;
     const [before, yields] = [draft.linksOf(change.name), put?.yields.get(device) ?? []];
     const edits = put?.edits?.get(device) ?? [];
@@ -66,6 +68,7 @@ export function changesOn(
       ? []
       : { change, put, before, yields, edits };
   });
+  const here = withStoredYields(draft, stated);
   // An output that moves from one service to another is not new, unless that one had another output for the node.
   const givenUp = grouped(
     here.flatMap(({ before, yields }) => {
@@ -196,6 +199,7 @@ export function applyChanges(
       changed: new Set(changes.flatMap(({ service, requested }) => (requested.length > 0 ? service : []))),
     },
   );
+  addDerivedLines(draft, effective, explain);
   followEntries(draft, services);
   const overrides = structuralOverrides(draft, explain);
   for (const each of overrides) writers.set(each.path, each.service);

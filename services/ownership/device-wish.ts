@@ -1,4 +1,5 @@
 /** What a change asks of one device. The planner makes these nodes so in the running configuration, and no others. */
+import { dialectOf } from "../../codec/cli/dialect.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { ExclusiveList } from "../../model/exclusive-list.ts";
 import { type Item, itemsEqual } from "../../model/item.ts";
@@ -22,6 +23,8 @@ export interface DeviceWish {
   readonly stated?: readonly StatedNodes[];
   /** The other nodes of the changed services. They are sent only in an entry that the device lacks and `put` needs. */
   readonly standing?: readonly string[];
+  /** On a CLI device, the paths of the lines in their author's order. */
+  readonly written?: readonly string[];
 }
 
 export interface StatedNodes {
@@ -57,6 +60,10 @@ export function wishOf(draft: DeviceDraft, { asserted, clear = [], ...rest }: De
     ...(clear.length === 0 ? {} : { clear: [...new Set(clear)].sort() }),
     ...rest,
   };
+}
+
+export function writtenOrder({ schema }: DeviceDraft, written: readonly string[]): Pick<DeviceWish, "written"> {
+  return written.length > 1 && dialectOf(schema) !== undefined ? { written } : {};
 }
 
 export interface Effect {
@@ -111,6 +118,10 @@ export function effectOf(draft: DeviceDraft, changes: readonly DeviceChange[], a
       ...(only.length > 0 && { only }),
       ...(stated.length > 0 && { stated }),
       ...(standing.length > 0 && { standing }),
+      ...writtenOrder(
+        draft,
+        sent.map(({ text }) => text),
+      ),
     },
   };
 }

@@ -203,6 +203,19 @@ test("a change of a terminal line needs --allow-management-path", async () => {
   expect((await site.section(plan, "vty")).operations).toMatchObject([{ impact: "management-path" }]);
 });
 
+test("a refusal names each line without a pattern, and a revert has the permissions of its plan", async () => {
+  const { device } = await added("back", "ios", "hostname edge\nline vty 0 4\n transport input ssh");
+  const before = device.text();
+  const lines = "logging on\nline vty 0 4\n logging synchronous";
+  expect((await cli.tenure("load back @ --allow-management-path", lines)).text).toMatch(
+    /(?=[^]*"logging on")[^]*"logging synchronous"/u,
+  );
+  const plan = await cli.plan("load back @ --allow-management-path --allow-unmatched-lines", lines);
+  await site.apply(plan);
+  expect(await cli.apply(`plan revert ${plan.plan}`)).toBe("applied: back applied.");
+  expect(device.text()).toBe(before);
+});
+
 test("the ACL of a terminal line is management access, and another ACL is not", async () => {
   const acl = (name) => `ip access-list standard ${name}\n 10 permit 192.0.2.0 0.0.0.255\n`;
   await added(
@@ -253,7 +266,6 @@ test("what would add a command or cut traffic is refused", async () => {
   await expect(put("no description ${params.p}", "old")).rejects.toThrow("whatever its value");
   const load = (lines) => cli.plan("load guard @", `interface GigabitEthernet0/1\n ${lines}`);
   await expect(load("no ip address 10.9.9.9 255.0.0.0")).rejects.toThrow("another value");
-  await expect(load("shutdown\n no shutdown")).rejects.toThrow("contradicts");
   await expect(put("${params.p}", "shutdown")).rejects.toThrow("first word");
   await expect(put("load-interval ${params.p}", "30 more")).rejects.toThrow("several words");
   await expect(put("load-interval ${params.p}", 30)).rejects.toThrow("--allow-unmatched-lines");
@@ -261,6 +273,19 @@ test("what would add a command or cut traffic is refused", async () => {
     cli.plan("load guard @", "interface GigabitEthernet0/2\n switchport trunk allowed vlan add 5"),
   ).rejects.toThrow("no list to add to");
   await expect(put("switchport trunk allowed vlan add ${params.p}", 5)).rejects.toThrow("is not in desired state");
+});
+
+test("a line that the device puts into a new block is adopted, unless the request rules it out", async () => {
+  const shell = await added("filled");
+  shell.fault = (line, run) => {
+    const output = run();
+    if (line === "mtu 1400")
+      shell.device.linesOf("interface Loopback1")[0].lines.push({ text: "ipv6 enable", lines: [] });
+    return output;
+  };
+  const block = "interface Loopback1\n mtu 1400";
+  expect(await cli.apply("load filled @", `${block}\n no ipv6 enable`)).toMatch(/^aborted.*ipv6 enable/u);
+  expect(await cli.apply("load filled @", block)).toMatch(/^applied/u);
 });
 
 test("a port that the goal lacks is emptied, and is then in sync", async () => {

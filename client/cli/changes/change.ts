@@ -89,7 +89,8 @@ async function fetchProposal(session: Session, digest: string): Promise<Proposal
   return JSON.parse(await session.api.text("GET /v1/documents/:digest", { params: { digest } })) as ProposalDocument;
 }
 
-/** Warns about the entries that a load left out. */
+/** Warns about the entries and lines that a load left out. */
 function warnOfSkipped(session: Session, { findings = [] }: ProposalDocument): void {
-  for (const each of findings) if (each.code === "volatile-entry") session.remark(findingText(each));
+  for (const each of findings)
+    if (each.code === "volatile-entry" || each.code === "cli-text") session.remark(findingText(each));
 }

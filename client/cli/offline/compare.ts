@@ -42,8 +42,9 @@ import {
 } from "./schema-options.ts";
 import { type ProfileOptions, chosenProfile, readDeviceFile } from "./device-profile.ts";
 import { featuresIn, loadSchema } from "./schema.ts";
-import { type FileReading, readDataOrGoal } from "../../../plan/device/read-data-file.ts";
+import { readDataOrGoal } from "../../../plan/device/read-data-file.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
+import type { TypedReading, TypedTree } from "./typed-file.ts";
 
 interface CompareOptions extends SchemaOptions, ProfileOptions {
   readonly defaults: ServerDefaultsMode;
@@ -86,15 +87,17 @@ export function addCompare(program: Command, cli: CliRun): void {
       const profile = await chosenProfile(options);
       const files = [await readTextFile(names[0]), await readDeviceFile(names[1], profile)] as const;
       const schema = await loadSchema(session, options, featuresIn(...files));
-      const desired = await readConfiguration(session, schema, files[0], {
-        role: "desired",
-        defaultsMode: "explicit",
-        profile,
-      });
       const read = await readConfiguration(session, schema, files[1], {
         role: "observed",
         defaultsMode: options.defaults,
         profile,
+      });
+      const desired = await readConfiguration(session, schema, files[0], {
+        role: "desired",
+        defaultsMode: "explicit",
+        profile,
+        replaced: read,
+        isSent: options.as === "cli",
       });
       const { observed, expected, clear, shown, scopeErrors } = compareFiles(desired, read, profile, options);
       if (options.as === "ops") printOperations(session, shown);
@@ -105,7 +108,12 @@ export function addCompare(program: Command, cli: CliRun): void {
           diagnostics: scopeErrors,
         });
       } else
-        printRequests(session, shown, options.as, { observed, operations: sendable(clear, shown), patchId: "compare" });
+        printRequests(session, shown, options.as, {
+          observed,
+          operations: sendable(clear, shown),
+          patchId: "compare",
+          written: desired.written,
+        });
       const differs = shown.operations.length > 0 || shown.findings.some(isUndecided);
       if (!differs) session.remark(`no difference${isAllKnown(shown) ? "" : UNKNOWN}`);
       for (const finding of shown.findings) session.remark(findingNote(finding, (path) => path).text);
@@ -122,8 +130,8 @@ async function readConfiguration(
   session: Session,
   schema: Schema,
   file: TextFile,
-  reading: Omit<FileReading, "format" | "nodes">,
-): Promise<ReadTree> {
+  reading: Omit<TypedReading, "format" | "nodes">,
+): Promise<TypedTree> {
   const read = await readSaved(
     schema,
     file,

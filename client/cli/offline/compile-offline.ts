@@ -19,7 +19,7 @@ import { counted } from "../../../plan/text/value-text.ts";
 import { judgeChange } from "../../../plan/validation-findings.ts";
 import { CompileBudget } from "../../../services/compile/compile-budget.ts";
 import type { InstanceTarget } from "../../../services/compile/prepare-instances.ts";
-import { compileSubmission, prepareSubmission } from "../../../services/compile/submission-stages.ts";
+import { compileSubmission, errorsOf, prepareSubmission } from "../../../services/compile/submission-stages.ts";
 import type { DesiredDevice, DesiredState, RevisionBody } from "../../../services/desired-state.ts";
 import type { DefinitionDocument } from "../../../services/documents/document-types.ts";
 import type { Submission } from "../../../services/documents/documents.ts";
@@ -31,6 +31,10 @@ import { providerConfigsOf } from "../../../services/resources/resource-document
 import { CliError } from "../../cli-error.ts";
 import { offlineSecrets } from "./marked-secrets.ts";
 import { type OfflineRuleCheck, offlineCompliance } from "./services/offline-compliance.ts";
+import { dialectOf } from "../../../codec/cli/dialect.ts";
+import { commandsBetween } from "../../../plan/cli/commands.ts";
+import { unsendableLines } from "../../../plan/cli/text-problems.ts";
+import { mergedDiagnostics } from "../../../services/compile/device-results.ts";
 
 export interface OfflineDevice {
   /** Its configuration before the services, with secrets concealed. */
@@ -85,6 +89,7 @@ export async function compileOffline(
   const proposal = accepted(propose(state, schemas, changes, writes, { configuration }));
   refuseUnsendable(proposal, state, devices, options);
   const changed = [...devices].sort(byKey).map(([name, device]) => changedDevice(name, device, proposal, policy));
+  refuseUnwritable(changed, options);
   const errors = changed.flatMap(({ findings }) => findings).filter(({ severity }) => severity === "error");
   const compliance =
     configuration === "known" ? offlineCompliance(submission.definitions, state, changed, Date.now()) : [];
@@ -177,6 +182,20 @@ function refuseUnsendable(
     return change.refusals(put, configuration);
   });
   if (unsendable.length > 0) throw refusal(unsendable);
+}
+
+/** Without a device's configuration, only the characters of a CLI line can be judged. */
+function refuseUnwritable(devices: readonly ChangedDevice[], { configuration }: OfflineOptions): void {
+  const problems = devices.map(({ name, base, after }): [string, readonly Diagnostic[]] => {
+    const dialect = dialectOf(base.schema);
+    if (dialect === undefined) return [name, []];
+    return [
+      name,
+      configuration === "known" ? errorsOf(commandsBetween(dialect, base, after)) : unsendableLines(dialect, after),
+    ];
+  });
+  const errors = mergedDiagnostics(problems);
+  if (errors.length > 0) throw refusal(errors);
 }
 
 function changedDevice(

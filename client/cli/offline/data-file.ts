@@ -4,12 +4,13 @@ import { withoutTerminalLines } from "../../../codec/input/terminal-capture.ts";
 import type { ReadTree } from "../../../codec/data-scope.ts";
 import { type Result, failure } from "../../../model/diagnostic.ts";
 import type { Schema } from "../../../model/schema.ts";
-import { type FileReading, isCliText, readData } from "../../../plan/device/read-data-file.ts";
+import { isCliText, readData } from "../../../plan/device/read-data-file.ts";
 import { vendorProfile } from "./profile-file.ts";
 import { withProfileHints } from "./device-profile.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import type { TextFile } from "../../text-file.ts";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
+import type { TypedReading, TypedTree } from "./typed-file.ts";
 
 export const DATA_FORMATS = ["xml", "json", "cli"] as const;
 export type DataFormat = (typeof DATA_FORMATS)[number];
@@ -32,9 +33,14 @@ export function formatOfFile({ name, text }: TextFile, schema?: Schema): DataFor
 export async function readSaved(
   schema: Schema,
   file: TextFile,
-  options: FileReading,
+  options: TypedReading,
   read = readData,
-): Promise<Result<ReadTree>> {
+): Promise<Result<TypedTree>> {
+  const dialect = options.format === "cli" ? dialectOf(schema) : undefined;
+  if (dialect !== undefined && file.text.trim() !== "") {
+    const { readTypedFile } = await import("./typed-file.ts");
+    return readTypedFile(schema, dialect, file, options);
+  }
   const standard = read(schema, file, options);
   const encoding = standard.kind === "error" && options.profile === undefined ? await vendorProfile(schema) : undefined;
   if (encoding?.xmlDialect === undefined) return standard;

@@ -71,7 +71,7 @@ export function addValidate(program: Command, cli: CliRun): void {
       const schema = await loadSchema(session, options, featuresIn(file));
       requireUsablePolicy(policy, [schema]);
       const { nodes, from: format = formatOfFile(file, schema) } = options;
-      const read = await withProfileHints(await readSaved(schema, file, { format, nodes, profile }));
+      const read = await withProfileHints(await readSaved(schema, file, { format, nodes, profile, isChecked: true }));
       const all = judgedBy(withExemptions(policy, profile?.quirks.exemptions) ?? policy, read, nodes);
       const judged = { ...all, unused: all.unused.filter((each) => policy.exemptions.includes(each)) };
       const { findings } = judged;

@@ -1,7 +1,7 @@
 /** Sets or removes one line, with all that the device does besides. */
 import type { Value } from "../../../model/value.ts";
 import type { Dialect } from "../dialect.ts";
-import { type Rule, type Spelling, needsChild } from "../pattern.ts";
+import { type Rule, type Spelling, isBlock, needsChild } from "../pattern.ts";
 import type { Template } from "../patterns/template.ts";
 import { type Statement, bodyOf, valueText } from "../statements.ts";
 import { type ActiveRule, type LineScope, activeRules, decidingRule, lineScope } from "./conditions.ts";
@@ -16,6 +16,7 @@ export interface Run {
   readonly dialect: Dialect;
   readonly journal: Journal;
   readonly isLenient: boolean;
+  readonly onlySpells: boolean;
   readonly secret: Value | undefined;
   /** The text block of the command. */
   readonly body: string | undefined;
@@ -30,11 +31,18 @@ export function setLine(run: Run, chain: Chain): void {
   const { journal, isDerived } = run;
   const line = lastOf(chain);
   const old = findEntry(journal.top, chain);
-  if (old !== undefined && isSameLine(old, line)) return noteStated(run, old.chain, false);
+  if (old !== undefined && isSameLine(old, line)) {
+    notePresent(run, old.chain);
+    return;
+  }
   const scope = lineScope(journal.top, chain, old);
   const scopes = [...missingGroups(journal.top, chain), scope];
   const isHidden = isHiddenLine(scope);
   if (!isDerived) for (const each of scopes) checkSupported(each);
+  if (run.onlySpells) {
+    setAlone(run, chain);
+    return;
+  }
   if (!run.isLenient) {
     for (const each of scopes) checkSetting(each, run.dialect.daemons);
     if (old === undefined) checkName(scope);
@@ -72,7 +80,17 @@ export function noteStated({ journal, isDerived }: Run, chain: Chain, isAbsent: 
   if (!isDerived) journal.stated.push({ ...configLine(chain), isAbsent });
 }
 
-function isSameLine(old: Statement, line: Statement): boolean {
+function notePresent(run: Run, chain: Chain): void {
+  if (run.isDerived && !isBlock(lastOf(chain).pattern)) run.journal.implied.push(configLine(chain));
+  noteStated(run, chain, false);
+}
+
+function setAlone(run: Run, chain: Chain): void {
+  noteStated(run, chain, false);
+  if (!needsChild(lastOf(chain).pattern)) run.journal.set(chain, run.isDerived);
+}
+
+export function isSameLine(old: Statement, line: Statement): boolean {
   return valueText(old) === valueText(line) && bodyOf(old.node) === bodyOf(line.node);
 }
 

@@ -33,6 +33,7 @@ export interface StatedLine extends ConfigLine {
 export class Journal {
   readonly changes: LineChange[] = [];
   readonly stated: StatedLine[] = [];
+  readonly implied: ConfigLine[] = [];
   readonly before: CliState;
   readonly top: Holder;
   readonly #undo: Write[] = [];
@@ -79,10 +80,12 @@ export class Journal {
     const writes = this.#undo.length;
     const changes = this.changes.length;
     const stated = this.stated.length;
+    const implied = this.implied.length;
     return () => {
       for (const each of this.#undo.splice(writes).reverse()) write(each);
       this.changes.length = changes;
       this.stated.length = stated;
+      this.implied.length = implied;
     };
   }
 

@@ -12,7 +12,7 @@ import { Journal, type LineChange, type StatedLine } from "./journal.ts";
 import { chainOfSteps, patternOf } from "./line-commands.ts";
 import { type Refusal, Refused } from "./refusal.ts";
 import { checkSyntax, runCommand, runTemplate } from "./run-command.ts";
-import { type CliState, blockOf } from "./state.ts";
+import { type CliState, type ConfigLine, blockOf } from "./state.ts";
 import { type Chain, findEntry } from "./store.ts";
 
 export type { LineChange, StatedLine };
@@ -24,6 +24,8 @@ export interface PredictOptions {
   readonly staysInMode?: boolean;
   /** If the line has no pattern, it enters a mode. */
   readonly opensBlock?: boolean;
+  /** The line is set in the device's spelling even if it is a default, and sets or drops no other. */
+  readonly onlySpells?: boolean;
   /** Stored in place of the secret in the command's text. */
   readonly secret?: Value | undefined;
 }
@@ -35,23 +37,69 @@ export interface Effect {
   readonly changes: readonly LineChange[];
   /** The lines that the command states, in the device's spelling, whether or not they change. */
   readonly stated: readonly StatedLine[];
+  /** The lines that the device would add with it, but has already. */
+  readonly implied: readonly ConfigLine[];
 }
 
 export type Prediction = Effect | Refusal;
 
 /** Pure. A text block is one command with several rows. */
 export function predict(dialect: Dialect, state: CliState, command: string, options: PredictOptions = {}): Prediction {
+  return predictRun(dialect, state, options, (run) => {
+    const left = modeAfterExit(state.modeChain, command.trim());
+    return left === undefined ? runLine(run, lineOf(dialect, command), options) : { kind: "accepted", mode: left };
+  });
+}
+
+/** The same for a line of a text that is already split. */
+export function predictLine(
+  dialect: Dialect,
+  state: CliState,
+  line: Pick<Line, "text" | "body">,
+  options: PredictOptions,
+): Prediction {
+  return predictRun(dialect, state, options, (run) => runLine(run, line, options));
+}
+
+interface Outcome extends Pick<Effect, "kind"> {
+  readonly mode: Chain;
+}
+
+function runLine(start: Run, { text, body }: Pick<Line, "text" | "body">, options: PredictOptions): Outcome {
+  const run = { ...start, body };
+  const { modeChain } = run.journal.before;
+  const mode = runKnown(run, modeChain, text, options);
+  return mode === undefined
+    ? { kind: "unknown", mode: runUnknown(run, modeChain, text, options) }
+    : { kind: "accepted", mode };
+}
+
+/** `work` may throw Refused. */
+export function predictRun(
+  dialect: Dialect,
+  state: CliState,
+  options: PredictOptions,
+  work: (run: Run) => Outcome,
+): Prediction {
   const journal = new Journal(state);
   const rollBack = journal.savepoint();
   try {
-    const { text, body } = lineOf(dialect, command);
-    const { isLenient = false, secret } = options;
-    const run: Run = { dialect, journal, isLenient, secret, body, isDerived: false, causes: [], runTemplate };
-    const known = modeAfterExit(state.modeChain, command.trim()) ?? runKnown(run, state.modeChain, text, options);
-    const mode = known ?? runUnknown(run, state.modeChain, text, options);
+    const { isLenient = false, onlySpells = false, secret } = options;
+    const run: Run = {
+      dialect,
+      journal,
+      isLenient,
+      onlySpells,
+      secret,
+      body: undefined,
+      isDerived: false,
+      causes: [],
+      runTemplate,
+    };
+    const { kind, mode } = work(run);
     removeEmptied(run);
-    const kind = known === undefined ? "unknown" : "accepted";
-    return { kind, state: journal.commit(mode), changes: journal.changes, stated: journal.stated };
+    const { changes, stated, implied } = journal;
+    return { kind, state: journal.commit(mode), changes, stated, implied };
   } catch (error) {
     rollBack();
     if (error instanceof Refused) return error.refusal;
@@ -71,12 +119,12 @@ function lineOf(dialect: Dialect, command: string): Pick<Line, "text" | "body"> 
 }
 
 /** The mode and those around it, innermost first. */
-function modesAround(mode: Chain): readonly Chain[] {
+export function modesAround(mode: Chain): readonly Chain[] {
   return mode.length === 0 ? [mode] : [mode, ...modesAround(blockOf(mode))];
 }
 
 /** Undefined unless the command only leaves modes. */
-function modeAfterExit(mode: Chain, text: string): Chain | undefined {
+export function modeAfterExit(mode: Chain, text: string): Chain | undefined {
   if (text === "end") return [];
   if (/^(?:exit?|quit)$/u.test(text)) return blockOf(mode);
   const isLeft = (each: Chain): boolean => {

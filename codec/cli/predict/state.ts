@@ -63,6 +63,10 @@ export function inMode(state: CliState, path: InstancePath): CliState {
   return { ...state, mode: path, modeChain: chainAt(state, path) };
 }
 
+export function withMode(state: CliState, chain: Chain): CliState {
+  return chain === state.modeChain ? state : { ...state, mode: pathOf(chain), modeChain: chain };
+}
+
 export function nodeAt(state: CliState, path: InstancePath): DataNode | undefined {
   const entry = entryAt(state, path);
   return entry && presentNode(entry);
@@ -121,6 +125,10 @@ export function blockOf(chain: Chain): Chain {
 
 export function pathOf(chain: Chain): InstancePath {
   return chain.map(({ node }) => segmentOf(node));
+}
+
+export function chainOf({ above, pattern, node }: Pick<ConfigLine, "above" | "pattern" | "node">): Chain {
+  return [...above, { pattern, node }];
 }
 
 export function configLine(chain: Chain): ConfigLine {

@@ -4,10 +4,14 @@ import type { Statement } from "../../../codec/cli/statements.ts";
 import { type DataTree, findNode } from "../../../model/tree.ts";
 import type { ShellRules } from "../../device/profile/cli-rules.ts";
 import { type LineDifference, isKeyed } from "./line-differences.ts";
+import { formatInstancePath, isWithin } from "../../../model/path.ts";
+import type { SectionCli } from "../../documents/section-write.ts";
+import { type Operation, operationPath } from "../../operation.ts";
 
 export interface BlockChange {
   readonly planned: DataTree;
   readonly expected: DataTree;
+  readonly section?: { readonly cli?: Pick<SectionCli, "absent"> | undefined };
   readonly profile?: { readonly shell?: ShellRules };
 }
 
@@ -24,5 +28,12 @@ export function isFilledIn({ planned, expected, profile }: BlockChange, line: Li
 /** Where a pattern has a default, desired state asks for it by lacking the line. So `shutdown` is never adopted. */
 export function isAdoptable(change: BlockChange, line: LineDifference): boolean {
   const { has } = line.pattern;
+  if (isWithin(formatInstancePath(line.path), new Set(change.section?.cli?.absent))) return false;
   return isFilledIn(change, line) && has.no === undefined && has.default === undefined;
+}
+
+/** Those of a request's cleared paths that lie in the blocks which the plan creates. */
+export function statedAbsences(clear: readonly string[], operations: readonly Operation[]): readonly string[] {
+  const created = new Set(operations.filter(({ op }) => op === "create").map(operationPath));
+  return clear.filter((path) => !created.has(path) && isWithin(path, created));
 }

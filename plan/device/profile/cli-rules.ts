@@ -47,6 +47,7 @@ export const cliRules = z.object({
         .exactOptional()
         .describe("The word that negates a line. Default: no."),
       indent: z.int().min(1).max(8).exactOptional().describe("Spaces for each level of printed text."),
+      complete: z.boolean().exactOptional().describe("The patterns cover all that the device prints."),
       ordered: z.boolean().exactOptional().describe("The order of unmatched top-level lines counts."),
       patternOrder: z
         .boolean()

@@ -183,7 +183,7 @@ async function reviewSections(
     if (options.agent === undefined) await recordDriftAtPlanning(context, direction, document);
     const { impact, write, cli, effects } = document;
     const sessionRisk = effects?.find(({ kind }) => kind === "session")?.message;
-    outlines.push({ device, name, section, operations, impact, write, sessionRisk, unsure: cli?.unsure[0] });
+    outlines.push({ device, name, section, operations, impact, write, sessionRisk, unsure: cli?.unsure });
   }
   return outlines;
 }

@@ -5,6 +5,12 @@ import { RefusedError } from "../../refused-error.ts";
 import type { ServerContext } from "../../server-context.ts";
 import type { PlannedChange } from "../pending-change.ts";
 import { storedSection } from "../plan-document.ts";
+import type { Diagnostic } from "../../../model/diagnostic.ts";
+import { groupBy } from "../../../model/grouped.ts";
+import type { CommandDiagnosticCode } from "../../../plan/cli/commands.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+
+const SHOWN_DEVICES = 5;
 
 export async function refuseUnsafeTest({ store }: ServerContext, { request, sections }: PlannedChange): Promise<void> {
   if (request.options.test === undefined) return;
@@ -17,13 +23,22 @@ export async function refuseUnsafeTest({ store }: ServerContext, { request, sect
 
 export function refuseUnmatchedLines({ request, sections }: PlannedChange): void {
   if (request.options.unmatchedLines === "allow") return;
-  for (const { name, unsure, write } of sections) {
-    if (unsure === undefined || write?.commitClass !== "direct") continue;
-    throw new RefusedError(
-      `${name}: ${unsure}, and the device has no rollback timer. Extend its profile, or repeat the command with --allow-unmatched-lines`,
-      [],
-    );
-  }
+  const direct = sections.filter(({ write }) => write?.commitClass === "direct");
+  const reasons = direct.flatMap(({ name, unsure = [] }) => unsure.map((reason) => ({ name, reason })));
+  const diagnostics = groupBy(reasons, ({ reason }) => reason).map((same): Diagnostic<CommandDiagnosticCode> => {
+    const message = `${namesText(
+      same.map(({ name }) => name),
+      SHOWN_DEVICES,
+    )}: ${same[0].reason}`;
+    return { code: "cli-command", severity: "error", message, places: [] };
+  });
+  const [first, ...others] = diagnostics;
+  if (first === undefined) return;
+  const more = others.length === 0 ? "" : ` (and ${String(others.length)} more)`;
+  throw new RefusedError(
+    `${first.message}${more}, and the device has no rollback timer. Check the spelling; if the device prints a line so, extend its profile or repeat the command with --allow-unmatched-lines`,
+    others.length === 0 ? [] : diagnostics,
+  );
 }
 
 export function refuseUnguardedManagement({ request, sections }: PlannedChange): void {

@@ -19,7 +19,16 @@ router ospf 1
  passive-interface default
 snmp-server community word RO
 banner motd ^Ckeep out^C`;
-const items = itemsOf(ios.read(CONFIG)).map((item) => ({ item }));
+const frr = await cliModel("frr");
+
+/** As a required and as a forbidden line. */
+function results(model, config, lines) {
+  const items = itemsOf(model.read(config)).map((item) => ({ item }));
+  return [false, true].map((forbidden) => {
+    const { nodes, gaps } = withoutPauses(linesReader({ lines, forbidden }, model).read({ items }));
+    return nodes.some(({ value }) => value !== true) ? "fail" : gaps.length > 0 ? "unknown" : "pass";
+  });
+}
 
 test.for([
   ["interface Port*\n no shutdown", "pass", "fail"],
@@ -36,11 +45,20 @@ test.for([
   ["snmp-server community *", "pass", "fail"],
   ["snmp-server community public *", "unknown", "unknown"],
 ])("%j: %s if required, %s if forbidden", ([lines, ...expected]) => {
-  const results = [false, true].map((forbidden) => {
-    const { nodes, gaps } = withoutPauses(linesReader({ lines, forbidden }, ios).read({ items }));
-    return nodes.some(({ value }) => value !== true) ? "fail" : gaps.length > 0 ? "unknown" : "pass";
-  });
-  expect(results).toEqual(expected);
+  expect(results(ios, CONFIG, lines)).toEqual(expected);
+});
+
+test.for([
+  ["ip route 10.4.0.0 255.255.0.0 null0", "pass", "fail"],
+  ["router ospf\n passive-interface e1", "pass", "fail"],
+  ["int e*\nip ospf pass", "pass", "fail"],
+  ["router bgp *\n bgp ebgp-requires-policy", "pass", "fail"],
+  ["router bgp *\n neighbor 192.0.2.1 activate", "pass", "fail"],
+  ["router bgp *\n neighbor 192.0.2.2 activate", "fail", "pass"],
+])("other spellings and defaults count in %j: %s if required, %s if forbidden", ([lines, ...expected]) => {
+  const config =
+    "ip route 10.4.0.0/16 Null0\ninterface e1\n ip ospf passive\nrouter bgp 1\n neighbor 192.0.2.1 remote-as 2";
+  expect(results(frr, config, lines)).toEqual(expected);
 });
 
 test.for([

@@ -28,10 +28,16 @@ export async function readBase(
   const file = base === undefined ? undefined : await readDeviceFile(base, profile);
   const schema = await schemaFor(featuresIn(file));
   if (file === undefined) return { base: accepted(treeFromItems(schema, [])), warnings: [] };
+  const format = from ?? formatOfFile(file, schema);
   const read: ReadTree = await fitting(
-    from === "goal"
+    format === "goal"
       ? parseGoal(schema, file.text, { source: file.name })
-      : await readSaved(schema, file, { format: from ?? formatOfFile(file, schema), nodes: "config", profile }),
+      : await readSaved(schema, file, {
+          format,
+          nodes: "config",
+          profile,
+          ...(format === "cli" && { role: "observed" }),
+        }),
     file,
   );
   return { base: secretConcealer([], profile)(read), unmanaged: read.unmanaged, warnings: scopeWarnings(read) };

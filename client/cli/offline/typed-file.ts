@@ -1,0 +1,55 @@
+/** CLI text in an offline command is read as `tenure load --replace /` reads it. */
+import type { Dialect } from "../../../codec/cli/dialect.ts";
+import { treeOf } from "../../../codec/cli/predict/state.ts";
+import { treeOfLines } from "../../../codec/cli/read-lines.ts";
+import { located } from "../../../codec/cli/split-lines.ts";
+import { problemDiagnostic } from "../../../codec/cli/typed/line-problems.ts";
+import { onlyFixedLines, runText, writtenPaths } from "../../../codec/cli/typed/run-text.ts";
+import { typedText } from "../../../codec/cli/typed/typed-text.ts";
+import { type Result, failure, ok } from "../../../model/diagnostic.ts";
+import type { Schema } from "../../../model/schema.ts";
+import { type DataTree, NO_CHILDREN } from "../../../model/tree.ts";
+import { textProblems } from "../../../plan/cli/text-problems.ts";
+import type { FileReading } from "../../../plan/device/read-data-file.ts";
+import type { TextFile } from "../../text-file.ts";
+import type { ReadTree } from "../../../codec/data-scope.ts";
+
+export interface TypedReading extends FileReading {
+  /** The configuration that the file replaces. */
+  readonly replaced?: DataTree;
+  /** Commands are derived from the file, so it cannot change a fixed line such as the release. */
+  readonly isSent?: boolean;
+  /** The file is judged even if it looks like a device's output. */
+  readonly isChecked?: boolean;
+}
+
+export interface TypedTree extends ReadTree {
+  /** The paths of its lines in their author's order. */
+  readonly written?: readonly string[];
+}
+
+export function readTypedFile(
+  schema: Schema,
+  dialect: Dialect,
+  file: TextFile,
+  reading: TypedReading,
+): Result<TypedTree> {
+  const { replaced = { schema, roots: NO_CHILDREN }, isSent = false, isChecked = isSent, isVerbatim, role } = reading;
+  const split = located(file.name, () => typedText(file.text, dialect));
+  if (split.kind === "error") return split;
+  const text = split.value;
+  const literal = (): Result<DataTree> =>
+    located(file.name, () => treeOfLines(schema, dialect, text.lines, isVerbatim));
+  // Only a complete dialect can tell a mistake from a line that it does not know.
+  const isTrusted = text.looksPrinted && !isSent && !(isChecked && dialect.isComplete);
+  const isReadOnly = reading.profile?.shell?.write === undefined;
+  if (isTrusted || isReadOnly || (role === "observed" && text.isIndented)) return literal();
+  const run = runText(dialect, text, { start: onlyFixedLines(dialect, replaced), replaced, keepsFixedLines: isSent });
+  if (run.isLiteral && role === "observed") return literal();
+  const unknownLines = dialect.isComplete ? "mistyped" : "none";
+  const problems = textProblems(dialect, run, { present: reading.replaced, isPlanned: false, unknownLines });
+  if (problems.length > 0)
+    return failure(problems.map((each) => problemDiagnostic({ source: file.name, line: 1 }, each)));
+  if (run.isLiteral && isVerbatim === true) return literal();
+  return ok({ ...treeOf(run.state), written: writtenPaths(run) });
+}

@@ -1,0 +1,115 @@
+/** What is wrong with a typed line, and what to write instead. No text here has a secret. */
+import { type Diagnostic, type SourcePosition, sourceError } from "../../../model/diagnostic.ts";
+import { getOrCreate } from "../../../model/grouped.ts";
+import { nearNames } from "../../../model/near-names.ts";
+import type { Dialect } from "../dialect.ts";
+import { matchGrammar } from "../grammar/match-grammar.ts";
+import { ANY_REST, type Term, partsOf, sequence, termText } from "../grammar/term.ts";
+import type { Pattern } from "../pattern.ts";
+import { type Form, formsOf } from "../predict/forms.ts";
+import { modesAround, predictLine } from "../predict/predict.ts";
+import { secretStart } from "../secret-words.ts";
+import type { CliDiagnosticCode } from "../split-lines.ts";
+import { MASK, hasSecret } from "../statements.ts";
+import { type Word, wordsOf } from "../words.ts";
+import { type TypedLine, isKnown, isRecognised } from "./type-lines.ts";
+
+export interface LineProblem {
+  readonly number: number;
+  readonly message: string;
+  readonly remedy?: string | undefined;
+}
+
+const SHOWN_FORMS = 3;
+/** A misspelt keyword is looked for among this many words. */
+const CHECKED_WORDS = 12;
+
+export function problemAt({ line }: Pick<TypedLine, "line">, reason: string, remedy?: string): LineProblem {
+  return { number: line.number, message: `${quotedText(line.text)}: ${reason}`, remedy };
+}
+
+/** `start` is the position of the first row. */
+export function problemDiagnostic(
+  start: Pick<SourcePosition, "source" | "line">,
+  { number, message, remedy }: LineProblem,
+): Diagnostic {
+  const position = { source: start.source, line: start.line + number - 1, column: 1 };
+  return { ...sourceError<CliDiagnosticCode>("cli-text", message, position), ...(remedy !== undefined && { remedy }) };
+}
+
+/** The keyword before a secret may be abbreviated or misspelt. */
+function quotedText(text: string): string {
+  const keyword = /(?:^|[\s-])(?:pas(?!si)|sec[r ]|md|key|auth)\S*\s*(?=\s\S)/iu.exec(text);
+  const start = Math.min(
+    secretStart(text) ?? Infinity,
+    keyword === null ? Infinity : keyword.index + keyword[0].length,
+  );
+  return JSON.stringify(start === Infinity ? text : `${text.slice(0, start).trimEnd()} ${MASK}`);
+}
+
+export function refusalProblem(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
+  const { prediction } = typed;
+  if (prediction.kind !== "refused") return undefined;
+  const typo = prediction.cause === "syntax" ? misspelling(dialect, typed) : undefined;
+  return typo ?? problemAt(typed, prediction.reason, prediction.remedy);
+}
+
+/** It has no pattern and is new. The lines of an unknown block do not count, because the block does. */
+export function isUnknownLine({ before, prediction }: TypedLine): boolean {
+  return prediction.kind === "unknown" && !isRecognised(prediction) && isKnown(before.modeChain);
+}
+
+/** Undefined unless the line becomes a known command when one word is corrected. */
+export function misspelling(dialect: Dialect, { line, before }: TypedLine): LineProblem | undefined {
+  const words = wordsOf(line.text).map(({ text }) => text);
+  const blocks = modesAround(before.modeChain).map((mode) => mode.at(-1)?.pattern ?? dialect.root);
+  for (const [at, word] of words.slice(0, CHECKED_WORDS).entries()) {
+    for (const keyword of /^[a-z].{2}/iu.test(word)
+      ? blocks.flatMap((block) => nearNames(word, keywordsOf(block)))
+      : []) {
+      const text = [...words.slice(0, at), keyword, ...words.slice(at + 1)].join(" ");
+      const sent = keyword === word ? undefined : predictLine(dialect, before, { text }, { isLenient: true });
+      if (sent?.kind !== "accepted") continue;
+      const corrected = sent.stated.find(hasSecret)?.text ?? text;
+      return {
+        number: line.number,
+        message: `unknown keyword ${JSON.stringify(word)}`,
+        remedy: `write ${JSON.stringify(corrected)}`,
+      };
+    }
+  }
+  return undefined;
+}
+
+const keywords = new WeakMap<Pattern, ReadonlySet<string>>();
+
+function keywordsOf(block: Pattern): ReadonlySet<string> {
+  return getOrCreate(keywords, block, () => new Set(formsOf(block).flatMap(({ grammar }) => keywordsIn(grammar))));
+}
+
+function keywordsIn(term: Term): readonly string[] {
+  if ("terms" in term) return term.terms.flatMap(keywordsIn);
+  if ("term" in term) return keywordsIn(term.term);
+  return term.kind === "keyword" ? [term.word] : [];
+}
+
+/** Undefined unless the line has all the keywords of a known command, and other values. */
+export function wrongValues(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
+  const words = wordsOf(typed.line.text);
+  const known = modesAround(typed.before.modeChain).map((mode) => formsOf(mode.at(-1)?.pattern ?? dialect.root));
+  const candidates = [false, true].flatMap((isTyped) =>
+    known.map((forms) => forms.filter((form) => hasKeywords(form, words, isTyped))),
+  );
+  const forms = candidates.find((each) => each.length > 0);
+  if (forms === undefined) return undefined;
+  const most = Math.max(...forms.map((form) => form.keywords.length));
+  const usages = forms.filter((form) => form.keywords.length === most).map(({ grammar }) => termText(grammar));
+  return problemAt(typed, "its values do not fit the command", `write ${usages.slice(0, SHOWN_FORMS).join(" or ")}`);
+}
+
+function hasKeywords({ grammar, meaning }: Form, words: readonly Word[], isTyped: boolean): boolean {
+  if (meaning.kind === "spelling" || meaning.pattern.has.inline !== undefined) return false;
+  if (meaning.pattern.tokens.every((token) => typeof token !== "string")) return false;
+  const skeleton = partsOf(grammar).map((part) => (part.kind === "keyword" ? part : ANY_REST));
+  return matchGrammar(sequence(skeleton), words.slice(0, CHECKED_WORDS), { isTyped }) !== undefined;
+}

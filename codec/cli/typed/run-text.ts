@@ -1,0 +1,168 @@
+/** Runs typed text on a configuration. Preconditions are not checked, because the planner chooses the order. */
+import { formatInstancePath } from "../../../model/path.ts";
+import { type DataTree, childrenOf } from "../../../model/tree.ts";
+import type { Dialect } from "../dialect.ts";
+import { type Pattern, UNMATCHED, hasAnyRule, isBlock, withoutCount } from "../pattern.ts";
+import { forceNodes, hasLine, predictNode, wouldShow } from "../predict/node-commands.ts";
+import {
+  type Effect,
+  type LineChange,
+  type PredictOptions,
+  type Prediction,
+  type StatedLine,
+  predictLine,
+} from "../predict/predict.ts";
+import { type CliState, blockOf, chainOf, configLine, lastOf, stateOf, withMode } from "../predict/state.ts";
+import type { Chain } from "../predict/store.ts";
+import { literalChains } from "../read-lines.ts";
+import type { Line } from "../split-lines.ts";
+import { keysIn, statementsIn } from "../statements.ts";
+import { asPrinted } from "./printed-text.ts";
+import { type TypedLine, type Typing, isSameMode, typeLines } from "./type-lines.ts";
+import type { TypedText } from "./typed-text.ts";
+
+export interface TextTarget {
+  /** The configuration that the commands change. */
+  readonly start: DataTree;
+  /** The device's configuration, if the text replaces it or a part of it. */
+  readonly replaced?: DataTree | undefined;
+  /** Commands for fixed lines are reported, and change nothing. */
+  readonly keepsFixedLines: boolean;
+}
+
+export interface TextRun extends Typing {
+  /** Every line means what a read of the device would make of it. */
+  readonly isLiteral: boolean;
+}
+
+interface Context {
+  readonly dialect: Dialect;
+  readonly replaced: CliState | undefined;
+  readonly literals: ReadonlyMap<Line, Chain>;
+}
+
+/** Lines such as the release describe the installation. No command changes them. */
+export function isFixedLine({ pattern: { has } }: { readonly pattern: Pattern }): boolean {
+  return has.readonly !== undefined && has.permanent !== undefined;
+}
+
+/** A replacement starts with them, because the effect of a command may depend on the release. */
+export function onlyFixedLines({ root }: Dialect, { schema, roots }: DataTree): DataTree {
+  return {
+    schema,
+    roots: childrenOf(
+      statementsIn(root, roots)
+        .filter(isFixedLine)
+        .map(({ node }) => node),
+    ),
+  };
+}
+
+export function runText(dialect: Dialect, text: TypedText, { start, replaced, keepsFixedLines }: TextTarget): TextRun {
+  const literals = literalChains(start.schema, dialect, text.lines);
+  const context = { dialect, literals, replaced: replaced && stateOf(replaced) };
+  const { state, typed } = typeLines(dialect, text, stateOf(start), (line, before) => {
+    const prediction = runLine(context, line, before);
+    const isSkipped = keepsFixedLines && prediction.kind !== "refused" && prediction.stated.some(isFixedLine);
+    return isSkipped ? { ...prediction, state: before } : prediction;
+  });
+  const isLiteral = typed.every(({ line, prediction }) => statesOnly(prediction, literals.get(line)));
+  const isPrinted = replaced !== undefined && text.looksPrinted && isLiteral;
+  return { typed, isLiteral, state: isPrinted ? asPrinted(dialect, { state, typed }) : state };
+}
+
+/** The paths of the lines that the text sets or removes, in its order. */
+export function writtenPaths({ typed }: Typing): readonly string[] {
+  const stated = typed.flatMap(({ prediction }) => (prediction.kind === "refused" ? [] : prediction.stated));
+  return [...new Set(stated.map(({ path }) => formatInstancePath(path)))];
+}
+
+/** A default and a range have no single literal line. A repeated line has another path. */
+function statesOnly(prediction: Prediction, literal: Chain | undefined): boolean {
+  if (prediction.kind === "refused") return false;
+  if (literal === undefined) return true;
+  if (prediction.stated.some(({ isAbsent }) => isAbsent) && lastOf(literal).pattern.name === UNMATCHED) return false;
+  const { text, blocks } = configLine(literal);
+  const isSameText = (line: StatedLine): boolean => line.text === text || line.pattern.kind === "numbers";
+  return prediction.stated.every((line) => isSameText(line) && line.blocks.join("\n") === blocks.join("\n"));
+}
+
+/** The device has printed its own lines, so they count as they are, whatever the dialect says of such a command. */
+function runLine(context: Context, line: Line, state: CliState): Prediction {
+  const { dialect, replaced, literals } = context;
+  const literal = literals.get(line);
+  if (literal !== undefined && isSameMode(blockOf(literal), state.modeChain)) {
+    if (hasLine(state, literal)) return literally(state, line, literal);
+    if (replaced !== undefined && hasLine(replaced, literal))
+      return keptLine(dialect, { state, replaced }, line, literal);
+  }
+  const prediction = withErasedLines(predictTyped(dialect, state, line));
+  if (literal !== undefined && isOnlyLiteral(dialect, { line, before: state, prediction }, literal))
+    return { ...literally(state, line, literal), kind: "unknown" };
+  if (prediction.kind !== "unknown" || replaced === undefined) return prediction;
+  // The negation of a replaced line without a pattern is not a line of its own.
+  const there = predictTyped(dialect, withMode(replaced, state.modeChain), line);
+  const isRemoval = there.kind === "unknown" && there.stated.every(({ isAbsent }) => isAbsent);
+  return isRemoval && line.text.startsWith(`${dialect.negation} `) ? { ...there, state, changes: [] } : prediction;
+}
+
+/** A setting with `%resends`, such as a port's VRF, costs no other line: the planner sends those again. */
+function withErasedLines(prediction: Prediction): Prediction {
+  const erases = ({ pattern }: LineChange): boolean =>
+    (pattern.has.resends ?? pattern.has.erases) !== undefined && pattern.children.size === 0;
+  if (prediction.kind === "refused" || !prediction.changes.some(erases)) return prediction;
+  const erased = prediction.changes.filter(({ action, isDerived }) => action === "remove" && isDerived);
+  const { state } = forceNodes(
+    prediction.state,
+    erased.map((line) => ({ action: "set", chain: chainOf(line) })),
+  );
+  return { ...prediction, state, changes: prediction.changes.filter((change) => !erased.includes(change)) };
+}
+
+export function predictTyped(dialect: Dialect, state: CliState, line: Line, options: PredictOptions = {}): Prediction {
+  // A device that cannot store repeated spaces collapses them.
+  const collapses = dialect.refused.some((each) => each.test("a  b"));
+  const text = collapses ? line.text.replace(/\s+/gu, " ") : line.text;
+  const opensBlock = line.children.length > 0;
+  return predictLine(dialect, state, { ...line, text }, { ...options, isLenient: true, staysInMode: true, opensBlock });
+}
+
+/** A repetition of a line without a pattern, or an unknown block that has the words of a known line. */
+function isOnlyLiteral(dialect: Dialect, { line, before, prediction }: TypedLine, literal: Chain): boolean {
+  const { pattern, node } = lastOf(literal);
+  if (pattern.name !== UNMATCHED || !isSameMode(blockOf(literal), before.modeChain)) return false;
+  if (prediction.kind === "refused") return false;
+  if (prediction.kind === "accepted")
+    return !dialect.isComplete && line.children.length > 0 && isSameMode(prediction.state.modeChain, before.modeChain);
+  const isRepeated = keysIn(node).some((key) => key !== withoutCount(key));
+  return isRepeated && prediction.changes.every(({ old }) => old !== undefined);
+}
+
+export function literally(state: CliState, line: Line, chain: Chain, derived: readonly LineChange[] = []): Effect {
+  const { pattern } = lastOf(chain);
+  const opens = isBlock(pattern) && (pattern.name !== UNMATCHED || line.children.length > 0);
+  const effects = derived.map((change) => ({ action: change.action, chain: chainOf(change) }));
+  return forceNodes(state, [{ action: "set", chain }, ...effects], opens ? chain : state.modeChain);
+}
+
+/** A line that the replaced configuration has too. Only those of its effects apply that this configuration shows. */
+function keptLine(
+  dialect: Dialect,
+  { state, replaced }: Record<"state" | "replaced", CliState>,
+  line: Line,
+  chain: Chain,
+): Prediction {
+  if (!hasAnyRule(lastOf(chain).pattern, "adds", "drops", "hidden", "default", "ignored"))
+    return literally(state, line, chain);
+  const sent = predictNode(dialect, state, { action: "set", chain }, { isLenient: true });
+  if (sent.kind === "refused") return literally(state, line, chain);
+  const isHiddenNow = !hasLine(sent.state, chain) && wouldShow(dialect, replaced, chain);
+  if (isHiddenNow) return sent;
+  const isShown = (change: LineChange): boolean => hasLine(replaced, chainOf(change)) === (change.action === "set");
+  return literally(
+    state,
+    line,
+    chain,
+    sent.changes.filter((change) => change.isDerived && isShown(change)),
+  );
+}

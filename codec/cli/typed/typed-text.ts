@@ -1,0 +1,86 @@
+/** Text as people type it, or copy it from a terminal. Line numbers stay those of the original. */
+import type { Dialect } from "../dialect.ts";
+import { type Line, splitLines } from "../split-lines.ts";
+
+export interface TypedText {
+  readonly lines: readonly Line[];
+  /** By line number, the rows between that line and the one before it. */
+  readonly gaps: ReadonlyMap<number, Gap>;
+  /** The numbers of the rows that belong to a session and configure nothing. */
+  readonly dropped: readonly number[];
+  readonly isIndented: boolean;
+  /** It has the frame of a device's output: a header or comment, indented lines, and `end`. */
+  readonly looksPrinted: boolean;
+}
+
+export interface Gap {
+  /** The commands that leave a mode. */
+  readonly exits: readonly string[];
+  /** One of them is indented less than the line. */
+  readonly hasOuterExit: boolean;
+  readonly hasComment: boolean;
+}
+
+/** A pager erases its prompt with backspaces, carriage returns or an escape sequence. */
+const PAGER = /^(?:\p{Cc}\[7m)? ?--More-- ?(?:\p{Cc}\[\d*m)?(?:[\b]+ +[\b]+|[\b]+|\r +\r|\r?\p{Cc}\[K|$)/gmu;
+const LOG_HEADER = /^\uFEFF?(?:=~=~=.* log .*|Script (?:started|done) on .*)$/gmu;
+const PROMPT = /^\s*\w[\w.@/:-]*(?:\([\w./:-]+\))?[#>] ?/u;
+const EXIT = /^(?:end|exit?|quit|exit-[a-z-]+)$/u;
+const SESSION_ROWS = [
+  /^conf(?:i|ig|igu|igur|igure)?(?:\s+t[erminal]*)?$/iu,
+  /^(?:do\s+)?(?:wr(?:i|it|ite)?(?:\s+(?:m[emory]*|file|integrated))?|copy\s+run\S*\s+start\S*)$/iu,
+  /^(?:do\s+)?(?:sh|sho|show|term(?:inal)?\s+len(?:gth)?)\s/iu,
+  /^(?:Enter configuration commands|Building Configuration|\[OK\]$|(?:Integrated c|C)onfiguration saved|Note: )/u,
+];
+/** Later in a text, this may be a setting. */
+const LOGIN = /^en(?:able)?$/u;
+
+/** Without the remnants of a pager, and the header of a terminal's log. */
+export function withoutCapture(text: string): string {
+  return text.replace(PAGER, "").replace(LOG_HEADER, "");
+}
+
+/** Throws CliTextError. */
+export function typedText(text: string, dialect: Dialect): TypedText {
+  const rows = withoutCapture(text.replace(/^\uFEFF/u, "")).split(/\r{0,2}\n|\r/u);
+  const kept = [...rows];
+  const dropped: number[] = [];
+  // Only a first split tells the lines from the rows of text blocks. In an unknown block, `quit` may be a line.
+  const top = splitLines(rows.join("\n"), dialect);
+  for (const line of dialect.isComplete ? everyLine(top) : top) {
+    const at = line.number - 1;
+    const row = rows[at]?.replace(PROMPT, "") ?? "";
+    const command = row.trim();
+    const isSession = SESSION_ROWS.some((each) => each.test(command)) || (line === top[0] && LOGIN.test(command));
+    if (isSession) dropped.push(line.number);
+    rows[at] = row;
+    kept[at] = isSession || EXIT.test(command) ? "" : row;
+  }
+  const lines = splitLines(kept.join("\n"), dialect);
+  const isComment = (row: string): boolean => dialect.ignore.some((each) => each.test(row.trimEnd()));
+  const isSkipped = (row: string | undefined): boolean => row !== undefined && (row.trim() === "" || isComment(row));
+  const gaps = new Map<number, Gap>();
+  for (const { number } of everyLine(lines)) {
+    let start = number - 1;
+    while (isSkipped(kept[start - 1])) start -= 1;
+    if (start < number - 1) gaps.set(number, gapOf(rows.slice(start, number - 1), rows[number - 1] ?? "", isComment));
+  }
+  const isIndented = lines.some(({ children }) => children.length > 0);
+  const hasHeader = gaps.get(lines[0]?.number ?? 0)?.hasComment === true;
+  const hasEnd = rows.slice(lines.at(-1)?.number).some((row) => row.trimEnd() === "end");
+  return { lines, gaps, dropped, isIndented, looksPrinted: isIndented && hasHeader && hasEnd && dropped.length === 0 };
+}
+
+function gapOf(rows: readonly string[], next: string, isComment: (row: string) => boolean): Gap {
+  const exits = rows.filter((row) => EXIT.test(row.trim()));
+  return {
+    exits: exits.map((row) => row.trim()),
+    hasOuterExit: exits.some((row) => row.search(/\S/u) < next.search(/\S/u)),
+    hasComment: rows.some((row) => !EXIT.test(row.trim()) && isComment(row)),
+  };
+}
+
+/** In the order of the text. */
+export function everyLine<L extends { readonly children: readonly L[] }>(lines: readonly L[]): readonly L[] {
+  return lines.flatMap((line) => [line, ...everyLine(line.children)]);
+}

@@ -1,0 +1,122 @@
+/** Every line of a typed text that planning would refuse, with its number. */
+import type { Dialect } from "../../codec/cli/dialect.ts";
+import { UNMATCHED, hasAnyRule, needsChild } from "../../codec/cli/pattern.ts";
+import { hasLine, predictNode, withoutLine } from "../../codec/cli/predict/node-commands.ts";
+import type { StatedLine } from "../../codec/cli/predict/predict.ts";
+import { type CliState, chainOf, lineAt, stateOf, treeOf } from "../../codec/cli/predict/state.ts";
+import { hasSecret } from "../../codec/cli/statements.ts";
+import {
+  type LineProblem,
+  isUnknownLine,
+  misspelling,
+  problemAt,
+  refusalProblem,
+  wrongValues,
+} from "../../codec/cli/typed/line-problems.ts";
+import { isFixedLine } from "../../codec/cli/typed/run-text.ts";
+import type { TypedLine, Typing } from "../../codec/cli/typed/type-lines.ts";
+import { type Diagnostic, formatPlace } from "../../model/diagnostic.ts";
+import { formatInstancePath } from "../../model/path.ts";
+import type { DataTree } from "../../model/tree.ts";
+import { type CommandDiagnosticCode, commandsBetween } from "./commands.ts";
+import { characterProblem } from "./edit-problems.ts";
+import { allLines, quotedLine, shownLine } from "./placed-lines.ts";
+
+export interface TextCheck {
+  /** The device's configuration. Its own lines are never refused. */
+  readonly present: DataTree | undefined;
+  /** Otherwise only the words of each line are judged. */
+  readonly isPlanned: boolean;
+  /** Which new lines without a pattern are refused. */
+  readonly unknownLines: "all" | "mistyped" | "none";
+}
+
+/** One problem for each line, in the order of the text. */
+export function textProblems(
+  dialect: Dialect,
+  typing: Typing,
+  { present, isPlanned, unknownLines }: TextCheck,
+): readonly LineProblem[] {
+  const unknown = unknownLines === "none" ? [] : typing.typed.filter(isUnknownLine);
+  const added = addedLines(typing, present && stateOf(present));
+  const remedy =
+    "correct it; if the device prints it so, add a pattern or repeat the command with --allow-unmatched-lines";
+  const mistyped = [
+    ...typing.typed.flatMap((each) => refusalProblem(dialect, each) ?? []),
+    ...unknown.flatMap((each) => misspelling(dialect, each) ?? wrongValues(dialect, each) ?? []),
+  ];
+  const all = [
+    ...mistyped,
+    ...added.flatMap((each) => unsendableText(dialect, each) ?? []),
+    ...(present === undefined || !isPlanned ? [] : plannerProblems(dialect, present, typing.state, added)),
+    ...(unknownLines === "all" ? unknown : []).map((each) =>
+      problemAt(each, "it matches no pattern of the profile", remedy),
+    ),
+  ];
+  const byNumber = new Map(all.reverse().map((each) => [each.number, each]));
+  return [...byNumber.values()].sort((a, b) => a.number - b.number);
+}
+
+interface AddedLine extends TypedLine {
+  readonly stated: StatedLine;
+}
+
+/** A secret in clear text cannot be compared with the stored one yet. */
+function addedLines({ state, typed }: Typing, present: CliState | undefined): readonly AddedLine[] {
+  const isOld = (line: StatedLine): boolean =>
+    present !== undefined &&
+    (hasSecret(line) ? lineAt(present, line.path) !== undefined : hasLine(present, chainOf(line)));
+  const isAdded = (line: StatedLine): boolean =>
+    !line.isAbsent && !isFixedLine(line) && !isOld(line) && hasLine(state, chainOf(line));
+  return typed.flatMap((each) =>
+    each.prediction.kind === "refused"
+      ? []
+      : each.prediction.stated.filter(isAdded).map((stated) => ({ ...each, stated })),
+  );
+}
+
+function unsendableText(dialect: Dialect, added: AddedLine): LineProblem | undefined {
+  const reason = characterProblem(dialect, added.stated.text);
+  return reason === undefined ? undefined : problemAt(added, reason, "write it without such characters");
+}
+
+/** The lines of a tree that no command can carry. */
+export function unsendableLines(dialect: Dialect, { roots }: DataTree): readonly Diagnostic<CommandDiagnosticCode>[] {
+  return allLines(dialect.root, roots).flatMap((line) => {
+    const reason = characterProblem(dialect, shownLine(line));
+    if (reason === undefined) return [];
+    return {
+      code: "cli-command",
+      severity: "error",
+      message: `cannot write ${quotedLine(line)}: ${reason}`,
+      places: [],
+    };
+  });
+}
+
+/** Only the planner knows whether some order of commands meets a precondition. It is asked if a line gives cause. */
+function plannerProblems(
+  dialect: Dialect,
+  present: DataTree,
+  end: CliState,
+  added: readonly AddedLine[],
+): readonly LineProblem[] {
+  const suspects = added.filter(({ stated }) => isSuspect(dialect, end, stated));
+  if (suspects.length === 0) return [];
+  const planned = commandsBetween(dialect, present, treeOf(end));
+  if (planned.kind === "ok") return [];
+  const messages = new Map(planned.diagnostics.map(({ places, message }) => [places.map(formatPlace).join(), message]));
+  return suspects.flatMap(({ line, stated }) => {
+    const message = messages.get(formatInstancePath(stated.path));
+    return message === undefined ? [] : { number: line.number, message };
+  });
+}
+
+function isSuspect(dialect: Dialect, end: CliState, line: StatedLine): boolean {
+  const chain = chainOf(line);
+  if (line.pattern.name === UNMATCHED || line.pattern.has.readonly !== undefined) return true;
+  // A port may exist on the device although desired state lacks it.
+  if (needsChild(line.pattern) || line.pattern.has.names !== undefined) return false;
+  if (!chain.some(({ pattern }) => hasAnyRule(pattern, "requires", "excludes", "daemon"))) return false;
+  return predictNode(dialect, withoutLine(end, chain), { action: "set", chain }).kind === "refused";
+}

@@ -1,0 +1,24 @@
+/** The data nodes of one line: its own, and those of its value. */
+import type { ConfigLine } from "../../codec/cli/predict/state.ts";
+import { valueIn } from "../../codec/cli/statements.ts";
+import { formatInstancePath } from "../../model/path.ts";
+import { childrenIn, segmentOf } from "../../model/tree.ts";
+import { type YieldBase, bareYield, inListedOrder } from "../compile/node-yields.ts";
+import type { Yield } from "../compile/yield.ts";
+
+type PlacedNode = Pick<ConfigLine, "path" | "node" | "pattern">;
+
+export function yieldsOfLine({ path, node, pattern }: PlacedNode, base: YieldBase): readonly Yield[] {
+  const values = [...childrenIn(node).values()].filter(({ schema }) => !pattern.children.has(schema.name));
+  return [node, ...values].map((each) => {
+    const made = bareYield({ path: each === node ? path : [...path, segmentOf(each)], schema: each.schema }, base);
+    return inListedOrder("value" in each ? { ...made, value: each.value } : made);
+  });
+}
+
+/** The path of an optional value that the line lacks. */
+export function omittedValue(line: PlacedNode): readonly string[] {
+  const { pattern, path } = line;
+  if (pattern.value?.isOptional !== true || valueIn(line) !== undefined) return [];
+  return [`${formatInstancePath(path)}/${pattern.value.name}`];
+}

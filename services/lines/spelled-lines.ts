@@ -1,0 +1,91 @@
+/** The lines of one round of a rule, in the spelling of one device. */
+import type { Dialect } from "../../codec/cli/dialect.ts";
+import type { Prediction, StatedLine } from "../../codec/cli/predict/predict.ts";
+import { type CliState, withMode } from "../../codec/cli/predict/state.ts";
+import type { Line } from "../../codec/cli/split-lines.ts";
+import {
+  type LineProblem,
+  isUnknownLine,
+  misspelling,
+  problemAt,
+  refusalProblem,
+} from "../../codec/cli/typed/line-problems.ts";
+import { isRespelled, respellLines } from "../../codec/cli/typed/respell-lines.ts";
+import { predictTyped } from "../../codec/cli/typed/run-text.ts";
+import type { TypedLine } from "../../codec/cli/typed/type-lines.ts";
+import { type TypedText, everyLine } from "../../codec/cli/typed/typed-text.ts";
+import { joinWords, wordsOf } from "../../codec/cli/words.ts";
+import { type Result, failure, ok } from "../../model/diagnostic.ts";
+import { ruleProblem } from "../compile/rule-problem.ts";
+import type { FilledLine, FilledText } from "./line-template.ts";
+
+export function spelledLines(
+  dialect: Dialect,
+  state: CliState,
+  { layout, lines }: FilledText,
+): Result<readonly FilledLine[]> {
+  const byNumber = new Map(everyLine(lines).map((line) => [line.number, line]));
+  const sourceOf = ({ number }: Pick<Line, "number">): FilledLine => {
+    const source = byNumber.get(number);
+    if (source === undefined) throw new RangeError("a line keeps the number of its source");
+    return source;
+  };
+  const text: TypedText = { ...layout, lines: lines.map(plainLine) };
+  const spelled = respellLines(dialect, state, { text, wordsOf: (line) => sourceOf(line).words, isTolerant: false });
+  const problems = spelled.typed.flatMap((each) => lineProblem(dialect, each) ?? []);
+  if (problems.length > 0)
+    return failure(
+      problems.map((each) => ({
+        ...ruleProblem("rule-value", each.message, sourceOf(each).position),
+        ...(each.remedy !== undefined && { remedy: each.remedy }),
+      })),
+    );
+  const filled = (line: Line): FilledLine => {
+    const source = sourceOf(line);
+    return { ...source, words: wordsFor(line, source), body: line.body, children: line.children.map(filled) };
+  };
+  return ok(spelled.lines.map(filled));
+}
+
+function plainLine({ words, body, number, children }: FilledLine): Line {
+  return { text: joinWords(words), body, number, children: children.map(plainLine) };
+}
+
+function wordsFor({ text }: Line, { words }: FilledLine): FilledLine["words"] {
+  if (text === joinWords(words)) return words;
+  return wordsOf(text).map(
+    (word) => words.find((each) => each.reference !== undefined && each.text === word.text) ?? word,
+  );
+}
+
+function lineProblem(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
+  if (isUnknownLine(typed)) return dialect.isComplete ? misspelling(dialect, typed) : undefined;
+  return refusalProblem(dialect, typed) ?? repetitionProblem(dialect, typed);
+}
+
+/** A service is put many times, and must state the same lines each time. */
+function repetitionProblem(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
+  const { line, before, prediction } = typed;
+  if (prediction.kind === "refused" || !isRespelled(typed)) return undefined;
+  const remedy = `write ${statedText(prediction)}`;
+  if (prediction.stated.some((each) => isNumberedByDevice(each, line)))
+    return problemAt(typed, "its position would depend on the other entries", remedy);
+  const again = predictTyped(dialect, withMode(prediction.state, before.modeChain), line, { onlySpells: true });
+  if (statedText(again) === statedText(prediction)) return undefined;
+  return problemAt(typed, "it would state other lines each time the service is put", remedy);
+}
+
+/** The device adds a keyword and a numeric key, such as `seq 10`. */
+function isNumberedByDevice({ pattern: { tokens } }: StatedLine, { text }: Line): boolean {
+  const typed = wordsOf(text.toLowerCase());
+  const number = tokens.findIndex(
+    (token) => typeof token !== "string" && token.role === "key" && token.type === "number",
+  );
+  const keyword = tokens[number - 1];
+  return typeof keyword === "string" && !typed.some((word) => keyword.toLowerCase().startsWith(word.text));
+}
+
+function statedText(prediction: Prediction): string {
+  const lines = prediction.kind === "refused" ? [] : prediction.stated.filter(({ isAbsent }) => !isAbsent);
+  return lines.map(({ text }) => JSON.stringify(text)).join(" and ");
+}

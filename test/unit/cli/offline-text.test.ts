@@ -1,0 +1,45 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { linesService } from "../../support/cli/lab.ts";
+import { runInProcess } from "../../support/run-cli.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "tenure-typed-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function offline(command, ...texts) {
+  const files = texts.map((text, at) => {
+    const file = join(folder, `${at}.${text.startsWith("kind:") ? "yaml" : "cfg"}`);
+    writeFileSync(file, text);
+    return file;
+  });
+  return runInProcess([...command.split(" "), ...files], {});
+}
+
+const PORT = "interface GigabitEthernet1\n shutdown\n switchport mode access\n";
+
+test("convert prints typed text in the device's spelling", async () => {
+  const { out } = await offline("convert --profile frr --to cli", "conf t\nrouter ospf\npassive-int e1\nend");
+  expect(out).toContain("interface e1\n ip ospf passive\n");
+});
+
+test.for([
+  ["lost its indentation", PORT.replaceAll("\n ", "\n")],
+  ["has a pager's prompt", `!\n --More-- \b\b\b   \b\b\b${PORT}end`],
+])("compare finds no difference in a copy that %s", async ([, copy]) => {
+  expect(await offline("compare --profile cisco-ios-cli --as cli", copy, PORT)).toMatchObject({ code: 0, out: "" });
+  expect(await offline("compare --profile cisco-ios-cli --as cli", PORT, copy)).toMatchObject({ code: 0, out: "" });
+});
+
+test("validate refuses a typo, and accepts whatever a device has printed", async () => {
+  const typo = await offline("validate --profile frr", "!\ninterface e1\n shutdwon\nend");
+  expect(typo).toMatchObject({ code: 1, out: expect.stringMatching(/cfg:3:.*write "shutdown"/u) });
+  expect((await offline("validate --profile cisco-ios-cli", `!\n${PORT} description Küche\nend`)).code).toBe(0);
+});
+
+test("service compile refuses a line that cannot be sent", async () => {
+  const service = linesService("s", "r1", [{ lines: "interface GigabitEthernet1\n description Küche" }]);
+  const run = await offline("service compile --profile cisco-ios-cli", service);
+  expect(run).toMatchObject({ code: 1, err: expect.stringContaining("printable ASCII") });
+});
