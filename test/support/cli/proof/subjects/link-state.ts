@@ -64,6 +64,7 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
       [/(key-chain \S+) message.*/u, "$1"],
       ...LABEL_BLOCKS,
       ...NEVER_SENT,
+      [/^max-metric router-lsa administrative/u, "network 10.0.0.0/8 area 0; $&"],
       [/^router-info area .*/u, "router-info area"],
       [/^area (\S+) flood.*/u, "area $1 authentication; $&"],
     ],
@@ -163,13 +164,15 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
     name: "pathd",
     daemons: ["zebra", "pathd -M pathd_pcep"],
     replace: [
+      [/^source-address .+/u, "source-address ip 127.0.0.1 port 2000"],
+      [/^no (?:peer|msd).*/u, "msd 4"],
       [/0x0A/u, "0x0000000a"],
       [/^(timer \S+) 1$/u, "$1 5"],
     ],
     excluded: [
       [/^(?:timer|source-address)$/u, "sets nothing"],
       [/^address ipv6/u, "refused, as FRR prints it outside its block"],
-      [/^peer TWO|^msd$/u, "pathd deletes an empty pcc after it"],
+      [/^peer TWO/u, "pathd deletes an empty pcc after it"],
     ],
     modes: [
       { enter: POLICY, setup: `${TRAFFIC_ENG}; segment-list ONE; exit; segment-list TWO` },

@@ -141,7 +141,7 @@ export const ZEBRA_SUBJECTS: readonly Subject[] = [
     ],
     excluded: [
       [/^match ip-protocol$/u, "crashes pbrd 8.4"],
-      [/^strip vlan| vni /u, "FRR prints another line than it takes"],
+      [/^strip vlan|nexthop blackhole| vni /u, "FRR prints another line than it takes"],
     ],
   },
   {
