@@ -10,8 +10,8 @@ import { type UpgradeResults, runUpgrade } from "./upgrade.ts";
 import { PATIENCE_MS } from "../support/eventually.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
-/** These two lie between format versions, and later fixtures hold the same kinds of data. `--long` opens them too. */
-const INTERMEDIATE = process.env["TENURE_TEST_LONG"] === undefined ? ["17381fe", "99205e8"] : [];
+/** Only `--long` opens these. Later fixtures hold the kinds of data of the first two, and the last has the present format. */
+const LONG_ONLY = process.env["TENURE_TEST_LONG"] === undefined ? ["17381fe", "99205e8", "9a4f461"] : [];
 /** The one fixture on which the steps that use no old data run. */
 const RUNS_ALL_STEPS = "a8b2e89";
 /** An upgrade runs over a hundred commands. */
@@ -69,7 +69,7 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
     expect(missingFrom(routes, lines("routes.txt"))).toEqual([]);
   });
 
-  if (INTERMEDIATE.includes(release)) return;
+  if (LONG_ONLY.includes(release)) return;
 
   describe("after an upgrade", () => {
     let results: UpgradeResults;
