@@ -43,6 +43,7 @@ import { readSessionRisk } from "./session-risk.ts";
 import { withOverrides } from "./device-session.ts";
 import { earlySection } from "../../plan/documents/early-format.ts";
 import { statedAbsences } from "../../plan/apply/cli/filled-blocks.ts";
+import { namedPath } from "../../codec/cli/reread/text-path.ts";
 
 export interface SectionRequest {
   /** The section of a drift check is only displayed, so nothing in it is refused. */
@@ -278,8 +279,11 @@ function pathOf(text: string, goal: DataTree, observed: DataTree): InstancePath 
   const parsed = parseShortPath(goal.schema, text, {
     hasData: (root) => used.some((key) => isInSubtree(`/${key}`, root)),
   });
-  if (parsed.kind === "ok") return parsed.value.path;
-  throw new RefusedError(parsed.diagnostics.map((each) => each.message).join("; "), parsed.diagnostics);
+  if (parsed.kind === "error")
+    throw new RefusedError(parsed.diagnostics.map((each) => each.message).join("; "), parsed.diagnostics);
+  const { path } = parsed.value;
+  const named = namedPath(goal.schema, path);
+  return named === undefined || instancesAt(path, [goal, observed]).length > 0 ? path : named.path;
 }
 
 function datastoreOf(name: string): PlanSection["datastore"] {

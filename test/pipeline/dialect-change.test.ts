@@ -124,7 +124,7 @@ acrossChange("owners and blame hold, and the same files plan nothing", "owned", 
     ]);
     expect(await site.goal("owned")).not.toMatch(/only-a-test|"(?:tenure-cli:)?line"/u);
     await cli.ok("drift owned");
-    expect(await cli.ok("service put @", service)).toMatch(/no changes/iu);
+    expect(await cli.ok("service put @", service)).toMatch(/^No changes/mu);
     await apply(json("service remove owner"));
     expect(shell.device.text()).not.toMatch(/zone b|blue|rate 5/u);
     expect(shell.device.text()).toMatch(/zone a.*stamp.*red/su);
@@ -146,7 +146,7 @@ acrossChange("drift stays drift, and an override stays in effect", "drifted", as
     expect((await site.service("overridden")).status.because).toMatchObject([
       { path: "/tenure-cli:logging-depth", required: { text: "3" }, found: { text: "4" }, revision: cause.revision },
     ]);
-    await apply(json("plan create --device drifted --direction enforce"));
+    await apply(JSON.parse(await cli.ok(["plan", "create", "--device", "drifted", "--path", RATE, "--json"])));
     expect(shell.device.text()).toMatch(/depth 4.*rate 5/su);
   };
 });
@@ -249,7 +249,7 @@ acrossChange("a path names a line by its text, and only with that value", "paths
   return async () => {
     expect(earlier).toContain("logging rate 5");
     expect(JSON.parse(await report())).toEqual(JSON.parse(earlier));
-    expect(await cli.ok("service put @", service)).toMatch(/no changes/iu);
+    expect(await cli.ok("service put @", service)).toMatch(/^No changes/mu);
     expect((await cli.tenure(["delete", "paths", RATE.replace("5", "6")])).text).not.toContain("no logging rate");
     expect(await cli.ok(["delete", "paths", RATE])).toContain("no logging rate 5");
     await apply(JSON.parse(await cli.ok(["set", "paths", "/line[text='logging depth 7']", "--json"])));
