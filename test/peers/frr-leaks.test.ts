@@ -9,13 +9,13 @@ import { FRR_RELEASES, startFrr } from "../support/cli/frr-releases.ts";
 import { lacksRouters } from "../support/cli/lab.ts";
 import { ROUTES, advertised } from "../support/cli/policy/advertised.ts";
 import { BgpSpeaker } from "../support/cli/policy/bgp-speaker.ts";
-import { FEEDER, WATCHERS, policyPair } from "../support/cli/policy/random-policies.ts";
+import { FEEDER, WATCHERS, policyPair, switchingPair } from "../support/cli/policy/random-policies.ts";
 import { openVtysh } from "../support/cli/vtysh-session.ts";
 import { eventually } from "../support/eventually.ts";
 import { valueOf } from "../support/results.ts";
 import { testSeed } from "../support/seed.ts";
 
-const PAIRS = process.env["TENURE_TEST_LONG"] === undefined ? 2 : 40;
+const PAIRS = process.env["TENURE_TEST_LONG"] === undefined ? 1 : 40;
 const COMMAND_MS = 100;
 const TABLE_MS = 70;
 const ROUTER = "198.51.100.1";
@@ -94,10 +94,11 @@ describe.skipIf(lacksRouters).each(FRR_RELEASES)("FRR %s", (release) => {
     await Promise.all([router?.stop(), host?.stop()]);
   });
 
-  test.for(Array.from({ length: PAIRS }, (_, at) => testSeed() * 10_000 + Number.parseInt(release) * 100 + at))(
+  const seeds = Array.from({ length: PAIRS }, (_, at) => testSeed() * 10_000 + Number.parseInt(release) * 100 + at + 1);
+
+  test.for([[0, switchingPair()], ...seeds.map((seed) => [seed, policyPair(seed)])])(
     "policy pair %i leaks nothing, and withdraws only in a named gap",
-    async (seed) => {
-      const pair = policyPair(seed);
+    async ([seed, pair]) => {
       const before = await startFrom(pair.before);
       const after = frr.read(factory + pair.after);
       const planned = valueOf(commandsBetween(dialect, before, after));

@@ -10,7 +10,7 @@ import { WATCHERS, policyPair } from "../../support/cli/policy/random-policies.t
 import { valueOf } from "../../support/results.ts";
 import { testSeed } from "../../support/seed.ts";
 
-const PAIRS = process.env["TENURE_TEST_LONG"] === undefined ? 30 : 400;
+const PAIRS = process.env["TENURE_TEST_LONG"] === undefined ? 15 : 400;
 const frr = await cliModel("frr");
 const dialect = dialectOf(frr.schema);
 

@@ -90,6 +90,27 @@ export function policyPair(seed) {
   };
 }
 
+/** One peer switches its list and map at once, which leaks in either order. The other hands its list over to a group. */
+export function switchingPair() {
+  const [first, second] = WATCHERS;
+  const only = (clauses) => ({ 10: { action: "permit", clauses } });
+  const filters = {
+    lists: {
+      "ip prefix-list P1": { 10: "permit 10.0.0.0/15 le 25" },
+      "ip prefix-list P2": { 10: "permit 10.0.0.0/8 le 24" },
+      "bgp community-list standard C": { 10: "permit 64500:1" },
+      "bgp as-path access-list A": { 10: "permit _64510$" },
+    },
+    maps: { M1: only({ "match community": "C" }), M2: only({ "match as-path": "A" }) },
+  };
+  const side = (number, holder, place) => {
+    const switched = { "prefix-list": `P${number}`, "route-map": `M${number}` };
+    const bindings = { G1: {}, G2: {}, [second]: {}, [first]: switched, [holder]: { "prefix-list": "P1" } };
+    return textOf({ ...filters, bindings, places: { [first]: "alone", [second]: place } });
+  };
+  return { before: side(1, second, "alone"), after: side(2, "G1", "G1"), regrouped: [second] };
+}
+
 function textOf({ lists, maps, bindings, places }) {
   const each = (object, lines) =>
     Object.entries(object).flatMap(([key, value]) => (value === undefined ? [] : lines(key, value)));
