@@ -1,14 +1,14 @@
 /** The commands that turn one configuration into another. */
 import type { Dialect } from "../../codec/cli/dialect.ts";
 import { numbersText } from "../../codec/cli/number-set.ts";
-import { UNMATCHED } from "../../codec/cli/pattern.ts";
+import { UNMATCHED, hasAnyRule } from "../../codec/cli/pattern.ts";
 import type { LineChange } from "../../codec/cli/predict/predict.ts";
 import { stateOf } from "../../codec/cli/predict/state.ts";
 import { numbersIn, ownText } from "../../codec/cli/statements.ts";
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
-import { type LineEdit, hasRule, lineEdits } from "./line-edits.ts";
+import { type LineEdit, lineEdits } from "./line-edits.ts";
 import { collidingAddresses } from "./order/collisions.ts";
 import { type Gap, replacementGap } from "./order/gaps.ts";
 import { schedule } from "./order/schedule.ts";
@@ -109,7 +109,7 @@ function replacementGaps(
   return edits.flatMap((edit) => {
     const successor = collidingAddresses(edit, after).find((line) => findNode(before, pathOf(line)) === undefined);
     if (successor !== undefined) return replacementGap(successor, [edit]);
-    if (edit.action === "remove" || !hasRule(edit.pattern, "excludes")) return [];
+    if (edit.action === "remove" || !hasAnyRule(edit.pattern, "excludes")) return [];
     // Filters and their users are judged by their routes.
     const policy = reader.read(edit);
     if (policy !== undefined && (policy.part !== undefined || policy.uses.length > 0)) return [];

@@ -1,5 +1,5 @@
 /** The lines to remove and to set between two configurations. */
-import { type Pattern, type Property, UNMATCHED, needsChild } from "../../codec/cli/pattern.ts";
+import { type Pattern, UNMATCHED, needsChild, hasAnyRule } from "../../codec/cli/pattern.ts";
 import { type Statement, inPatternOrder, statementsIn } from "../../codec/cli/statements.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { type Children, type DataNode, childrenIn, nodeKey } from "../../model/tree.ts";
@@ -32,23 +32,19 @@ export function editOf(action: LineEdit["action"], { pattern, node, above }: Pla
   return { action, pattern, node, above, path, id: formatInstancePath(path) };
 }
 
-export function hasRule({ rules }: Pattern, property: Property): boolean {
-  return rules.some((rule) => rule.name === property);
-}
-
 /** Such as a neighbor: one command deletes all its lines. */
 export function isDeletableGroup(pattern: Pattern): boolean {
-  return pattern.has.inline !== undefined && hasRule(pattern, "remove");
+  return pattern.has.inline !== undefined && hasAnyRule(pattern, "remove");
 }
 
 function* removals(sides: Sides): Iterable<LineEdit> {
   // A neighbor goes before the blocks that hold its policies.
   const isLater = ({ pattern }: Statement): number =>
-    Number(pattern.has.inline === undefined || !hasRule(pattern, "owns"));
+    Number(pattern.has.inline === undefined || !hasAnyRule(pattern, "owns"));
   const lines = [...changed(sides.pattern, sides.before, sides.after)].reverse();
   for (const old of lines.sort((a, b) => isLater(a) - isLater(b))) {
     const next = sides.after.get(nodeKey(old.node));
-    const isEmptied = !hasRule(old.pattern, "remove") && (needsChild(old.pattern) || isPermanent(old));
+    const isEmptied = !hasAnyRule(old.pattern, "remove") && (needsChild(old.pattern) || isPermanent(old));
     if (next === undefined && !isEmptied) yield editOf("remove", { ...old, above: sides.above });
     else yield* removals(within(sides, old, old.node, next));
   }

@@ -1,4 +1,5 @@
 /** Follows the `%refers` properties of a dialect. */
+import { hasAnyRule } from "../../codec/cli/pattern.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { type ActiveRule, activeRules, lineScope, shownSelector } from "../../codec/cli/predict/conditions.ts";
 import { exists, select, startOf } from "../../codec/cli/predict/select.ts";
@@ -13,7 +14,6 @@ import {
 import { groupBy } from "../../model/grouped.ts";
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
-import { hasRule } from "./line-edits.ts";
 import { type PlacedLine, allLines, isSameLine, linesFrom, pathOf } from "./placed-lines.ts";
 
 export interface MissingTarget {
@@ -67,7 +67,7 @@ export function referredPaths(tree: DataTree, paths: readonly InstancePath[]): r
 }
 
 function referencesOf(state: CliState, line: PlacedLine): readonly ActiveRule[] {
-  if (!hasRule(line.pattern, "refers")) return [];
+  if (!hasAnyRule(line.pattern, "refers")) return [];
   return [...activeRules(lineScope(topOf(state), [...line.above, line]), "refers")];
 }
 

@@ -11,6 +11,7 @@ import {
   misspelling,
   problemAt,
   refusalProblem,
+  wrongBlock,
   wrongValues,
 } from "../../codec/cli/typed/line-problems.ts";
 import { isFixedLine } from "../../codec/cli/typed/run-text.ts";
@@ -43,7 +44,9 @@ export function textProblems(
     "correct it; if the device prints it so, add a pattern or repeat the command with --allow-unmatched-lines";
   const mistyped = [
     ...typing.typed.flatMap((each) => refusalProblem(dialect, each) ?? []),
-    ...unknown.flatMap((each) => misspelling(dialect, each) ?? wrongValues(dialect, each) ?? []),
+    ...unknown.flatMap(
+      (each) => misspelling(dialect, each) ?? wrongValues(dialect, each) ?? wrongBlock(dialect, each) ?? [],
+    ),
   ];
   const all = [
     ...mistyped,

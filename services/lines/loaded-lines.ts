@@ -46,7 +46,12 @@ export function loadedLines(dialect: Dialect, load: TextLoad, target: LoadTarget
   const isWhole = replaced.includes("/");
   const start = isWhole ? onlyFixedLines(dialect, present) : remainder(dialect, target, replaced);
   const fixed = isWhole ? statementsIn(dialect.root, start.roots).map((each) => configLine([each])) : [];
-  const run = runText(dialect, text.value, { start, replaced: isMerge ? undefined : present, keepsFixedLines: true });
+  const run = runText(dialect, text.value, {
+    start,
+    replaced: isMerge ? undefined : present,
+    keepsFixedLines: true,
+    refusesTypos: unknownLines !== "none",
+  });
   const problems: LineProblem[] = [
     ...textProblems(dialect, run, { present, isPlanned: true, unknownLines }),
     ...run.typed.flatMap((each) => mergeProblem(dialect, each, isMerge) ?? []),

@@ -67,7 +67,7 @@ function lineProblem(dialect: Dialect, typed: TypedLine): LineProblem | undefine
 function repetitionProblem(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
   const { line, before, prediction } = typed;
   if (prediction.kind === "refused" || !isRespelled(typed)) return undefined;
-  const remedy = `write ${statedText(prediction)}`;
+  const remedy = `write ${statedText(prediction) || "the whole line, as the device shows it"}`;
   if (prediction.stated.some((each) => isNumberedByDevice(each, line)))
     return problemAt(typed, "its position would depend on the other entries", remedy);
   const again = predictTyped(dialect, withMode(prediction.state, before.modeChain), line, { onlySpells: true });

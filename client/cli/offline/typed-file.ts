@@ -44,7 +44,12 @@ export function readTypedFile(
   const isTrusted = text.looksPrinted && !isSent && !(isChecked && dialect.isComplete);
   const isReadOnly = reading.profile?.shell?.write === undefined;
   if (isTrusted || isReadOnly || (role === "observed" && text.isIndented)) return literal();
-  const run = runText(dialect, text, { start: onlyFixedLines(dialect, replaced), replaced, keepsFixedLines: isSent });
+  const run = runText(dialect, text, {
+    start: onlyFixedLines(dialect, replaced),
+    replaced,
+    keepsFixedLines: isSent,
+    refusesTypos: dialect.isComplete,
+  });
   if (run.isLiteral && role === "observed") return literal();
   const unknownLines = dialect.isComplete ? "mistyped" : "none";
   const problems = textProblems(dialect, run, { present: reading.replaced, isPlanned: false, unknownLines });

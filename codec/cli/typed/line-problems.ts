@@ -5,9 +5,9 @@ import { nearNames } from "../../../model/near-names.ts";
 import type { Dialect } from "../dialect.ts";
 import { matchGrammar } from "../grammar/match-grammar.ts";
 import { ANY_REST, type Term, partsOf, sequence, termText } from "../grammar/term.ts";
-import type { Pattern } from "../pattern.ts";
-import { type Form, formsOf } from "../predict/forms.ts";
-import { modesAround, predictLine } from "../predict/predict.ts";
+import { type Pattern, isBlock } from "../pattern.ts";
+import { type Form, formsOf, readingsOf } from "../predict/forms.ts";
+import { type Effect, modesAround, predictLine } from "../predict/predict.ts";
 import { secretStart } from "../secret-words.ts";
 import type { CliDiagnosticCode } from "../split-lines.ts";
 import { MASK, hasSecret } from "../statements.ts";
@@ -59,26 +59,51 @@ export function isUnknownLine({ before, prediction }: TypedLine): boolean {
   return prediction.kind === "unknown" && !isRecognised(prediction) && isKnown(before.modeChain);
 }
 
+interface Correction {
+  readonly word: string;
+  readonly text: string;
+  readonly effect: Effect;
+}
+
 /** Undefined unless the line becomes a known command when one word is corrected. */
-export function misspelling(dialect: Dialect, { line, before }: TypedLine): LineProblem | undefined {
+export function correctionOf(dialect: Dialect, { line, before }: TypedLine): Correction | undefined {
   const words = wordsOf(line.text).map(({ text }) => text);
   const blocks = modesAround(before.modeChain).map((mode) => mode.at(-1)?.pattern ?? dialect.root);
   for (const [at, word] of words.slice(0, CHECKED_WORDS).entries()) {
-    for (const keyword of /^[a-z].{2}/iu.test(word)
-      ? blocks.flatMap((block) => nearNames(word, keywordsOf(block)))
-      : []) {
+    if (!/^[a-z].{2}/iu.test(word)) continue;
+    const near = blocks.flatMap((block) => nearNames(word, keywordsOf(block))).filter((each) => each !== word);
+    // A shorter keyword may fit only as an abbreviation.
+    for (const keyword of near.sort((a, b) => b.length - a.length)) {
       const text = [...words.slice(0, at), keyword, ...words.slice(at + 1)].join(" ");
-      const sent = keyword === word ? undefined : predictLine(dialect, before, { text }, { isLenient: true });
-      if (sent?.kind !== "accepted") continue;
-      const corrected = sent.stated.find(hasSecret)?.text ?? text;
-      return {
-        number: line.number,
-        message: `unknown keyword ${JSON.stringify(word)}`,
-        remedy: `write ${JSON.stringify(corrected)}`,
-      };
+      const effect = predictLine(dialect, before, { text }, { isLenient: true });
+      if (effect.kind === "accepted") return { word, text, effect };
     }
   }
   return undefined;
+}
+
+export function misspelling(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
+  const correction = correctionOf(dialect, typed);
+  if (correction === undefined) return undefined;
+  const { word, text, effect } = correction;
+  const isSecret = effect.stated.some(hasSecret);
+  const remedy = `write ${isSecret ? quotedText(text) : JSON.stringify(text)}`;
+  return { number: typed.line.number, message: `unknown keyword ${JSON.stringify(word)}`, remedy };
+}
+
+/** Undefined unless a block one level further in, or a top-level block, takes the line. */
+export function wrongBlock({ root }: Dialect, typed: TypedLine): LineProblem | undefined {
+  const words = wordsOf(typed.line.text);
+  const inner = typed.before.modeChain.at(-1)?.pattern.children.values() ?? [];
+  const blocks = [...inner, ...root.children.values()].filter(isBlock);
+  const fitting = blocks.filter((block) => readingsOf(block, words, false).length > 0);
+  if (fitting.length === 0) return undefined;
+  const names = new Set(fitting.map(({ tokens }) => tokens.filter((token) => typeof token === "string").join(" ")));
+  return problemAt(
+    typed,
+    "it is a command of another block",
+    `write it under ${[...names].slice(0, SHOWN_FORMS).join(" or ")}`,
+  );
 }
 
 const keywords = new WeakMap<Pattern, ReadonlySet<string>>();
@@ -93,7 +118,7 @@ function keywordsIn(term: Term): readonly string[] {
   return term.kind === "keyword" ? [term.word] : [];
 }
 
-/** Undefined unless the line has all the keywords of a known command, and other values. */
+/** Undefined unless the line has all the keywords of a known command, and other values or further words. */
 export function wrongValues(dialect: Dialect, typed: TypedLine): LineProblem | undefined {
   const words = wordsOf(typed.line.text);
   const known = modesAround(typed.before.modeChain).map((mode) => formsOf(mode.at(-1)?.pattern ?? dialect.root));
@@ -111,5 +136,6 @@ function hasKeywords({ grammar, meaning }: Form, words: readonly Word[], isTyped
   if (meaning.kind === "spelling" || meaning.pattern.has.inline !== undefined) return false;
   if (meaning.pattern.tokens.every((token) => typeof token !== "string")) return false;
   const skeleton = partsOf(grammar).map((part) => (part.kind === "keyword" ? part : ANY_REST));
-  return matchGrammar(sequence(skeleton), words.slice(0, CHECKED_WORDS), { isTyped }) !== undefined;
+  if (isTyped && words[0]?.text === "do") return false;
+  return matchGrammar(sequence([...skeleton, ANY_REST]), words.slice(0, CHECKED_WORDS), { isTyped }) !== undefined;
 }

@@ -104,30 +104,33 @@ interface RuleStatement extends Omit<Line, "children"> {
   readonly mode: Chain;
   /** Undefined for a refused line. */
   readonly stated: StatedLine | undefined;
-  readonly isRespelled: boolean;
+  /** The paths of the lines whose place it takes, if it is respelled. */
+  readonly replaces: readonly string[];
 }
 
 function statementsOf(dialect: Dialect, typed: TypedLine): readonly RuleStatement[] {
   const { line, before, prediction } = typed;
   const all = prediction.kind === "refused" ? [] : prediction.stated;
   if (!isRespelled(typed))
-    return [
-      { ...line, mode: all[0] ? blockOf(chainOf(all[0])) : before.modeChain, stated: all[0], isRespelled: false },
-    ];
+    return [{ ...line, mode: all[0] ? blockOf(chainOf(all[0])) : before.modeChain, stated: all[0], replaces: [] }];
+  const sent = predictTyped(dialect, before, line);
+  const erased =
+    sent.kind === "refused" ? [] : sent.changes.filter(({ action, isDerived }) => action === "remove" && isDerived);
   return all.map((stated) => {
+    const replaces = [stated, ...erased].map(({ path }) => formatInstancePath(path));
     const chain = chainOf(stated);
     const text = stated.isAbsent ? negation(wholeText(chain, ""), dialect.negation) : wholeText(chain);
-    return { ...line, text, mode: blockOf(chain), stated, isRespelled: true };
+    return { ...line, text, mode: blockOf(chain), stated, replaces };
   });
 }
 
 /** Several commands may fill one line. The last of them states all of it. */
 function withoutMerged(statements: readonly RuleStatement[]): readonly RuleStatement[] {
-  const keyOf = ({ stated }: RuleStatement): string =>
-    stated === undefined || isBlock(stated.pattern) ? "" : formatInstancePath(stated.path);
-  const merged = new Map(statements.flatMap((each, at) => (each.isRespelled ? [[keyOf(each), at] as const] : [])));
-  merged.delete("");
-  return statements.filter((each, at) => at >= (merged.get(keyOf(each)) ?? 0));
+  const last = new Map(statements.flatMap(({ replaces }, at) => replaces.map((path) => [path, at] as const)));
+  return statements.filter(({ stated }, at) => {
+    if (stated === undefined || isBlock(stated.pattern)) return true;
+    return at >= (last.get(formatInstancePath(stated.path)) ?? 0);
+  });
 }
 
 interface OpenBlock {

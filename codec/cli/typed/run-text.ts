@@ -17,8 +17,9 @@ import type { Chain } from "../predict/store.ts";
 import { literalChains } from "../read-lines.ts";
 import type { Line } from "../split-lines.ts";
 import { keysIn, statementsIn } from "../statements.ts";
+import { correctionOf, isUnknownLine } from "./line-problems.ts";
 import { asPrinted } from "./printed-text.ts";
-import { type TypedLine, type Typing, isSameMode, typeLines } from "./type-lines.ts";
+import { type LineRunner, type TypedLine, type Typing, isSameMode, typeLines } from "./type-lines.ts";
 import type { TypedText } from "./typed-text.ts";
 
 export interface TextTarget {
@@ -28,6 +29,8 @@ export interface TextTarget {
   readonly replaced?: DataTree | undefined;
   /** Commands for fixed lines are reported, and change nothing. */
   readonly keepsFixedLines: boolean;
+  /** The caller refuses misspelt lines. They are run as if they were corrected. */
+  readonly refusesTypos: boolean;
 }
 
 export interface TextRun extends Typing {
@@ -58,14 +61,18 @@ export function onlyFixedLines({ root }: Dialect, { schema, roots }: DataTree): 
   };
 }
 
-export function runText(dialect: Dialect, text: TypedText, { start, replaced, keepsFixedLines }: TextTarget): TextRun {
+export function runText(dialect: Dialect, text: TypedText, target: TextTarget): TextRun {
+  const { start, replaced, keepsFixedLines, refusesTypos } = target;
   const literals = literalChains(start.schema, dialect, text.lines);
   const context = { dialect, literals, replaced: replaced && stateOf(replaced) };
-  const { state, typed } = typeLines(dialect, text, stateOf(start), (line, before) => {
+  const run: LineRunner = (line, before) => {
     const prediction = runLine(context, line, before);
     const isSkipped = keepsFixedLines && prediction.kind !== "refused" && prediction.stated.some(isFixedLine);
     return isSkipped ? { ...prediction, state: before } : prediction;
-  });
+  };
+  const { state, typed } = typeLines(dialect, text, stateOf(start), run, (each) =>
+    refusesTypos && isUnknownLine(each) ? correctionOf(dialect, each)?.effect.state : undefined,
+  );
   const isLiteral = typed.every(({ line, prediction }) => statesOnly(prediction, literals.get(line)));
   const isPrinted = replaced !== undefined && text.looksPrinted && isLiteral;
   return { typed, isLiteral, state: isPrinted ? asPrinted(dialect, { state, typed }) : state };

@@ -30,14 +30,23 @@ export interface TypedLine {
 /** Runs a line in the state's mode, and in no other. */
 export type LineRunner = (line: Line, state: CliState) => Prediction;
 
+/** The state to go on with after a mistyped line, so that the lines after it are judged too. */
+type Recovery = (typed: TypedLine) => CliState | undefined;
+
 export interface Typing {
   readonly state: CliState;
   /** Without the lines that are indented below a refused one. */
   readonly typed: readonly TypedLine[];
 }
 
-export function typeLines(dialect: Dialect, text: TypedText, start: CliState, run: LineRunner): Typing {
-  const session: Session = { dialect, text, run, state: start, typed: [], range: [] };
+export function typeLines(
+  dialect: Dialect,
+  text: TypedText,
+  start: CliState,
+  run: LineRunner,
+  recover?: Recovery,
+): Typing {
+  const session: Session = { dialect, text, run, recover, state: start, typed: [], range: [] };
   typeBlock(session, text.lines, []);
   return session;
 }
@@ -46,6 +55,7 @@ interface Session {
   readonly dialect: Dialect;
   readonly text: TypedText;
   readonly run: LineRunner;
+  readonly recover: Recovery | undefined;
   readonly typed: TypedLine[];
   state: CliState;
   /** The blocks that one command has entered, such as `vlan 10,20`. The last is the mode. */
@@ -67,6 +77,7 @@ function typeBlock(session: Session, lines: readonly Line[], block: Chain): void
     const typed = inBestMode(session, line, indented, continuation);
     record(session, typed);
     if (typed.prediction.kind === "refused") continue;
+    session.state = session.recover?.(typed) ?? session.state;
     continuation = continuationAfter(session, typed, indented);
     typeBlock(session, line.children, session.state.modeChain);
   }

@@ -25,11 +25,12 @@ export interface Gap {
 const PAGER = /^(?:\p{Cc}\[7m)? ?--More-- ?(?:\p{Cc}\[\d*m)?(?:[\b]+ +[\b]+|[\b]+|\r +\r|\r?\p{Cc}\[K|$)/gmu;
 const LOG_HEADER = /^\uFEFF?(?:=~=~=.* log .*|Script (?:started|done) on .*)$/gmu;
 const PROMPT = /^\s*\w[\w.@/:-]*(?:\([\w./:-]+\))?[#>] ?/u;
-const EXIT = /^(?:end|exit?|quit|exit-[a-z-]+)$/u;
+const EXIT = /^(?:end|ex|exit?|quit|exit-[a-z-]+)$/iu;
 const SESSION_ROWS = [
   /^conf(?:i|ig|igu|igur|igure)?(?:\s+t[erminal]*)?$/iu,
   /^(?:do\s+)?(?:wr(?:i|it|ite)?(?:\s+(?:m[emory]*|file|integrated))?|copy\s+run\S*\s+start\S*)$/iu,
   /^(?:do\s+)?(?:sh|sho|show|term(?:inal)?\s+len(?:gth)?)\s/iu,
+  /^(?:do\s+)?clear\s.*\s(?:soft|in|out)$/iu,
   /^(?:Enter configuration commands|Building Configuration|\[OK\]$|(?:Integrated c|C)onfiguration saved|Note: )/u,
 ];
 /** Later in a text, this may be a setting. */
@@ -74,7 +75,7 @@ export function typedText(text: string, dialect: Dialect): TypedText {
 function gapOf(rows: readonly string[], next: string, isComment: (row: string) => boolean): Gap {
   const exits = rows.filter((row) => EXIT.test(row.trim()));
   return {
-    exits: exits.map((row) => row.trim()),
+    exits: exits.map((row) => row.trim().toLowerCase().replace(/^ex$/u, "exit")),
     hasOuterExit: exits.some((row) => row.search(/\S/u) < next.search(/\S/u)),
     hasComment: rows.some((row) => !EXIT.test(row.trim()) && isComment(row)),
   };

@@ -1,10 +1,10 @@
 /** Adds the commands for one edit to a script, and checks that they have the intended effect. */
-import { UNMATCHED, needsChild } from "../../../codec/cli/pattern.ts";
+import { UNMATCHED, needsChild, hasAnyRule } from "../../../codec/cli/pattern.ts";
 import { type CliState, lineAt, nodeAt } from "../../../codec/cli/predict/state.ts";
 import { formatInstancePath } from "../../../model/path.ts";
 import { findNode } from "../../../model/tree.ts";
 import { editProblem } from "../edit-problems.ts";
-import { type LineEdit, editOf, hasRule, isDeletableGroup } from "../line-edits.ts";
+import { type LineEdit, editOf, isDeletableGroup } from "../line-edits.ts";
 import { type PlacedLine, blocksAround, isSameLine, pathOf, quotedLine } from "../placed-lines.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
 import type { Sent } from "./session.ts";
@@ -61,7 +61,7 @@ function stepOf(script: Script, edit: LineEdit): Step {
   const { state, task } = script;
   if (edit.action === "set") return settingStep(task.dialect, state, edit);
   const step = removalStep(state, edit);
-  const group = hasRule(edit.pattern, "owns") ? lineAt(state, edit.path.slice(0, -1)) : undefined;
+  const group = hasAnyRule(edit.pattern, "owns") ? lineAt(state, edit.path.slice(0, -1)) : undefined;
   if (group === undefined || !isDeletableGroup(group.pattern)) return step;
   const sent = script.preview(step);
   return sent.kind === "sent" && lineAt(sent.state, group.path) === undefined ? removalStep(state, group) : step;

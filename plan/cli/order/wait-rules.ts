@@ -1,11 +1,11 @@
 /** The reasons for one edit to wait for another. */
-import { UNMATCHED } from "../../../codec/cli/pattern.ts";
+import { UNMATCHED, hasAnyRule } from "../../../codec/cli/pattern.ts";
 import { related } from "../../../codec/cli/predict/relations.ts";
 import { type CliState, lineAt } from "../../../codec/cli/predict/state.ts";
 import { appendTo } from "../../../model/grouped.ts";
 import { type InstancePath, formatInstancePath, isAtOrBelow } from "../../../model/path.ts";
 import { type DataTree, findNode } from "../../../model/tree.ts";
-import { type LineEdit, hasRule } from "../line-edits.ts";
+import { type LineEdit } from "../line-edits.ts";
 import { type PlacedLine, linesFrom, pathOf } from "../placed-lines.ts";
 import { peerKey } from "../policy/channels.ts";
 import type { PolicyLine } from "../policy/policy-lines.ts";
@@ -45,7 +45,7 @@ export function waitsAmong(progress: Progress, edits: readonly TimedEdit[]): Wai
 /** An object is complete before a line refers to it, and stays until no line does. */
 function forReferences({ script, goal, waits }: Context, edit: LineEdit): void {
   const targetsOf = (state: CliState, line: PlacedLine): readonly InstancePath[] =>
-    hasRule(line.pattern, "refers")
+    hasAnyRule(line.pattern, "refers")
       ? related(state, pathOf(line), "refers").flatMap(({ lines }) => lines.map(({ path }) => path))
       : [];
   const { before, after } = script.task;

@@ -42,7 +42,10 @@ describe("the block of a line", () => {
   test.for([
     ["no indentation", `int e1\ndesc core\n${ROUTE}`],
     ["too much indentation", `interface e1\n  description core\n    ${ROUTE}`],
-    ["a session", `enable\nconf t\n interface e1\n\tdescription core\n quit\n ${ROUTE}\nend\nwr mem\n`],
+    [
+      "a session",
+      `enable\nconf t\n interface e1\n\tdescription core\n quit\n ${ROUTE}\nEND\nclear bgp * soft in\nwr mem\n`,
+    ],
     [
       "a log",
       `=~=~=~= PuTTY log 2030.01.02 =~=~=~=\r\nr1# conf t\r\nr1(config)# int e1\r\nr1(config-if)# desc core\r\nr1(config-if)# ${ROUTE}\r\nr1(config)# do wr\r\n[OK]\r\nr1(config)#`,
@@ -142,6 +145,14 @@ frobnicate 5`;
     f:10:1: "frobnicate 5": it matches no pattern of the profile [cli-text]
       try: correct it; if the device prints it so, add a pattern or repeat the command with --allow-unmatched-lines]
   `);
+});
+
+test.for([
+  ["routr bgp 64496\n bgp routerid 192.0.2.9", /write "router bgp 64496"[^]*f:2[^]*write "bgp router-id 192.0.2.9"$/u],
+  ["ip ospf cost 5", /write it under interface$/u],
+  ["interface e1\n shutdown ! for now", /write shutdown$/u],
+])("%j is refused with what to write", ([text, message]) => {
+  expect(() => router().load(text)).toThrow(message);
 });
 
 describe("a dialect that lacks patterns", () => {

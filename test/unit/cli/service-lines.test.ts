@@ -11,6 +11,7 @@ describe("a service", () => {
   test.for([
     ["ip route 10.4.0.0 255.255.0.0 null0", ["+ ip route 10.4.0.0/16 Null0"]],
     ["router ospf\n passive-interface e3", ["+ interface e3 > ip ospf passive"]],
+    ["interface e1\n isis metric level-1 5\n isis metric level-2 5", ["+ interface e1 > isis metric 5"]],
     [`${BGP}\nnei 192.0.2.5 route-map IN in`, [`+ ${IPV4} > ${PEER} route-map IN in`]],
     [`${BGP}\n address-family ipv4\n  ${PEER} activate`, []],
     [`${BGP}\n ${PEER} bfd profile F`, [`+ ${BGP} > ${PEER} bfd`, `+ ${BGP} > ${PEER} bfd profile F`]],
