@@ -25,6 +25,9 @@ const RELOAD = process.env["TENURE_FRR_RELOAD"];
 const files = FOLDER === undefined ? [] : readdirSync(FOLDER).sort();
 const textOf = (at) => portable(readFileSync(join(FOLDER, files[at % files.length]), "utf8"));
 
+/** FRR prints the kernel's forwarding state, which `--replace` would change if the file lacked these lines. */
+const forwardingOf = ({ printed }) => printed.match(/^no ip(?:v6)? forwarding\n/gmu)?.join("") ?? "";
+
 let site;
 let cli;
 const names = new Map();
@@ -91,7 +94,7 @@ describe.skipIf(FOLDER === undefined)(`FRR ${RELEASE}`, () => {
         const goal = await printedBy(RELEASE, daemons, text);
         // frr-reload.py needs the router's spelling. Tenure also gets the author's, if the router accepts all of it.
         const isAsWritten = RELOAD === undefined && name === "from empty" && goal.refusals.length === 0;
-        const { score, details } = await move(router, goal, isAsWritten ? text : goal.printed);
+        const { score, details } = await move(router, goal, isAsWritten ? forwardingOf(goal) + text : goal.printed);
         counts[score] = (counts[score] ?? 0) + 1;
         if (score === "converged") continue;
         failures.push(name);
