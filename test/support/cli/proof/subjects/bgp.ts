@@ -13,7 +13,6 @@ const PORT = "neighbor e1";
 const WITH_PEER = `${BGP}; ${PEER} remote-as 64501`;
 const WITH_GROUP = `${BGP}; ${GROUP} peer-group; ${GROUP} remote-as 64501`;
 const WITH_MEMBER = `${WITH_GROUP}; ${PEER} peer-group UP`;
-const EVPN_ROUTE = "ethtag 1 label 2 esi 00:11:22:33:44:55:66:77:88:99 gwip 192.0.2.1 routermac 02:00:00:00:00:01";
 const ONE_PEER = [/neighbor \S+/u, PEER] as const;
 const NETMASK = [/((?:aggregate-address|network) [\d.]+ (?:mask )?)[\d.]+/u, "$1255.255.255.0"] as const;
 const PEER_SETTING = /^neighbor \S+ (?!interface|peer-group|remote-as)/u;
@@ -53,6 +52,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
     excluded: [
       [/^(?:vnc|rfp|vrf-policy) /u, "VNC needs a forwarder protocol, of which FRR has only an example"],
       [/^bmp connect .* source-interface/u, "FRR 10 cannot remove it"],
+      [/^bmp monitor l2vpn/u, "FRR 8.4 shows it as ipv6, so the profile refuses it there"],
       [/^bgp snmp/u, "needs the SNMP module"],
       [/^rpki (?:reset|start|stop)/u, "an action, not configuration"],
     ],
@@ -70,7 +70,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
       { enter: "", only: /^(?:bgp (?!\S+-list|as-path|community)|dump bgp|router bgp)/u },
       { setup: BGP, enter: `${TENANT}; ${IPV4}`, only: /^sid/u, release: "10" },
       { enter: `${BGP}; segment-routing srv6` },
-      { setup: `${BGP} vrf ONE`, enter: `${BGP}; bmp targets T` },
+      { setup: `${BGP} vrf ONE; ${BGP} vrf TWO`, enter: `${BGP}; bmp targets T` },
       { enter: "rpki", stories: ["rpki polling_period 60; rpki expire_interval 600"] },
     ],
   },
@@ -149,7 +149,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
   {
     name: "bgp-evpn",
     daemons: DAEMONS,
-    replace: [ONE_PEER, [/\S+ (rd \S+) ethtag .* routermac \S+/u, `10.0.0.0/8 $1 ${EVPN_ROUTE}`]],
+    replace: [ONE_PEER],
     excluded: [
       [
         /^route-target both/u,
@@ -157,19 +157,24 @@ export const BGP_SUBJECTS: readonly Subject[] = [
       ],
     ],
     modes: [
-      { setup: `${WITH_PEER}; ${EVPN}; ${PEER} activate; advertise-all-vni`, enter: `${BGP}; ${EVPN}` },
+      // An instance ignores the `rd` that was last removed from it, so only a story sets one.
+      {
+        setup: `${WITH_PEER}; ${EVPN}; ${PEER} activate; advertise-all-vni`,
+        enter: `${BGP}; ${EVPN}`,
+        only: /^(?!rd )/u,
+      },
       { setup: `${BGP}; ${EVPN}; advertise-all-vni`, enter: `${BGP}; ${EVPN}; vni 9` },
       {
         setup: `${BGP}; ${EVPN}; advertise-all-vni`,
         enter: `${TENANT}; ${EVPN}`,
-        only: /^(?:advertise|default|rd|route)/u,
+        only: /^(?:advertise|default|route)/u,
       },
       {
         enter: "",
         only: ONLY_STORIES,
         stories: [
           `${BGP}; ${EVPN}; advertise-all-vni; advertise-default-gw; vni 5; rd 1:1; route-target both 1:1`,
-          `${BGP}; ${EVPN}; advertise-all-vni; ${TENANT}; ${EVPN}; advertise ipv4 unicast; route-target import 1:1`,
+          `${BGP}; ${EVPN}; advertise-all-vni; ${TENANT}; ${EVPN}; advertise ipv4 unicast; route-target import 1:1; rd 1:1; rd 1:2`,
         ],
       },
     ],
