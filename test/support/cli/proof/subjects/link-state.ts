@@ -64,7 +64,7 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
       [/(key-chain \S+) message.*/u, "$1"],
       ...LABEL_BLOCKS,
       ...NEVER_SENT,
-      [/^max-metric router-lsa administrative/u, "network 10.0.0.0/8 area 0; $&"],
+      [/^max-metric router-lsa administrative/u, "area 1 stub; $&"],
       [/^router-info area .*/u, "router-info area"],
       [/^area (\S+) flood.*/u, "area $1 authentication; $&"],
     ],
@@ -103,8 +103,11 @@ export const LINK_STATE_SUBJECTS: readonly Subject[] = [
           "isis fast-reroute lfa; isis fast-reroute remote-lfa tunnel mpls-ldp",
         ],
       },
+      // These leave a hidden entry, which blocks a later `is-type`.
+      { enter: "router isis ONE", only: /^redistribute \S+ table /u, release: "10" },
       {
         enter: "router isis ONE",
+        only: /^(?!redistribute \S+ table )/u,
         stories: [
           "lsp-gen-interval 1; lsp-refresh-interval 800; max-lsp-lifetime level-1 1300; no lsp-gen-interval",
           "net 49.0001.0000.0000.0001.00; no net 49.0001.0000.0000.0001.00; net 49.0001.0000.0000.0002.00",

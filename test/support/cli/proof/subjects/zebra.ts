@@ -40,7 +40,8 @@ export const ZEBRA_SUBJECTS: readonly Subject[] = [
         stories: ["ipv6 nd ra-interval 5; ipv6 nd ra-lifetime 15; ipv6 nd ra-lifetime 90; ipv6 nd ra-interval 30"],
       },
       { enter: "", only: ROUTING_TABLE },
-      { enter: "", only: /^(?:zebra|evpn|mpls label|affinity-map|pseudowire)/u },
+      { enter: "", only: /^(?:zebra|evpn|mpls label|affinity-map)/u },
+      { enter: "", only: /^pseudowire/u, release: "10" },
       { enter: "vrf blue", only: ROUTING_TABLE },
       {
         enter: "interface e1; link-params",
