@@ -127,6 +127,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
     replace: [ONE_PEER, NETMASK, [/(dampening \d+) (?!750)\d+ \d+ \d+/u, "$1 700 2100 30"]],
     excluded: [
       [/^(?:rt|route-target)6 /u, "IPv6 redirect targets for Flowspec have no pattern"],
+      [/^network \S+ rd /u, "FRR 10 cannot remove it"],
       [/^no import vrf/u, "without such a line, FRR 8 creates an instance; Tenure sends nothing"],
       [/^import vrf route-map/u, "shown as another line without an import; a story has it"],
       [/^sid vpn/u, "FRR 8 cannot remove it; the subject bgp tries it on FRR 10"],
@@ -151,6 +152,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
     daemons: DAEMONS,
     replace: [ONE_PEER],
     excluded: [
+      [/ ethtag /u, "FRR 10 cannot remove it"],
       [
         /^route-target both/u,
         "in a VRF, FRR 8.4 crashes when such a target is removed; Tenure sends import and export",
