@@ -10,6 +10,8 @@ const CONFIG = `configure
 ip prefix-list OWN seq 5 permit 203.0.113.0/24
 route-map IN permit 10
 route-map STRICT deny 10
+interface lo
+ ip address 10.9.0.1/32
 router ospf
  network 10.9.0.0/16 area 0
 router bgp 64496
