@@ -4,7 +4,15 @@ import { matchLine, wordsOf } from "../../codec/cli/match-line.ts";
 import { type PrintedLine, linesIn } from "../../codec/cli/print-lines.ts";
 import { type Context, contextIn, nodeOf, withoutRanges } from "../../codec/cli/read-lines.ts";
 import { type Line, located } from "../../codec/cli/split-lines.ts";
-import { bodyOf, hasSecret, inGroup, negation, numbersIn, ownText } from "../../codec/cli/statements.ts";
+import {
+  bodyOf,
+  hasSecret,
+  inGroup,
+  negation,
+  numbersIn,
+  ownText,
+  withoutNegation,
+} from "../../codec/cli/statements.ts";
 import { type Children, NO_CHILDREN, childrenIn, nodeKey } from "../../model/tree.ts";
 import { matchesWildcard } from "../../model/wildcard.ts";
 import type { Answer, LinesSubject, NodeReader, QueryModel, Unanswerable } from "./subject.ts";
@@ -139,7 +147,9 @@ function meaningOf(
       text: spaced(text),
       holdsByDefault:
         block.isForbidden &&
-        hiddenNegations(block).some((each) => text.startsWith("no ") && matchesWildcard(spaced(text), each)),
+        hiddenNegations(block).some(
+          (each) => text.startsWith(`${block.pattern.negation} `) && matchesWildcard(spaced(text), each),
+        ),
     };
   let at: { context: Context; nodes: Children; text: string; exists: boolean } = {
     context: block,
@@ -150,7 +160,7 @@ function meaningOf(
   for (const step of [...match.groups, match.step]) {
     const node = nodeOf(at.context, step);
     const own = at.nodes.get(nodeKey(node));
-    const words = inGroup(at.text, ownText({ pattern: step.pattern, node }));
+    const words = inGroup(at.text, ownText({ pattern: step.pattern, node }), step.pattern.negation);
     at = {
       context: contextIn(at.context, step.pattern, node),
       nodes: own ? childrenIn(own) : NO_CHILDREN,
@@ -160,9 +170,10 @@ function meaningOf(
   }
   if (!match.isAbsent) return { text: spaced(at.text), holdsByDefault: false };
   // A form of the line that matches no pattern may be there.
-  const start = `${spaced(text).replace(/^no /u, "")} `;
+  const start = `${withoutNegation(spaced(text), block.pattern.negation)} `;
   const hasVariant =
-    text.startsWith("no ") && linesIn(block.pattern, block.nodes).some((line) => line.text.startsWith(start));
+    text.startsWith(`${block.pattern.negation} `) &&
+    linesIn(block.pattern, block.nodes).some((line) => line.text.startsWith(start));
   return { text: spaced(text), holdsByDefault: !at.exists && !hasVariant };
 }
 
@@ -186,7 +197,7 @@ function unprintedBlocks({ dialect, state, nodes }: Block, rule: Line): readonly
 function hiddenNegations({ pattern, nodes }: Block): readonly string[] {
   return [...pattern.children.values()]
     .filter(({ has, name }) => has.no !== undefined && !nodes.has(idOf(name)))
-    .map(({ tokens }) => negation(tokens.filter((token) => typeof token === "string").join(" ")));
+    .map(({ tokens }) => negation(tokens.filter((token) => typeof token === "string").join(" "), pattern.negation));
 }
 
 /** A trunk without a list allows all VLANs. */
@@ -218,14 +229,14 @@ function matches(line: PrintedLine, wanted: string, body: string | undefined): b
       matchesWildcard(wanted, spaced(line.text)) &&
       (body === undefined || matchesWildcard(body.trim(), bodyOf(line.node)?.trim() ?? ""))
     );
-  const known = `${spaced(inGroup(line.group, ownText(line, "")))} `;
+  const known = `${spaced(inGroup(line.group, ownText(line, ""), line.pattern.negation))} `;
   if (wanted.endsWith("*") && matchesWildcard(wanted, known)) return true;
   const [fixed = ""] = wanted.split("*");
   return fixed.startsWith(known) || (fixed !== wanted && known.startsWith(fixed)) ? undefined : false;
 }
 
 function shown(line: PrintedLine): string {
-  return hasSecret(line) ? inGroup(line.group, ownText(line, "(secret)")) : line.text;
+  return hasSecret(line) ? inGroup(line.group, ownText(line, "(secret)"), line.pattern.negation) : line.text;
 }
 
 function spaced(text: string): string {

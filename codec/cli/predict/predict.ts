@@ -43,6 +43,9 @@ export interface Effect {
 
 export type Prediction = Effect | Refusal;
 
+/** Matching can cost the square of this. */
+const MOST_WORDS = 500;
+
 /** Pure. A text block is one command with several rows. */
 export function predict(dialect: Dialect, state: CliState, command: string, options: PredictOptions = {}): Prediction {
   return predictRun(dialect, state, options, (run) => {
@@ -112,6 +115,8 @@ function lineOf(dialect: Dialect, command: string): Pick<Line, "text" | "body"> 
   try {
     const [line, second = line?.children[0]] = splitLines(command, dialect);
     if (second !== undefined) throw new Refused("syntax", "it has several lines", "write one command a line");
+    if (wordsOf(line?.text ?? "").length > MOST_WORDS)
+      throw new Refused("syntax", `it has more than ${String(MOST_WORDS)} words`, "shorten the line");
     return line ?? { text: "" };
   } catch (error) {
     throw error instanceof CliTextError ? new Refused("syntax", error.message, "write the whole text block") : error;

@@ -59,10 +59,6 @@ export function treeOf(state: CliState): DataTree {
   return { schema: state.schema, roots: presentChildren(topOf(state)) };
 }
 
-export function inMode(state: CliState, path: InstancePath): CliState {
-  return { ...state, mode: path, modeChain: chainAt(state, path) };
-}
-
 export function withMode(state: CliState, chain: Chain): CliState {
   return chain === state.modeChain ? state : { ...state, mode: pathOf(chain), modeChain: chain };
 }

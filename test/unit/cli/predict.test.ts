@@ -81,6 +81,7 @@ test.each([
     "a value is no abbreviation of a default",
     "> port p\n> speed auto\n+ port p > speed auto\n> speed auto-10\n- port p > speed auto",
   ],
+  ["a very long line is refused", `> hostname${" x".repeat(500)}\n! it has more than 500 words; shorten the line`],
   ["effects that cause each other end", "> ping 1\n+ ping 1\n+ pong 2\n+ ping 3"],
   ["a line that the device shows is no abbreviation", "hostname a\nhost a\n> no host a\n- host a (no pattern)"],
   [
