@@ -1,6 +1,6 @@
 /** Text as people type it, or copy it from a terminal. Line numbers stay those of the original. */
 import type { Dialect } from "../dialect.ts";
-import { type Line, splitLines } from "../split-lines.ts";
+import { CliTextError, type Line, splitLines } from "../split-lines.ts";
 
 export interface TypedText {
   readonly lines: readonly Line[];
@@ -23,6 +23,8 @@ export interface Gap {
 
 /** A pager erases its prompt with backspaces, carriage returns or an escape sequence. */
 const PAGER = /^(?:\p{Cc}\[7m)? ?--More-- ?(?:\p{Cc}\[\d*m)?(?:[\b]+ +[\b]+|[\b]+|\r +\r|\r?\p{Cc}\[K|$)/gmu;
+const COLOUR = /[^\P{Cc}\s]\[[\d;]*m/gu;
+const CONTROL = /[^\P{Cc}\s]/u;
 const LOG_HEADER = /^\uFEFF?(?:=~=~=.* log .*|Script (?:started|done) on .*)$/gmu;
 const PROMPT = /^\s*\w[\w.@/:-]*(?:\([\w./:-]+\))?[#>] ?/u;
 const EXIT = /^(?:end|ex|exit?|quit|exit-[a-z-]+)$/iu;
@@ -36,9 +38,9 @@ const SESSION_ROWS = [
 /** Later in a text, this may be a setting. */
 const LOGIN = /^en(?:able)?$/u;
 
-/** Without the remnants of a pager, and the header of a terminal's log. */
-export function withoutCapture(text: string): string {
-  return text.replace(PAGER, "").replace(LOG_HEADER, "");
+/** Without colours, the remnants of a pager, and the header of a terminal's log. */
+function withoutCapture(text: string): string {
+  return text.replace(PAGER, "").replace(COLOUR, "").replace(LOG_HEADER, "");
 }
 
 /** Throws CliTextError. */
@@ -69,7 +71,15 @@ export function typedText(text: string, dialect: Dialect): TypedText {
   const isIndented = lines.some(({ children }) => children.length > 0);
   const hasHeader = gaps.get(lines[0]?.number ?? 0)?.hasComment === true;
   const hasEnd = rows.slice(lines.at(-1)?.number).some((row) => row.trimEnd() === "end");
-  return { lines, gaps, dropped, isIndented, looksPrinted: isIndented && hasHeader && hasEnd && dropped.length === 0 };
+  const looksPrinted = isIndented && hasHeader && hasEnd && dropped.length === 0;
+  if (!looksPrinted) refuseControls(lines, rows);
+  return { lines, gaps, dropped, isIndented, looksPrinted };
+}
+
+/** A line has them in caret notation, which would be sent as ordinary text. */
+function refuseControls(lines: readonly Line[], rows: readonly string[]): void {
+  const line = everyLine(lines).find(({ body, number }) => body === undefined && CONTROL.test(rows[number - 1] ?? ""));
+  if (line !== undefined) throw new CliTextError(line, "the line has a control character; remove it");
 }
 
 function gapOf(rows: readonly string[], next: string, isComment: (row: string) => boolean): Gap {

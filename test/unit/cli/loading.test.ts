@@ -50,6 +50,7 @@ describe("the block of a line", () => {
       "a log",
       `=~=~=~= PuTTY log 2030.01.02 =~=~=~=\r\nr1# conf t\r\nr1(config)# int e1\r\nr1(config-if)# desc core\r\nr1(config-if)# ${ROUTE}\r\nr1(config)# do wr\r\n[OK]\r\nr1(config)#`,
     ],
+    ["colours", `interface e1\n \u001B[32mdescription core\u001B[0m\n${ROUTE}`],
     ["a pager", `${ROUTE}\n --More-- \b\b\b\b    \b\b\b\binterface e1\n description core`],
   ])("is found in text with %s", ([, text]) => {
     expect(router().load(text)).toEqual(["+ interface e1 > description core", `+ ${ROUTE}`]);
@@ -149,6 +150,7 @@ frobnicate 5`;
 
 test.for([
   ["routr bgp 64496\n bgp routerid 192.0.2.9", /write "router bgp 64496"[^]*f:2[^]*write "bgp router-id 192.0.2.9"$/u],
+  ["interface e1\n description corr\be", /f:2.*control character/u],
   ["ip ospf cost 5", /write it under interface$/u],
   ["interface e1\n shutdown ! for now", /write shutdown$/u],
 ])("%j is refused with what to write", ([text, message]) => {
