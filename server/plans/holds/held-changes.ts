@@ -67,7 +67,7 @@ async function reasonsAgainst(
     if (hasPrecedence(own, hold) || (isRefreshed && takesOver(sender.condition, hold))) continue;
     const search = firstShared(context, hold, sender);
     const shared = await (FINAL_PLAN_STATES.has(hold.view.state) ? unlessPruned(search) : search);
-    if (shared !== undefined) reasons.push(await heldReason(store, hold, shared, isRefreshed));
+    if (shared !== undefined) reasons.push(await heldReason(store, hold, shared, { sender, isRefreshed }));
   }
   return reasons;
 }
@@ -113,7 +113,7 @@ async function heldReason(
   store: GraphStore,
   { view, window }: Hold,
   { device, path }: UnsentChange,
-  isRefreshed: boolean,
+  { sender, isRefreshed }: { readonly sender: Sender; readonly isRefreshed: boolean },
 ): Promise<Reason> {
   const { plan } = view.plan;
   const commit = await planCommit(store, view.plan);
@@ -121,9 +121,7 @@ async function heldReason(
   const state = view.state === PlanState.held ? "is held" : `(${view.state}) was approved`;
   const remedy = `tenure plan lift ${plan}`;
   const advice = isRefreshed ? "Approve with --at or --hold, or run" : "To send its change with another plan, run";
-  const isDirectory = (await plannedPut(store, view.plan))?.directories !== undefined;
-  const ownFile = `tenure service put FILE${commit === undefined ? "" : " --commit HEAD"}`;
-  const alternative = isDirectory && !isRefreshed ? `. To send only the change of another file, run: ${ownFile}` : "";
+  const alternative = isRefreshed ? "" : await ownChangeAdvice(store, view, sender);
   const name = (await store.device(device))?.name ?? device;
   return {
     code: "held-change",
@@ -131,6 +129,17 @@ async function heldReason(
     message: `plan ${plan}${source} ${state} for ${heldText(window)}. ${advice}: ${remedy} (both change ${name} ${pathWords(path)})${alternative}`,
     remedy,
   };
+}
+
+/** How to send a change without the held one. Empty if no put can. */
+async function ownChangeAdvice(store: GraphStore, held: PlanView, sender: Sender): Promise<string> {
+  const own = await plannedPut(store, sender.view?.plan);
+  if (own !== undefined && own.directories === undefined && !own.isRefresh)
+    return ". To send only your change, copy the file, undo the held change in the copy, and run: tenure service put COPY";
+  const put = await plannedPut(store, held.plan);
+  if (put?.directories === undefined) return "";
+  const option = put.commit === undefined ? "" : " --commit HEAD";
+  return `. To send only the change of another file, run: tenure service put FILE${option}`;
 }
 
 /** Whether the plan has a hold, and a later plan still has each of its changes. Then the later one waits for it. */
