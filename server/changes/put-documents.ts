@@ -32,6 +32,7 @@ import { mapInSteps } from "../../model/steps.ts";
 import { firstCostError } from "../compliance/try-rules.ts";
 import type { DocumentTerms } from "./newer-puts/comparison.ts";
 import { type NewerPuts, keepNewerPuts } from "./newer-puts/keep-newer.ts";
+import { missingFiles } from "./newer-puts/missing-files.ts";
 
 export interface PutDocuments extends DocumentSources {
   readonly submission: SubmissionDocument;
@@ -47,6 +48,8 @@ export interface PutDocuments extends DocumentSources {
   /** The instances of the submitted directories that no file defines. */
   readonly pruned: readonly string[];
   readonly newer: NewerPuts;
+  /** Warnings that belong to no submitted file. */
+  readonly notices: readonly string[];
   readonly warnings: readonly Diagnostic[];
 }
 
@@ -103,7 +106,9 @@ export async function readDocuments(
     instances.push(await withOwnDocument(store, submitted, stored.get(name)));
   }
   const warnings = [...live.warnings, ...(pending.kind === "ok" ? pending.warnings : [])];
-  const names = pruned.map(({ name }) => name);
+  const defined = new Set([...all, ...newer.renamed].map(({ name }) => name));
+  const absent = [...stored.values()].filter(({ name }) => !defined.has(name));
+  const { deleted, notices } = await missingFiles(context, submission, terms.commit, absent);
   return {
     ...sources,
     submission,
@@ -113,7 +118,8 @@ export async function readDocuments(
     instances,
     renames,
     stored,
-    pruned: names,
+    pruned: [...pruned.map(({ name }) => name), ...deleted],
+    notices,
     newer,
     warnings,
   };

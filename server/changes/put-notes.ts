@@ -46,7 +46,7 @@ export async function putNotes(
     notCorrected: merged([...(await described(documents, left)), ...documents.newer.notCorrected, ...drift], choice),
     undone: merged([...(await described(documents, undone)), ...documents.newer.undone, ...choice.undone], choice),
     withoutFile: await withoutFile(documents),
-    notices: noticesOf([...warnings, ...(proposal.warnings ?? [])]),
+    notices: [...documents.notices, ...noticesOf([...warnings, ...(proposal.warnings ?? [])])],
   };
   return {
     ...(unchanged.length > 0 && { unchanged: { services: unchanged.length, devices: theirs.length, unread } }),

@@ -5,7 +5,7 @@ import { instancesEqual } from "../../services/ownership/instance-differences.ts
 import type { CompiledSubmission } from "../changes/compile-context.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { RefusedError } from "../refused-error.ts";
-import { fileCommits } from "./file-commits.ts";
+import { type FileCommit, fileCommits } from "./file-commits.ts";
 import { coveredCommits, missingCommit } from "./origins.ts";
 
 type OriginDiagnosticCode = "commit-diverged";
@@ -36,15 +36,15 @@ async function firstMissing(
   store: GraphStore,
   commit: PutCommit,
   { proposal }: CompiledSubmission,
-): Promise<{ readonly commit: string; readonly subject: string } | undefined> {
+): Promise<FileCommit | undefined> {
   const applied = await missingCommit(store, commit);
   if (applied !== undefined) return { commit: applied.commit, subject: applied.origin };
   // A directory keeps newer puts, so it may be older than they are.
   if (commit.origins.length > 0) return undefined;
   const covered = await coveredCommits(store, commit);
-  const written = proposal.body.services.map(({ name }) => name);
-  const newer = (await fileCommits(store, written)).find((each) => !covered.has(each.commit));
-  return newer && { commit: newer.commit, subject: `service ${newer.service}` };
+  const definitions = proposal.body.definitions.map(({ name }) => name);
+  const services = proposal.body.services.map(({ name }) => name);
+  return (await fileCommits(store, { services, definitions })).find((each) => !covered.has(each.commit));
 }
 
 const SHOWN = 30;

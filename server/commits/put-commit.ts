@@ -7,7 +7,7 @@ import type { Diagnostic } from "../../model/diagnostic.ts";
 import { isAtOrBelow } from "../../model/path.ts";
 import { type RequestError, conflict } from "../request-error.ts";
 import { appliedTo } from "./origins.ts";
-import { fileCommits } from "./file-commits.ts";
+import { type DocumentNames, fileCommits } from "./file-commits.ts";
 
 type CommitDiagnosticCode = "commit-missing";
 
@@ -17,10 +17,8 @@ export interface NamedCommit
   readonly allowDiverged?: boolean | undefined;
 }
 
-export interface PutContent {
+export interface PutContent extends DocumentNames {
   readonly directories: readonly string[];
-  /** The names of the submitted instances. */
-  readonly services: readonly string[];
 }
 
 export async function putCommit(store: GraphStore, named: NamedCommit, content: PutContent): Promise<PutCommit> {
@@ -28,7 +26,7 @@ export async function putCommit(store: GraphStore, named: NamedCommit, content: 
   const present = await trackedOrigins(store, content.services);
   const checked = [...new Set([...content.directories, ...present])].sort();
   const { directories } = content;
-  const ofFiles = directories.length > 0 ? [] : await fileCommits(store, content.services);
+  const ofFiles = directories.length > 0 ? [] : await fileCommits(store, content);
   const missing = [...appliedTo(store, checked), ...ofFiles]
     .map(({ commit }) => commit)
     .filter((commit) => commit !== link.id && !ancestors.includes(commit));

@@ -55,7 +55,11 @@ export async function startPut(
     repair: requestedRepair(repair, allTargets),
     allTargets: change.includeDrift === "include" || allTargets,
   };
-  const content = { directories: directories ?? [], services: read.value.instances.map(({ name }) => name) };
+  const content = {
+    directories: directories ?? [],
+    services: read.value.instances.map(({ name }) => name),
+    definitions: read.value.definitions.map(({ name }) => name),
+  };
   const commit = named && (await putCommit(context.store, named, content));
   const warnings = [...read.warnings, ...(named ? [] : await uncheckedWarnings(context.store, content))];
   const document = await storeSubmission(context, submission);

@@ -133,7 +133,7 @@ async function repository(name: string) {
     post({ files: [file(`${name}2`, mtu, `/clone/${folder}`)], commit: commit(index) });
   const origin = async () => (await site.status()).origins?.find((each) => each.origin === name);
   await site.apply(await putDirectory(0, [2000, 2000]));
-  return { putDirectory, putSecond, origin, idOf, mtus: () => devices.map((each) => mtuOn(each)) };
+  return { post, file, commit, putDirectory, putSecond, origin, idOf, mtus: () => devices.map((each) => mtuOn(each)) };
 }
 
 test("a single file applies only itself of its commit, and a Git revert undoes it", async () => {
@@ -156,6 +156,41 @@ test("a single file applies only itself of its commit, and a Git revert undoes i
   await site.apply(await site.planOf(await putSecond(4, 4000, "hotfix")));
   expect(await origin()).toMatchObject({ state: "changed" });
   expect((await putDirectory(5, [2000, 2000])).operations).toBe(0);
+});
+
+test("a service that a single file created is pruned once Git has deleted the file", async () => {
+  const { post, file, commit, putDirectory, mtus } = await repository("created");
+  const files = [{ ...file("created2", 3000), directory: "/clone/created" }];
+  await site.apply(await putDirectory(1, [2000]));
+  await site.apply(await site.planOf(await post({ files, commit: commit(2) })));
+  expect((await putDirectory(1, [2000])).operations).toBe(0);
+  await site.apply(await putDirectory(3, [2000]));
+  expect(mtus()).toEqual(["2000", undefined]);
+
+  await site.apply(await site.planOf(await post({ files })));
+  const kept = await putDirectory(4, [2000]);
+  expect(kept.operations).toBe(0);
+  const shown = await new DirectoryLab(site, "created").tenure(0, "plan", "show", kept.plan);
+  expect(JSON.stringify(shown)).toMatch(/--prune keeps.*created2/u);
+});
+
+test("a file from an older checkout does not replace a newer definition", async () => {
+  const { post, commit } = await repository("older");
+  const put = (index: number, allowDiverged = false) => {
+    const rules = [{ path: MTU, value: 3000 + index }];
+    const text = JSON.stringify({ kind: "definition", name: "older1", version: `1.${index}`, rules });
+    return post({ files: [{ name: "older/older1.yaml", text }], commit: commit(index), mode: "record", allowDiverged });
+  };
+  await site.submitted(await put(2));
+  expect(failureOf(await site.submitted(await put(1))).message).toContain("last applied commit of definition older1");
+  expect((await site.submitted(await put(1, true))).kind).not.toBe("failed");
+});
+
+test("a single file that has the held change is advised to leave it out", async () => {
+  const { putDirectory, putSecond } = await repository("copy");
+  await approve(await putDirectory(1, [2000, 9000]), HOLD);
+  const { message } = await site.refusal(approve(await site.planOf(await putSecond(2, 9000))));
+  expect(message).toMatch(/undo the held change in the copy, and run: tenure service put COPY/u);
 });
 
 test("a Git revert ends the hold, but a commit that only omits the operations does not", async () => {
