@@ -3,7 +3,7 @@ import type { Desired, Inputs, Instance, Put } from "./reference.ts";
 import { same } from "./tables.ts";
 
 /** A rename or an adoption is no change of the document. */
-function isSameDocument(a: Instance | undefined, b: Instance | undefined): boolean {
+export function isSameDocument(a: Instance | undefined, b: Instance | undefined): boolean {
   const ignored = { name: undefined, renamedFrom: undefined, adopt: undefined };
   return a !== undefined && b !== undefined && same({ ...a, ...ignored }, { ...b, ...ignored });
 }

@@ -1,8 +1,9 @@
 /** Plan law 7 in the reference model: a condition stays with its change, also after its plan has ended. */
+import { isSameDocument } from "./applied-files.ts";
 import { isEntry, isOrder } from "./ordered-list.ts";
 import type { Plan } from "./plan.ts";
 import { type Place, type Table, deviceOf, differing } from "./tables.ts";
-import type { Put } from "./reference.ts";
+import type { Instance, Put } from "./reference.ts";
 
 /** A node's new value in the form of `Plan.changes`. A new entry is also a change of its action. */
 export function nodeChanges(place: Place, value: string | undefined, isNew: boolean): string[] {
@@ -17,12 +18,34 @@ export function unreadChanges(before: Table<string>, after: Table<string>, unrea
     .flatMap((place) => nodeChanges(place, after[place], !(place in before)));
 }
 
+function isSameOrAbsent(a: Instance | undefined, b: Instance | undefined, gone: string | undefined): boolean {
+  if (a === undefined || b === undefined) return a === b;
+  const live = (each: Instance): Instance => ({ ...each, targets: each.targets.filter((name) => name !== gone) });
+  return isSameDocument(live(a), live(b));
+}
+
+/** Whether the later files undo an edit of the held ones, and have the earlier document of each service that the plan changes. */
+function isReverted(
+  { base, next }: Plan,
+  held: readonly Instance[],
+  later: readonly Instance[],
+  gone: string | undefined,
+): boolean {
+  const isAsBefore = (files: readonly Instance[], name: string): boolean => {
+    const file = files.find((each) => each.name === name);
+    return isSameOrAbsent(file, base.services[name]?.instance, gone);
+  };
+  const names = Object.keys({ ...base.services, ...next.services });
+  const undoesEdit = names.some((name) => !isAsBefore(held, name) && isAsBefore(later, name));
+  return undoesEdit && differing(base.services, next.services).every((name) => isAsBefore(later, name));
+}
+
 export class Holds {
   /** The plans whose condition nobody has lifted. */
   readonly #binding = new Set<Plan>();
 
-  /** A later commit of their directory was applied. The model does not follow whether it reverted their documents. */
-  readonly #overtaken = new Set<Plan>();
+  /** A later commit that restores their documents was applied. */
+  readonly #reverted = new Set<Plan>();
 
   get plans(): Plan[] {
     return [...this.#binding];
@@ -44,17 +67,17 @@ export class Holds {
     if (plan.ask.kind !== "put" || plan.ask.directory === undefined) this.lift(plan);
   }
 
-  noteApplied({ directory, commit = 0 }: Put): void {
+  noteApplied({ directory, commit = 0, instances }: Put, decommissioned: string | undefined): void {
     for (const plan of this.#binding) {
       const { ask } = plan;
-      if (ask.kind === "put" && ask.directory === directory && (ask.commit ?? commit) < commit)
-        this.#overtaken.add(plan);
+      if (ask.kind !== "put" || ask.directory !== directory || (ask.commit ?? commit) >= commit) continue;
+      if (isReverted(plan, ask.instances, instances, decommissioned)) this.#reverted.add(plan);
     }
   }
 
   /** Like `sharedBy`, without the holds that a Git revert may have ended. */
   forbiddenTo(plan: Plan, devices: readonly string[]): string[] {
-    const certain = this.plans.filter((each) => !this.#overtaken.has(each));
+    const certain = this.plans.filter((each) => !this.#reverted.has(each));
     return this.sharedBy(plan, devices, certain);
   }
 

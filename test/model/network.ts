@@ -284,7 +284,7 @@ export class Network implements Inputs {
     }
     if (ask.kind !== "put" || ask.directory === undefined) return;
     this.#appliedFiles.record(ask);
-    this.holds.noteApplied(ask);
+    this.holds.noteApplied(ask, this.decommissioned);
     // Once the file agrees with a revert, a difference is a new request.
     for (const [name, last] of this.undone) {
       const file = ask.instances.find((each) => each.name === name);
