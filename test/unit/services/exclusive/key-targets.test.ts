@@ -54,6 +54,11 @@ test("case 235: the key leaf of an existing ancestor is not taken", () => {
   expect(put.remove("s").paths()).toEqual([PORT, `${PORT}/config/name`]);
 });
 
+test("an adopted entry is deleted with the leaf that its key refers to", () => {
+  const imported = story().import("r1", { set: [[`${PORT}/config/name`, "a"]] });
+  expect(imported.putOne("s", { path: PORT }).remove("s").paths()).toEqual([]);
+});
+
 test("case 235: an entry that two services use goes with the last", () => {
   const put = story().putOne("s", NOTE).putOne("t", { path: UNIT }).remove("s");
   expect(put.paths()).toContain(`${PORT}/config/name`);
