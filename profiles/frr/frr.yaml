@@ -62,6 +62,15 @@ shell:
         - '^  Known via (?<preferred>"kernel", distance 0),'
         - '^  [ *q] +(?<gateway>[\da-f]*[.:][\da-f.:]+)(?!.* inactive)(?:.*\(vrf (?<vrf>[^)]+)\))?'
         - '^  [ *q] .*(?:, via|directly connected,) (?<port>[^\s,(]+)(?!.* inactive)'
+    table:
+      size:
+        ipv4: show ip route vrf {vrf} summary
+        ipv6: show ipv6 route vrf {vrf} summary
+        patterns: ['^Totals +(?<count>\d+)']
+      prefixes:
+        ipv4: show ip route vrf {vrf}
+        ipv6: show ipv6 route vrf {vrf}
+        patterns: ['^[A-Za-z](?:\[\d+\])?(?<best>>)?.{1,3} (?<prefix>[\da-f.:]+/\d+) ']
     peers:
       bgp:
         ipv4: show bgp vrf {vrf} ipv4 unicast {prefix}
@@ -82,8 +91,9 @@ shell:
         - line: '^interface (?<name>\S+) [^>]*> ip(?:v6)? address (?<address>[^\s/]+)'
       destination:
         - line: '^(?:vrf (?<vrf>\S+) > )?ip(?:v6)? route (?<prefix>\S+)'
-        - line: '^interface [^>]+ > ip(?:v6)? address (?:\S+ peer )?(?<prefix>\S+)'
         - line: '^router [^>]+?(?: vrf (?<vrf>\S+))? > (?:.* )?(?:aggregate-address|summary-address|area \S+ range) (?<prefix>\S+)'
+      subnet:
+        - line: '^interface [^>]+ > ip(?:v6)? address (?:\S+ peer )?(?<prefix>\S+)'
       link:
         - { line: '^interface (?<name>\S+) [^>]*> (?:ip|(?<family>ipv6)) (?:router |(?=ospf.* area ))(?<protocol>\w+)', gives: protocol, existing: true }
         - { line: '^router (?<protocol>\w+)[^>]*?(?: vrf (?<vrf>\S+))? > (?:network|interface) (?:(?<prefix>\S+/\d+)|(?<name>\S+))', gives: protocol, existing: true }

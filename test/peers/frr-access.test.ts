@@ -33,7 +33,11 @@ router bgp 6450${id}
  neighbor 10.1.0.${peer} timers connect 1
  address-family ipv4 unicast`;
 
+/** The second peer never comes up, so each soft refresh also goes to a peer that is down. */
 const CUSTOMER_FILTERS = `  neighbor 10.1.0.2 prefix-list CUST in
+ neighbor 10.1.0.3 remote-as external
+ address-family ipv4 unicast
+  neighbor 10.1.0.3 prefix-list CUST in
 ip prefix-list CUST seq 5 permit 172.16.1.0/24
 ip prefix-list CUST seq 10 permit 172.16.2.0/24`;
 
@@ -162,9 +166,11 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
 
   test.runIf(IS_LONG)("without the login's source the guard stays on, until the source is stated", async () => {
     await r1.run("rm", "/var/log/lastlog");
-    expect(await load("ip route 203.0.113.0/24 Null0")).toMatch(/unknown path.*--allow-management-path/u);
+    for (const lines of ["interface to-r2\n ip ospf passive", "ip route 172.16.2.0/25 Null0"])
+      expect(await load(lines)).toMatch(/unknown path.*--allow-management-path/u);
+    expect(await load("router bgp 64501\n neighbor 10.1.0.9 remote-as 64509")).toContain("To approve");
     await cli.ok(`device set r1 --provider-option managementSource=${source}`);
-    expect(await load("ip route 203.0.113.0/24 Null0")).toContain("To approve");
+    expect(await load("ip route 172.16.2.0/25 Null0")).toContain("To approve");
     expect(await load("ip route 172.16.1.0/25 Null0")).toContain("--allow-management-path");
   });
 });

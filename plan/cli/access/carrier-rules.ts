@@ -10,7 +10,7 @@ import { getOrCreate, grouped } from "../../../model/grouped.ts";
 import { addressBits, prefixContains } from "../../../model/values/address-bits.ts";
 import type { AccessRules, CarrierRule } from "../../device/profile/cli-access.ts";
 import { type PlacedLine, blocksAround, shownLine } from "../placed-lines.ts";
-import { DEFAULT_VRF, lengthOf } from "./session-route.ts";
+import { DEFAULT_VRF, lengthOf, withoutLength } from "./session-route.ts";
 
 /** A missing member stands for any value. */
 export interface Dependency {
@@ -22,6 +22,8 @@ export interface Dependency {
   readonly address?: string | undefined;
   /** A shorter prefix does not affect the address. */
   readonly shortest?: number;
+  /** Instead of `address`: the prefix in which an unknown address lies. */
+  readonly within?: string;
   readonly subnet?: string;
 }
 
@@ -98,11 +100,16 @@ function normalized(groups: Groups = {}): Groups {
 }
 
 function agrees(groups: Groups, dependency: Dependency): boolean {
-  const { name, address, subnet, shortest = 0 } = dependency;
+  const { name, address, subnet, within, shortest = 0 } = dependency;
   return (
     EQUAL_GROUPS.every((each) => holds(groups[each], dependency[each], Object.is)) &&
     holds(groups["address"], address, Object.is) &&
     holds(groups["prefix"], address, (prefix, inner) => covers(prefix, inner) && lengthOf(prefix) >= shortest) &&
+    holds(
+      within,
+      groups["prefix"],
+      (outer, prefix) => covers(outer, withoutLength(prefix)) && lengthOf(prefix) >= shortest,
+    ) &&
     holds(subnet, groups["neighbor"], covers) &&
     holds(groups["numbers"], name, hasNumber)
   );

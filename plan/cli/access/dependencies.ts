@@ -7,19 +7,21 @@
 import type { CarrierRules, Dependency } from "./carrier-rules.ts";
 import {
   type Port,
+  type ReturnPaths,
   type Route,
-  type TracedRoute,
+  type SessionRoute,
   addressFamily,
   isLinkLocal,
   lengthOf,
   withoutLength,
 } from "./session-route.ts";
 
-/** Of a session whose path is unknown. */
-export const ANY_DEPENDENCY: readonly Dependency[] = [
+/** Of a session about whose path nothing is known. */
+const ANY_DEPENDENCY: readonly Dependency[] = [
   "port",
   "address",
   "destination",
+  "subnet",
   "gateway",
   "protocol",
   "peer",
@@ -27,16 +29,24 @@ export const ANY_DEPENDENCY: readonly Dependency[] = [
   "advertised",
 ].map((kind) => ({ kind }));
 
-export function dependenciesOf(session: TracedRoute, rules: CarrierRules): readonly Dependency[] {
+export function dependenciesOf(route: SessionRoute, rules: CarrierRules): readonly Dependency[] {
+  if (route.kind === "local") return [];
+  const paths = route.kind === "traced" ? route : route.installed;
+  return paths === undefined ? rules.closure(ANY_DEPENDENCY) : ofPaths(paths, rules);
+}
+
+function ofPaths(session: ReturnPaths, rules: CarrierRules): readonly Dependency[] {
   const names = new Set(session.routes.flatMap(({ ports }) => ports));
   const exits = session.ports.filter(({ name }) => names.has(name));
   const exitAddresses = exits.flatMap((port) => addressesOf(session, port));
   const returning = [
     ...session.routes.flatMap((route) => ofRoute(route, exitAddresses)),
+    ...session.routes.flatMap((route) => destinationsOf(session, route)),
     ...withLowerPorts(session, names),
     ...exitAddresses,
   ];
-  const ends = ownEnds(session).filter(({ name = "" }) => !names.has(name));
+  // Without a source, no port is known to be the return port.
+  const ends = ownEnds(session).filter(({ name = "" }) => session.source === undefined || !names.has(name));
   if (ends.length === 0) return rules.closure(returning);
   const links = exits.flatMap((port) => linksOf(session, port));
   const hasLines = (dependency: Dependency): boolean => rules.matching(dependency).length > 0;
@@ -53,11 +63,19 @@ export function dependenciesOf(session: TracedRoute, rules: CarrierRules): reado
   ]);
 }
 
+/** A new subnet is taken not to hold an unknown source behind a default route. Otherwise no port could get an address. */
+function destinationsOf({ source }: ReturnPaths, { address, vrf, prefix, isPreferred }: Route): readonly Dependency[] {
+  const shortest = lengthOf(prefix) + (isPreferred ? 1 : 0);
+  const target = source === undefined ? { within: prefix } : { address };
+  const isAnywhere = source === undefined && lengthOf(prefix) === 0;
+  const kinds = isAnywhere ? ["destination"] : ["destination", "subnet"];
+  return kinds.map((kind) => ({ kind, vrf, shortest, ...target }));
+}
+
 function ofRoute(route: Route, exitAddresses: readonly Dependency[]): readonly Dependency[] {
-  const { address, vrf, prefix, protocol, isPreferred, ports, gateways, peers } = route;
+  const { address, vrf, protocol, isPreferred, ports, gateways, peers } = route;
   const scope = { vrf, protocol, family: addressFamily(address) };
   return [
-    { kind: "destination", vrf, address, shortest: lengthOf(prefix) + (isPreferred ? 1 : 0) },
     ...(gateways.length > 0 && !isPreferred ? [{ ...scope, kind: "gateway" }] : []),
     ...exitAddresses.map((each) => ({ ...each, kind: "advertised", protocol })),
     ...ports.map((name) => ({ ...scope, kind: "protocol", name })),
@@ -65,7 +83,7 @@ function ofRoute(route: Route, exitAddresses: readonly Dependency[]): readonly D
   ];
 }
 
-function withLowerPorts({ ports }: TracedRoute, upper: ReadonlySet<string>): readonly Dependency[] {
+function withLowerPorts({ ports }: ReturnPaths, upper: ReadonlySet<string>): readonly Dependency[] {
   const byName = new Map(ports.map((port) => [port.name, port]));
   const names = new Set(upper);
   for (const name of names) for (const lower of byName.get(name)?.lower ?? []) names.add(lower);
@@ -73,7 +91,7 @@ function withLowerPorts({ ports }: TracedRoute, upper: ReadonlySet<string>): rea
 }
 
 /** In the address families that the session's routes use. */
-function addressesOf({ routes }: TracedRoute, { name, vrf, addresses }: Port): readonly Dependency[] {
+function addressesOf({ routes }: ReturnPaths, { name, vrf, addresses }: Port): readonly Dependency[] {
   return addresses.flatMap((subnet) => {
     const family = addressFamily(subnet);
     const isUsed = routes.some(({ address }) => addressFamily(address) === family);
@@ -82,16 +100,17 @@ function addressesOf({ routes }: TracedRoute, { name, vrf, addresses }: Port): r
 }
 
 /** A peer may advertise one address family over another, so every subnet counts. */
-function linksOf({ source }: TracedRoute, { name, vrf, addresses }: Port): readonly Dependency[] {
-  const link = { kind: "link", name, vrf, family: addressFamily(source) };
+function linksOf({ source }: ReturnPaths, { name, vrf, addresses }: Port): readonly Dependency[] {
+  const link = { kind: "link", name, vrf, family: source && addressFamily(source) };
   return addresses.map((subnet) => ({ ...link, subnet, address: withoutLength(subnet) }));
 }
 
 /** The device's addresses at which the session, or a multihop session with one of its peers, may end. */
-function ownEnds(session: TracedRoute): readonly Dependency[] {
+function ownEnds(session: ReturnPaths): readonly Dependency[] {
   const { routes, ports } = session;
   const peers = new Set(routes.flatMap((route) => route.peers));
-  const hasRemotePeer = routes.some(({ address, gateways }) => peers.has(address) && gateways.length > 0);
+  const mayBePeer = (address: string): boolean => (session.source === undefined ? peers.size > 0 : peers.has(address));
+  const hasRemotePeer = routes.some(({ address, gateways }) => mayBePeer(address) && gateways.length > 0);
   const mayBeAny = session.address === undefined || hasRemotePeer;
   const inUsedVrfs = ports.filter((port) => routes.some(({ vrf }) => vrf === port.vrf));
   return inUsedVrfs.flatMap((port) =>

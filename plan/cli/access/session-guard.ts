@@ -10,7 +10,7 @@ import { type Gap, linesText } from "../order/gaps.ts";
 import { type PlacedLine, allLines, isSameLine, linesFrom, pathOf, shownLine } from "../placed-lines.ts";
 import { withReferredLines } from "../references.ts";
 import { CarrierRules } from "./carrier-rules.ts";
-import { ANY_DEPENDENCY, dependenciesOf } from "./dependencies.ts";
+import { dependenciesOf } from "./dependencies.ts";
 import { type SessionRoute, type TracedRoute, withoutLength } from "./session-route.ts";
 
 export interface SessionRisk {
@@ -28,7 +28,7 @@ export function sessionRisk(rules: AccessRules, route: SessionRoute, before: Dat
   if (route.kind === "local") return NO_RISK;
   const present = new CarrierRules(rules, linesOf(before));
   const added = new CarrierRules(rules, missingFrom(before, linesOf(after)));
-  const dependencies = route.kind === "traced" ? dependenciesOf(route, present) : present.closure(ANY_DEPENDENCY);
+  const dependencies = dependenciesOf(route, present);
   const direct = dependencies.flatMap((each) => present.matching(each)).map(({ line }) => line);
   const threats = dependencies.flatMap((each) => added.matching(each)).filter(({ rule }) => rule.existing !== true);
   const followed = (tree: DataTree): readonly PlacedLine[] =>

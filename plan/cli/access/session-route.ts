@@ -4,12 +4,17 @@ export type SessionRoute =
   | TracedRoute
   /** The session uses none of the device's interfaces. */
   | { readonly kind: "local" }
-  | { readonly kind: "unknown"; readonly reason: string };
+  /** With `installed`, only the source is unknown: the session returns through one of those routes. */
+  | { readonly kind: "unknown"; readonly reason: string; readonly installed?: ReturnPaths };
 
-export interface TracedRoute {
+export interface TracedRoute extends ReturnPaths {
   readonly kind: "traced";
-  /** Tenure's address, as the device sees it. */
   readonly source: string;
+}
+
+export interface ReturnPaths {
+  /** Tenure's address, as the device sees it. */
+  readonly source?: string;
   /** The device's end. Unknown behind a port forward. */
   readonly address: string | undefined;
   readonly ports: readonly Port[];

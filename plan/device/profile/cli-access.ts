@@ -19,6 +19,10 @@ export const cliAccess = z.strictObject({
     .describe("Prints the addresses of this session. Without a command, the login message does."),
   ports: z.strictObject({ command, patterns }).describe("Prints all interfaces with their addresses."),
   route: lookup.describe("Prints the route to {address} in {vrf}."),
+  table: z
+    .strictObject({ size: lookup, prefixes: lookup })
+    .exactOptional()
+    .describe("Prints the number of routes in {vrf}, and their prefixes. Used if the source is unknown."),
   peers: z
     .record(z.string(), lookup)
     .exactOptional()

@@ -3,7 +3,7 @@ import { grouped } from "../../../model/grouped.ts";
 import { DEFAULT_VRF, type Destination, type Port, type Route } from "../../../plan/cli/access/session-route.ts";
 import { type Groups, recordsOf, valuesOf } from "../output-groups.ts";
 
-const HOST_ADDRESS = /^[\d.]+\/32$|\/128$/u;
+export const HOST_ADDRESS = /^[\d.]+\/32$|\/128$/u;
 
 export function portsIn(found: readonly Groups[]): readonly Port[] {
   const records = recordsOf(found, "name");

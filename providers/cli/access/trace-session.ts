@@ -2,6 +2,7 @@
 import { isIP } from "node:net";
 import { ipv6Address } from "../../../model/values/canonical-address.ts";
 import {
+  DEFAULT_VRF,
   type Destination,
   type Port,
   type Route,
@@ -10,12 +11,13 @@ import {
   isLinkLocal,
   lengthOf,
   portsWith,
+  withoutLength,
 } from "../../../plan/cli/access/session-route.ts";
 import type { AccessRules } from "../../../plan/device/profile/cli-access.ts";
 import { deviceText } from "../../transport/device-text.ts";
 import { type Groups, groupsIn, refusalIn, valuesOf } from "../output-groups.ts";
 import { filled } from "../write/session-commands.ts";
-import { peersIn, portsIn, routesIn } from "./route-output.ts";
+import { HOST_ADDRESS, peersIn, portsIn, routesIn } from "./route-output.ts";
 
 /** Tenure's address and the device's. */
 export interface Ends {
@@ -59,13 +61,73 @@ async function trace(probe: SessionProbe): Promise<SessionRoute> {
   const holders = portsWith(ports, address);
   const isDirect = portsWith(ports, plainAddress(socket.address)).length > 0;
   const source = plainAddress(known.source ?? (isDirect ? socket.source : undefined));
-  if (source === undefined) throw new UntracedError(NO_SOURCE);
+  const end = holders.length > 0 ? address : undefined;
+  if (source === undefined) return withoutSource(probe, ports, end);
   const first = await routesToSource(probe, source, holders.length > 0 ? holders : ports);
   // The worker's own address may be translated on the way, as in a container.
   if (known.source === undefined && !holders.some((port) => mayReturnThrough(port, first)))
-    throw new UntracedError(NO_SOURCE);
+    return withoutSource(probe, ports, end);
   const routes = await withUnderlyingRoutes(probe, first);
-  return { kind: "traced", source, address: holders.length > 0 ? address : undefined, ports, routes };
+  return { kind: "traced", source, address: end, ports, routes };
+}
+
+/** Whatever the source is, the session returns through a route that is installed now. */
+async function withoutSource(
+  probe: SessionProbe,
+  ports: readonly Port[],
+  address: string | undefined,
+): Promise<SessionRoute> {
+  try {
+    const routes = await installedRoutes(probe, ports);
+    return { kind: "unknown", reason: NO_SOURCE, installed: { address, ports, routes } };
+  } catch (error) {
+    throw error instanceof UntracedError ? new UntracedError(`${error.message}, and ${NO_SOURCE}`) : error;
+  }
+}
+
+async function installedRoutes(probe: SessionProbe, ports: readonly Port[]): Promise<readonly Route[]> {
+  const vrfs = ports.filter(({ addresses }) => addresses.length > 0).map(({ vrf }) => vrf);
+  const destinations: Destination[] = [];
+  for (const vrf of new Set([DEFAULT_VRF, ...vrfs])) {
+    const ownPorts = ports.filter((port) => port.vrf === vrf);
+    for (const family of ["ipv4", "ipv6"] as const) {
+      const prefixes = await selectedPrefixes(probe, { vrf, family, limit: MAX_LOOKUPS - destinations.length });
+      const remote = prefixes.filter((prefix) => !isLinkLocal(prefix) && !isOwnHost(ownPorts, prefix));
+      destinations.push(...remote.map((address) => ({ address, vrf })));
+    }
+  }
+  const routes: Route[] = [];
+  for (const destination of destinations) {
+    const selected = await selectedRoutes(probe, destination);
+    if (selected.length === 0) throw new UntracedError(`the route ${destination.address} is not shown`);
+    routes.push(...(await withPeers(probe, selected)));
+  }
+  return routes.map((route) => ({ ...route, address: withoutLength(route.prefix) }));
+}
+
+function isOwnHost(ports: readonly Port[], prefix: string): boolean {
+  return HOST_ADDRESS.test(prefix) && portsWith(ports, withoutLength(prefix)).length > 0;
+}
+
+interface Table {
+  readonly vrf: string;
+  readonly family: "ipv4" | "ipv6";
+  readonly limit: number;
+}
+
+/** The size keeps a full Internet table from being listed, and tells an empty table from output that was not understood. */
+async function selectedPrefixes(probe: SessionProbe, { vrf, family, limit }: Table): Promise<readonly string[]> {
+  if (probe.rules.table === undefined) throw new UntracedError("the profile cannot list routes");
+  const { size, prefixes } = probe.rules.table;
+  const [count] = valuesOf(await ask(probe, commandOf(size[family], { vrf }), size.patterns), "count").map(Number);
+  if (count === undefined) throw new UntracedError(`the number of routes in VRF ${vrf} is not shown`);
+  if (count > limit) throw new UntracedError(`there are more than ${String(MAX_LOOKUPS)} routes`);
+  const found = await ask(probe, commandOf(prefixes[family], { vrf }), prefixes.patterns);
+  if (found.length < count) throw new UntracedError(`some routes of VRF ${vrf} are not shown`);
+  return valuesOf(
+    found.filter(({ best }) => best !== undefined),
+    "prefix",
+  );
 }
 
 async function reportedEnds(probe: SessionProbe): Promise<Ends> {
@@ -110,6 +172,10 @@ async function withUnderlyingRoutes(probe: SessionProbe, first: readonly Route[]
 }
 
 async function lookUp(probe: SessionProbe, destination: Destination): Promise<readonly Route[]> {
+  return withPeers(probe, await selectedRoutes(probe, destination));
+}
+
+async function selectedRoutes(probe: SessionProbe, destination: Destination): Promise<readonly Route[]> {
   const { address, vrf } = destination;
   const { route: rule } = probe.rules;
   const found = await ask(probe, commandOf(rule[addressFamily(address)], { address, vrf }), rule.patterns);
@@ -117,6 +183,11 @@ async function lookUp(probe: SessionProbe, destination: Destination): Promise<re
   // An inactive route hides the shorter one that is in use.
   if (found.length > 0 && selected.length === 0)
     throw new UntracedError(`the longest route to ${address} is not in use`);
+  return selected;
+}
+
+/** Without discard routes. */
+async function withPeers(probe: SessionProbe, selected: readonly Route[]): Promise<readonly Route[]> {
   const routes: Route[] = [];
   for (const route of selected.filter(({ ports }) => ports.length > 0))
     routes.push({ ...route, peers: await peersOf(probe, route) });

@@ -175,6 +175,54 @@ describe("the guarded changes", () => {
   });
 });
 
+describe("without a source", () => {
+  const traceTable = (routes, answers = {}) =>
+    trace(
+      {
+        "ip route vrf default summary": `Totals   ${routes.length}   ${routes.length}`,
+        summary: "Totals   0   0",
+        "ip route vrf default": routes.map(([prefix]) => `K>* ${prefix} [0/0]`).join("\n"),
+        ...Object.fromEntries(routes.map((parts) => [`default ${parts[0]}`, route(...parts)])),
+        ...answers,
+      },
+      { sources: [] },
+    );
+  const LOOPBACK = ["192.0.2.1/32", "connected", "* directly connected, lo"];
+  const UPLINK = ["10.0.1.0/24", "connected", "* directly connected, e1"];
+  const LEARNED = ["203.0.113.0/25", "ospf", "* 10.0.1.2, via e1"];
+  const DEFAULT = ["0.0.0.0/0", "static", "* 10.0.3.2, via e3"];
+
+  test.each([
+    ["no route to another host", [LOOPBACK], ""],
+    ["a neighbor that may learn the loopback", [LOOPBACK, UPLINK], OSPF_CHANGES],
+    ["an OSPF route", [LOOPBACK, UPLINK, LEARNED], `${OSPF_CHANGES} specificRoute`],
+    ["a default route", [DEFAULT], "otherRoute loopbackAddress specificRoute defaultRoute customerList network"],
+  ])("the installed routes decide: %s", async (_, routes, expected) => {
+    expect(guarded(await traceTable(routes))).toBe(expected);
+  });
+
+  test.each([
+    ["network", after("ipv4 unicast", "  network 10.7.0.0/24"), 0],
+    ["list", `${CONFIG}ip prefix-list NEW seq 5 deny any`, 0],
+    ["port", `${CONFIG}interface e7\n ip address 10.7.0.1/24\n ip ospf area 0`, 0],
+    ["subnet within a learned route", `${CONFIG}interface e7\n ip address 203.0.113.1/28`, 1],
+  ])("a new %s is guarded only if it takes over a route", async (_, goal, count) => {
+    const session = await traceTable([LOOPBACK, UPLINK, LEARNED, DEFAULT]);
+    expect(sessionRisk(rules, session, before, frr.read(goal)).changed).toHaveLength(count);
+  });
+
+  test.each([
+    ["is too large", { summary: "Totals   900000   900000" }],
+    ["has no size", { summary: "" }],
+    ["is refused", { "ip route vrf default": "% Unknown command" }],
+    ["is not understood", { "ip route vrf default": "routes: 1" }],
+    ["lists a route that is then not shown", { "default 10.0.1.0/24": "" }],
+  ])("a table that %s narrows nothing", async (_, answers) => {
+    const reason = expect.stringContaining("managementSource");
+    expect(await traceTable([UPLINK], answers)).toEqual({ kind: "unknown", reason });
+  });
+});
+
 test.each([
   ["no source is reported", OVER_OSPF, { sources: [] }, "managementSource"],
   ["another login interferes", OVER_OSPF, { sources: [WORKER, "127.0.0.1"] }, "managementSource"],
