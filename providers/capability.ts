@@ -4,7 +4,7 @@
  */
 import type { ZodType } from "zod";
 import { ProviderError, ProviderErrorCode } from "./error.ts";
-import type { SessionRoute } from "../plan/cli/access/session-route.ts";
+import type { Port, SessionRoute } from "../plan/cli/access/session-route.ts";
 import type { AccessRules } from "../plan/device/profile/cli-access.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
 
@@ -210,6 +210,8 @@ export interface FetchModule {
 export interface TraceSession {
   /** Asks the device how this session reaches it. */
   readonly traceSession: (rules: AccessRules) => Promise<SessionRoute>;
+  /** None if the device does not show them. */
+  readonly readPorts: (rules: AccessRules) => Promise<readonly Port[]>;
 }
 
 export function canTraceSession(connection: DeviceConnection): connection is DeviceConnection & TraceSession {

@@ -39,6 +39,7 @@ import {
   withSessionImpact,
 } from "../../plan/cli/access/session-guard.ts";
 import type { DeviceConnection } from "../../providers/capability.ts";
+import { refuseAddressLoss } from "./address-loss.ts";
 import { readSessionRisk } from "./session-risk.ts";
 import { withOverrides } from "./device-session.ts";
 import { earlySection } from "../../plan/documents/early-format.ts";
@@ -257,7 +258,9 @@ async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<P
   const cut = write?.sequence === undefined ? undefined : sessionGapProblem(planned.value.gaps, plan.risk);
   if (cut !== undefined) throw new RefusedError(`${cut}. Nothing was sent.`, []);
   const { gaps: _gaps, undoGaps: _undoGaps, affected, ...cli } = planned.value;
-  const { shell, options } = withOverrides(knowledge.profile, target.device);
+  const profile = withOverrides(knowledge.profile, target.device);
+  await refuseAddressLoss(request.connection, profile, observed.tree, plan.expected);
+  const { shell, options } = profile;
   const untested = shell?.untested === true && options?.["writeUntested"] !== "true";
   const gaps = write?.sequence === undefined ? [] : gapEffects(planned.value, plan.operations);
   const effects = [...gaps, ...affected.map((message) => ({ kind: "policy", message, operations: [] }))];

@@ -49,6 +49,7 @@ shell:
         - '^Interface (?<name>\S+) is '
         - '^  vrf: (?<vrf>\S+)'
         - '^  inet6? (?<address>\S+/\d+)'
+        - '^  inet (?<secondary>\S+/\d+) (?:broadcast \S+ )?secondary'
         - '^  (?<loopback>flags: .*LOOPBACK|Interface Type VRF)'
         - '^  Master interface: (?<master>\S+)'
         - '^  Interface Type (?<stacked>Vlan|macvlan)'

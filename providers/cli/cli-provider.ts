@@ -19,7 +19,9 @@ import type { ProviderRegistry } from "../registry.ts";
 import { connectSsh } from "../transport/ssh-connection.ts";
 import type { WriteConfig } from "../write.ts";
 import { loginGreeting } from "./access/login-greeting.ts";
+import { portsIn } from "./access/route-output.ts";
 import { type Ends, traceSession } from "./access/trace-session.ts";
+import { groupsIn } from "./output-groups.ts";
 import { readRunning, runningDaemons } from "./read-running.ts";
 import { readStatus } from "./read-status.ts";
 import { Shell, matchesAny, rowsOf } from "./shell.ts";
@@ -34,6 +36,7 @@ export const cliProvider: Provider = {
   profileOptions: z.strictObject({
     writeUntested: z.enum(["true", "false"]).optional(),
     disabledDaemons: z.string().optional(),
+    promoteSecondaries: z.enum(["true", "false"]).optional(),
     managementSource: ipAddress.optional(),
     managementAddress: ipAddress.optional(),
   }),
@@ -80,6 +83,8 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
         name === CLI_MODULE ? dialectModule({ ...dialect, daemons: await runningDaemons(shell, rules) }) : undefined,
       ...readsOf((schema) => readRunning(shell, rules, schema)),
       readState: (schema, path) => readStatus(shell, profile, schema, path),
+      readPorts: async ({ ports }) =>
+        portsIn(groupsIn(await shell.run(ports.command, { timeout: "read" }), ports.patterns)),
       traceSession: (access) =>
         traceSession({
           rules: access,

@@ -156,6 +156,16 @@ describe.skipIf(lacksRouters).each(IS_LONG ? FRR_RELEASES : ["8.4"])("FRR %s", {
     await cli.ok("device resolve r1");
   });
 
+  test("a primary address is removed only if the router keeps the secondary one", async () => {
+    await cli.apply("load r1 @", "interface customer\n ip address 10.2.0.1/24\n ip address 10.2.0.2/24");
+    const removal = "interface customer\n no ip address 10.2.0.1/24";
+    expect(await load(removal)).toContain("may also delete 10.2.0.2/24");
+    await r1.run("sh", "-c", "echo 1 >/proc/sys/net/ipv4/conf/all/promote_secondaries");
+    await cli.ok("device set r1 --provider-option promoteSecondaries=true");
+    expect(await cli.apply("load r1 @", removal)).toBe("applied: r1 applied.");
+    expect(await r1.run("ip", "address", "show", "customer")).toContain("10.2.0.2/24");
+  });
+
   test("nothing is sent if the session has moved to the changed peer since the plan was made", async () => {
     const plan = await cli.plan("load r1 @", "router bgp 64501\n neighbor 10.1.0.2 shutdown");
     source = "172.16.1.1";

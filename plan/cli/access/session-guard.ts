@@ -76,11 +76,11 @@ export function sessionGapProblem(gaps: readonly Gap[], { carriers }: SessionRis
   return `the change would cut Tenure's session before it is complete: ${gap.message}. Split the plan: first move the session to another port, route or peer, then make this change, then move it back`;
 }
 
-function linesOf(tree: DataTree): readonly PlacedLine[] {
+export function linesOf(tree: DataTree): readonly PlacedLine[] {
   return allLines(stateOf(tree).top.pattern, tree.roots);
 }
 
-function missingFrom(tree: DataTree, lines: readonly PlacedLine[]): readonly PlacedLine[] {
+export function missingFrom(tree: DataTree, lines: readonly PlacedLine[]): readonly PlacedLine[] {
   return lines.filter((line) => !isSameLine(line, findNode(tree, pathOf(line))));
 }
 

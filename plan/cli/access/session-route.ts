@@ -27,6 +27,8 @@ export interface Port {
   readonly vrf: string;
   /** With their prefix lengths. */
   readonly addresses: readonly string[];
+  /** Those that the device deletes with the primary address of their subnet. */
+  readonly secondaries: readonly string[];
   readonly isLoopback: boolean;
   /** Its members, or the parent of a subinterface. */
   readonly lower: readonly string[];

@@ -15,9 +15,17 @@ export function portsIn(found: readonly Groups[]): readonly Port[] {
     const [name = ""] = valuesOf(record, "name");
     const [vrf = DEFAULT_VRF] = valuesOf(record, "vrf");
     const addresses = valuesOf(record, "address");
+    const secondaries = valuesOf(record, "secondary");
     const parents = has(record, "stacked") ? valuesOf(record, "parent") : [];
     const lower = [...parents, ...valuesOf(members.get(name)?.flat() ?? [], "name")];
-    return { name, vrf, addresses, lower, isLoopback: has(record, "loopback") || addresses.some(isOwnHost) };
+    return {
+      name,
+      vrf,
+      addresses,
+      secondaries,
+      lower,
+      isLoopback: has(record, "loopback") || addresses.some(isOwnHost),
+    };
   });
 }
 

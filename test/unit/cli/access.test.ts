@@ -1,9 +1,12 @@
 /** Which changes may cut Tenure's session. The routers' answers have the format of FRR 8.4 and 10. */
 import { describe, expect, test } from "vitest";
 import { formatInstancePath } from "../../../model/path.ts";
+import { lostSecondaries, removedAddresses } from "../../../plan/cli/access/secondary-addresses.ts";
 import { addressRisk, sessionGapProblem, sessionRisk } from "../../../plan/cli/access/session-guard.ts";
 import { profileManagementPaths } from "../../../plan/section/management-access.ts";
+import { portsIn } from "../../../providers/cli/access/route-output.ts";
 import { traceSession } from "../../../providers/cli/access/trace-session.ts";
+import { groupsIn } from "../../../providers/cli/output-groups.ts";
 import { cliModel } from "../../support/cli/dialects.ts";
 import { valueOf } from "../../support/results.ts";
 
@@ -241,6 +244,18 @@ test.each([
   ["a name is unsafe in a command", { "interface vrf all": port("e1", "vrf: a?") }, {}, "cannot be used"],
 ])("the path is unknown if %s", async (_, answers, options, reason) => {
   expect(await trace(answers, options)).toEqual({ kind: "unknown", reason: expect.stringContaining(reason) });
+});
+
+test.each([
+  ["the primary address", ["10.0.0.2/24", "10.0.1.1/24"], [expect.stringMatching(/10.0.0.9.*also delete 10.0.0.2/u)]],
+  ["the secondary address", ["10.0.0.9/24", "10.0.1.1/24"], []],
+  ["both addresses", ["10.0.1.1/24"], []],
+  ["another subnet", ["10.0.0.2/24", "10.0.0.9/24"], []],
+])("a secondary address is lost only with its primary one: removing %s", (_, kept, expected) => {
+  const config = (addresses) => frr.read(["interface e1", ...addresses].join("\n ip address "));
+  const shown = port("e1", "inet 10.0.0.9/24", "inet 10.0.0.2/24 secondary", "inet 10.0.1.1/24");
+  const removed = removedAddresses(rules, config(["10.0.0.2/24", "10.0.0.9/24", "10.0.1.1/24"]), config(kept));
+  expect(lostSecondaries(removed, portsIn(groupsIn(shown, rules.ports.patterns)))).toEqual(expected);
 });
 
 test("a gap is refused only on the session's own path", async () => {
