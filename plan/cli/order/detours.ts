@@ -3,6 +3,7 @@
  * ordinary edit, of the write and of any undo.
  */
 import { isBlock } from "../../../codec/cli/pattern.ts";
+import { filled } from "../../../codec/cli/patterns/template.ts";
 import { hasSecret } from "../../../codec/cli/statements.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { LineEdit } from "../line-edits.ts";
@@ -82,10 +83,6 @@ export function rebindBehindGuard(script: Script, edit: LineEdit): boolean {
     () => makeEdit(script, edit, ["early"]),
   ]);
   return obstacle === undefined;
-}
-
-function filled(command: string, values: Readonly<Record<string, string>>): string {
-  return command.replace(/\$([a-z]+)/gu, (variable, name: string) => values[name] ?? variable);
 }
 
 export function freeName({ judge }: Script, { name, source }: Pick<FilterName, "name" | "source">): string {
