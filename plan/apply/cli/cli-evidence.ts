@@ -3,6 +3,7 @@ import type { Dialect } from "../../../codec/cli/dialect.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { applyOperations } from "../../compare/apply-operations.ts";
 import type { Operation } from "../../operation.ts";
+import { namesText } from "../../text/value-text.ts";
 import { type Compensation, refusalsLine, withoutLostSecrets } from "../compensation.ts";
 import { differencesLine, linesText } from "../differences.ts";
 import { differencesFromBefore } from "../side-effects.ts";
@@ -14,6 +15,8 @@ import { isFilledIn } from "./filled-blocks.ts";
 import { type Authors, type Differences, type SentCommands, lineAuthors } from "./line-authors.ts";
 import { type LineDifference, lineDifferences } from "./line-differences.ts";
 import { restoreLines } from "./restore-lines.ts";
+
+const MAX_UNSEEN = 10;
 
 /** The write, or one visit of its undo to configuration mode. */
 export interface CommandRun extends SentCommands {
@@ -39,6 +42,8 @@ export interface CliFindings extends Compensation {
   readonly foreign: readonly LineDifference[];
   /** A command has changed the device, whether or not the latest read shows it. */
   readonly hadEffect: boolean;
+  /** The new lines that the device accepted and did not show. No undo removes them. */
+  readonly unseen: readonly string[];
 }
 
 export function cliFindings(change: PlannedChange, cli: CliEvidence, { live, written }: Reads): CliFindings {
@@ -60,13 +65,28 @@ export function cliFindings(change: PlannedChange, cli: CliEvidence, { live, wri
   const isOurs = (line: LineDifference): boolean =>
     ofUndos.has(line.key) ||
     (isAsFirstRead(line) && (ofWrite.ours.has(line.key) || (ofWrite.ours.size > 0 && isFilledIn(change, line))));
-  const hadEffect = ofWrite.ours.size > 0 || (written === undefined && ofWrite.hasLostCommand);
+  const hadEffect = ofWrite.ours.size > 0 || (written === undefined && ofWrite.lost.length > 0);
   // Otherwise the outcome would deny any change, although the device accepted a command and then differed.
-  const isAllSuspect = ofWrite.hasLostCommand && !hadEffect;
+  const isAllSuspect = ofWrite.lost.length > 0 && !hadEffect;
   const ours = [...latest.values()].filter(isOurs);
   const foreign = [...latest.values()].filter((line) => !isOurs(line));
   const suspect = foreign.filter((line) => isAsFirstRead(line) && (isAllSuspect || ofWrite.suspect.has(line.key)));
-  return { ...inverseOf(change, dialect, live, ours), ours, suspect, foreign, hadEffect };
+  const unseen = written === undefined ? [] : ofWrite.lost.flatMap(addedLine);
+  return { ...inverseOf(change, dialect, live, ours), ours, suspect, foreign, hadEffect, unseen };
+}
+
+function addedLine({ subject, lines }: CommandEffect): readonly string[] {
+  const isAdded = subject !== undefined && lines.some(({ from, to }) => from === undefined && to === subject.text);
+  return isAdded ? [subject.text] : [];
+}
+
+function unseenNotes({ unseen }: CliFindings): readonly string[] {
+  if (unseen.length === 0) return [];
+  const lines = namesText(
+    unseen.map((line) => JSON.stringify(line)),
+    MAX_UNSEEN,
+  );
+  return [`Accepted but never shown, and so not undone: ${lines}. It may still take effect; negate it on the device`];
 }
 
 /**
@@ -104,6 +124,7 @@ interface Ending {
 /** The outcome when no further undo will be sent. */
 export function cliOutcome(findings: CliFindings, { live, differences, wasUndone, rejection }: Ending): FinalVerdict {
   const { operations, refused, ours, suspect, foreign, hadEffect } = findings;
+  const notes = unseenNotes(findings);
   const isLeft = operations.length > 0;
   const problems = [
     isLeft && `Not undone: ${linesText(ours) || differencesLine(operations, live.tree)}`,
@@ -115,9 +136,9 @@ export function cliOutcome(findings: CliFindings, { live, differences, wasUndone
   if (problems.length > 0) {
     const others = foreign.filter((line) => !suspect.includes(line));
     const kept = others.length === 0 ? [] : [`Not from this plan, and kept: ${linesText(others)}`];
-    return { kind: "compensation-refused", differences, says: [...problems, ...kept] };
+    return { kind: "compensation-refused", differences, says: [...problems, ...kept, ...notes] };
   }
-  if (wasUndone) return undone("compensated", differences, live, []);
-  if (hadEffect) return undone("compensated", differences, live, [REMOVED_BY_OTHERS]);
-  return undone("not-applied", differences, live, ["No read shows any part of the write"]);
+  if (wasUndone) return undone("compensated", differences, live, notes);
+  if (hadEffect) return undone("compensated", differences, live, [REMOVED_BY_OTHERS, ...notes]);
+  return undone("not-applied", differences, live, ["No read shows any part of the write", ...notes]);
 }

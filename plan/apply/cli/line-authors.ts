@@ -37,8 +37,8 @@ export interface Authors {
   readonly ours: ReadonlySet<string>;
   /** Differences that a command may well have made, without proof. */
   readonly suspect: ReadonlySet<string>;
-  /** An accepted command has left no trace among `ours`. */
-  readonly hasLostCommand: boolean;
+  /** The accepted commands that have left no trace among `ours`. */
+  readonly lost: readonly CommandEffect[];
 }
 
 /** Judges the last of `readings`, which are in order and follow all commands. */
@@ -51,13 +51,14 @@ export function lineAuthors(all: readonly CommandEffect[], count: SentCommands, 
     readings,
     [...read.values()].filter(({ key }) => !predicted.has(key)),
   );
-  const authors = { ours: new Set(predicted), suspect: new Set<string>(), hasLostCommand: false };
+  const lost: CommandEffect[] = [];
+  const authors = { ours: new Set(predicted), suspect: new Set<string>(), lost };
   for (const [at, effect] of effects.slice(0, count.isRefused === true ? -1 : undefined).entries()) {
     const doubt = { effect, ...appearedAround(at), isAccepted: at < count.accepted };
     const { own, suspect } = isShown(effect) ? besideShownLine(doubt) : insteadOfLine(doubt);
     for (const { key } of own) authors.ours.add(key);
     for (const { key } of suspect) authors.suspect.add(key);
-    if (doubt.isAccepted && own.length === 0 && !isShown(effect)) authors.hasLostCommand = true;
+    if (doubt.isAccepted && own.length === 0 && !isShown(effect)) lost.push(effect);
   }
   return authors;
 }

@@ -174,3 +174,19 @@ test("each run of unpredictable commands lies between two reads, of which there 
   expect(points("-?p-?-?-p")).toEqual([2, 4, 7]);
   expect(points("p?".repeat(500))).toHaveLength(21);
 });
+
+test("the outcome names a line that the device accepted and never showed", () => {
+  const change = changeOf(few, "", ROUTE);
+  const live = liveOf(few, "");
+  const cli = { dialect: dialectOf(few.schema), write: runOf(change), undos: [] };
+  const evidence = {
+    decision: "abort",
+    commitClass: "direct",
+    commits: 1,
+    compensations: 0,
+    live,
+    written: live.tree,
+    cli,
+  };
+  expect(judgeOutcome(change, evidence).says.at(-1)).toContain(`never shown, and so not undone: "${ROUTE}"`);
+});
