@@ -41,6 +41,8 @@ export const PEER_ROLES = [
   "inactive",
   "strict",
   "lenient",
+  "limit",
+  "fallback",
 ] as const;
 export type PeerRole = (typeof PEER_ROLES)[number];
 
@@ -64,6 +66,8 @@ export interface RefreshSource {
   /** Commands in configuration mode: for `$peer`; for the peers of a listen range, which are in `$group`. */
   readonly command?: string;
   readonly range?: string;
+  /** Restarts the session of `$peer`. Warnings name it; it is never sent. */
+  readonly restart?: string;
   /** Its named groups in the router's line are further variables. */
   readonly router?: string;
   /** A new or removed binding needs a refresh too. */

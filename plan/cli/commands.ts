@@ -10,12 +10,14 @@ import { groupBy } from "../../model/grouped.ts";
 import { type DataTree, findNode } from "../../model/tree.ts";
 import { type LineEdit, lineEdits } from "./line-edits.ts";
 import { collidingAddresses } from "./order/collisions.ts";
+import { detourNotes } from "./order/detours.ts";
 import { type Gap, replacementGap } from "./order/gaps.ts";
 import { schedule } from "./order/schedule.ts";
 import type { Obstacle, Script } from "./order/script.ts";
 import { type Command, runStep } from "./order/session.ts";
 import { settingStep } from "./order/steps.ts";
 import { pathOf, quotedLine, shownLine } from "./placed-lines.ts";
+import { peerWarnings } from "./policy/peer-warnings.ts";
 import { refreshAfter } from "./policy/refresh.ts";
 
 export type { Command, Gap };
@@ -25,7 +27,7 @@ export interface Commands {
   /** The lines whose effect and removal the dialect does not know. */
   readonly unmatched: readonly string[];
   readonly warnings: readonly string[];
-  /** The users of each changed list or map. */
+  /** The users of each changed list or map, and the reason for temporary ones. */
   readonly affected: readonly string[];
   readonly gaps: readonly Gap[];
 }
@@ -61,11 +63,12 @@ export function commandsBetween(
   const refresh = refreshAfter(script);
   return ok({
     commands: [...script.commands, ...refresh.commands],
-    affected: refresh.affected,
+    affected: [...refresh.affected, ...detourNotes(script)],
     unmatched: changes.filter(isUnknown).map(shownLine),
     warnings: [
       ...edits.flatMap((edit) => [...numberWarnings(edit, before), ...addressWarnings(edit, before, after)]),
       ...refresh.warnings,
+      ...peerWarnings(script),
     ],
     gaps: distinct([...script.gaps, ...replacementGaps(script, edits)]),
   });

@@ -210,6 +210,7 @@ dialect:
         router: ' (?<instance>(?:vrf|view) \S+)'
         command: do clear bgp $instance $family $peer soft $direction
         range: do clear bgp $instance $family peer-group $group soft $direction
+        restart: clear bgp $instance $family $peer
       guard: { entry: route-map $name permit 10, binding: neighbor $peer route-map $name $direction }
       roles:
         peer: '> (?:neighbor|bgp listen range) \S+ (?:remote-as |peer-group |interface .*(?:remote-as|peer-group) )'
@@ -219,6 +220,8 @@ dialect:
         down: '> (?:neighbor \S+|bgp) shutdown(?: message.*)?$'
         active: '> (?:neighbor \S+ activate|bgp default (?<family>(?:ipv[46]|l2vpn)-\S+))$'
         inactive: '> no (?:neighbor \S+ activate|bgp default (?<family>ipv4-unicast))$'
+        limit: '> neighbor \S+ maximum-prefix (?:.*warning-only|(?<value>\d+))'
+        fallback: '> neighbor \S+ default-originate'
         # RFC 8212 applies only to external peers.
         strict: '> bgp ebgp-requires-policy$'
         lenient: '^frr defaults datacenter|> no bgp ebgp-requires-policy$|> bgp confederation peers |^router bgp (\S+) .* remote-as (?:\1|internal|auto)$'

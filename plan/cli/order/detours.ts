@@ -96,6 +96,15 @@ export function freeName({ judge }: Script, { name, source }: Pick<FilterName, "
   }
 }
 
+/** Explains the filters that the commands create and the goal lacks. */
+export function detourNotes(script: Script): readonly string[] {
+  const added = script.commands.flatMap(({ changes }) => changes.filter(({ action }) => action === "set"));
+  const filters = new Set(script.reader.readAll(added).flatMap(({ part }) => part?.filter.id ?? []));
+  return [...filters]
+    .filter((id) => !script.judge.goal.filters.has(id) && !script.judge.old.filters.has(id))
+    .map((id) => `The temporary ${id} keeps the old policy in force, as a direct edit could leak or drop routes`);
+}
+
 function copyOfEntry({ state }: Script, lines: readonly PolicyLine[], name: string): readonly Step[] {
   const head = lines.find(({ part }) => part?.role === "entry");
   if (head?.part === undefined) return [];

@@ -2,6 +2,7 @@
 import { UNMATCHED, hasAnyRule } from "../../../codec/cli/pattern.ts";
 import { related } from "../../../codec/cli/predict/relations.ts";
 import { type CliState, lineAt } from "../../../codec/cli/predict/state.ts";
+import { keysIn } from "../../../codec/cli/statements.ts";
 import { appendTo } from "../../../model/grouped.ts";
 import { type InstancePath, formatInstancePath, isAtOrBelow } from "../../../model/path.ts";
 import { type DataTree, findNode } from "../../../model/tree.ts";
@@ -32,7 +33,9 @@ export function waitsAmong(progress: Progress, edits: readonly TimedEdit[]): Wai
     const line = progress.script.reader.read(edit);
     forReferences(context, edit);
     forFilters(context, edit, line);
+    if (line !== undefined) forFallbacks(context, edit, line);
     if (line?.part !== undefined) continue;
+    forOwnAddresses(context, edit, line);
     outsideFilters.push(edit);
     forLateRemovals(context, edit, line);
     if (line !== undefined && line.scope.peer !== "") forInheritance(context, edit, line);
@@ -79,6 +82,31 @@ function forFilters({ script, copied, waits }: Context, edit: LineEdit, line: Po
   if (filter === undefined) return;
   if (!script.judge.goal.filters.has(filter)) waits.awaits(edit, `use ${filter}`);
   if (copied.has(filter) || !script.judge.old.filters.has(filter)) waits.holds(edit, `build ${filter}`);
+}
+
+/** A peer gets its default route before its outbound filters are rebound, and keeps it until they are complete. */
+function forFallbacks({ script, waits }: Context, edit: LineEdit, { part, scope, facts }: PolicyLine): void {
+  if (part !== undefined && script.judge.goal.filters.has(part.filter.id)) waits.holds(edit, "kept filters");
+  if (facts.length === 0) return;
+  const peer = script.judge.goal.groupOf(scope) ?? scope.peer;
+  const key = `${peerKey({ router: scope.router, peer })} ${scope.family}`;
+  if (facts.some(({ role, value }) => role === "binding" && value === "out")) {
+    waits.holds(edit, `rebind ${key}`);
+    waits.awaits(edit, `fallback ${key}`);
+  }
+  if (!facts.some(({ role }) => role === "fallback")) return;
+  if (edit.action === "set") waits.holds(edit, `fallback ${key}`);
+  else for (const event of [`rebind ${key}`, "kept filters"]) waits.awaits(edit, event);
+}
+
+/** A router refuses its own address as a peer. This is no `%excludes`, because a port that keeps it may be in another VRF. */
+function forOwnAddresses({ waits }: Context, edit: LineEdit, line: PolicyLine | undefined): void {
+  if (edit.action === "set") {
+    if (line?.facts.some(({ role }) => role === "peer") === true) waits.awaits(edit, `release ${line.scope.peer}`);
+    return;
+  }
+  for (const { pattern, node } of linesFrom(edit))
+    if (pattern.keys[0]?.type === "cidr") waits.holds(edit, `release ${keysIn(node)[0]?.split("/")[0] ?? ""}`);
 }
 
 function forLateRemovals({ waits }: Context, edit: TimedEdit, line: PolicyLine | undefined): void {

@@ -53,6 +53,16 @@ export class Filters {
     return [...entries.keys()].sort((a, b) => a - b).map((seq) => entries.at(seq));
   }
 
+  /** Whether its first entry without a condition permits. */
+  permitsRest(id: string): boolean {
+    for (const lines of this.entriesOf(id)) {
+      const head = lines.find(({ part }) => part?.role === "entry")?.part;
+      const isPlain = lines.every(({ part }) => part?.role === undefined || ["entry", "set"].includes(part.role));
+      if (head !== undefined && isPlain && this.#rule(head) === PASS) return head.permits;
+    }
+    return false;
+  }
+
   usersOf(id: string): readonly PolicyLine[] {
     return this.#users.at(id);
   }

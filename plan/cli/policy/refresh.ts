@@ -1,4 +1,5 @@
 /** Names the peers that a change of policy affects, and applies it to the routes that they have already exchanged. */
+import type { Variables } from "../../../codec/cli/grammar/term.ts";
 import { filled } from "../../../codec/cli/patterns/template.ts";
 import type { RefreshSource } from "../../../codec/cli/policy-source.ts";
 import { appendTo } from "../../../model/grouped.ts";
@@ -7,6 +8,8 @@ import { namesText } from "../../text/value-text.ts";
 import type { Script } from "../order/script.ts";
 import type { Command } from "../order/session.ts";
 import { type ChangedChannel, changedChannels } from "./changed-channels.ts";
+import type { Channel } from "./channels.ts";
+import type { PeerScope } from "./policy-lines.ts";
 
 export interface Refresh {
   /** They follow the last line of the change. */
@@ -16,7 +19,7 @@ export interface Refresh {
   readonly warnings: readonly string[];
 }
 
-const MAX_NAMES = 50;
+export const MAX_NAMES = 50;
 
 export function refreshAfter(script: Script): Refresh {
   if (!script.touchesPolicy) return { commands: [], affected: [], warnings: [] };
@@ -67,8 +70,12 @@ function isStale(
 function commandFor({ peer, group, direction }: ChangedChannel, source: RefreshSource): string | undefined {
   if (peer === undefined) return undefined;
   const template = peer.peer.includes("/") ? source.range : source.command;
+  return template && peerCommand(template, source, peer, { group, direction });
+}
+
+export function peerCommand(template: string, source: RefreshSource, peer: PeerScope, more: Variables = {}): string {
   const instance = new RegExp(source.router ?? "", "u").exec(peer.router)?.groups;
-  return template && filled(template, { ...instance, ...peer, group, direction });
+  return filled(template, { ...instance, ...peer, ...more });
 }
 
 function affectedTexts(channels: readonly ChangedChannel[]): readonly string[] {
@@ -84,6 +91,6 @@ function affectedTexts(channels: readonly ChangedChannel[]): readonly string[] {
   );
 }
 
-function channelText({ name, peer, direction }: ChangedChannel): string {
+export function channelText({ name, peer, direction }: Channel): string {
   return peer === undefined ? name : `${name} (${peer.family} ${direction ?? ""})`;
 }

@@ -56,6 +56,14 @@ export class RoutingPolicy {
     return filters.length === 0 && this.#isStrict(scope) ? "closed" : filters;
   }
 
+  /** The most prefixes that the peer may send without losing its session. */
+  limitOf(scope: PeerScope): number {
+    const at = (peer = ""): Setting | undefined =>
+      this.#settings.first(keyOf("limit", scope.router, peer, scope.family));
+    const limit = (at(scope.peer) ?? at(this.groupOf(scope)))?.value ?? "";
+    return limit === "" ? Infinity : Number(limit);
+  }
+
   #isActive(scope: PeerScope): boolean {
     const role = this.#inherited(scope, ["inactive", "active"], scope.family);
     return role === undefined ? this.#peers?.families?.includes(scope.family) === true : role === "active";

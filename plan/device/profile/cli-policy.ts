@@ -34,6 +34,7 @@ const filter = z.strictObject({
 const refresh = z.strictObject({
   command: command.exactOptional().describe("Refreshes $peer in $family and $direction, from configuration mode."),
   range: command.exactOptional().describe("The same for the peers of a listen range, which are in $group."),
+  restart: command.exactOptional().describe("Restarts the session of $peer. Warnings name it; it is never sent."),
   router: lines().exactOptional().describe("Its named groups in the router's line are further variables."),
   bindings: z.boolean().exactOptional().describe("A new or removed binding needs a refresh too."),
 });

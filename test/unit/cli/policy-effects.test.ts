@@ -103,3 +103,50 @@ test("a session has prefix counts only if each of its address families has one",
   expect(counts(session)).toEqual([{ name: "IPv4 Unicast", accepted: 7 }]);
   expect(counts(`${session}\n For address family: IPv6 Unicast`)).toBeUndefined();
 });
+
+const withPeer = (...settings) => `route-map ALL permit 10
+route-map SOME permit 10
+ match tag 1
+route-map MOST deny 10
+ match tag 2
+route-map MOST permit 20
+ip prefix-list DEFAULT seq 5 permit 0.0.0.0/0
+router bgp 1
+ neighbor 10.0.0.1 remote-as 2
+ address-family ipv4 unicast
+${settings.map((setting) => `  neighbor 10.0.0.1 ${setting}`).join("\n")}`;
+
+test.each([
+  ["route-map SOME out", "route-map ALL out", ["all routes will pass"]],
+  ["route-map SOME out", "route-map MOST out", ["all routes that no entry denies will pass"]],
+  ["route-map SOME out", "weight 1", ["no routes will pass"]],
+  ["route-map ALL out", "route-map MOST out", []],
+  ["weight 1", "maximum-prefix 5", ["the session drops"]],
+  ["maximum-prefix 9", "maximum-prefix 5", ["the session drops"]],
+  ["maximum-prefix 5", "maximum-prefix 9", ['only in that case, run "clear bgp ipv4 unicast 10.0.0.1"']],
+  ["maximum-prefix 5", "weight 1", ["may stay down"]],
+  ["weight 1", "maximum-prefix 5 warning-only", []],
+])("the warnings for a peer that goes from %j to %j", (old, next, expected) => {
+  const plan = valueOf(frr.plan(withPeer(old), withPeer(next)));
+  expect(plan.warnings).toEqual(expected.map((text) => expect.stringContaining(text)));
+});
+
+test("a peer has its default route while its filters change", () => {
+  const defaultOnly = withPeer("default-originate", "prefix-list DEFAULT out");
+  const fullTable = withPeer("route-map MOST out");
+  const settings = (from, to) => valueOf(frr.plan(from, to)).commands.filter((line) => line.includes("neighbor"));
+  expect(settings(defaultOnly, fullTable).at(-1)).toContain("default-originate");
+  expect(settings(fullTable, defaultOnly).at(0)).toContain("default-originate");
+});
+
+test("a plan explains its temporary copy", () => {
+  expect(planned(`${CONFIG}route-map INNER deny 5\n match tag 1`).affected).toContainEqual(
+    expect.stringContaining("The temporary route-map INNER-tenure-tmp keeps the old policy"),
+  );
+});
+
+test("shutting down a port resets sessions", () => {
+  expect(frr.profile.quirks.sessionReset).toContainEqual(
+    expect.stringMatching(/interface\/(?:tenure-cli:)?shutdown$/u),
+  );
+});
