@@ -52,6 +52,7 @@ export const PROPERTIES = {
   readonly: "flag",
   refers: "selector",
   refused: "flag",
+  remembers: "selector",
   remove: "commands",
   requires: "selector",
   resends: "flag",

@@ -24,6 +24,8 @@ export interface Run {
   readonly isDerived: boolean;
   /** The rules and spellings that led here. None of them applies again, so every prediction ends. */
   readonly causes: readonly (Rule | Spelling)[];
+  /** The fewest words that one of those spellings had. On a shorter command, a spelling may apply again. */
+  readonly fewestWords?: number;
   readonly runTemplate: (run: Run, scope: Scope, template: Template) => unknown;
 }
 

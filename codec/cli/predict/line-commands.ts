@@ -5,7 +5,7 @@ import { matchGrammar } from "../grammar/match-grammar.ts";
 import { type Step, matchLine } from "../match-line.ts";
 import { editedNumbers, readNumbers } from "../number-set.ts";
 import { type Pattern, UNMATCHED, isBlock } from "../pattern.ts";
-import { hasSecret, numbersIn, valueText } from "../statements.ts";
+import { MASK, hasSecret, numbersIn, valueText } from "../statements.ts";
 import { type Word, wordsOf } from "../words.ts";
 import { decidingRule, lineScope } from "./conditions.ts";
 import { type Run, noteStated, removeLine, setLine } from "./effects.ts";
@@ -97,7 +97,8 @@ export function runRemoval(run: Run, mode: Chain, readings: readonly Reading[], 
   const [other] = targets;
   if (other !== undefined && agreeing.length === 0 && !run.isDerived) {
     const reason = `the line has another value on the device: ${quoted(configLine(other.entry.chain))}`;
-    throw new Refused("value", reason, "to remove it whatever its value, leave the value out");
+    const removal = removalOf(run.journal.before, pathOf(other.entry.chain), MASK).join(" > ");
+    throw new Refused("value", reason, `to remove that line, write: ${removal}`);
   }
   for (const { entry } of agreeing) if (findEntry(run.journal.top, entry.chain) === entry) removeLine(run, entry);
   return agreeing.length > 0;

@@ -68,8 +68,9 @@ function runSpelling(
   reading: Reading,
   { spelling, isNegated }: Meaning & { kind: "spelling" },
 ): Chain | undefined {
-  if (run.causes.includes(spelling)) return undefined;
-  const inner = { ...run, causes: [...run.causes, spelling] };
+  const fewestWords = Math.min(run.fewestWords ?? Infinity, wordsOf(reading.parse.stored.join(" ")).length);
+  if (run.causes.includes(spelling) && fewestWords === run.fewestWords) return undefined;
+  const inner = { ...run, causes: [...run.causes, spelling], fewestWords };
   const groups = extended(run.journal.before, mode, stepsOf(reading));
   const scope = { top: run.journal.top, block: mode, variables: { ...variablesOf(groups), ...reading.parse.values } };
   const rollBack = run.journal.savepoint();

@@ -19,6 +19,7 @@ import { isDone, makeEdit } from "./make-edit.ts";
 import { inPreferredOrder } from "./preferred-order.ts";
 import { REMEDIES, type Remedy } from "./remedies.ts";
 import { type Obstacle, Script, type Task } from "./script.ts";
+import { whyUnreachable } from "./unreachable.ts";
 import { type Progress, waitsAmong } from "./wait-rules.ts";
 import type { Waits } from "./waits.ts";
 
@@ -86,6 +87,8 @@ class Scheduler implements Progress {
   #make(edit: LineEdit, waits: Waits): Obstacle | undefined {
     const writes = this.#writes.get(edit.id) ?? 0;
     if (writes >= MAX_WRITES) return { kind: "impossible", reason: this.#conflictOf(edit) };
+    const reason = whyUnreachable(this.script.task, this.goal, edit);
+    if (reason !== undefined) return { kind: "impossible", reason };
     if (waits.awaitedBy(edit) !== undefined) return { kind: "waits" };
     const start = this.script.commands.length;
     const obstacle = makeEdit(this.script, edit);

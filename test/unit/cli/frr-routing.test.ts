@@ -67,3 +67,42 @@ test("an OSPFv3 key is removed with its value, as the short form crashes ospf6d"
   const key = "ipv6 ospf6 authentication key-id 1 hash-algo md5 key sesame";
   expect(sent(`interface e1\n ${key}`, "")).toBe(`interface e1; no ${key}`);
 });
+
+test.each(["router ospf > network 10.0.0.0/8", "interface e1 > ip ospf", "interface e1 > ipv6 ospf6"])(
+  "%j is negated with either notation of its area, or as the hint says",
+  (line) => {
+    const after = (command) => outcome("8.4", `${line} area 1 > ${command}`);
+    const negated = `no ${line.split(" > ")[1]} area`;
+    expect(after(`${negated} 0.0.0.1`)).toMatch(/^- /u);
+    expect(after(after(`${negated} 2`).split("write: ")[1])).toMatch(/^- /u);
+  },
+);
+
+test("a line with many EVPN targets is stored as one line for each", () => {
+  const family = "router bgp 1 > address-family l2vpn evpn";
+  expect(outcome("10.3", `${family} > route-target both 1:1 1:2 1:3 1:4`)).toBe(
+    `+ ${family} > route-target export 1:4`,
+  );
+});
+
+test("Lua matches have a pattern, and IPv6 redirect targets are refused", () => {
+  expect(outcome("10.3", "route-map M permit 1 > match script s")).toBe("+ route-map M permit 1 > match script s");
+  expect(outcome("10.3", "router bgp 1 > address-family ipv6 > rt6 redirect import ::1:5")).toContain("leave it out");
+});
+
+test("a port loses an address before a neighbor gets it", () => {
+  const goal = "interface e1\n ip address 10.1.0.1/24\nrouter bgp 1\n neighbor 10.0.0.2 remote-as 2";
+  expect(sent("interface e1\n ip address 10.0.0.2/24", goal)).toMatch(/no ip address.*neighbor/u);
+});
+
+test.each([
+  ["", "interface e1\n link-params", "add the line enable"],
+  ["router ospf6\n area 1 stub", "router ospf6\n area 0.0.0.1 stub", "use that notation"],
+])("from %j, the router would never show %j", (before, after, remedy) => {
+  expect(() => sent(before, after)).toThrow(remedy);
+});
+
+test("a large community of none is removed before another is set", () => {
+  const entry = "route-map M permit 1\n set large-community";
+  expect(sent(`${entry} none`, `${entry} 1:1:1`)).toContain("no set large-community; set large-community 1:1:1");
+});

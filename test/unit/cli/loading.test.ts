@@ -142,7 +142,7 @@ frobnicate 5`;
       try: write "neighbor 192.0.2.1 password (secret)"
     f:8:1: cannot write "neighbor 192.0.2.77 description none" in router bgp 64496: it needs "neighbor 192.0.2.77 (remote-as|peer-group|interface) ..."; add that line [cli-text]
     f:9:1: "no neighbor 192.0.2.1 description other": the line has another value on the device: "router bgp 64496 > neighbor 192.0.2.1 description transit" [cli-text]
-      try: to remove it whatever its value, leave the value out
+      try: to remove that line, write: no neighbor 192.0.2.1 description
     f:10:1: "frobnicate 5": it matches no pattern of the profile [cli-text]
       try: correct it; if the device prints it so, add a pattern or repeat the command with --allow-unmatched-lines]
   `);

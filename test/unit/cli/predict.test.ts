@@ -86,7 +86,7 @@ test.each([
   ["a line that the device shows is no abbreviation", "hostname a\nhost a\n> no host a\n- host a (no pattern)"],
   [
     "a negation with another value removes nothing",
-    'hostname a\n> no hostname b\n! the line has another value on the device: "hostname a"; to remove it whatever its value, leave the value out',
+    'hostname a\n> no hostname b\n! the line has another value on the device: "hostname a"; to remove that line, write: no hostname',
   ],
   [
     "a refusal masks the secret",

@@ -126,7 +126,7 @@ export const BGP_SUBJECTS: readonly Subject[] = [
     daemons: DAEMONS,
     replace: [ONE_PEER, NETMASK, [/(dampening \d+) (?!750)\d+ \d+ \d+/u, "$1 700 2100 30"]],
     excluded: [
-      [/^(?:rt|route-target)6 /u, "IPv6 redirect targets for Flowspec have no pattern"],
+      [/^(?:rt|route-target)6 /u, "can hang bgpd, so the profile refuses it"],
       [/^network \S+ rd /u, "FRR 10 cannot remove it"],
       [/^no import vrf/u, "without such a line, FRR 8 creates an instance; Tenure sends nothing"],
       [/^import vrf route-map/u, "shown as another line without an import; a story has it"],

@@ -34,13 +34,11 @@ export const POLICY_SUBJECTS: readonly Subject[] = [
       [/ nt 64500.*/u, " nt 192.0.2.1:0"],
     ],
     excluded: [
-      [/^match script/u, "needs a build with Lua"],
       [/^match (?:metric 0|community-limit 0)/u, "crashes a daemon, so the profile refuses it"],
       [
         /^set (?:local-preference [A-Z]|m..-metric 0|metric [+-]?rtt)/u,
         "the router shows it, although a daemon rejects it",
       ],
-      [/^set large-community none/u, "FRR 8.4 removes it, but answers with an error"],
       [/^match rpki-extcommunity/u, "FRR cannot remove it"],
     ],
     modes: [
