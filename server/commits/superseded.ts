@@ -17,12 +17,18 @@ export async function supersede(store: GraphStore, { plan, state, latest }: Plan
   if (!WRITTEN.includes(state)) await store.superseded.record(() => ({ plan: plan.plan, reason, after: latest.time }));
 }
 
+interface LaterPlan {
+  readonly waitsFor: (earlier: PlanView) => Promise<boolean>;
+  /** Decides for a plan of single files that have no origin. */
+  readonly coversFiles: (earlier: PlanView) => Promise<boolean>;
+}
+
 /** Supersedes the plans of the commit's ancestors, if it puts all their origins and need not wait for them. Safe to repeat. */
 export async function supersedeAncestors(
   store: GraphStore,
   commit: PutCommit,
   plan: string,
-  waitsFor: (earlier: PlanView) => Promise<boolean>,
+  { waitsFor, coversFiles }: LaterPlan,
 ): Promise<void> {
   if (commit.unmerged === true || commit.origins.length === 0) return;
   const ancestors = new Set((await ancestorsOf(store, commit)).filter((each) => each !== commit.link.id));
@@ -32,8 +38,9 @@ export async function supersedeAncestors(
     if (earlier === undefined || !ancestors.has(earlier.link.id)) continue;
     if (await waitsFor(view)) continue;
     const origins = homeOrigins(earlier);
-    if (origins.length > 0 && origins.every((origin) => commit.origins.includes(origin)))
-      await supersede(store, view, laterCommitText(commit.link.id, plan));
+    const isCovered =
+      origins.length === 0 ? await coversFiles(view) : origins.every((origin) => commit.origins.includes(origin));
+    if (isCovered) await supersede(store, view, laterCommitText(commit.link.id, plan));
   }
 }
 

@@ -174,6 +174,19 @@ test("a service that a single file created is pruned once Git has deleted the fi
   expect(JSON.stringify(shown)).toMatch(/--prune keeps.*created2/u);
 });
 
+test("a Git revert supersedes the held plan of a new file", async () => {
+  const { post, file, commit, putDirectory } = await repository("unsent");
+  const files = [{ ...file("unsent2", 3000), directory: "/clone/unsent" }];
+  await site.apply(await putDirectory(1, [2000]));
+  const held = await site.planOf(await post({ files, commit: commit(2) }));
+  await approve(held, SATURDAY);
+  const detail = async () => JSON.stringify(await site.api.get(`/plans/${held.plan}`));
+  await putDirectory(3, [2000, 3000]);
+  expect(await detail()).not.toContain("is superseded");
+  await putDirectory(4, [2000]);
+  expect(await detail()).toContain("is superseded");
+});
+
 test("a file from an older checkout does not replace a newer definition", async () => {
   const { post, commit } = await repository("older");
   const put = (index: number, allowDiverged = false) => {

@@ -27,6 +27,7 @@ import { ownershipMode } from "../../changes/ownership-only.ts";
 import { statedSource } from "../decisions/stated-source.ts";
 import { commitOf, recordUnchanged } from "../../commits/origins.ts";
 import { supersedeAncestors } from "../../commits/superseded.ts";
+import { mayCoverFiles } from "../../commits/covered-files.ts";
 import { submitterScope } from "../../identity/scopes/proposal-scope.ts";
 import { recordFiles } from "../../origins/record-files.ts";
 import { storedSection } from "../plan-document.ts";
@@ -130,7 +131,10 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         if (isUnchanged && commit?.unmerged !== true) await recordFiles(context, request.submission);
         if (commit !== undefined) {
           const parts = { ...request, body: await revisionBody(context.store, request.body) };
-          await supersedeAncestors(context.store, commit, request.plan, (view) => isCarriedBy(context, view, parts));
+          await supersedeAncestors(context.store, commit, request.plan, {
+            waitsFor: (view) => isCarriedBy(context, view, parts),
+            coversFiles: (view) => mayCoverFiles(context.store, request.submission, view),
+          });
         }
       }
       // It can be approved from here on. A decision that arrives early waits in the workflow.
