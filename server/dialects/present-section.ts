@@ -3,11 +3,12 @@
  * and the writer sends no others. The plan's own documents and digest stay as they are.
  */
 import { renderGoal } from "../../goal/device-goal.ts";
-import { contentText, loadTree } from "../../graph/documents/content-trees.ts";
+import { contentText } from "../../graph/documents/content-trees.ts";
 import { canonicalText, readObservation } from "../../graph/documents/typed-documents.ts";
 import { compareSeen } from "../../plan/device/compare-device.ts";
 import { operationToDocument } from "../../plan/documents/operation-json.ts";
 import { type PlanSection, sectionDocument } from "../../plan/documents/plan-document.ts";
+import { withApprovedAccess } from "../../services/dialects/translate-impact.ts";
 import { wholeTree } from "../../services/dialects/translation.ts";
 import type { CacheKind } from "../caches.ts";
 import { keptDocument } from "../devices/goal-cache.ts";
@@ -61,22 +62,23 @@ async function translateSection(context: DialectContext, move: Move, section: Pl
     return documents.put(renderGoal(wholeTree(move.to.schema, [...items.values()])));
   };
   const observation = await translateObservation(context, section.observation, move.moduleSet);
-  const planned = await loadTree(read, move.to.schema, (await readObservation(read, observation)).content);
-  const expected = (await translateContent(context, move, section.expectedState)).tree;
+  const before = await translateContent(context, move, (await readObservation(read, section.observation)).content);
+  const after = await translateContent(context, move, section.expectedState);
   const { cli } = section;
   const profile = await storeKnowledge(context, move);
-  const { operations } = compareSeen(expected, planned, { defaultsMode: section.defaultsMode });
+  const compared = compareSeen(after.tree, before.tree, { defaultsMode: section.defaultsMode });
+  const operations = withApprovedAccess(compared.operations, section.operations, [before, after]);
   // The guards ask only which causes the section has.
   const causes = new Map(section.operations.flatMap((each) => each.causes).map((each) => [canonicalText(each), each]));
   return {
     ...section,
-    ...(cli && { cli: { ...cli, written: listedOrder(move.to.dialect, planned, expected, cli.commands) } }),
+    ...(cli && { cli: { ...cli, written: listedOrder(move.to.dialect, before.tree, after.tree, cli.commands) } }),
     moduleSet: move.moduleSet,
     profile,
     observation,
     goalBefore: await goal(section.goalBefore),
     goalAfter: await goal(section.goalAfter),
-    expectedState: await documents.put(contentText(expected)),
+    expectedState: await documents.put(contentText(after.tree)),
     operations: operations.map((each) => operationToDocument({ ...each, causes: [...causes.values()] })),
   };
 }

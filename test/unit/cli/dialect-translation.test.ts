@@ -1,15 +1,20 @@
 import { expect, test } from "vitest";
+import { pathReader } from "../../../analysis/query/path-reader.ts";
 import { dialectModule, dialectOf } from "../../../codec/cli/dialect.ts";
 import { treeOfLines } from "../../../codec/cli/read-lines.ts";
 import { splitLines } from "../../../codec/cli/split-lines.ts";
 import { itemsOf } from "../../../codec/items.ts";
 import { formatInstancePath } from "../../../model/path.ts";
+import { withoutPauses } from "../../../model/steps.ts";
 import { plainValue } from "../../../model/value.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { listedOrder } from "../../../plan/cli/listed-order.ts";
 import { plannedCommands } from "../../../plan/cli/planned-commands.ts";
+import { compareSeen } from "../../../plan/device/compare-device.ts";
 import { sealSecrets } from "../../../plan/device/secrets/seal-secrets.ts";
 import { translateDevice } from "../../../services/dialects/translate-device.ts";
+import { withApprovedAccess } from "../../../services/dialects/translate-impact.ts";
+import { Translation } from "../../../services/dialects/translation.ts";
 import { valueOf } from "../../support/results.ts";
 
 const isSecret = ({ extensions }) => extensions.some(({ name }) => name === "secret");
@@ -147,4 +152,57 @@ test("a plan keeps its order of commands where no rule asks for another", () => 
   const after = read(listed.join("\n"));
   const written = listedOrder(dialect, read(""), after, listed);
   expect(valueOf(plannedCommands(read(""), after, { written })).commands).toEqual(listed);
+});
+
+test("only the changes that were approved as management access keep that class", () => {
+  const change = { from: FEW, to: MANY, moduleSet: "b", isSecret, seal, reveal };
+  const before = new Translation(change, itemsOf(FEW.read("port 1\n cost 5")));
+  const after = new Translation(change, itemsOf(FEW.read("port 1\npeer a weight 3\npeer b weight 3")));
+  const { operations } = compareSeen(after.tree, before.tree, { defaultsMode: "explicit" });
+  const approved = [
+    { path: `/tenure-cli:${COST}`, impact: "management-path" },
+    { path: "/tenure-cli:line[text='peer a weight 3']", impact: "management-path" },
+    { path: "/tenure-cli:line[text='peer b weight 3']", impact: "ordinary" },
+  ] as const;
+  const all = withApprovedAccess(operations, approved, [before, after]);
+  expect(Object.fromEntries(all.map(({ path, impact }) => [formatInstancePath(path), impact]))).toEqual({
+    "/tenure-cli:port[name='1']/cost": "management-path",
+    "/tenure-cli:peer[name='a']": "management-path",
+    "/tenure-cli:peer[name='b']": "ordinary",
+  });
+});
+
+const GENERAL_PATTERNS = "import <source> {options:text?}\nkey {secret}\ncost {number} %name=own-cost";
+const GENERAL = model(GENERAL_PATTERNS);
+const SPECIFIC = model(
+  `import table <id:number> {options:text?}
+key {key:secret-word} <address:address> %name=key-of
+cost {number}
+${GENERAL_PATTERNS}`,
+);
+const TAKEN = "import static\nimport table 5 metric 3\nkey example 192.0.2.1\ncost 7";
+
+test("a line that a more specific pattern takes keeps its owner", () => {
+  const links = [
+    { path: "import[source='table']/options", value: word("5 metric 3") },
+    { path: "key", value: seal(word("example 192.0.2.1"), "/tenure-cli:key") },
+  ];
+  expect(linkTexts(translated(TAKEN, links, GENERAL, SPECIFIC))).toEqual([
+    "owns import-table[id='5']",
+    "owns import-table[id='5']/options metric 3",
+    "owns key-of[address='192.0.2.1']",
+    "owns key-of[address='192.0.2.1']/key",
+  ]);
+});
+
+test.each([
+  ["/import/source", ["static", "table"]],
+  ["/import[source='table']/options", ["5 metric 3"]],
+  ["/import-table/options", ["metric 3"]],
+  ["/own-cost", ["7"]],
+])("the query %s finds a line that a newer pattern has taken", (path, values) => {
+  const reader = pathReader(path, { schema: SPECIFIC.schema, firstSchema: GENERAL.schema });
+  const { items } = translated(TAKEN, [], GENERAL, SPECIFIC);
+  const nodes = "read" in reader ? withoutPauses(reader.read({ items })).nodes : [];
+  expect(nodes.map(({ value }) => String(value))).toEqual(values);
 });
