@@ -73,7 +73,12 @@ export function linesReader(
         path: "",
         isForbidden: forbidden,
       };
-      const spelled = respellLines(dialect, top.state, { text: lines.value, isTolerant: true });
+      const spelled = respellLines(dialect, top.state, {
+        text: lines.value,
+        isTolerant: true,
+        hasWildcards: true,
+        areAlternatives: forbidden,
+      });
       const all = yield* verdicts(top, spelled.lines);
       return {
         nodes: all.flatMap(({ path, value }) =>

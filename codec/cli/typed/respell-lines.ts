@@ -8,7 +8,7 @@ import { type Match, matchLine } from "../match-line.ts";
 import { UNMATCHED, isBlock } from "../pattern.ts";
 import { forceNodes, hasLine } from "../predict/node-commands.ts";
 import { type Prediction, type StatedLine, modesAround } from "../predict/predict.ts";
-import { type CliState, blockOf, chainOf, extended } from "../predict/state.ts";
+import { type CliState, blockOf, chainOf, extended, withMode } from "../predict/state.ts";
 import type { Line } from "../split-lines.ts";
 import { negation, wholeText } from "../statements.ts";
 import { type Word, wordsOf } from "../words.ts";
@@ -23,6 +23,10 @@ export interface RuleText {
   readonly wordsOf?: (line: Line) => readonly Word[];
   /** A line that the device would refuse stays as it is. */
   readonly isTolerant: boolean;
+  /** `*` stands for any text, even for several words. */
+  readonly hasWildcards?: boolean;
+  /** Each line counts alone, so none replaces or completes another. */
+  readonly areAlternatives?: boolean;
 }
 
 export interface Respelled {
@@ -35,10 +39,20 @@ export interface Respelled {
 type AsWritten = Prediction & { readonly isAsWritten: true };
 
 export function respellLines(dialect: Dialect, state: CliState, rule: RuleText): Respelled {
-  const { typed } = typeLines(dialect, rule.text, state, (line, before) => spell(dialect, before, line, rule));
-  const statements = withoutMerged(typed.flatMap((each) => statementsOf(dialect, each)));
+  const { typed } = typeLines(dialect, rule.text, state, (line, before) => {
+    const spelled = spell(dialect, before, line, rule);
+    return rule.areAlternatives === true ? withoutEffect(spelled, before) : spelled;
+  });
+  const all = typed.flatMap((each) => statementsOf(dialect, each));
+  const statements = rule.areAlternatives === true ? all : withoutMerged(all);
   const places = typed.filter((each, at) => isEntered(each, typed[at + 1])).map(({ line }) => line.number);
   return { typed, lines: withoutVacated(nested(statements), new Set(places)) };
+}
+
+/** A line that enters a block keeps its effect, because the next lines need that block. */
+function withoutEffect(prediction: Prediction, before: CliState): Prediction {
+  if (prediction.kind === "refused" || !isInside(before.modeChain, prediction.state.modeChain)) return prediction;
+  return { ...prediction, state: withMode(before, prediction.state.modeChain) };
 }
 
 function isEntered({ line, before, prediction }: TypedLine, next: TypedLine | undefined): boolean {
@@ -69,7 +83,10 @@ function spell(dialect: Dialect, state: CliState, line: Line, rule: RuleText): P
   const predicted = predictTyped(dialect, state, line, { onlySpells: true });
   if (match === undefined) return predicted;
   const chain = extended(state, state.modeChain, [...match.groups, match.step], line.body);
-  const isUsable = predicted.kind === "accepted" && keepsParameters(words, match, predicted.stated);
+  const isUsable =
+    predicted.kind === "accepted" &&
+    keepsParameters(words, match, predicted.stated) &&
+    keepsWildcards(rule, words, predicted.stated);
   const isRefused = predicted.kind === "refused" && !rule.isTolerant;
   const isKept = hasOwnMeaning(match, predicted) || (!match.isAbsent && hasLine(state, chain));
   if (!isKept && (isUsable || isRefused)) return predicted;
@@ -97,6 +114,15 @@ function keepsParameters(words: readonly Word[], { step }: Match, stated: readon
   const isValue = ({ text }: Word, at: number): boolean =>
     at > 0 && !/\s/u.test(text) && !untyped.some((keyword) => keyword.startsWith(text.toLowerCase()));
   return words.every((word, at) => word.isParameter !== true || isValue(word, at));
+}
+
+/** `access-list * deny any` must not become `access-list * seq 5 deny any`, which matches fewer lines. */
+function keepsWildcards({ hasWildcards }: RuleText, words: readonly Word[], stated: readonly StatedLine[]): boolean {
+  const isWildcard = ({ text }: Word): boolean => text.includes("*");
+  if (hasWildcards !== true || !words.some(isWildcard)) return true;
+  const spelled = stated.flatMap((each) => wordsOf(wholeText(chainOf(each))));
+  if (spelled.length !== words.length) return false;
+  return words.every((word, at) => !isWildcard(word) || word.text === spelled[at]?.text);
 }
 
 interface RuleStatement extends Omit<Line, "children"> {

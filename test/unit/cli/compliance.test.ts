@@ -62,6 +62,20 @@ test.for([
 });
 
 test.for([
+  ["access-list B seq 20 deny any", "access-list * deny any"],
+  ["ip prefix-list A seq 20 permit 0.0.0.0/0 le 32", "ip prefix-list * permit 0.0.0.0/0 le 32"],
+])("%j matches %j, whose wildcard covers several words", ([config, lines]) => {
+  expect(results(frr, config, lines)).toEqual(["pass", "fail"]);
+});
+
+test.for([
+  ["log syslog debugging", "log syslog debugging\nlog syslog info"],
+  ["route-map M permit 1\n set community 1:1", "route-map M permit 1\n set community 1:1\n set community 3:3 2:2"],
+])("%j stays forbidden if the rule also forbids another value", ([config, lines]) => {
+  expect(results(frr, config, lines)[1]).toBe("fail");
+});
+
+test.for([
   ["hunter2", "error"],
   ["*", "ok"],
 ])("a rule with the password %s: %s", ([word, kind]) => {
