@@ -37,11 +37,14 @@ async function byTenure(router, text) {
   if (!names.has(router)) {
     names.set(router, `r${names.size}`);
     await cli.add(names.get(router), router.port, router.login);
+    // A later router may get the same port.
+    onTestFinished(() => cli.ok(`device remove ${names.get(router)}`));
   }
   const planned = await cli.tenure(`load ${names.get(router)} @ --replace / --json`, text);
   if (planned.code !== 0) return { isSuccess: false, report: planned.text };
   const plan = JSON.parse(planned.out);
-  if (plan.plan === undefined) return { isSuccess: true, report: planned.out };
+  // A plan without changes needs no approval.
+  if (plan.state === "applied") return { isSuccess: true, report: planned.out };
   const report = summary(await site.apply(plan));
   return { isSuccess: report.startsWith("applied"), report };
 }
