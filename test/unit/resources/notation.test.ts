@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { prefixContains } from "../../../model/values/address-bits.ts";
 import * as notation from "../../../resources/kinds/notation.ts";
 
 test.each([
@@ -57,5 +58,5 @@ test.each([
   ["2001:db8::/32", "2001:db9::1", false],
   ["::ffff:0:0/96", "::ffff:192.0.2.1", true],
 ])("%s contains %s: %s", (prefix, inner, expected) => {
-  expect(notation.prefixContains(prefix, inner)).toBe(expected);
+  expect(prefixContains(prefix, inner)).toBe(expected);
 });
