@@ -18,6 +18,7 @@ import { matchesWildcard } from "../../model/wildcard.ts";
 import type { Answer, LinesSubject, NodeReader, QueryModel, Unanswerable } from "./subject.ts";
 import type { Steps } from "../../model/steps.ts";
 import { treeInSteps } from "../../codec/items.ts";
+import { groupDefault } from "./group-default.ts";
 import { ANY_SHAPE } from "./value-shape.ts";
 import { idOf } from "../../codec/cli/pattern.ts";
 import { readNumbers } from "../../codec/cli/number-set.ts";
@@ -77,6 +78,7 @@ export function linesReader(
         text: lines.value,
         isTolerant: true,
         hasWildcards: true,
+        prefersDefaults: true,
         areAlternatives: forbidden,
       });
       const all = yield* verdicts(top, spelled.lines);
@@ -106,7 +108,9 @@ function* verdicts(block: Block, rules: readonly Line[]): Steps<readonly Verdict
     const found = tested.flatMap((each) => (each.matches === true ? each.line : []));
     const verdict = (line: string, value: Verdict["value"]): Verdict => ({ path: block.path + line, value });
     const doubts = tested.flatMap((each) => (each.matches === undefined ? verdict(shown(each.line), undefined) : []));
-    const isImplicit = holdsByDefault || hasEveryNumber(block, present, rule) || isHiddenSetting(block, rule);
+    const isImplicit =
+      groupDefault(block.dialect, block.state, rule.text) ??
+      (holdsByDefault || hasEveryNumber(block, present, rule) || isHiddenSetting(block, rule));
     const hits = isImplicit ? [spaced(rule.text)] : found.map(shown);
     if (rule.children.length > 0) {
       for (const line of found) {

@@ -27,6 +27,8 @@ export interface RuleText {
   readonly hasWildcards?: boolean;
   /** Each line counts alone, so none replaces or completes another. */
   readonly areAlternatives?: boolean;
+  /** `no shutdown` states only that default, although its command would also remove `shutdown message`. */
+  readonly prefersDefaults?: boolean;
 }
 
 export interface Respelled {
@@ -43,7 +45,10 @@ export function respellLines(dialect: Dialect, state: CliState, rule: RuleText):
     const spelled = spell(dialect, before, line, rule);
     return rule.areAlternatives === true ? withoutEffect(spelled, before) : spelled;
   });
-  const all = typed.flatMap((each) => statementsOf(dialect, each));
+  const all = typed.flatMap((each) => {
+    const own = statementsOf(dialect, each);
+    return rule.prefersDefaults === true ? onlyDefaults(own) : own;
+  });
   const statements = rule.areAlternatives === true ? all : withoutMerged(all);
   const places = typed.filter((each, at) => isEntered(each, typed[at + 1])).map(({ line }) => line.number);
   return { typed, lines: withoutVacated(nested(statements), new Set(places)) };
@@ -148,6 +153,12 @@ function statementsOf(dialect: Dialect, typed: TypedLine): readonly RuleStatemen
     const text = stated.isAbsent ? negation(wholeText(chain, ""), dialect.negation) : wholeText(chain);
     return { ...line, text, mode: blockOf(chain), stated, replaces };
   });
+}
+
+function onlyDefaults(statements: readonly RuleStatement[]): readonly RuleStatement[] {
+  const defaults = statements.filter(({ stated }) => stated?.pattern.has.no !== undefined);
+  const isRemoval = statements.every(({ stated }) => stated?.isAbsent === true);
+  return isRemoval && defaults.length > 0 ? defaults : statements;
 }
 
 /** Several commands may fill one line. The last of them states all of it. */

@@ -61,6 +61,34 @@ test.for([
   expect(results(frr, config, lines)).toEqual(expected);
 });
 
+const NEIGHBORS = `router bgp 1
+ neighbor G peer-group
+ neighbor G remote-as 2
+ neighbor G shutdown
+ neighbor 192.0.2.1 peer-group G
+ neighbor 192.0.2.2 remote-as 3
+ neighbor 192.0.2.2 shutdown message work
+ neighbor 192.0.2.3 remote-as 3
+ address-family ipv4 unicast
+  no neighbor G send-community
+  no neighbor 192.0.2.3 send-community all`;
+
+test.for([
+  ["no neighbor 192.0.2.1 shutdown", "pass", "fail"],
+  ["no neighbor G shutdown", "fail", "pass"],
+  ["no neighbor 192.0.2.2 shutdown", "fail", "pass"],
+  ["address-family ipv6 unicast\n  neighbor 192.0.2.1 send-community", "pass", "fail"],
+  ["address-family ipv6 unicast\n  neighbor 192.0.2.1 send-community all", "pass", "fail"],
+  ["address-family ipv6 unicast\n  neighbor 192.0.2.9 send-community", "fail", "pass"],
+  ["neighbor G send-community", "fail", "pass"],
+  ["neighbor 192.0.2.1 send-community", "fail", "pass"],
+  ["neighbor 192.0.2.2 send-community", "pass", "fail"],
+  ["neighbor 192.0.2.3 send-community", "fail", "pass"],
+])("a neighbor's default %j: %s if required, %s if forbidden", ([lines, ...expected]) => {
+  for (const block of ["router bgp 1", "router bgp *"])
+    expect(results(frr, NEIGHBORS, `${block}\n ${lines}`)).toEqual(expected);
+});
+
 test.for([
   ["access-list B seq 20 deny any", "access-list * deny any"],
   ["ip prefix-list A seq 20 permit 0.0.0.0/0 le 32", "ip prefix-list * permit 0.0.0.0/0 le 32"],
