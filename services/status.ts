@@ -14,7 +14,7 @@ import { linkedNode } from "./ownership/link-index.ts";
 import { byKey } from "../model/compare-text.ts";
 import { grouped } from "../model/grouped.ts";
 import { requirementsOf } from "./exclusive/foreign-entries.ts";
-import { patternPath, storedPath } from "./dialects/text-paths.ts";
+import { patternPath, spelledListPath, storedPath } from "./dialects/text-paths.ts";
 
 export type StatusCause =
   /** `writers` gives the service that last wrote a path, or ended its case, in the submission. */
@@ -90,7 +90,7 @@ export function judgedPaths(services: Iterable<string>, draft: DeviceDraft): rea
 }
 
 function watchedPaths({ schema }: DeviceDraft, { path, insert, absent }: ServiceLink): readonly string[] {
-  if (absent === true) return [...new Set([path, patternPath(schema, path)])];
+  if (absent === true) return [...new Set([path, patternPath(schema, path), spelledListPath(schema, path)])];
   return insert === undefined ? [path] : [path, listPathText(path)];
 }
 

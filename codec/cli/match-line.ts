@@ -33,10 +33,41 @@ export interface MatchOptions {
   readonly globals?: ReadonlySet<string>;
   /** Accepts keywords as a device does: abbreviated, and in any case. */
   readonly isLoose?: boolean;
+  readonly skipsFallbacks?: boolean;
 }
 
 /** Undefined only if `parent` can have no lines. A negated line of a group is `no GROUP REST`. */
 export function matchLine(parent: Pattern, words: readonly Word[], options: MatchOptions): Match | undefined {
+  const best = bestMatch(parent, words, options);
+  if (best === undefined || !isExtended(parent) || options.skipsFallbacks === true) return best;
+  const other = bestMatch(parent, words, { ...options, skipsFallbacks: true });
+  const displaced = other === undefined ? [] : patternsOf(other).filter((each) => !patternsOf(best).includes(each));
+  return displaced.some(isExtension) ? other : best;
+}
+
+function patternsOf({ groups, step }: Match): readonly Pattern[] {
+  return [...groups, step].map(({ pattern }) => pattern);
+}
+
+export function isFallback({ precedence }: Pattern): boolean {
+  return precedence === "fallback";
+}
+
+/** No `@fallback` follows it. */
+export function isExtension({ name, precedence }: Pattern): boolean {
+  return precedence === undefined && name !== UNMATCHED;
+}
+
+const extendedBlocks = new WeakMap<Pattern, boolean>();
+
+function isExtended(parent: Pattern): boolean {
+  return getOrCreate(extendedBlocks, parent, () => {
+    const patterns = [...parent.children.values()];
+    return patterns.some(isFallback) && patterns.some(isExtension);
+  });
+}
+
+function bestMatch(parent: Pattern, words: readonly Word[], options: MatchOptions): Match | undefined {
   const no: Word = { text: parent.negation, gap: "" };
   const isNegated = isLiteral(words[0], no.text, options) && words.length > 1;
   const opposite = isNegated ? words.slice(1) : [no, ...words];
@@ -116,14 +147,17 @@ function meansAbsence(parent: Pattern, { has: { no } }: Pattern, { absence, glob
 }
 
 const indexes = new WeakMap<Pattern, ReadonlyMap<string, readonly Pattern[]>>();
+const indexesWithoutFallbacks: typeof indexes = new WeakMap();
 
 /** Those with more keywords first. */
-function candidates(parent: Pattern, [first]: readonly Word[], { isLoose }: MatchOptions): readonly Pattern[] {
-  const index = getOrCreate(indexes, parent, () => {
+function candidates(parent: Pattern, [first]: readonly Word[], options: MatchOptions): readonly Pattern[] {
+  const { isLoose, skipsFallbacks = false } = options;
+  const index = getOrCreate(skipsFallbacks ? indexesWithoutFallbacks : indexes, parent, () => {
     const keywords = ({ tokens }: Pattern): number => tokens.filter((token) => typeof token === "string").length;
     const named = [...parent.children.values()].filter(({ name }) => name !== UNMATCHED);
+    const usable = skipsFallbacks ? named.filter((each) => !isFallback(each)) : named;
     return grouped(
-      named.sort((a, b) => keywords(b) - keywords(a)),
+      usable.sort((a, b) => keywords(b) - keywords(a)),
       ({ tokens: [token] }) => (typeof token === "string" ? token : ""),
     );
   });

@@ -124,6 +124,8 @@ export interface Pattern {
   readonly negation: string;
   /** Its place among its siblings, which is the order of writing. */
   readonly rank: number;
+  /** Set if it is declared before `@fallback`. A fallback takes no line from a pattern that is declared after that. */
+  readonly precedence?: "firm" | "fallback" | undefined;
   /** Its entries keep the device's order. */
   readonly isOrdered: boolean;
   readonly children: ReadonlyMap<string, Pattern>;

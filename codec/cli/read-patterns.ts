@@ -4,6 +4,7 @@ import { NotationError } from "./grammar/term.ts";
 import { BUILT_IN_TYPES } from "./grammar/word-types.ts";
 import { BODY, type Pattern, type Rule, type Spelling, type Token, UNMATCHED } from "./pattern.ts";
 import { type Draft, finished, shapeProblem, slotsOf } from "./patterns/draft.ts";
+import { markFallbacks } from "./patterns/fallbacks.ts";
 import { type Fragments, type PatternLine, withFragments } from "./patterns/fragments.ts";
 import { type Declared, readCondition, readRules, selectorOf } from "./patterns/rule.ts";
 import { tokenOf } from "./patterns/slot.ts";
@@ -52,13 +53,17 @@ function addLines(parent: Draft, lines: readonly PatternLine[], outer: readonly 
   }
 }
 
-function declare({ declared, common }: Section, words: readonly string[], properties: readonly string[]): void {
+function declare({ parent, declared, common }: Section, words: readonly string[], properties: readonly string[]): void {
   const [directive = "", name = "", ...rest] = words;
   if (BUILT_IN_TYPES.has(name) && directive === "@type") throw new NotationError(`${name} is a built-in type`);
   if (directive === "@type") declared.types.set(name, readGrammar(rest.join(" "), declared.types));
   else if (directive === "@condition") declared.selectors.set(`@${name}`, selectorOf(rest.join(" "), declared));
   else if (directive === "@each") common.push(...readRules(properties, declared));
-  else throw new NotationError(`${directive} is not one of @type, @condition, @define NAME, @use NAME and @each`);
+  else if (directive === "@fallback") markFallbacks(parent, words.slice(1));
+  else
+    throw new NotationError(
+      `${directive} is not one of @type, @condition, @define NAME, @use NAME, @each and @fallback`,
+    );
 }
 
 function spellingOf(

@@ -1,5 +1,6 @@
-/** Rules and edits whose paths name lines by their text write the nodes of those lines. */
+/** Rules and edits whose paths name lines by their text or by an earlier pattern write the nodes of those lines. */
 import { UNMATCHED } from "../../codec/cli/pattern.ts";
+import { firmLine, takenLine } from "../../codec/cli/reread/taken-line.ts";
 import { type NamedLine, type NamedPath, namedPath } from "../../codec/cli/reread/text-path.ts";
 import { type InstancePath, formatInstancePath, listPathText } from "../../model/path.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -12,7 +13,7 @@ import { dialectOf } from "../../codec/cli/dialect.ts";
 export function withNamedLines(yields: readonly Yield[], schema: Schema): readonly Yield[] {
   if (dialectOf(schema) === undefined) return yields;
   const claims = new Map(yields.flatMap((each) => (each.exclusive === undefined ? [] : [[each.text, each] as const])));
-  return yields.flatMap((each) => {
+  return withTakenLines(yields, claims, schema).flatMap((each) => {
     const named = namedPath(schema, each.path);
     if (named === undefined) return each;
     if (each.absent === true) return absentYields(each, named, schema);
@@ -21,6 +22,27 @@ export function withNamedLines(yields: readonly Yield[], schema: Schema): readon
     const list = claim && enclosingList(named.path, depth);
     return [...statedYields(each, named, schema), ...(claim && list ? [movedTo(claim, list, schema)] : [])];
   });
+}
+
+/** A value decides which pattern has the line. The entry around the value moves with it. */
+function withTakenLines(
+  yields: readonly Yield[],
+  claims: ReadonlyMap<string, Yield>,
+  schema: Schema,
+): readonly Yield[] {
+  const vacated = new Set<string>();
+  const moved = yields.flatMap((each) => {
+    if (each.value?.kind !== "plain" || each.secretRef !== undefined) return each;
+    const source = firmLine(schema, each.path);
+    const line = source && takenLine(schema, source, each.value.text);
+    if (source === undefined || line === undefined) return each;
+    const entry = formatInstancePath(source.path);
+    vacated.add(entry);
+    const claim = claims.get(listPathText(entry));
+    const list = claim && enclosingList(line.path, source.above.length);
+    return [...lineYields(each, line), ...(claim && list ? [movedTo(claim, list, schema)] : [])];
+  });
+  return moved.filter(({ text, value, absent }) => !vacated.has(text) || value !== undefined || absent === true);
 }
 
 /** Undefined if the path ends in a part of a line, in a whole list, or in a line that still has no pattern. */

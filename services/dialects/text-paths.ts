@@ -2,6 +2,7 @@
 import { CLI_MODULE, UNMATCHED } from "../../codec/cli/pattern.ts";
 import { valuePath } from "../../codec/cli/reread/move-line.ts";
 import type { PlacedLine } from "../../codec/cli/reread/placed-line.ts";
+import { firmLine, spelledList } from "../../codec/cli/reread/taken-line.ts";
 import { type NamedLine, type NamedPath, namedPath } from "../../codec/cli/reread/text-path.ts";
 import { ownText } from "../../codec/cli/statements.ts";
 import type { DesiredItem } from "../../model/item.ts";
@@ -18,8 +19,9 @@ export interface Nodes {
 
 /** The path of the node that holds the line. Any other path is returned as it is. */
 export function storedPath(nodes: Nodes, path: string): string {
+  if (nodes.item(path) !== undefined) return path;
   const named = namedPathOf(nodes.schema, path);
-  if (named === undefined || nodes.item(path) !== undefined) return path;
+  if (named === undefined) return spelledListPath(nodes.schema, path);
   return named.lines.every((line) => hasWords(nodes, line)) ? formatInstancePath(named.path) : path;
 }
 
@@ -27,6 +29,14 @@ export function storedPath(nodes: Nodes, path: string): string {
 export function patternPath(schema: Schema, path: string): string {
   const named = namedPathOf(schema, path);
   return named === undefined ? path : formatInstancePath(named.path);
+}
+
+/** The list that has taken lines from this entry, or else the path itself. */
+export function spelledListPath(schema: Schema, path: string): string {
+  const parsed = path.startsWith(`/${CLI_MODULE}:`) && path.endsWith("]") ? parseInstancePath(schema, path) : undefined;
+  const line = parsed?.kind === "ok" ? firmLine(schema, parsed.value.path) : undefined;
+  const list = line && spelledList(line);
+  return list === undefined ? path : formatInstancePath(list);
 }
 
 export function namedPathOf(schema: Schema, path: string): NamedPath | undefined {

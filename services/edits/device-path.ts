@@ -4,6 +4,7 @@ import { type PathResult, pathOk, readProblem } from "../../model/paths/path-dia
 import type { ResolvedPath } from "../../model/paths/resolve-path.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DesiredDevice } from "../desired-state.ts";
+import { takenPath } from "../dialects/taken-paths.ts";
 import { storedPath } from "../dialects/text-paths.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
 
@@ -18,10 +19,11 @@ export function parseDevicePath(
   return parsed.kind === "ok" && lines === "stored" ? pathOk(storedNode(schema, desired, parsed.value)) : parsed;
 }
 
-/** The node that holds a CLI line which the path names by its text. Any other path is returned as it is. */
+/** The node that holds a CLI line which the path names by its text or earlier pattern. Other paths stay. */
 export function storedNode(schema: Schema, desired: DesiredDevice | undefined, given: ResolvedPath): ResolvedPath {
   const text = formatInstancePath(given.path);
-  const stored = storedPath({ schema, item: (path) => desired?.items.get(path) }, text);
+  const taken = desired && takenPath(schema, desired, given.path);
+  const stored = taken ?? storedPath({ schema, item: (path) => desired?.items.get(path) }, text);
   const parsed = stored === text ? undefined : parseInstancePath(schema, stored);
   return parsed?.kind === "ok" ? parsed.value : given;
 }

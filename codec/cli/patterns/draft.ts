@@ -3,7 +3,7 @@ import { REST } from "../grammar/term.ts";
 import { type Pattern, type Rule, type Slot, type Spelling, type Token, UNMATCHED } from "../pattern.ts";
 import { impliedRules } from "./shorthands.ts";
 
-export interface Draft extends Pick<Pattern, "tokens" | "has" | "ownRules"> {
+export interface Draft extends Pick<Pattern, "tokens" | "has" | "ownRules" | "precedence"> {
   readonly children: Map<string, Draft>;
   readonly spellings: Spelling[];
 }
@@ -56,6 +56,7 @@ export function finished(name: string, draft: Draft, negation: string, above: re
     spellings: draft.spellings,
     negation,
     rank: above.at(-1)?.children.size ?? 0,
+    precedence: draft.precedence,
     isOrdered: false,
     children,
     // Shorthands name other patterns, which are complete only later.

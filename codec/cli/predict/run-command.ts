@@ -1,5 +1,6 @@
 /** Runs a command in one mode. Each function returns the next mode, or undefined if this mode has no such command. */
 import { termText } from "../grammar/term.ts";
+import { isExtension, isFallback } from "../match-line.ts";
 import { type Template, filled } from "../patterns/template.ts";
 import { negation } from "../statements.ts";
 import { wordsOf } from "../words.ts";
@@ -19,13 +20,21 @@ export function runCommand(run: Run, mode: Chain, text: string, mayAbbreviate = 
     const { meaning, parse } = reading;
     const equals = readings.filter((each) => each.parse.fit === parse.fit);
     checkUnique(reading, equals);
-    if (meaning.kind === "remove") return runRemovals(run, mode, reading, equals);
+    if (meaning.kind === "remove") {
+      const extensions = isFallback(meaning.pattern) ? readings.filter(removesExtension) : [];
+      return runRemovals(run, mode, reading, [...new Set([...equals, ...extensions])]);
+    }
     if (meaning.kind === "set") checkSyntax(run, mode, text, readings);
     const next =
       meaning.kind === "spelling" ? runSpelling(run, mode, reading, meaning) : runSetting(run, mode, reading, words);
     if (next !== undefined) return next;
   }
   return undefined;
+}
+
+/** Such a pattern holds the line even if a fallback fits the command better. */
+function removesExtension({ meaning }: Reading): boolean {
+  return meaning.kind === "remove" && isExtension(meaning.pattern);
 }
 
 function checkUnique({ parse }: Reading, equals: readonly Reading[]): void {

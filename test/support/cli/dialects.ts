@@ -13,9 +13,10 @@ import { valueOf } from "../results.ts";
 
 const schemas = new Map();
 
-export async function cliModel(name, daemons = []) {
+export async function cliModel(name, daemons = [], ownPatterns = []) {
   const profile = await loadProfile(name);
-  const text = dialectModule({ ...profile.dialect, daemons });
+  const extension = ownPatterns.length > 0 && { patterns: [...profile.dialect.patterns, ...ownPatterns] };
+  const text = dialectModule({ ...profile.dialect, ...extension, daemons });
   const schema = getOrCreate(schemas, text, () =>
     valueOf(compileYang([{ name, text }], { implement: "all", features: "all" })),
   );
