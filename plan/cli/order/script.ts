@@ -49,7 +49,7 @@ export class Script {
     this.task = task;
     this.reader = new PolicyReader(task.dialect.policy);
     this.#isExact = isExact;
-    this.#refused = new Set(task.refused.filter(({ mode }) => mode !== "leaves").map(commandKey));
+    this.#refused = new Set(task.refused.filter(({ mode }) => mode !== "leaves").map(placedText));
     this.#session = { state: stateOf(task.before), open: [] };
   }
 
@@ -116,7 +116,7 @@ export class Script {
   }
 
   #append(command: Command, step: Step, tolerance: Tolerance): Obstacle | undefined {
-    if (this.#refused.size > 0 && this.#refused.has(commandKey(command)))
+    if (this.#refused.size > 0 && this.#refused.has(placedText(command)))
       return { kind: "impossible", reason: `the command ${JSON.stringify(command.shown)} failed` };
     // The rows of a text block are checked with their edit.
     const hasBody = command.changes.some(({ pattern }) => pattern.has.text !== undefined);
@@ -157,7 +157,7 @@ export class Script {
   }
 }
 
-function commandKey({ path, shown }: Command): string {
+function placedText({ path, shown }: Command): string {
   return `${formatInstancePath(path)}\n${shown}`;
 }
 

@@ -12,6 +12,7 @@ interface Filter {
   readonly continues: LineIndex<number, PolicyLine>;
   readonly table: EntryTable;
   diagram: Diagram | undefined;
+  permitsRest: boolean | undefined;
 }
 
 export class Filters {
@@ -40,6 +41,7 @@ export class Filters {
     if (part.seq === undefined) this.#remarks.put(part.filter.id, id, value);
     else filter.entries.put(part.seq, id, value);
     if (part.role === "continue") filter.continues.put(part.seq ?? 0, id, value);
+    filter.permitsRest = undefined;
     this.#invalidate(part);
   }
 
@@ -55,6 +57,12 @@ export class Filters {
 
   /** Whether its first entry without a condition permits. */
   permitsRest(id: string): boolean {
+    const filter = this.#filter(id);
+    filter.permitsRest ??= this.#firstPlainEntryPermits(id);
+    return filter.permitsRest;
+  }
+
+  #firstPlainEntryPermits(id: string): boolean {
     for (const lines of this.entriesOf(id)) {
       const head = lines.find(({ part }) => part?.role === "entry")?.part;
       const isPlain = lines.every(({ part }) => part?.role === undefined || ["entry", "set"].includes(part.role));
@@ -90,6 +98,7 @@ export class Filters {
       continues: new LineIndex(),
       table: new EntryTable(this.#diagrams, (seq) => this.#entry(this.#filter(id), seq)),
       diagram: undefined,
+      permitsRest: undefined,
     }));
   }
 

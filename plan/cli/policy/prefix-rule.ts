@@ -1,4 +1,5 @@
 /** The routes that a rule such as `10.0.0.0/8 ge 16 le 24` matches. */
+import { addressBits } from "../../../model/values/address-bits.ts";
 import { parseIpv4, parseIpv6 } from "../../../model/values/canonical-address.ts";
 import { BLOCK, type Diagram, type Diagrams, PASS } from "./diagrams.ts";
 
@@ -23,9 +24,8 @@ export function prefixRule(diagrams: Diagrams, rule: string): Diagram | undefine
 }
 
 function bitsOf(address: string): string | undefined {
-  const isIpv6 = address.includes(":");
-  const parts = isIpv6 ? parseIpv6(address) : parseIpv4(address, 0, address.length);
-  return parts?.map((part) => part.toString(2).padStart(isIpv6 ? 16 : 8, "0")).join("");
+  const parts = address.includes(":") ? parseIpv6(address) : parseIpv4(address, 0, address.length);
+  return parts === undefined ? undefined : addressBits(address);
 }
 
 function lengthsBetween(diagrams: Diagrams, shortest: number, longest: number): Diagram {
