@@ -235,7 +235,7 @@ function keptReason({ reason, keptBy, heldBy = [] }: KeptLine): string {
   if (reason === "on-remove-keep") return "onRemove: keep";
   if (reason === "released") return "released by service remove --keep";
   if (reason === "holds-others") return `contains ${holders}, which is kept`;
-  if (reason === "holds-unowned") return `contains ${holders}, which no service owns`;
+  if (reason === "holds-unowned") return `contains ${holders}, which no service owns; tenure delete removes it`;
   return [
     ...keptBy.map(
       ({ service, relation, path }) =>
