@@ -27,6 +27,7 @@ import { changedStatuses } from "../plans/planning/status-changes.ts";
 import { planTarget } from "./plan-target.ts";
 import { compileDecommission } from "../devices/lifecycle/decommission-proposal.ts";
 import { admit } from "../plans/guards.ts";
+import { differingHoldWarnings } from "../plans/holds/put-warnings.ts";
 import { effectiveWrites } from "../plans/plan-scope.ts";
 import { documentsOf, fileOf } from "../../services/instance-details.ts";
 import { decryptedSubmission } from "./stored-submission.ts";
@@ -84,7 +85,7 @@ async function compile(context: ServerContext, request: ProposalRequest): Promis
           remedy: silent.remedy,
         });
       await refuseDesiredChanges(context, compiled, submission.adopt === true);
-      return compiled;
+      return withNotices(compiled, await differingHoldWarnings(context, submission));
     }
     case "remove":
       return compileRemove(context, submission);
@@ -99,6 +100,12 @@ async function compile(context: ServerContext, request: ProposalRequest): Promis
     case "revert":
       return compileRevert(context, submission.plan);
   }
+}
+
+function withNotices(compiled: CompiledSubmission, added: readonly string[]): CompiledSubmission {
+  if (added.length === 0) return compiled;
+  const notices = [...added, ...(compiled.terms?.notices ?? [])];
+  return { ...compiled, terms: { ...compiled.terms, notices } };
 }
 
 const PROPOSAL_KINDS = {

@@ -10,6 +10,8 @@ import type { InstanceInputs } from "../../services/instance-details.ts";
 import { POOL_PREFIX } from "../../services/pools/extent.ts";
 import { type Spellings, spellingEntries } from "../../services/documents/parameter-spellings.ts";
 
+type StoredDocument = Pick<ServiceState, "definition" | "parameters" | "targets" | "details">;
+
 /** `ids` has the devices by name. */
 export function filedService(
   instance: InstanceDocument,
@@ -48,7 +50,11 @@ export function isSameFile(last: FiledService, next: FiledService, devices: Surr
 }
 
 /** Whether the service has the file's document, whichever text of its definition it was compiled with. */
-export function hasFiledDocument(service: ServiceState, file: FiledService, devices: Surroundings["devices"]): boolean {
+export function hasFiledDocument(
+  service: StoredDocument,
+  file: FiledService,
+  devices: Surroundings["devices"],
+): boolean {
   const { inputs, spellings } = service.details ?? {};
   if (inputs && file.wording !== undefined && file.wording !== wordingDigest(inputs, spellings)) return false;
   return matchesFile(service, file, { definitions: new Map(), devices });
@@ -63,7 +69,7 @@ interface Surroundings {
 
 /** What a selector matches, and the values of labels and variables, are not part of a file. */
 export function matchesFile(
-  service: ServiceState,
+  service: StoredDocument,
   file: FiledService,
   { definitions, devices }: Surroundings,
 ): boolean {
@@ -82,7 +88,7 @@ export function matchesFile(
 }
 
 function hasFiledTargets(
-  { targets, details }: ServiceState,
+  { targets, details }: StoredDocument,
   file: FiledService,
   devices: Surroundings["devices"],
 ): boolean {

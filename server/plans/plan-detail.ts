@@ -21,6 +21,7 @@ import { staleSummary } from "./staleness/stale-summary.ts";
 import { noteWarnings } from "../../plan/review/header-notes.ts";
 import { type Reason, reasonMessages } from "../../plan/review/reason.ts";
 import { workflowUrl } from "../system/temporal-links.ts";
+import { supersededHoldWarnings } from "./holds/put-warnings.ts";
 import { staleHoldWarnings } from "./holds/stale-warnings.ts";
 import { presentBody } from "../dialects/present-body.ts";
 
@@ -126,6 +127,7 @@ async function remarksOn(
       ...(skipsChecks ? ["the health checks of services are skipped"] : []),
       ...weakTransports,
       ...reasonMessages(blockedBy),
+      ...(await supersededHoldWarnings(store, plan)),
       ...(changesDevices ? await staleHoldWarnings(context, { ...parts, plan: plan.plan, blockedBy }) : []),
       ...Object.values(await moveWarnings(store, plan.body)).flat(),
     ],

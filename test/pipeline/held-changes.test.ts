@@ -187,6 +187,43 @@ test("a Git revert supersedes the held plan of a new file", async () => {
   expect(await detail()).toContain("is superseded");
 });
 
+test("a put without changes names the held plan that differs from its file", async () => {
+  const { lab, put } = await directory("differs");
+  await site.apply(await put());
+  const write = (value: number) => lab.write("one.yaml", ...ruled("differs", ["differs"], [{ path: MTU, value }]));
+  const putFile = async () => (await lab.tenure(0, "service", "put", `${lab.path}/one.yaml`)).replace(/\s+/gu, " ");
+  await write(1400);
+  const held = await put();
+  await approve(held, SATURDAY);
+  expect(await putFile()).not.toContain("differs from these files");
+  await write(9000);
+  expect(await putFile()).toMatch(new RegExp(`No changes.*maintenance window from.*plan withdraw ${held.plan}`, "u"));
+});
+
+test("a reverted file and a correcting commit name the scheduled plan", async () => {
+  const { putDirectory, putSecond } = await repository("corrected");
+  const lab = new DirectoryLab(site, "corrected");
+  const shown = async ({ plan }: PlanSummary) => (await lab.tenure(0, "plan", "show", plan)).replace(/\s+/gu, " ");
+  const held = await putDirectory(1, [2000, 9000]);
+  await approve(held, SATURDAY);
+  expect(await shown(await site.planOf(await putSecond(2, 2000)))).toContain(`tenure plan withdraw ${held.plan}`);
+  const correction = await shown(await putDirectory(3, [2000, 8000]));
+  expect(correction).toContain(`supersedes plan ${held.plan}, which was approved for the maintenance window from`);
+});
+
+test("a hotfix advises scheduling the held commit again from HEAD", async () => {
+  const { putDirectory } = await repository("hotfixed");
+  const lab = new DirectoryLab(site, "hotfixed");
+  const held = await putDirectory(1, [2000, 9000]);
+  await approve(held, SATURDAY);
+  const hotfix = await lab.apply("set", "hotfixed2", "/system/contact", "x");
+  expect(hotfix.text).toContain(`tenure plan lift ${held.plan}, put the directory with --commit HEAD`);
+  await lab.tenure(0, "plan", "lift", held.plan);
+  const again = await putDirectory(2, [2000, 9000]);
+  await approve(again, SATURDAY);
+  expect(await lab.tenure(0, "plan", "show", again.plan)).toContain("maintenance window");
+});
+
 test("a file from an older checkout does not replace a newer definition", async () => {
   const { post, commit } = await repository("older");
   const put = (index: number, allowDiverged = false) => {

@@ -7,7 +7,7 @@ import type { Reason } from "../../../plan/review/reason.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { supersededText } from "../../commits/superseded.ts";
 import type { PlanParts } from "../plan-scope.ts";
-import { planParts, unlessPruned } from "../stored-plan.ts";
+import { planCommit, planParts, unlessPruned } from "../stored-plan.ts";
 import { type Hold, unmetHolds } from "./holds.ts";
 import { type HoldContext, changesOn } from "./planned-changes.ts";
 
@@ -31,10 +31,21 @@ export async function staleHoldWarnings(context: HoldContext, writer: Writer): P
     if (names.length === 0) continue;
     warnings.push(
       `plan ${plan} is held for ${heldText(window)}, and becomes stale if this plan changes ${namesText(names)} first. ` +
-        `It then needs a new approval, after: tenure plan refresh ${plan}`,
+        (await replanAdvice(context, hold)),
     );
   }
   return warnings;
+}
+
+/** A refresh repeats the files of the held commit, and so would undo a later change to them. */
+async function replanAdvice({ store }: HoldContext, { view, window }: Hold): Promise<string> {
+  const commit = await planCommit(store, view.plan);
+  if (commit === undefined) return `It then needs a new approval, after: tenure plan refresh ${view.plan.plan}`;
+  const option = window.start === "manual" ? "--hold" : "--at";
+  return (
+    `Then run tenure plan lift ${view.plan.plan}, put the directory with --commit HEAD, ` +
+    `and approve the new plan with ${option}`
+  );
 }
 
 async function staleDevices(context: HoldContext, { view }: Hold, writer: PlanParts): Promise<readonly string[]> {
