@@ -1,9 +1,7 @@
 /** A device of our own module `lab` in a store: imported, served by a service, with a plan on it, all documents real. */
 import { createHash } from "node:crypto";
 import { dataFromJson } from "../../codec/json/data-from-json.ts";
-import { knowledgeDocument } from "../../graph/documents/device-knowledge.ts";
-import { emptyMemory } from "../../plan/device/device-memory.ts";
-import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
+import { STANDARD_KNOWLEDGE } from "./standard-knowledge.ts";
 import { parseJson } from "../../codec/json/parse-json.ts";
 import { itemsOf } from "../../codec/items.ts";
 import type { ObservationDocument } from "../../contract/documents.ts";
@@ -185,7 +183,7 @@ export async function putPlan(
         observation: await documents.put(canonicalJson(observation)),
         expectedState: await documents.put(contentText(after)),
         moduleSet,
-        profile: await documents.put(knowledgeDocument(standardProfile("netconf"), emptyMemory)),
+        profile: await documents.put(STANDARD_KNOWLEDGE),
         datastore: "running",
         defaultsMode: "explicit",
         completeness: "complete",

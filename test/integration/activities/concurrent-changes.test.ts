@@ -17,6 +17,7 @@ import { importDevice, labSchema, labTree } from "../../support/api-lab.ts";
 import { PLAN_DOCUMENTS, body, commit, planRecord, testFolder, writesOf } from "../../support/graph-bodies.ts";
 import { serverContext } from "../../../server/server-context.ts";
 import { Caches } from "../../../server/caches.ts";
+import { STANDARD_KNOWLEDGE } from "../../support/standard-knowledge.ts";
 
 const HOSTNAME = "/lab:system/hostname";
 const shows = (hostname: string) => ({ "lab:system": { hostname } });
@@ -180,7 +181,9 @@ test("an enforcing plan is stale only on the devices whose goal changed or whose
   for (const device of ["d-r1", "d-r2"]) {
     const desired = await store.desiredDevice(device);
     const goalAfter = desired && digestOf(renderGoal(desiredTree(labSchema, desired)));
-    sections.push({ device, section: await store.documents.put(canonicalJson({ device, goalAfter, operations: [] })) });
+    const profile = await store.documents.put(STANDARD_KNOWLEDGE);
+    const section = await store.documents.put(canonicalJson({ device, goalAfter, profile, operations: [] }));
+    sections.push({ device, section });
   }
   const contents = await store.documents.put(canonicalJson({ format: "tenure-plan-contents/1", sections }));
   const record = planRecord("p-1", { direction: "enforce", contents });

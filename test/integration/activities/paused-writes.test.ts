@@ -20,6 +20,7 @@ import {
   writesOf,
 } from "../../support/graph-bodies.ts";
 import { serverContext } from "../../../server/server-context.ts";
+import { STANDARD_KNOWLEDGE } from "../../support/standard-knowledge.ts";
 
 interface PlannedOperation {
   readonly device: string;
@@ -68,6 +69,7 @@ async function verdictOn(operations: readonly PlannedOperation[], only?: string)
   for (const device of devices) {
     const own = operations.filter((each) => each.device === device);
     const section = canonicalJson({
+      profile: await store.documents.put(STANDARD_KNOWLEDGE),
       operations: own.map(({ path, cause }) => ({ op: "create", path, causes: [cause] })),
     });
     sections.push({ device, section: await store.documents.put(section), operations: own.length });
