@@ -20,6 +20,7 @@ import {
   writesOf,
 } from "../../support/graph-bodies.ts";
 import { serverContext } from "../../../server/server-context.ts";
+import { labSchema } from "../../support/api-lab.ts";
 import { STANDARD_KNOWLEDGE } from "../../support/standard-knowledge.ts";
 
 interface PlannedOperation {
@@ -79,13 +80,8 @@ async function verdictOn(operations: readonly PlannedOperation[], only?: string)
     contents: await store.documents.put(canonicalJson({ format: "tenure-plan-contents/1", sections })),
   });
   await store.putPlan({ plan, state: "waiting" });
-  const activities = createGraphActivities(
-    serverContext({
-      store,
-      registry: createRegistry(),
-      approval: { author: "may-approve" },
-    }),
-  );
+  const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
+  const activities = createGraphActivities({ ...context, schemaOf: () => Promise.resolve(labSchema) });
   const request = {
     plan: plan.plan,
     digest: plan.digest,
