@@ -23,3 +23,8 @@ export function prefixContains(prefix: string, inner: string): boolean {
   const network = addressBits(address).slice(0, Number(length));
   return isSameVersion && Number(otherLength) >= Number(length) && addressBits(other).startsWith(network);
 }
+
+/** The address must be canonical. */
+export function isLoopbackAddress(address = ""): boolean {
+  return address.startsWith("127.") || address === "::1";
+}

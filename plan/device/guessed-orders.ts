@@ -4,7 +4,7 @@
  */
 import { type InstancePath, segmentKey } from "../../model/path.ts";
 import { parseInstancePath } from "../../model/paths/parse-path.ts";
-import { type Children, type DataTree, childrenIn, childrenOf, findNode, hasChildren } from "../../model/tree.ts";
+import { type Children, type DataTree, childrenAt, childrenOf, hasChildren } from "../../model/tree.ts";
 import type { Finding } from "../finding.ts";
 import type { GuessedOrder } from "./device-memory.ts";
 
@@ -35,10 +35,6 @@ export function withShownOrders(
     findings.push({ kind: "read-warning", code: "order-unknown", path, message: NOT_COMPARED, count: 1 });
   }
   return { tree, findings };
-}
-
-function childrenAt(tree: DataTree, path: InstancePath): Children {
-  return path.length === 0 ? tree.roots : childrenIn(findNode(tree, path));
 }
 
 function withChildren(top: Children, [first, ...rest]: InstancePath, children: Children): Children {

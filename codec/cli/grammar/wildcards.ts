@@ -2,7 +2,7 @@
 
 const ALL = 2 ** 32 - 1;
 
-export function addressBits(text: string): number | undefined {
+export function ipv4Number(text: string): number | undefined {
   const octets = /^\d+(?:\.\d+){3}$/u.test(text) ? text.split(".").map(Number) : [];
   if (octets.length === 0 || octets.some((each) => each > 255)) return undefined;
   return octets.reduce((sum, each) => sum * 256 + each);
@@ -10,8 +10,8 @@ export function addressBits(text: string): number | undefined {
 
 /** `any`, `host A`, or the address without the bits that the wildcard ignores. */
 export function withWildcard(address: string, wildcard: string): string | undefined {
-  const bits = addressBits(address);
-  const ignored = addressBits(wildcard);
+  const bits = ipv4Number(address);
+  const ignored = ipv4Number(wildcard);
   if (bits === undefined || ignored === undefined) return undefined;
   if (ignored === ALL) return "any";
   const network = [24, 16, 8, 0].map((shift) => ((bits & ~ignored) >>> shift) & 255).join(".");
@@ -20,7 +20,7 @@ export function withWildcard(address: string, wildcard: string): string | undefi
 
 /** The same, with a prefix length where one can express the wildcard. */
 export function wildcardAsPrefix(address: string, wildcard: string): string | undefined {
-  const ignored = addressBits(wildcard) ?? 0;
+  const ignored = ipv4Number(wildcard) ?? 0;
   const text = withWildcard(address, wildcard);
   const isPrefix = ignored > 0 && (ignored & (ignored + 1)) === 0;
   return isPrefix ? text?.replace(/ .*/u, `/${String(Math.clz32(ignored))}`) : text;

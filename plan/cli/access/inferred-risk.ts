@@ -1,6 +1,6 @@
 /** Finds the changes that may cut Tenure's session from the configuration alone, by the roles of its lines. */
 import type { DataTree } from "../../../model/tree.ts";
-import { prefixContains } from "../../../model/values/address-bits.ts";
+import { isLoopbackAddress, prefixContains } from "../../../model/values/address-bits.ts";
 import type { DeviceProfile } from "../../device/device-profile.ts";
 import type { ManagementAccess } from "../../management-path.ts";
 import { type Gap, linesText } from "../order/gaps.ts";
@@ -60,7 +60,7 @@ function loginRisk(change: NetworkChange, session: KnownSession): SessionRisk {
 
 /** Changes to interfaces, VLANs and routes. */
 function pathRisk(change: NetworkChange, session: KnownSession): SessionRisk {
-  if (isLoopback(session.statedSource)) return NO_RISK;
+  if (isLoopbackAddress(session.statedSource)) return NO_RISK;
   const { before } = change;
   const source = sourceOf(before, session);
   const family = addressFamily(source ?? session.address ?? "");
@@ -78,7 +78,7 @@ function pathRisk(change: NetworkChange, session: KnownSession): SessionRisk {
 function guessedThreats(change: NetworkChange, session: KnownSession, threatsTo: (port: Block) => Threats): Threats {
   const ports = addressedPorts(change.before);
   const all = joined(ports.map(threatsTo));
-  if (!isLoopback(session.address)) return all;
+  if (!isLoopbackAddress(session.address)) return all;
   const defaults = change.before.routes.filter(({ prefix }) => lengthOf(prefix) === 0);
   const svis = ports.filter((port) => port.has("svi"));
   const marked = ports.filter((port) => port.has("management") || defaults.some((route) => leavesThrough(route, port)));
@@ -106,12 +106,8 @@ function addressLines(port: Block, { address }: KnownSession): readonly PlacedLi
 
 /** Where the device's address is translated, the worker's may be too. */
 function sourceOf(network: Network, session: KnownSession): string | undefined {
-  const isDirect = endsOf(network, session).length > 0 && !isLoopback(session.localAddress);
+  const isDirect = endsOf(network, session).length > 0 && !isLoopbackAddress(session.localAddress);
   return session.statedSource ?? (isDirect ? session.localAddress : undefined);
-}
-
-function isLoopback(address = ""): boolean {
-  return address.startsWith("127.") || address === "::1";
 }
 
 function joined(threats: readonly Threats[]): Threats {

@@ -1,5 +1,5 @@
 /** Compares the packets that two ACL rules match. Words that are not understood make both answers cautious. */
-import { addressBits } from "../../../codec/cli/grammar/wildcards.ts";
+import { ipv4Number } from "../../../codec/cli/grammar/wildcards.ts";
 
 /** An IPv4 range, or the text of another address or of an object group. */
 type Addresses = { readonly bits: number; readonly ignored: number } | string;
@@ -39,9 +39,9 @@ export function packetsOf(rule: string): Packets | undefined {
 
 function endOf(text: string, ports = ""): End {
   const [address = "", mask = "32"] = text.replace(/^host /u, "").split(/[ /]/u);
-  const bits = addressBits(address);
+  const bits = ipv4Number(address);
   if (bits === undefined) return { addresses: text === ".*" ? "any" : text, ports };
-  return { addresses: { bits, ignored: addressBits(mask) ?? 2 ** (32 - Number(mask)) - 1 }, ports };
+  return { addresses: { bits, ignored: ipv4Number(mask) ?? 2 ** (32 - Number(mask)) - 1 }, ports };
 }
 
 /** True only if `wide` certainly matches every packet of `narrow`. */

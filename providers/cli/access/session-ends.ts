@@ -1,5 +1,6 @@
 /** The addresses of this session, as the device reports them. */
 import { isIP } from "node:net";
+import { isLoopbackAddress } from "../../../model/values/address-bits.ts";
 import { ipv6Address } from "../../../model/values/canonical-address.ts";
 import type { AccessRules } from "../../../plan/device/profile/cli-access.ts";
 import { groupsIn, valuesOf } from "../output-groups.ts";
@@ -68,5 +69,5 @@ export function plainAddress(text = ""): string | undefined {
 }
 
 export function isLoopback(text: string | undefined): boolean {
-  return /^127\.|^::1$/u.test(plainAddress(text) ?? "");
+  return isLoopbackAddress(plainAddress(text));
 }
