@@ -165,7 +165,7 @@ function numberWarnings(edit: LineEdit, before: DataTree, after: DataTree): read
   return [`${subject} changes from ${edit.action === "set" ? `${hidden} to ${listed}` : `${listed} to ${hidden}`}`];
 }
 
-/** False if the block is absent, or states another value than the set's `%with` line, as an access port does. */
+/** False if the block is absent or contradicts the set's `%with` line, as an access port or a routed port does. */
 function mayUseDefault({ above, path, pattern }: LineEdit, tree: DataTree): boolean {
   const parent = above.at(-1)?.pattern;
   if (parent === undefined) return true;
@@ -173,6 +173,8 @@ function mayUseDefault({ above, path, pattern }: LineEdit, tree: DataTree): bool
   if (block === undefined) return false;
   const required = String(pattern.has.with ?? "");
   const setting = required.replace(/ \S+$/u, "");
-  const mode = statementsIn(parent, childrenIn(block)).find((line) => ownText(line, "") === setting);
+  const lines = statementsIn(parent, childrenIn(block));
+  if (lines.some((line) => `${pattern.negation} ${setting}`.startsWith(`${ownText(line)} `))) return false;
+  const mode = lines.find((line) => ownText(line, "") === setting);
   return mode === undefined || ownText(mode).startsWith(required);
 }
