@@ -10,6 +10,7 @@ import {
   medianSample,
 } from "./figure.ts";
 import { againstPeer, elapsedFigure, runPeer } from "./fleet/against-peer.ts";
+import { changeFigures, providerFigures } from "./fleet/changes.ts";
 import type { FleetShape } from "./fleet/devices.ts";
 import { memoryFigures, scaleFigures } from "./fleet/growth.ts";
 import { type FleetLab, withFleet } from "./fleet/lab.ts";
@@ -27,7 +28,10 @@ export const fleetBench: Bench = {
   about: "import, drift, plan and apply on many devices, against ncclient and Nornir",
   sizes: { items: 5_000_000 },
   parts: {
-    change: (options) => onlyChanges(shapeOf(options, 100), { runs: options.runs, atMost: 3, cpuAtMost: 4 }),
+    change: (options) => changeFigures({ ...shapeOf(options, 100), model: "openconfig" }, options.runs),
+    "small-entries": (options) => changeFigures({ ...shapeOf(options, 100), model: "small-entries" }, options.runs),
+    providers: (options) => providerFigures({ ...shapeOf(options, 50), model: "openconfig" }, options.runs),
+    plain: (options) => onlyChanges(shapeOf(options, 100), { runs: options.runs, atMost: 3, cpuAtMost: 4 }),
     import: importFigures,
     small: (options) => onlyChanges(shapeOf(options, 100, SMALL_LEAFS), { runs: options.runs, atMost: 2.5 }),
     openconfig: (options) => onlyChanges({ ...shapeOf(options, 50), model: "openconfig" }, options),
@@ -56,7 +60,7 @@ async function importFigures(options: BenchOptions): Promise<readonly Figure[]> 
   const bytes = median(runs.map(({ diskBytes }) => diskBytes)) / (shape.devices * shape.leafs);
   return [
     elapsedFigure({ name: "first import, against ncclient in 50 threads", ours: imported, peer, atMost: 3 }),
-    elapsedFigure({ name: "the first change after a start, against that script", ours: of("cold"), peer }),
+    elapsedFigure({ name: "the first change after a start, against that script", ours: of("cold"), peer, atMost: 4 }),
     elapsedFigure({ name: "drift check, against that script", ours: of("drift"), peer, atMost: 1.5 }),
     elapsedFigure({
       name: "prune with its rebuild, against that import",

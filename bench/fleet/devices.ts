@@ -1,4 +1,4 @@
-/** Simulated NETCONF devices in this process. No two have the same configuration. */
+/** Simulated devices in this process. No two have the same configuration. */
 import { randomUUID } from "node:crypto";
 import type { Fault } from "../../simulator/faults/faults.ts";
 import { generateTlsIdentity } from "../../simulator/protocols/certificates.ts";
@@ -6,7 +6,7 @@ import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts
 import { type Simulator, startSimulator } from "../../simulator/simulator.ts";
 import { deviceName } from "../graph/network.ts";
 import { startSlowLink } from "./slow-link.ts";
-import { MODELS, configuration } from "./models.ts";
+import { MODELS, type ModelName, configuration } from "./models.ts";
 import { compileYang } from "../../model/yang/compile-yang.ts";
 import { must } from "../../graph/documents/typed-documents.ts";
 
@@ -14,7 +14,9 @@ export interface FleetShape {
   readonly devices: number;
   /** For each device, list keys included. */
   readonly leafs: number;
-  readonly model?: keyof typeof MODELS;
+  readonly model?: ModelName;
+  /** What Tenure uses. The devices always offer NETCONF too, for the script. */
+  readonly provider?: "netconf" | "gnmi" | "restconf";
   readonly latency?: { readonly roundTripMs: number; readonly commitMs: number };
 }
 
@@ -32,6 +34,7 @@ export async function startDevices({
   leafs,
   latency,
   model = "plain",
+  provider = "netconf",
 }: FleetShape): Promise<readonly FleetDevice[]> {
   const { modules } = MODELS[model];
   const shared = {
@@ -40,6 +43,7 @@ export async function startDevices({
     users: [{ name: LOGIN.username, password: LOGIN.password }],
     hostKey: generateHostKey(),
     tls: generateTlsIdentity(LOGIN.username),
+    ...(provider !== "netconf" && { [provider]: {} }),
     faults: latency === undefined ? [] : [slowCommit(latency.commitMs)],
   };
   const started: FleetDevice[] = [];

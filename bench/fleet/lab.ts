@@ -1,6 +1,6 @@
 /** `tenure up` on a new data directory, a fleet of simulated devices, and timed commands against them. */
 import { readdirSync, statSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { launcher } from "../../client/demo/run-tenure.ts";
 import { startTenure } from "../../client/demo/tenure-up.ts";
@@ -16,6 +16,11 @@ import { lostTasks } from "./stalls.ts";
 import { type FleetModel, MODELS } from "./models.ts";
 
 type Restart = () => Promise<void>;
+
+interface ChangeSample extends Sample {
+  /** The part before the approval. */
+  readonly planning: Sample;
+}
 
 export class FleetLab {
   readonly folder: string;
@@ -98,20 +103,21 @@ export class FleetLab {
   }
 
   /** Plans and applies a new value of one leaf on every device, through one service, and checks the devices. */
-  async changeLeaf(policy: PlanOptions["policy"]): Promise<Sample> {
+  async changeLeaf(policy: PlanOptions["policy"]): Promise<ChangeSample> {
     this.mtu += 1;
     const file = join(this.folder, "service.yaml");
     await writeFile(file, serviceDocument(this.mtu, this.model));
-    const sample = await this.timed(`plan and apply ${policy}`, async () => {
-      const opened = await this.tenure("service", "put", file, "--policy", policy);
-      const { plan, digest } = JSON.parse(opened) as { readonly plan: string; readonly digest: string };
-      await this.tenure("plan", "approve", plan, "--digest", digest);
+    let opened = "";
+    const planning = await this.timed(`plan ${policy}`, async () => {
+      opened = await this.tenure("service", "put", file, "--policy", policy);
     });
+    const { plan, digest } = JSON.parse(opened) as { readonly plan: string; readonly digest: string };
+    const applying = await this.timed("apply", () => this.tenure("plan", "approve", plan, "--digest", digest));
     for (const { simulator } of this.devices) {
       if (simulator.state().pending !== undefined || !simulator.configXml("running").includes(`>${this.mtu}<`))
         throw new Error(`${simulator.name} does not have the change`);
     }
-    return sample;
+    return { wall: planning.wall + applying.wall, cpu: planning.cpu + applying.cpu, planning };
   }
 }
 
@@ -139,7 +145,7 @@ export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<
     const devices = await startDevices(shape);
     try {
       const lab = new FleetLab(folder, devices, MODELS[shape.model ?? "plain"], restart);
-      await lab.timed("add", () => addDevices(lab));
+      await lab.timed("add", () => addDevices(lab, shape));
       const result = await use(lab);
       const { health } = JSON.parse(await lab.tenure("status")) as StatusView;
       for (const line of await lostTasks(health.temporal.address)) process.stderr.write(`bench: stall: ${line}\n`);
@@ -150,11 +156,24 @@ export function withFleet<T>(shape: FleetShape, use: (lab: FleetLab) => Promise<
   });
 }
 
-async function addDevices(lab: FleetLab): Promise<void> {
+async function addDevices(lab: FleetLab, { provider = "netconf" }: FleetShape): Promise<void> {
   const file = join(lab.folder, "devices.csv");
-  const rows = lab.devices.map(({ simulator: { name, host }, port }) => `${name},${host}:${port},netconf\n`);
+  const rows = lab.devices.map(({ simulator: { name, host, ports }, port }) => {
+    return `${name},${host}:${provider === "netconf" ? port : String(ports[provider])},${provider}\n`;
+  });
   await writeFile(file, `name,address,provider\n${rows.join("")}`);
-  await lab.tenure("inventory", "load", file, "--credentials", "env:BENCH", "--accept-new-host-key");
+  const options = provider === "netconf" ? ["--accept-new-host-key"] : await tlsDeviceOptions(lab);
+  await lab.tenure("inventory", "load", file, "--credentials", "env:BENCH", ...options);
+}
+
+/** The devices share one certificate, and gNMI serves no modules. */
+async function tlsDeviceOptions({ folder, devices, model }: FleetLab): Promise<readonly string[]> {
+  const ca = join(folder, "ca.pem");
+  await writeFile(ca, devices[0]?.simulator.tls.ca ?? "");
+  const yang = join(folder, "yang");
+  await mkdir(yang);
+  for (const { name, text } of model.modules) await writeFile(join(yang, name), text);
+  return ["--tls-ca", ca, "--yang", yang];
 }
 
 export function serviceDocument(mtu: number, model: FleetModel = MODELS.plain): string {

@@ -2,7 +2,7 @@
 import { readApiAccess } from "../../runtime/api/api-access.ts";
 import { type BenchOptions, type Figure, boundedFigure } from "../figure.ts";
 import { interfaceName } from "../graph/network.ts";
-import { LEAFS_PER_INTERFACE, inInterfaces } from "./models.ts";
+import { MODELS, inInterfaces } from "./models.ts";
 import { type FleetLab, withFleet } from "./lab.ts";
 
 const CHANGED_LEAFS =
@@ -14,7 +14,7 @@ const OPERATIONS_PER_INTERFACE = 6;
 export function largePlanFigures({ leafs }: BenchOptions): Promise<readonly Figure[]> {
   const interfaces = Math.ceil((leafs > 0 ? leafs : 100_000) / OPERATIONS_PER_INTERFACE);
   const operations = interfaces * OPERATIONS_PER_INTERFACE;
-  return withFleet({ devices: 1, leafs: interfaces * LEAFS_PER_INTERFACE }, async (lab) => {
+  return withFleet({ devices: 1, leafs: interfaces * MODELS.plain.leafs }, async (lab) => {
     await lab.importAll();
     const entries = Array.from(
       { length: interfaces },

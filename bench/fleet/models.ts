@@ -7,6 +7,8 @@ import { MODULE_SET_DOCUMENTS, interfaceName } from "../graph/network.ts";
 export interface FleetModel {
   readonly modules: readonly YangSource[];
   readonly namespace: string;
+  /** Of one interface, list keys included. */
+  readonly leafs: number;
   /** The content of an interface, without its key. */
   readonly content: (port: Port) => string;
   /** From an interface to the leaf that the benchmarks change. */
@@ -15,18 +17,20 @@ export interface FleetModel {
 
 type Port = Readonly<Record<"name" | "description" | "role" | "mtu" | "ip" | "length", string>>;
 
-export const LEAFS_PER_INTERFACE = 10;
+export type ModelName = "plain" | "openconfig" | "small-entries";
 
 const LAB = new URL("../../examples/lab/yang/", import.meta.url);
+const LAB_MODULES = readdirSync(LAB).map((name) => ({ name, text: readFileSync(new URL(name, LAB), "utf8") }));
 const CONSTRAINTS = `module tenure-bench-backup { yang-version 1.1; namespace "urn:tenure:bench:backup"; prefix b;
   import openconfig-interfaces { prefix if; }
   augment /if:interfaces/if:interface/if:config { leaf backup {
     when "../if:enabled = 'true'"; must "../if:mtu >= 1280"; type leafref { path "/if:interfaces/if:interface/if:name"; } } } }`;
 
-export const MODELS: Readonly<Record<"plain" | "openconfig", FleetModel>> = {
+export const MODELS: Readonly<Record<ModelName, FleetModel>> = {
   plain: {
     modules: [{ name: "tenure-bench-interfaces.yang", text: MODULE_SET_DOCUMENTS[0] }],
     namespace: "urn:tenure:bench:interfaces",
+    leafs: 10,
     mtu: ["mtu"],
     content: ({ description, role, mtu, ip, length }) =>
       `<description>${description}</description><role>${role}</role><enabled>true</enabled><mtu>${mtu}</mtu>` +
@@ -35,11 +39,9 @@ export const MODELS: Readonly<Record<"plain" | "openconfig", FleetModel>> = {
   },
   // Its interfaces are read as resources, and each has a `when`, a `must` and a leafref.
   openconfig: {
-    modules: [
-      ...readdirSync(LAB).map((name) => ({ name, text: readFileSync(new URL(name, LAB), "utf8") })),
-      { name: "tenure-bench-backup.yang", text: CONSTRAINTS },
-    ],
+    modules: [...LAB_MODULES, { name: "tenure-bench-backup.yang", text: CONSTRAINTS }],
     namespace: "urn:tenure:lab:openconfig-interfaces",
+    leafs: 10,
     mtu: ["config", "mtu"],
     content: ({ name, description, mtu, ip, length }) =>
       `<config><name>${name}</name><description>${description}</description><mtu>${mtu}</mtu>` +
@@ -47,6 +49,16 @@ export const MODELS: Readonly<Record<"plain" | "openconfig", FleetModel>> = {
       "<subinterfaces><subinterface><index>0</index><config><index>0</index></config><ipv4><addresses><address>" +
       `<ip>${ip}</ip><config><ip>${ip}</ip><prefix-length>${length}</prefix-length></config>` +
       "</address></addresses></ipv4></subinterface></subinterfaces>",
+  },
+  // Shows what Tenure spends on each list entry, apart from its leafs.
+  "small-entries": {
+    modules: LAB_MODULES,
+    namespace: "urn:tenure:lab:openconfig-interfaces",
+    leafs: 5,
+    mtu: ["config", "mtu"],
+    content: ({ name, description, mtu, role }) =>
+      `<config><name>${name}</name><description>${description}</description><mtu>${mtu}</mtu>` +
+      `<enabled>${role !== "unused"}</enabled></config>`,
   },
 };
 
@@ -61,7 +73,7 @@ export function mtuEdit(mtu: number, model: FleetModel): string {
 }
 
 export function configuration(device: string, leafs: number, model: FleetModel = MODELS.plain): string {
-  const entries = Array.from({ length: Math.ceil(leafs / LEAFS_PER_INTERFACE) }, (_, number) => {
+  const entries = Array.from({ length: Math.ceil(leafs / model.leafs) }, (_, number) => {
     const random = createHash("sha256").update(`${device} ${number}`).digest();
     const pick = (at: number, values: readonly unknown[]): string =>
       String(values[random.readUInt8(at) % values.length]);
