@@ -11,6 +11,7 @@ import {
   unusableSettings,
 } from "../../plan/device/profile/path-settings.ts";
 import { profileCatalog } from "../../plan/device/profile/profile-catalog.ts";
+import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
 import { readBuiltInProfiles } from "../../runtime/built-in-profiles.ts";
 
 export type Work = "read" | "change";
@@ -30,8 +31,10 @@ const NEEDED: Readonly<Record<Work, readonly PathField[]>> = {
   ],
 };
 
+const STANDARD_SETTINGS = pathSettings(standardProfile("netconf"));
+
 const unusable = new WeakMap<Schema, WeakMap<DeviceProfile, readonly UnusableSetting[]>>();
-let builtIn: readonly PathSetting[] | undefined;
+let builtIn: Promise<readonly PathSetting[]> | undefined;
 
 export async function safetyErrors(work: Work, profile: DeviceProfile, schema: Schema): Promise<readonly Diagnostic[]> {
   const byProfile = getOrCreate(unusable, schema, () => new WeakMap());
@@ -39,7 +42,7 @@ export async function safetyErrors(work: Work, profile: DeviceProfile, schema: S
   const errors: Diagnostic[] = [];
   for (const setting of settings) {
     if (!NEEDED[work].includes(setting.field) || setting.isHarmless?.(setting.node) === true) continue;
-    if (await isForAnotherRelease(setting)) continue;
+    if (await isForAnotherRelease(setting, profile)) continue;
     const message = `profile ${profile.name} cannot use ${JSON.stringify(setting.path)} in ${setting.field}: ${setting.reason}`;
     errors.push({ code: "profile-path", severity: "error", message, places: [] });
   }
@@ -47,10 +50,13 @@ export async function safetyErrors(work: Work, profile: DeviceProfile, schema: S
 }
 
 /** A built-in profile names the nodes of many releases, and a profile that extends it cannot remove them. */
-async function isForAnotherRelease({ field, path, kind }: UnusableSetting): Promise<boolean> {
+async function isForAnotherRelease({ field, path, kind }: UnusableSetting, profile: DeviceProfile): Promise<boolean> {
   if (field === "managementPaths" && kind === "invalid") return false;
-  builtIn ??= await builtInSettings();
-  return builtIn.some((each) => each.field === field && each.path === path);
+  const isSame = (each: PathSetting): boolean => each.field === field && each.path === path;
+  // Reading all built-in profiles takes a second, so the usual cases come first.
+  if (profile.builtIn === true || STANDARD_SETTINGS.some(isSame)) return true;
+  builtIn ??= builtInSettings();
+  return (await builtIn).some(isSame);
 }
 
 async function builtInSettings(): Promise<readonly PathSetting[]> {
