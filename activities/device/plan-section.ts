@@ -42,6 +42,7 @@ import {
   sessionGapProblem,
   withSessionImpact,
 } from "../../plan/cli/access/session-guard.ts";
+import { forbiddenGapProblem } from "../../plan/cli/order/gaps.ts";
 import type { DeviceConnection } from "../../providers/capability.ts";
 import { refuseOtherNumbers } from "./counted-entries.ts";
 import { refuseAddressLoss } from "./address-loss.ts";
@@ -298,8 +299,8 @@ async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<P
   const { observed, knowledge, target, write } = request;
   if (plan.commands === undefined) return {};
   const { planned, wish } = plan.commands;
-  const cut = write?.sequence === undefined ? undefined : sessionGapProblem(planned.gaps, plan.risk);
-  if (cut !== undefined) throw new RefusedError(`${cut}. Nothing was sent.`, []);
+  const unsafe = forbiddenGapProblem(planned.gaps) ?? sessionGapProblem(planned.gaps, plan.risk);
+  if (write?.sequence !== undefined && unsafe !== undefined) throw new RefusedError(`${unsafe}. Nothing was sent.`, []);
   const { gaps: _gaps, undoGaps: _undoGaps, affected, ...cli } = planned;
   const profile = withOverrides(knowledge.profile, target.device);
   await refuseOtherNumbers(request.connection, observed.tree, wish?.counted);

@@ -17,7 +17,7 @@ const INTRODUCERS = [
 ];
 /** These name a key or a policy, and hold none. */
 const HARMLESS =
-  /^(?:description|remark|!!|\d+ remark|key chain|ntp (?:server|peer|trusted-key)|(?:no )?password (?:encryption |strength|minimum|policy)|ip ssh (?:server|client) algorithm)/u;
+  /^(?:description|remark|!!|(?:sequence )?\d+ remark|key chain|ntp (?:server|peer|trusted-key)|(?:no )?password (?:encryption |strength|minimum|policy)|ip ssh (?:server|client) algorithm)/u;
 
 /** Whether a word is a secret by its form, whatever precedes it. */
 export function hasSecretWord(text: string): boolean {

@@ -283,12 +283,22 @@ dialect:
         refresh: [in, out]
         entry: '^ip as-path access-list (?<name>\S+) (?<action>permit|deny) '
         missing: permit
-        uses: ['> match as-path (?<name>.+)', '> neighbor \S+ filter-list (?<name>\S+)']
+        uses: ['> match as-path (?<name>.+)', '> (?:neighbor \S+ )?filter-list (?<name>\S+)']
       - kind: community list
         refresh: [in, out]
         entry: '^ip community-list (?:standard |expanded )?(?<name>\S+) (?<action>permit|deny) '
         missing: permit
         uses: ['> match community (?<name>.+?)(?<variant> exact-match)?$', '> set comm-list (?<name>\S+)']
+      - kind: extcommunity list
+        refresh: [in, out]
+        entry: '^ip extcommunity-list (?:standard |expanded )?(?<name>\S+) (?<action>permit|deny) '
+        missing: permit
+        uses: ['> match extcommunity (?<name>.+?)(?<variant> exact-match)?$', '> set extcomm-list (?<name>\S+)']
+      - kind: large-community list
+        refresh: [in, out]
+        entry: '^ip large-community-list (?:standard |expanded )?(?<name>\S+) (?<action>permit|deny) '
+        missing: permit
+        uses: ['> match large-community (?<name>.+?)(?<variant> exact-match)?$', '> set large-?comm-list (?<name>\S+)']
     origins: ['^router bgp .* > (?:network|redistribute|aggregate-address) ']
     peers:
       # The address family of a VRF has peers of its own, so it counts as a router.

@@ -25,18 +25,11 @@ export function mergeProblem(dialect: Dialect, typed: TypedLine, isMerge: boolea
   return problemAt(typed, `it matches no pattern, and may remove ${JSON.stringify(longer)}`, remedy);
 }
 
-export function loadNotes(
-  { dropped }: TypedText,
-  { typed, repeatedRemarks }: TextRun,
-  isMerge: boolean,
-): readonly string[] {
+export function loadNotes({ dropped }: TypedText, { typed }: TextRun, isMerge: boolean): readonly string[] {
   const notes = typed.flatMap((each) => skippedNote(each) ?? (isMerge ? rivalNote(each) : undefined) ?? []);
-  const repeated = typed
-    .filter(({ line }) => repeatedRemarks.has(line))
-    .map((each) => problemAt(each, "not loaded, because its entry has an equal remark; make the two differ"));
   return [
     ...(dropped.length === 0 ? [] : [`line ${dropped.join(", ")}: part of a terminal session, not loaded`]),
-    ...[...notes, ...repeated].map(({ number, message }) => `line ${String(number)}: ${message}`),
+    ...notes.map(({ number, message }) => `line ${String(number)}: ${message}`),
   ];
 }
 

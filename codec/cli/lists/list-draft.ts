@@ -30,6 +30,7 @@ export class ListDraft {
 
   /** The printed lines after the last command. */
   finish(): readonly string[] {
+    this.#attachLoose();
     const lines = printEntries(this.numbering, this.#entries);
     const remarks = this.#remarks.filter((each) => !this.#loose.includes(each));
     if (this.numbering.attachesRemarks === true) return [...lines, ...this.#loose, ...remarks];
@@ -131,10 +132,16 @@ export class ListDraft {
       for (const rule of typed) this.#append(rule, []);
       return [];
     }
-    if (this.numbering.shows !== "none") return typed;
-    const loose = this.#loose.filter((each) => !typed.includes(each));
+    return typed;
+  }
+
+  /** As on the device, the first appended entry takes the remarks at the end, unless the text ends with them too. */
+  #attachLoose(): void {
+    const [first] = this.#appended;
+    if (first === undefined || this.numbering.attachesRemarks !== true) return;
+    const taken = this.#loose.filter((each) => ![...this.#remarks, ...first.remarks].includes(each));
+    this.#put({ ...first, remarks: [...taken, ...first.remarks] });
     this.#loose = [];
-    return [...loose, ...typed];
   }
 
   #append(rule: string, remarks: readonly string[]): void {

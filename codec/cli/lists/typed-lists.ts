@@ -8,7 +8,7 @@ import { type Chain, isGroup } from "../predict/store.ts";
 import type { Line } from "../split-lines.ts";
 import { wholeText } from "../statements.ts";
 import type { TypedLine, Typing } from "../typed/type-lines.ts";
-import { NUMBERINGS, isRemark, readEntries, splitEntry } from "./entries.ts";
+import { type Numbering, isRemark, readEntries, splitEntry } from "./entries.ts";
 import { type EntryCommand, type ListCommand, listCommand, printedList } from "./list-commands.ts";
 import { ListDraft } from "./list-draft.ts";
 import { ListNodes } from "./list-nodes.ts";
@@ -28,8 +28,8 @@ interface OpenList {
   readonly draft: ListDraft | NamedDraft;
   readonly spell: (rule: string) => string | undefined;
   readonly typedRules: Set<string>;
-  /** The remarks typed since the last other command, with their numbers. */
-  readonly remarks: Set<string>;
+  /** The remarks typed since the last other command, with their numbers. Undefined if one entry may have equal ones. */
+  readonly remarks: Set<string> | undefined;
   /** Set if it has entries whose numbers the device does not print. */
   readonly counted: CountedList | undefined;
 }
@@ -39,8 +39,6 @@ export class TypedLists {
   readonly lines = new Set<Line>();
   /** By header. */
   readonly counted = new Map<string, CountedList>();
-  /** The remarks that are left out, because their entry has an equal one. */
-  readonly repeatedRemarks = new Set<Line>();
   readonly #device: CliState;
   readonly #printed = new Map<string, Chain>();
   readonly #open = new Map<string, OpenList>();
@@ -58,13 +56,13 @@ export class TypedLists {
     const open = getOrCreate(this.#open, wholeText(list), () => this.#opened(state, { ...command, list }, line));
     try {
       const { draft } = open;
+      refuseRepeatedRemark(open, command);
       if (command.kind !== "renumber") this.#edit(open, command);
       else if (draft instanceof ListDraft) draft.renumber(command.first, command.step);
     } catch (error) {
       if (error instanceof Refused) return error.refusal;
       throw error;
     }
-    this.#noteRemark(open, command, line);
     return forceNodes(state, []);
   }
 
@@ -87,18 +85,6 @@ export class TypedLists {
     return { state, typed };
   }
 
-  /** Remarks that share the printed number of their entry are stored as a set. */
-  #noteRemark({ draft, remarks }: OpenList, command: ListCommand, line: Line): void {
-    if (draft instanceof NamedDraft || draft.numbering !== NUMBERINGS.get("grouped")) return;
-    if (command.kind !== "add" || !isRemark(command.rule)) {
-      remarks.clear();
-      return;
-    }
-    const text = [command.seq, command.rule].join(" ");
-    if (remarks.has(text)) this.repeatedRemarks.add(line);
-    remarks.add(text);
-  }
-
   #printedList(list: Chain): Chain {
     return getOrCreate(this.#printed, wholeText(list), () => printedList(this.#device, list));
   }
@@ -119,7 +105,7 @@ export class TypedLists {
       draft: holdsNamedLists(lastOf(list)) ? new NamedDraft(present) : new ListDraft(numbering, content),
       spell: (rule) => (known.size > 0 ? known.get(keyOf(rule)) : undefined) ?? canonical(rule),
       typedRules: new Set(),
-      remarks: new Set(),
+      remarks: takesEqualRemarks(this.#device, list, numbering) ? undefined : new Set(),
       counted: rules.length === 0 ? undefined : { header: wholeText(list), rules },
     };
   }
@@ -147,6 +133,29 @@ export class TypedLists {
     else if (seq === undefined) draft.add(rule);
     else draft.insert(seq, rule);
   }
+}
+
+/** Within the block of a list, IOS answers "Duplicate remark statement". A list that has such remarks shows otherwise. */
+function takesEqualRemarks(device: CliState, list: Chain, numbering: Numbering): boolean {
+  if (numbering.attachesRemarks !== true || isGroup(lastOf(list))) return true;
+  const { entries, loose } = readEntries(numbering, entryTexts(device, list));
+  return [loose, ...entries.map(({ remarks }) => remarks)].some((remarks) => new Set(remarks).size < remarks.length);
+}
+
+function refuseRepeatedRemark({ remarks }: OpenList, command: ListCommand): void {
+  if (remarks === undefined) return;
+  if (command.kind !== "add" || !isRemark(command.rule)) {
+    remarks.clear();
+    return;
+  }
+  const text = [command.seq, command.rule].join(" ");
+  if (remarks.has(text))
+    throw new Refused(
+      "value",
+      "the device refuses two equal remarks above one entry",
+      "make them differ by a character",
+    );
+  remarks.add(text);
 }
 
 /** Lines without a number are all stated, because only that states their order. */

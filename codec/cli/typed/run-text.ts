@@ -41,7 +41,6 @@ export interface TextRun extends Typing {
   /** Every line means what a read of the device would make of it. */
   readonly isLiteral: boolean;
   readonly counted: readonly CountedList[];
-  readonly repeatedRemarks: ReadonlySet<Line>;
 }
 
 interface Context {
@@ -99,7 +98,6 @@ export function* runText(dialect: Dialect, text: TypedText, target: TextTarget):
     typed,
     isLiteral,
     counted: [...lists.counted.values()],
-    repeatedRemarks: lists.repeatedRemarks,
     state: isPrinted ? yield* asPrinted(dialect, { state, typed }) : state,
   };
 }

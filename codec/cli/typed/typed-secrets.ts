@@ -13,7 +13,7 @@ const ABBREVIATIONS = [
   /^(?:en(?:a|ab|able?)?|(?:user|nei|ppp)\S*\s+\S+)\s+(?:priv\S*\s+\d+\s+)?(?:pas{0,2}|sec?)(?=\s+\S)/iu,
   /^snmp\S*\s+com(?:m|mu|mun|munit?)?(?=\s+\S)/iu,
 ];
-const FREE_TEXT = /^(?:\d+ |neighbor \S+ )?(?:description|remark) /u;
+const FREE_TEXT = /^(?:(?:sequence |access-list )?\d+ |neighbor \S+ )?(?:description|remark) /u;
 
 /** For messages. In doubt, the rest of the line is masked. */
 export function withoutSecret(text: string, state: CliState): string {

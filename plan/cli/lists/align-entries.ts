@@ -12,11 +12,14 @@ export interface Aligned {
   readonly step: number;
 }
 
+export function entryText({ rule, remarks }: ListEntry): string {
+  return [...remarks, rule].join("\n");
+}
+
 export function alignEntries(numbering: Numbering, old: readonly ListEntry[], goal: readonly ListEntry[]): Aligned {
   if (numbering.shows !== "none") return { old, goal, step: STEP };
-  const textOf = ({ rule, remarks }: ListEntry): string => [...remarks, rule].join("\n");
-  const indexes = new Map(old.map((entry, at) => [textOf(entry), at]));
-  const places = goal.map((entry) => indexes.get(textOf(entry)) ?? -1);
+  const indexes = new Map(old.map((entry, at) => [entryText(entry), at]));
+  const places = goal.map((entry) => indexes.get(entryText(entry)) ?? -1);
   const rising = numbering.edits === "insert" ? longestRise(places) : risingStart(places);
   // A remark has no number, so it can only be appended.
   const remarked = goal.findIndex(({ remarks }, at) => remarks.length > 0 && !rising.has(at));

@@ -53,7 +53,7 @@ export function entrySteps(
     }
     entries.splice(at, 0, entry);
     if (entry.rule === "") return own.map(addition);
-    const isAppended = numbering.shows === "none" && isAppend(old, entry);
+    const isAppended = numbering.edits !== "insert" || (numbering.shows === "none" && isAppend(old, entry));
     const text = isAppended ? entry.rule : withNumber(numbering, entry.seq, entry.rule);
     const last = { text, adds: [...own.slice(-1), ...shifted.below], removes: shifted.alone };
     return [...own.slice(0, -1).map(addition), last];

@@ -36,11 +36,24 @@ export function withShownHostOrder(desired: DataTree, running: DataTree): DataTr
     : { ...desired, roots: new Map([...desired.roots, ...childrenOf(reordered)]) };
 }
 
+export function isHost({ rule }: ListEntry): boolean {
+  return HOST_ENTRY.test(rule);
+}
+
+/** The rules that would mean something else at the top, where such a list prints them. */
+export function overruledHosts(entries: readonly ListEntry[]): readonly string[] {
+  const hosts = entries.filter(isHost).map(({ rule }) => rule);
+  if (hosts.length === 0) return [];
+  const movable = movableHosts(entries.map(({ rule }) => ({ rule, texts: [] })));
+  return hosts.filter((rule) => !movable.has(rule));
+}
+
 /** Such a list refuses a host below a range that contains it. Returns the entries that block one of `added` in this way. */
 export function blockingRanges(entries: readonly ListEntry[], added: readonly ListEntry[]): readonly ListEntry[] {
   const hosts = added
     .filter(({ rule }) => HOST_ENTRY.test(rule))
     .map(({ seq, rule }) => ({ seq, packets: packetsOf(rule) }));
+  if (hosts.length === 0) return [];
   return entries.filter(({ seq, rule }) => {
     const range = packetsOf(rule);
     return !HOST_ENTRY.test(rule) && hosts.some((host) => host.seq > seq && covers(range, host.packets));

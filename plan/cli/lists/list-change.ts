@@ -1,57 +1,56 @@
 /** How one rule list gets from its present lines to the desired ones. */
 import { type Entries, type Numbering, isFilter, printEntries } from "../../../codec/cli/lists/entries.ts";
-import { byListName, listName } from "../../../codec/cli/lists/named-lists.ts";
-import { grouped } from "../../../model/grouped.ts";
 import { aboveBlockingRanges, alignEntries } from "./align-entries.ts";
 import { type ListStep, addition, entrySteps, isAppend, remarkSteps, removal } from "./entry-commands.ts";
-import { type StandIns, entryMoves } from "./entry-order.ts";
+import { type ListTraits, entryMoves, missingFrom } from "./entry-order.ts";
+import { blockingRanges, overruledHosts } from "./host-order.ts";
+import { type Route, needsUnsureNumber, routeByEnds } from "./unsure-numbers.ts";
 
 export interface ListChange {
   readonly steps: readonly ListStep[];
   /** The steps need the device's hidden numbers to have this distance. */
   readonly spacing?: number | undefined;
-  /** The rules that are missing for a time although they are needed. */
-  readonly missed: readonly string[];
-  /** The steps are top-level commands, without the words of their group. */
-  readonly isTopLevel?: true;
+  /** A rule that is missing for a time, in which the list may deny too much. */
+  readonly blocked?: string | undefined;
+  /** The same for permitting too much. */
+  readonly leaked?: string | undefined;
 }
 
-export function listChange(numbering: Numbering, from: Entries, to: Entries, standIns: StandIns): ListChange {
+export function listChange(numbering: Numbering, from: Entries, to: Entries, traits: ListTraits): ListChange {
   const isHidden = numbering.shows === "none";
-  const numbered = alignEntries(numbering, from.entries, to.entries);
-  const aligned = isHidden && standIns.hashesHosts === true ? aboveBlockingRanges(numbered) : numbered;
-  const moves = entryMoves(aligned, standIns);
+  const { aligned, moves } = routeOf(numbering, from, to, traits);
   const added = moves.flatMap(({ action, entry }) => (action === "add" ? entry : []));
   const inserts = added.some((entry) => !isAppend(aligned.old, entry));
   // A new entry would take the loose remarks for its own.
-  const kept = isHidden && added.length > 0 ? [] : commonStart(from.loose, to.loose);
+  const kept =
+    (isHidden || numbering.attachesRemarks === true) && added.length > 0 ? [] : commonStart(from.loose, to.loose);
+  const sweep = isHidden && kept.length < from.loose.length ? sweepingSteps(from, traits) : undefined;
   return {
     steps: [
-      ...from.loose.slice(kept.length).map(removal),
+      ...(sweep ?? from.loose.slice(kept.length).map(removal)),
       ...entrySteps(numbering, aligned.old, moves),
       ...remarkSteps(numbering, aligned),
-      ...to.loose.slice(kept.length).map(addition),
+      ...to.loose.slice(sweep === undefined ? kept.length : 0).map(addition),
     ],
     spacing: isHidden && inserts ? aligned.step : undefined,
-    missed: moves.flatMap(({ entry, opensGap }) => (opensGap === true ? entry.rule : [])),
+    blocked: moves.find(({ gap }) => gap === "blocks")?.entry.rule,
+    leaked: moves.find(({ gap }) => gap === "leaks")?.entry.rule,
   };
 }
 
-/** For lists whose entries cannot be removed singly. One that does not only grow is deleted and written again. */
-export function wholeListsChange(present: readonly string[], wanted: readonly string[]): ListChange | string {
-  if (byListName(wanted, (line) => line).some((line, at) => line !== wanted[at]))
-    return "these lists are stored in the order of their names; edit them with tenure load";
-  const old = grouped(present, listName);
-  const goal = grouped(wanted, listName);
-  const missed: string[] = [];
-  const steps = [...new Set([...goal.keys(), ...old.keys()])].flatMap((name) => {
-    const from: readonly string[] = old.get(name) ?? [];
-    const to: readonly string[] = goal.get(name) ?? [];
-    if (commonStart(from, to).length === from.length) return to.slice(from.length).map(addition);
-    missed.push(...to.slice(0, 1));
-    return [{ text: `no ${name}`, adds: [], removes: from }, ...to.map(addition)];
-  });
-  return { steps, missed, isTopLevel: true };
+function routeOf(numbering: Numbering, from: Entries, to: Entries, traits: ListTraits): Route {
+  const hidesHosts = numbering.shows === "none" && traits.hashesHosts;
+  const numbered = alignEntries(numbering, from.entries, to.entries);
+  const aligned = hidesHosts ? aboveBlockingRanges(numbered) : numbered;
+  const direct = { aligned, moves: entryMoves(numbering, aligned, traits) };
+  return hidesHosts && needsUnsureNumber(direct) ? routeByEnds(numbering, from.entries, to.entries, traits) : direct;
+}
+
+/** No command tells a loose remark from an equal one further up. An appended guard takes them all, and is removed with them. */
+function sweepingSteps({ entries, loose }: Entries, { guard }: ListTraits): readonly ListStep[] | undefined {
+  const isRepeated = entries.some(({ remarks }) => remarks.some((each) => loose.includes(each)));
+  if (!isRepeated || guard === undefined || entries.some(({ rule }) => rule === guard)) return undefined;
+  return [addition(guard), { ...removal(guard), removes: [guard, ...loose] }];
 }
 
 export function commonStart(one: readonly string[], other: readonly string[]): readonly string[] {
@@ -72,6 +71,29 @@ export function listProblem(
   const known = repeatedRules(from);
   const repeated = repeatedRules(to).find((rule) => !known.includes(rule));
   return repeated && `the list would have ${JSON.stringify(repeated)} twice; remove one of the two entries`;
+}
+
+/** For a list with `%hashes-hosts`. */
+export function hostProblem(numbering: Numbering, from: Entries, to: Entries): string | undefined {
+  const refused = refusedHost(numbering, from, to);
+  if (refused !== undefined || numbering.shows !== "none") return refused;
+  const known = overruledHosts(from.entries);
+  const host = overruledHosts(to.entries).find((rule) => !known.includes(rule));
+  return (
+    host &&
+    `${JSON.stringify(host)} would never match, but the device would print and save it first; put it above the entry that covers it, or leave it out`
+  );
+}
+
+/** No source shows that a host below `any` is refused. */
+function refusedHost(numbering: Numbering, from: Entries, to: Entries): string | undefined {
+  const { old, goal } = alignEntries(numbering, from.entries, to.entries);
+  const ranges = goal.filter(({ rule }) => /\d/u.test(rule));
+  const added = missingFrom(old, goal);
+  const [range] = blockingRanges(ranges, added);
+  const host = range && added.find((entry) => blockingRanges([range], [entry]).length > 0);
+  if (range === undefined || host === undefined) return undefined;
+  return `the device refuses ${JSON.stringify(host.rule)} below ${JSON.stringify(range.rule)}, which contains that host; put it above the range, or leave it out`;
 }
 
 function repeatedRules({ entries }: Entries): readonly string[] {

@@ -60,10 +60,7 @@ function notesOf(before: CliState, after: CliState, list: Chain): ListNotes {
     .entries.filter(
       ({ seq, rule, remarks }) => numbering.shows === "all" && remarks.length > 1 && oldRules.get(seq) !== rule,
     )
-    .map(
-      ({ seq }) =>
-        `the remarks of entry ${String(seq)} are stored without order or repetitions; check them in the commands`,
-    );
+    .map(({ seq }) => `the remarks of entry ${String(seq)} are stored without their order; check them in the commands`);
   const isEmptied = goal.length === 0 && old.length > 0 && hasLine(after, list);
   const emptied = isEmptied ? ["no entry is left, so it no longer filters anything"] : [];
   return {

@@ -1,8 +1,13 @@
 /** Compares the packets that two ACL rules match. Words that are not understood make both answers cautious. */
 import { ipv4Number } from "../../../codec/cli/grammar/wildcards.ts";
 
+export interface Range {
+  readonly bits: number;
+  readonly ignored: number;
+}
+
 /** An IPv4 range, or the text of another address or of an object group. */
-type Addresses = { readonly bits: number; readonly ignored: number } | string;
+type Addresses = Range | string;
 
 interface End {
   readonly addresses: Addresses;
@@ -18,6 +23,7 @@ export interface Packets {
   readonly conditions: string;
 }
 
+const MAC_HOST = /^host [\da-f]{4}(?:\.[\da-f]{4}){2}$/u;
 const ADDRESS = String.raw`any|(?:host|object-group) \S+|\S+/\d+|\d+\.[\d.]+(?: \d+\.[\d.]+)?`;
 const END = String.raw`(${ADDRESS})(?: ((?:eq|neq|lt|gt|range \S+) \S+))?`;
 const EXTENDED = new RegExp(String.raw`^(?:permit|deny) (?:([\w-]+) )?${END} ${END}(?: (.+))?$`, "u");
@@ -70,6 +76,7 @@ export function mayOverlap(one: Packets | undefined, other: Packets | undefined)
 }
 
 function endsOverlap({ addresses: one }: End, { addresses: other }: End): boolean {
+  if ([one, other].every((each) => typeof each === "string" && MAC_HOST.test(each))) return one === other;
   if (typeof one === "string" || typeof other === "string") return true;
   return ((one.bits ^ other.bits) & ~one.ignored & ~other.ignored) === 0;
 }

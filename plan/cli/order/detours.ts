@@ -9,7 +9,7 @@ import { sortNaturally } from "../../../model/natural-order.ts";
 import type { LineEdit } from "../line-edits.ts";
 import { lineText } from "../placed-lines.ts";
 import type { Channel } from "../policy/channels.ts";
-import { type FilterName, type PolicyLine, filterId, renamed } from "../policy/policy-lines.ts";
+import { type FilterName, type PolicyLine, filterId, ownFilterId, renamed } from "../policy/policy-lines.ts";
 import { shutdownGap } from "./gaps.ts";
 import { makeEdit } from "./make-edit.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
@@ -85,21 +85,22 @@ export function rebindBehindGuard(script: Script, edit: LineEdit): boolean {
   return entries.some((entry) => rebindBehind(entry) === undefined);
 }
 
-export function freeName({ judge }: Script, { name, source }: Pick<FilterName, "name" | "source">): string {
+export function freeName(script: Script, { name, source }: Pick<FilterName, "name" | "source">): string {
   for (let count = 1; ; count += 1) {
     const candidate = `${name}-tenure-tmp${count === 1 ? "" : String(count)}`;
-    const id = filterId(source, candidate);
-    const isTaken = [judge.old, judge.now, judge.goal].some(
-      ({ filters }) => filters.has(id) || filters.usersOf(id).length > 0,
-    );
-    if (!isTaken) return candidate;
+    if (!isNameTaken(script, { name: candidate, source })) return candidate;
   }
+}
+
+export function isNameTaken({ judge }: Script, { name, source }: Pick<FilterName, "name" | "source">): boolean {
+  const id = filterId(source, name);
+  return [judge.old, judge.now, judge.goal].some(({ filters }) => filters.has(id) || filters.usersOf(id).length > 0);
 }
 
 /** Explains the filters that the commands create and the goal lacks. */
 export function detourNotes(script: Script): readonly string[] {
   const added = script.commands.flatMap(({ changes }) => changes.filter(({ action }) => action === "set"));
-  const filters = new Set(script.reader.readAll(added).flatMap(({ part }) => part?.filter.id ?? []));
+  const filters = new Set(script.reader.readAll(added).flatMap((line) => ownFilterId(line) ?? []));
   return [...filters]
     .filter((id) => !script.judge.goal.filters.has(id) && !script.judge.old.filters.has(id))
     .map((id) => `The temporary ${id} keeps the old policy in force, as a direct edit could leak or drop routes`);

@@ -12,6 +12,8 @@ export interface Gap {
   readonly cause: InstancePath;
   /** Of several gaps with one subject, the first is reported. */
   readonly subject: string;
+  /** Set if no plan may have this gap: what to do instead. */
+  readonly remedy?: string;
 }
 
 const NAMED_LINES = 3;
@@ -38,6 +40,11 @@ export function policyGap({ shown, path }: Command, kind: "leak" | "loss", { nam
 export function shutdownGap({ name, line }: Channel, cause: PlacedLine): Gap {
   const message = `${name} loses routes and its session, because it is shut down while ${quotedLine(cause)} changes`;
   return { message, paths: [pathOf(line)], cause: pathOf(cause), subject: `loss ${name}` };
+}
+
+export function forbiddenGapProblem(gaps: readonly Gap[]): string | undefined {
+  const gap = gaps.find(({ remedy }) => remedy !== undefined);
+  return gap?.remedy && `no order of commands is safe: ${gap.message}. ${gap.remedy}`;
 }
 
 export function linesText(lines: readonly PlacedLine[]): string {

@@ -21,8 +21,7 @@ export function isDone(state: CliState, edit: LineEdit): boolean {
 /** The blockers of a new line are removed first, if they are its old value or the goal lacks them. */
 export function makeEdit(script: Script, edit: LineEdit, tolerance: Tolerance = []): Obstacle | undefined {
   if (isDone(script.state, edit)) return undefined;
-  if (isListEntry(edit))
-    return lacksBlock(script.state, edit) ? { kind: "waits" } : writeList(script, edit.above, tolerance);
+  if (isListEntry(edit)) return lacksBlock(script.state, edit) ? { kind: "waits" } : writeList(script, edit, tolerance);
   const problem = edit.problem ?? editProblem(script.task.dialect, edit);
   if (problem !== undefined) return { kind: "impossible", reason: problem };
   if (lacksBlock(script.state, edit)) return { kind: "waits" };
@@ -90,6 +89,6 @@ function otherEffect({ state, commands }: Script, edit: LineEdit, start: number)
   const reason =
     stored.length === 0
       ? "the device would not show it, because it is a default or repeats another line; leave it out"
-      : `the device would store it as ${stored.map(quotedLine).join(" and ")}; write that instead`;
+      : `the device would store it as ${stored.map(quotedLine).join(" and ")}; load the line in that form with tenure load`;
   return { kind: "refused", reason, blockers: present === undefined ? [] : [present] };
 }

@@ -132,7 +132,8 @@ export class Script {
     this.commands.push(command);
     const lost = this.lostBy(command.changes);
     if (!tolerance.includes("erasure") && this.#isErasure(step, command, lost)) return { kind: "erasure" };
-    const harms = this.#harmsOf(command.changes);
+    const judged = this.#harmsOf(command.changes);
+    const harms = step.keepsPolicy === true ? [] : judged;
     if (harms.some(({ kind }) => !tolerance.includes(kind))) return { kind: "harm", harms };
     if (lost.length > 0) this.gaps.push(missingLinesGap(command, lost));
     for (const { kind, channels } of harms)

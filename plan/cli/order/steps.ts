@@ -43,6 +43,8 @@ export interface Step {
   readonly lines: readonly Typed[];
   /** Set if its purpose is to remove this line. */
   readonly removes?: InstancePath;
+  /** It exchanges a list for its old or new version under another name, which the policy judge cannot recognise. */
+  readonly keepsPolicy?: true;
 }
 
 export function settingStep(dialect: Dialect, state: CliState, edit: LineEdit): Step {

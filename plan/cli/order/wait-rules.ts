@@ -85,7 +85,8 @@ function forFilters({ script, copied, waits }: Context, edit: LineEdit, line: Po
   const filter = line && ownFilterId(line);
   if (filter === undefined) return;
   if (!script.judge.goal.filters.has(filter)) waits.awaits(edit, `use ${filter}`);
-  if (copied.has(filter) || !script.judge.old.filters.has(filter)) waits.holds(edit, `build ${filter}`);
+  if (line?.unnumberedIn !== undefined && !script.judge.isInUse(filter)) waits.holds(edit, `build ${filter}`);
+  else if (copied.has(filter) || !script.judge.old.filters.has(filter)) waits.holds(edit, `build ${filter}`);
 }
 
 /** A peer gets its default route before its outbound filters are rebound, and keeps it until they are complete. */

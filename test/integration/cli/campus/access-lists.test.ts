@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { refuseOtherNumbers } from "../../../../activities/device/counted-entries.ts";
 import { inferredRisk } from "../../../../plan/cli/access/inferred-risk.ts";
+import { forbiddenGapProblem } from "../../../../plan/cli/order/gaps.ts";
 import { EOS, IOS, runTicket } from "../../../support/cli/campus.ts";
 import { cliModel } from "../../../support/cli/dialects.ts";
 import { typedDevice } from "../../../support/cli/typed-device.ts";
@@ -102,11 +103,66 @@ test("a list that is typed again, in any spelling, does not change", async () =>
   expect(sent(await ticket("eos-4.35", ARISTA, ARISTA.replace(/; \d+/gu, ";").replace("ssh", "22")))).toBe("");
 });
 
-test("a list whose entries cannot be removed is written again, with a gap", async () => {
+test("an unused list whose entries cannot be removed is written again", async () => {
   const list = "ip as-path access-list 1";
   const plan = await ticket("ios-15", `${list} permit ^$;${list} permit _1$`, `no ${list} permit ^$`);
   expect(sent(plan)).toBe(`no ${list};${list} permit _1$`);
-  expect(plan.gaps).toHaveLength(1);
+  expect(plan.gaps).toEqual([]);
+});
+
+const PEER = "router bgp 1; neighbor 192.0.2.1 remote-as 2; neighbor 192.0.2.1";
+const COMMUNITY = "ip community-list standard";
+const matching = (lists) =>
+  `${COMMUNITY} C permit 1;${COMMUNITY} C permit 2;${COMMUNITY} D permit 3;route-map M permit 10; match community ${lists};${PEER} route-map M out`;
+const configured = ({ commands }) => commands.filter((each) => !/^(?:exit|route|do )/u.test(each)).join(";");
+
+test.for(["C", "D C"])("`match community %s` reads a copy while its list is written again", async (lists) => {
+  const plan = await ticket("ios-15", matching(lists), `no ${COMMUNITY} C permit 1`);
+  const copy = "C-tenure-tmp";
+  expect(configured(plan)).toBe(
+    [
+      `${COMMUNITY} ${copy} permit 1;${COMMUNITY} ${copy} permit 2; match community ${copy}; no match community C`,
+      `no ${COMMUNITY} C;${COMMUNITY} C permit 2; match community C; no match community ${copy};no ${COMMUNITY} ${copy}`,
+    ].join(";"),
+  );
+  expect([...plan.gaps, ...plan.undoGaps]).toEqual([]);
+});
+
+test("the copy of a numbered list has a free number", async () => {
+  const list = "ip as-path access-list";
+  const config = `${list} 1 permit ^$;${list} 1 permit _1$;${list} 99 permit _9$;${PEER} filter-list 1 out`;
+  const plan = await ticket("ios-xe-17", config, `no ${list} 1 permit ^$`);
+  expect(configured(plan)).toContain(`filter-list 98 out;no ${list} 1;${list} 1 permit _1$; neighbor`);
+  expect(plan.gaps).toEqual([]);
+});
+
+test.for(["", `;${COMMUNITY} C permit 1`])(
+  "an undo completes a list before its users leave the copy (%j)",
+  (written) => {
+    const halfway = matching("C").replaceAll(" C", " C-tenure-tmp") + written;
+    const plan = ios.plan(rows(halfway), rows(matching("C"))).value;
+    expect(configured(plan)).toContain("C permit 2; match community C; no match community C-tenure-tmp;no ip");
+    expect(plan.gaps).toEqual([]);
+  },
+);
+
+test.for([
+  [matching("C D"), `no ${COMMUNITY} C permit 1`],
+  [matching("C exact-match"), `no ${COMMUNITY} C permit 1`],
+  [
+    `access-list 5 permit 10.0.0.1;route-map M deny 10; match ip address 5;route-map M permit 20;${PEER} route-map M out`,
+    "access-list 5 remark bogon;access-list 5 permit 10.0.0.1",
+  ],
+])("with %j, %j could leak routes and is forbidden", async ([config, text]) => {
+  const { gaps } = await ticket("ios-15", config, text);
+  expect(forbiddenGapProblem(gaps)).toContain("under another name");
+});
+
+test("a list with another name replaces one in a single plan", async () => {
+  const text = `no ${COMMUNITY} C;${COMMUNITY} B permit 2;route-map M permit 10; no match community C; match community B`;
+  const plan = await ticket("ios-15", matching("C D"), text);
+  expect(configured(plan)).toBe(`${COMMUNITY} B permit 2; match community B; no match community C;no ${COMMUNITY} C`);
+  expect(plan.gaps).toEqual([]);
 });
 
 test.for([
@@ -131,10 +187,18 @@ test.for([
   expect((await ticket("ios-15", config, text)).gaps).toHaveLength(count);
 });
 
-test.for(["", "10 "])("a remark that repeats one of its entry is reported (number %j)", (seq) => {
-  const text = `${EDGE}; ${seq}remark --; ${seq}remark --; ${seq}permit tcp any any; remark --; deny ip any any`;
-  const { notes } = typedDevice(ios, "version 17.9").compile(rows(text));
-  expect(notes).toEqual([expect.stringMatching(/^line 3: .* equal remark/u)]);
+test.for([
+  ["ios-15", ""],
+  ["ios-xe-17", ""],
+  ["ios-xe-17", "10 "],
+])("%s refuses a remark that repeats one of its entry (number %j)", async ([release, seq]) => {
+  const text = `${EDGE}; ${seq}remark --; ${seq}remark web; ${seq}remark --; ${seq}permit tcp any any`;
+  await expect(ticket(release, "", text)).rejects.toThrow(/4.*two equal remarks/u);
+});
+
+test.for([...IOS, ...EOS])("%s takes the word key in a remark of an IPv6 list", async (release) => {
+  const plan = await ticket(release, "", "ipv6 access-list V6; remark key servers; permit tcp any any");
+  expect(sent(plan)).toContain("remark key servers");
 });
 
 const standard = (entries) => rows(entries).replace(/^/gmu, "access-list 5 ");
@@ -156,12 +220,19 @@ test.for([
   ["ios-15", `permit ${NET}`, "permit 10.0.0.5", `1 permit 10.0.0.5; no permit ${NET}`, 0],
   ["ios-15", `permit ${NET}; permit 10.1.0.1`, "permit 10.0.0.5", `no permit ${NET}; permit 10.0.0.5`, 1],
   ["ios-15", `permit ${NET}`, "remark noc; permit 10.0.0.5", `no permit ${NET}; remark noc; permit 10.0.0.5`, 1],
-  ["ios-xe-17", `10 permit ${NET}`, "20 permit 10.0.0.5", "22 deny any; no 10; 20 permit 10.0.0.5; no 22", 1],
+  ["ios-xe-17", `10 permit ${NET}`, "20 permit 10.0.0.5", "0.0.0.1; no 10; 20 permit 10.0.0.5; no 12", 1],
 ])("%s with %j never gets %j below the range that it replaces", async ([release, old, host, commands, gaps]) => {
   const list = "ip access-list standard NOC";
   const plan = await ticket(release, `${list}; ${old}`, `${list}; no permit ${NET}; ${host}`);
   expect(sent(plan)).toContain(commands);
   expect(plan.gaps).toHaveLength(gaps);
+});
+
+test.for([
+  ...IOS.map((release) => [release, `permit ${NET}`, "deny 10.0.0.5", "put it above the range"]),
+  ["ios-15", "deny any", "permit 10.0.0.5", "would never match"],
+])("%s with %j refuses the host %j below it at planning", async ([release, old, host, remedy]) => {
+  await expect(ticket(release, standard(old), standard(host))).rejects.toThrow(remedy);
 });
 
 test("a new entry does not move the hosts that the device has reordered", () => {
@@ -187,8 +258,8 @@ test.for([
   const ports = rows(
     "interface Vlan5; ip address 192.0.2.2 255.255.255.0; ip access-group 5 in;interface Vlan6; ip address 198.51.100.2 255.255.255.0;",
   );
-  const before = ports + standard(`permit ${NET}`);
-  const after = ports + standard(`remark noc;permit ${NET}`);
+  const before = ports + standard("permit 10.0.0.1");
+  const after = ports + standard("remark noc;permit 10.0.0.1");
   const { gaps } = ios.plan(before, after).value;
   expect(inferredRisk(ios.profile, { address }, ios.read(before), ios.read(after), gaps).changed).toHaveLength(count);
 });
