@@ -1,5 +1,6 @@
 /**
- * Configuration sessions of EOS. The current JSON and the refusal of a second commit are recorded on 4.36.1F, and the table follows
+ * Configuration sessions of EOS. The manual's chapter "Configure Session" says that a commit overwrites changes made since the session began.
+ * The current JSON, the abort message and the refusal of a second commit are recorded on 4.36.1F, and the table follows
  * a published layout of 4.35.0F. The form before 4.32 has the fields that NAPALM reads. Other wording is unconfirmed.
  */
 import type { Groups } from "./behaviours/behaviour.ts";
@@ -35,6 +36,7 @@ function configureSession(call: Call, [name = "", verb]: Groups): string {
   if (name === device.pending?.owner) {
     if (verb === undefined) return `% Cannot enter session ${name} (pendingCommitTimer)`;
     device.settle(verb === "commit" ? "confirm" : "revert");
+    if (verb === "abort") return "Commit timer canceled, reverting running-config to a previous checkpoint...done";
   } else if (verb === "commit") return commitSession(call, name);
   else if (verb === "abort") sessions.delete(name);
   else {
