@@ -235,7 +235,10 @@ multi-topology
 isis ((enable|circuit-type|metric|network) {W}|passive)
 `;
 
-/** "ACLs and Route Maps", "IPv4", "OSPFv2", "Border Gateway Protocol", "EVPN". */
+/**
+ * "ACLs and Route Maps", "IPv4", "OSPFv2", "Border Gateway Protocol", "EVPN".
+ * Routes that differ only in distance coexist: pyeapi's system test of static routes.
+ */
 const ROUTING = `
 @ config
 (ip|ipv6) access-list standard W ; enters std-acl
@@ -248,7 +251,7 @@ ip ((community-list|extcommunity-list) [regexp]|as-path access-list) W (permit|d
 (ip|ipv6) prefix-list W ; enters ip-pfx
 ip prefix-list W [seq N] {(permit|deny) P [eq N] [ge N] [le N]} ; sorted
 no (ip|ipv6) route [vrf W] P
-(ip|ipv6) route [vrf W] (P|A A) (I [H]|H) {[track bfd] [1..255] [tag N] [name W] [metric N]} ; sorted
+(ip|ipv6) route [vrf W] (P|A A) (I [H]|H) {[track bfd]} [1..255] {[tag N] [name W] [metric N]} ; sorted
 route-map W [{permit|deny}] [N] ; enters route-map ; sorted
 router bgp W ; enters router-bgp
 router ospf N [vrf W] ; enters router-ospf

@@ -15,6 +15,7 @@ function enter(lines, release = "eos-4.35") {
 test.for([
   "interface Vlan5;mtu 1500",
   "no username admin",
+  "ip route 10.0.0.0/8 Null0 2;ip route 10.0.0.0/8 Null0 3",
   "logging synchronous",
   "no aaa authorization config-commands",
   "ntp server vrf A clock",
