@@ -1,5 +1,6 @@
 /** Runs one configuration command in one block, with its behaviours. */
 import type { Behaviour, Edit, Groups } from "./behaviours/behaviour.ts";
+import { EOS_ONLY } from "./behaviours/eos.ts";
 import { FILTERS } from "./behaviours/filters.ts";
 import { ROUTING } from "./behaviours/routing.ts";
 import { SECRETS } from "./behaviours/secrets.ts";
@@ -9,7 +10,7 @@ import type { Command } from "./command-table.ts";
 import { lineOf } from "./config-lines.ts";
 import { store } from "./store.ts";
 
-const BEHAVIOURS = [...SWITCHING, ...ROUTING, ...SECRETS, ...SYSTEM, ...FILTERS];
+const BEHAVIOURS = [...SWITCHING, ...ROUTING, ...SECRETS, ...SYSTEM, ...FILTERS, ...EOS_ONLY];
 
 export type Target = Omit<Edit, "line" | "isNew" | "isDefault" | "say">;
 

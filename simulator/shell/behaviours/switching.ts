@@ -25,8 +25,8 @@ const PORTFAST_DEFAULT_ADVICE = `%Warning: this command enables portfast by defa
 const PORTS: readonly Behaviour[] = [
   {
     when: /^interface (\S+)$/u,
-    refuse: ({ isNew, platform }, [name = ""]) =>
-      isNew && isPhysical(name) && (platform === "ios" ? INVALID : "% Invalid input"),
+    refuse: ({ isNew, platform, release }, [name = ""]) =>
+      isNew && isPhysical(name) && release !== "eos-4.35" && (platform === "ios" ? INVALID : "% Invalid input"),
   },
   {
     when: /^no interface (\S+)$/u,

@@ -1,7 +1,7 @@
 /**
  * EOS commands, in the notation of command-table.ts. Each table names the chapters of the EOS User Manual that define it.
  * Rows were compared with recorded configurations of 4.23 to 4.36, and with those that Arista's AVD generates.
- * Defaults were compared with `show running-config all` in pyeapi's fixtures. See docs/development/shell-simulator.md.
+ * Defaults were compared with `show running-config all` in pyeapi's fixtures. See docs/development/simulator.md.
  * `no storm-control broadcast`, without `level`, is the form in public output of `show running-config all`.
  */
 
@@ -281,7 +281,8 @@ log-adjacency-changes {[detail]} ; on
 (bfd default|graceful-restart|passive-interface default)
 passive-interface I ; both
 (dn-bit-ignore|interface unnumbered hello mask tx {A}|distance ospf W {N}|summary-address P {[T]})
-(tunnel|point-to-point) routes ; both
+tunnel routes
+point-to-point routes ; on
 area W (filter P|nssa default-information-originate {[T]})
 area W (stub|nssa|default-cost|range P) {[T]}
 network (P|A A) {area W}
@@ -309,7 +310,7 @@ neighbor W activate ; both
 neighbor W (next-hop-self {[T]}|domain remote|(encapsulation|next-hop address-family) {T})
 (route import match-failure action discard|route-target (import|export) T)
 @ router-bgp router-bgp-vrf router-bgp-af
-bgp additional-paths (receive|send {T}) ; both
+bgp additional-paths (receive|send {T})
 neighbor W ((route-map|prefix-list) {W} (in|out)|default-originate {[T]})
 (network (P|A mask A)|aggregate-address P|redistribute W) {[T]}
 @ router-bgp
