@@ -2,8 +2,9 @@
  * The entries of ACLs. Every release stores them as `NUMBER RULE` in a named block, and prints them in its own way.
  * Sources: Security Configuration Guide, "IP Access List Entry Sequence Numbering"; EOS User Manual, "ACLs and Route Maps".
  */
+import { isIPv4 } from "node:net";
 import { type Block, captures, lastWord, lineOf } from "./config-lines.ts";
-import { bitsOf, contains, dotted, prefixOf, subnetOf } from "./numbers.ts";
+import { bitsOf, contains, dotted, prefixOf, subnetOf, without } from "./numbers.ts";
 import type { Platform } from "./releases.ts";
 
 export interface Entry {
@@ -48,13 +49,33 @@ export function isRemark(rule: string): boolean {
   return rule.startsWith("remark ");
 }
 
-/** In an IPv4 list of IOS, a remark has the number of the entry that follows it. */
+/** In an IPv4 list of IOS, a remark has the number of the entry that follows it. A trailing one has none. */
 export function sharesNumber(acl: Block, rule: string, platform: Platform): boolean {
   return platform === "ios" && acl.text.startsWith("ip ") && isRemark(rule);
 }
 
 export function entriesOf(acl: Block): Entry[] {
   return captures(acl, /^(\d+) (.*)/u).map(([number, rule = ""]) => ({ number: Number(number), rule }));
+}
+
+/**
+ * IOS lists the hosts of a standard list first, in hash order (Cisco Networking Academy, RSE 9.2.2.6).
+ * The hash is not published; the XOR of the octets stands in for it. A host never passes an entry that covers it.
+ */
+export function listedEntries(acl: Block): Entry[] {
+  const entries = entriesOf(acl);
+  if (!acl.text.includes(" standard ")) return entries;
+  const sourceOf = ({ rule }: Entry): string => STANDARD_RULE.exec(rule)?.[1] ?? "";
+  const hashOf = (entry: Entry): number =>
+    sourceOf(entry)
+      .split(".")
+      .reduce((hash, octet) => hash ^ Number(octet), 0);
+  const ranges = entries.filter((entry) => /any| /u.test(sourceOf(entry)));
+  const isCovered = (host: Entry): boolean =>
+    ranges.some((range) => range.number < host.number && covers(acl, sourceOf(range), sourceOf(host)));
+  const hosts = entries.filter((entry) => isIPv4(sourceOf(entry)) && !isCovered(entry));
+  hosts.sort((a, b) => hashOf(a) - hashOf(b));
+  return [...hosts, ...without(entries, hosts)];
 }
 
 export function setEntries(acl: Block, entries: readonly Entry[]): void {

@@ -4,6 +4,8 @@ export interface Block {
   lines: Block[];
   /** A router's port, which takes an address without `no switchport`. */
   isRouterPort?: true;
+  /** A new VLAN that the VTP mode does not allow. */
+  failsOnExit?: true;
 }
 
 const ROW = /^banner \S+ \^C[^]*?\^C|^banner \w+\n[^]*?^EOF$|^ *[^\s!].*/gmu;

@@ -1,6 +1,6 @@
 /** Configuration mode of one login. A command that its mode lacks is tried in the enclosing modes, and leaves the inner ones. */
 import { type Command, type Mistake, commandTable } from "./command-table.ts";
-import { type Block, lastWord, lineOf, removeLines } from "./config-lines.ts";
+import { type Block, lastWord, lineOf, linesOf, removeLines } from "./config-lines.ts";
 import { shortName } from "./interfaces.ts";
 import { expandRange, regroupVty, splitVty } from "./ranges.ts";
 import { type Reply, confirmed } from "./reply.ts";
@@ -40,6 +40,11 @@ export class ConfigMode {
     else if (mode === "if") parts.push(shortName(subject));
     else if (/(?:vlan|acl|vrf)$/u.test(mode)) parts.push(subject);
     return parts.filter(Boolean).join("-");
+  }
+
+  /** The headers of the innermost open blocks. */
+  get headers(): readonly string[] {
+    return this.#levels.at(-1)?.headers ?? [];
   }
 
   /** False at the top level. */
@@ -85,8 +90,15 @@ export class ConfigMode {
       this.#levels.length = depth;
       const mode = first.verb === "" ? first.properties.get("enters") : undefined;
       if (mode !== undefined) this.#levels.push({ mode, headers: steps.map((step) => step.line) });
+      if (mode === "ip-sla") this.#enterOperation(first.text);
       return messages.join("\n");
     });
+  }
+
+  /** `ip sla N` opens the settings of the operation, if it has one. */
+  #enterOperation(header: string): void {
+    const [operation] = linesOf(lineOf(this.root, header), "icmp-echo");
+    if (operation !== undefined) this.#levels.push({ mode: "ip-sla-echo", headers: [operation.text] });
   }
 
   #targets(depth: number): Target[] {

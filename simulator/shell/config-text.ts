@@ -1,11 +1,21 @@
 /** Converts between the stored lines and the text of `show running-config`. */
-import { entriesOf, isAcl, numberedHeader, sharesNumber, spelledRule } from "./access-lists.ts";
+import {
+  entriesOf,
+  isAcl,
+  isRemark,
+  listedEntries,
+  numberedHeader,
+  sharesNumber,
+  spelledRule,
+} from "./access-lists.ts";
 import { type Block, has, lastWord, lineOf, linesOf, parseConfig, removeLines } from "./config-lines.ts";
 import { canSwitch, isSwitched } from "./interfaces.ts";
 import { listOf, numbersOf } from "./numbers.ts";
 import type { Platform, SwitchModel } from "./releases.ts";
 
 const TRUNK = "switchport trunk allowed vlan";
+/** IOS-XE indents the settings of an operation, and IOS 15 does not. */
+const SLA = /^ip sla \d+$/u;
 
 /** Lines are kept as they are, known or not, unless the device stores them in another form than it prints. */
 export function loadConfig(text: string, { platform, release }: SwitchModel): Block {
@@ -21,6 +31,8 @@ export function loadConfig(text: string, { platform, release }: SwitchModel): Bl
   }
   for (const acl of root.lines.filter(isAcl)) numberEntries(acl, platform);
   for (const port of linesOf(root, "interface")) loadInterface(port, platform);
+  for (const { text, lines } of root.lines)
+    if (SLA.test(text) && lines[0]?.text.startsWith("icmp-echo ") === true) lines[0].lines.push(...lines.splice(1));
   return root;
 }
 
@@ -60,7 +72,8 @@ function blockNamed(root: Block, text: string): Block {
 
 function numberEntries(acl: Block, platform: Platform): void {
   let last = 0;
-  for (const line of acl.lines) {
+  const lastNumbered = acl.lines.map(({ text }) => sharesNumber(acl, text, platform)).lastIndexOf(false);
+  for (const line of acl.lines.slice(0, lastNumbered + 1)) {
     const [, given, rule] =
       /^(?:sequence )?(?:(\d+) )?((?:permit|deny|remark|evaluate|dynamic) .*)/u.exec(line.text) ?? [];
     if (rule === undefined) continue;
@@ -94,6 +107,8 @@ function indented(lines: readonly Block[], platform: Platform, indent: string): 
 
 function iosForm(line: Block, model: SwitchModel): Block[] {
   if (isAcl(line)) return aclForm(line, model);
+  if (model.release === "ios-15" && SLA.test(line.text))
+    return [{ text: line.text, lines: line.lines.flatMap((each) => [leaf(each.text), ...each.lines]) }];
   if (line.text.startsWith("mac access-list "))
     return [{ text: line.text, lines: line.lines.map(({ text }) => leaf(paddedRule(text))) }];
   if (!line.text.startsWith("interface ")) return [line];
@@ -115,13 +130,16 @@ function iosForm(line: Block, model: SwitchModel): Block[] {
 function aclForm(acl: Block, { release }: SwitchModel): Block[] {
   const isOld = release === "ios-15";
   const isIpv6 = acl.text.startsWith("ipv6");
-  const rows = entriesOf(acl).map(({ number, rule }, at, all) => {
+  // Where the remarks of reordered hosts appear is unconfirmed, so such a list keeps its order.
+  const hasRemarks = entriesOf(acl).some(({ rule }) => isRemark(rule));
+  const rows = (hasRemarks ? entriesOf(acl) : listedEntries(acl)).map(({ number, rule }, at, all) => {
     if (isIpv6) return isOld && number === (all[at - 1]?.number ?? 0) + 10 ? rule : `sequence ${number} ${rule}`;
     return (isOld ? "" : `${number} `) + paddedRule(rule);
   });
+  rows.push(...acl.lines.map(({ text }) => text).filter((text) => !/^\d/u.test(text)));
   const name = lastWord(acl.text);
   if (isOld && !isIpv6 && /^\d+$/u.test(name)) return rows.map((row) => leaf(`access-list ${name} ${row}`));
-  return [{ text: acl.text, lines: [...rows.map(leaf), ...acl.lines.filter(({ text }) => !/^\d/u.test(text))] }];
+  return [{ text: acl.text, lines: rows.map(leaf) }];
 }
 
 function paddedRule(rule: string): string {

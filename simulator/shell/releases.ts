@@ -11,7 +11,7 @@ export interface SwitchModel {
   readonly hasEncapsulation: boolean;
   /** IOS 15.2(4)E and later print `portfast edge`. */
   readonly printsEdge: boolean;
-  /** Defaults that only some models print, as public configurations of IOS 15 show. */
+  /** Defaults that only some models print, as public configurations of IOS show. */
   readonly printedDefaults: ReadonlySet<string>;
 }
 
@@ -26,7 +26,9 @@ export function switchModel(release: Release, config: string): SwitchModel {
     release,
     hasEncapsulation: config.includes("switchport trunk encapsulation"),
     printedDefaults: new Set(
-      config.match(/^no (?:service password-encryption|ip routing|ipv6 cef)$|(?:speed|duplex) auto$/gmu),
+      config.match(
+        /^no (?:service password-encryption|ip routing|ipv6 cef)$|^(?:vtp version 1|cdp run)$|(?:speed|duplex) auto$/gmu,
+      ),
     ),
     printsEdge: config.includes("portfast edge") || (release === "ios-15" && !hasOldPortfast),
   };

@@ -2,15 +2,28 @@
 import type { Behaviour, Edit, Groups } from "./behaviours/behaviour.ts";
 import { EOS_ONLY } from "./behaviours/eos.ts";
 import { FILTERS } from "./behaviours/filters.ts";
+import { IOS_CONDITIONS } from "./behaviours/ios-conditions.ts";
+import { IOS_EFFECTS } from "./behaviours/ios-effects.ts";
 import { ROUTING } from "./behaviours/routing.ts";
 import { SECRETS } from "./behaviours/secrets.ts";
 import { SWITCHING } from "./behaviours/switching.ts";
 import { SYSTEM } from "./behaviours/system.ts";
+import { VTP } from "./behaviours/vtp.ts";
 import type { Command } from "./command-table.ts";
 import { lineOf } from "./config-lines.ts";
 import { store } from "./store.ts";
 
-const BEHAVIOURS = [...SWITCHING, ...ROUTING, ...SECRETS, ...SYSTEM, ...FILTERS, ...EOS_ONLY];
+const BEHAVIOURS = [
+  ...VTP,
+  ...IOS_CONDITIONS,
+  ...IOS_EFFECTS,
+  ...SWITCHING,
+  ...ROUTING,
+  ...SECRETS,
+  ...SYSTEM,
+  ...FILTERS,
+  ...EOS_ONLY,
+];
 
 export type Target = Omit<Edit, "line" | "isNew" | "isDefault" | "say">;
 

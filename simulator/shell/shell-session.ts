@@ -1,4 +1,5 @@
 /** One login to a simulated IOS or EOS device: its privilege, prompt and open question. */
+import { commitVlans } from "./behaviours/vtp.ts";
 import { type Mistake, commandTable, mistakeText } from "./command-table.ts";
 import { valueOf } from "./config-lines.ts";
 import { ConfigMode } from "./config-mode.ts";
@@ -13,7 +14,7 @@ import { SWITCHING_COMMANDS } from "./show/switching.ts";
 import { SYSTEM_COMMANDS } from "./show/system.ts";
 
 const COMMANDS = [...SYSTEM_COMMANDS, ...IOS_ROLLBACK, ...EOS_SESSIONS, ...SWITCHING_COMMANDS, ...FORWARDING_COMMANDS];
-const PRIVILEGED = /^(?:configure|write|copy|clear|show (?:\w+-config|archive|configuration|snmp|vtp password))/u;
+const PRIVILEGED = /^(?:configure|write|copy|clear|vtp|show (?:\w+-config|archive|configuration|snmp|vtp password))/u;
 const INVALID: Mistake = { mistake: "invalid", reached: 0 };
 
 export class ShellSession {
@@ -64,6 +65,11 @@ export class ShellSession {
     if (line.startsWith("do ")) return this.#exec(line.slice("do ".length));
     if (this.#device.platform === "eos" && /^(?:sh(?:ow?)? |wr|copy |clear |conf)/u.test(line)) return this.#exec(line);
     if (config.session !== undefined && /^(?:commit|abort$)/u.test(line)) return this.#endSession(config.session, line);
+    const reply = this.#configure(config, line);
+    return typeof reply === "string" ? commitVlans(config.root, this.#config?.headers ?? []) + reply : reply;
+  }
+
+  #configure(config: ConfigMode, line: string): Reply | Mistake {
     if (!/^(?:end|exit?|exit-address-family|exit-vrrp)$/u.test(line)) return config.run(line);
     if (line === "end" || !config.leaveBlock()) this.#config = undefined;
     return "";

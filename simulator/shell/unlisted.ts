@@ -15,6 +15,8 @@ export function unlistedLines(root: Block, platform: Platform, vtp = root): Bloc
   const usesDatabase = ["server", "client"].includes(vtpMode(vtp));
   const lastVlan = valueOf(vtp, "vtp version") === "3" ? 4094 : 1005;
   return root.lines.filter(({ text }) => {
+    // Only a model that prints this default stores it.
+    if (text === "vtp version 1") return false;
     if (/^(?:snmp-server user \S+ \S+ v3|vtp (?:password|version|pruning))/u.test(text)) return true;
     return usesDatabase && (text.startsWith("vtp ") || Number(/^vlan (\d+)$/u.exec(text)?.[1]) <= lastVlan);
   });

@@ -3,9 +3,10 @@
  * - Catalyst 2960 guide, "Sequence Numbering Behavior": steps of 10, repeated entries, and the refusal of a used number.
  * - "IP Access List Entry Sequence Numbering", the resequencing example: an extended list holds an entry and its `log` copy.
  * - Reports in ansible-collections/cisco.ios: IOS-XE deletes remarks with their entry, and IPv6 lists need `sequence`.
+ * - Its ios_acls examples: trailing remarks have no number, and `no [N] remark` deletes several.
  *
  * Unconfirmed: that IOS 15 deletes remarks too, a `log` copy in a standard list, and the rules of EOS.
- * Not simulated: IOS prints the hosts of a standard list first, in hash order (Cisco Networking Academy, RSE 9.2.2.6).
+ * Also unconfirmed: that an entry inserted before the end leaves trailing remarks where they are.
  */
 import {
   EXTENDED_RULE,
@@ -19,7 +20,7 @@ import {
   sharesNumber,
   spelledRule,
 } from "../access-lists.ts";
-import { type Block, lineOf, removeLines } from "../config-lines.ts";
+import { type Block, lineOf, linesOf, removeLines } from "../config-lines.ts";
 import type { Platform } from "../releases.ts";
 import { derive } from "../store.ts";
 import { type Behaviour, type Edit, type Groups, INVALID } from "./behaviour.ts";
@@ -78,10 +79,8 @@ function refusal({ block, platform }: Edit, [number, rule = ""]: Groups): string
 
 /** A transcript in ansible-collections/cisco.ios, "ACE remarks implemented out of order by ios_acls module". */
 function repeatedRemark({ block }: Edit, [given, remark]: Groups): string | false {
-  const number = Number(given ?? nextNumber(block, "ios"));
-  return (
-    entriesOf(block).some((each) => each.number === number && each.rule === remark) && "Duplicate remark statement"
-  );
+  const text = [given, remark].join(" ").trim();
+  return lineOf(block, text) !== undefined && "Duplicate remark statement";
 }
 
 /** Cisco Networking Academy, RSE 9.2.1.4: a host cannot follow a range that contains it. Whether `any` counts is unconfirmed. */
@@ -103,20 +102,33 @@ function nextNumber(acl: Block, platform: Platform): number {
 /** A rule that the list already has is dropped without a message. */
 function addEntry({ block, platform }: Edit, [given, typed = ""]: Groups): void {
   const rule = spelledRule(block, typed, platform);
+  if (given === undefined && sharesNumber(block, rule, platform)) {
+    block.lines.push({ text: rule, lines: [] });
+    return;
+  }
   const entries = entriesOf(block);
   if (!isRemark(rule) && entries.some((each) => each.rule === rule)) return;
   const numbered = entries.filter((each) => !sharesNumber(block, each.rule, platform));
   const number = Number(given ?? nextNumber(block, platform));
   const replaced = sharesNumber(block, rule, platform) ? undefined : numbered.find((each) => each.number === number);
+  if (!isRemark(rule) && numbered.every((each) => each.number < number)) {
+    entries.push(...linesOf(block, "remark").map(({ text }) => ({ number, rule: text })));
+    removeLines(block, "remark");
+  }
   setEntries(block, [...entries.filter((each) => each !== replaced), { number, rule }]);
 }
 
 function removeEntry({ block, platform }: Edit, [number, typed = ""]: Groups): void {
   const rule = spelledRule(block, typed, platform);
+  if (rule === "remark") {
+    removeLines(block, [number, rule].join(" ").trim());
+    return;
+  }
   const entries = entriesOf(block);
   const found = entries.find(
     (each) => (number === undefined || each.number === Number(number)) && (rule === "" || each.rule === rule),
   );
+  if (found === undefined && number === undefined) block.lines = block.lines.filter(({ text }) => text !== rule);
   setEntries(
     block,
     entries.filter((each) => (isRemark(rule) ? each !== found : each.number !== found?.number)),

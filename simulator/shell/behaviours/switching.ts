@@ -2,12 +2,21 @@
  * Ports, VLANs, port-channels, spanning tree and QoS. A message's wording is unconfirmed unless a source is named.
  * "vswitch" is the page "Output" of that emulator, which reports what a Catalyst 9200L and 9300 (17.6.4) and a 2960-X (15.2) print.
  */
-import { captures, has, lastWord, lineOf, linesOf, removeLines, valueOf } from "../config-lines.ts";
-import { allowedVlans, canSwitch, isPhysical, isSwitched, isTrunk, membersOf, nameOf } from "../interfaces.ts";
+import { type Block, captures, has, lastWord, lineOf, linesOf, removeLines, valueOf } from "../config-lines.ts";
+import {
+  allowedVlans,
+  canSwitch,
+  isPhysical,
+  isSwitched,
+  isTrunk,
+  membersOf,
+  nameOf,
+  shortName,
+} from "../interfaces.ts";
 import { listOf, numbersOf, without } from "../numbers.ts";
 import { derive } from "../store.ts";
-import { vtpMode } from "../unlisted.ts";
 import { type Behaviour, type Edit, type Groups, INVALID, bornWith, topLevel } from "./behaviour.ts";
+import { canCreateVlan } from "./vtp.ts";
 
 /** Source: vswitch. */
 const PORTFAST_ADVICE = `%Warning: portfast should only be enabled on ports connected to a single
@@ -42,16 +51,17 @@ const PORTS: readonly Behaviour[] = [
   { on: "ios", when: /^(?:ip address|standby|vrrp) /u, refuse: ({ block }) => isSwitched(block) && INVALID },
   {
     on: "ios",
-    when: /^switchport (?:port-security|nonegotiate)$/u,
-    refuse: ({ block }) =>
+    when: /^switchport (port-security|nonegotiate)$/u,
+    refuse: ({ block }, [setting]) =>
       (valueOf(block, "switchport mode") ?? "dynamic").startsWith("dynamic") &&
-      `Command rejected: ${nameOf(block)} is a dynamic port.`,
+      (setting === "nonegotiate"
+        ? negotiationConflict(block)
+        : `Command rejected: ${nameOf(block)} is a dynamic port.`),
   },
   {
     on: "ios",
     when: /^(?:no switchport mode|switchport mode dynamic)/u,
-    refuse: ({ block }) =>
-      has(block, "switchport nonegotiate") && "Command rejected: Conflict between 'nonegotiate' and 'dynamic' status.",
+    refuse: ({ block }) => has(block, "switchport nonegotiate") && negotiationConflict(block),
   },
   {
     on: "ios",
@@ -61,9 +71,8 @@ const PORTS: readonly Behaviour[] = [
 ];
 
 /**
- * "Configuring VLANs", "Configuring VLAN Trunks"; Catalyst 3750-X guide, "Configuring VTP", table "VTP Modes".
- * Messages: vswitch for `vtp`; published lab transcripts for the CLIENT and "Auto" refusals and for a created VLAN.
- * Not simulated: a VTP 1 or 2 server refuses VLANs above 1005, and a VTP 3 server refuses all unless it is primary (vswitch).
+ * "Configuring VLANs", "Configuring VLAN Trunks".
+ * Messages: published lab transcripts for the "Auto" refusal and for a created VLAN.
  */
 const VLANS: readonly Behaviour[] = [
   { when: /(?<=^switchport trunk allowed vlan )([a-z]*) ?(.*)/u, respell: trunkList },
@@ -82,26 +91,11 @@ const VLANS: readonly Behaviour[] = [
       'Command rejected: A port in "trunk" mode can not be configured to negotiate the encapsulation.',
   },
   { when: /^switchport (access|voice) vlan (\d+)/u, after: createVlan },
-  {
-    when: /^(?:no )?vlan \d/u,
-    refuse: ({ root }) =>
-      vtpMode(root) === "client" && "VTP VLAN configuration not allowed when device is in CLIENT mode.",
-  },
   { on: "ios", when: /^no vlan (1|100[2-5])$/u, refuse: (_, [id = ""]) => `%Default VLAN ${id} may not be deleted.` },
   {
     mode: /^vlan$/u,
     when: /^name VLAN(\d{4})$/u,
     respell: ({ block, line }, [id]) => (block.text === `vlan ${Number(id)}` ? "no name" : line),
-  },
-  {
-    when: /^vtp mode (.)(.*)/u,
-    after: ({ say }, [first = "", rest = ""]) =>
-      say(`Setting device to VTP ${first.toUpperCase()}${rest} mode for VLANS.`),
-  },
-  {
-    when: /^vtp domain (.*)/u,
-    before: ({ say, root }, [name = ""]) =>
-      say(`Changing VTP domain name from ${valueOf(root, "vtp domain") ?? "NULL"} to ${name}`),
   },
 ];
 
@@ -215,6 +209,11 @@ const QOS: readonly Behaviour[] = [
 
 export const SWITCHING = [...PORTS, ...VLANS, ...CHANNELS, ...SPANNING_TREE, ...QOS];
 
+/** Source: vswitch. */
+function negotiationConflict(port: Block): string {
+  return `Command rejected: Conflict between 'nonegotiate' and 'dynamic' status on this interface: ${shortName(nameOf(port))}`;
+}
+
 function trunkList({ block, platform }: Edit, [verb, list = ""]: Groups): string {
   const given = numbersOf(list);
   const pair = platform === "ios" ? "," : "-";
@@ -235,7 +234,8 @@ function floodList({ block, line }: Edit, [start = "", verb, list = ""]: Groups)
 
 /** The EOS message is recorded on 4.36.1F. */
 function createVlan(edit: Edit, [kind, id = ""]: Groups): void {
-  if (id === "1" || has(edit.root, `vlan ${id}`) || vtpMode(edit.root) === "client") return;
+  if (id === "1" || has(edit.root, `vlan ${id}`)) return;
+  if (edit.platform === "ios" && !canCreateVlan(edit.root, Number(id))) return;
   derive(topLevel(edit), `vlan ${id}`);
   const mark = edit.platform === "ios" ? "%" : "!";
   edit.say(`${mark} ${kind === "voice" ? "Voice" : "Access"} VLAN does not exist. Creating vlan ${id}`);

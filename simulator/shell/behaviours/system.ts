@@ -19,7 +19,7 @@ const ONE_SERVER_A_LINE: Behaviour = {
 export const SYSTEM: readonly Behaviour[] = [
   {
     on: "ios",
-    when: /^no | auto$/u,
+    when: /^(?:no|vtp|cdp) | auto$/u,
     after: ({ block, line, printedDefaults }) => {
       const text = line.replace(/^no (speed|duplex).*/u, "$1 auto");
       if (printedDefaults.has(text)) block.lines.push({ text, lines: [] });

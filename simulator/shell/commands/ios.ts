@@ -1,6 +1,6 @@
 /**
  * IOS commands, in the notation of command-table.ts. Each table names the manuals that define it.
- * Rows and defaults are unconfirmed: they were not compared with those manuals row by row, nor with a device.
+ * docs/development/shell-simulator.md says which recordings they were compared with.
  */
 const LEVEL = "0..7|emergencies|alerts|critical|errors|warnings|notifications|informational|debugging";
 
@@ -11,6 +11,7 @@ configure terminal revert timer 1..120
 configure (confirm|revert now)
 show archive [config rollback timer]
 show vtp (status|password)
+vtp primary [vlan]
 show etherchannel summary
 show (tcp|ip interface) brief
 @ config
@@ -23,13 +24,18 @@ hostname {W}
 boot system T
 vrf definition W ; enters vrf
 ip vrf W ; enters vrf
-logging buffered {[N] [${LEVEL}]} ; on
-logging (console|monitor) {[${LEVEL}]} ; on ; default debugging
+logging buffered {[discriminator W] [N] [${LEVEL}]} ; on
+logging (console|monitor) {[discriminator W] [${LEVEL}]} ; on ; default debugging
 logging on ; on
 clock (timezone|summer-time) {T}
 system mtu [routing|jumbo] {N}
 ip (routing|multicast-routing)
 ip cef ; both
+ip (classless|forward-protocol nd) ; both
+ip icmp rate-limit unreachable {[N]} ; on
+ip (tcp synwait-time|local policy route-map|ssh bulk-mode) {W}
+switch N provision {W}
+logging discriminator W {T}
 ip (source-route|bootp server|gratuitous-arps|domain-lookup|domain lookup) ; on
 ipv6 (unicast-routing|cef)
 ip (domain-name|domain name) [vrf W] {W}
@@ -71,6 +77,7 @@ aaa group server tacacs+ W ; enters sg-tacacs+
 aaa group server radius W ; enters sg-radius
 aaa authentication (login|enable|dot1x|ppp|attempts) W {T}
 aaa authorization (console|config-commands)
+aaa accounting system guarantee-first ; on
 aaa (authorization|accounting) (exec|network|commands 0..15|dot1x|identity|system|connection|auth-proxy) W {T}
 aaa (accounting update|session-id) {T}
 aaa server radius dynamic-author ; enters locsvr-da-radius
@@ -164,6 +171,7 @@ switchport ; on
 switchport (access|trunk native) vlan {1..4094} ; default 1
 switchport trunk allowed vlan {all|none|[add|remove|except] L} ; default 1-4094
 switchport trunk encapsulation {dot1q|isl|negotiate} ; default negotiate
+switchport trunk pruning vlan {none|L}
 switchport mode {access|trunk|dot1q-tunnel|dynamic (auto|desirable)|private-vlan W} ; default dynamic auto
 switchport (nonegotiate|protected|block (unicast|multicast))
 switchport voice vlan {1..4094|dot1p|untagged|none}
@@ -177,7 +185,7 @@ encapsulation {dot1Q 1..4094 [native]|ppp}
 [ip] vrf forwarding {W}
 no (ip address|ip helper-address|ipv6 address|standby N|vrrp N)
 ip address A A secondary
-ip address {A A|dhcp}
+ip address {A A|dhcp [T]}
 ip unnumbered {I}
 ip helper-address [vrf W|global] A
 (ip access-group|ipv6 traffic-filter|mac access-group) {W} (in|out)
@@ -186,6 +194,8 @@ ip (mtu|tcp adjust-mss|policy route-map|nat|igmp version|pim dr-priority|device 
 ip pim {sparse-mode|dense-mode|sparse-dense-mode}
 ip (directed-broadcast|arp inspection trust|dhcp relay information trusted|flow T)
 ip arp inspection limit {T} ; default rate 15
+standby (delay|mac-refresh|redirect (timers|advertisement)) {T}
+standby [0..4095] (follow|mac-address) {W}
 standby version {1..2} ; default 1
 (standby|vrrp) [0..4095] ip (A secondary|{[A]})
 (standby|vrrp) [0..4095] priority {0..255} ; default 100
@@ -198,6 +208,7 @@ ip ospf (authentication {[T]}|authentication-key {T}|message-digest-key N {md5 T
 ip authentication (mode|key-chain) eigrp N {W}
 (ip|ipv6) ospf (network {T}|cost {1..65535}|dead-interval {T}|mtu-ignore|bfd|{N area W})
 (ip|ipv6) ospf hello-interval {N} ; default 10
+(ip|ipv6) ospf transmit-delay {N} ; default 1
 (ip|ipv6) ospf priority {0..255} ; default 1
 logging event W
 hold-queue {N} (in|out)
@@ -226,7 +237,7 @@ mls qos (trust {[cos|dscp|ip-precedence]}|trust device {W}|cos {N}|vlan-based) ;
 trust device {W} ; only ios-xe-17
 auto qos {T}
 udld port {[aggressive|disable]}
-(cdp enable|lldp (transmit|receive)|snmp trap link-status|mdix auto|keepalive {[T]}|mop W|autostate) ; on
+(cdp enable|lldp (transmit|receive)|snmp trap link-status|mdix auto|keepalive {[T]}|mop W|autostate|vtp) ; on
 storm-control ((broadcast|multicast|unicast) level {T}|action (shutdown|trap))
 flowcontrol (receive|send) {on|off|desired}
 channel-protocol {lacp|pagp}
@@ -272,15 +283,21 @@ ipv6 access-list W ; enters ipv6-acl
 (ip|ipv6) prefix-list W description {T}
 (ip|ipv6) prefix-list W [seq N] {(permit|deny) P [ge N] [le N]} ; sorted
 route-map W [{permit|deny}] [0..65535] ; enters route-map ; sorted
+@ std-nacl ext-nacl
+no [N] remark
 @ ip-sla
 icmp-echo {T} ; enters ip-sla-echo
 @ ip-sla-echo
+(vrf|tag) {T}
+threshold {N} ; default 5000
+timeout {N} ; default 5000
 frequency {N} ; default 60
-(timeout|threshold|vrf) {W} ; default 5000
 @ network-group service-group
 description {T}
 (host A|A W|range A A|group-object W|(tcp|udp|tcp-udp|icmp|ip) [T])
 @ route-map
+set ip next-hop verify-availability A N {track N}
+set interface {T}
 match ((ip|ipv6) (address|next-hop) [prefix-list]|community|extcommunity|as-path) {T} ; words
 @ router/igp
 [eigrp] router-id {A}
@@ -288,6 +305,8 @@ log-adjacency-changes {[detail]} ; on
 auto-cost reference-bandwidth {N} ; default 100
 area W (authentication|stub|nssa|default-cost|range A A|virtual-link A) {[T]}
 (max-metric router-lsa|timers throttle W|default-metric|distance|version|eigrp stub|nsf|summary-address A A) {[T]}
+area W filter-list prefix {W} (in|out)
+(domain-id|ttl-security all-interfaces) {[T]}
 passive-interface (default|I)
 network A [A] {[area W]}
 maximum-paths {N} ; default 4
@@ -299,6 +318,7 @@ bgp log-neighbor-changes ; both
 bgp (default ipv4-unicast|fast-external-fallover) ; on
 bgp default local-preference {N} ; default 100
 bgp (graceful-restart|always-compare-med|deterministic-med|bestpath T|listen T|redistribute-internal)
+bgp ((scan-time|update-delay|aggregate-timer|nopeerup-delay W) {N}|dampening {[T]})
 timers bgp {N N [N]} ; default 60 180
 network (A [mask A]|P) {[route-map W]}
 aggregate-address (A A|P) {[T]}
@@ -309,7 +329,7 @@ no neighbor W
 neighbor W (peer-group {[W]}|remote-as {W})
 neighbor W ((description|password|timers|local-as|ttl-security) {T}|update-source {I}|(shutdown|ebgp-multihop|fall-over) {[T]})
 neighbor W (activate|route-reflector-client|soft-reconfiguration inbound|as-override)
-neighbor W (send-community|next-hop-self|default-originate|remove-private-as|allowas-in|maximum-prefix|weight) {[T]}
+neighbor W (send-community|next-hop-self|default-originate|remove-private-as|allowas-in|maximum-prefix|weight|advertisement-interval) {[T]}
 neighbor W (route-map|prefix-list|filter-list|distribute-list) {W} (in|out)
 maximum-paths [ibgp|eibgp] {N} ; default 1
 (distance bgp {N N N}|auto-summary|synchronization)
@@ -330,13 +350,14 @@ ip ssh authentication-retries {0..5} ; default 3
 ip (scp server enable|nat T)
 logging trap {[${LEVEL}]} ; on ; default informational
 logging (facility|origin-id|history|rate-limit) {T} ; default local7
+logging (userinfo|count|exception {N})
 logging source-interface {I} [vrf W]
-logging (A|host [ipv6] W) [vrf W] {[transport T]}
+logging (A|host [ipv6] W) [vrf W] {[(transport|xml|filtered|discriminator|session-id|sequence-num-session) [T]]}
 snmp-server user W {W (v1|v2c|v3) [T]}
 snmp-server group W (v1|v2c|v3 (auth|noauth|priv)) [context W] {[T]}
 snmp-server view W W {included|excluded}
 snmp-server community W {[view W] [RO|RW] [ipv6 W] [W]}
-snmp-server ((location|contact|chassis-id|engineID local) {T}|(trap-source|source-interface W) {I})
+snmp-server ((location|contact|chassis-id|packetsize|engineID local) {T}|(trap-source|source-interface W) {I})
 no snmp-server (enable traps|host W)
 snmp-server enable traps [T]
 snmp-server host W [vrf W] [informs|traps] {[version (1|2c|3 (auth|noauth|priv))]} W {[T]}
@@ -350,7 +371,8 @@ radius server W ; enters radius-server
 (alias W W {T}|privilege T|monitor session N T)
 line (con|console|aux|vty) 0..98 [0..98] ; enters line ; sorted
 ntp (authentication-key N {W T}|authenticate|trusted-key N|logging|update-calendar)
-ntp (source {I}|master {[N]}|access-group W {W})
+ntp (source {I}|master {[N]}|access-group [ipv4|ipv6] (peer|serve|serve-only|query-only) {W [kod]})
+ntp (broadcastdelay|max-associations|maxdistance|mindistance|orphan|allow mode control) {N}
 ntp (server|peer) [vrf W] W {[T]}
 @ line
 [ipv6] access-class {W} (in|out) {[vrf-also|vrfname W]}

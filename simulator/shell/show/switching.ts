@@ -17,6 +17,7 @@ import {
   nameOf,
   shortName,
 } from "../interfaces.ts";
+import { type Reply, confirmed } from "../reply.ts";
 import type { ShellDevice } from "../shell-device.ts";
 import { vtpMode } from "../unlisted.ts";
 
@@ -29,6 +30,7 @@ const LEGACY_VLANS = new Map([
 
 export const SWITCHING_COMMANDS: readonly ExecCommand[] = [
   [/^show vlan( brief)?(?: id (\d+))?/u, showVlans],
+  [/^vtp primary/u, becomePrimary],
   [/^show vtp status/u, showVtp],
   [/^show vtp password/u, showVtpPassword],
   [/^show interfaces(.*)/u, showInterfaces],
@@ -92,10 +94,23 @@ Configuration last modified by 0.0.0.0 at 0-0-00 00:00:00
 
 Feature VLAN:
 --------------
-VTP Operating Mode                : ${vtpMode(running).replace(/^./u, (first) => first.toUpperCase())}
+VTP Operating Mode                : ${has(running, "vtp primary") ? "Primary " : ""}${vtpMode(running).replace(/^./u, (first) => first.toUpperCase())}
 Maximum VLANs supported locally   : 1005
 Number of existing VLANs          : ${vlanIds(device).length}
 Configuration Revision            : 0`;
+}
+
+/** The role is stored as an unlisted line. The question is from a published transcript; the refusal is unconfirmed. */
+function becomePrimary({ device: { running } }: Call): Reply {
+  if (vtpMode(running) !== "server" || !has(running, "vtp version 3"))
+    return "% Only a VTP version 3 server can become primary";
+  const question = `This system is becoming primary server for feature vlan
+No conflicting VTP3 devices found.
+Do you want to continue? [confirm]`;
+  return confirmed(question, () => {
+    if (!has(running, "vtp primary")) running.lines.push({ text: "vtp primary", lines: [] });
+    return "";
+  });
 }
 
 function showVtpPassword({ device }: Call): string {

@@ -3,7 +3,7 @@
  * `show users` and `show snmp user` of IOS follow the recordings in networktocode/ntc-templates and CiscoTestAutomation/genieparser.
  * Published lab transcripts have the two questions of a save. The other layouts are unconfirmed.
  */
-import { entriesOf, isAcl, isRemark } from "../access-lists.ts";
+import { isAcl, isRemark, listedEntries } from "../access-lists.ts";
 import type { Groups } from "../behaviours/behaviour.ts";
 import { ENGINE_ID } from "../behaviours/secrets.ts";
 import { type Block, captures, lastWord, linesOf } from "../config-lines.ts";
@@ -120,7 +120,7 @@ function showAccessLists({ device }: Call, [family = "", name]: Groups): string 
 
 function iosList(acl: Block): string[] {
   const name = lastWord(acl.text);
-  const entries = entriesOf(acl).filter(({ rule }) => !isRemark(rule));
+  const entries = listedEntries(acl).filter(({ rule }) => !isRemark(rule));
   if (acl.text.startsWith("ipv6"))
     return [`IPv6 access list ${name}`, ...entries.map(({ number, rule }) => `    ${rule} sequence ${number}`)];
   const rows = entries.map(({ number, rule }) => `    ${number} ${rule}`);

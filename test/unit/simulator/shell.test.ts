@@ -64,6 +64,18 @@ test.for([
   ["ios-xe-17", "span vlan 1-3 pri 4096;span vlan 2 pri 32768", "spanning-tree vlan 1,3 priority 4096\nvlan"],
   ["ios-xe-17", "ip name-server 192.0.2.53", "ip name-server 198.51.100.53 192.0.2.53"],
   ["ios-xe-17", "router bgp 1;network 10.0.0.0 mask 255.0.0.0;address-family ipv6", "ipv4\n  network 10.0.0.0\n"],
+  [
+    "ios-xe-17",
+    "ip access-list st A;permit 10.1.0.0 0.0.0.255;deny 10.0.0.1;deny 10.0.0.2",
+    "A\n 30 deny   10.0.0.2\n 20 ",
+  ],
+  ["ios-xe-17", "ip access-list st A;deny any;permit 10.0.0.1", "any\n 20 permit 10.0.0.1"],
+  ["ios-xe-17", "ip access-list st A;remark a;permit any;remark b", "A\n 10 remark a\n 10 permit any\n remark b\n"],
+  ["ios-xe-17", "ip access-list st A;remark a;permit any;remark b;no 10 remark;no remark", "A\n 10 permit any\n!"],
+  ["ios-15", "int vlan 99;standby ip 192.0.2.2;standby version 2", "standby 0 ip 192.0.2.2"],
+  ["ios-15", "ip sla 1;icmp-echo 192.0.2.1;frequency 9", "192.0.2.1\n frequency 9"],
+  ["ios-xe-17", "ip sla 1;icmp-echo 192.0.2.1;ip sla 1;frequency 9", "192.0.2.1\n  frequency 9"],
+  ["ios-xe-17", "int gi1/0/5;auto qos voip cisco-phone", " trust device cisco-phone"],
   ["eos-4.28", "int e5;sw acc vl 40;sw acc vl 41", "\nvlan 40-41\n"],
   ["eos-4.35", "router ospf 1;passive-interface lo0;no passive-interface lo0", "no passive-interface Loopback0"],
   ["eos-4.35", "ip access-list A;permit tcp 10.1.1.1 0.0.0.255 any eq 22", "10 permit tcp 10.1.1.0/24 any eq ssh"],
@@ -76,6 +88,10 @@ test.for([
   ["int gi1/0/5", "service-policy input NONE", "not configured"],
   ["int gi1/0/5", "switchport access vlan", "Incomplete"],
   ["int vlan 99", "standby 1010 ip 192.0.2.2", "Invalid"],
+  ["int gi1/0/5", "switchport nonegotiate", "on this interface: Gi1/0/5"],
+  ["vtp version 3", "vlan 30", "not the primary server"],
+  ["vtp mode off;vlan 2000", "vtp mode server", "extended VLAN(s) exist"],
+  ["ip sla 1;icmp-echo 192.0.2.1;ip sla schedule 1 start-time now", "ip sla 1", "already running"],
   ["vtp mode client", "vlan 30", "CLIENT"],
   ["username a password b", "username a secret c", "both"],
   ["username a password b", "no username a", "[confirm]"],
@@ -108,6 +124,27 @@ test.for([
   expect(device.keepsSessions).toBe(part === "login");
   device.settle("revert");
   expect(device.reachable).toBe(true);
+});
+
+test.for([
+  ["vrf definition A", "route-target export 1:1", "rd 1:1"],
+  ["", "ntp access-group peer 7", "access-list 7 permit any"],
+  ["", "router ospf 2 vrf A", "vrf definition A"],
+  ["int gi1/0/5", "duplex half", "speed 100"],
+  ["int gi1/0/1;authentication port-control auto", "no switchport", "no authentication port-control"],
+  ["track 1 ip sla 1", "track 1 list boolean or", "no track 1"],
+])("after '%s', IOS-XE refuses %s until %s", ([before, line, remedy]) => {
+  const { run } = start("ios-xe-17");
+  expect(run(`conf t;${before};${line};do sh run`)).not.toContain(line);
+  expect(run(`${remedy};${line};do sh run`)).toContain(line);
+});
+
+test("of the VTP servers, only the primary of version 3 creates an extended VLAN", () => {
+  const { run } = start("ios-15");
+  expect(run("conf t;vlan 2000;name LAB;exit")).toContain("Failed to create VLANs 2000");
+  expect(run("do show vlan brief")).not.toContain("LAB");
+  expect(run("vtp version 3;do vtp primary;;vlan 2000;name LAB;end;show vlan brief")).toContain("LAB");
+  expect(run("show vtp status")).toContain("Primary Server");
 });
 
 test("a VTP server's VLANs and SNMPv3 users are neither listed nor rolled back", () => {
