@@ -60,7 +60,7 @@ export function entriesOf(acl: Block): Entry[] {
 
 /**
  * IOS lists the hosts of a standard list first, in hash order (Cisco Networking Academy, RSE 9.2.2.6).
- * The hash is not published; the XOR of the octets stands in for it. A host never passes an entry that covers it.
+ * The hash is not published; the XOR of the octets fits the transcripts found. A host never passes an entry that covers it.
  */
 export function listedEntries(acl: Block): Entry[] {
   const entries = entriesOf(acl);
@@ -76,6 +76,12 @@ export function listedEntries(acl: Block): Entry[] {
   const hosts = entries.filter((entry) => isIPv4(sourceOf(entry)) && !isCovered(entry));
   hosts.sort((a, b) => hashOf(a) - hashOf(b));
   return [...hosts, ...without(entries, hosts)];
+}
+
+/** Where IOS prints the remarks of reordered hosts is unconfirmed, so a list with remarks keeps its order. */
+export function printedEntries(acl: Block): Entry[] {
+  const entries = entriesOf(acl);
+  return entries.some(({ rule }) => isRemark(rule)) ? entries : entriesOf(acl);
 }
 
 export function setEntries(acl: Block, entries: readonly Entry[]): void {

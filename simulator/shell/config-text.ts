@@ -1,13 +1,5 @@
 /** Converts between the stored lines and the text of `show running-config`. */
-import {
-  entriesOf,
-  isAcl,
-  isRemark,
-  listedEntries,
-  numberedHeader,
-  sharesNumber,
-  spelledRule,
-} from "./access-lists.ts";
+import { entriesOf, isAcl, numberedHeader, printedEntries, sharesNumber, spelledRule } from "./access-lists.ts";
 import { type Block, has, lastWord, lineOf, linesOf, parseConfig, removeLines } from "./config-lines.ts";
 import { canSwitch, isSwitched } from "./interfaces.ts";
 import { listOf, numbersOf } from "./numbers.ts";
@@ -130,9 +122,7 @@ function iosForm(line: Block, model: SwitchModel): Block[] {
 function aclForm(acl: Block, { release }: SwitchModel): Block[] {
   const isOld = release === "ios-15";
   const isIpv6 = acl.text.startsWith("ipv6");
-  // Where the remarks of reordered hosts appear is unconfirmed, so such a list keeps its order.
-  const hasRemarks = entriesOf(acl).some(({ rule }) => isRemark(rule));
-  const rows = (hasRemarks ? entriesOf(acl) : listedEntries(acl)).map(({ number, rule }, at, all) => {
+  const rows = printedEntries(acl).map(({ number, rule }, at, all) => {
     if (isIpv6) return isOld && number === (all[at - 1]?.number ?? 0) + 10 ? rule : `sequence ${number} ${rule}`;
     return (isOld ? "" : `${number} `) + paddedRule(rule);
   });

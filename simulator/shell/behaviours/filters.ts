@@ -16,6 +16,7 @@ import {
   entriesOf,
   isRemark,
   numberedHeader,
+  printedEntries,
   setEntries,
   sharesNumber,
   spelledRule,
@@ -35,10 +36,10 @@ export const FILTERS: readonly Behaviour[] = [
   { mode: /nacl$/u, when: /^(?:(\d+) )?(remark .*)/u, refuse: repeatedRemark },
   { mode: /^std-nacl$/u, when: /^(?:(\d+) )?(?:permit|deny) (?:host )?([\d.]+)$/u, refuse: coveredHost },
   { mode, when: /^no (?:sequence )?(?=\d|permit|deny|remark)(\d+)? ?(.*)/u, instead: removeEntry },
-  { when: /^resequence ?(\d+)? ?(\d+)?/u, instead: ({ block }, steps) => resequence(block, steps) },
+  { when: /^resequence ?(\d+)? ?(\d+)?/u, instead: ({ block }, steps) => resequence(block, steps, entriesOf) },
   {
     when: /^ip access-list resequence (\S+) (\d+) (\d+)/u,
-    instead: ({ root }, [name, ...steps]) => resequence(aclNamed(root, name), steps),
+    instead: ({ root }, [name, ...steps]) => resequence(aclNamed(root, name), steps, printedEntries),
   },
   {
     when: /^ip access-list (?:standard |extended )?(\S+)$/u,
@@ -135,9 +136,10 @@ function removeEntry({ block, platform }: Edit, [number, typed = ""]: Groups): v
   );
 }
 
-function resequence(acl: Block | undefined, [start = "10", step = "10"]: Groups): void {
+/** In a published CCNA transcript, IOS gives hosts listed as 1, 3, 2, 4 the numbers 10, 20, 30, 40. */
+function resequence(acl: Block | undefined, [start = "10", step = "10"]: Groups, inOrder: typeof entriesOf): void {
   if (acl === undefined) return;
-  const entries = entriesOf(acl);
+  const entries = inOrder(acl);
   const numbers = [...new Set(entries.map(({ number }) => number))];
   setEntries(
     acl,
