@@ -13,7 +13,7 @@ beforeAll(async () => {
   cli = commandLine(site);
   shell = await ShellSimulator.start({
     platform: "ios",
-    config: `hostname edge\n${acl("permit any")}`,
+    config: `hostname edge\n${acl("permit 10.0.0.1")}`,
     user: LOGIN,
     accepts: /^(?:spd headroom|tftp-server) /u,
   });
@@ -32,10 +32,12 @@ test("lines without a pattern are listed and sent in their author's order", asyn
 });
 
 test("a gap makes a plan disruptive, and the plan shows its undo", async () => {
-  const plan = await cli.plan("load edge @", acl("permit 10.0.0.0 0.0.0.255"));
+  const plan = await cli.plan("load edge @", acl("permit 10.0.0.1 log"));
   expect((await site.section(plan, "edge")).impact.disruptive).toBe(1);
-  expect(await cli.ok(`plan show ${plan.plan}`)).toContain('lacks "permit any" for a moment');
-  expect(await cli.ok(`plan show ${plan.plan} --as undo`)).toContain(" no 10\n 10 permit any\n no 12\nexit\n! gap:");
+  expect(await cli.ok(`plan show ${plan.plan}`)).toContain('lacks "permit 10.0.0.1" for a moment');
+  expect(await cli.ok(`plan show ${plan.plan} --as undo`)).toContain(
+    " no 10\n 10 permit 10.0.0.1\n no 12\nexit\n! gap:",
+  );
 });
 
 test("a list without printed numbers is edited in place, undone after a refusal, and reverted", async () => {
@@ -64,4 +66,18 @@ test("a list without printed numbers is edited in place, undone after a refusal,
   for (const line of ["configure terminal", "ip access-list resequence EDGE 5 5", "end"]) operator.run(line);
   await cli.ok("drift old");
   await expect(cli.plan("load old @", edit)).rejects.toThrow("has 5, 10, 15. Nothing was sent");
+});
+
+test("hosts in the device's order verify, and an edit that could leak routes is refused", async () => {
+  const config = "version 15.2\naccess-list 5 permit 10.1.0.0 0.0.0.255\nroute-map M deny 10\n match ip address 5";
+  const hashed = await ShellSimulator.start({ platform: "ios", release: "ios-15", config, user: LOGIN });
+  site.atEnd(() => hashed.stop());
+  const login = { username: LOGIN.name, password: LOGIN.password };
+  await cli.add("hashed", hashed.port, login, "--provider cli --provider-option writeUntested=true");
+  const hosts = "access-list 5 permit 10.0.0.1\naccess-list 5 permit 10.0.0.2";
+  expect(await cli.apply("load hashed @ --allow-unmatched-lines", `${hosts}\nwidget level 5`)).toContain("compensated");
+  expect(await cli.apply("load hashed @", hosts)).toContain("applied");
+  await cli.ok("drift hashed");
+  const remarked = "access-list 5 remark lab\naccess-list 5 permit 10.0.0.2";
+  await expect(cli.plan("load hashed @", remarked)).rejects.toThrow("no order of commands is safe");
 });

@@ -24,7 +24,7 @@ export function listChange(numbering: Numbering, from: Entries, to: Entries, tra
   // A new entry would take the loose remarks for its own.
   const kept =
     (isHidden || numbering.attachesRemarks === true) && added.length > 0 ? [] : commonStart(from.loose, to.loose);
-  const sweep = isHidden && kept.length < from.loose.length ? sweepingSteps(from, traits) : undefined;
+  const sweep = kept.length < from.loose.length ? sweepingSteps(numbering, from, traits) : undefined;
   return {
     steps: [
       ...(sweep ?? from.loose.slice(kept.length).map(removal)),
@@ -46,10 +46,19 @@ function routeOf(numbering: Numbering, from: Entries, to: Entries, traits: ListT
   return hidesHosts && needsUnsureNumber(direct) ? routeByEnds(numbering, from.entries, to.entries, traits) : direct;
 }
 
-/** No command tells a loose remark from an equal one further up. An appended guard takes them all, and is removed with them. */
-function sweepingSteps({ entries, loose }: Entries, { guard }: ListTraits): readonly ListStep[] | undefined {
+/**
+ * The negation of a loose remark may hit an equal one further up, so they are all removed at once. Where numbers are
+ * hidden, an appended guard takes them, and is removed with them.
+ */
+function sweepingSteps(
+  { shows, attachesRemarks }: Numbering,
+  { entries, loose }: Entries,
+  { guard }: ListTraits,
+): readonly ListStep[] | undefined {
   const isRepeated = entries.some(({ remarks }) => remarks.some((each) => loose.includes(each)));
-  if (!isRepeated || guard === undefined || entries.some(({ rule }) => rule === guard)) return undefined;
+  if (!isRepeated || attachesRemarks !== true) return undefined;
+  if (shows === "all") return [{ ...removal("remark"), removes: loose }];
+  if (guard === undefined || entries.some(({ rule }) => rule === guard)) return undefined;
   return [addition(guard), { ...removal(guard), removes: [guard, ...loose] }];
 }
 

@@ -76,6 +76,7 @@ test.for([
     [release, ARISTA, "ip access-list EDGE; no deny ip any any; permit ip 10.0.0.0 0.0.0.255 any", "10.0.0.0/24"],
     [release, "ipv6 access-list V6; 10 deny ipv6 any any", "ipv6 access-list V6; 5 permit tcp any any", " 5 permit"],
     [release, "", "mac access-list M; remark all; permit any any", " 10 remark all; 20 permit any any"],
+    [release, ARISTA, "ip access-list extended EDGE; 25 permit udp any any", "ip access-list EDGE; 25 permit"],
     [release, "", "ip as-path access-list P permit ^$", "P permit ^$ any"],
     [release, "ip community-list C permit 1:1", "ip community-list C permit 1:2", "C permit 1:2"],
   ]),
@@ -196,6 +197,19 @@ test.for([
   await expect(ticket(release, "", text)).rejects.toThrow(/4.*two equal remarks/u);
 });
 
+test.for(IOS)("%s keeps equal remarks of different entries, and one at the end", async (release) => {
+  const list = `${EDGE}; remark --; permit tcp any any; remark --; deny ip any any; remark --`;
+  expect(sent(await ticket(release, "", list)).match(/remark --/gu)).toHaveLength(3);
+  const { changes } = await ticket(release, list, `${EDGE}; permit udp any any; deny ip any any`);
+  expect(changes).toEqual([expect.stringContaining("permit udp any any")]);
+});
+
+test("an appended entry takes the remark at the end, unless the text repeats it there", async () => {
+  const append = (rest) => ticket("ios-xe-17", `${SHOWN}; remark end`, `${EDGE}; permit udp any any${rest}`);
+  expect(sent(await append(""))).toContain(" no remark end; 30 remark end; 30 permit udp any any;exit");
+  expect(sent(await append("; remark end"))).toContain(" no remark end; 30 permit udp any any; remark end;exit");
+});
+
 test.for([...IOS, ...EOS])("%s takes the word key in a remark of an IPv6 list", async (release) => {
   const plan = await ticket(release, "", "ipv6 access-list V6; remark key servers; permit tcp any any");
   expect(sent(plan)).toContain("remark key servers");
@@ -218,7 +232,7 @@ test.for([
 
 test.for([
   ["ios-15", `permit ${NET}`, "permit 10.0.0.5", `1 permit 10.0.0.5; no permit ${NET}`, 0],
-  ["ios-15", `permit ${NET}; permit 10.1.0.1`, "permit 10.0.0.5", `no permit ${NET}; permit 10.0.0.5`, 1],
+  ["ios-15", `permit ${NET}; permit 10.1.0.1`, "permit 10.0.0.5", `; 1 permit 10.0.0.5; no permit ${NET}`, 0],
   ["ios-15", `permit ${NET}`, "remark noc; permit 10.0.0.5", `no permit ${NET}; remark noc; permit 10.0.0.5`, 1],
   ["ios-xe-17", `10 permit ${NET}`, "20 permit 10.0.0.5", "0.0.0.1; no 10; 20 permit 10.0.0.5; no 12", 1],
 ])("%s with %j never gets %j below the range that it replaces", async ([release, old, host, commands, gaps]) => {
@@ -233,6 +247,56 @@ test.for([
   ["ios-15", "deny any", "permit 10.0.0.5", "would never match"],
 ])("%s with %j refuses the host %j below it at planning", async ([release, old, host, remedy]) => {
   await expect(ticket(release, standard(old), standard(host))).rejects.toThrow(remedy);
+});
+
+const NOC = "ip access-list standard NOC";
+const MAC = "mac access-list extended M";
+const STATION = "host 0000.5e00.5301 any";
+const BROADCAST = "deny host ffff.ffff.ffff any";
+
+test.for([
+  {
+    name: "its halves stand in for a range",
+    config: `${NOC}; 10 deny ${NET}; 20 permit any`,
+    text: `${NOC}; 10 deny 10.0.0.0 0.0.1.255`,
+    commands: "8 deny 10.0.0.0 0.0.0.127; 9 deny 10.0.0.128 0.0.0.127; no 10; 10 deny 10.0.0.0 0.0.1.255; no 9; no 8",
+    gaps: 0,
+  },
+  {
+    name: "a wider range stands in for a denied host",
+    config: `${NOC}; 10 deny 10.0.0.5; 20 permit any`,
+    text: `${NOC}; 10 deny ${NET}`,
+    commands: `9 deny 10.0.0.4 0.0.0.1; no 10; 10 deny ${NET}; no 9`,
+    gaps: 1,
+  },
+  {
+    name: "without a free number, the permit below a deny goes first",
+    config: `${NOC}; 1 deny 10.0.0.5; 2 permit any; 3 deny any`,
+    text: `${NOC}; 1 deny ${NET}`,
+    commands: `no 2; no 1; 1 deny ${NET}; 2 permit any`,
+    gaps: 1,
+  },
+  {
+    name: "a MAC list is never empty",
+    config: `${MAC}; deny any any`,
+    text: `${MAC}; permit ${STATION}; deny any any`,
+    commands: `${BROADCAST}; no deny any any; permit ${STATION}; deny any any; no ${BROADCAST}`,
+    gaps: 0,
+  },
+])("$name", async ({ config, text, commands, gaps }) => {
+  const plan = await ticket("ios-xe-17", config, text);
+  expect(sent(plan)).toContain(`; ${commands};exit`);
+  expect(plan.gaps).toHaveLength(gaps);
+  expect(forbiddenGapProblem(plan.gaps)).toBeUndefined();
+});
+
+test.for([
+  ["deny 10.0.0.5", "; 1 deny 10.0.0.5;"],
+  ["deny 10.0.0.8 0.0.0.7", `0.0.0.127; no permit ${NET}; deny 10.0.0.8 0.0.0.7; permit ${NET}; no permit`],
+])("%j lands above a range whose number a later host hides", async ([entry, commands]) => {
+  const plan = await ticket("ios-15", `${NOC}; permit ${NET}; permit 10.1.0.1`, `${NOC}; ${entry}; permit ${NET}`);
+  expect(sent(plan)).toContain(commands);
+  expect(plan.gaps).toEqual([]);
 });
 
 test("a new entry does not move the hosts that the device has reordered", () => {
