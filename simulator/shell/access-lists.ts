@@ -81,7 +81,7 @@ export function listedEntries(acl: Block): Entry[] {
 /** Where IOS prints the remarks of reordered hosts is unconfirmed, so a list with remarks keeps its order. */
 export function printedEntries(acl: Block): Entry[] {
   const entries = entriesOf(acl);
-  return entries.some(({ rule }) => isRemark(rule)) ? entries : entriesOf(acl);
+  return entries.some(({ rule }) => isRemark(rule)) ? entries : listedEntries(acl);
 }
 
 export function setEntries(acl: Block, entries: readonly Entry[]): void {

@@ -64,6 +64,12 @@ test.for([
   ["ios-xe-17", "span vlan 1-3 pri 4096;span vlan 2 pri 32768", "spanning-tree vlan 1,3 priority 4096\nvlan"],
   ["ios-xe-17", "ip name-server 192.0.2.53", "ip name-server 198.51.100.53 192.0.2.53"],
   ["ios-xe-17", "router bgp 1;network 10.0.0.0 mask 255.0.0.0;address-family ipv6", "ipv4\n  network 10.0.0.0\n"],
+  [
+    "ios-xe-17",
+    "ip access-list st A;permit 10.1.0.0 0.0.0.255;deny 10.0.0.1;deny 10.0.0.2",
+    "A\n 30 deny   10.0.0.2\n 20 ",
+  ],
+  ["ios-xe-17", "ip access-list st A;deny 10.0.0.1;deny 10.0.0.2;ip access-list res A 5 5", "A\n 5 deny   10.0.0.2"],
   ["ios-xe-17", "ip access-list st A;deny any;permit 10.0.0.1", "any\n 20 permit 10.0.0.1"],
   ["ios-xe-17", "ip access-list st A;remark a;permit any;remark b", "A\n 10 remark a\n 10 permit any\n remark b\n"],
   ["ios-xe-17", "ip access-list st A;remark a;permit any;remark b;no 10 remark;no remark", "A\n 10 permit any\n!"],
