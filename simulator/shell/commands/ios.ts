@@ -1,6 +1,6 @@
 /**
  * IOS commands, in the notation of command-table.ts. Each table names the manuals that define it.
- * docs/development/shell-simulator.md says which recordings they were compared with.
+ * docs/development/simulator.md says which recordings they were compared with.
  */
 const LEVEL = "0..7|emergencies|alerts|critical|errors|warnings|notifications|informational|debugging";
 
