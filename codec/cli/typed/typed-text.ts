@@ -1,6 +1,7 @@
 /** Text as people type it, or copy it from a terminal. Line numbers stay those of the original. */
 import type { Dialect } from "../dialect.ts";
 import { CliTextError, type Line, splitLines } from "../split-lines.ts";
+import { PROMPT, outputRows } from "./terminal-log.ts";
 
 export interface TypedText {
   readonly lines: readonly Line[];
@@ -29,8 +30,7 @@ const COLOUR = /[^\P{Cc}\s]\[[\d;]*m/gu;
 const CONTROL = /[^\P{Cc}\s]/u;
 const LOG_HEADER = /^\uFEFF?(?:=~=~=.* log .*|Script (?:started|done) on .*)$/gmu;
 const CONTROL_Z = /(?<=^|\)#)\^Z *$/gmu;
-const PROMPT = /^\s*\w[\w.@/:-]*(?:\([\w./:-]+\))?[#>] ?/u;
-const TOP_PROMPT = /^\s*\w[\w.@/:-]*\(config\)#/u;
+const TOP_PROMPT = /^\s*\w[\w.@/:-]*(?:\([\w:-]+\))*\(config\)#/u;
 const EXEC_PROMPT = /^\w[\w.@/:-]*[#>]\s*[a-z]/iu;
 const EXIT = /^(?:end|ex|exit?|quit|exit-[a-z-]+)$/iu;
 const SESSION_ROWS = [
@@ -43,6 +43,14 @@ const SESSION_ROWS = [
   /^(?:Copy completed successfully|Destination filename \[|Compressed configuration from )/u,
   /^(?:do\s+)?clear\s.*\s(?:soft|in|out)$/iu,
   /^(?:Enter configuration commands|Building Configuration|\[OK\]$|(?:Integrated c|C)onfiguration saved|Note: )/u,
+];
+/** Rows of a terminal that leave the meaning of the text unclear. */
+const REMNANTS = [
+  { start: /^-+ ?More ?--/u, problem: "a pager's prompt hides the line's indentation; remove it and indent the line" },
+  {
+    start: /^% ?(?:Invalid input|Incomplete command|Ambiguous command)/u,
+    problem: "the device rejected the command above this message; remove both",
+  },
 ];
 /** Later in a text, this may be a setting. */
 const LOGIN = /^en(?:able)?$/u;
@@ -62,12 +70,14 @@ export function typedText(text: string, dialect: Dialect): TypedText {
   const promptsNameModes = dialect.isComplete || topRows.size > 0;
   // Only a first split tells the lines from the rows of text blocks. In an unknown block, `quit` may be a line.
   const top = splitLines(rows.join("\n"), dialect);
+  const output = outputRows(top);
+  for (const number of output) kept[number - 1] = "";
   for (const line of dialect.isComplete ? everyLine(top) : top) {
     const at = line.number - 1;
     const row = rows[at]?.replace(PROMPT, "") ?? "";
     const command = row.trim();
     const isExec = promptsNameModes && EXEC_PROMPT.test(line.text) && !EXIT.test(command);
-    const isSession = isExec || isSessionCommand(command, line === top[0]);
+    const isSession = isExec || output.has(line.number) || isSessionCommand(command, line === top[0]);
     if (isSession) dropped.push(line.number);
     rows[at] = row;
     kept[at] = isSession || EXIT.test(command) ? "" : row;
@@ -85,12 +95,20 @@ export function typedText(text: string, dialect: Dialect): TypedText {
   const hasHeader = gaps.get(lines[0]?.number ?? 0)?.hasComment === true;
   const hasEnd = rows.slice(lines.at(-1)?.number).some((row) => row.trimEnd() === "end");
   const looksPrinted = isIndented && hasHeader && hasEnd && dropped.length === 0;
+  refuseRemnants(lines);
   if (!looksPrinted) refuseControls(lines, rows);
   return { lines, gaps, dropped, topRows, isIndented, looksPrinted };
 }
 
 function isSessionCommand(command: string, isFirst: boolean): boolean {
   return SESSION_ROWS.some((each) => each.test(command)) || (isFirst && LOGIN.test(command));
+}
+
+function refuseRemnants(lines: readonly Line[]): void {
+  for (const line of everyLine(lines)) {
+    const remnant = REMNANTS.find(({ start }) => start.test(line.text));
+    if (remnant !== undefined) throw new CliTextError(line, remnant.problem);
+  }
 }
 
 /** A line has them in caret notation, which would be sent as ordinary text. */

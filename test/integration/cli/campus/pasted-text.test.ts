@@ -28,6 +28,8 @@ describe.for([
   test.for([
     ["int gi 1/0/2\nshut", [2]],
     ["conf t\n!\ninterface range Gi1/0/1 - 2\nshutdown\nend\nwr", [1, 2]],
+    ["login as: anna\nKeep out\n  or else\ns>en\nPassword:\ns#conf t\ns(config)#int g1/0/1\ns(config-if)#shut", [1]],
+    ["s(config)#int g1/0/1\ns(config-if)#do sh vlan\nVLAN Name\n 10 users\ns(config-if)#shut", [1]],
     ["int ra g1/0/1-2\nint g1/0/3\nshut", [3]],
     ["s(config)#int ra g1/0/1,g1/0/3\ns(config-if-range)#shut\ns(config-if-range)#^Z\n%SYS-5-CONFIG_I: Done", [1, 3]],
   ])("reads %j on IOS", ([text, numbers]) => {
@@ -39,6 +41,12 @@ describe.for([
     expect(change(device, "configure session a\nint e1,3\nshut\ncommit")).toEqual(shut("interface Ethernet", [1, 3]));
   });
 
+  test("reads a prompt of EOS that names a supervisor and a range", () => {
+    const device = typedDevice(eos, ports("interface Ethernet"));
+    const text = "s(s1)(config)#int e1,3\ns(s1)(config-if-Et1,3)#shut";
+    expect(change(device, text)).toEqual(shut("interface Ethernet", [1, 3]));
+  });
+
   test("applies a range of vty lines to each printed group", () => {
     expect(change(typedDevice(ios, CONFIG), "line vty 0 15\n exec-timeout 5 0")).toEqual([
       "+ line vty 0 4 > exec-timeout 5 0",
@@ -48,6 +56,8 @@ describe.for([
 
   test.for([
     ["interface range Gi1/0/3-1\n shutdown", "write a range such as"],
+    ["int g1/0/1\n --More--   interface Gi1/0/2\n shutdown", "a pager's prompt"],
+    ["s(config)#vlna 3\n% Invalid input detected at '^' marker.", "the device rejected"],
     ["line vty 0 9\n exec-timeout 5 0", "such as 0 4 or 0 15"],
     ["int g1/0/1\n shut ! for now", "it ends with a comment"],
   ])("refuses %j", ([text, remedy]) => {
