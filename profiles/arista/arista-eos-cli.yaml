@@ -135,6 +135,11 @@ roles:
 
 dialect:
   ordered: false
+  hiddenState:
+    - on: set
+      line: '^interface (?<port>\S+) > switchport (?:mode|access|trunk) '
+      ifBefore: interface $port > channel-group * mode *
+      warning: it has no effect while the port is in its port-channel; write it under the Port-Channel interface
   reset: default
   indent: 3
   blocks:

@@ -85,9 +85,9 @@ test("the order of lines counts in an ACL and in an unknown block, and not in an
 test("a line counts where a global setting has changed its default", async () => {
   const eos = await cliModel("arista-eos-cli");
   const differences = (head) =>
-    eos.operations(eos.read(`${head}\ninterface Ethernet1`), eos.read(`${head}\ninterface Ethernet1\n switchport`))
+    eos.operations(eos.read(`${head}\ninterface Ethernet1`), eos.read(`${head}\ninterface Ethernet1\n no shutdown`))
       .length;
-  expect(["", "switchport default mode routed"].map(differences)).toEqual([0, 1]);
+  expect(["", "interface defaults"].map(differences)).toEqual([0, 1]);
 });
 
 test("a profile extends a dialect, and a mistake in it has a place", async () => {

@@ -43,3 +43,35 @@ test("default removes one override and keeps the others", () => {
   const config = "interface Ethernet1\n no sflow enable\n no logging event link-status";
   expect(load(config, "int et1\n default sflow enable")).toEqual(["- interface Ethernet1 > no sflow enable"]);
 });
+
+test("the removal of the factory's user is a line, until the user returns", () => {
+  const user = "username admin role network-admin nopassword";
+  expect(load(user, "no username admin")).toEqual([`- ${user}`, "+ no username admin"]);
+  expect(load("no username admin", user)).toEqual(["- no username admin", `+ ${user}`]);
+  expect(() => load("no username admin", "default username admin")).toThrow("has no password");
+});
+
+test.for([
+  ["ip route 10.0.0.0/8 192.0.2.1", "ip route 10.0.0.0/8 192.0.2.1 200", ["+ ip route 10.0.0.0/8 192.0.2.1 200"]],
+  ["interface Ethernet1", "int et1\n switchport", []],
+  [
+    "switchport default mode routed\ninterface Ethernet1",
+    "int et1\n switchport",
+    ["+ interface Ethernet1 > switchport"],
+  ],
+  ["router bgp 1", "router bgp 1\n distance bgp 50", ["+ router bgp 1 > distance bgp 50 50 50"]],
+  ["", "monitor session a source Et1-2", [1, 2].map((port) => `+ monitor session a source Ethernet${port}`)],
+])("on %j, predicts %j", ([config, text, changes]) => {
+  expect(load(config, text)).toEqual(changes);
+});
+
+test("enabling a port that is shut by default is not an empty change", () => {
+  const config = "interface defaults\n ethernet\n  shutdown\ninterface Ethernet1";
+  expect(() => load(config, "int et1\n no shutdown")).toThrow("shuts this port");
+});
+
+test("a VLAN setting on a member of a port-channel gets a warning", async () => {
+  const config = "interface Port-Channel1\ninterface Ethernet1\n channel-group 1 mode active";
+  const { warnings } = await runTicket(EOS[0], config, "int et1\n switchport mode trunk");
+  expect(warnings).toEqual([expect.stringContaining("has no effect")]);
+});
