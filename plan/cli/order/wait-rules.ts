@@ -14,6 +14,7 @@ import { waitForBundles } from "./bundle-rules.ts";
 import type { TimedEdit } from "./preferred-order.ts";
 import type { Script } from "./script.ts";
 import { waitForSideEffects } from "./side-effects.ts";
+import { waitForSubnets } from "./subnet-rules.ts";
 import { Waits } from "./waits.ts";
 
 export interface Progress {
@@ -38,6 +39,7 @@ export function waitsAmong(progress: Progress, edits: readonly TimedEdit[]): Wai
     if (line !== undefined) forFallbacks(context, edit, line);
     if (line?.part !== undefined) continue;
     forOwnAddresses(context, edit, line);
+    waitForSubnets(context.waits, edit, oldLinesOf(progress.script, edit));
     outsideFilters.push(edit);
     forLateRemovals(context, edit, line);
     if (line !== undefined && line.scope.peer !== "") forInheritance(context, edit, line);

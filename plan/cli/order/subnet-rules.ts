@@ -1,0 +1,33 @@
+/** IOS and EOS refuse a primary address whose subnet overlaps with that of another interface. */
+import { maskLength } from "../../../codec/cli/grammar/word-types.ts";
+import { ownText } from "../../../codec/cli/statements.ts";
+import { ipv4Prefix } from "../../../model/values/canonical-address.ts";
+import type { LineEdit } from "../line-edits.ts";
+import type { PlacedLine } from "../placed-lines.ts";
+import type { Waits } from "./waits.ts";
+
+const ADDRESS = /^ip address (?:virtual )?(?<address>[\d.]+)(?:\/(?<length>[12]?\d|3[0-2])| (?<mask>[\d.]+))$/u;
+
+/**
+ * A subnet is released before it is used again. The edit that gives up 10.0.0.0/24 holds "subnet" for it, and "part of" for
+ * its /24 to /0. So a new /25 waits for the first topic, and a new /23 for the second.
+ */
+export function waitForSubnets(waits: Waits, edit: LineEdit, oldLines: readonly PlacedLine[]): void {
+  for (const prefixes of oldLines.map(prefixesOf)) {
+    if (prefixes[0] !== undefined) waits.holds(edit, `subnet ${prefixes[0]}`);
+    for (const prefix of prefixes) waits.holds(edit, `part of ${prefix}`);
+  }
+  if (edit.action === "remove") return;
+  const prefixes = prefixesOf(edit);
+  if (prefixes[0] !== undefined) waits.awaits(edit, `part of ${prefixes[0]}`);
+  for (const prefix of prefixes) waits.awaits(edit, `subnet ${prefix}`);
+}
+
+/** The subnet of a primary address, then each shorter prefix. Where addresses are a list, none is primary. */
+function prefixesOf(line: PlacedLine): readonly string[] {
+  if (line.pattern.keys.length > 0) return [];
+  const { address, length, mask = "" } = ADDRESS.exec(ownText(line))?.groups ?? {};
+  if (address === undefined) return [];
+  const bits = Number(length ?? maskLength(mask) ?? 32);
+  return Array.from({ length: bits + 1 }, (_, shorter) => ipv4Prefix(`${address}/${bits - shorter}`));
+}
