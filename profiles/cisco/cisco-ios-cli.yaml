@@ -201,6 +201,7 @@ dialect:
   blocks:
     - start: '^banner [a-z-]+(?=\s*[^\sa-z-]|\s+\S)'
     - start: '^aaa authentication (?:banner|fail-message)(?=\s+\S)'
+    - start: '^\s*(?:vacant|refuse)-message(?=\s+\S)'
     - { start: '^macro name ', end: "@" }
   reads:
     - name: vlans
