@@ -48,7 +48,9 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext): vo
   route(app, "POST /v1/plans/:plan/refresh", ({ params, body, actor, request }) =>
     refreshPlan(context, params.plan, body, { actor, caller: callerOf(request) }),
   );
-  route(app, "POST /v1/plans/:plan/revert", ({ params, body, actor }) => revertPlan(context, params.plan, body, actor));
+  route(app, "POST /v1/plans/:plan/revert", ({ params, body, actor, request }) =>
+    revertPlan(context, params.plan, body, { actor, caller: callerOf(request) }),
+  );
   route(app, "POST /v1/plans/:plan/retry", ({ params, body, actor }) => retryPlan(context, params.plan, body, actor));
 
   route(app, "POST /v1/plans/:plan/approve", ({ params, body, actor, request }) =>

@@ -16,6 +16,7 @@ import { planContents, planWindow, unlessPruned } from "../stored-plan.ts";
 import { checkApproval } from "./approval-rules.ts";
 import type { DecisionSource } from "../../../contract/decision-source.ts";
 import { heldChangesOf } from "../holds/held-changes.ts";
+import { switchesCredentials } from "../planning/next-credentials.ts";
 
 const ALLOWED: PlanAction = { allowed: true };
 
@@ -41,6 +42,11 @@ export async function planActions(
       return message === undefined ? check() : refused({ code: "forbidden", message });
     }
     return refused({ code: "forbidden", message: `${actor} needs the role ${roles.join(" or ")} to ${name} a plan` });
+  };
+  const withCredentialsRight = async (name: ActionName): Promise<PlanAction> => {
+    if (caller.roles.includes("admin") || !(await hasNextCredentials(context, view))) return ALLOWED;
+    const message = `${actor} needs the role admin to ${name} a plan that switches credentials`;
+    return refused({ code: "forbidden", message });
   };
   return {
     plan: line.plan,
@@ -69,15 +75,11 @@ export async function planActions(
       const message = supersededText(store, view);
       if (message !== undefined) return refused({ code: "superseded", message });
       if (state === PlanState.applying || state === PlanState.applied) return wrongState;
-      if (caller.roles.includes("admin") || !(await hasNextCredentials(context, view))) return ALLOWED;
-      return refused({
-        code: "forbidden",
-        message: `${actor} needs the role admin to refresh a plan with next credentials`,
-      });
+      return withCredentialsRight("refresh");
     }),
     revert: await withRole("revert", async () => {
       const refusal = await revertRefusal(store, view);
-      return refusal === undefined ? ALLOWED : refused(refusal.body);
+      return refusal === undefined ? withCredentialsRight("revert") : refused(refusal.body);
     }),
   };
 }
@@ -87,7 +89,7 @@ type ActionName = Exclude<keyof PlanActions, "plan" | "state">;
 async function hasNextCredentials({ store }: RequestContext, { plan }: PlanView): Promise<boolean> {
   if (plan.direction === "export") return false;
   const contents = await unlessPruned(planContents(store, plan));
-  return contents?.options.nextCredentials !== undefined;
+  return contents !== undefined && switchesCredentials(contents.options);
 }
 
 /** A stale per-device plan can still apply to its other devices. */

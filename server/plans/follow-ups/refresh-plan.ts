@@ -18,6 +18,7 @@ import { type PlanContents, appliedDevices, committedRevision, planContents } fr
 import { storeShownEdit } from "./as-shown.ts";
 import { sectionsInUse } from "../../dialects/present-section.ts";
 import type { DialectContext } from "../../dialects/present-modules.ts";
+import { switchesCredentials } from "../planning/next-credentials.ts";
 
 /** Paths travel in workflow payloads. */
 const MAX_PATHS = 200;
@@ -49,9 +50,8 @@ export async function refreshPlan(
     });
   }
   const contents = await planContents(store, view.plan);
-  // A selector may now match other devices, which would receive the credentials.
-  if (contents.options.nextCredentials !== undefined)
-    requireCredentialsRight(caller, "refreshing a plan with --next-credentials");
+  if (switchesCredentials(contents.options))
+    requireCredentialsRight(caller, "refreshing a plan that switches credentials");
   const rollout =
     permissions.rollout === undefined
       ? contents.options.rollout

@@ -9,12 +9,15 @@ import { type RequestError, conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
 import { isOnlyOnDevices, planContents } from "../stored-plan.ts";
 import type { PlanOptions } from "../../../contract/workflows.ts";
+import { switchesCredentials } from "../planning/next-credentials.ts";
+import type { Caller } from "../../identity/caller.ts";
+import { requireCredentialsRight } from "../../identity/restricted-fields.ts";
 
 export async function revertPlan(
   context: RequestContext,
   plan: string,
   change: ChangeOptions,
-  actor: string,
+  { actor, caller }: { readonly actor: string; readonly caller: Caller },
 ): Promise<StartedSubmission> {
   const view = await findPlan(context.store, plan);
   const refusal = await revertRefusal(context.store, view);
@@ -22,7 +25,8 @@ export async function revertPlan(
   const { policy } = view.plan;
   const { options } = await planContents(context.store, view.plan);
   const link = { kind: "revert", plan } as const;
-  const hasSwitched = (options.nextCredentials ?? options.revertsCredentialsOf) !== undefined;
+  const hasSwitched = switchesCredentials(options);
+  if (hasSwitched) requireCredentialsRight(caller, "reverting a plan that switched credentials");
   return startChange(context, link, {
     change: {
       policy: change.rollout === undefined ? policy : "per-device",

@@ -7,6 +7,11 @@ import { storedSection } from "../plan-document.ts";
 import { planContents } from "../stored-plan.ts";
 import type { PlanTarget } from "../../../contract/activities/observation.ts";
 
+/** A refresh or revert of such a plan switches credentials too, so it needs the right to name them. */
+export function switchesCredentials({ nextCredentials, revertsCredentialsOf }: PlanOptions): boolean {
+  return (nextCredentials ?? revertsCredentialsOf) !== undefined;
+}
+
 export async function targetCredentials(
   store: GraphStore,
   device: DeviceRecord,

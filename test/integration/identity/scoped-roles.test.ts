@@ -153,17 +153,23 @@ waivers: [{devices: lab=yes, reason: test, expires: 2099-01-01}]
   expect((await attempt("ams-operator", "POST /v1/devices/ams1/pause")).status).toBe(403);
 });
 
-test("only an admin refreshes a plan with next credentials", async () => {
+test("only an admin refreshes or reverts a plan that switches credentials", async () => {
   const { api } = await openScopedLab();
   const { store } = api;
   const { plan } = (await store.plan("p-amsaaaaa"))!;
   const stored = JSON.parse(await store.documents.getText(plan.contents));
-  const options = { ...stored.options, nextCredentials: "env:NEW" };
-  const contents = await store.documents.put(canonicalJson({ ...stored, options }));
-  await store.putPlan({ plan: { ...plan, plan: "p-rotation", contents }, state: "waiting" });
   await api.remote("admin", "user", "set", "admin1", "--role", "admin,operator");
-  for (const [role, status] of Object.entries({ "ams-operator": 403, operator: 403, admin: 202 })) {
-    expect((await api.as(role, "GET /v1/plans/p-rotation/actions")).body.refresh.allowed).toBe(status === 202);
-    expect((await api.as(role, "POST /v1/plans/p-rotation/refresh", {})).status).toBe(status);
+  for (const [id, action, state, switching] of [
+    ["p-rotation", "refresh", "waiting", { nextCredentials: "env:NEW" }],
+    ["p-switched", "revert", "applied", { nextCredentials: "env:NEW" }],
+    ["p-reversal", "refresh", "waiting", { revertsCredentialsOf: "p-switched" }],
+  ] as const) {
+    const options = { ...stored.options, ...switching };
+    const contents = await store.documents.put(canonicalJson({ ...stored, options }));
+    await store.putPlan({ plan: { ...plan, plan: id, contents, operations: 0 }, state });
+    for (const [role, status] of Object.entries({ "ams-operator": 403, operator: 403, admin: 202 })) {
+      expect((await api.as(role, `GET /v1/plans/${id}/actions`)).body[action].allowed).toBe(status === 202);
+      expect((await api.as(role, `POST /v1/plans/${id}/${action}`, {})).status).toBe(status);
+    }
   }
 });
