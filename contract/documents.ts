@@ -27,6 +27,8 @@ export interface ObservationDocument {
   readonly content: string;
   /** Digest of the ScopeDocument. Absent: nothing to report. */
   readonly scopeReport?: string;
+  /** In a translation from another dialect: the separate reads, and the orders of lists, which that dialect lacked. */
+  readonly unread?: { readonly reads: readonly string[]; readonly orders: readonly string[] };
 }
 
 export interface ScopeDocument {
@@ -72,6 +74,8 @@ export interface EditDocument {
 
 export interface ShownDocument extends ShownLines {
   readonly format: "tenure-shown/1";
+  /** Only in an edit: the desired nodes in and above `paths` when the failed plan was made. */
+  readonly basis?: ShownLines["items"];
   readonly device: string;
   readonly name: string;
   readonly moduleSet: string;

@@ -9,7 +9,7 @@ import type { CompiledEdit, Edit } from "../../services/edits/edit.ts";
 import type { EditTarget } from "../../services/edits/file-yields.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
 import { proposeEdit } from "../../services/edits/propose-edit.ts";
-import { withShownLines } from "../../services/edits/shown-edit.ts";
+import { newerChange, withShownLines } from "../../services/edits/shown-edit.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
 import { type CompiledSubmission, orRefuse, schemasFor } from "./compile-context.ts";
 import { stateFor } from "./narrow-state.ts";
@@ -84,6 +84,12 @@ function corrected(
     return failure([
       editProblem("edit-path", "the device's dialect has changed since the failed plan", "repeat the original command"),
     ]);
+  for (const each of shown) {
+    const path = each.basis && newerChange(each, each.basis, target.desired);
+    if (path === undefined) continue;
+    const message = `${path} has changed since the failed plan, and --as-shown would undo that`;
+    return failure([editProblem("edit-path", message, "repeat the original command")]);
+  }
   return mapOk(compiled, (edit) => shown.reduce((sum, each) => withShownLines(sum, each, target), edit));
 }
 

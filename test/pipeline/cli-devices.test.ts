@@ -330,6 +330,39 @@ test.for(["ios", "eos"])("on %s, an edit that failed verification is planned as 
   );
 });
 
+test("--as-shown takes no line that the undo kept, and undoes no later change", async () => {
+  const shell = await added("later");
+  shell.fault = (line, run) => {
+    const output = run();
+    if (line === "description core") {
+      shell.device.linesOf("interface GigabitEthernet0/1")[0].lines.find(({ text }) => text === line).text += "-1";
+      shell.device.running.lines.push({ text: "logging host 192.0.2.77", lines: [] });
+    }
+    return output;
+  };
+  const failed = await cli.plan("load later @", "interface GigabitEthernet0/1\n description core");
+  expect(summary(await site.apply(failed))).toMatch(/^aborted.*192\.0\.2\.77/u);
+  const command = `plan refresh ${failed.plan} --as-shown`;
+  const corrected = await cli.plan(command);
+  expect((await site.apply(corrected)).state).toBe("applied");
+  expect(await site.goal("later")).toContain("core-1");
+  expect(await site.goal("later")).not.toContain("192.0.2.77");
+
+  for (const line of ["description newer", "no description"]) {
+    await cli.ok("load later @ --record", `interface GigabitEthernet0/1\n ${line}`);
+    await expect(cli.ok(command)).rejects.toThrow(/description has changed since the failed plan/u);
+  }
+});
+
+test("--as-shown says that the device ignored the only line", async () => {
+  const shell = await added("ignores");
+  shell.fault = (line, run) => (line.startsWith("logging host") ? "" : run());
+  const failed = await cli.plan("load ignores @", "logging host 192.0.2.3");
+  await site.apply(failed);
+  const { text } = await cli.tenure(`plan refresh ${failed.plan} --as-shown`);
+  expect(text).toContain('missing line "logging host 192.0.2.3"');
+});
+
 test("a port that the goal lacks is emptied, and is then in sync", async () => {
   const { device } = await added("port");
   expect(await cli.apply("delete port interface GigabitEthernet0/1")).toBe("applied: port applied.");

@@ -63,7 +63,7 @@ async function keepShown(attempt: DeviceAttempt, running: Snapshot): Promise<str
   const { base, device, progress, services } = attempt;
   if (base.section.cli === undefined || progress.failedVerification !== true) return undefined;
   const tree = await attempt.observed(progress.written ?? progress.seen);
-  const shown = tree && shownLines(base, { tree, basicMode: running.basicMode });
+  const shown = tree && shownLines(base, { tree, basicMode: running.basicMode }, running);
   if (shown === undefined) return undefined;
   const { moduleSet } = base.section;
   const document: ShownDocument = {

@@ -7,6 +7,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { conflict } from "../../request-error.ts";
 import { committedRevision, planContents, unlessPruned } from "../stored-plan.ts";
+import { shownBasis } from "../../../services/edits/shown-edit.ts";
 
 const NAMED_LINES = 20;
 
@@ -28,7 +29,12 @@ export async function storeShownEdit(store: GraphStore, view: PlanView): Promise
     correction.document,
     "tenure-edit/1",
   );
-  const shown = [...(edit.shown ?? []), ...correction.shown];
+  const revision = await store.revisionAt(new Date(view.opened));
+  const shown = [...(edit.shown ?? [])];
+  for (const each of correction.shown) {
+    const desired = await store.desiredDevice(each.device, { revision });
+    shown.push({ ...each, basis: desired === undefined ? [] : shownBasis(each, desired) });
+  }
   return store.documents.put(canonicalJson({ ...edit, shown } satisfies EditDocument));
 }
 
@@ -38,7 +44,7 @@ async function correctionOf(store: GraphStore, view: PlanView): Promise<Correcti
   if (shown.length === 0)
     return {
       kind: "refused",
-      reason: "no CLI device showed other lines than were planned",
+      reason: "no CLI device showed other lines in place of the planned ones",
       remedy: `tenure plan refresh ${plan}`,
     };
   const lines = namesText(
