@@ -19,6 +19,7 @@ import { desiredNow } from "../devices/current-desired.ts";
 import type { ServerContext } from "../server-context.ts";
 import type { Item } from "../../model/item.ts";
 import { inDialect, inDialectsOf } from "../dialects/translate.ts";
+import { withLearnedOrders } from "../dialects/learned-orders.ts";
 
 /** Refused if a path or service of the plan has changed since. */
 export async function compileRevert(context: ServerContext, plan: string): Promise<CompiledSubmission> {
@@ -66,16 +67,14 @@ async function currentState(
 }
 
 async function aroundRevision(
-  { store }: ServerContext,
+  context: ServerContext,
   revision: number,
   now: DesiredState,
 ): Promise<Versions<DesiredState>> {
   const part = { devices: [...now.devices.keys()], services: "all" } as const;
-  return {
-    before: await store.desiredState(part, { revision: revision - 1 }),
-    after: await store.desiredState(part, { revision }),
-    now,
-  };
+  const stateAt = async (at: number): Promise<DesiredState> =>
+    withLearnedOrders(context, await context.store.desiredState(part, { revision: at }), now);
+  return { before: await stateAt(revision - 1), after: await stateAt(revision), now };
 }
 
 /** A plan that only wrote to devices is undone by making the values that it overwrote the desired ones. */

@@ -14,6 +14,7 @@ import { revisionOf } from "../history/revision-query.ts";
 import { type ChangeContext, startChange } from "./start-change.ts";
 import { withoutDecommissioned } from "../devices/lifecycle/earlier-state.ts";
 import { inDialectsOf } from "../dialects/translate.ts";
+import { withLearnedOrders } from "../dialects/learned-orders.ts";
 
 export async function submitRollback(
   context: ChangeContext,
@@ -54,7 +55,7 @@ export async function compileRollback(
     { revision: current },
   );
   const then = await store.desiredState({ devices: near, services: "all" }, { revision: to });
-  const restorable = await withoutDecommissioned(store, then);
+  const restorable = await withoutDecommissioned(store, await withLearnedOrders(context, then, now));
   const made = rollback({
     now,
     then: await withCurrentKey(context, await inDialectsOf(context, restorable.state, now)),

@@ -11,7 +11,7 @@ import { isSecretLeaf } from "../../plan/device/device-profile.ts";
 import { SecretError, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import type { DesiredDevice, DesiredState, ServiceLink } from "../../services/desired-state.ts";
 import { withKnownOrders } from "../../services/dialects/known-orders.ts";
-import { type TranslatedDevice, translateDevice } from "../../services/dialects/translate-device.ts";
+import { type TranslatedDevice, guessedOrders, translateDevice } from "../../services/dialects/translate-device.ts";
 import { type DialectChange, Translation } from "../../services/dialects/translation.ts";
 import { itemValue } from "../../services/ownership/draft/assert-yields.ts";
 import { readMemory } from "../devices/behaviour/stored-behaviour.ts";
@@ -118,13 +118,17 @@ export async function translateObservation(
   const earlier = await readObservation((each) => documents.getText(each), digest);
   const move = await moveBetween(context, earlier, moduleSet);
   if (move === undefined) return digest;
-  const { tree } = await translateContent(context, move, earlier.content);
+  const translation = await translateContent(context, move, earlier.content);
+  const earlierReads = new Set(move.from.dialect.reads.map(({ name }) => name));
+  const reads = move.to.dialect.reads.map(({ name }) => name).filter((name) => !earlierReads.has(name));
+  const orders = guessedOrders(translation).map(({ path }) => path);
   const observation: ObservationDocument = {
     ...earlier,
     moduleSet,
     profile: move.profile.name,
     knowledge: await storeKnowledge(context, move),
-    content: await documents.put(contentText(tree)),
+    content: await documents.put(contentText(translation.tree)),
+    ...(reads.length + orders.length > 0 && { unread: { reads, orders } }),
   };
   return documents.put(canonicalText(observation));
 }

@@ -6,6 +6,7 @@ import { operationsFromDocuments } from "../../plan/documents/operation-json.ts"
 import type { PlanSection } from "../../plan/documents/plan-document.ts";
 import type { Operation } from "../../plan/operation.ts";
 import { type DeviceKnowledge, readKnowledge } from "../../graph/documents/device-knowledge.ts";
+import type { ObservationDocument } from "../../contract/documents.ts";
 
 /** A plan section with its documents loaded, and what was known of the device when the plan was made. */
 export interface SectionBase extends DeviceKnowledge {
@@ -16,6 +17,7 @@ export interface SectionBase extends DeviceKnowledge {
   readonly expected: DataTree;
   /** Content digest of the observation that the plan was made on. */
   readonly plannedContent: string;
+  readonly unread?: ObservationDocument["unread"];
 }
 
 export async function loadSectionBase(read: ReadDocument, schema: Schema, section: PlanSection): Promise<SectionBase> {
@@ -31,5 +33,6 @@ export async function loadSectionBase(read: ReadDocument, schema: Schema, sectio
     planned,
     expected,
     plannedContent: observation.content,
+    unread: observation.unread,
   };
 }

@@ -42,7 +42,7 @@ export function translateDevice(change: DialectChange, earlier: DesiredDevice): 
   };
 }
 
-function guessedOrders(translation: Translation): readonly GuessedOrder[] {
+export function guessedOrders(translation: Translation): readonly GuessedOrder[] {
   const wasOrdered = (entry: string): boolean =>
     translation.move(translation.sources.get(entry) ?? entry)?.source?.pattern.isOrdered !== false;
   return [...translation.items.values()].flatMap((item) => {

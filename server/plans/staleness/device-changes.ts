@@ -10,6 +10,7 @@ import type { ConfigRead } from "../../../providers/read.ts";
 import type { SectionBase } from "../../transactions/section-base.ts";
 import { contentText } from "../../../graph/documents/content-trees.ts";
 import type { Reason, ReasonCode } from "../../../plan/review/reason.ts";
+import { isUnreadBy } from "./unread-differences.ts";
 
 const SHOWN_PATHS = 5;
 
@@ -48,19 +49,29 @@ export function staleReasons({ base, device, tree, basicMode, unrelated }: LiveD
     softReferences: base.profile.quirks.softReferences,
   });
   if (verdict.kind === "fresh") return [];
-  return verdict.reasons.map((each) => ({
-    code: CODES[each.kind],
-    message: changedLinesText(each, base, { tree, basicMode }) ?? reasonLine(each),
-  }));
+  return verdict.reasons.map(
+    (each) =>
+      changedLinesReason(each, base, { tree, basicMode }) ?? { code: CODES[each.kind], message: reasonLine(each) },
+  );
 }
 
 /** Undefined except on a CLI device. */
-function changedLinesText(reason: StaleReason, base: SectionBase, live: Live): string | undefined {
+function changedLinesReason(reason: StaleReason, base: SectionBase, live: Live): Reason | undefined {
   if (reason.kind !== "observation-changed" || base.section.cli === undefined) return undefined;
   const paths = new Set(reason.paths.map(({ path }) => path));
   const changes = changesSince(base, base.planned, live).filter((each) => paths.has(operationPath(each)));
   if (changes.length === 0) return undefined;
-  return `the running configuration changed since the plan: ${differencesLine(changes, live.tree)}`;
+  const isUnread = isUnreadBy(base, live.tree);
+  const made = changes.filter((each) => !isUnread(each));
+  if (made.length > 0)
+    return {
+      code: "running-changed",
+      message: `the running configuration changed since the plan: ${differencesLine(made, live.tree)}`,
+    };
+  return {
+    code: "stale",
+    message: `Tenure now reads lines, or their order, that it did not read for this plan: ${differencesLine(changes, live.tree)}`,
+  };
 }
 
 function reasonLine(reason: StaleReason): string {

@@ -79,26 +79,29 @@ async function lastReadChanges(context: GoalContext, planned: PlannedDevice): Re
   const subject = { kind: "device", id: device } as const;
   const { observation, time = "" } = (await store.condition(subject, IN_SYNC)) ?? {};
   if (observation === undefined || time <= view.opened) return [];
-  return cached(context, [view.plan.plan, section, observation, await store.newestRevision(subject)], async () =>
-    (await hasChanged(context, planned, observation)) ? [await changedBy(store, view, device, name)] : [],
-  );
+  return cached(context, [view.plan.plan, section, observation, await store.newestRevision(subject)], async () => {
+    const [reason] = await reasonsInRead(context, planned, observation);
+    if (reason === undefined) return [];
+    if (reason.code === "running-changed") return [await changedBy(store, view, device, name)];
+    return [deviceReason(reason.code, name, `${name}: ${reason.message}`)];
+  });
 }
 
-async function hasChanged(
+async function reasonsInRead(
   { store, read, schemaOf }: GoalContext,
   planned: PlannedDevice,
   observation: string,
-): Promise<boolean> {
+): Reasons {
   const section = await readSection(store, planned.section);
   const then = await readObservation(read, section.observation);
   const now = await readObservation(read, observation);
-  if (then.content === now.content || now.knowledge === undefined || then.moduleSet !== now.moduleSet) return false;
+  if (then.content === now.content || now.knowledge === undefined || then.moduleSet !== now.moduleSet) return [];
   const base = await loadSectionBase(read, await schemaOf(section.moduleSet), section);
   // Another profile may read the same configuration differently.
-  if (canonicalJson(base.profile) !== canonicalJson((await readKnowledge(read, now.knowledge)).profile)) return false;
+  if (canonicalJson(base.profile) !== canonicalJson((await readKnowledge(read, now.knowledge)).profile)) return [];
   const tree = treeOfContent(base.schema, await read(now.content));
   const unrelated = planned.header.allowUnrelated ? "allow" : "refuse";
-  return staleReasons({ base, device: section, tree, basicMode: now.basicMode, unrelated }).length > 0;
+  return staleReasons({ base, device: section, tree, basicMode: now.basicMode, unrelated });
 }
 
 async function changedBy(store: GraphStore, view: PlanView, device: string, name: string): Promise<Reason> {

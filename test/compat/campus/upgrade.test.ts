@@ -41,6 +41,13 @@ test("the open plan still waits", async () => {
   expect(plan.staleReasons).toBeUndefined();
 });
 
+test("lines and orders that the open plan did not read are not called a change of the device", async () => {
+  await run("drift --all", 3);
+  const { staleReasons } = JSON.parse(await run("plan list --json")).find(({ title }) => title === "waiting");
+  const unread = { code: "stale", message: expect.stringContaining("did not read for this plan") };
+  expect(staleReasons).toMatchObject([unread, unread, unread]);
+});
+
 test("only the lines of separate reads are drift, and a rollback keeps the accepted lines and orders", async () => {
   const user = "- snmp-server user poller OPS v3";
   const vlans = ["- vlan 10", "-   name USERS", "- vlan 20", "-   name VOICE", "- vlan 99", "-   name MANAGEMENT"];
@@ -54,4 +61,14 @@ test("a new server does not move those whose order was not stored", async () => 
   writeFileSync(file, "tacacs-server host 198.51.100.33\n");
   const changes = changesIn(await run(`load r3 ${file}`));
   expect(changes).toEqual([expect.stringMatching(/^\+ tacacs-server host 198\.51\.100\.33/u)]);
+});
+
+test("after an import, a rollback to a revision with guessed orders moves no server", async () => {
+  await approve(await run(`load r3 ${join(folder, "server.cfg")}`));
+  await run("import r3");
+  // Revisions 5 to 7 move the three switches to the present dialects.
+  for (const revision of [4, 7])
+    expect(changesIn(await run(`rollback --to ${revision} --device r3`))).toEqual([
+      "- tacacs-server host 198.51.100.33",
+    ]);
 });
