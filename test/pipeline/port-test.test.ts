@@ -77,6 +77,7 @@ test.concurrent.for(process.env["TENURE_TEST_LONG"] ? [...SHELLS, ...LONG_SHELLS
     expect(shell.log.filter((line) => !fixed.test(line) && !shown.includes(line))).toEqual([]);
     for (const secret of [ENABLE, "hidden-community", "hidden-word", LOGIN.password])
       expect(recording.includes(secret), secret).toBe(false);
+    expect(JSON.parse(recording).configXml).toContain("<hostname");
     expect(await replayRecording(JSON.parse(recording).shell)).toEqual(events);
   },
 );

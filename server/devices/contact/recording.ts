@@ -13,7 +13,6 @@ import { findPlan } from "../../plans/find-plan.ts";
 import { readHeader, readSection } from "../../plans/plan-document.ts";
 import { configXml } from "../../history/xml-text.ts";
 import type { TranscriptDocument } from "../../../plan/device-test/transcript.ts";
-import { childrenOf } from "../../../model/tree.ts";
 
 const CONFIRMED_COMMIT = { "two-phase": "1.1", "self-guarded": "1.0", direct: "none" } as const;
 
@@ -33,8 +32,6 @@ export async function recordingOf({ store, schemas }: RequestContext, id: string
     (test.transcripts ?? []).map((each) => readFormat<TranscriptDocument>(read, each, "tenure-transcript/1")),
   );
   const sessions = transcripts.flatMap((each) => each.sessions);
-  // Any line of text may hold a secret, so only the transcript shows the configuration of a CLI device.
-  const shown = section.cli === undefined ? withoutSecrets(tree) : { ...tree, roots: childrenOf([]) };
   return {
     format: "tenure-recording/1",
     // The details of a step may quote addresses and messages of the device.
@@ -55,7 +52,7 @@ export async function recordingOf({ store, schemas }: RequestContext, id: string
         text: await read(text),
       })),
     ),
-    configXml: configXml(schema, must("recording", dataToXml(shown, { defaults: "omit" }))),
+    configXml: configXml(schema, must("recording", dataToXml(withoutSecrets(tree), { defaults: "omit" }))),
   };
 }
 

@@ -11,6 +11,7 @@ import { testRefusal } from "../../../plan/device-test/terms.ts";
 import { chooseTestLeaf, leafRefusal } from "../../../plan/device-test/test-leaf.ts";
 import { jsonTree } from "../../support/json-tree.ts";
 import { valueOf } from "../../support/results.ts";
+import { cliModel } from "../../support/cli/dialects.ts";
 
 const text = `module box {
   yang-version 1.1; namespace "urn:tenure:test:box"; prefix b;
@@ -96,4 +97,21 @@ it("keeps secrets, hashes, logins and accounts out of a recording", () => {
   };
   const kept = [...walkTree(withoutSecrets(jsonTree(schema, { "box:system": system })))];
   expect(kept.map(({ path }) => formatInstancePath(path))).toEqual(["/box:system", "/box:system/contact"]);
+});
+
+it("keeps only the CLI lines that can hold no secret or account", async () => {
+  const { read, print } = await cliModel("cisco-ios-cli");
+  const tree = read(`hostname edge
+enable secret 9 $9$hidden
+username hidden privilege 15
+snmp-server community hidden RO
+snmp-server host 192.0.2.1 version 2c hidden
+snmp-server user hidden OPS v3
+example unlock hidden
+banner motd ^Chidden^C
+interface Vlan10
+ description users
+ standby 1 authentication hidden
+ ip ospf message-digest-key 1 md5 hidden`);
+  expect(print(withoutSecrets(tree))).toBe("hostname edge\ninterface Vlan10\n description users\n!\n");
 });
