@@ -140,6 +140,8 @@ export interface DeviceProgress extends TransactionDevice, DeviceFacts {
   readonly lost?: { readonly writer?: string | undefined };
   /** The record of the device was switched to the next credentials. */
   readonly switched?: boolean;
+  /** This transaction set the condition NotSaved, for a write that it never came to save. */
+  readonly markedUnsaved?: boolean;
   /** Its final outcome is in the main journal. */
   readonly recorded?: boolean;
 }

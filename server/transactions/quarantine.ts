@@ -9,6 +9,7 @@ import { switchCredentials } from "./switch-credentials.ts";
 
 const QUARANTINED = "Quarantined";
 const NOT_SAVED = "NotSaved";
+const UNFINISHED = "Unfinished";
 
 type Flag = Pick<ConditionEntry, "type" | "status" | "reason" | "message">;
 
@@ -90,12 +91,14 @@ export async function recordSaveState(store: GraphStore, { record: header, progr
   if (outcome?.kind === "applied" && saving !== undefined) return recordSaving(store, device, saving);
   if (state === "intended") return;
   const present = await store.condition({ kind: "device", id: device }, NOT_SAVED);
-  const message = `not saved: what transaction ${header.transaction} wrote may not survive a reboot. To keep it, run: tenure device save ${reference.name}`;
+  const isOwn = progress.markedUnsaved === true && present?.reason === UNFINISHED;
   // The condition of an earlier write outlasts this one.
-  if (present?.status === "true" && present.message !== message) return;
-  if (mayKeepWrite(progress) && savesByCommit !== true)
-    await record(store, device, { type: NOT_SAVED, status: "true", reason: "Unfinished", message });
-  else await clear(store, device, { type: NOT_SAVED, reason: "Recovered", message: "no unsaved write remains" });
+  if (present?.status === "true" && !isOwn) return;
+  if (!mayKeepWrite(progress) || savesByCommit === true)
+    return clear(store, device, { type: NOT_SAVED, reason: "Recovered", message: "no unsaved write remains" });
+  await store.transactions.update(header.transaction, { devices: { [device]: { markedUnsaved: true } } });
+  const message = `not saved: what transaction ${header.transaction} wrote may not survive a reboot. To keep it, run: tenure device save ${reference.name}`;
+  await record(store, device, { type: NOT_SAVED, status: "true", reason: UNFINISHED, message });
 }
 
 export async function hasFailedSave(store: GraphStore, id: string): Promise<boolean> {
