@@ -16,12 +16,19 @@ import { type Statement, keysIn, statementsIn, valueIn, valueText } from "./stat
 
 export type Identify = (secret: string) => string;
 
-const localIdentities = new WeakMap<Schema, Map<string, string>>();
+const localIdentities = new WeakMap<Schema, Map<bigint, string>>();
 
 /** Counts the secrets as they appear, so it says nothing about their text. Valid only in this thread. */
 export function localIdentity(schema: Schema, secret: string): string {
-  const known = getOrCreate(localIdentities, schema, () => new Map<string, string>());
-  return getOrCreate(known, secret, () => `local-${String(known.size + 1)}`);
+  const known = getOrCreate(localIdentities, schema, () => new Map<bigint, string>());
+  return getOrCreate(known, checksum(secret), () => `local-${String(known.size + 1)}`);
+}
+
+/** 64-bit FNV-1a. It keeps the text out of a table that lives as long as the schema, but is not cryptographic: never show it. */
+function checksum(text: string): bigint {
+  let sum = 0xcbf29ce484222325n;
+  for (const byte of new TextEncoder().encode(text)) sum = BigInt.asUintN(64, (sum ^ BigInt(byte)) * 0x100000001b3n);
+  return sum;
 }
 
 export function identityOf({ pattern, node }: Statement): string | undefined {
