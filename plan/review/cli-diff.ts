@@ -8,6 +8,9 @@ export interface LineChange extends ChangedLines, Pick<DiffLine, "remark" | "ris
   readonly isMove: boolean;
 }
 
+/** The keyword of `enable secret`, before a fingerprint that starts with the same word. */
+const REPEATED_WORD = /(?<= )secret (?=secret [^\s:]+:[0-9a-f]{12}$)/u;
+
 export function cliDiff(changes: readonly LineChange[], depth = 0): readonly DiffLine[] {
   const keyOf = ({ context, before, after }: LineChange): string =>
     context[depth] ?? `${[...after, ...before].join("\n")}\n`;
@@ -16,7 +19,11 @@ export function cliDiff(changes: readonly LineChange[], depth = 0): readonly Dif
     const text = context[depth];
     if (text !== undefined) return [{ kind: "context", depth, text }, ...cliDiff(group, depth + 1)];
     const marked = (kind: DiffLine["kind"], rows: readonly string[]): readonly DiffLine[] =>
-      rows.map((row) => ({ kind, depth: depth + Math.max(row.search(/\S/u), 0), text: row.trimStart() }));
+      rows.map((row) => ({
+        kind,
+        depth: depth + Math.max(row.search(/\S/u), 0),
+        text: row.trimStart().replace(REPEATED_WORD, ""),
+      }));
     const lines = isMove ? marked("move", after) : [...marked("delete", before), ...marked("create", after)];
     const all = (field: "remark" | "risk"): string | undefined =>
       [...new Set(group.flatMap((each) => each[field] ?? []))].join("; ") || undefined;

@@ -13,6 +13,7 @@ import {
 } from "../../../plan/documents/plan-document.ts";
 import { planText } from "../../support/plan-text.ts";
 import { lineDiff } from "../../../plan/text/line-diff.ts";
+import { cliDiff } from "../../../plan/review/cli-diff.ts";
 
 const none = "0".repeat(64);
 
@@ -203,6 +204,11 @@ describe("the text of a plan", () => {
 
 describe("an operation", () => {
   const operationLines = (operation) => linesText(diffText(nestedDiff([operation])));
+
+  it("does not repeat the keyword secret before a fingerprint", () => {
+    const change = { context: [], before: [], after: ["enable secret secret k1:0123456789ab"], isMove: false };
+    expect(cliDiff([change])).toMatchObject([{ text: "enable secret k1:0123456789ab" }]);
+  });
 
   it("lists what an entry brings, level by level, without its keys", () => {
     const after = {
