@@ -1,5 +1,5 @@
 /** Converts between the stored lines and the text of `show running-config`. */
-import { entriesOf, isAcl, numberedHeader, printedEntries, sharesNumber, spelledRule } from "./access-lists.ts";
+import { isAcl, numberedHeader, printedEntries, sharesNumber, spelledRule } from "./access-lists.ts";
 import { type Block, has, lastWord, lineOf, linesOf, parseConfig, removeLines } from "./config-lines.ts";
 import { canSwitch, isSwitched } from "./interfaces.ts";
 import { listOf, numbersOf } from "./numbers.ts";
