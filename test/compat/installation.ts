@@ -18,10 +18,12 @@ const PROGRAMS = new Set(["restore", "journal", "graph"]);
 
 export class Installation {
   readonly checkout: string;
-  readonly #env: { readonly TENURE_HOME: string } & NodeJS.ProcessEnv;
+  readonly home: string;
+  readonly #env: NodeJS.ProcessEnv;
 
   constructor(checkout: string, home: string) {
     this.checkout = checkout;
+    this.home = home;
     this.#env = {
       PATH: process.env["PATH"],
       ...CREDENTIALS_ENV,
@@ -72,7 +74,7 @@ export class Installation {
   }
 
   async get(path: string): Promise<Output> {
-    const { address, token } = (await readApiAccess(this.#env.TENURE_HOME))!;
+    const { address, token } = (await readApiAccess(this.home))!;
     const response = await fetch(address + path, { headers: { authorization: `Bearer ${token}` } });
     return { code: response.status, text: await response.text() };
   }

@@ -4,17 +4,20 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { RELEASES } from "./fixture.ts";
 import { Installation } from "./installation.ts";
-import { type StepResult, WITHOUT_OLD_DATA } from "./steps.ts";
+import { startInProcess } from "./start-in-process.ts";
+import { REPEATED_READS, type StepResult, WITHOUT_OLD_DATA } from "./steps.ts";
 import { commandLines, fieldsOf, missingFrom, routeLines } from "./surface.ts";
-import { type UpgradeResults, runUpgrade } from "./upgrade.ts";
+import { type UpgradeResults, runUpgrade, startWithUp } from "./upgrade.ts";
 import { PATIENCE_MS } from "../support/eventually.ts";
 
 const ROOT = join(import.meta.dirname, "..", "..");
-/** Only `--long` opens these. Other fixtures hold the same kinds of data, and `campus/` has format 10. */
-const LONG_ONLY =
-  process.env["TENURE_TEST_LONG"] === undefined ? ["17381fe", "99205e8", "567582f", "9a4f461", "4f776d2"] : [];
-/** The one fixture on which the steps that use no old data run. */
-const RUNS_ALL_STEPS = "a8b2e89";
+const LONG = process.env["TENURE_TEST_LONG"] !== undefined;
+/** Only `--long` opens these. Other fixtures have the same formats and kinds of data. */
+const LONG_ONLY = LONG ? [] : ["17381fe", "99205e8", "567582f"];
+/** Every step runs on this fixture, and `tenure up` opens it even without `--long`. */
+const RUNS_ALL_STEPS = "4f776d2";
+/** Its new plans name a built-in approval policy, so their replies differ from those on `RUNS_ALL_STEPS`. */
+const WITHOUT_POLICY_FILE = "392d1c4";
 /** An upgrade runs over a hundred commands. */
 const UPGRADE_MS = 5 * PATIENCE_MS;
 
@@ -24,6 +27,13 @@ interface Recorded {
   readonly code: number;
   readonly value?: unknown;
   readonly fields?: readonly string[];
+}
+
+/** The recorded reply to any other step is compared with the run on `RUNS_ALL_STEPS`. */
+function runsOn(release: string, step: string): boolean {
+  if (release === RUNS_ALL_STEPS) return true;
+  if (REPEATED_READS.has(step)) return LONG || release === WITHOUT_POLICY_FILE;
+  return !WITHOUT_OLD_DATA.has(step);
 }
 
 function valueOf(results: readonly StepResult[], step: string): unknown {
@@ -58,7 +68,7 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
   const lines = (file: string): string[] => linesOf(release, file);
   const recorded = (part: string): Recorded[] =>
     repliesOf(release, part)
-      .filter(({ step }) => release === RUNS_ALL_STEPS || !WITHOUT_OLD_DATA.has(step))
+      .filter(({ step }) => runsOn(release, step))
       .map((reply, index) => ({ ...reply, index }));
   const steps = (part: string): string[] => recorded(part).map(({ step }) => step);
 
@@ -75,11 +85,9 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
   describe("after an upgrade", () => {
     let results: UpgradeResults;
     beforeAll(async () => {
-      results = await runUpgrade(ROOT, release, {
-        stored: steps("stored"),
-        online: steps("online"),
-        offline: steps("offline"),
-      });
+      const start = LONG || release === RUNS_ALL_STEPS ? startWithUp : startInProcess;
+      const parts = { stored: steps("stored"), online: steps("online"), offline: steps("offline") };
+      results = await runUpgrade(ROOT, release, parts, start);
     }, UPGRADE_MS);
 
     test.each(recorded("stored"))("$step reads the same from data directory and backup", ({ index, code, value }) => {
@@ -98,7 +106,7 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
     if (release === RUNS_ALL_STEPS) {
       describe.each(readdirSync(RELEASES).filter((other) => other !== release))("compared with %s", (other) => {
         const replies = [...repliesOf(other, "online"), ...repliesOf(other, "offline")];
-        test.each(replies.filter(({ step }) => WITHOUT_OLD_DATA.has(step)))(
+        test.each(replies.filter(({ step }) => !runsOn(other, step)))(
           "$step keeps its exit code and fields",
           (reply) => {
             const now = [...results.online, ...results.offline].find(({ step }) => step === reply.step);

@@ -180,8 +180,24 @@ const ON_FILES = [
 /** Commands without a server. */
 export const OFFLINE = ["journal verify", "graph rebuild", "status", ...ON_FILES];
 
-/** These use no stored data of a release, so one run is compared with the replies of all releases. */
+/** These use no stored data of a release. */
 export const WITHOUT_OLD_DATA: ReadonlySet<string> = new Set([...NEW_DEVICE, ...ON_FILES]);
+
+/**
+ * These read stored data that other steps also read: the previews, `drift --all`, the put of `storage.yaml`, and `restore`,
+ * which builds the graph from the journal.
+ */
+export const REPEATED_READS: ReadonlySet<string> = new Set([
+  "service remove uplink",
+  "plan reject $PLAN --comment no",
+  "rollback --to 3",
+  "plan withdraw $PLAN --comment later",
+  "service put recorded.yaml --record",
+  "drift r1",
+  "plan create --device r1",
+  "plan cancel $PLAN --comment later",
+  "graph rebuild",
+]);
 
 export interface StepResult {
   readonly step: string;

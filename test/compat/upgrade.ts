@@ -8,6 +8,11 @@ import { type StepResult, runSteps } from "./steps.ts";
 
 type Steps = Readonly<Record<"stored" | "online" | "offline", readonly string[]>>;
 
+/** The result stops the server. */
+export type StartServer = (tenure: Installation, env: NodeJS.ProcessEnv) => Promise<() => Promise<void>>;
+
+export const startWithUp: StartServer = (tenure, env) => tenure.up(env);
+
 export interface UpgradeResults extends Readonly<Record<keyof Steps | "restored", readonly StepResult[]>> {
   readonly restore: readonly StepResult[];
   /** The running configuration of each device at the end. */
@@ -15,20 +20,25 @@ export interface UpgradeResults extends Readonly<Record<keyof Steps | "restored"
 }
 
 /** Opens the fixture of a release with the given checkout and runs the steps. Changes the working directory meanwhile. */
-export async function runUpgrade(checkout: string, release: string, steps: Steps): Promise<UpgradeResults> {
+export async function runUpgrade(
+  checkout: string,
+  release: string,
+  steps: Steps,
+  start: StartServer = startWithUp,
+): Promise<UpgradeResults> {
   const before = process.cwd();
   const folder = unpackFixture(archiveOf(release));
   const devices = await startDevices(folder);
   process.chdir(folder);
   try {
     const tenure = new Installation(checkout, join(folder, "data"));
-    const online = await runWithServer(tenure, devices, [...steps.stored, ...steps.online]);
+    const online = await runWithServer(tenure, devices, [...steps.stored, ...steps.online], start);
     const stored = online.splice(0, steps.stored.length);
     const offline = await runSteps(tenure, steps.offline);
     const fromBackup = new Installation(checkout, join(folder, "restored"));
     const restore = await runSteps(fromBackup, ["restore backup"]);
     writeSecretKey(join(folder, "restored"));
-    const restored = await runWithServer(fromBackup, devices, steps.stored);
+    const restored = await runWithServer(fromBackup, devices, steps.stored, start);
     return { stored, online, offline, restore, restored, running: devices.map((each) => each.configXml("running")) };
   } finally {
     process.chdir(before);
@@ -41,10 +51,11 @@ export async function runWithServer(
   tenure: Installation,
   devices: readonly Simulator[],
   steps: readonly string[],
+  start: StartServer = startWithUp,
 ): Promise<StepResult[]> {
   const netbox = await startNetbox("r1", { array: "san-1" });
   try {
-    const stop = await tenure.up(redirectTo(devices, netbox));
+    const stop = await start(tenure, redirectTo(devices, netbox));
     return await runSteps(tenure, steps, devices).finally(stop);
   } finally {
     await netbox.close();
