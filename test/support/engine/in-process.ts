@@ -1,4 +1,5 @@
 /** The roles `graph` and `devices` in this process, on an engine. The SDK's factories are redirected for its address only. */
+import { mkdirSync } from "node:fs";
 import { Client, Connection, type ConnectionOptions } from "@temporalio/client";
 import { CancelledFailure } from "@temporalio/common";
 import { Worker, type WorkerOptions } from "@temporalio/worker";
@@ -42,6 +43,7 @@ const noSync = (): Promise<void> => Promise.resolve();
 const UNSYNCED_FILES: FileOperations = {
   ...realFiles,
   openForWriting: async (path) => ({ ...(await realFiles.openForWriting(path)), sync: noSync }),
+  makeFolder: async (folder) => void mkdirSync(folder, { recursive: true, mode: 0o700 }),
   syncFolder: noSync,
 };
 
