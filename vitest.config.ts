@@ -54,6 +54,14 @@ const MALLOC_TUNING = [
   "tcache_count=2000",
 ];
 
+/** More memory for less CPU: few collections while the product loads, and no second compilation of rarely used functions. */
+const HEAP_TUNING = [
+  "--min-semi-space-size=32",
+  "--max-semi-space-size=64",
+  "--initial-old-space-size=512",
+  "--no-flush-bytecode",
+];
+
 function project(
   name: string,
   folders: readonly string[],
@@ -67,6 +75,7 @@ export default defineConfig({
   plugins: built ? [builtImports(import.meta.dirname)] : [],
   test: {
     pool: "forks",
+    execArgv: HEAP_TUNING,
     reporters: ["default", "./test/support/counts-reporter.ts"],
     env: {
       // Tests never use the SSH settings or the cache of whoever runs them.
