@@ -13,6 +13,7 @@ export interface DialectSource {
   readonly ignore?: readonly string[];
   readonly blocks?: readonly { readonly start: string; readonly end?: string }[];
   readonly refused?: readonly string[];
+  readonly secretCommands?: readonly { readonly line: string; readonly send: string }[];
   readonly indent?: number;
   readonly negation?: string;
   readonly reset?: string;
@@ -29,6 +30,8 @@ export interface DialectSource {
 export interface Dialect extends Layout {
   readonly root: Pattern;
   readonly refused: readonly RegExp[];
+  /** For lines whose secret holds an option that the command takes elsewhere. */
+  readonly secretCommands: readonly { readonly line: RegExp; readonly send: string }[];
   readonly indent: string;
   /** The patterns cover every line that the device prints. */
   readonly isComplete: boolean;
@@ -55,6 +58,7 @@ export function readDialect(source: DialectSource): Dialect {
     ignore: ignore.map(regExp),
     blocks: blocks.map(({ start, end }) => ({ start: regExp(start), end })),
     refused: refused.map(regExp),
+    secretCommands: (source.secretCommands ?? []).map(({ line, send }) => ({ line: regExp(line), send })),
     indent: " ".repeat(indent),
     isComplete: source.complete === true,
     daemons,
@@ -100,6 +104,7 @@ export function dialectModule(source: DialectSource): string {
     ...nestedKeys(source.policy).sort(),
     ...nestedKeys(source.hiddenState).sort(),
     ...nestedKeys(source.reads).sort(),
+    ...nestedKeys(source.secretCommands).sort(),
   ];
   const json = JSON.stringify(source, keys).replaceAll("'", "\\u0027");
   return [

@@ -3,6 +3,7 @@ import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../m
 import { type DataNode, type DataTree, childrenIn, childrenOf, nodeKey } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
 import type { Dialect } from "./dialect.ts";
+import { unindented } from "./indented-settings.ts";
 import { byListName, holdsNamedLists } from "./lists/named-lists.ts";
 import { type Match, type Step, joinWords, matchLine, unmatchedStep, wordsOf } from "./match-line.ts";
 import { readNumbers } from "./number-set.ts";
@@ -78,7 +79,7 @@ export function literalChains(
 
 function addLines(place: Place, lines: readonly Line[]): void {
   const absence = place.isVerbatim ? "none" : "declared";
-  for (const line of place.isVerbatim ? lines : lines.flatMap((each) => withoutRanges(place.pattern, each))) {
+  for (const line of place.isVerbatim ? lines : singleLines(place.pattern, lines)) {
     const options = {
       absence,
       globals: place.globals,
@@ -96,6 +97,10 @@ function addLines(place: Place, lines: readonly Line[]): void {
     if (line.children.length > 0) addLines(inside(inner, step.pattern, node), line.children);
     if (!place.isVerbatim && needsChild(step.pattern) && childrenIn(node).size === 0) inner.nodes.delete(nodeKey(node));
   }
+}
+
+function singleLines(block: Pattern, lines: readonly Line[]): readonly Line[] {
+  return lines.flatMap((line) => unindented(block, line)).flatMap((line) => withoutRanges(block, line));
 }
 
 /** A line whose node already has another value is kept as an unmatched one. */

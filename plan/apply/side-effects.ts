@@ -1,4 +1,5 @@
 /** Differences that a write caused beyond its own paths. */
+import { inLayoutOf } from "../../codec/cli/moved-lines.ts";
 import { type InstancePath, listPath } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { isDeviceMade } from "../device/compare-device.ts";
@@ -11,7 +12,7 @@ import { type Live, type PlannedChange, changesSince, verifyExpected } from "./v
 export function differencesFromBefore(change: PlannedChange, live: Live): readonly Operation[] {
   const isMade = isDeviceMade(change.device.quirks);
   const isTouched = touchedBy(change.operations);
-  return changesSince(change, change.planned, live).filter(
+  return changesSince(change, inLayoutOf(change.planned, live.tree), live).filter(
     (each) => each.op === "create" || isTouched(each) || !isMade(each),
   );
 }

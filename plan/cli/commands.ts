@@ -1,4 +1,5 @@
 /** The commands that turn one configuration into another. */
+import { inLayoutOf } from "../../codec/cli/moved-lines.ts";
 import type { Dialect } from "../../codec/cli/dialect.ts";
 import { numbersText } from "../../codec/cli/number-set.ts";
 import { UNMATCHED, hasAnyRule } from "../../codec/cli/pattern.ts";
@@ -80,7 +81,7 @@ export function commandsBetween(
     unmatched: changes.filter(isUnknown).map(shownLine),
     warnings: [
       ...edits.flatMap((edit) => [...numberWarnings(edit, before, after), ...addressWarnings(edit, before, after)]),
-      ...edits.flatMap((edit) => hiddenStateWarnings(script.task, edit)),
+      ...hiddenStateWarnings(script.task, edits),
       ...lists.warnings,
       ...refresh.warnings,
       ...peerWarnings(script, refresh.channels),
@@ -96,7 +97,7 @@ export function undoCommands(
   target: DataTree,
   refused: readonly Command[] = [],
 ): Undo {
-  const { script, stuck } = schedule({ dialect, before: now, after: target, written: [], refused });
+  const { script, stuck } = schedule({ dialect, before: now, after: inLayoutOf(target, now), written: [], refused });
   const left = Array.from(stuck, (each) => diagnosticOf(each).message);
   return {
     commands: [...joinedCommands(script.commands), ...refreshAfter(script).commands],
@@ -161,8 +162,10 @@ function numberWarnings(edit: LineEdit, before: DataTree, after: DataTree): read
   if (!mayUseDefault(edit, edit.action === "set" ? before : after)) return [];
   const subject = [...edit.above, edit].map((each) => ownText(each, "")).join(": ");
   const listed = numbersText(numbersIn(edit.node));
-  const hidden = String(edit.pattern.has.default ?? "its default");
-  return [`${subject} changes from ${edit.action === "set" ? `${hidden} to ${listed}` : `${listed} to ${hidden}`}`];
+  const hidden = edit.pattern.has.default;
+  const usual = hidden === undefined ? "the default" : `the default (${String(hidden)})`;
+  if (edit.action === "set") return [`${subject} will be only ${listed}, instead of ${usual}`];
+  return [`${subject} returns to ${usual}, instead of only ${listed}`];
 }
 
 /** False if the block is absent or contradicts the set's `%with` line, as an access port or a routed port does. */

@@ -1,4 +1,5 @@
 /** The unordered operations and findings of each plan direction, within the managed scope. */
+import { inLayoutOf } from "../../codec/cli/moved-lines.ts";
 import { itemsOf } from "../../codec/items.ts";
 import type { Item } from "../../model/item.ts";
 import { formatInstancePath, isWithin } from "../../model/path.ts";
@@ -59,7 +60,8 @@ function changeOnly(planning: Planning): Comparison {
   const observed = input.observed.tree;
   const before = whens.possible(planning.goalBefore);
   const put = withLostContent(planning).filter(({ path }) => scope.index.covering(path) === undefined);
-  const change = withAwakened(planning, { put, remove: removedPaths(observed, input.change) }, before.findings);
+  const remove = [...removedPaths(observed, input.change), ...movedRemovals(planning)];
+  const change = withAwakened(planning, { put, remove }, before.findings);
   const target = withoutImportedState(changeTarget(observed, change), {
     protocol: input.protocol,
     stored: input.goalBefore,
@@ -74,6 +76,13 @@ function changeOnly(planning: Planning): Comparison {
   const unasked = unaskedDeletes(input, operations);
   const isSent = (each: Operation): boolean => !unasked.has(each) || findNode(before.tree, each.path) !== undefined;
   return { operations: operations.filter(isSent), findings: [...findings, ...drift] };
+}
+
+/** A removed line that the device has moved into another block must be removed there. */
+function movedRemovals({ input: { observed }, goalBefore, goalAfter }: Planning): readonly string[] {
+  const before = inLayoutOf(goalBefore, observed.tree);
+  if (before === goalBefore) return [];
+  return changeOfItems(itemsOf(before), itemsOf(inLayoutOf(goalAfter, observed.tree))).remove;
 }
 
 /** A changed leaf in an entry that the device lacks must not create a part of it, such as a BGP peer without its policy. */

@@ -245,6 +245,9 @@ dialect:
           lines:
             - "snmp-server user {key} {group} v3[ auth {auth} ?][ priv {cipher}][ {bits}][ ?{private}][ access{access}][ ipv6 {acl6}][ {acl}]"
   refused: ['^.{254}']
+  secretCommands:
+    - line: '^(enable|username \S+(?: (?!secret |password )\S+)*) (secret(?: level \d+)?) [589] (md5|sha256|scrypt)(?= )'
+      send: $1 algorithm-type $3 $2
   policy:
     filters:
       - kind: route-map

@@ -34,6 +34,7 @@ import { retypeDevice, retypeWords } from "./retype.ts";
 import { reasonsIn, servicesNear, statusOf, statusesEqual } from "../status.ts";
 import { instancesEqual } from "./instance-differences.ts";
 import { documentsOf } from "../instance-details.ts";
+import { inPresentLayout } from "./present-layout.ts";
 import { withUnreadLines } from "./unread-lines.ts";
 
 export type RollbackDiagnosticCode = "rollback-outside" | "rollback-removed-device";
@@ -68,7 +69,8 @@ export function rollback(request: RollbackRequest): Result<Proposal> {
     if (present === undefined || !isAskedFor(request, id)) continue;
     const schema = schemaOf(schemas, id);
     const target = asTypedNow(device, present, schema);
-    if (target.kind === "ok") targets.set(id, withUnreadLines(target.value, present, schema));
+    if (target.kind === "ok")
+      targets.set(id, withUnreadLines(inPresentLayout(target.value, present, schema), present, schema));
     else refused.push(...target.diagnostics);
   }
   if (refused.length > 0) return failure(refused);

@@ -49,6 +49,8 @@ export class ConfigMode {
 
   /** False at the top level. */
   leaveBlock(): boolean {
+    // Published transcripts: one exit leads from config-ip-sla-echo to the top level.
+    if (this.#levels.at(-1)?.mode === "ip-sla-echo") this.#levels.pop();
     return this.#levels.pop() !== undefined;
   }
 

@@ -6,6 +6,7 @@
  *                                                           version 2
  */
 import { type InstancePath, formatInstancePath } from "../../../model/path.ts";
+import { indentsSettings } from "../indented-settings.ts";
 import { type Match, matchLine, unmatchedStep, wordsOf } from "../match-line.ts";
 import { BODY, type Pattern, UNMATCHED, withoutCount } from "../pattern.ts";
 import { withoutRanges } from "../ranges.ts";
@@ -52,11 +53,16 @@ export function moveLine(path: InstancePath, context: MoveContext): LineMove {
       continue;
     }
     const whole = { groups, line, depth, hasChildren: !isLast || context.hasLinesBelow(line.pathText) };
-    targets = (targets ?? [topOf(context.to)]).flatMap((block) => moveInto(block, whole, context));
+    targets = (targets?.map(blockBelow) ?? [topOf(context.to)]).flatMap((block) => moveInto(block, whole, context));
     groups = [];
     depth += 1;
   }
   return { source: chain.at(-1), rest: path.slice(chain.length), targets: targets ?? [] };
+}
+
+/** The block of the lines that are indented below this one. */
+function blockBelow(line: MovedLine): Position {
+  return line.pattern.has.switches === "indents" ? line.parent : line;
 }
 
 function linesAlong(path: InstancePath, { from, valueAt }: MoveContext): readonly PlacedLine[] {
@@ -86,11 +92,12 @@ interface WholeLine {
 }
 
 function moveInto(block: Position, whole: WholeLine, context: MoveContext): readonly MovedLine[] {
-  const { groups, line, depth, hasChildren } = whole;
+  const { groups, line, depth } = whole;
   const namesake = isPrintable(line) ? undefined : byName(block, [...groups, line]);
   if (namesake !== undefined) return [namesake];
   const text = wholeText([...groups, line]);
   if (line.pattern.has.inline !== undefined || isIgnored(context.to.dialect, text, depth)) return [];
+  const hasChildren = whole.hasChildren && !indentsSettings(block.pattern, text);
   const hasBody = bodyOf(line.node) !== undefined;
   const options = { absence: "declared", globals: context.globals, hasChildren, hasBody } as const;
   return withoutRanges(block.pattern, { text, number: 0, children: [] }).flatMap((each) => {

@@ -3,7 +3,7 @@ import type { HiddenStateRule } from "../../../codec/cli/hidden-state.ts";
 import { needsChild } from "../../../codec/cli/pattern.ts";
 import { exists, select } from "../../../codec/cli/predict/select.ts";
 import { type CliState, lineAt, stateOf, topOf } from "../../../codec/cli/predict/state.ts";
-import { getOrCreate } from "../../../model/grouped.ts";
+import { getOrCreate, grouped } from "../../../model/grouped.ts";
 import { type DataTree, findNode } from "../../../model/tree.ts";
 import type { LineEdit } from "../line-edits.ts";
 import { blocksAround, quotedLine, shownLine } from "../placed-lines.ts";
@@ -38,10 +38,22 @@ function forNewLine(task: Task, rules: readonly HiddenStateRule[], edit: LineEdi
   return { ...step, lines: [...temporary, ...step.lines.map((line) => ({ ...line, retraction }))] };
 }
 
-export function hiddenStateWarnings(task: Task, edit: LineEdit): readonly string[] {
-  const verb = edit.action === "set" ? "setting" : "removing";
-  const warnings = rulesFor(task, edit).flatMap(({ warning }) => warning ?? []);
-  return warnings.map((warning) => `${verb} ${quotedLine(edit)}: ${warning}`);
+/** Each warning appears once, with all its lines. */
+export function hiddenStateWarnings(task: Task, edits: readonly LineEdit[]): readonly string[] {
+  const found = edits.flatMap((edit) =>
+    rulesFor(task, edit).flatMap(({ warning }) => (warning === undefined ? [] : { edit, warning })),
+  );
+  const byWarning = grouped(found, ({ warning }) => warning);
+  return Array.from(byWarning, ([warning, causes]) => `${editsText(causes.map(({ edit }) => edit))}: ${warning}`);
+}
+
+/** A block stands for the lines in it. */
+function editsText(edits: readonly LineEdit[]): string {
+  const nodes = new Set(edits.map(({ node }) => node));
+  return edits
+    .filter(({ above }) => !above.some(({ node }) => nodes.has(node)))
+    .map((edit) => `${edit.action === "set" ? "setting" : "removing"} ${quotedLine(edit)}`)
+    .join(", ");
 }
 
 export function temporaryValueNotes(task: Task, edit: LineEdit): readonly string[] {

@@ -65,8 +65,14 @@ export function settingStep(dialect: Dialect, state: CliState, edit: LineEdit): 
   const whole = (text: string): string => withBody(dialect, { ...edit, group: groupText(edit.above), text }, ["^"]);
   return {
     blocks,
-    lines: [{ text: whole(lineText(edit)), shown: whole(shownLine(edit)), path, secret: secretOf(edit) }],
+    lines: [{ text: whole(commandText(dialect, edit)), shown: whole(shownLine(edit)), path, secret: secretOf(edit) }],
   };
+}
+
+function commandText({ secretCommands }: Dialect, edit: LineEdit): string {
+  const text = lineText(edit);
+  const rule = hasSecret(edit) ? secretCommands.find(({ line }) => line.test(text)) : undefined;
+  return rule === undefined ? text : text.replace(rule.line, rule.send);
 }
 
 export function removalStep(state: CliState, line: PlacedLine): Step {

@@ -46,6 +46,10 @@ export const cliRules = z.object({
         .exactOptional()
         .describe("Text blocks. Without end, a delimiter follows the start."),
       refused: regExps.describe("Text that no command may contain."),
+      secretCommands: z
+        .array(z.strictObject({ line: regExp, send: command }))
+        .exactOptional()
+        .describe("In a line with a secret, the match of line is sent as send, in which $1 is the first group."),
       negation: z
         .string()
         .regex(/^[a-z]+$/, "expected one word")

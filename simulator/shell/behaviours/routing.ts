@@ -174,8 +174,11 @@ const BGP: readonly Behaviour[] = [
   {
     when: /^no neighbor \S+$/u,
     after: (edit) => {
-      for (const block of linesOf(edit.block, "address-family"))
-        if (!block.text.includes(" vrf ")) derive({ ...edit, block }, edit.line);
+      for (const block of linesOf(edit.block, "address-family")) {
+        if (block.text.includes(" vrf ")) continue;
+        derive({ ...edit, block }, edit.line);
+        removeLines(block, `${edit.line} activate`);
+      }
     },
   },
   { on: "ios", when: /^neighbor ([\d.]+) (?:remote-as|peer-group) /u, before: activateNewPeer },
@@ -184,6 +187,7 @@ const BGP: readonly Behaviour[] = [
     when: /^address-family (?!.* vrf )|^no bgp default ipv4|^neighbor \S+:\S* remote-as/u,
     before: splitFamilies,
   },
+  { mode: /^router\/bgp$/u, when: /^neighbor (\S+:\S*) remote-as/u, before: showInactive },
   {
     mode: /^router\/bgp$/u,
     when: OF_FAMILY,
@@ -224,6 +228,13 @@ function numberedPrefix({ root, platform }: Edit, [no = "", list = "", rule = ""
 function classfulMask(firstByte: number): string {
   if (firstByte < 128) return "255.0.0.0";
   return firstByte < 192 ? "255.255.0.0" : "255.255.255.0";
+}
+
+/** Public configurations show an IPv6 neighbor as inactive for IPv4, unless that is the default. */
+function showInactive({ block }: Edit, [peer = ""]: Groups): void {
+  if (has(block, `neighbor ${peer}`) || has(block, "no bgp default ipv4-unicast")) return;
+  if (lineOf(block, IPV4) === undefined) block.lines.push({ text: IPV4, lines: [] });
+  lineOf(block, IPV4)?.lines.push({ text: `no neighbor ${peer} activate`, lines: [] });
 }
 
 function activateNewPeer(edit: Edit, [peer = ""]: Groups): void {

@@ -45,7 +45,9 @@ test.for([
 
 test("the first VLAN list restricts an existing trunk, but not a new one", async () => {
   const { warnings } = await runTicket(EOS[0], CONFIG, `${BUNDLE}\nint et1\n switchport trunk allowed vlan 20`);
-  expect(warnings).toEqual(["interface Ethernet1: switchport trunk allowed vlan changes from all to 20"]);
+  expect(warnings).toEqual([
+    "interface Ethernet1: switchport trunk allowed vlan will be only 20, instead of the default (all)",
+  ]);
 });
 
 test("a user of central AAA is reported only if the profile does not guard logins", () => {
