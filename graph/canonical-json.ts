@@ -1,7 +1,7 @@
 import { hash } from "node:crypto";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { StoreError } from "./store-error.ts";
 import { byKey } from "../model/compare-text.ts";
+import { breathe } from "../runtime/in-turns.ts";
 
 /** SHA-256 as 64 lower-case hex digits. */
 export type Digest = string;
@@ -44,7 +44,7 @@ async function textInTurns(value: object, depth: number): Promise<string> {
       const some = elements.slice(start, start + ELEMENTS_A_TURN);
       if (elements.length > ELEMENTS_A_TURN) {
         parts.push(canonicalJson(some).slice(1, -1));
-        await nextTurn();
+        await breathe();
       } else {
         for (const element of some) parts.push(await partInTurns(element, depth));
       }

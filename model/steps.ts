@@ -8,7 +8,7 @@ export function withoutPauses<T>(steps: Steps<T>): T {
   }
 }
 
-/** `breathe` decides whether to pause. */
+/** `inTurns` for pure code, which has no clock: `breathe` decides whether to pause. */
 export async function withPauses<T>(steps: Steps<T>, breathe: (() => Promise<void>) | undefined): Promise<T> {
   for (;;) {
     const step = steps.next();

@@ -1,5 +1,5 @@
 /** Passes large JSON data between threads. Received as one message, it would block the event loop while it is copied. */
-import { setImmediate } from "node:timers/promises";
+import { breathe } from "./in-turns.ts";
 
 export interface Pieces {
   /** The value with its long arrays empty. */
@@ -27,7 +27,7 @@ export function toPieces(data: unknown): Pieces {
 
 export async function fromPieces({ value, parts }: Pieces): Promise<unknown> {
   for (const { array, json } of parts) {
-    await setImmediate();
+    await breathe();
     array.push(...(JSON.parse(json) as unknown[]));
   }
   return value;

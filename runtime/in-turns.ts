@@ -1,49 +1,70 @@
-import { setTimeout } from "node:timers/promises";
+/**
+ * Pauses long work, so that requests and heartbeats continue. All loops of a thread share one clock: many short loops in a
+ * row hold the event loop as much as a long one does.
+ */
+import { scheduler } from "node:timers/promises";
+import { isMainThread } from "node:worker_threads";
 import type { Steps } from "../model/steps.ts";
 
-const TURN_MS = 200;
-/** A request such as the fence needs several turns of the event loop, so one `setImmediate` is not enough. */
-const PAUSE_MS = 10;
-const LONGEST_PAUSE_MS = 50;
-const BREATH_MS = 20;
-
-export type RunSteps = <T>(steps: Steps<T>) => Promise<T>;
-
-/** Pauses between steps once the work has held the event loop for a while. Short work is never interrupted. */
-export function inTurns<T>(steps: Steps<T>): Promise<T> {
-  return sharedTurns(TURN_MS, PAUSE_MS)(steps);
+interface Turn {
+  readonly began: number;
+  /** Resolves when the event loop has run. */
+  readonly ended: Promise<void>;
+  isPausing: boolean;
 }
 
-/** For work in many pieces, which together must not hold the event loop. `afterPause` may throw to end it. */
-export function sharedTurns(turnMs: number, pauseMs: number, afterPause?: () => void): RunSteps {
-  let began = performance.now();
-  return async (steps) => {
-    for (let stepBegan = performance.now(); ; ) {
-      const step = steps.next();
-      const now = performance.now();
-      if (now - began >= turnMs && (step.done !== true || now - stepBegan >= turnMs)) {
-        await setTimeout(pauseAfter(now - stepBegan, pauseMs));
-        afterPause?.();
-        began = performance.now();
-      }
-      if (step.done === true) return step.value;
-      stepBegan = Math.max(now, began);
+/** Only the main thread serves requests. In a device thread, short turns would keep many devices' trees in memory at once. */
+const TURN_MS = isMainThread ? 10 : 200;
+/** After a step that overran its turn by so much, the pause must last for a whole request, such as the fence. */
+const LONG_STEP_MS = 100;
+const SLEEP_SHARE = 0.05;
+const LONGEST_SLEEP_MS = 50;
+
+let current: Turn | undefined;
+
+/** Lets other work run if the turn is over. Pure code takes this function as a parameter. */
+export async function breathe(): Promise<void> {
+  if (!isTurnOver()) return;
+  const turn = currentTurn();
+  const heldMs = performance.now() - turn.began;
+  const hasUsedTurn = !turn.isPausing;
+  turn.isPausing = true;
+  await turn.ended;
+  // The loop that used up the turn continues last.
+  if (hasUsedTurn) await pauseAfter(heldMs);
+  currentTurn();
+}
+
+/** For loops in which even an `await` that does not pause costs too much. */
+export function isTurnOver(): boolean {
+  const { began } = currentTurn();
+  return performance.now() - began >= TURN_MS;
+}
+
+/** Runs the steps, and breathes between them. `afterPause` may throw to end the work. */
+export async function inTurns<T>(steps: Steps<T>, afterPause?: () => void): Promise<T> {
+  currentTurn();
+  for (;;) {
+    const step = steps.next();
+    if (isTurnOver()) {
+      await breathe();
+      afterPause?.();
     }
-  };
+    if (step.done === true) return step.value;
+  }
 }
 
-/** For pure code that takes a `breathe` function. */
-export function breather(): () => Promise<void> {
-  let began = performance.now();
-  return async () => {
-    const held = performance.now() - began;
-    if (held < BREATH_MS) return;
-    await setTimeout(pauseAfter(held, 1));
-    began = performance.now();
-  };
+/** Begins a turn if the event loop has run since the last one. */
+function currentTurn(): Turn {
+  current ??= { began: performance.now(), ended: scheduler.yield().then(endTurn), isPausing: false };
+  return current;
 }
 
-/** More requests wait after a long step. */
-function pauseAfter(heldMs: number, leastMs: number): number {
-  return Math.max(leastMs, Math.min(heldMs / 10, LONGEST_PAUSE_MS));
+function endTurn(): void {
+  current = undefined;
+}
+
+function pauseAfter(heldMs: number): Promise<void> {
+  if (heldMs < TURN_MS + LONG_STEP_MS) return scheduler.yield();
+  return scheduler.wait(Math.min(heldMs * SLEEP_SHARE, LONGEST_SLEEP_MS));
 }

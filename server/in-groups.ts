@@ -1,4 +1,4 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { breathe } from "../runtime/in-turns.ts";
 
 const GROUP_SIZE = 50;
 
@@ -9,7 +9,7 @@ export async function inGroups<T, Result>(
 ): Promise<readonly Result[]> {
   const results: Result[] = [];
   for (let start = 0; start < list.length; start += GROUP_SIZE) {
-    if (start > 0) await nextTurn();
+    await breathe();
     results.push(...(await Promise.all(list.slice(start, start + GROUP_SIZE).map(async (each) => work(each)))));
   }
   return results;

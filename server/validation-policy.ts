@@ -2,7 +2,6 @@
  * `validation.policy` of `config.yaml`. It travels as a document, so that the server and device workers use the same
  * policy and a plan can name it.
  */
-import { setImmediate } from "node:timers/promises";
 import type { ProposalDocument, ProposalFinding } from "../contract/documents.ts";
 import { compareText } from "../model/compare-text.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
@@ -14,6 +13,7 @@ import type { Proposal } from "../services/ownership/propose.ts";
 import { type ReadDocument, canonicalText, readFormat } from "../graph/documents/typed-documents.ts";
 import { RefusedError } from "./refused-error.ts";
 import type { DesiredTrees } from "../services/ownership/unsent-nodes.ts";
+import { breathe } from "../runtime/in-turns.ts";
 
 interface PolicyDocument extends ValidationPolicy {
   readonly format: "tenure-validation-policy/1";
@@ -57,7 +57,7 @@ export async function judgeProposal(
   for (const writes of change.proposal.body.devices) {
     if (writes.put.length + writes.remove.length === 0) continue;
     // A device takes up to a second, so yield to the event loop.
-    await setImmediate();
+    await breathe();
     const device = change.state.devices.get(writes.device);
     if (device === undefined) throw new RangeError(`no state of device ${writes.device}`);
     const { before, after } = await change.treesOf(device, writes);

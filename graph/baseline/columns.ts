@@ -1,18 +1,15 @@
 /** The nodes of a device as one column for each schema path. Baselines, snapshots and large imports store this form. */
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { byKey } from "../../model/compare-text.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { schemaPathOf } from "../apply/forms.ts";
 import { type ColumnFilter, type NodeVersion, columnSize, decodeColumn, encodeColumn, shapesOf } from "./column.ts";
+import { breathe, isTurnOver } from "../../runtime/in-turns.ts";
 
 /** Sorted by schema path. No column is empty. */
 export type Columns = readonly (readonly [schemaPath: string, column: string])[];
 
 /** Undefined skips all nodes of the schema path. */
 export type FilterOf = (schemaPath: string) => ColumnFilter | undefined;
-
-/** About 20 ms. */
-const NODES_A_TURN = 20_000;
 
 export function encodeColumns(versions: readonly NodeVersion[]): Promise<Columns> {
   return encodeGroups(bySchemaPath(versions));
@@ -22,10 +19,9 @@ export async function encodeGroups(
   groups: Iterable<readonly [schemaPath: string, nodes: readonly NodeVersion[]]>,
 ): Promise<Columns> {
   const columns: Columns[number][] = [];
-  const isDue = pauses();
   for (const [schemaPath, nodes] of groups) {
     columns.push([schemaPath, encodeColumn(nodes)]);
-    if (isDue(nodes.length)) await nextTurn();
+    if (isTurnOver()) await breathe();
   }
   return columns.sort(byKey);
 }
@@ -33,13 +29,12 @@ export async function encodeGroups(
 /** Sorted within each schema path. */
 export async function decodeColumns(columns: Columns, filterOf: FilterOf = () => ({})): Promise<NodeVersion[]> {
   const versions: NodeVersion[] = [];
-  const isDue = pauses();
   for (const [schemaPath, column] of columns) {
     const filter = filterOf(schemaPath);
     if (filter === undefined) continue;
     const nodes = decodeColumn(column, filter);
     for (const node of nodes) versions.push(node);
-    if (isDue(nodes.length)) await nextTurn();
+    if (isTurnOver()) await breathe();
   }
   return versions;
 }
@@ -57,13 +52,12 @@ export async function prunedColumns(
   const written = bySchemaPath(newer);
   const kept: Columns[number][] = [];
   const groups = new Map(written);
-  const isDue = pauses();
   for (const [path, column] of columns) {
     if (!written.has(path) && shapesOf(column).every(({ form }) => form !== undefined)) kept.push([path, column]);
     else {
       const nodes = decodeColumn(column);
       groups.set(path, overlaid(nodes, written.get(path) ?? []));
-      if (isDue(nodes.length)) await nextTurn();
+      if (isTurnOver()) await breathe();
     }
   }
   const pruned = [...groups].map(([path, nodes]) => [path, prunedNodes(nodes, linked)] as const);
@@ -101,13 +95,4 @@ function bySchemaPath(versions: readonly NodeVersion[]): ReadonlyMap<string, rea
     group.push(version);
   }
   return groups;
-}
-
-/** Counts nodes, and says when other work should run. Each `await` would let other devices' nodes pile up. */
-function pauses(): (nodes: number) => boolean {
-  let done = 0;
-  return (nodes) => {
-    done = done + nodes < NODES_A_TURN ? done + nodes : 0;
-    return done === 0 && nodes > 0;
-  };
 }

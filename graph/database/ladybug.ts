@@ -6,7 +6,6 @@
 import { constants, copyFile, statfs } from "node:fs/promises";
 import { existsSync, statSync } from "node:fs";
 import { dirname } from "node:path";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import {
   Connection as LadybugConnection,
   Database,
@@ -17,6 +16,7 @@ import {
 import { type FileOperations, syncFile } from "../disk/files.ts";
 import { createMutex } from "../mutex.ts";
 import { type HangWatch, watched } from "./hang-watch.ts";
+import { breathe } from "../../runtime/in-turns.ts";
 
 export type PropertyValue = string | number;
 /** Parameters of one row: every row of a batch has the same members in the same order (fields bind by position). */
@@ -211,7 +211,7 @@ async function allRows(answer: QueryResult): Promise<readonly ResultRow[]> {
     const row = answer.getNextSync();
     if (row === null) break;
     rows.push(plainRow(row));
-    if (rows.length % ROWS_A_TURN === 0) await nextTurn();
+    if (rows.length % ROWS_A_TURN === 0) await breathe();
   }
   return rows;
 }

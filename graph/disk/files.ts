@@ -3,9 +3,9 @@
  */
 import { closeSync, existsSync, fsync, ftruncate, openSync, readFileSync, statSync, write, writeSync } from "node:fs";
 import { open, readFile, readdir, rename, rm } from "node:fs/promises";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { promisify } from "node:util";
 import { errorCode, makeDurableFolder, syncFolder } from "../../runtime/durable-folder.ts";
+import { breathe, isTurnOver } from "../../runtime/in-turns.ts";
 
 export interface OpenFile {
   /** Returns the number of bytes written, which may be fewer than given. */
@@ -59,16 +59,12 @@ export interface ListedEntry {
 /** Larger reads and writes go to the thread pool. */
 const INLINE_BYTES = 256 * 1024;
 
-const MAX_TURN_MS = 50;
-let turn: { readonly began: number; readonly ended: Promise<void> } | undefined;
-
 /**
  * For system calls that the page cache answers: a trip through the thread pool costs more than they do. A long run of
  * them yields to the event loop, or a loop over a fleet's documents would stop heartbeats.
  */
 export async function inline<T>(call: () => T): Promise<T> {
-  turn ??= { began: performance.now(), ended: nextTurn().then(() => (turn = undefined)) };
-  if (performance.now() - turn.began > MAX_TURN_MS) await turn.ended;
+  if (isTurnOver()) await breathe();
   return call();
 }
 

@@ -4,7 +4,6 @@
  * changed or slipped in. What was never acknowledged - a line without its newline - is cut off at the next start. Old
  * records can be dropped, whole segments at a time, once a snapshot stands for them and a prune record says so.
  */
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { type AppendLog, openAppendLog } from "../disk/append-log.ts";
 import type { Digest } from "../canonical-json.ts";
 import type { FileOperations } from "../disk/files.ts";
@@ -13,6 +12,7 @@ import { type JournalBase, type SegmentsProof, proveSegments } from "./prove-seg
 import type { JournalEntry, JournalRecord } from "./record.ts";
 import { type ChainPosition, openRecord, sealRecord } from "./record-line.ts";
 import { type ChainedSegment, completeLines, listSegments, segmentOf } from "./segment.ts";
+import { breathe, isTurnOver } from "../../runtime/in-turns.ts";
 
 export interface JournalOptions {
   readonly folder: string;
@@ -67,9 +67,6 @@ export interface Journal {
   removeDropped(): Promise<void>;
   close(): Promise<void>;
 }
-
-/** Proving so many takes some 10 ms; then something else may run. */
-const RECORDS_A_TURN = 100;
 
 const RECENT_RECORDS = 2000;
 
@@ -169,7 +166,7 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
       for (const { text } of completeLines(await files.read(segment.path))) {
         const record = openRecord(text, position, segment.name);
         position = record;
-        if (record.n % RECORDS_A_TURN === 0) await nextTurn();
+        if (isTurnOver()) await breathe();
         if (record.n > until) return;
         if (record.n >= from) yield record;
       }

@@ -1,4 +1,3 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { compareText } from "../../model/compare-text.ts";
 import { grouped } from "../../model/grouped.ts";
 import type { Item } from "../../model/item.ts";
@@ -14,6 +13,7 @@ import { type ResultRow, batches } from "../database/ladybug.ts";
 import { OWNS_INTO_DEVICES, VERSIONS_AT, VERSIONS_OF_COLUMNS, VERSIONS_OF_DEVICES } from "../statements/reads.ts";
 import type { Reader } from "./reader.ts";
 import type { AtRevision, Timeline } from "./revision-reads.ts";
+import { breathe } from "../../runtime/in-turns.ts";
 
 export interface ColumnQuery {
   /** Device ids. */
@@ -60,7 +60,6 @@ interface Selected {
 }
 
 const DEVICES_A_BATCH = 50;
-const TURN_MS = 5;
 
 export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader, { lookAt }: Timeline): ColumnReads {
   async function visitColumns(
@@ -87,7 +86,6 @@ export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader,
     visit: Visit,
   ): Promise<void> {
     const changedByDevice = grouped(changed, (row) => String(row["device"]));
-    let began = performance.now();
     for (const batch of batches([...selections], DEVICES_A_BATCH)) {
       const ids = batch.flatMap(([device, selection]) => {
         const baseline = baselines.at(device, revision);
@@ -104,9 +102,7 @@ export function createColumnReads({ rows, forms, parseAll, inOneGraph }: Reader,
           .map((each) => filtered(each, selection.filterOf));
         const base = baseline === undefined ? [] : await decodeBaseline(baseline, parts, selection);
         visit(device, overlaid(base, later));
-        if (performance.now() - began < TURN_MS) continue;
-        await nextTurn();
-        began = performance.now();
+        await breathe();
       }
     }
   }

@@ -19,8 +19,7 @@ import { PAUSED, saysPaused } from "./condition-reads.ts";
 import type { DeviceAtRevision, DeviceState } from "./device-cache.ts";
 import type { Reader } from "./reader.ts";
 import type { AtRevision, Timeline } from "./revision-reads.ts";
-import { withPauses } from "../../model/steps.ts";
-import { setImmediate } from "node:timers/promises";
+import { inTurns } from "../../runtime/in-turns.ts";
 
 /** What is wanted: devices, their items, instances and links. Every read at a revision may fail with `pruned`. */
 export interface DesiredReads {
@@ -88,7 +87,7 @@ export function createDesiredReads(
     const later = await rows(statements.VERSIONS_AT, { ...key, after: baseline?.revision ?? 0 });
     const base = baseline === undefined ? [] : await readBaseline(baseline, graphParts(rows));
     const forms = base.map(({ form }) => form).filter((form) => form !== undefined);
-    const items = await withPauses(sortedItemsInSteps(forms), setImmediate);
+    const items = await inTurns(sortedItemsInSteps(forms));
     return deviceState({
       before: { items },
       versions: await parseAll<VersionForm>(later),

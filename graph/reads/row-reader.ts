@@ -1,7 +1,7 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
 import type { DocumentStore } from "../documents/document-store.ts";
 import { type Parameters, type ResultRow, type Run, batches } from "../database/ladybug.ts";
 import { loadText } from "../database/stored-text.ts";
+import { breathe } from "../../runtime/in-turns.ts";
 
 /** When a record was journalled: ISO 8601, UTC. */
 export interface Recorded {
@@ -41,7 +41,7 @@ export function createRowReader(rows: Run, documents: DocumentStore): RowReader 
 export async function parseForms<T>(found: readonly ResultRow[], documents: DocumentStore): Promise<readonly T[]> {
   const parsed: T[] = [];
   for (const batch of batches(found)) {
-    if (parsed.length > 0) await nextTurn();
+    await breathe();
     const texts: string[] = [];
     for (const row of batch) {
       const text = String(row["form"]);

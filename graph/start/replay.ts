@@ -1,10 +1,10 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
 import { type AppliedRecord, applyRecord } from "../apply/apply-record.ts";
 import { type ReadPrior, priorKeysOf } from "../apply/prior.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import type { JournalRecord } from "../journal/record.ts";
 import type { StoredBody } from "../journal/stored-body.ts";
 import { storeOverflow } from "../database/stored-text.ts";
+import { breathe } from "../../runtime/in-turns.ts";
 
 /** A record that was just appended brings the body of its revision, which saves reading and parsing the document. */
 export type RecordWithContent = JournalRecord & { readonly content?: StoredBody | undefined };
@@ -29,9 +29,9 @@ export async function writeSetOfBody(
   readPrior: ReadPrior,
 ): Promise<AppliedRecord> {
   // Each of these steps takes some 200 ms for 100,000 items: others may run in between.
-  if (body !== undefined) await nextTurn();
+  await breathe();
   const keys = priorKeysOf(record, body);
-  if (body !== undefined) await nextTurn();
+  await breathe();
   const prior = await readPrior(keys);
   const applied = await applyRecord(record, body, prior);
   await storeOverflow(applied.overflow, documents);

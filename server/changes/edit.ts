@@ -1,5 +1,4 @@
 /** `set`, `delete` and `load`. The request is stored encrypted, because it may hold secrets, and compiled later. */
-import { setImmediate } from "node:timers/promises";
 import type { EditDocument, ProposalFinding, ShownDocument } from "../../contract/documents.ts";
 import { type Result, failure, mapOk } from "../../model/diagnostic.ts";
 import { byDevice } from "../../services/compile/device-results.ts";
@@ -7,7 +6,7 @@ import { type SecretKeeper, sealYields } from "../../services/compile/secret-val
 import { compileEdit, editProblem } from "../../services/edits/compile-edit.ts";
 import type { CompiledEdit, Edit } from "../../services/edits/edit.ts";
 import type { EditTarget } from "../../services/edits/file-yields.ts";
-import { inTurns } from "../../runtime/in-turns.ts";
+import { breathe, inTurns } from "../../runtime/in-turns.ts";
 import { proposeEdit } from "../../services/edits/propose-edit.ts";
 import { newerChange, withShownLines } from "../../services/edits/shown-edit.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
@@ -52,7 +51,7 @@ export async function compileStoredEdit(
   const keeperOf = secretKeepers({ ...context, agent });
   const results = [];
   for (const id of document.devices) {
-    await setImmediate();
+    await breathe();
     const record = await context.device(id);
     const desired = state.devices.get(id) ?? (await context.imported(record));
     const target: EditTarget = {

@@ -8,9 +8,9 @@ import { previousResources } from "../../services/resources/previous-resources.t
 import type { PutChoice } from "./put-choice.ts";
 import type { PutDocuments } from "./put-documents.ts";
 import { preparedAsStored } from "./resources/retry-waiting.ts";
-import { withPauses } from "../../model/steps.ts";
 import { CompileBudget } from "../../services/compile/compile-budget.ts";
 import type { PreviousResource } from "../../services/instance-details.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 
 export interface PutSources {
   readonly documents: PutDocuments;
@@ -49,7 +49,7 @@ export class LastPuts {
       if (stored?.details?.resources === undefined) continue;
       const { service, prepared, options } = await this.of(stored, name);
       const targets = (prepared?.instance.targets ?? []).flatMap((each) => options.targetOf(each.name) ?? []);
-      all.set(name, await withPauses(previousResources(service, prepared, targets), options.breathe));
+      all.set(name, await inTurns(previousResources(service, prepared, targets)));
     }
     return all;
   }

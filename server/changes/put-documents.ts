@@ -27,7 +27,7 @@ import { readFiles } from "../services/read-files.ts";
 import { type CompileContext, type DocumentSources, orRefuse, refusal } from "./compile-context.ts";
 import { definitionLibrary, definitionWrites, withOwnDocument } from "./put-definitions.ts";
 import { refuseNotImported, unknownTargets, withoutDecommissioned } from "./put-targets.ts";
-import { breather, inTurns } from "../../runtime/in-turns.ts";
+import { breathe, inTurns } from "../../runtime/in-turns.ts";
 import { mapInSteps } from "../../model/steps.ts";
 import { firstCostError } from "../compliance/try-rules.ts";
 import type { DocumentTerms } from "./newer-puts/comparison.ts";
@@ -84,7 +84,7 @@ export async function readDocuments(
   const prepared = await prepareSubmission(
     targeted,
     await definitionLibrary(store, definitions, [...stored.values()]),
-    breather(),
+    breathe,
   );
   const errors = [...[...expanded, prepared].flatMap(errorsOf), ...(await unknownTargets(store, targeted))];
   if (errors.length > 0) throw refusal(sortNaturally(errors, ({ places }) => places.map(formatPlace).join()));

@@ -4,7 +4,7 @@ import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isSelector, selectDevices } from "../../model/device-selector.ts";
 import { type Result, formatPlace } from "../../model/diagnostic.ts";
-import { inTurns, breather } from "../../runtime/in-turns.ts";
+import { breathe, inTurns } from "../../runtime/in-turns.ts";
 import { emptyInstanceWarning } from "../../services/compile/empty-instance.ts";
 import type { CompileOptions, PreparedInstance } from "../../services/compile/prepare-instances.ts";
 import { compileSubmission } from "../../services/compile/submission-stages.ts";
@@ -79,7 +79,7 @@ async function compileChanges(
   const targets: CompileOptions = {
     targetOf: targetFinder(context, records, state, await schemasFor(context, state)),
     canonicalText: (json) => canonicalText(json as object),
-    breathe: breather(),
+    breathe,
     providerConfigs: configs,
     keptConfigs: await keptConfigs(store, configs, written),
     repairs: choice.repairs,

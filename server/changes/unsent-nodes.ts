@@ -1,5 +1,4 @@
 /** Checks a compiled submission for nodes that would not be sent to a device. */
-import { setImmediate } from "node:timers/promises";
 import type { Submission } from "../../contract/workflows.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -15,6 +14,7 @@ import { type CompiledSubmission, refusal, schemasFor } from "./compile-context.
 import type { ServerContext } from "../server-context.ts";
 import { DocumentError } from "../../graph/documents/typed-documents.ts";
 import { NotContentError } from "../../codec/json/content-members.ts";
+import { breathe } from "../../runtime/in-turns.ts";
 
 /** Throws Refused for a put or an edit that writes such a node. */
 export async function withUnsentNodes(
@@ -31,7 +31,7 @@ export async function withUnsentNodes(
   const diagnostics: Diagnostic[] = [];
   const unsent: UnsentLinks = new Map();
   for (const writes of proposal.body.devices) {
-    await setImmediate();
+    await breathe();
     const change = await deviceChange(context, { state, schemas }, writes);
     diagnostics.push(...change.refusals(requested.get(writes.device) ?? []));
     unsent.set(writes.device, change.unsentLinks());

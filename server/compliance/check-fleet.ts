@@ -1,12 +1,11 @@
 /** The results of rules on devices at one revision. */
-import { setImmediate as nextTurn } from "node:timers/promises";
 import type { ComplianceCounts } from "../../contract/api/compliance/views.ts";
 import { appliesTo, evaluateInSteps } from "../../analysis/compliance/evaluate-rule.ts";
 import type { DeviceResult, Violation } from "../../services/documents/rules/rule-types.ts";
 import type { Fleet } from "../queries/fleet-at.ts";
 import type { Judged, JudgedCache } from "./judged-cache.ts";
 import type { StoredRule } from "./stored-rules.ts";
-import { queryTurns } from "../queries/scan-fleet.ts";
+import { breathe, inTurns } from "../../runtime/in-turns.ts";
 
 export interface CheckRequest {
   /** Every device of the revision. */
@@ -40,7 +39,6 @@ export async function checkFleet(cache: JudgedCache, request: CheckRequest): Pro
     fleet.devices.map(({ record }) => record),
     fleet.revision,
   );
-  const turns = queryTurns();
   const rules: RuleCheck[] = [];
   for (const [at, rule] of request.rules.entries()) {
     const devices = fleet.devices.filter(
@@ -48,13 +46,13 @@ export async function checkFleet(cache: JudgedCache, request: CheckRequest): Pro
     );
     const isAsked = devices.some(({ record }) => isSelected(record));
     const judged = isAsked ? await cache.judged(rule, { ...fleet, devices }, stamps, request.rules.slice(at + 1)) : [];
-    const results = (await turns(evaluateInSteps(rule, judged, time))).flatMap((result, index) => {
+    const results = (await inTurns(evaluateInSteps(rule, judged, time))).flatMap((result, index) => {
       const own = judged[index];
       if (own === undefined || !isSelected(own.device)) return [];
       return { ...result, id: own.device.id, subtrees: own.subtrees, isComplete: isComplete(own) };
     });
     rules.push({ rule, results });
-    await nextTurn();
+    await breathe();
   }
   return { ...fleet, rules };
 }

@@ -7,12 +7,13 @@ import type { SchemaPaths } from "../../analysis/query/subject.ts";
 import { CONFIG_PREFIX } from "../../services/resources/resource-documents.ts";
 import { scopeDigest } from "../devices/import/device-scope.ts";
 import type { Fleet, FleetDevice } from "../queries/fleet-at.ts";
-import { type DeviceAnswer, queryTurns, scanFleet } from "../queries/scan-fleet.ts";
+import { type DeviceAnswer, scanFleet } from "../queries/scan-fleet.ts";
 import type { StoredRule } from "./stored-rules.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Steps } from "../../model/steps.ts";
 import { FleetBudget } from "../../services/documents/rules/rule-budget.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 
 export interface Judged extends JudgedDevice {
   readonly device: DeviceRecord;
@@ -87,7 +88,6 @@ export class JudgedCache {
     const keyOf = ({ record, model }: FleetDevice, of = rule): string =>
       cacheKey(of, model?.profile?.name, stamps.get(record.id));
     const sharing = next.filter(({ subject }) => isDeepStrictEqual(subject, rule.subject));
-    const turns = queryTurns(stopIfClosed);
     const found = new Map(
       fleet.devices.map((each) => [each, each.model && this.#context.caches.get(JUDGED, keyOf(each))]),
     );
@@ -98,13 +98,16 @@ export class JudgedCache {
     const budgets = new Map<StoredRule, FleetBudget>();
     const judgeAndKeep = async (of: StoredRule, answer: DeviceAnswer): Promise<Omit<Judged, "device">> => {
       const budget = getOrCreate(budgets, of, () => new FleetBudget());
-      const judged = await turns(judge(of, answer, budget));
+      const judged = await inTurns(judge(of, answer, budget), stopIfClosed);
       // The reason of a device without a model names the revision.
       if (answer.device.model !== undefined && !budget.hasCutShort)
         this.#context.caches.set(JUDGED, keyOf(answer.device, of), judged);
       return judged;
     };
-    for await (const answer of scanFleet(this.#context.store, unread, rule.subject, { readers, turns })) {
+    for await (const answer of scanFleet(this.#context.store, unread, rule.subject, {
+      readers,
+      afterPause: stopIfClosed,
+    })) {
       found.set(answer.device, await judgeAndKeep(rule, answer));
       for (const other of sharing)
         if (appliesTo(other, answer.device.record) && !this.#context.caches.get(JUDGED, keyOf(answer.device, other)))

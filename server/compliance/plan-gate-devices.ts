@@ -3,7 +3,7 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { appendTo } from "../../model/grouped.ts";
-import { sharedTurns } from "../../runtime/in-turns.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 import { type JudgedChange, judgeChange } from "../../analysis/compliance/added-violations.ts";
 import { DeviceChange, type Sides } from "../../analysis/compliance/device-change.ts";
 import { appliesTo } from "../../analysis/compliance/evaluate-rule.ts";
@@ -29,9 +29,6 @@ export interface GatedChange {
 
 type Configs = ReadonlyMap<string, ProviderConfig>;
 
-const TURN_MS = 100;
-const PAUSE_MS = 5;
-
 /** Reading resources is slow, and preflight mostly finds a device as it was when the change was compiled. */
 const CHANGES: CacheKind<JudgedChange> = {
   name: "judged-changes",
@@ -47,7 +44,6 @@ export async function judgedChanges(
   const { state, rules, written, records } = gated;
   const resources = rules.some(({ subject }) => "kind" in subject) ? await resourceInputs(context, gated) : undefined;
   const stored = new JudgedCache(context);
-  const turns = sharedTurns(TURN_MS, PAUSE_MS);
   const changes = new Map<StoredRule, JudgedChange[]>();
   const budgets = new Map(rules.map((rule) => [rule, new FleetBudget()]));
   for (const writes of written) {
@@ -65,7 +61,7 @@ export async function judgedChanges(
       const key = inputs !== undefined && "kind" in rule.subject ? `${rule.document} ${inputs}` : undefined;
       const judged =
         (key === undefined ? undefined : caches.get(CHANGES, key)) ??
-        (await turns(judgeChange(rule, record, change, budgets.get(rule))));
+        (await inTurns(judgeChange(rule, record, change, budgets.get(rule))));
       if (judged === undefined) continue;
       const isAtLimit = [judged.before, judged.after].some(({ answer }) => "limit" in answer);
       if (key !== undefined && !isAtLimit) caches.set(CHANGES, key, judged);

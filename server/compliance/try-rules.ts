@@ -8,7 +8,8 @@ import { costError } from "../../analysis/compliance/rule-errors.ts";
 import { EXPRESSION_FIELDS } from "../../services/documents/rules/rule-expression.ts";
 import type { ComplianceRule } from "../../services/documents/rules/rule-types.ts";
 import type { Fleet } from "../queries/fleet-at.ts";
-import { queryTurns, scanFleet } from "../queries/scan-fleet.ts";
+import { scanFleet } from "../queries/scan-fleet.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 
 /** Reading a large fleet takes minutes. After this time, each further rule is tried on one device. */
 const TRIAL_MS = 20_000;
@@ -19,13 +20,12 @@ export async function firstCostError(
   fleet: Fleet,
 ): Promise<Diagnostic | undefined> {
   const deadline = performance.now() + TRIAL_MS;
-  const turns = queryTurns();
   const budget = new FleetBudget();
   for (const rule of rules.filter((each) => EXPRESSION_FIELDS.some((field) => each[field] !== undefined))) {
-    const applies = await turns(mapInSteps(fleet.devices, ({ record }) => appliesTo(rule, record)));
+    const applies = await inTurns(mapInSteps(fleet.devices, ({ record }) => appliesTo(rule, record)));
     const devices = fleet.devices.filter((_, index) => applies[index]);
-    for await (const answer of scanFleet(store, { ...fleet, devices }, rule.subject, { turns })) {
-      const error = await turns(costError(rule, answer.device.record.name, answer, budget));
+    for await (const answer of scanFleet(store, { ...fleet, devices }, rule.subject)) {
+      const error = await inTurns(costError(rule, answer.device.record.name, answer, budget));
       if (error !== undefined) return error;
       if (performance.now() > deadline) break;
     }

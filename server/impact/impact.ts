@@ -5,10 +5,9 @@ import type { ImpactView } from "../../contract/api/impact/views.ts";
 import { isConfigured } from "../../model/item.ts";
 import { compareNatural } from "../../model/natural-order.ts";
 import { formatInstancePath, isInSubtree } from "../../model/path.ts";
-import type { Steps } from "../../model/steps.ts";
 import { UnmanagedIndex } from "../../model/unmanaged.ts";
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
-import { sharedTurns } from "../../runtime/in-turns.ts";
+import { breathe } from "../../runtime/in-turns.ts";
 import { removalOf } from "../../services/desired-state.ts";
 import { parseDevicePath } from "../../services/edits/device-path.ts";
 import type { ImpactDevice } from "../../analysis/impact/device-impact.ts";
@@ -23,9 +22,6 @@ import { notFound } from "../request-error.ts";
 
 /** No further device is read once this many data nodes are in memory. */
 const MAX_NODES = 1_000_000;
-/** The work on one device is not interrupted, so the pause must be long enough for a whole request such as the fence. */
-const TURN_MS = 50;
-const PAUSE_MS = 10;
 
 export async function nodeImpact(
   context: RequestContext,
@@ -67,10 +63,6 @@ export async function serviceImpact(
   return { revision, subject: { service }, ...(await analyse(context, { service }, revision)) };
 }
 
-function* oneStep(): Steps<void> {
-  yield;
-}
-
 async function analyse(
   { store, schemas, profileOf }: RequestContext,
   subject: ImpactSubject,
@@ -108,9 +100,8 @@ async function analyse(
     };
   }
 
-  const turns = sharedTurns(TURN_MS, PAUSE_MS);
   const targets = (service: string): readonly string[] => stored.get(service)?.targets ?? [];
-  const source = { device, targets, pause: () => turns(oneStep()) };
+  const source = { device, targets, pause: breathe };
   const { steps, removal, notEvaluated } = await findImpact(source, subject);
   const about = (names: readonly string[], text: string): readonly string[] =>
     names.length === 0 ? [] : [`${deviceRanges(names)}: ${text}`];

@@ -14,7 +14,7 @@ import type { ServerContext } from "../server-context.ts";
 import type { CacheKind } from "../caches.ts";
 import { briefReview } from "../../plan/review/brief/brief-review.ts";
 import { runJob } from "./large/run-job.ts";
-import { breather } from "../../runtime/in-turns.ts";
+import { breathe } from "../../runtime/in-turns.ts";
 
 interface Form extends Pick<PlanReview, "terms" | "blocks" | "foldedWarnings"> {
   readonly rows: readonly ReviewRow[];
@@ -91,7 +91,6 @@ async function prepare(context: ServerContext, digest: string): Promise<Prepared
   const header = await readHeader(context.store, digest);
   const sections: Uint8Array[] = [];
   const used: SectionLists[] = [];
-  const breathe = breather();
   for (const each of Object.values(header.sections)) {
     const bytes = await context.store.documents.get(each);
     const { section, lists } = await checkedSection({ digest: each, bytes });

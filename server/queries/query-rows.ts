@@ -1,5 +1,4 @@
 /** Adds owners and the last change to the matches of one page. */
-import { setImmediate as nextTurn } from "node:timers/promises";
 import type { QueryRow } from "../../contract/api/queries/views.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { appendTo, getOrCreate } from "../../model/grouped.ts";
@@ -11,6 +10,7 @@ import type { SchemaPaths } from "../../analysis/query/subject.ts";
 import { jsonValue, valueText } from "../../analysis/query/value-text.ts";
 import { revisionCommit, revisionPeople } from "../history/revision-people.ts";
 import type { CacheContext } from "../caches.ts";
+import { breathe } from "../../runtime/in-turns.ts";
 
 const DEVICES_A_READ = 100;
 
@@ -71,7 +71,7 @@ export async function ownersOf<Found extends Placed>(
   for (let start = 0; start < index.devices.length; start += DEVICES_A_READ) {
     const devices = index.devices.slice(start, start + DEVICES_A_READ);
     for (const [count, { service, device, path }] of (await store.ownersAt(devices, { revision })).entries()) {
-      if (count % 5000 === 4999) await nextTurn();
+      if (count % 5000 === 4999) await breathe();
       for (const match of index.containing(device, path)) getOrCreate(owners, match, () => new Set()).add(service);
     }
   }

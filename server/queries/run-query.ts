@@ -15,7 +15,8 @@ import { type Where, readWhere } from "../../analysis/query/where.ts";
 import { deviceViews } from "../devices/device-views.ts";
 import { RequestError, badRequest } from "../request-error.ts";
 import { type Fleet, type FleetContext, fleetAt } from "./fleet-at.ts";
-import { type Readers, queryTurns, readersOf, scanFleet } from "./scan-fleet.ts";
+import { type Readers, readersOf, scanFleet } from "./scan-fleet.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 
 export interface QueryResult {
   readonly revision: number;
@@ -73,13 +74,12 @@ async function collect(
   const matches = new Matches({ where, isGrouped, limits });
   const drift = await driftNotes(context.store, fleet);
   const notes: DeviceNote[] = [];
-  const turns = queryTurns(checkTime);
   const mayMatch = where && filterOf(where);
   let answered = 0;
-  for await (const answer of scanFleet(context.store, fleet, subject, { readers, turns, mayMatch })) {
+  for await (const answer of scanFleet(context.store, fleet, subject, { readers, afterPause: checkTime, mayMatch })) {
     checkTime();
     const { record } = answer.device;
-    const failures = await turns(matches.add(record, answer));
+    const failures = await inTurns(matches.add(record, answer), checkTime);
     for (const gap of [...answer.gaps, ...failures]) notes.push({ device: record.name, ...gap });
     if (!answer.isRead) continue;
     answered += 1;

@@ -2,7 +2,7 @@
 import type { GraphStore } from "../../graph/store.ts";
 import { appendTo, getOrCreate } from "../../model/grouped.ts";
 import type { UnmanagedNode } from "../../model/unmanaged.ts";
-import { type RunSteps, sharedTurns } from "../../runtime/in-turns.ts";
+import { inTurns } from "../../runtime/in-turns.ts";
 import type { ProviderConfig } from "../../services/documents/document-types.ts";
 import type { StateValue } from "../../services/compile/condition.ts";
 import { nodeReader } from "../../analysis/query/node-reader.ts";
@@ -31,24 +31,17 @@ export interface DeviceAnswer extends Answer {
 export interface ScanOptions {
   /** Nodes whose value fails this test may be left out, which saves most of the reading. Must be pure. */
   readonly mayMatch?: ((value: StateValue) => boolean) | undefined;
-  /** Default: `queryTurns()`. */
-  readonly turns?: RunSteps;
+  /** May throw to end the scan. */
+  readonly afterPause?: () => void;
   /** Default: `readersOf(fleet, subject)`. */
   readonly readers?: Readers;
 }
 
 export type Readers = ReadonlyMap<QueryModel, NodeReader | Unanswerable>;
 
-const TURN_MS = 10;
-const PAUSE_MS = 1;
 const FIRST_BATCH = 8;
 const MAX_BATCH = 500;
 const ITEMS_A_BATCH = 100_000;
-
-/** Short turns, because a request such as the fence needs several of its own. */
-export function queryTurns(afterPause?: () => void): RunSteps {
-  return sharedTurns(TURN_MS, PAUSE_MS, afterPause);
-}
 
 export function readersOf({ devices }: Fleet, subject: Subject | LinesSubject): Readers {
   const models = new Set(devices.flatMap(({ model }) => model ?? []));
@@ -63,7 +56,7 @@ export async function* scanFleet(
   store: GraphStore,
   fleet: Fleet,
   subject: Subject | LinesSubject,
-  { mayMatch, turns = queryTurns(), readers = readersOf(fleet, subject) }: ScanOptions = {},
+  { mayMatch, afterPause, readers = readersOf(fleet, subject) }: ScanOptions = {},
 ): AsyncGenerator<DeviceAnswer> {
   const { revision, devices } = fleet;
   const narrowed = new Map<NodeReader, NodeReader>();
@@ -88,7 +81,7 @@ export async function* scanFleet(
       }
       const unmanaged: readonly UnmanagedNode[] | undefined = (await deviceScope(store, id))?.unmanaged;
       const read = (items: DeviceData["items"] = []): Promise<Answer> =>
-        turns(reader.read({ items, unmanaged, providerConfig: configs?.get(providerConfigRef)?.spec }));
+        inTurns(reader.read({ items, unmanaged, providerConfig: configs?.get(providerConfigRef)?.spec }), afterPause);
       const paths = pathsOf(reader);
       let answer = paths === "all" ? undefined : await read(columns.get(id));
       if (answer === undefined || !covers(paths, answer.dependsOn ?? paths)) {

@@ -16,7 +16,7 @@ import { schemaPathOf } from "../../model/path.ts";
 import type { Steps } from "../../model/steps.ts";
 import type { ScopeReport } from "../../plan/device/scope/scope-report.ts";
 import { namesText } from "../../plan/text/value-text.ts";
-import { breather } from "../../runtime/in-turns.ts";
+import { breathe, inTurns } from "../../runtime/in-turns.ts";
 import { documentsOf } from "../../services/instance-details.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
 import { RequestError } from "../request-error.ts";
@@ -25,7 +25,7 @@ import { hiddenParameters } from "../services/hidden-parameters.ts";
 import { type Fleet, fleetAt } from "./fleet-at.ts";
 import { ownersOf } from "./query-rows.ts";
 import { driftNotes } from "./run-query.ts";
-import { notImported, queryTurns } from "./scan-fleet.ts";
+import { notImported } from "./scan-fleet.ts";
 import { type LineSearch, lineSearch } from "../../analysis/search/line-search.ts";
 
 const MAX_TEXT = 1000;
@@ -79,7 +79,6 @@ async function searchDevices(
   const { revision } = fleet;
   const closest = new Closest<FoundNode & { readonly device: DeviceRecord }>(limit);
   const drift = await driftNotes(store, fleet);
-  const turns = queryTurns(checkTime);
   const notes: DeviceNote[] = [];
   for await (const { device, searches, items } of candidates(store, fleet, matcher)) {
     checkTime();
@@ -87,7 +86,7 @@ async function searchDevices(
       notes.push({ device: device.name, ...notImported(revision) });
       continue;
     }
-    const { found, gaps } = await turns(foundIn(items, searches));
+    const { found, gaps } = await inTurns(foundIn(items, searches), checkTime);
     closest.add(found, (kept) => sortNaturally(kept, ({ path }) => path).map((each) => ({ ...each, device })));
     const unread = scopeGaps(await deviceScope(store, device.id));
     for (const gap of [...gaps, ...unread]) notes.push({ device: device.name, ...gap });
@@ -183,7 +182,6 @@ async function searchServices(
 ): Promise<Pick<SearchResult, "totalParameters" | "parameters">> {
   const closest = new Closest<FoundParameter & { readonly service: string }>(limit);
   const hidden = await hiddenParameters(context);
-  const breathe = breather();
   for (const service of sortNaturally(await context.store.services({ revision }), ({ name }) => name)) {
     if (selected !== undefined && !service.targets.some((id) => selected.has(id))) continue;
     await breathe();

@@ -16,7 +16,7 @@ import { findDevice } from "../devices/find-device.ts";
 import { badRequest, conflict } from "../request-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { getDefinition, storedDefinition } from "./definitions.ts";
-import { breather } from "../../runtime/in-turns.ts";
+import { breathe } from "../../runtime/in-turns.ts";
 
 /** What the requests for all devices of a fleet share. */
 interface Snapshot {
@@ -62,7 +62,7 @@ export function discoverer(
         quirks: profile.quirks,
         policy: withExemptions(context.validationPolicy, profile.quirks.exemptions),
       },
-      { kinds, definition, providerConfigs: snapshot.providerConfigs, breathe: breather() },
+      { kinds, definition, providerConfigs: snapshot.providerConfigs, breathe },
     );
     return { ...reply, ...findings };
   };

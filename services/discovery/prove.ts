@@ -62,7 +62,6 @@ interface Trial {
 type Objections = ReadonlyMap<string, Objection>;
 
 const SHOWN_DIFFERENCES = 10;
-const DOCUMENTS_A_BREATH = 50;
 
 /** Resolves no reference and stores nothing. A document that sets a secret is refused. */
 const NO_SECRETS: SecretKeeper = {
@@ -94,7 +93,7 @@ class Prover {
     const trials: Trial[] = [];
     const taken = new Set(this.#target.desired.links.map(({ service }) => service));
     for (const [index, candidate] of candidates.entries()) {
-      if (index % DOCUMENTS_A_BREATH === 0) await this.#options.breathe();
+      await this.#options.breathe();
       let name = `discovered-${String(index)}`;
       while (taken.has(name)) name += "x";
       trials.push(...this.#read(candidate, name));
@@ -145,7 +144,7 @@ class Prover {
     const target = { ...this.#target, secrets: NO_SECRETS, budget: new CompileBudget() };
     const compiled = await compileSubmission(
       trials.map(({ prepared }) => prepared),
-      { targetOf: () => target, canonicalText: () => "", breathe: everyFew(breathe), providerConfigs },
+      { targetOf: () => target, canonicalText: () => "", breathe, providerConfigs },
     );
     if (compiled.kind === "error") return this.#traced(compiled.diagnostics, trials);
     const puts = compiled.value;
@@ -259,10 +258,4 @@ class Prover {
     this.#skipped.push({ kind: candidate.kind, name: candidate.name, ...objection });
     return [];
   }
-}
-
-/** The compiler breathes for each document, which costs more than compiling most of them. */
-function everyFew(breathe: () => Promise<void>): () => Promise<void> {
-  let calls = 0;
-  return () => (++calls % DOCUMENTS_A_BREATH === 0 ? breathe() : Promise.resolve());
 }

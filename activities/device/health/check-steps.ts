@@ -9,7 +9,7 @@ import type { DeviceAttempt } from "../write/device-attempt.ts";
 import { StepError, failureKind } from "../write/step-error.ts";
 import { withReadSession } from "../write/write-session.ts";
 import { stateOf } from "./state-of.ts";
-import { breather } from "../../../runtime/in-turns.ts";
+import { breathe } from "../../../runtime/in-turns.ts";
 
 const FORMAT = "tenure-health-baseline/1";
 const SHOWN_FAILURES = 8;
@@ -71,7 +71,6 @@ async function readRound(attempt: DeviceAttempt, checks: readonly HealthCheck[])
   );
   return withState(attempt, async (state) => {
     const failures: Failure[] = [];
-    const breathe = breather();
     for (const [index, check] of checks.entries()) {
       for (const text of await checkFailures(check, state, baselines[index] ?? [], breathe))
         failures.push({ check, text });

@@ -10,7 +10,7 @@
  */
 import type { SubmissionDocument } from "../../../contract/documents.ts";
 import type { Difference } from "../../../plan/documents/difference.ts";
-import { breather } from "../../../runtime/in-turns.ts";
+import { breathe } from "../../../runtime/in-turns.ts";
 import type { DefinitionWrite, ServiceState } from "../../../services/desired-state.ts";
 import { documentEdits } from "../../../services/documents/document-edits.ts";
 import type { DefinitionDocument, InstanceDocument } from "../../../services/documents/document-types.ts";
@@ -59,7 +59,6 @@ export async function keepNewerPuts(
   const texts = { store: sources.store, inputs, kept };
   const written = new Map(files.instances.map((each) => [each.name, each]));
   const instances: InstanceDocument[] = [];
-  const breathe = breather();
   for (const file of files.live) {
     await breathe();
     const { name } = file;

@@ -31,7 +31,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { hiddenParameters } from "../hidden-parameters.ts";
 import { exportedInstanceText } from "../lifecycle/export-services.ts";
 import { readPresentInputs } from "../lifecycle/outdated-services.ts";
-import { breather } from "../../../runtime/in-turns.ts";
+import { breathe } from "../../../runtime/in-turns.ts";
 
 const MAX_TRIALS = 40;
 /** Trials times targets. */
@@ -80,7 +80,7 @@ async function searchEdits(
       return target && { ...target, secrets: COMPARED_SECRETS };
     },
     canonicalText: () => "",
-    breathe: breather(),
+    breathe,
     providerConfigs: await providerConfigs(store, []),
   };
   const overrides = overridesOf(service);

@@ -6,6 +6,7 @@ import { type DeviceState, createDeviceCache } from "../../../graph/reads/device
 import { createImageItems } from "../../../graph/start/image-items.ts";
 import { batchesOf } from "../../../graph/statements/batch-statement.ts";
 import { type Overflow, storedText } from "../../../graph/database/stored-text.ts";
+import { slowWork } from "../../support/slow-work.ts";
 
 describe("rows of a batch", () => {
   const columns = ["id", "current"];
@@ -83,10 +84,10 @@ describe("canonical text in turns", () => {
     const value = {
       devices: [{ put: Array.from({ length: 10_000 }, (_, index) => ({ path: `/a${index}`, b: [index] })) }],
     };
+    slowWork(10);
     let turns = 0;
-    const counting = setInterval(() => (turns += 1), 0);
+    setImmediate(() => (turns += 1));
     const text = await canonicalJsonInTurns(value);
-    clearInterval(counting);
     expect(text).toBe(canonicalJson(value));
     expect(turns).toBeGreaterThan(0);
   });

@@ -6,6 +6,7 @@ import { type Journal, openJournal } from "../../../graph/journal/journal.ts";
 import type { JournalEntry, JournalRecord } from "../../../graph/journal/record.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { type FaultyFiles, faultyFiles, systemError } from "../../support/graph-faulty-files.ts";
+import { slowWork } from "../../support/slow-work.ts";
 
 const decision = (transaction: string): JournalEntry => ({
   kind: "decision",
@@ -65,6 +66,7 @@ describe("records", () => {
   test("while many are read, something else may run", async () => {
     const folder = testFolder();
     await filled(folder, 350);
+    slowWork(10);
     let turns = 0;
     const turn = () => {
       turns += 1;
