@@ -53,10 +53,16 @@ rmSync(join(root, "dist", "cli"), { recursive: true, force: true });
 // The worker's bundles replace their modules.
 const files = new Map(builds.flatMap(({ outputFiles }) => outputFiles).map(({ path, text }) => [path, text]));
 files.set(join(root, "dist", "build-id"), sourceDigest(root));
-for (const [path, text] of files) {
-  const content = path.endsWith(".js") ? text.replace(RELATIVE_IMPORT, '$1.js"') : text;
+for (const [path, text] of files) write(path, path.endsWith(".js") ? text.replace(RELATIVE_IMPORT, '$1.js"') : text);
+
+const compiled = (name) => import(new URL(`../dist/${name}.js`, import.meta.url));
+const { compiledCatalog, readBuiltInProfiles } = await compiled("runtime/built-in-profiles");
+const { profileCatalog } = await compiled("plan/device/profile/profile-catalog");
+write(join(root, "dist", "profile-catalog"), compiledCatalog(await readBuiltInProfiles(), profileCatalog));
+
+function write(path, content) {
   // A running process may be loading an unchanged module.
-  if (existsSync(path) && readFileSync(path, "utf8") === content) continue;
+  if (existsSync(path) && readFileSync(path, "utf8") === content) return;
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, content);
 }

@@ -15,8 +15,8 @@ export interface RequestContext extends ServerContext {
   readonly timing: TransactionTiming;
   /** The most devices of one all-or-nothing transaction. */
   readonly transactionLimit: number;
-  /** The document of the device profiles that were given as files. */
-  readonly profiles: string;
+  /** The document of the device profiles that were given as files. Only a device contact needs it. */
+  readonly profiles: () => string;
   readonly repositories: readonly Repository[];
   /** The prefix of workflow ids; see contract/temporal/temporal-scope.ts. */
   readonly scope: string;
@@ -33,13 +33,14 @@ export type RequestOptions = Pick<RequestContext, "temporal" | "tasks"> &
 
 export function requestContext(server: ServerOptions, options: RequestOptions): RequestContext {
   const closing = new AbortController();
+  let profiles: string | undefined;
   // A spread would freeze `approvalPolicy`.
   return Object.assign(serverContext(server), {
     timing: DEFAULT_TIMING,
     transactionLimit: DEFAULT_MAX_DEVICES,
     scope: "",
     ...options,
-    profiles: profilesDocument(server.profiles ?? {}),
+    profiles: () => (profiles ??= profilesDocument(server.profiles ?? {})),
     repositories: openRepositories(options.repositories ?? [], closing.signal),
     version: packageVersion(),
     closing: closing.signal,

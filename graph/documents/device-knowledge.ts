@@ -49,7 +49,14 @@ export function profilesDocument(profiles: GivenProfiles): string {
   return canonicalText({ format: "tenure-profiles/1", profiles } satisfies ProfilesDocument);
 }
 
+/** All contacts name the same document, until the server starts with other profiles. */
+const parsedProfiles = new LRUCache<string, GivenProfiles>({ max: 1 });
+
 export async function readProfiles(read: ReadDocument, digest: string | undefined): Promise<GivenProfiles> {
   if (digest === undefined) return {};
-  return (await readFormat<ProfilesDocument>(read, digest, "tenure-profiles/1")).profiles;
+  const known = parsedProfiles.get(digest);
+  if (known !== undefined) return known;
+  const { profiles } = await readFormat<ProfilesDocument>(read, digest, "tenure-profiles/1");
+  parsedProfiles.set(digest, profiles);
+  return profiles;
 }

@@ -155,7 +155,7 @@ function fingerprintSources() {
     /^(tsconfig.*\.json|package-lock\.json|pure-globals\.d\.ts)$/.test(name),
   );
   const ours = sourceFolders.filter((folder) => !["scripts", "bench", "test"].includes(folder));
-  for (const folder of ours.filter((name) => existsSync(join(root, name)))) {
+  for (const folder of [...ours, "profiles"].filter((name) => existsSync(join(root, name)))) {
     for (const file of readdirSync(join(root, folder), { recursive: true })) files.push(join(folder, file));
   }
   for (const file of files.sort()) {

@@ -12,7 +12,7 @@ import {
 } from "../../plan/device/profile/path-settings.ts";
 import { profileCatalog } from "../../plan/device/profile/profile-catalog.ts";
 import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
-import { readBuiltInProfiles } from "../../runtime/built-in-profiles.ts";
+import { builtInCatalog } from "../../runtime/built-in-profiles.ts";
 
 export type Work = "read" | "change";
 
@@ -53,13 +53,13 @@ export async function safetyErrors(work: Work, profile: DeviceProfile, schema: S
 async function isForAnotherRelease({ field, path, kind }: UnusableSetting, profile: DeviceProfile): Promise<boolean> {
   if (field === "managementPaths" && kind === "invalid") return false;
   const isSame = (each: PathSetting): boolean => each.field === field && each.path === path;
-  // Reading all built-in profiles takes a second, so the usual cases come first.
+  // The usual cases need no other profile.
   if (profile.builtIn === true || STANDARD_SETTINGS.some(isSame)) return true;
   builtIn ??= builtInSettings();
   return (await builtIn).some(isSame);
 }
 
 async function builtInSettings(): Promise<readonly PathSetting[]> {
-  const { generic, vendors } = profileCatalog(await readBuiltInProfiles());
+  const { generic, vendors } = await builtInCatalog(profileCatalog);
   return [...generic, ...vendors].flatMap(({ profile }) => pathSettings(profile));
 }

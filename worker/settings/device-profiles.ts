@@ -12,7 +12,7 @@ import { resolveProfiles } from "../../plan/device/profile/profile-resolution.ts
 import { type ProfileFile, profileProblem, readProfileFile } from "../../plan/device/profile/profile-file.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import type { ProviderRegistry } from "../../providers/registry.ts";
-import { readBuiltInProfiles } from "../../runtime/built-in-profiles.ts";
+import { builtInCatalog } from "../../runtime/built-in-profiles.ts";
 import { errorCode } from "../../runtime/durable-folder.ts";
 import { dataPaths } from "../../runtime/paths.ts";
 import { ConfigError, type TenureConfig } from "./config.ts";
@@ -33,7 +33,7 @@ export async function readGivenProfiles(
     else problems.push(...read.diagnostics);
   }
   problems.push(...files.flatMap((file) => providerProblems(file, files, registry)));
-  const { vendors } = profileCatalog(await readBuiltInProfiles());
+  const { vendors } = await builtInCatalog(profileCatalog);
   const own = registry
     .names()
     .flatMap((provider) => registry.get(provider).profiles.map((profile) => ({ provider, profile })));

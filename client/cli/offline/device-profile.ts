@@ -8,7 +8,7 @@ import type { Diagnostic, Result } from "../../../model/diagnostic.ts";
 import { matchesWildcard } from "../../../model/wildcard.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { profileCatalog } from "../../../plan/device/profile/profile-catalog.ts";
-import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
+import { builtInCatalog } from "../../../runtime/built-in-profiles.ts";
 import { type TextFile, readFileBytes, readTextFile, textOf } from "../../text-file.ts";
 import { loadProfile } from "./profile-file.ts";
 
@@ -47,7 +47,7 @@ export function scopeWarnings({ unmanaged = [], readWarnings = [] }: ReadTree): 
 /** Names the built-in profile that can read a refused top-level node. */
 export async function withProfileHints<T>(read: Result<T>): Promise<Result<T>> {
   if (read.kind === "ok") return read;
-  const profiles = profileCatalog(await readBuiltInProfiles()).vendors.map(({ profile }) => profile);
+  const profiles = (await builtInCatalog(profileCatalog)).vendors.map(({ profile }) => profile);
   const diagnostics = read.diagnostics.map((each) => {
     const [place] = each.places;
     const profile = place?.kind === "instance" ? profiles.find((one) => knowsNode(one, place.path)) : undefined;

@@ -7,7 +7,7 @@ import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { type ProfileCatalog, profileCatalog } from "../../../plan/device/profile/profile-catalog.ts";
 import { type ProfileFile, readProfileFile } from "../../../plan/device/profile/profile-file.ts";
 import { resolveProfiles } from "../../../plan/device/profile/profile-resolution.ts";
-import { readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
+import { builtInCatalog, readBuiltInProfiles } from "../../../runtime/built-in-profiles.ts";
 import { CliError } from "../../cli-error.ts";
 import { readTextFile } from "../../text-file.ts";
 
@@ -15,7 +15,7 @@ let catalog: ProfileCatalog | undefined;
 
 /** The complete profile, with all inherited fields. A file may extend a built-in profile. */
 export async function loadProfile(nameOrFile: string): Promise<DeviceProfile> {
-  catalog ??= profileCatalog(await readBuiltInProfiles());
+  catalog ??= await builtInCatalog(profileCatalog);
   const bases = [...catalog.generic, ...catalog.vendors];
   const builtIn = bases.find(({ profile }) => profile.name === nameOrFile);
   if (builtIn !== undefined) return builtIn.profile;

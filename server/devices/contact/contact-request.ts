@@ -29,7 +29,7 @@ export interface ContactContext extends Pick<RequestContext, "store" | "profiles
 
 export async function sharedInputs({ store, profiles }: ContactContext): Promise<SharedInputs> {
   return {
-    profiles: await store.documents.put(profiles),
+    profiles: await store.documents.put(profiles()),
     downloadIndex: await storeDownloadIndex(store),
     sites: new Set(),
   };
