@@ -18,7 +18,8 @@ import { KEY } from "./statements/reads.ts";
 
 export { type ConditionView, type Describes, PAUSED } from "./reads/condition-reads.ts";
 export type { Blame, ItemChange, ItemVersion } from "./reads/item-reads.ts";
-export type { ApprovalView, DecisionView, OutcomeView, PlanView } from "./reads/plan-reads.ts";
+export type { ApprovalView, PlanView } from "./plans/plan-view.ts";
+export type { DecisionView, OutcomeView } from "./reads/plan-reads.ts";
 export type { Recorded } from "./reads/reader.ts";
 export type { AtRevision, PrunedAt, RevisionView } from "./reads/revision-reads.ts";
 

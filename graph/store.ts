@@ -270,11 +270,9 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
   }
 }
 
-/** The catalog keeps these answers until the next write, so the fence needs no database while a checkpoint runs. */
+/** The catalog keeps the services until the next write, so the fence needs no database while a checkpoint runs. */
 async function loadFenceFacts(reads: StoreReads, transactions: TransactionJournal): Promise<void> {
-  const undecided = transactions.list().filter(({ decision }) => decision === undefined);
-  for (const plan of new Set(undecided.map(({ plan }) => plan)))
-    await Promise.all([reads.plan(plan), reads.approvals(plan), reads.services()]);
+  if (transactions.list().some(({ decision }) => decision === undefined)) await reads.services();
 }
 
 /** What a caller puts leaves the reserve to the journal and the graph; what a record needs is put all the same. */

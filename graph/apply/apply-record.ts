@@ -56,7 +56,9 @@ function changesOf(
       const entry = record.body;
       if (entry.event === "state") {
         const latest = form({ ...entry, time: record.time });
-        return [{ kind: "update", node: "Plan", rows: [{ id: entry.plan, state: entry.state, latest }] }];
+        return [
+          { kind: "update", node: "Plan", rows: [{ id: entry.plan, state: entry.state, latest, changed: record.n }] },
+        ];
       }
       const { plan } = entry;
       const latest = form({ event: "state", plan: plan.plan, state: entry.state, time: record.time });
@@ -67,6 +69,8 @@ function changesOf(
         opened: record.time,
         form: form(plan),
         latest,
+        record: record.n,
+        changed: record.n,
       };
       return [{ kind: "create", node: "Plan", rows: [row] }];
     }
@@ -76,7 +80,7 @@ function changesOf(
       const given: Change = { kind: "create", node: "Approval", rows: [row] };
       if (state === "waiting") return [given];
       const latest = form({ event: "state", plan, state, actor: approver, comment, time: record.time });
-      return [given, { kind: "update", node: "Plan", rows: [{ id: plan, state, latest }] }];
+      return [given, { kind: "update", node: "Plan", rows: [{ id: plan, state, latest, changed: record.n }] }];
     }
     case "refusal": {
       const row = {

@@ -18,7 +18,7 @@ export const NODE_COLUMNS = {
   Service: ["id"],
   ServiceVersion: ["id", "service", "form", "valid_from", "valid_to"],
   Definition: ["id", "name", "form", "valid_from", "valid_to"],
-  Plan: ["id", "digest", "state", "opened", "form", "latest"],
+  Plan: ["id", "digest", "state", "opened", "form", "latest", "record", "changed"],
   Approval: ["id", "plan", "kind", "form"],
   Decision: ["id", "form"],
   Outcome: ["id", "plan", "form"],
@@ -37,7 +37,7 @@ export const UPDATE_COLUMNS = {
   Version: ["id", "valid_to"],
   ServiceVersion: ["id", "valid_to"],
   Definition: ["id", "valid_to"],
-  Plan: ["id", "state", "latest"],
+  Plan: ["id", "state", "latest", "changed"],
   Condition: ["id", "form"],
 } as const;
 export type UpdatableNode = keyof typeof UPDATE_COLUMNS;

@@ -1,5 +1,5 @@
 /**
- * The small tables of one database file, in memory: devices, conditions, baselines and the newest revision. Work on a fleet reads
+ * The small tables of one database file, in memory: devices, conditions, plans, baselines and the newest revision. Work on a fleet reads
  * them dozens of times per device. Every committed write set passes through here, so the catalog equals the database.
  */
 import { LRUCache } from "lru-cache";
@@ -14,6 +14,8 @@ import type { Recorded, RowReader } from "../reads/row-reader.ts";
 import { BASELINES, CONDITIONS, CURRENT_REVISION, DEVICES } from "../statements/reads.ts";
 import { advanceDevices } from "./advance-devices.ts";
 import { DeviceIndex } from "./device-index.ts";
+import { PlanIndex } from "../plans/plan-index.ts";
+import { changedPlans, storedPlans } from "../plans/plan-rows.ts";
 
 export type StoredCondition = ConditionEntry & Recorded;
 
@@ -23,6 +25,7 @@ export class Catalog {
   readonly devices = new DeviceIndex();
   readonly desired: DeviceCache = createDeviceCache();
   readonly baselines = new BaselineIndex();
+  readonly plans = new PlanIndex();
   readonly #reader: RowReader;
   readonly #conditions = new Map<string, StoredCondition>();
   readonly #conditionIdsBySubject = new Map<string, Set<string>>();
@@ -42,6 +45,7 @@ export class Catalog {
     catalog.#put(await reader.parseAll(devices), conditions, baselines);
     for (const row of devices) catalog.devices.setRevision(String(row["id"]), Number(row["revision"]));
     catalog.#revision = catalog.#servicesRevision = Number(newest?.["revision"] ?? 0);
+    catalog.plans.update(await storedPlans(reader));
     return catalog;
   }
 
@@ -88,8 +92,10 @@ export class Catalog {
     const devices = await this.#reader.parseAll<DeviceRecord>(rowsOf("Device"));
     const conditions = await this.#reader.parseAll<StoredCondition>(rowsOf("Condition"));
     const baselines = await this.#reader.parseAll<Baseline>(rowsOf("Baseline"));
+    const plans = await changedPlans(this.#reader, this.plans, changes);
     await advanceDevices(this, changes, baselines, this.#reader);
     await write();
+    this.plans.update(plans);
     this.#put(devices, conditions, baselines);
     for (const change of nodes) {
       this.#answers.delete(change.node);

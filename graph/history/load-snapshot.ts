@@ -35,6 +35,7 @@ import type {
 } from "./snapshot-documents.ts";
 import { columnsOfSnapshot } from "./snapshot-nodes.ts";
 import { overlapped } from "./overlapped.ts";
+import { UNNUMBERED } from "../plans/plan-view.ts";
 
 export interface LoadedSnapshot {
   readonly manifest: SnapshotManifest;
@@ -206,13 +207,15 @@ function serviceChanges(document: SnapshotServices, overflow: Overflow): readonl
 
 function planChanges(document: SnapshotPlans, overflow: Overflow): readonly Change[] {
   const text = (value: object) => storedText(canonicalJson(value), overflow);
-  const plans = document.plans.map(({ plan, state, opened, latest }) => ({
+  const plans = document.plans.map(({ plan, state, opened, latest, record = UNNUMBERED, changed = UNNUMBERED }) => ({
     id: plan.plan,
     digest: plan.digest,
     state,
     opened,
     form: text(plan),
     latest: text(latest),
+    record,
+    changed,
   }));
   const approvals = document.approvals.map(({ kind, record, ...form }) => ({
     id: record,

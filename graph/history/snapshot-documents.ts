@@ -65,10 +65,16 @@ export interface SnapshotServices {
   readonly definitions: readonly DefinitionForm[];
 }
 
+/** Releases up to 0.14 wrote no record numbers. They stay absent, so that such a snapshot can be verified. */
+export interface SnapshotPlan extends Omit<PlanView, "record" | "changed"> {
+  readonly record?: number | undefined;
+  readonly changed?: number | undefined;
+}
+
 /** Plans that may still change or did as lately as the keys, with all that was decided; decisions as young as the keys. */
 export interface SnapshotPlans {
   readonly format: "tenure-snapshot-plans/1";
-  readonly plans: readonly PlanView[];
+  readonly plans: readonly SnapshotPlan[];
   readonly approvals: readonly (ApprovalView & { readonly record: number })[];
   readonly decisions: readonly DecisionView[];
   readonly outcomes: readonly (OutcomeView & { readonly record: number })[];

@@ -24,6 +24,7 @@ import type {
   SnapshotDocument,
   SnapshotKeys,
   SnapshotManifest,
+  SnapshotPlan,
   SnapshotPlans,
   SnapshotRevisions,
   SnapshotServices,
@@ -236,13 +237,20 @@ async function servicesDocument(reader: RowReader, named: Set<number>): Promise<
 /* ---- plans, keys, revisions ---- */
 
 async function plansDocument(reader: RowReader, since: string, named: Set<number>): Promise<SnapshotPlans> {
-  const plans: PlanView[] = [];
+  const plans: SnapshotPlan[] = [];
   for (const row of sorted(reader.nodes("Plan"))) {
     const state = String(row["state"]) as PlanState;
     const latest = await reader.form<PlanView["latest"]>(row, "latest");
     if (!mayChange(state) && latest.time < since) continue;
     if (latest.revision !== undefined) named.add(latest.revision);
-    plans.push({ plan: await reader.form<PlanRecord>(row), state, opened: String(row["opened"]), latest });
+    plans.push({
+      plan: await reader.form<PlanRecord>(row),
+      state,
+      opened: String(row["opened"]),
+      latest,
+      record: Number(row["record"]) || undefined,
+      changed: Number(row["changed"]) || undefined,
+    });
   }
   const kept = new Set(plans.map(({ plan }) => plan.plan));
   const ofKept = (node: "Approval" | "Outcome") =>

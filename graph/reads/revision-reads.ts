@@ -3,6 +3,7 @@ import type { ResultRow } from "../database/ladybug.ts";
 import * as statements from "../statements/reads.ts";
 import { StoreError } from "../store-error.ts";
 import type { Reader, Recorded } from "./reader.ts";
+import { keyRange } from "./row-reader.ts";
 
 export type RevisionView = RevisionEntry & Recorded & { readonly record: number };
 
@@ -102,7 +103,9 @@ export function createTimeline({ rows, parse, catalog }: Reader): Timeline {
       // Single older rows stay where something kept names them; a list of those alone would look whole.
       const from = Math.max(range.from ?? 0, pruned?.revision ?? 0);
       const limit = Math.min(range.limit ?? MAX_REVISIONS, MAX_REVISIONS);
-      return Promise.all((await rows(statements.REVISIONS, { from, to, limit })).map(view));
+      const newest = Math.min(to, await currentRevision());
+      const ids = keyRange(Math.max(from, newest - limit + 1), newest);
+      return ids.length === 0 ? [] : Promise.all((await rows(statements.REVISIONS, { ids })).map(view));
     },
     async revisionAt(time) {
       const instant = time.toISOString();

@@ -37,6 +37,11 @@ export function createRowReader(rows: Run, documents: DocumentStore): RowReader 
   };
 }
 
+/** The numbers from `first` to `last`. The database looks up a list of keys, but scans its table for a range. */
+export function keyRange(first: number, last: number): readonly number[] {
+  return Array.from({ length: last - first + 1 }, (_, offset) => first + offset);
+}
+
 /** The `form` of each row. One text of many forms is parsed in half the time. */
 export async function parseForms<T>(found: readonly ResultRow[], documents: DocumentStore): Promise<readonly T[]> {
   const parsed: T[] = [];

@@ -88,6 +88,14 @@ export const MIGRATIONS: readonly Migration[] = [
       "ALTER TABLE Version ADD schema_hash INT64 DEFAULT 0",
     ],
   },
+  {
+    number: 5,
+    statements: [
+      // The records that created the plan and last changed its state. They order plans, which times cannot.
+      "ALTER TABLE Plan ADD record INT64 DEFAULT 0",
+      "ALTER TABLE Plan ADD changed INT64 DEFAULT 0",
+    ],
+  },
 ];
 
 /** The model that this version works on. */

@@ -119,7 +119,7 @@ export const NODE_ROWS: Readonly<Record<NodeName, NodeRowStatements>> = {
     keys: "MATCH (n:Definition) RETURN n.id AS id",
   },
   Plan: {
-    rows: "UNWIND $ids AS id MATCH (n:Plan {id: id}) RETURN n.id AS id, n.digest AS digest, n.state AS state, n.opened AS opened, n.form AS form, n.latest AS latest",
+    rows: "UNWIND $ids AS id MATCH (n:Plan {id: id}) RETURN n.id AS id, n.digest AS digest, n.state AS state, n.opened AS opened, n.form AS form, n.latest AS latest, n.record AS record, n.changed AS changed",
     keys: "MATCH (n:Plan) RETURN n.id AS id",
   },
   Approval: {

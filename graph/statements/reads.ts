@@ -92,19 +92,19 @@ export const CURRENT_REVISION = "MATCH (n:Revision) RETURN max(n.id) AS revision
 export const REVISION =
   "MATCH (n:Revision {id: $id}) RETURN n.id AS revision, n.record AS record, n.time AS time, n.form AS form";
 export const REVISIONS =
-  "MATCH (n:Revision) WHERE n.id >= $from AND n.id <= $to RETURN n.id AS revision, n.record AS record, n.time AS time, n.form AS form ORDER BY n.id DESC LIMIT $limit";
+  "UNWIND $ids AS id MATCH (n:Revision {id: id}) RETURN n.id AS revision, n.record AS record, n.time AS time, n.form AS form ORDER BY revision DESC";
 /** Newest revision at or before an instant; times never run backwards with the number. */
 export const REVISION_AT_TIME = "MATCH (n:Revision) WHERE n.time <= $time RETURN max(n.id) AS revision";
 
-/* ---- plans and what was decided: tens of thousands over the years, scanned by plan ---- */
+/* ---- plans and what was decided: tens of thousands over the years, scanned once for the catalog ---- */
 export const PLANS =
-  "MATCH (n:Plan) RETURN n.id AS id, n.state AS state, n.opened AS opened, n.form AS form, n.latest AS latest ORDER BY n.opened, n.id";
-export const PLAN =
-  "MATCH (n:Plan {id: $id}) RETURN n.id AS id, n.state AS state, n.opened AS opened, n.form AS form, n.latest AS latest";
-/** Tens of thousands over the years, scanned: only a change of key asks. */
-export const APPROVALS =
-  "MATCH (n:Approval) WHERE n.plan = $plan RETURN n.id AS record, n.kind AS kind, n.form AS form ORDER BY n.id";
-export const OUTCOMES = "MATCH (n:Outcome) WHERE n.plan = $plan RETURN n.id AS record, n.form AS form ORDER BY n.id";
+  "MATCH (n:Plan) RETURN n.id AS id, n.state AS state, n.opened AS opened, n.form AS form, n.latest AS latest, n.record AS record, n.changed AS changed";
+export const APPROVALS = "MATCH (n:Approval) RETURN n.id AS id, n.kind AS kind, n.form AS form ORDER BY id";
+/** Outcomes may be millions. Those of one plan lie close together, except after a retry or in a slow rollout. */
+export const OUTCOME_SPANS =
+  "MATCH (n:Outcome) RETURN n.plan AS plan, n.id / 256 AS block, min(n.id) AS oldest, max(n.id) AS newest ORDER BY oldest";
+export const OUTCOMES =
+  "UNWIND $ids AS id MATCH (n:Outcome {id: id}) RETURN n.id AS record, n.plan AS plan, n.form AS form ORDER BY record";
 export const DECISION = "MATCH (n:Decision {id: $id}) RETURN n.form AS form";
 export const CONDITIONS = "MATCH (n:Condition) RETURN n.subject AS subject, n.form AS form ORDER BY n.id";
 

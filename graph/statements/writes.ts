@@ -41,7 +41,7 @@ export const CREATE_NODES: Readonly<Record<NodeName, BatchStatement>> = {
     "UNWIND $rows AS r CREATE (:Definition {id: r.id, name: r.name, form: r.form, valid_from: r.valid_from, valid_to: r.valid_to})",
   ),
   Plan: structs(
-    "UNWIND $rows AS r CREATE (:Plan {id: r.id, digest: r.digest, state: r.state, opened: r.opened, form: r.form, latest: r.latest})",
+    "UNWIND $rows AS r CREATE (:Plan {id: r.id, digest: r.digest, state: r.state, opened: r.opened, form: r.form, latest: r.latest, record: r.record, changed: r.changed})",
   ),
   Approval: structs("UNWIND $rows AS r CREATE (:Approval {id: r.id, plan: r.plan, kind: r.kind, form: r.form})"),
   Decision: structs("UNWIND $rows AS r CREATE (:Decision {id: r.id, form: r.form})"),
@@ -73,7 +73,7 @@ export const UPDATE_NODES: Readonly<Record<UpdatableNode, BatchStatement>> = {
     "UNWIND $rows AS r MATCH (n:Definition {id: r.id}) SET n.valid_to = r.valid_to RETURN count(*) AS met",
   ),
   Plan: structs(
-    "UNWIND $rows AS r MATCH (n:Plan {id: r.id}) SET n.state = r.state, n.latest = r.latest RETURN count(*) AS met",
+    "UNWIND $rows AS r MATCH (n:Plan {id: r.id}) SET n.state = r.state, n.latest = r.latest, n.changed = r.changed RETURN count(*) AS met",
   ),
   Condition: structs("UNWIND $rows AS r MATCH (n:Condition {id: r.id}) SET n.form = r.form RETURN count(*) AS met"),
 };
@@ -135,7 +135,9 @@ export const COPY_NODES: Readonly<Record<NodeName, BatchStatement>> = {
     "COPY ServiceVersion FROM (UNWIND $rows AS r RETURN r.id, r.service, r.form, r.valid_from, r.valid_to)",
   ),
   Definition: structs("COPY Definition FROM (UNWIND $rows AS r RETURN r.id, r.name, r.form, r.valid_from, r.valid_to)"),
-  Plan: structs("COPY Plan FROM (UNWIND $rows AS r RETURN r.id, r.digest, r.state, r.opened, r.form, r.latest)"),
+  Plan: structs(
+    "COPY Plan FROM (UNWIND $rows AS r RETURN r.id, r.digest, r.state, r.opened, r.form, r.latest, r.record, r.changed)",
+  ),
   Approval: structs("COPY Approval FROM (UNWIND $rows AS r RETURN r.id, r.plan, r.kind, r.form)"),
   Decision: structs("COPY Decision FROM (UNWIND $rows AS r RETURN r.id, r.form)"),
   Outcome: structs("COPY Outcome FROM (UNWIND $rows AS r RETURN r.id, r.plan, r.form)"),

@@ -1,0 +1,53 @@
+/** Turns rows of the tables `Plan`, `Approval` and `Outcome` into updates of the plan index. */
+import type { PlanState } from "../../contract/plan-state.ts";
+import type { Change } from "../apply/change.ts";
+import type { ResultRow } from "../database/ladybug.ts";
+import type { PlanRecord } from "../journal/plan-record.ts";
+import type { RowReader } from "../reads/row-reader.ts";
+import { APPROVALS, OUTCOME_SPANS, PLANS } from "../statements/reads.ts";
+import type { OutcomeSpan, PlanLookup, PlanUpdate } from "./plan-index.ts";
+import type { ApprovalView, Moment, PlanView } from "./plan-view.ts";
+
+export async function storedPlans(reader: RowReader): Promise<PlanUpdate> {
+  const plans: PlanView[] = [];
+  for (const row of await reader.rows(PLANS)) plans.push(await planOf(reader, row));
+  const approvals: (ApprovalView & Moment)[] = [];
+  for (const row of await reader.rows(APPROVALS)) approvals.push(await approvalOf(reader, row));
+  const outcomes = (await reader.rows(OUTCOME_SPANS)).map((row) => spanOf(row, "oldest", "newest"));
+  return { plans, approvals, outcomes };
+}
+
+export async function changedPlans(
+  reader: RowReader,
+  known: PlanLookup,
+  changes: readonly Change[],
+): Promise<PlanUpdate> {
+  const rowsOf = (table: "Plan" | "Approval" | "Outcome"): readonly ResultRow[] =>
+    changes.flatMap((change) => ("node" in change && change.node === table ? [...change.rows] : []));
+  return {
+    plans: await Promise.all(rowsOf("Plan").map((row) => planOf(reader, row, known.get(String(row["id"]))))),
+    approvals: await Promise.all(rowsOf("Approval").map((row) => approvalOf(reader, row))),
+    outcomes: rowsOf("Outcome").map((row) => spanOf(row, "id", "id")),
+  };
+}
+
+/** The row of a transition lacks the columns that never change. */
+async function planOf({ parse }: RowReader, row: ResultRow, before?: PlanView): Promise<PlanView> {
+  return {
+    plan: before?.plan ?? (await parse<PlanRecord>(row["form"])),
+    opened: before?.opened ?? String(row["opened"]),
+    record: before?.record ?? Number(row["record"]),
+    state: String(row["state"]) as PlanState,
+    latest: await parse<PlanView["latest"]>(row["latest"]),
+    changed: Number(row["changed"]),
+  };
+}
+
+async function approvalOf({ parse }: RowReader, row: ResultRow): Promise<ApprovalView & Moment> {
+  const form = await parse<Omit<ApprovalView, "kind">>(row["form"]);
+  return { ...form, kind: row["kind"], record: Number(row["id"]) } as ApprovalView & Moment;
+}
+
+function spanOf(row: ResultRow, firstColumn: string, lastColumn: string): OutcomeSpan {
+  return { plan: String(row["plan"]), first: Number(row[firstColumn]), last: Number(row[lastColumn]) };
+}
