@@ -1,6 +1,6 @@
 /** What each `sslmode` tries and verifies: https://www.postgresql.org/docs/current/libpq-ssl.html */
 import { readFile } from "node:fs/promises";
-import { isIP } from "node:net";
+import { BlockList, isIP, isIPv6 } from "node:net";
 import { join } from "node:path";
 import { type ConnectionOptions, type PeerCertificate, checkServerIdentity } from "node:tls";
 import { errorCode } from "../../../runtime/durable-folder.ts";
@@ -15,6 +15,25 @@ export function encryptionsOf({ sslMode }: ConnectionUrl, host: Host): readonly 
   if (sslMode === "disable" || host.address.startsWith("/")) return ["plain"];
   if (sslMode === "allow") return ["plain", "tls"];
   return sslMode === "prefer" ? ["tls", "plain"] : ["tls"];
+}
+
+/** The hosts on other machines to which a connection can succeed without a verified certificate. */
+export async function unverifiedHosts(url: ConnectionUrl): Promise<readonly Host[]> {
+  const unverified: Host[] = [];
+  for (const host of url.hosts.filter(isRemote)) {
+    // With an unreadable file, no TLS connection succeeds.
+    const options = await tlsOptions(url, host).catch(() => undefined);
+    if (encryptionsOf(url, host).includes("plain") || options?.rejectUnauthorized === false) unverified.push(host);
+  }
+  return unverified;
+}
+
+function isRemote({ address }: Host): boolean {
+  if (address.startsWith("/") || address.toLowerCase() === "localhost") return false;
+  const loopback = new BlockList();
+  loopback.addSubnet("127.0.0.0", 8);
+  loopback.addAddress("::1", "ipv6");
+  return !loopback.check(address, isIPv6(address) ? "ipv6" : "ipv4");
 }
 
 class UnreadableFile extends Error {}
