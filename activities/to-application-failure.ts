@@ -12,6 +12,7 @@ import { CredentialsError } from "../runtime/secrets/credentials.ts";
 import { ServerError } from "../runtime/api/server-client.ts";
 import { RefusedError } from "../server/refused-error.ts";
 import { defectText, isDefect } from "../server/defect.ts";
+import { isOutOfSpace } from "../graph/disk/free-space.ts";
 
 const typeOfCode: Readonly<Record<ProviderErrorCode, FailureType>> = {
   UnsupportedField: FailureType.unsupportedField,
@@ -45,7 +46,8 @@ export function toApplicationFailure(error: unknown, attempt = 1): ApplicationFa
   if (error instanceof ServerError) return make(error.message, FailureType.internal, "later", [], error);
   if (isDefect(error)) return make(defectText(error), FailureType.internal, "never", [], error);
   const message = error instanceof Error ? error.message : String(error);
-  return make(message, FailureType.internal, attempt < UNEXPECTED_ATTEMPTS ? "later" : "never", [], error);
+  const mayPass = isOutOfSpace(error) || attempt < UNEXPECTED_ATTEMPTS;
+  return make(message, FailureType.internal, mayPass ? "later" : "never", [], error);
 }
 
 /** Only what may pass by itself is worth another try; a wrong state or an unknown plan stays what it is. */

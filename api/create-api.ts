@@ -33,6 +33,7 @@ import { variable } from "../runtime/environment.ts";
 import { addIdentity } from "./identity/routes.ts";
 import { type Subject, redactedReply } from "../server/agents/redact-reply.ts";
 import { addChangeRoutes } from "./changes/routes.ts";
+import { gateOnSpace } from "./http/space-gate.ts";
 
 export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions {
   readonly context: RequestContext;
@@ -45,6 +46,8 @@ export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions,
 }
 
 const MAX_BODY_BYTES = 16 * 1024 * 1024;
+/** States of the server that fail many requests, and that monitoring shows. */
+const UNLOGGED: ReadonlySet<string> = new Set(["graph-unavailable", "no-space"]);
 
 /** The server, not yet listening. Closing it ends what waits; it closes neither the store nor the Temporal client. */
 export function createApi(options: ApiOptions): FastifyInstance {
@@ -93,7 +96,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   app.setErrorHandler((error, request, reply) => {
     const answer = errorAnswer(error);
     reply.type("application/json; charset=utf-8");
-    if (answer !== undefined && (answer.status < 500 || answer.body.code === "graph-unavailable"))
+    if (answer !== undefined && (answer.status < 500 || UNLOGGED.has(answer.body.code)))
       return reply.code(answer.status).send(answer.body);
     logger.error({ err: error, method: request.method, route: request.routeOptions.url }, "request failed");
     const body: ApiErrorBody = answer?.body ?? {
@@ -112,6 +115,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   gateOnGraph(app, store);
   gateOnLoss(app, store);
   guardScopes(app, context, options);
+  gateOnSpace(app, store);
   app.addHook("preSerialization", async ({ caller, params }, { statusCode }, payload) =>
     caller?.agent === undefined || statusCode >= 400
       ? payload

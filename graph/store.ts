@@ -12,11 +12,11 @@ import type { Claim, PostgresSettings } from "./backend/backend.ts";
 import { claimBackend } from "./backend/open-backend.ts";
 import { type BackupReport, writeBackup } from "./backup/write-backup.ts";
 import { type CheckFinding, type CheckOptions, checkStore } from "./check/check.ts";
-import { type StoredDocuments, openDocumentStore } from "./documents/document-store.ts";
+import { openDocumentStore } from "./documents/document-store.ts";
 import { type EncryptedDocuments, encryptedDocuments } from "./documents/encrypted-documents.ts";
 import { type SealedDocuments, openSealedDocuments } from "./documents/sealed-documents.ts";
 import type { FileOperations } from "./disk/files.ts";
-import { refuseWithoutSpace } from "./disk/free-space.ts";
+import { DiskSpace } from "./disk/free-space.ts";
 import { type PruneContext, type PruneReport, type PruneRequest, previewPrune, pruneHistory } from "./history/prune.ts";
 import { type VerifyReport, verifyStore } from "./history/verify.ts";
 import { checkFormat, markFormat } from "./journal/format-marker.ts";
@@ -42,7 +42,7 @@ export interface StoreOptions {
   /** Told of repairs at the start and of rebuilds later. */
   readonly report?: (event: GraphEvent) => void;
   readonly segmentBytes?: number;
-  /** Free space below which writes and documents are refused (`no-space`). */
+  /** Free space that is kept for finishing work, besides room for a second graph. */
   readonly reserveBytes?: number;
   /** The database's write-ahead log is folded into its file beyond this size. */
   readonly checkpointBytes?: number;
@@ -72,6 +72,10 @@ export interface GraphStore extends StoreReads, StoreWrites {
   /** What opening the journal found: how many records, and whether a torn tail was cut. */
   readonly opening: JournalOpening;
   readonly graph: GraphAvailability;
+  /** Writes may use the reserve, so a caller asks this before it starts new work. */
+  readonly space: DiskSpace;
+  /** Ids of the devices whose check failed for lack of space, until there is space to record that. */
+  readonly skippedChecks: Set<string>;
   readonly documents: EncryptedDocuments;
   readonly sealedDocuments: SealedDocuments;
   readonly locks: Locks;
@@ -96,7 +100,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   previewPrune(before: Date, plansSince?: string): Promise<PruneReport>;
   /**
    * Copies journal, documents and ciphertexts (never the keys of secrets) into an empty folder while writes go on.
-   * Errors: `not-empty`, `document-damaged`.
+   * Errors: `not-empty`, `document-damaged`; `no-space` if it would start in the reserve.
    */
   backup(folder: string): Promise<BackupReport>;
   /** Proves what opening did not: takes the snapshot that stands for dropped records again, and compares the graph. */
@@ -106,8 +110,6 @@ export interface GraphStore extends StoreReads, StoreWrites {
   /** Lets running writes end, then gives the folder back. */
   close(): Promise<void>;
 }
-
-const DEFAULT_RESERVE_BYTES = 128 * 1024 * 1024;
 
 /**
  * Opens a data folder, making it where there is none, and repairs what an abrupt end left behind. Errors:
@@ -177,29 +179,20 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     const deviceName = async (id: string): Promise<string> => (await reads.device(id))?.name ?? id;
     const audit = new AuditLog({ folder: paths.access, files, clock, journal, deviceName, graph: availability });
     closers.push(() => audit.close());
-    const reserveBytes = options.reserveBytes ?? DEFAULT_RESERVE_BYTES;
+    const space = new DiskSpace(paths, options.reserveBytes);
     const { writes, exclusive, writing, rebuild, record } = createWrites({
-      dataFolder: paths.folder,
       journal,
       graph,
       documents,
       reads,
       clock,
       checkBasis: options.checkBasis,
-      reserveBytes,
+      space,
       opened: availability.opened,
       isUnresolved: (device) => transactions.unresolved(device) !== undefined,
     });
     closers.push(() => exclusive(() => Promise.resolve()));
     const sealedDocuments = openSealedDocuments(paths.sealedDocuments, files);
-    const room = () => refuseWithoutSpace(paths.folder, reserveBytes);
-    const ciphertexts: SealedDocuments = {
-      ...sealedDocuments,
-      async put(sealed, ciphertext) {
-        await room();
-        await sealedDocuments.put(sealed, ciphertext);
-      },
-    };
     /** Whoever reads the whole journal or changes its files takes its turn. */
     const upkeep = createMutex();
     closers.push(() => upkeep.run(() => Promise.resolve()));
@@ -222,8 +215,10 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       claim,
       opening: journal.opening,
       graph: availability,
-      documents: encryptedDocuments(documentsWithRoom(documents, room), ciphertexts, paths.secretKeys),
-      sealedDocuments: ciphertexts,
+      space,
+      skippedChecks: new Set(),
+      documents: encryptedDocuments(documents, sealedDocuments, paths.secretKeys),
+      sealedDocuments,
       locks,
       transactions,
       losses,
@@ -236,17 +231,16 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       check: () => upkeep.run(async () => [...(await checkStore(checking)), ...(await audit.check())]),
       prune: (request) =>
         upkeep.run(async () => {
-          await refuseWithoutSpace(
-            paths.folder,
-            reserveBytes + ((await files.size(join(paths.graph, "graph.lbug"))) ?? 0),
-          );
+          space.requireToFinish("a prune", await files.size(join(paths.graph, "graph.lbug")));
           await audit.catchUp();
           return pruneHistory(pruning, request);
         }),
       previewPrune: (before, plansSince) => upkeep.run(() => previewPrune(pruning, before, plansSince)),
       backup: (folder) =>
-        upkeep.run(() =>
-          writeBackup(
+        upkeep.run(async () => {
+          const shortage = space.shortage();
+          if (shortage !== undefined && space.isSharedWith(folder)) throw shortage;
+          return writeBackup(
             {
               journal,
               documents,
@@ -258,8 +252,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
               currentRevision: () => reads.currentRevision(),
             },
             folder,
-          ),
-        ),
+          );
+        }),
       verify: () => upkeep.run(() => verifyStore(checking)),
       rebuild: () => upkeep.run(() => rebuild("asked for")),
       close: closeAll,
@@ -273,19 +267,4 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
 /** The catalog keeps the services until the next write, so the fence needs no database while a checkpoint runs. */
 async function loadFenceFacts(reads: StoreReads, transactions: TransactionJournal): Promise<void> {
   if (transactions.list().some(({ decision }) => decision === undefined)) await reads.services();
-}
-
-/** What a caller puts leaves the reserve to the journal and the graph; what a record needs is put all the same. */
-function documentsWithRoom(documents: StoredDocuments, room: () => Promise<void>): StoredDocuments {
-  return {
-    ...documents,
-    async put(content) {
-      await room();
-      return documents.put(content);
-    },
-    async putAll(contents) {
-      await room();
-      return documents.putAll(contents);
-    },
-  };
 }

@@ -7,7 +7,7 @@ import { canonicalJson, canonicalJsonInTurns } from "./canonical-json.ts";
 import { checkBody, servicesOf } from "./journal/check-body.ts";
 import { deviceAt } from "./catalog/device-at.ts";
 import type { DocumentStore } from "./documents/document-store.ts";
-import { refuseWithoutSpace } from "./disk/free-space.ts";
+import type { DiskSpace } from "./disk/free-space.ts";
 import type { Journal } from "./journal/journal.ts";
 import type { ConditionEntry, JournalEntry, JournalRecord, OutcomeEntry } from "./journal/record.ts";
 import type { ApprovalEntry, PlanEntry, PlanRecord, RefusalEntry } from "./journal/plan-record.ts";
@@ -92,7 +92,6 @@ export interface StoreWrites {
 }
 
 export interface WritesOptions {
-  readonly dataFolder: string;
   readonly journal: Journal;
   readonly graph: GraphDatabase;
   /** Nothing is appended to the journal before this settles: the graph is being compared with it. */
@@ -101,8 +100,7 @@ export interface WritesOptions {
   readonly reads: StoreReads;
   readonly clock: () => Date;
   readonly checkBasis: CheckBasis | undefined;
-  /** LadybugDB half-commits on a full disk, so writing stops while there still is room. */
-  readonly reserveBytes: number;
+  readonly space: DiskSpace;
   /** Has a transaction written to this device (id) and not resolved it? */
   readonly isUnresolved: (device: string) => boolean;
 }
@@ -186,7 +184,7 @@ export function createWrites(options: WritesOptions): Writes {
     if (behind === undefined) return;
     if (performance.now() < behind.again)
       throw new StoreError("stopped", "the graph is behind the journal; the rebuild will be retried", {}, behind.why);
-    await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
+    options.space.requireToFinish();
     await rebuild("it is behind the journal");
   }
 
@@ -202,7 +200,7 @@ export function createWrites(options: WritesOptions): Writes {
     });
 
   const group = new GroupCommit(writing, async (entries) => {
-    await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
+    options.space.requireToFinish();
     await apply(await journal.appendAll(entries));
   });
 
@@ -211,7 +209,7 @@ export function createWrites(options: WritesOptions): Writes {
   }
 
   async function journalAndApply(entry: JournalEntry, content?: StoredBody): Promise<JournalRecord> {
-    await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
+    options.space.requireToFinish();
     const record = await journal.append(entry);
     await apply([{ ...record, content }]);
     return record;
@@ -327,7 +325,7 @@ export function createWrites(options: WritesOptions): Writes {
       // Stored while earlier writes still run; the place in the queue is that of the call.
       const stored = storedBody(body, cause.kind, columns).then(async (content) => {
         const text = await canonicalJsonInTurns(content);
-        await refuseWithoutSpace(options.dataFolder, options.reserveBytes);
+        options.space.requireToFinish();
         return { content, digest: await documents.put(text) };
       });
       stored.catch(() => undefined);

@@ -5,6 +5,8 @@ import { type StoreErrorCode, isStoreError } from "../graph/store-error.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { TemporalUnavailableError } from "../runtime/temporal/temporal-port.ts";
 import { terminalConditions } from "../services/resources/conditions.ts";
+import { SPACE_REMEDY, isOutOfSpace } from "../graph/disk/free-space.ts";
+import { errorMessage } from "../runtime/error-message.ts";
 
 /** A refused request, with its HTTP status. */
 export class RequestError extends Error {
@@ -51,7 +53,6 @@ const STORE_STATUS: Readonly<Partial<Record<StoreErrorCode, number>>> = {
   "bad-body": 409,
   "not-canonical": 400,
   "record-too-large": 413,
-  "no-space": 507,
   "not-leader": 503,
   "database-unavailable": 503,
 };
@@ -67,6 +68,8 @@ export function errorAnswer(error: unknown): { readonly status: number; readonly
     const remedy = "see what is lost with tenure status, then run: tenure store accept-loss";
     return { status: 409, body: { code: error.code, message: error.message, remedy } };
   }
+  if (isOutOfSpace(error))
+    return { status: 507, body: { code: "no-space", message: errorMessage(error), remedy: SPACE_REMEDY } };
   if (isStoreError(error)) {
     return { status: STORE_STATUS[error.code] ?? 500, body: { code: error.code, message: error.message } };
   }

@@ -26,7 +26,7 @@ const TASKS = {
   "source-schedules": { job: "update the schedules of sources", retryMs: [2000, 10_000] },
 } as const satisfies Record<string, TaskTiming & { readonly job: string }>;
 
-/** They make or approve plans, which they must not do from a store that has lost data. */
+/** They make or approve plans, which they must not do from a store that has lost data or lacks disk space. */
 const CHANGING: ReadonlySet<keyof typeof TASKS> = new Set(["waiting-resources", "ci-reports", "source-sync"]);
 const HOLD_POLL_MS = 250;
 

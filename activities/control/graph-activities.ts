@@ -22,6 +22,7 @@ import { beating } from "../heartbeat.ts";
 import { translated } from "../to-application-failure.ts";
 import { decommissionSteps } from "../../server/devices/lifecycle/decommission.ts";
 import { limitingLostWorkers } from "../lost-workers.ts";
+import { withReadsEndingOnFullDisk } from "../../server/disk/new-work.ts";
 
 const runtime: StepRuntime = {
   activityId: () => Context.current().info.activityId,
@@ -32,7 +33,7 @@ const runtime: StepRuntime = {
 };
 
 export function createGraphActivities(context: ServerContext): GraphActivities {
-  const steps: GraphActivities = {
+  const steps = withReadsEndingOnFullDisk(context.store, {
     ...inventorySteps(context),
     ...proposalSteps(context),
     ...observationSteps(context),
@@ -51,7 +52,7 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
       const [reason] = await pausedReasons(context.store, [planned]);
       if (reason !== undefined) throw ApplicationFailure.retryable(reason.message, FailureType.failedPrecondition);
     },
-  };
+  });
   return translated<GraphActivities>({
     ...beating(steps),
     compileProposal: limitingLostWorkers("compiling this change", (input) => steps.compileProposal(input)),

@@ -32,6 +32,7 @@ export const REASON_CODES = [
   "policy-unusable",
   "profile-unusable",
   "not-checked",
+  "no-space",
   // It did not run to its end.
   "busy",
   "unreachable",

@@ -5,6 +5,7 @@ import type { ConditionView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { grouped } from "../../model/grouped.ts";
 import { failedReads } from "./reach.ts";
+import { unrecordedChecks } from "../disk/skipped-checks.ts";
 
 export const IN_SYNC = "InSync";
 export const NEEDS_ATTENTION: readonly string[] = ["Quarantined", "NotSaved"];
@@ -23,6 +24,8 @@ export async function deviceViews(store: GraphStore, devices: readonly DeviceRec
     if (type === "Quarantined" && status === "true" && subject.kind === "device") conditions.delete(subject.id);
   for (const { id } of devices) if (store.transactions.unresolved(id) !== undefined) conditions.delete(id);
   if (store.losses.unaccepted !== undefined) conditions.clear();
+  const isUnrecorded = unrecordedChecks(store);
+  for (const [id, { status }] of conditions) if (status === "true" && isUnrecorded(id)) conditions.delete(id);
   const attention = grouped(
     all.filter(({ type, status }) => status === "true" && NEEDS_ATTENTION.includes(type)),
     ({ subject }) => (subject.kind === "device" ? subject.id : ""),

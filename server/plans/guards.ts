@@ -42,6 +42,7 @@ import { refuseIdleCanary } from "../transactions/rollout/rollout-terms.ts";
 import { impactStaleness } from "./staleness/raised-impact.ts";
 import { commandStaleness } from "./staleness/changed-commands.ts";
 import { refuseIneffectiveRevert } from "./holds/contradicted-holds.ts";
+import { refuseWithoutSpace, spaceReasons } from "../disk/new-work.ts";
 
 type Reasons = Promise<readonly Reason[]>;
 
@@ -78,6 +79,11 @@ interface Guard {
 const GUARDS: Readonly<Record<string, Guard>> = {
   // A leader with other policies still continues the plans that were approved.
   policies: { refuse: refuseUnaccepted, refusePlanned: refuseUnaccepted },
+  // No `stopsWrite`: a transaction that has passed preflight may use the reserve.
+  diskSpace: {
+    refuse: ({ store }) => refuseWithoutSpace(store),
+    blockedBy: ({ store }) => Promise.resolve(spaceReasons(store)),
+  },
   secretsKey: {
     refusePrepared: (context, prepared) => refuseRetiredKeys(context, prepared, prepared.anyDevice),
     voidBecause: ({ store }, { opened, anyDevice }) => rekeyStaleness(store, opened, anyDevice),

@@ -41,6 +41,7 @@ export async function syncSource(context: SyncContext, request: SyncRequest): Pr
   const { actor, isAttended, preview = false } = request;
   const { name: source, url } = settings;
   const time = new Date().toISOString();
+  store.space.requireToStart();
   const rows = await readNetbox(settings, context.closing);
   // Ids mean nothing in another NetBox, so its devices are matched by name.
   const bindings =

@@ -9,6 +9,8 @@ export interface Monitor {
   readonly checks: Map<string, () => unknown>;
   /** The sources of the alerts that `tenure status` shows first. */
   readonly alerts: Set<() => readonly Alert[] | Promise<readonly Alert[]>>;
+  /** Alert codes that readiness reports without failing. */
+  readinessWarnings?: () => readonly string[];
 }
 
 export function emptyMonitor(): Monitor {
@@ -21,7 +23,7 @@ export async function currentAlerts({ alerts }: Monitor): Promise<readonly Alert
 }
 
 /** The reason for a failure goes to the log only, because anyone may ask for readiness. */
-export async function checkReadiness({ checks }: Monitor, logger: Logger): Promise<Readiness> {
+export async function checkReadiness({ checks, readinessWarnings }: Monitor, logger: Logger): Promise<Readiness> {
   const results = await Promise.all(
     [...checks].map(async ([name, check]) => {
       try {
@@ -33,5 +35,10 @@ export async function checkReadiness({ checks }: Monitor, logger: Logger): Promi
     }),
   );
   const isReady = results.every(([, result]) => result === "ok");
-  return { status: isReady ? "ok" : "unavailable", checks: Object.fromEntries(results) };
+  const warnings = readinessWarnings?.() ?? [];
+  return {
+    status: isReady ? "ok" : "unavailable",
+    checks: Object.fromEntries(results),
+    ...(warnings.length > 0 && { warnings }),
+  };
 }

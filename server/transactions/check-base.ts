@@ -10,6 +10,7 @@ import { type PlannedWrites, pausedServiceReasons } from "./paused-writes.ts";
 import { objections } from "../plans/objections.ts";
 import type { Reason } from "../../plan/review/reason.ts";
 import { sectionsInUse } from "../dialects/present-section.ts";
+import { spaceReasons } from "../disk/new-work.ts";
 
 export async function checkBase(context: ServerContext, question: BaseQuestion): Promise<BaseVerdict> {
   const { store } = context;
@@ -23,7 +24,7 @@ export async function checkBase(context: ServerContext, question: BaseQuestion):
   if (stale.length > 0) return { kind: "stale", ...objections(stale) };
   const blocked =
     devices.length === 0
-      ? await pausedReleases(store, await sectionsInUse(context, sections), body)
+      ? spaceReasons(store).concat(await pausedReleases(store, await sectionsInUse(context, sections), body))
       : await blockedBy(context, {
           plan,
           options,

@@ -19,6 +19,7 @@ import { POLL_MS, type StepRuntime } from "../step-runtime.ts";
 import { revisionLocks } from "./revision-locks.ts";
 import { sharedDocument } from "../../graph/documents/shared-documents.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
+import type { LockAnswer } from "../../graph/locks/locks.ts";
 
 type LockStore = Pick<GraphStore, "locks" | "transactions" | "decide"> & ListStore & LossStore;
 
@@ -26,6 +27,8 @@ export interface LockOptions {
   readonly store: LockStore;
   /** Is the workflow closed (or unknown)? Only then may its lock be taken away. */
   readonly isClosed: (workflowId: string) => Promise<boolean>;
+  /** Refuses the read of a device (id) before it takes the lock, and while it waits for it. */
+  readonly admitRead?: (device: string) => Promise<void>;
   /** How often a waiter checks that the workflows ahead of it still run. Default: 60 s. */
   readonly reapEveryMs?: number;
 }
@@ -37,7 +40,7 @@ export function lockSteps(options: LockOptions, runtime: StepRuntime): LockActiv
   return {
     async tryLocks(listed) {
       const request = await withAllKeys(store, listed);
-      const answer = await store.locks.request(request);
+      const answer = await requestLocks(options, request);
       if (answer.kind !== "granted") return undefined;
       refuseUnstable(store, request);
       return { token: answer.token };
@@ -47,7 +50,7 @@ export function lockSteps(options: LockOptions, runtime: StepRuntime): LockActiv
       const request = await withAllKeys(store, listed);
       let nextReap = performance.now() + reapEveryMs;
       for (;;) {
-        const answer = await store.locks.request(request);
+        const answer = await requestLocks(options, request);
         if (answer.kind === "granted") {
           refuseUnstable(store, request);
           return { token: answer.token };
@@ -74,6 +77,11 @@ export function lockSteps(options: LockOptions, runtime: StepRuntime): LockActiv
       return { decision, touched: touched.map(participantOf) };
     },
   };
+}
+
+async function requestLocks({ store, admitRead }: LockOptions, request: LockRequest): Promise<LockAnswer> {
+  if (request.reads !== undefined) await admitRead?.(request.reads);
+  return store.locks.request(request);
 }
 
 /** Workflows name devices and the revision body by digest, because thousands of keys do not fit into a Temporal payload. */

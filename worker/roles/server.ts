@@ -21,7 +21,7 @@ import { connectTemporal } from "../../runtime/temporal/temporal-client.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { requireCurrentKey } from "../../server/secrets/required-keys.ts";
 import { openServerStore } from "../../server/system/open-server-store.ts";
-import { timingOf } from "../settings/config.ts";
+import { reserveBytesOf, timingOf } from "../settings/config.ts";
 import type { Term } from "../standby/become-leader.ts";
 import { confirmedActivities } from "../standby/confirmed-activities.ts";
 import { dataConverterPaths } from "../temporal/data-converter.ts";
@@ -47,6 +47,8 @@ import { type RequestContext, requestContext } from "../../server/request-contex
 import { Tasks } from "../../server/tasks.ts";
 import { logDefect } from "../../activities/to-application-failure.ts";
 import { startDialectUpdates } from "../../server/dialects/start-updates.ts";
+import { monitorDisk } from "../../server/disk/monitor-disk.ts";
+import { admitRead } from "../../server/disk/new-work.ts";
 
 export interface StartedServer {
   readonly api: string;
@@ -75,7 +77,10 @@ export async function startServer(
   closers.push(() => temporal.close());
   const timing = timingOf(config);
   // Opening the graph may show a loss.
-  const mayChange = (): boolean => graph.store.graph.isAvailable() && graph.store.losses.unaccepted === undefined;
+  const mayChange = (): boolean =>
+    graph.store.graph.isAvailable() &&
+    graph.store.losses.unaccepted === undefined &&
+    graph.store.space.shortage() === undefined;
   const tasks = new Tasks(logger, monitor.metrics, mayChange);
   const server = requestContext(graph, {
     temporal,
@@ -138,10 +143,18 @@ async function openGraph(
   const { digests, usesDefaultApproval, ...settings } = term?.policies ?? (await readPolicies(context));
   const storage = term === undefined ? files && { files } : { claim: term.claim, graphReleased: term.graphReleased };
   const store = await openServerStore(
-    { dataFolder, ...graphOptions(context), openGraphInBackground: true, ...storage },
+    {
+      dataFolder,
+      ...graphOptions(context),
+      reserveBytes: reserveBytesOf(config),
+      openGraphInBackground: true,
+      ...storage,
+    },
     logger,
   );
   closers.push(() => store.close());
+  // On PostgreSQL the disk has been monitored since this server was a standby.
+  if (term === undefined) monitorDisk(monitor, store.space);
   monitor.checks.set("store", async () => {
     await store.claim.confirm();
     await store.graph.requireWithin(1_000);
@@ -192,6 +205,7 @@ function controlWorker(context: RoleContext, { graph, server, watches, upkeep, s
           ...createLockActivities({
             store: graph.store,
             isClosed: async (id) => (await server.temporal.state(id))?.kind !== "running",
+            admitRead: (device) => admitRead(graph.store, device),
             reapEveryMs: config.locks.reapEvery * 1000,
           }),
         },

@@ -102,6 +102,8 @@ const fileSchema = z.strictObject({
   providers: z.array(z.string().min(1)).min(1).optional(),
   /** `bufferPool`: MiB of memory in which the graph database caches its file. */
   graph: z.strictObject({ bufferPool: z.number().int().min(256).default(512) }).prefault({}),
+  /** `reserve`: MiB of free space that only open transactions and a prune may use. */
+  disk: z.strictObject({ reserve: z.number().int().min(32).default(128) }).prefault({}),
   locks: z.strictObject({ reapEvery: z.number().int().min(1).default(60) }).prefault({}),
 });
 export type TenureConfig = z.infer<typeof fileSchema>;
@@ -233,4 +235,8 @@ function parseSettings(text: string): unknown {
   const mistake = syntaxMistake(text, parseDocument(text));
   if (mistake === undefined) return parse(text, { merge: true });
   throw new Error(`${lineAt(text, mistake.offset)}: ${mistake.message}`);
+}
+
+export function reserveBytesOf({ disk }: TenureConfig): number {
+  return disk.reserve * 2 ** 20;
 }

@@ -24,6 +24,11 @@ import { hasIdentity } from "../temporal/directory-identity.ts";
 import { type RoleMetrics, roleMetrics } from "./role-metrics.ts";
 import { type Policies, readPolicies } from "../settings/policies.ts";
 import { policyNotice } from "./policy-notice.ts";
+import { parseConnectionUrl } from "../../graph/backend/postgres/connection-url.ts";
+import { DiskSpace } from "../../graph/disk/free-space.ts";
+import { monitorDisk } from "../../server/disk/monitor-disk.ts";
+import { monitorPostgresCertificate } from "../../server/system/postgres-certificate.ts";
+import { reserveBytesOf } from "../settings/config.ts";
 
 export interface StandbyOptions {
   /** Called once, with the API's address, if the server has to wait. */
@@ -51,6 +56,8 @@ export async function becomeLeader(
 ): Promise<Term> {
   const { dataFolder, config, monitor, logger, closers } = context;
   const policies = await readPolicies(context);
+  monitorDisk(monitor, new DiskSpace(dataPaths(dataFolder), reserveBytesOf(config)));
+  monitorPostgresCertificate(monitor, parseConnectionUrl(postgres.url, process.env));
   const standby = new Standby(context, postgres, policies);
   closers.push(() => standby.close());
   // A mistake in the settings must not wait for the takeover.

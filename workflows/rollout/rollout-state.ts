@@ -36,6 +36,8 @@ export interface RolloutState {
 }
 
 export const CANCELLED_PLAN = { kind: "cancelled", reason: "the plan was cancelled" } as const;
+/** Each further device would use some of the reserve only to be refused. */
+const OUT_OF_SPACE = { kind: "aborted", reason: "the rollout stopped for lack of disk space" } as const;
 
 /** Also installs the handlers. */
 export function newRolloutState(input: RolloutInput): RolloutState {
@@ -104,6 +106,7 @@ export function countResult(
   if (kind !== "applied") {
     if (position.firstFailure === undefined) position.firstCauses = causes;
     position.firstFailure ??= cutText(reason, 600);
+    if (causes?.some(({ code }) => code === "no-space")) state.stop ??= OUT_OF_SPACE;
     if (!isStopped(state)) stopAtLimit(state, device, position.failed);
   }
   const finished = outcomes.map((outcome) => finishedDevice(device.name, outcome, failure));

@@ -87,11 +87,13 @@ function watchTable({ watches }: DriftWatchStatus): string {
     each.name,
     selectionText(each),
     ...[each.everyMs, each.jitterMs].map(intervalText),
-    each.state,
+    each.problem === undefined ? each.state : "failing",
     ...[each.lastRun, each.nextRun].map((time) => (time === undefined ? "-" : timeText(time))),
   ]);
   const head = ["watch", "devices", "every", "jitter", "state", "last check", "next check"];
-  return table(head, rows, "No drift watch is running. Start one with: tenure watch start --all");
+  const problems = new Set(watches.flatMap(({ problem }) => problem ?? []));
+  const notes = [...problems].map((problem) => `\nChecks fail: ${problem}\n`);
+  return table(head, rows, "No drift watch is running. Start one with: tenure watch start --all") + notes.join("");
 }
 
 function deviceTable({ devices }: DriftWatchStatus, showAll: boolean): string {

@@ -33,7 +33,11 @@ export type ScheduleState = Output<typeof scheduleState>;
 
 export const driftWatchStatus = z
   .object({
-    watches: z.array(watchView.extend(scheduleState.shape)),
+    watches: z.array(
+      watchView
+        .extend(scheduleState.shape)
+        .extend({ problem: z.string().optional().describe("Why all its checks fail now.") }),
+    ),
     devices: z.array(
       z.object({
         name: z.string(),

@@ -111,6 +111,7 @@ export type AcceptedLoss = Output<typeof acceptedLoss>;
 export const readiness = z.object({
   status: z.enum(["ok", "unavailable"]),
   checks: z.record(z.string(), z.enum(["ok", "failed"])),
+  warnings: strings.optional().describe("Alert codes, such as `disk-low`. They do not change the status."),
 });
 export type Readiness = Output<typeof readiness>;
 

@@ -10,6 +10,7 @@ import { EarlyChecks } from "./early-checks.ts";
 import { SubscriptionLeases } from "./subscription-leases.ts";
 import { WatchRegistry } from "./watch-registry.ts";
 import { type WatchedDevice, devicesBeingChanged, watchedDevices } from "./watched-devices.ts";
+import { recordSkippedChecks } from "../../disk/skipped-checks.ts";
 
 interface WatchOptions extends Pick<RequestContext, "store" | "temporal" | "tasks" | "referenceOf"> {
   readonly schedules: WatchSchedules;
@@ -44,6 +45,7 @@ export class WatchService {
     await this.registry.load();
     let hasSchedules = false;
     return this.#options.tasks.start("drift-checks", async () => {
+      await recordSkippedChecks(this.#options.store);
       if (!hasSchedules) await this.registry.restoreSchedules();
       hasSchedules = true;
       await this.dropRemovedDevices();

@@ -48,9 +48,11 @@ export async function watchStatus(store: GraphStore, given: WatchService | undef
   const service = requireWatches(given);
   await service.dropRemovedDevices();
   const { watches, schedules } = service.registry;
+  const problem = store.space.shortage()?.message;
   const described = watches.map(async (watch) => ({
     ...(await watchView(store, watch)),
     ...(await schedules.describe(watch.name)),
+    problem,
   }));
   return { watches: await Promise.all(described), devices: await deviceLines(store, service) };
 }
@@ -66,6 +68,7 @@ async function deviceLines(store: GraphStore, service: WatchService): Promise<Dr
   const subscribable = await service.subscribable();
   const reports = service.leases.reports(performance.now());
   const failed = failedReads(await store.conditions());
+  const stopped = store.space.shortage() && "not checked: the Tenure server lacks disk space";
   const deferred = new Map(
     [...(await devicesBeingChanged(store))].map(([id, plan]) => [id, `not checked while plan ${plan} is applying`]),
   );
@@ -73,6 +76,6 @@ async function deviceLines(store: GraphStore, service: WatchService): Promise<Dr
     name,
     sync,
     notifications: subscribable.has(id) ? (reports.get(id)?.state ?? "unassigned") : "off",
-    problem: deferred.get(id) ?? failed.get(id) ?? reports.get(id)?.error,
+    problem: stopped ?? deferred.get(id) ?? failed.get(id) ?? reports.get(id)?.error,
   }));
 }

@@ -250,31 +250,12 @@ describe("a full or failing disk", () => {
     expect(await store.decide({ transaction: "u", value: "abort" })).toBe("abort");
   });
 
-  test("below the reserve no document is put either: they would take the room that the graph needs", async () => {
-    const { store } = await open(testFolder(), { reserveBytes: Number.MAX_SAFE_INTEGER });
+  test("the reserve is open to documents and records, but not to a backup", async () => {
+    const { store } = await open(testFolder(), { reserveBytes: 2 ** 52 });
     onTestFinished(() => store.close());
-    const sealed = { kind: "sealed", type: "string", keyId: "k", hmac: "0".repeat(64) } as const;
-    for (const refused of [
-      () => store.documents.put("content"),
-      () => store.documents.putAll(["content"]),
-      () => store.sealedDocuments.put(sealed, Buffer.from("c")),
-    ])
-      await expect(refused()).rejects.toMatchObject({ code: "no-space" });
-    for await (const { name } of store.documents.list()) expect(name).toBe("nothing");
-  });
-
-  test("below the reserve nothing is written, with the numbers; reading goes on", async () => {
-    const folder = testFolder();
-    const first = await open(folder);
-    await first.store.decide({ transaction: "t", value: "confirm" });
-    await first.store.close();
-    const { store } = await open(folder, { reserveBytes: Number.MAX_SAFE_INTEGER });
-    onTestFinished(() => store.close());
-    await expect(store.decide({ transaction: "u", value: "confirm" })).rejects.toMatchObject({
-      code: "no-space",
-      details: { reserve: Number.MAX_SAFE_INTEGER },
-    });
-    expect((await store.decision("t"))?.value).toBe("confirm");
+    expect(await store.documents.getText(await store.documents.put("content"))).toBe("content");
+    expect(await store.decide({ transaction: "t", value: "confirm" })).toBe("confirm");
+    await expect(store.backup(`${testFolder()}/new/backup`)).rejects.toMatchObject({ code: "no-space" });
   });
 });
 
