@@ -32,6 +32,8 @@ export interface BenchSizes {
 export interface BenchOptions extends BenchSizes {
   /** Of the fleet; each part has its own default. */
   readonly devices?: number | undefined;
+  /** Of the soak. */
+  readonly plans?: number | undefined;
   /** How often each side is measured; the median counts. */
   readonly runs: number;
   /** Where things are that were fetched for the bench; undefined with the reason in `missing`. */

@@ -19,6 +19,7 @@ import { rebuildFigures } from "./fleet/rebuild.ts";
 import { serverFigures } from "./fleet/server-costs.ts";
 import { inTurn } from "./measure.ts";
 import { deviceSizeFigures } from "./fleet/device-size.ts";
+import { soakFigures } from "./fleet/soak/soak.ts";
 
 const LARGE_LEAFS = 10_000;
 const SMALL_LEAFS = 100;
@@ -43,6 +44,7 @@ export const fleetBench: Bench = {
     server: (options) => serverFigures(shapeOf(options, 30)),
     scale: (options) => scaleFigures(shapeOf(options, 1000)),
     memory: (options) => withFleet(shapeOf(options, 100, 500), memoryFigures),
+    soak: soakFigures,
   },
 };
 

@@ -27,11 +27,12 @@ const BENCHES: readonly Bench[] = [
   cliBench,
 ];
 
-const USAGE = `usage: npm run bench -- NAME [--runs N] [--leafs N] [--items N] [--devices N] [--part PART].. [--json] [--strict]
+const USAGE = `usage: npm run bench -- NAME [--runs N] [--leafs N] [--items N] [--devices N] [--plans N] [--part PART].. [--json] [--strict]
   --runs N     measure each side N times, the median counts (5)
   --leafs N    size of the large document or device
   --items N    size of the large graph
   --devices N  size of the fleet
+  --plans N    length of the soak (2000)
   --part PART  this part only; may be repeated
   --json       the last line only
   --strict     exit 1 when a goal is missed or could not be judged
@@ -54,6 +55,7 @@ async function main(args: readonly string[]): Promise<number> {
       leafs: { type: "string" },
       items: { type: "string" },
       devices: { type: "string" },
+      plans: { type: "string" },
       part: { type: "string", multiple: true, default: [] },
       json: { type: "boolean", default: false },
       strict: { type: "boolean", default: false },
@@ -75,6 +77,7 @@ async function main(args: readonly string[]): Promise<number> {
   const leafs = values.leafs === undefined ? sizes.leafs : wholeNumber(values.leafs);
   const items = values.items === undefined ? sizes.items : wholeNumber(values.items);
   const devices = values.devices === undefined ? undefined : wholeNumber(values.devices);
+  const plans = values.plans === undefined ? undefined : wholeNumber(values.plans);
   const unknownPart = values.part.find((part) => bench?.parts[part] === undefined);
   if (
     bench === undefined ||
@@ -82,6 +85,7 @@ async function main(args: readonly string[]): Promise<number> {
     leafs === undefined ||
     items === undefined ||
     (values.devices !== undefined && devices === undefined) ||
+    (values.plans !== undefined && plans === undefined) ||
     unknownPart !== undefined
   ) {
     process.stderr.write(USAGE);
@@ -93,7 +97,7 @@ async function main(args: readonly string[]): Promise<number> {
     if (values.part.length > 0 && !values.part.includes(part)) continue;
     process.stderr.write(`bench: ${name}: ${part} ...\n`);
     try {
-      figures.push(...(await measure({ runs, leafs, items, devices, openConfig, pyang, ncdiff, missing })));
+      figures.push(...(await measure({ runs, leafs, items, devices, plans, openConfig, pyang, ncdiff, missing })));
     } catch (error) {
       // What other parts found is not lost with it.
       figures.push(missingFigure(`${name}: ${part}`, messageOf(error), "measurable"));

@@ -3,7 +3,7 @@ import { randomUUID } from "node:crypto";
 import type { Fault } from "../../simulator/faults/faults.ts";
 import { generateTlsIdentity } from "../../simulator/protocols/certificates.ts";
 import { generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
-import { type Simulator, startSimulator } from "../../simulator/simulator.ts";
+import { type Simulator, type SimulatorOptions, startSimulator } from "../../simulator/simulator.ts";
 import { deviceName } from "../graph/network.ts";
 import { startSlowLink } from "./slow-link.ts";
 import { MODELS, type ModelName, configuration } from "./models.ts";
@@ -15,6 +15,8 @@ export interface FleetShape {
   /** For each device, list keys included. */
   readonly leafs: number;
   readonly model?: ModelName;
+  /** Default: `LOGIN`. */
+  readonly users?: SimulatorOptions["users"];
   /** What Tenure uses. The devices always offer NETCONF too, for the script. */
   readonly provider?: "netconf" | "gnmi" | "restconf";
   readonly latency?: { readonly roundTripMs: number; readonly commitMs: number };
@@ -34,13 +36,14 @@ export async function startDevices({
   leafs,
   latency,
   model = "plain",
+  users = [{ name: LOGIN.username, password: LOGIN.password }],
   provider = "netconf",
 }: FleetShape): Promise<readonly FleetDevice[]> {
   const { modules } = MODELS[model];
   const shared = {
     modules,
     schema: must("modules", compileYang(modules, { implement: "all", features: "all" })),
-    users: [{ name: LOGIN.username, password: LOGIN.password }],
+    users,
     hostKey: generateHostKey(),
     tls: generateTlsIdentity(LOGIN.username),
     ...(provider !== "netconf" && { [provider]: {} }),
