@@ -2,17 +2,20 @@
 import { createHash } from "node:crypto";
 import { readFile, readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { Worker } from "node:worker_threads";
 import { type Diagnostic, type Result, failure } from "../../model/diagnostic.ts";
 import type { CompileOptions, YangSource } from "../../model/yang/compile-yang.ts";
 import { packageRoot } from "../package-root.ts";
+import { ThreadEnded, inThread } from "../threads/thread.ts";
 
 export interface CompileJob {
   readonly sources: readonly YangSource[];
   readonly options: CompileOptions;
 }
 
-/** A thread cannot run TypeScript, so it always runs the build. */
+export interface Compiler {
+  compile(job: CompileJob): Result<string>;
+}
+
 const BUILD = join(packageRoot, "dist");
 
 const OUT_OF_MEMORY: Diagnostic = {
@@ -24,22 +27,13 @@ const OUT_OF_MEMORY: Diagnostic = {
 };
 
 /** The schema document of a module set. Settles after the thread has exited. */
-export function compileInThread(job: CompileJob): Promise<Result<string>> {
-  return new Promise((resolve, reject) => {
-    let reply: Result<string> | undefined;
-    new Worker(join(BUILD, "runtime", "schema", "compile-worker.js"), { workerData: job, execArgv: [] })
-      .on("message", (message: Result<string>) => {
-        reply = message;
-      })
-      .on("error", (error: NodeJS.ErrnoException) => {
-        if (error.code === "ERR_WORKER_OUT_OF_MEMORY") reply = failure([OUT_OF_MEMORY]);
-        else reject(error);
-      })
-      .on("exit", (code) => {
-        if (reply === undefined) reject(new Error(`the YANG compiler thread exited with code ${String(code)}`));
-        else resolve(reply);
-      });
-  });
+export async function compileInThread(job: CompileJob): Promise<Result<string>> {
+  try {
+    return await inThread<Compiler, Result<string>>("runtime/schema/compile-worker", (thread) => thread.compile(job));
+  } catch (error) {
+    if (error instanceof ThreadEnded && error.kind === "memory") return failure([OUT_OF_MEMORY]);
+    throw error;
+  }
 }
 
 /** The folders of `model/` whose code decides the result of a compile. */

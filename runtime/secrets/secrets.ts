@@ -4,7 +4,7 @@
  * the text. The ciphertext beside it is decrypted only to write to a device.
  */
 import { createCipheriv, createDecipheriv, createHmac, hkdfSync, randomBytes } from "node:crypto";
-import { SecretError, keyIdOf, makeKey, readKeyRing } from "./secret-keys.ts";
+import { type KeyRing, SecretError, keyIdOf, makeKey, readKeyRing } from "./secret-keys.ts";
 
 export { SecretError };
 
@@ -77,21 +77,25 @@ export const REQUEST_PLACE = { device: "", path: "/" } as const;
 /** Opens the key ring, making the first key if it is empty. Several processes may do so at once. */
 export async function openSecretBox(folder: string): Promise<SecretBox> {
   const found = await readKeyRing(folder);
-  const isNew = found.keys.length === 0;
-  if (isNew) await makeKey(folder);
-  const keys = (isNew ? await readKeyRing(folder) : found).keys.map(keyOf);
+  if (found.keys.length > 0) return secretBoxOf(found);
+  await makeKey(folder);
+  return { ...secretBoxOf(await readKeyRing(folder)), key: "made" };
+}
+
+export function secretBoxOf(ring: KeyRing): SecretBox {
+  const keys = ring.keys.map(keyOf);
   const current = keys.at(-1);
-  if (current === undefined) throw new SecretError("key-file", `cannot create a secrets key in ${folder}`);
+  if (current === undefined) throw new SecretError("key-file", `cannot create a secrets key in ${ring.source}`);
   const keyFor = (sealed: Fingerprint, ciphertext: Uint8Array): Key => {
     const id = encryptingKeyId(sealed, ciphertext);
     const key = keys.find((each) => each.id === id);
-    if (key === undefined) throw new SecretError("unknown-key", `secret key ${id} is not in ${found.source}`);
+    if (key === undefined) throw new SecretError("unknown-key", `secret key ${id} is not in ${ring.source}`);
     return key;
   };
 
   return {
     keyId: current.id,
-    key: isNew ? "made" : "found",
+    key: "found",
     seal(secret) {
       const hmac = fingerprint(current, secret, secret.text);
       const sealed = { kind: "sealed", type: secret.type, keyId: current.id, hmac } as const;

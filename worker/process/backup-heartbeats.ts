@@ -2,13 +2,10 @@
  * Importing or committing a very large device blocks the event loop, and with it the heartbeats of every activity in the
  * process. A thread sends them meanwhile. It dies and freezes with the process, so a lost worker is noticed as before.
  */
-import { createRequire } from "node:module";
-import { pathToFileURL } from "node:url";
-import { Worker } from "node:worker_threads";
 import type { ActivityInterceptorsFactory } from "@temporalio/worker";
 import type { Logger } from "pino";
-import { modulePath } from "../../runtime/package-root.ts";
 import type { TemporalSettings } from "../../runtime/temporal/settings.ts";
+import { Thread } from "../../runtime/threads/thread.ts";
 
 export interface HeartbeatThreadData {
   readonly temporal: TemporalSettings;
@@ -19,12 +16,16 @@ export interface HeartbeatThreadData {
   readonly limitMs: number;
 }
 
-export interface RunningActivity {
+interface RunningActivity {
   /** The task token in base64. */
   readonly token: string;
   readonly isRunning: boolean;
   /** Those of the previous attempt, which a heartbeat without details would erase. */
   readonly details?: unknown;
+}
+
+export interface HeartbeatThread {
+  track(activity: RunningActivity): void;
 }
 
 export interface BackupHeartbeats {
@@ -37,14 +38,15 @@ const LIMIT_MS = 120_000;
 
 export function startBackupHeartbeats(temporal: TemporalSettings, logger: Logger): BackupHeartbeats {
   const turns = new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
-  const thread = startThread({ temporal, turns, tickMs: TICK_MS, limitMs: LIMIT_MS });
-  thread.on("error", (error) => {
-    logger.error({ err: error }, "the heartbeat thread failed; very large plans may time out");
+  const data: HeartbeatThreadData = { temporal, turns, tickMs: TICK_MS, limitMs: LIMIT_MS };
+  const thread = new Thread<HeartbeatThread>("worker/process/heartbeat-thread", { data, isBackground: true });
+  void thread.ended.then((reason) => {
+    if (reason.kind !== "closed")
+      logger.error({ err: reason }, "the heartbeat thread failed; very large plans may time out");
   });
-  thread.unref();
   const timer = setInterval(() => Atomics.add(turns, 0, 1), TICK_MS).unref();
   const tell = (activity: RunningActivity): void => {
-    thread.postMessage(activity);
+    thread.remote.track(activity).catch(() => undefined);
   };
   return {
     interceptor: ({ info: { base64TaskToken: token, heartbeatTimeoutMs = 0, heartbeatDetails } }) => ({
@@ -63,16 +65,7 @@ export function startBackupHeartbeats(temporal: TemporalSettings, logger: Logger
     }),
     async close() {
       clearInterval(timer);
-      await thread.terminate();
+      await thread.close();
     },
   };
-}
-
-function startThread(workerData: HeartbeatThreadData): Worker {
-  const program = modulePath("worker/process/heartbeat-thread");
-  if (program.endsWith(".js")) return new Worker(program, { workerData, execArgv: [] });
-  // From a clone the program is TypeScript, and a thread does not inherit the loader.
-  const loader = createRequire(import.meta.url).resolve("tsx/esm/api");
-  const start = `require(${JSON.stringify(loader)}).tsImport(${JSON.stringify(program)}, ${JSON.stringify(pathToFileURL(program).href)})`;
-  return new Worker(start, { workerData, execArgv: [], eval: true });
 }

@@ -1,17 +1,20 @@
 /** The thread of `backup-heartbeats.ts`. It loads Temporal's client only when the main thread first blocks. */
 import { setTimeout } from "node:timers/promises";
-import { parentPort, workerData } from "node:worker_threads";
-import type { HeartbeatThreadData, RunningActivity } from "./backup-heartbeats.ts";
+import { workerData } from "node:worker_threads";
+import type { HeartbeatThread, HeartbeatThreadData } from "./backup-heartbeats.ts";
+import { serveParent } from "../../runtime/threads/thread-calls.ts";
 
 const { temporal, turns, tickMs, limitMs } = workerData as HeartbeatThreadData;
 const BLOCKED_TICKS = 3;
 const CALL_TIMEOUT_MS = 5_000;
 
 const tokens = new Map<string, unknown>();
-parentPort?.on("message", ({ token, isRunning, details }: RunningActivity) => {
-  if (isRunning) tokens.set(token, details);
-  else tokens.delete(token);
-});
+serveParent({
+  track({ token, isRunning, details }) {
+    if (isRunning) tokens.set(token, details);
+    else tokens.delete(token);
+  },
+} satisfies HeartbeatThread);
 
 async function heartbeatAll(): Promise<void> {
   const { withClient } = await import("../../runtime/temporal/with-client.ts");

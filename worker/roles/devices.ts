@@ -8,12 +8,14 @@ import { scoped } from "../../contract/temporal/temporal-scope.ts";
 import { secretVariable } from "../../runtime/environment.ts";
 import { type ServerClient, serverClient } from "../../runtime/api/server-client.ts";
 import { dataPaths } from "../../runtime/paths.ts";
-import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { type SecretBox, openSecretBox, secretBoxOf } from "../../runtime/secrets/secrets.ts";
 import type { RoleContext } from "./role-context.ts";
 import type { ServerLink } from "./server-link.ts";
 import { withBatches } from "../../activities/run-batch.ts";
 import { DeviceSlots } from "./device-slots.ts";
 import { DeviceThreads } from "../threads/device-threads.ts";
+import { readKeyRing } from "../../runtime/secrets/secret-keys.ts";
+import { ThreadStarter } from "../threads/thread-starter.ts";
 
 export interface DeviceRole {
   readonly link: ServerLink;
@@ -40,8 +42,12 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
   const { threads = 0, confirmLead } = role;
   const { secretKeys } = dataPaths(context.dataFolder);
   const providers = registry.enabled().map(({ name }) => name);
-  const pool = new DeviceThreads({ threads, providers, secretKeys, keyId: secrets.keyId }, { ...owner, confirmLead });
-  closers.push(() => pool.close());
+  const keyRing = await readKeyRing(secretKeys);
+  if (secretBoxOf(keyRing).keyId !== secrets.keyId)
+    throw new Error("the secrets key changed while the worker was starting; start it again");
+  const starter = new ThreadStarter({ threads, providers, keyRing }, { ...owner, confirmLead }, logger);
+  closers.push(() => starter.close());
+  const pool = new DeviceThreads(threads, () => starter.start());
   await pool.ready();
   const inThreads = threads === 0 ? {} : pool.activities();
   const activities = withBatches(

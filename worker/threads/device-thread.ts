@@ -1,19 +1,19 @@
-/** One thread of `device-threads.ts`. It runs each activity in a copy of its Temporal context. */
-import { parentPort, workerData } from "node:worker_threads";
+/** The program of an `ActivityThread`. It runs each activity in a copy of its Temporal context. */
+import { workerData } from "node:worker_threads";
 import { Context, asyncLocalStorage } from "@temporalio/activity";
 import { CancelledFailure, type LogLevel, type Logger, noopMetricMeter } from "@temporalio/common";
 import { createDeviceActivities } from "../../activities/device/device-activities.ts";
-import { openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { secretBoxOf } from "../../runtime/secrets/secrets.ts";
 import { releaseCachesWhenFull } from "../process/release-caches.ts";
 import { createRegistry } from "../providers.ts";
-import { type MainFunctions, type ThreadFunctions, type ThreadSettings, monotonicMs } from "./device-threads.ts";
+import { type MainFunctions, type ThreadFunctions, type ThreadSettings, monotonicMs } from "./activity-thread.ts";
 import { blockAfterStalls } from "./stall-guard.ts";
-import { connect } from "./thread-calls.ts";
+import { serveParent } from "../../runtime/threads/thread-calls.ts";
+import { THIS_BUILD } from "../../runtime/build-id.ts";
+import { ACTIVITY_ERRORS } from "./activity-errors.ts";
 
-const { providers, secretKeys, keyId } = workerData as ThreadSettings;
-const secrets = await openSecretBox(secretKeys);
-if (parentPort === null) throw new Error("this program runs as a thread of a worker");
-if (secrets.keyId !== keyId) throw new Error("the secrets key changed while the worker was starting; start it again");
+const { providers, keyRing } = workerData as ThreadSettings;
+const secrets = secretBoxOf(keyRing);
 const registry = createRegistry();
 registry.enableOnly(providers);
 // Not divided among the threads: each needs whole schemas.
@@ -22,6 +22,7 @@ releaseCachesWhenFull(0.5);
 const cancels = new Map<number, () => void>();
 
 const functions: ThreadFunctions = {
+  build: () => THIS_BUILD.build,
   run(call, activity, input, info, startedAt) {
     const abort = new AbortController();
     const cancelled = new Promise<never>((_, reject) => {
@@ -51,7 +52,7 @@ const functions: ThreadFunctions = {
   cancel: (call) => cancels.get(call)?.(),
 };
 
-const main = connect<MainFunctions>(parentPort, functions);
+const main = serveParent<MainFunctions>(functions, ACTIVITY_ERRORS);
 const activities = createDeviceActivities({ registry, secrets, owner: main });
 
 blockAfterStalls(main.catchUp);

@@ -1,51 +1,25 @@
 /**
  * Runs the activities that read a whole configuration in a pool of threads. A device always goes to the same thread, which
- * caches its trees. The main thread keeps the heartbeats, the fence and the API going meanwhile.
+ * caches its trees, unless it may have caused the loss of one. The main thread keeps the heartbeats, the fence and the API going.
  */
 import { hash } from "node:crypto";
 import { availableParallelism } from "node:os";
-import { join } from "node:path";
-import { SHARE_ENV, Worker } from "node:worker_threads";
-import { Context, type Info } from "@temporalio/activity";
+import { Context } from "@temporalio/activity";
 import { withHeartbeat } from "../../activities/heartbeat.ts";
 import type { DeviceActivities } from "../../contract/activities.ts";
-import type { Batch } from "../../contract/activities/transaction.ts";
+import type { Batch, Resolution, StepResult } from "../../contract/activities/transaction.ts";
+import type { DeviceReference } from "../../contract/device-reference.ts";
 import { type Group, groupBy } from "../../model/grouped.ts";
-import type { ServerClient } from "../../runtime/api/server-client.ts";
 import { variable } from "../../runtime/environment.ts";
-import { packageRoot } from "../../runtime/package-root.ts";
-import { unblockIfLeading } from "./stall-guard.ts";
-import { connect } from "./thread-calls.ts";
+import { type Call, monotonicMs } from "./activity-thread.ts";
+import { isLoss, lostRead, lostStep } from "./lost-calls.ts";
+import { Suspects, type Work } from "./suspects.ts";
+import { SoloThreads, type StartThread, ThreadSlot } from "./thread-slots.ts";
 
-export interface ThreadSettings {
-  readonly threads: number;
-  readonly providers: readonly string[];
-  readonly secretKeys: string;
-  readonly keyId: string;
-}
-
-export interface ThreadFunctions {
-  run(call: number, activity: keyof DeviceActivities, input: unknown, info: Info, startedAt: number): Promise<unknown>;
-  cancel(call: number): void;
-}
-
-export interface MainFunctions extends ServerClient {
-  /** Sets the flag once the server has checked that it still leads. */
-  catchUp(flag: Int32Array): Promise<void>;
-  heartbeat(call: number, details: object | undefined): void;
-  log(call: number, ...entry: Parameters<Context["log"]["log"]>): void;
-}
-
-interface Owner extends ServerClient {
-  /** Rejects unless the server is known to lead. */
-  readonly confirmLead?: (() => Promise<void>) | undefined;
-}
+type Activity = Call["activity"];
+type StepResults = readonly (StepResult | Resolution)[];
 
 const DEFAULT_MOST_THREADS = 4;
-/** A thread that is busy for longer without a heartbeat hangs. Its confirms must still have time after the restart. */
-const HANG_MS = 120_000;
-/** Large enough for the garbage of parsing one reply to die young. */
-const YOUNG_GENERATION_MB = 96;
 
 export function deviceThreadCount(): number {
   const given = variable("TENURE_DEVICE_THREADS");
@@ -55,23 +29,31 @@ export function deviceThreadCount(): number {
 }
 
 export class DeviceThreads {
-  readonly #threads: readonly DeviceThread[];
+  readonly #shared: readonly ThreadSlot[];
+  /** Separate queues: a confirm waits for no read, and no device waits for one that is known to exhaust its thread. */
+  readonly #solo: Readonly<Record<"suspect" | "culprit", Record<Work, SoloThreads>>>;
+  readonly #suspects = new Suspects();
 
-  /** All start now: later, the keys and the code on disk may have changed. */
-  constructor(settings: ThreadSettings, owner: Owner) {
-    this.#threads = Array.from({ length: settings.threads }, () => new DeviceThread(settings, owner));
+  constructor(threads: number, start: StartThread) {
+    this.#shared = Array.from({ length: threads }, () => new ThreadSlot(start));
+    this.#solo = {
+      suspect: { read: new SoloThreads(2, start), step: new SoloThreads(2, start) },
+      culprit: { read: new SoloThreads(1, start), step: new SoloThreads(1, start) },
+    };
   }
 
+  /** Starts all shared threads now: later, the code on disk may have changed. */
   async ready(): Promise<void> {
-    await Promise.all(this.#threads.map((thread) => thread.ready()));
+    await Promise.all(this.#shared.map((slot) => slot.thread()));
   }
 
   activities(): Partial<DeviceActivities> {
     return {
-      observeDevice: (input) => this.#one("observeDevice", input.device.id, input),
-      planDevice: (input) => this.#one("planDevice", input.target.device.id, input),
-      checkDriftOf: (input) => this.#one("checkDriftOf", input.target.device.id, input),
-      testDevice: (input) => this.#one("testDevice", input.devices[0] ?? "", input),
+      observeDevice: (input) => this.#read("observeDevice", input.device, input),
+      planDevice: (input) => this.#read("planDevice", input.target.device, input),
+      checkDriftOf: (input) => this.#read("checkDriftOf", input.target.device, input),
+      readDeviceState: (input) => this.#read("readDeviceState", input.device, input),
+      testDevice: (batch) => this.#probe(batch),
       preflightDevices: (batch) => this.#each("preflightDevices", batch),
       writeDevices: (batch) => this.#each("writeDevices", batch),
       verifyDevices: (batch) => this.#each("verifyDevices", batch),
@@ -81,89 +63,96 @@ export class DeviceThreads {
     };
   }
 
-  async close(): Promise<void> {
-    await Promise.all(this.#threads.map((thread) => thread.close()));
+  /** A read changes nothing, so it is repeated at once if its shared thread is lost. */
+  #read<Result>(activity: Activity, { id, name }: DeviceReference, input: unknown): Promise<Result> {
+    const call = callOf(activity, input);
+    return withHeartbeat(async () => {
+      try {
+        if (this.#suspects.mayShare(id, "read")) return await this.#runShared([id], "read", call);
+      } catch (error) {
+        if (!isLoss(error)) throw error;
+      }
+      try {
+        return await this.#runAlone(id, "read", call);
+      } catch (error) {
+        throw isLoss(error) ? lostRead(name, error) : error;
+      }
+    }) as Promise<Result>;
   }
 
-  #indexOf(device: string): number {
-    return hash("sha256", device, "buffer").readUInt32BE() % this.#threads.length;
-  }
-
-  #one<Result>(activity: keyof DeviceActivities, device: string, input: unknown, details?: object): Promise<Result> {
-    const thread = this.#threads[this.#indexOf(device)];
-    if (thread === undefined) throw new RangeError("the pool has no threads");
-    return withHeartbeat(() => thread.run(activity, input, details)) as Promise<Result>;
+  #probe<Result>(batch: Batch): Promise<Result> {
+    const [device = ""] = batch.devices;
+    const call = callOf("testDevice", batch);
+    return withHeartbeat(() =>
+      this.#suspects.mayShare(device, "step")
+        ? this.#runShared([device], "step", call)
+        : this.#runAlone(device, "step", call),
+    ) as Promise<Result>;
   }
 
   /** The results are in the order of the batch. It ends only when no thread works on it any more. */
-  async #each<Result>(activity: keyof DeviceActivities, batch: Batch): Promise<readonly Result[]> {
-    const [results, states] = [new Map<string | undefined, Result>(), {}];
+  async #each<Result>(activity: Activity, batch: Batch): Promise<readonly Result[]> {
+    const results = new Map<string | undefined, unknown>();
+    const details = {};
+    const alone = new Set(batch.devices.filter((device) => !this.#suspects.mayShare(device, "step")));
     const run = async (devices: Group<string>): Promise<void> => {
-      const own = await this.#one<readonly Result[]>(activity, devices[0], { ...batch, devices }, states);
+      const call = { ...callOf(activity, { ...batch, devices }), details };
+      const own = await this.#step(devices, call, alone.has(devices[0]) ? "own" : "shared");
       for (const [at, result] of own.entries()) results.set(devices[at], result);
     };
-    const groups = groupBy(batch.devices, (device) => String(this.#indexOf(device)));
-    for (const part of await withHeartbeat(() => Promise.allSettled(groups.map(run)), states))
+    const groups = groupBy(batch.devices, (device) =>
+      alone.has(device) ? `alone ${device}` : String(this.#indexOf(device)),
+    );
+    for (const part of await withHeartbeat(() => Promise.allSettled(groups.map(run)), details))
       if (part.status === "rejected") throw part.reason;
     return batch.devices.map((device) => results.get(device) as Result);
   }
-}
 
-/** A thread that fails or hangs ends the process, whose restart recovers its transactions as after any crash. */
-class DeviceThread {
-  readonly #worker: Worker;
-  readonly #remote: ReturnType<typeof connect<ThreadFunctions>>;
-  readonly #calls = new Map<number, { readonly context: Context; readonly details: object | undefined }>();
-  readonly #watchdog = setTimeout(() => {
-    if (this.#calls.size > 0) throw new Error("a device thread has not answered for 2 minutes");
-  }, HANG_MS).unref();
-  #lastCall = 0;
-
-  constructor(workerData: ThreadSettings, owner: Owner) {
-    // A thread cannot run TypeScript, so it always runs the build.
-    this.#worker = new Worker(join(packageRoot, "dist", "worker", "threads", "device-thread.js"), {
-      workerData,
-      env: SHARE_ENV,
-      // The optional add-ons of the SSH library do not support threads.
-      execArgv: ["--no-addons"],
-      resourceLimits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
-    });
-    this.#remote = connect<ThreadFunctions>(this.#worker, {
-      ...owner,
-      catchUp: (flag) => unblockIfLeading(flag, owner.confirmLead),
-      heartbeat: (call, details) => {
-        this.#watchdog.refresh();
-        Object.assign(this.#calls.get(call)?.details ?? {}, details);
-      },
-      log: (call, ...entry) => void this.#calls.get(call)?.context.log.log(...entry),
-    } satisfies MainFunctions);
-  }
-
-  async run(activity: keyof DeviceActivities, input: unknown, details: object | undefined): Promise<unknown> {
-    const [call, context] = [(this.#lastCall += 1), Context.current()];
-    if (this.#calls.size === 0) this.#watchdog.refresh();
-    this.#calls.set(call, { context, details });
+  /** A lost step may have written. Only its workflow repeats it. */
+  async #step(devices: Group<string>, call: Call, thread: "shared" | "own"): Promise<StepResults> {
     try {
-      const result = this.#remote.run(call, activity, input, context.info, monotonicMs());
-      context.cancelled.catch(() => this.#remote.cancel(call));
-      return await result;
-    } finally {
-      this.#watchdog.refresh();
-      this.#calls.delete(call);
+      const running =
+        thread === "own" ? this.#runAlone(devices[0], "step", call) : this.#runShared(devices, "step", call);
+      return (await running) as StepResults;
+    } catch (error) {
+      if (!isLoss(error)) throw error;
+      return devices.map(() => lostStep(call, error, thread));
     }
   }
 
-  ready(): Promise<void> {
-    return this.#remote.cancel(0);
+  async #runShared(devices: Group<string>, work: Work, call: Call): Promise<unknown> {
+    const slot = this.#shared[this.#indexOf(devices[0])];
+    if (slot === undefined) throw new RangeError("the pool has no threads");
+    try {
+      return await slot.run(call);
+    } catch (error) {
+      if (isLoss(error)) for (const device of devices) this.#suspects.lostShared(device, work, error);
+      throw error;
+    }
   }
 
-  async close(): Promise<void> {
-    clearTimeout(this.#watchdog);
-    await this.#worker.terminate();
+  async #runAlone(device: string, work: Work, call: Call): Promise<unknown> {
+    const queues = this.#suspects.isCulprit(device) ? this.#solo.culprit : this.#solo.suspect;
+    try {
+      const result = await queues[work].run(call);
+      if (isSuccess(result)) this.#suspects.succeededAlone(device, call.activity);
+      return result;
+    } catch (error) {
+      if (isLoss(error)) this.#suspects.lostAlone(device, call.activity);
+      throw error;
+    }
+  }
+
+  #indexOf(device: string): number {
+    return hash("sha256", device, "buffer").readUInt32BE() % this.#shared.length;
   }
 }
 
-/** Equal in all threads. */
-export function monotonicMs(): number {
-  return Number(process.hrtime.bigint() / 1_000_000n);
+function callOf(activity: Activity, input: unknown): Call {
+  return { activity, input, context: Context.current(), startedAt: monotonicMs() };
+}
+
+/** A read throws its failure, but a batch returns it. */
+function isSuccess(result: unknown): boolean {
+  return !Array.isArray(result) || (result as StepResults).every(({ kind }) => kind === "done" || kind === "resolved");
 }

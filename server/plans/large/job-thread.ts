@@ -1,7 +1,7 @@
 /** The thread of `run-job.ts`. */
-import { parentPort, workerData } from "node:worker_threads";
 import { toPieces } from "../../../runtime/in-pieces.ts";
 import * as jobs from "./plan-jobs.ts";
+import { serveParent } from "../../../runtime/threads/thread-calls.ts";
+import type { JobThread } from "./run-job.ts";
 
-const { name, input } = workerData as { readonly name: keyof typeof jobs; readonly input: never };
-parentPort?.postMessage(toPieces(jobs[name](input)));
+serveParent({ run: (name, input) => toPieces(jobs[name](input as never)) } satisfies JobThread);

@@ -1,11 +1,12 @@
-import { once } from "node:events";
-import { join } from "node:path";
-import { Worker } from "node:worker_threads";
 import { type Pieces, fromPieces } from "../../../runtime/in-pieces.ts";
 import * as jobs from "./plan-jobs.ts";
-import { packageRoot } from "../../../runtime/package-root.ts";
+import { inThread } from "../../../runtime/threads/thread.ts";
 
 type Jobs = typeof jobs;
+
+export interface JobThread {
+  run(name: keyof Jobs, input: unknown): Pieces;
+}
 
 /** About 14,000 operations. Less takes no longer than starting a thread. */
 export const LARGE_BYTES: number = 4 * 1024 * 1024;
@@ -20,8 +21,9 @@ export async function runJob<Name extends keyof Jobs>(
   bytes: number,
 ): Promise<ReturnType<Jobs[Name]>> {
   if (bytes < LARGE_BYTES) return jobs[name](input as never) as ReturnType<Jobs[Name]>;
-  const program = join(packageRoot, "dist", "server", "plans", "large", "job-thread.js");
-  const reply = queue.then(() => once(new Worker(program, { workerData: { name, input }, execArgv: [] }), "message"));
+  const reply = queue.then(() =>
+    inThread<JobThread, Pieces>("server/plans/large/job-thread", (thread) => thread.run(name, input)),
+  );
   queue = Promise.allSettled([reply]).then(() => undefined);
-  return (await fromPieces((await reply)[0] as Pieces)) as ReturnType<Jobs[Name]>;
+  return (await fromPieces(await reply)) as ReturnType<Jobs[Name]>;
 }

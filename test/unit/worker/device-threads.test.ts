@@ -1,21 +1,17 @@
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { MessageChannel } from "node:worker_threads";
-import { asyncLocalStorage } from "@temporalio/activity";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { ServerError } from "../../../runtime/api/server-client.ts";
 import { fromPieces, toPieces } from "../../../runtime/in-pieces.ts";
-import { DeviceThreads } from "../../../worker/threads/device-threads.ts";
 import { unblockIfLeading } from "../../../worker/threads/stall-guard.ts";
-import { connect } from "../../../worker/threads/thread-calls.ts";
-import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
+import { connect } from "../../../runtime/threads/thread-calls.ts";
+import { ACTIVITY_ERRORS } from "../../../worker/threads/activity-errors.ts";
+import { startPool } from "../../support/threads/pool.ts";
 
 test("an error of the server keeps its status across threads", async () => {
   const { port1, port2 } = new MessageChannel();
   onTestFinished(() => port1.close());
-  connect(port1, { fail: (status) => Promise.reject(new ServerError("no", status)) });
-  const remote = connect(port2, {});
+  connect(port1, { fail: (status) => Promise.reject(new ServerError("no", status)) }, ACTIVITY_ERRORS);
+  const { remote } = connect(port2, {}, ACTIVITY_ERRORS);
   for (const status of [409, undefined]) {
     const error = await remote.fail(status).catch((thrown) => thrown);
     expect([error instanceof ServerError, error.status]).toEqual([true, status]);
@@ -23,18 +19,8 @@ test("an error of the server keeps its status across threads", async () => {
 });
 
 test("a batch over two threads answers in its own order, and a refusal stays final", async () => {
-  const secretKeys = mkdtempSync(join(tmpdir(), "tenure-threads-"));
-  onTestFinished(() => rmSync(secretKeys, { recursive: true }));
-  const { keyId } = await openSecretBox(secretKeys);
   const owner = { claim: ({ device }) => ({ refusal: { code: "decided", message: device } }) };
-  const pool = new DeviceThreads({ threads: 2, providers: ["netconf"], secretKeys, keyId }, owner);
-  onTestFinished(() => pool.close());
-  const context = {
-    info: { startToCloseTimeoutMs: 60_000 },
-    cancelled: new Promise(() => undefined),
-    heartbeat: () => undefined,
-  };
-  const run = (activity, input) => asyncLocalStorage.run(context, pool.activities()[activity], input);
+  const run = await startPool(2, owner);
 
   const devices = [..."abcdefgh"];
   const results = await run("writeDevices", { transaction: "t", token: 1, devices });

@@ -1,0 +1,108 @@
+/** Starts, watches and ends a thread. Its program offers functions with `serveParent`. */
+import { resolve } from "node:path";
+import { type ResourceLimits, SHARE_ENV, Worker } from "node:worker_threads";
+import { errorMessage } from "../error-message.ts";
+import { packageRoot } from "../package-root.ts";
+import { type ErrorCodec, type Remote, connect } from "./thread-calls.ts";
+
+export interface ThreadOptions {
+  /** The program's `workerData`. */
+  readonly data?: unknown;
+  /** The functions that the program may call. */
+  readonly serves?: object;
+  readonly errors?: ErrorCodec;
+  readonly limits?: ResourceLimits;
+  /** The thread is ended if its event loop is blocked for so long. */
+  readonly hangMs?: number;
+  /** It does not keep the process running. */
+  readonly isBackground?: boolean;
+}
+
+/** Rejects a call only after its thread has exited, so the call can have no further effect. */
+export class ThreadEnded extends Error {
+  readonly kind: "memory" | "hang" | "crash" | "closed";
+
+  constructor(kind: ThreadEnded["kind"], what: string, cause?: unknown) {
+    super(`the thread ${what}`, { cause });
+    this.name = "ThreadEnded";
+    this.kind = kind;
+  }
+}
+
+const PINGS_A_HANG = 12;
+
+export class Thread<Functions> {
+  readonly remote: Remote<Functions>;
+  readonly ended: Promise<ThreadEnded>;
+  readonly #worker: Worker;
+  #reason: ThreadEnded | undefined;
+
+  /** `program` is a module such as `runtime/schema/compile-worker`. A thread cannot run TypeScript, so it runs the build. */
+  constructor(program: string, { data, serves = {}, errors, limits, hangMs, isBackground }: ThreadOptions = {}) {
+    this.#worker = new Worker(resolve(packageRoot, "dist", `${program}.js`), {
+      workerData: data,
+      env: SHARE_ENV,
+      // The optional add-ons of the SSH library do not support threads.
+      execArgv: ["--no-addons"],
+      resourceLimits: limits,
+    });
+    const { remote, end } = connect<Functions>(this.#worker, serves, errors);
+    this.remote = remote;
+    this.#worker.on("error", (error) => (this.#reason ??= reasonOf(error)));
+    this.ended = new Promise((settle) => {
+      this.#worker.on("exit", (code) => {
+        this.#reason ??= new ThreadEnded("crash", `exited with code ${String(code)}`);
+        settle(this.#reason);
+        end(this.#reason);
+      });
+    });
+    if (hangMs !== undefined) this.#watch(hangMs);
+    if (isBackground === true) this.#worker.unref();
+  }
+
+  close(): Promise<void> {
+    return this.#end(new ThreadEnded("closed", "was stopped"));
+  }
+
+  async #end(reason: ThreadEnded): Promise<void> {
+    this.#reason ??= reason;
+    await this.#worker.terminate();
+  }
+
+  /** Counts unanswered pings instead of time, because a thread is not at fault if the whole process was frozen. */
+  #watch(hangMs: number): void {
+    const { ping } = this.remote as Remote<{ ping: () => void }>;
+    let unanswered = 0;
+    const reset = (): void => {
+      unanswered = 0;
+    };
+    const timer = setInterval(() => {
+      if (unanswered === PINGS_A_HANG)
+        void this.#end(new ThreadEnded("hang", `did not respond for ${String(hangMs / 1000)} s`));
+      unanswered += 1;
+      ping().then(reset, reset);
+    }, hangMs / PINGS_A_HANG).unref();
+    this.#worker.on("exit", () => {
+      clearInterval(timer);
+    });
+  }
+}
+
+/** Runs one job in a new thread. Settles after the thread has exited and freed its memory. */
+export async function inThread<Functions, Result>(
+  program: string,
+  job: (remote: Remote<Functions>) => Promise<Result>,
+): Promise<Result> {
+  const thread = new Thread<Functions>(program);
+  try {
+    return await job(thread.remote);
+  } finally {
+    await thread.close();
+  }
+}
+
+function reasonOf(error: unknown): ThreadEnded {
+  if (error instanceof Error && "code" in error && error.code === "ERR_WORKER_OUT_OF_MEMORY")
+    return new ThreadEnded("memory", "ran out of memory");
+  return new ThreadEnded("crash", `crashed (${errorMessage(error)})`, error);
+}

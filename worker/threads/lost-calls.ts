@@ -1,0 +1,35 @@
+/** What a workflow is told about a call whose thread was lost. */
+import { toApplicationFailure } from "../../activities/to-application-failure.ts";
+import type { Resolution, StepResult } from "../../contract/activities/transaction.ts";
+import { FailureType } from "../../contract/failure.ts";
+import { ThreadEnded } from "../../runtime/threads/thread.ts";
+import { RefusedError } from "../../server/refused-error.ts";
+import type { Call } from "./activity-thread.ts";
+
+const BRIEF = "thread lost";
+
+export function isLoss(error: unknown): error is ThreadEnded {
+  return error instanceof ThreadEnded && error.kind !== "closed";
+}
+
+/** For a read that lost a thread of its own. It is not retried. */
+export function lostRead(name: string, loss: ThreadEnded): Error {
+  const remedy = remedyFor(loss);
+  const message = `cannot read ${name}: ${loss.message}; ${remedy}`;
+  return toApplicationFailure(new RefusedError(message, [], FailureType.limitExceeded, { remedy }));
+}
+
+/** It says nothing about the device's state. The next step learns that from the journal and a read, as after a crash. */
+export function lostStep({ activity }: Call, loss: ThreadEnded, thread: "shared" | "own"): StepResult | Resolution {
+  const message =
+    thread === "own" ? `${loss.message}; ${remedyFor(loss)}` : `${loss.message}, possibly because of another device`;
+  if (activity === "resolveDevices") return { kind: "unresolved", message, brief: BRIEF, timerLeftMs: undefined };
+  return { kind: thread === "own" ? "failed" : "unreachable", message, brief: BRIEF };
+}
+
+function remedyFor({ kind }: ThreadEnded): string {
+  if (kind === "memory")
+    return "check the size of the device's configuration, or raise the worker's heap limit (TENURE_DEVICE_HEAP_MB, or --max-old-space-size if it is set)";
+  if (kind === "hang") return "check the size of the device's configuration and the load of the worker's machine";
+  return "report this defect with the worker's log";
+}
