@@ -19,8 +19,11 @@ const SHARES = {
 const SHARE_OF_HEAP = 0.35;
 
 /** The threads of a pool divide a share among them. */
-const { threads = 1 } = (workerData ?? {}) as { readonly threads?: number };
+const { threads = 1, heapLimit } = (workerData ?? {}) as { readonly threads?: number; readonly heapLimit?: number };
+
+/** Of this thread, in bytes. */
+export const HEAP_LIMIT: number = heapLimit ?? getHeapStatistics().heap_size_limit;
 
 export function cacheBytes(cache: keyof typeof SHARES): number {
-  return Math.floor((getHeapStatistics().heap_size_limit * SHARE_OF_HEAP * SHARES[cache]) / 100 / threads);
+  return Math.floor((HEAP_LIMIT * SHARE_OF_HEAP * SHARES[cache]) / 100 / threads);
 }

@@ -1,9 +1,12 @@
 /** Starts, watches and ends a thread. Its program offers functions with `serveParent`. */
+import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { type ResourceLimits, SHARE_ENV, Worker } from "node:worker_threads";
 import { errorMessage } from "../error-message.ts";
 import { packageRoot } from "../package-root.ts";
 import { type ErrorCodec, type Remote, connect } from "./thread-calls.ts";
+import { usedHeap } from "./used-heap.ts";
 
 export interface ThreadOptions {
   /** The program's `workerData`. */
@@ -14,6 +17,8 @@ export interface ThreadOptions {
   readonly limits?: ResourceLimits;
   /** The thread is ended if its event loop is blocked for so long. */
   readonly hangMs?: number;
+  /** The thread is ended if its heap, with garbage, grows beyond this. */
+  readonly heapBytes?: number;
   /** It does not keep the process running. */
   readonly isBackground?: boolean;
 }
@@ -30,16 +35,20 @@ export class ThreadEnded extends Error {
 }
 
 const PINGS_A_HANG = 12;
+const HEAP_CHECK_MS = 200;
 
 export class Thread<Functions> {
   readonly remote: Remote<Functions>;
   readonly ended: Promise<ThreadEnded>;
+  readonly #name = randomUUID();
   readonly #worker: Worker;
   #reason: ThreadEnded | undefined;
 
   /** `program` is a module such as `runtime/schema/compile-worker`. A thread cannot run TypeScript, so it runs the build. */
-  constructor(program: string, { data, serves = {}, errors, limits, hangMs, isBackground }: ThreadOptions = {}) {
+  constructor(program: string, options: ThreadOptions = {}) {
+    const { data, serves = {}, errors, limits, hangMs, heapBytes, isBackground } = options;
     this.#worker = new Worker(resolve(packageRoot, "dist", `${program}.js`), {
+      name: this.#name,
       workerData: data,
       env: SHARE_ENV,
       // The optional add-ons of the SSH library do not support threads.
@@ -56,7 +65,8 @@ export class Thread<Functions> {
         end(this.#reason);
       });
     });
-    if (hangMs !== undefined) this.#watch(hangMs);
+    if (hangMs !== undefined) this.#watchHangs(hangMs);
+    if (heapBytes !== undefined) void this.#watchHeap(heapBytes);
     if (isBackground === true) this.#worker.unref();
   }
 
@@ -69,8 +79,18 @@ export class Thread<Functions> {
     await this.#worker.terminate();
   }
 
+  /** V8's own limit is not safe: if a thread passes it by more than 16 MB at once, the whole process aborts. */
+  async #watchHeap(heapBytes: number): Promise<void> {
+    while (this.#reason === undefined) {
+      await setTimeout(HEAP_CHECK_MS, undefined, { ref: false });
+      if (process.memoryUsage.rss() <= heapBytes) continue;
+      const used = await usedHeap(this.#worker, this.#name).catch(() => 0);
+      if (used > heapBytes) await this.#end(new ThreadEnded("memory", "ran out of memory"));
+    }
+  }
+
   /** Counts unanswered pings instead of time, because a thread is not at fault if the whole process was frozen. */
-  #watch(hangMs: number): void {
+  #watchHangs(hangMs: number): void {
     const { ping } = this.remote as Remote<{ ping: () => void }>;
     let unanswered = 0;
     const reset = (): void => {

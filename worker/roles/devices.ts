@@ -13,7 +13,7 @@ import type { RoleContext } from "./role-context.ts";
 import type { ServerLink } from "./server-link.ts";
 import { withBatches } from "../../activities/run-batch.ts";
 import { DeviceSlots } from "./device-slots.ts";
-import { DeviceThreads } from "../threads/device-threads.ts";
+import { DeviceThreads, deviceHeapLimit } from "../threads/device-threads.ts";
 import { readKeyRing } from "../../runtime/secrets/secret-keys.ts";
 import { ThreadStarter } from "../threads/thread-starter.ts";
 
@@ -45,7 +45,8 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
   const keyRing = await readKeyRing(secretKeys);
   if (secretBoxOf(keyRing).keyId !== secrets.keyId)
     throw new Error("the secrets key changed while the worker was starting; start it again");
-  const starter = new ThreadStarter({ threads, providers, keyRing }, { ...owner, confirmLead }, logger);
+  const settings = { threads, heapLimit: deviceHeapLimit(), providers, keyRing };
+  const starter = new ThreadStarter(settings, { ...owner, confirmLead }, logger);
   closers.push(() => starter.close());
   const pool = new DeviceThreads(threads, () => starter.start());
   await pool.ready();

@@ -2,7 +2,6 @@
 import type { Context, Info } from "@temporalio/activity";
 import type { DeviceActivities } from "../../contract/activities.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
-import { variable } from "../../runtime/environment.ts";
 import type { KeyRing } from "../../runtime/secrets/secret-keys.ts";
 import { Thread, type ThreadEnded } from "../../runtime/threads/thread.ts";
 import { ACTIVITY_ERRORS } from "./activity-errors.ts";
@@ -10,6 +9,8 @@ import { unblockIfLeading } from "./stall-guard.ts";
 
 export interface ThreadSettings {
   readonly threads: number;
+  /** In bytes. */
+  readonly heapLimit: number;
   readonly providers: readonly string[];
   /** As the process read it at its start. The files may have changed since. */
   readonly keyRing: KeyRing;
@@ -47,7 +48,8 @@ export interface Call {
 const HANG_MS = 120_000;
 /** Large enough for the garbage of parsing one reply to die young. */
 const YOUNG_GENERATION_MB = 96;
-const LEAST_HEAP_MB = 64;
+/** The rest is for what a thread allocates before it can be ended. */
+const USABLE_HEAP = 0.8;
 
 export class ActivityThread {
   readonly ended: Promise<ThreadEnded>;
@@ -66,7 +68,8 @@ export class ActivityThread {
       data: settings,
       serves,
       errors: ACTIVITY_ERRORS,
-      limits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB, maxOldGenerationSizeMb: heapMb() },
+      limits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
+      heapBytes: USABLE_HEAP * settings.heapLimit,
       hangMs: HANG_MS,
     });
     this.ended = this.#thread.ended;
@@ -95,13 +98,6 @@ export class ActivityThread {
   close(): Promise<void> {
     return this.#thread.close();
   }
-}
-
-function heapMb(): number | undefined {
-  const given = variable("TENURE_DEVICE_HEAP_MB");
-  if (given === undefined) return undefined;
-  if (/^\d+$/u.test(given) && Number(given) >= LEAST_HEAP_MB) return Number(given);
-  throw new Error(`TENURE_DEVICE_HEAP_MB must be a number of at least ${String(LEAST_HEAP_MB)}`);
 }
 
 /** Equal in all threads. */

@@ -15,17 +15,26 @@ import { type Call, monotonicMs } from "./activity-thread.ts";
 import { isLoss, lostRead, lostStep } from "./lost-calls.ts";
 import { Suspects, type Work } from "./suspects.ts";
 import { SoloThreads, type StartThread, ThreadSlot } from "./thread-slots.ts";
+import { HEAP_LIMIT } from "../../runtime/cache-budget.ts";
 
 type Activity = Call["activity"];
 type StepResults = readonly (StepResult | Resolution)[];
 
 const DEFAULT_MOST_THREADS = 4;
+const LEAST_HEAP_MB = 128;
 
 export function deviceThreadCount(): number {
   const given = variable("TENURE_DEVICE_THREADS");
   if (given === undefined) return Math.max(1, Math.min(DEFAULT_MOST_THREADS, availableParallelism() - 1));
   if (/^\d+$/u.test(given) && Number(given) <= 64) return Number(given);
   throw new Error("TENURE_DEVICE_THREADS must be a number from 0 to 64");
+}
+
+export function deviceHeapLimit(): number {
+  const given = variable("TENURE_DEVICE_HEAP_MB");
+  if (given === undefined) return HEAP_LIMIT;
+  if (/^\d+$/u.test(given) && Number(given) >= LEAST_HEAP_MB) return Math.min(HEAP_LIMIT, Number(given) * 2 ** 20);
+  throw new Error(`TENURE_DEVICE_HEAP_MB must be a number of at least ${String(LEAST_HEAP_MB)}`);
 }
 
 export class DeviceThreads {

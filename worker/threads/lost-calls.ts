@@ -29,7 +29,7 @@ export function lostStep({ activity }: Call, loss: ThreadEnded, thread: "shared"
 
 function remedyFor({ kind }: ThreadEnded): string {
   if (kind === "memory")
-    return "check the size of the device's configuration, or raise the worker's heap limit (TENURE_DEVICE_HEAP_MB, or --max-old-space-size if it is set)";
+    return "check the size of the device's configuration, or raise the worker's heap limit (NODE_OPTIONS=--max-old-space-size=MB, and TENURE_DEVICE_HEAP_MB if it is set)";
   if (kind === "hang") return "check the size of the device's configuration and the load of the worker's machine";
   return "report this defect with the worker's log";
 }

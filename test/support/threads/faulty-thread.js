@@ -3,11 +3,17 @@ import { threadId } from "node:worker_threads";
 
 const { serveParent } = await import(new URL("../../../dist/runtime/threads/thread-calls.js", import.meta.url).href);
 
+const block = () => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000);
+
 const FAULTS = {
-  memory: () => Array.from({ length: 2000 }, () => Array.from({ length: 1000 }, () => Array(50).fill(0))),
+  memory() {
+    const held = Array.from({ length: 16 }, () => Array(2 ** 20).fill(0));
+    block();
+    return held;
+  },
   hang() {
     void test.hanging();
-    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000);
+    block();
   },
   crash: () => new Promise(() => process.nextTick(FAULTS.error)),
   error() {

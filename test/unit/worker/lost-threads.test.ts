@@ -11,7 +11,7 @@ afterEach(() => {
 
 /** One shared thread, in which the device `bad` causes the fault. */
 async function poolWith(fault: string) {
-  vi.stubEnv("TENURE_DEVICE_HEAP_MB", "64");
+  vi.stubEnv("TENURE_DEVICE_HEAP_MB", "128");
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   const owner = {
     faultOf: vi.fn((device) => (device === "bad" ? fault : "none")),
