@@ -28,6 +28,7 @@ import { requireSafetySettings } from "./safety-settings.ts";
 import { treeOfContent } from "../../graph/documents/content-trees.ts";
 import { LRUCache } from "lru-cache";
 import { type Identify, hasIdentities, withIdentities } from "../../codec/cli/line-identity.ts";
+import { cacheBytes, countedBytes } from "../../runtime/cache-budget.ts";
 
 /** A read of a device as it was kept. */
 export interface KeptObservation extends StoredRead {
@@ -37,6 +38,8 @@ export interface KeptObservation extends StoredRead {
 }
 
 const MANY_OPERATIONS = 5000;
+/** An estimate, with its nodes in the trees before and after. */
+const OPERATION_BYTES = 4000;
 
 export class DeviceDocuments {
   readonly lastReads: LastReads;
@@ -44,7 +47,11 @@ export class DeviceDocuments {
   readonly #secrets: SecretBox;
   readonly #schemas: SchemaCache;
   /** Each step of a transaction would parse one again, for seconds. */
-  readonly #largeSections = new LRUCache<string, SectionBase>({ max: 2, ttl: 60_000, ttlAutopurge: true });
+  readonly #largeSections = new LRUCache<string, SectionBase>({
+    maxSize: cacheBytes("loadedSections"),
+    ttl: 60_000,
+    ttlAutopurge: true,
+  });
   #identityKey: IdentityKey | undefined;
 
   constructor(owner: ServerClient, secrets: SecretBox) {
@@ -208,7 +215,8 @@ export class DeviceDocuments {
     const bytes = await this.#owner.getDocument(digest);
     const section = must("plan section", parseSectionDocument(bytes, { expected: digest, actual: digestOf(bytes) }));
     const base = await loadSectionBase((each) => this.get(each), await this.#schemas.get(section.moduleSet), section);
-    if (base.operations.length >= MANY_OPERATIONS) this.#largeSections.set(digest, base);
+    const size = countedBytes("loadedSections", OPERATION_BYTES * base.operations.length, 2);
+    if (base.operations.length >= MANY_OPERATIONS) this.#largeSections.set(digest, base, { size });
     return base;
   }
 

@@ -8,6 +8,7 @@ import type { DeviceReference } from "../../contract/device-reference.ts";
 import type { ScopeSummary } from "../../contract/workflows/observation.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { ConfigRead } from "../../providers/read.ts";
+import { cacheEntries } from "../../runtime/cache-budget.ts";
 
 /** The documents that were stored for a read. */
 export interface StoredRead {
@@ -31,7 +32,7 @@ interface Entry extends LastRead {
 }
 
 /** Under 1 KB each. */
-const MAX_DEVICES = 50_000;
+const MAX_DEVICES = cacheEntries("lastReads", 1000);
 
 export class LastReads {
   readonly #entries = new LRUCache<string, Entry>({ max: MAX_DEVICES });

@@ -4,10 +4,11 @@ import { schemaPathOf } from "../apply/forms.ts";
 import { nodeBytes } from "../reads/device-cache.ts";
 import { type Baseline, type ReadParts, decodeBaseline, partIds } from "./baseline.ts";
 import type { NodeVersion } from "./column.ts";
+import { cacheBytes } from "../../runtime/cache-budget.ts";
 
 type Column = ReadonlyMap<string, NodeVersion>;
 
-const COLUMN_CACHE_BYTES = 32 * 1024 * 1024;
+const COLUMN_CACHE_BYTES = cacheBytes("columns");
 
 /** The baselines of one graph, and the columns in which nodes were looked up recently. */
 export class BaselineIndex {

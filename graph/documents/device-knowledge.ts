@@ -7,6 +7,7 @@ import type { KnownDevice } from "../../plan/device/device-words.ts";
 import type { DeviceMemory } from "../../plan/device/device-memory.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { type ReadDocument, canonicalText, readFormat } from "./typed-documents.ts";
+import { cacheBytes, countedBytes } from "../../runtime/cache-budget.ts";
 
 interface KnowledgeDocument {
   readonly format: "tenure-device-knowledge/1";
@@ -26,14 +27,19 @@ export function knowledgeDocument(profile: DeviceProfile, memory: DeviceMemory):
 }
 
 /** Most devices of a fleet share one document, and what is derived from a profile is cached on its objects. */
-const parsed = new LRUCache<string, DeviceKnowledge>({ max: 500 });
+const parsed = new LRUCache<string, DeviceKnowledge>({ max: 500, maxSize: cacheBytes("knowledge") });
 
 export async function readKnowledge(read: ReadDocument, knowledge: string): Promise<DeviceKnowledge> {
   const known = parsed.get(knowledge);
   if (known !== undefined) return known;
-  const { profile, memory } = await readFormat<KnowledgeDocument>(read, knowledge, "tenure-device-knowledge/1");
+  const text = await read(knowledge);
+  const { profile, memory } = await readFormat<KnowledgeDocument>(
+    () => Promise.resolve(text),
+    knowledge,
+    "tenure-device-knowledge/1",
+  );
   const result = parsed.get(knowledge) ?? { knowledge, profile, device: { quirks: profile.quirks, memory } };
-  parsed.set(knowledge, result);
+  parsed.set(knowledge, result, { size: countedBytes("knowledge", 2 * text.length, 16) });
   return result;
 }
 

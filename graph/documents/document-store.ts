@@ -12,6 +12,7 @@ import { StoreError, isLostDocument } from "../store-error.ts";
 import { plainForm, storedForm } from "./compression.ts";
 import { type StoredFile, retainedFiles } from "./retained-files.ts";
 import { readEnvelope } from "./envelope.ts";
+import { cacheEntries } from "../../runtime/cache-budget.ts";
 
 export interface DocumentStore {
   /** Durable when it returns: content fsynced, then renamed into place, then the folder fsynced. Repeats do no harm. */
@@ -37,7 +38,7 @@ export interface StoredDocuments extends DocumentStore {
 }
 
 const DIGEST = /^[0-9a-f]{64}$/;
-const REMEMBERED_DIGESTS = 50_000;
+const REMEMBERED_DIGESTS = cacheEntries("durableDigests", 200);
 const START = /^[0-9a-f]{2}$/;
 
 /** Documents below `folder`, spread over 256 folders by the first two digits. */

@@ -2,15 +2,15 @@
 import { LRUCache } from "lru-cache";
 import type { ReadDocument } from "./typed-documents.ts";
 import { grouped } from "../../model/grouped.ts";
+import { cacheBytes, countedBytes } from "../../runtime/cache-budget.ts";
 
 /** Smaller documents are read and verified each time. */
 const MIN_CHARACTERS = 8 * 1024;
-const MAX_CHARACTERS = 32 * 1024 * 1024;
 const MAX_DOCUMENTS = 16;
 
 const parsed = new LRUCache<string, object>({
   max: MAX_DOCUMENTS,
-  maxSize: MAX_CHARACTERS,
+  maxSize: cacheBytes("sharedDocuments"),
   ttl: 60_000,
   ttlAutopurge: true,
 });
@@ -29,7 +29,8 @@ async function load(read: ReadDocument, digest: string): Promise<object> {
   const text = await read(digest);
   const value = JSON.parse(text) as object;
   // A plan needs a few documents at once, however large they are.
-  if (text.length >= MIN_CHARACTERS) parsed.set(digest, value, { size: Math.min(text.length, MAX_CHARACTERS / 4) });
+  if (text.length >= MIN_CHARACTERS)
+    parsed.set(digest, value, { size: countedBytes("sharedDocuments", text.length, 4) });
   return value;
 }
 

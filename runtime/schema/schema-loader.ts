@@ -8,6 +8,7 @@ import { schemaFromDocument } from "../../model/yang/schema-document.ts";
 import { type CompileJob, compileInThread, compilerVersion } from "./compile-thread.ts";
 import { DiskCache } from "./disk-cache.ts";
 import { maxSchemaNodes, schemaCacheFolder } from "./settings.ts";
+import { cacheBytes, countedBytes } from "../cache-budget.ts";
 
 export interface SchemaLoaderOptions {
   /** Default: `schemaCacheFolder()`. */
@@ -17,8 +18,11 @@ export interface SchemaLoaderOptions {
 }
 
 const MAX_SCHEMAS = 16;
+const LEAST_SCHEMAS = 4;
+/** An estimate: a schema builds its nodes on first use. */
+const BYTES_PER_CHARACTER = 2;
 /** Up to this size a set compiles in about the time that a thread takes to start, and is not written to disk. */
-const SMALL = { characters: 200_000, nodes: 10_000 };
+const SMALL = { characters: 200_000, nodes: 10_000, bytes: 4_000_000 };
 
 export class SchemaLoader {
   readonly #folder: string | undefined;
@@ -26,6 +30,7 @@ export class SchemaLoader {
   /** Trees compare schema nodes by identity, so an evicted schema is reused as long as anything holds it. */
   readonly #alive = new Map<string, WeakRef<Schema>>();
   readonly #warnings = new WeakMap<Schema, readonly Diagnostic[]>();
+  readonly #bytes = new WeakMap<Schema, number>();
   readonly #loading = new Map<string, Promise<Result<Schema>>>();
   /** One large compile at a time: each can take a gigabyte. */
   #queue: Promise<unknown> = Promise.resolve();
@@ -33,7 +38,11 @@ export class SchemaLoader {
 
   constructor({ folder, maxSchemas = MAX_SCHEMAS }: SchemaLoaderOptions = {}) {
     this.#folder = folder;
-    this.#recent = new LRUCache({ max: maxSchemas });
+    this.#recent = new LRUCache({
+      max: maxSchemas,
+      maxSize: cacheBytes("schemas"),
+      sizeCalculation: (schema) => countedBytes("schemas", this.#bytes.get(schema) ?? SMALL.bytes, LEAST_SCHEMAS),
+    });
   }
 
   /** `key` identifies the sources and options; `readJob` is called only if the set must be compiled. Errors are not cached. */
@@ -69,11 +78,17 @@ export class SchemaLoader {
     const entry = createHash("sha256")
       .update(`${this.#version} ${String(limit.value)} ${key}`)
       .digest("hex");
-    const cached = schemaFromDocument((await disk.read(entry)) ?? "");
+    const cached = this.#parse((await disk.read(entry)) ?? "");
     if (cached.kind === "ok") return cached;
     const { sources, options } = await readJob();
     const job = { sources, options: { ...options, tolerant: true, maxNodes: limit.value } };
     return compileIfSmall(job, limit.value) ?? this.#compileLarge(job, disk, entry);
+  }
+
+  #parse(document: string): Result<Schema> {
+    const result = schemaFromDocument(document);
+    if (result.kind === "ok") this.#bytes.set(result.value, BYTES_PER_CHARACTER * document.length);
+    return result;
   }
 
   async #compileLarge(job: CompileJob, disk: DiskCache, entry: string): Promise<Result<Schema>> {
@@ -89,7 +104,7 @@ export class SchemaLoader {
         `Cannot cache the compiled schema (${String(error)}). Set TENURE_CACHE_DIR to a writable directory.`,
       );
     });
-    return schemaFromDocument(document.value);
+    return this.#parse(document.value);
   }
 }
 

@@ -7,6 +7,7 @@ import type { CacheContext, CacheKind } from "../caches.ts";
 import { LRUCache } from "lru-cache";
 import { LARGE_BYTES, runJob } from "./large/run-job.ts";
 import type { CheckedSection, StoredSection } from "./large/plan-jobs.ts";
+import { cacheBytes, countedBytes } from "../../runtime/cache-budget.ts";
 
 /** The document store has verified the digest. */
 export async function readHeader(store: GraphStore, digest: string): Promise<PlanHeader> {
@@ -16,7 +17,7 @@ export async function readHeader(store: GraphStore, digest: string): Promise<Pla
 
 /** Planning and applying read a section about ten times. */
 const largeSections = new LRUCache<string, CheckedSection>({
-  maxSize: 64 * 1024 * 1024,
+  maxSize: cacheBytes("checkedSections"),
   ttl: 120_000,
   ttlAutopurge: true,
 });
@@ -25,7 +26,7 @@ export async function checkedSection(stored: StoredSection): Promise<CheckedSect
   const { digest, bytes } = stored;
   const checked = largeSections.get(digest) ?? must("plan section", await runJob("checkSection", stored, bytes.length));
   if (bytes.length >= LARGE_BYTES)
-    largeSections.set(digest, checked, { size: Math.min(bytes.length, largeSections.maxSize) });
+    largeSections.set(digest, checked, { size: countedBytes("checkedSections", bytes.length, 1) });
   return checked;
 }
 

@@ -9,8 +9,9 @@ import type { FleetContext } from "./fleet-at.ts";
 import { queryKey, readCursor, shortDigest, writeCursor } from "./query-cursor.ts";
 import { queryRows } from "./query-rows.ts";
 import { type QueryResult, runQuery } from "./run-query.ts";
+import { cacheBytes } from "../../runtime/cache-budget.ts";
 
-const CACHE_BYTES = 128 * 1024 * 1024;
+const CACHE_BYTES = cacheBytes("queryPages");
 const BYTES_A_ROW = 300;
 const CACHE_MS = 5 * 60_000;
 

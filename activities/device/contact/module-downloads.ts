@@ -9,6 +9,7 @@ import { readModuleHeader } from "../../../model/yang/compile-yang.ts";
 import type { FetchModule, ModuleList } from "../../../providers/capability.ts";
 import { type ReadDocument, canonicalText, readFormat } from "../../../graph/documents/typed-documents.ts";
 import { isProtocolModule, moduleLabel } from "./resolve-modules.ts";
+import { cacheBytes } from "../../../runtime/cache-budget.ts";
 
 export function releaseDigest(announcement: readonly string[], { modules, release, contentId }: ModuleList): string {
   return digestOf(canonicalText({ announcement, release, contentId, modules: modules.map(canonicalText).sort() }));
@@ -32,7 +33,7 @@ export class DownloadCache {
   readonly #read: ReadDocument;
   /** For what no device record holds yet: a probe, or an attempt that lost its session. */
   readonly #recent = new LRUCache<string, string>({
-    maxSize: 128 * 1024 * 1024,
+    maxSize: cacheBytes("moduleDownloads"),
     sizeCalculation: (text) => text.length + 1,
     ttl: 60 * 60 * 1000,
   });
