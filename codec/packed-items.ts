@@ -13,7 +13,7 @@ export type ItemChanges = ReadonlyMap<string, DesiredItem | undefined>;
 
 /** A smaller device takes no more memory as objects than a large one as text. */
 export const MIN_PACKED_NODES = 1000;
-const BLOCK_NODES = 128;
+export const BLOCK_NODES = 128;
 const NODES_A_STEP = 128 * BLOCK_NODES;
 const BLOCK_OVERHEAD_BYTES = 250;
 const DECODED_NODE_BYTES = 300;
@@ -32,7 +32,7 @@ export function changedItems(items: Items, changes: ItemChanges): Items {
 /** Needs distinct paths. Sorts the array in place. */
 export function sortedItems(nodes: DesiredItem[]): Items {
   nodes.sort(byPath);
-  if (nodes.length >= MIN_PACKED_NODES) return new PackedItems(blocksOf(nodes));
+  if (nodes.length >= MIN_PACKED_NODES) return new PackedItems(blocksOf(nodes), nodes.length);
   return new Map(nodes.map((node) => [node.item.path, node]));
 }
 
@@ -46,7 +46,7 @@ export function* sortedItemsInSteps(nodes: DesiredItem[]): Steps<Items> {
     yield;
     blocks.push(...blocksOf(nodes.slice(start, start + NODES_A_STEP)));
   }
-  return new PackedItems(blocks);
+  return new PackedItems(blocks, nodes.length);
 }
 
 /** Sorted by path. Two reads of one node may return different, equal objects. */
@@ -56,12 +56,12 @@ export class PackedItems implements Items {
   readonly bytes: number;
   readonly #blocks: readonly Block[];
 
-  constructor(blocks: readonly Block[]) {
+  constructor(blocks: readonly Block[], size: number) {
     this.#blocks = blocks;
-    this.size = blocks.reduce((sum, { size }) => sum + size, 0);
+    this.size = size;
     this.bytes = blocks.reduce(
-      (sum, { first, bytes, text }) =>
-        sum + BLOCK_OVERHEAD_BYTES + first.length + (typeof text === "string" ? bytes : text.bytes),
+      (sum, { first, text }) =>
+        sum + BLOCK_OVERHEAD_BYTES + first.length + (typeof text === "string" ? bytesOf(text) : text.bytes),
       0,
     );
   }
@@ -110,17 +110,23 @@ export class PackedItems implements Items {
   with(changes: ItemChanges): Items {
     const byBlock = new Map<number, Map<string, DesiredItem | undefined>>();
     for (const [path, node] of changes) getOrCreate(byBlock, this.#blockAt(path), () => new Map()).set(path, node);
+    let { size } = this;
     const blocks = this.#blocks.flatMap((block, at) => {
       const own = byBlock.get(at);
-      return own === undefined ? block : blocksOf(merged(nodesOf(block), own).sort(byPath));
+      if (own === undefined) return block;
+      const before = nodesOf(block);
+      const after = merged(before, own).sort(byPath);
+      size += after.length - before.length;
+      return blocksOf(after);
     });
-    return blocks.length === 0 ? new Map() : new PackedItems(blocks);
+    return size === 0 ? new Map() : new PackedItems(blocks, size);
   }
 
   /** The same nodes, with the text of each new block given to `store`. */
   stored(store: (text: string) => StoredText): PackedItems {
     return new PackedItems(
       this.#blocks.map((block) => (typeof block.text === "string" ? { ...block, text: store(block.text) } : block)),
+      this.size,
     );
   }
 
@@ -135,10 +141,8 @@ export interface StoredText {
 }
 
 interface Block {
+  /** No path of this block is before it, and all paths of earlier blocks are. */
   readonly first: string;
-  readonly size: number;
-  /** Of the plain text. */
-  readonly bytes: number;
   /** The JSON of `Columns`. */
   readonly text: string | StoredText;
 }
@@ -176,7 +180,12 @@ function blocksOf(sorted: readonly DesiredItem[]): Block[] {
   return blocks;
 }
 
-function encode(nodes: readonly DesiredItem[]): Block {
+/** The text of one block. Sorts the array in place. */
+export function blockText(nodes: DesiredItem[]): string {
+  return encode(nodes.sort(byPath)).text;
+}
+
+function encode(nodes: readonly DesiredItem[]): Block & { readonly text: string } {
   const columns: Columns = [[], [], [], [], []];
   const [shapes, codes, heads, rests, texts] = columns;
   // The nodes are sorted, so all share what the first and the last do.
@@ -192,10 +201,11 @@ function encode(nodes: readonly DesiredItem[]): Block {
     texts.push(plainTextOf(node.item));
     before = path;
   }
-  const text = JSON.stringify(columns);
-  const first = rests[0] ?? "";
-  const bytes = text.length * (/[\u0100-\uffff]/.test(text) ? 2 : 1);
-  return { first, size: nodes.length, bytes, text };
+  return { first: rests[0] ?? "", text: JSON.stringify(columns) };
+}
+
+function bytesOf(text: string): number {
+  return text.length * (/[\u0100-\uffff]/.test(text) ? 2 : 1);
 }
 
 function sharedLength(a: string, b: string, atLeast: number): number {
@@ -205,8 +215,8 @@ function sharedLength(a: string, b: string, atLeast: number): number {
   return length;
 }
 
-function decode({ text }: Block): readonly DesiredItem[] {
-  const [shapes, codes, heads, rests, texts] = JSON.parse(typeof text === "string" ? text : text.read()) as Columns;
+function decode(text: string): readonly DesiredItem[] {
+  const [shapes, codes, heads, rests, texts] = JSON.parse(text) as Columns;
   let path = "";
   return codes.map((code, at) => {
     const shape = shapes[code];
@@ -217,24 +227,22 @@ function decode({ text }: Block): readonly DesiredItem[] {
 }
 
 /** The oldest comes first, and is evicted first. */
-const decoded = new Map<Block, readonly DesiredItem[]>();
+const decoded = new Map<Block, { readonly nodes: readonly DesiredItem[]; readonly bytes: number }>();
 let decodedBytes = 0;
 
 function nodesOf(block: Block | undefined): readonly DesiredItem[] {
   if (block === undefined) return [];
   const known = decoded.get(block);
-  if (known !== undefined) return known;
-  decodedBytes += bytesDecoded(block);
-  for (const oldest of decoded.keys()) {
+  if (known !== undefined) return known.nodes;
+  const text = typeof block.text === "string" ? block.text : block.text.read();
+  const nodes = decode(text);
+  const bytes = nodes.length * DECODED_NODE_BYTES + 2 * bytesOf(text);
+  decodedBytes += bytes;
+  for (const [oldest, evicted] of decoded) {
     if (decodedBytes <= MAX_DECODED_BYTES) break;
     decoded.delete(oldest);
-    decodedBytes -= bytesDecoded(oldest);
+    decodedBytes -= evicted.bytes;
   }
-  const nodes = decode(block);
-  decoded.set(block, nodes);
+  decoded.set(block, { nodes, bytes });
   return nodes;
-}
-
-function bytesDecoded({ size, bytes }: Block): number {
-  return size * DECODED_NODE_BYTES + 2 * bytes;
 }

@@ -8,6 +8,7 @@
  */
 import { LRUCache } from "lru-cache";
 import { filledNode, plainTextOf, shapesEqual } from "../../codec/item-shape.ts";
+import { lowerBound } from "../../model/compare-text.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Item } from "../../model/item.ts";
 import type { Value } from "../../model/value.ts";
@@ -83,6 +84,49 @@ export function decodeColumn(column: string, { sign, value: accept, node }: Colu
     versions.push({ path, from: shape.from, form: shape.form && filledNode(shape.form, path, value[1]) });
   });
   return versions;
+}
+
+/** Reads ranges of paths from a column, without its deleted nodes. The values are parsed when a range needs them. */
+export class ColumnRanges {
+  /** Sorted, with those of deleted nodes. */
+  readonly paths: readonly string[];
+  readonly #column: string;
+  #parsed: { readonly dictionary: Dictionary; readonly codes: readonly number[] } | undefined;
+
+  constructor(column: string) {
+    this.#column = column;
+    this.paths = decodePaths(column.slice(column.lastIndexOf("\t") + 1));
+  }
+
+  liveCount(): number {
+    const hasDeleted = shapesOf(this.#column).some(({ form }) => form === undefined);
+    return hasDeleted ? this.between("", undefined).length : this.paths.length;
+  }
+
+  /** From `start` on, and before `end`. */
+  between(start: string, end: string | undefined): ItemForm[] {
+    const stop = end === undefined ? this.paths.length : lowerBound(this.paths, end);
+    const forms: ItemForm[] = [];
+    for (let at = lowerBound(this.paths, start); at < stop; at += 1) {
+      const form = this.#formAt(at);
+      if (form !== undefined) forms.push(form);
+    }
+    return forms;
+  }
+
+  #formAt(at: number): ItemForm | undefined {
+    if (this.#parsed === undefined) {
+      const [dictionary = "", codes = ""] = this.#column.split("\t");
+      this.#parsed = {
+        dictionary: JSON.parse(dictionary) as Dictionary,
+        codes: JSON.parse(codes) as readonly number[],
+      };
+    }
+    const [shapes, values] = this.#parsed.dictionary;
+    const value = values[this.#parsed.codes[at] ?? -1];
+    const shape = value && shapes[value[0]]?.form;
+    return shape && filledNode(shape, this.paths[at] ?? "", value[1]);
+  }
 }
 
 /** Whether `decodeColumn` gives every node, each once and in order, and the first and last have this schema path. */

@@ -5,8 +5,8 @@ import type {
   ServiceLink,
   ServiceState,
 } from "../../services/desired-state.ts";
-import { sortedItemsInSteps } from "../../codec/packed-items.ts";
-import { readBaseline } from "../baseline/baseline.ts";
+import { baselineItems } from "../baseline/baseline-items.ts";
+import { readColumns } from "../baseline/baseline.ts";
 import { graphParts } from "../baseline/graph-nodes.ts";
 import type { Catalog } from "../catalog/catalog.ts";
 import { type DefinitionForm, type ServiceForm, conditionId } from "../apply/forms.ts";
@@ -19,7 +19,6 @@ import { PAUSED, saysPaused } from "./condition-reads.ts";
 import type { DeviceAtRevision, DeviceState } from "./device-cache.ts";
 import type { Reader } from "./reader.ts";
 import type { AtRevision, Timeline } from "./revision-reads.ts";
-import { inTurns } from "../../runtime/in-turns.ts";
 
 /** What is wanted: devices, their items, instances and links. Every read at a revision may fail with `pruned`. */
 export interface DesiredReads {
@@ -85,9 +84,7 @@ export function createDesiredReads(
   async function stateAt({ baselines }: Catalog, key: DeviceAtRevision): Promise<DeviceState | undefined> {
     const baseline = baselines.at(key.device, key.revision);
     const later = await rows(statements.VERSIONS_AT, { ...key, after: baseline?.revision ?? 0 });
-    const base = baseline === undefined ? [] : await readBaseline(baseline, graphParts(rows));
-    const forms = base.map(({ form }) => form).filter((form) => form !== undefined);
-    const items = await inTurns(sortedItemsInSteps(forms));
+    const items = await baselineItems(baseline === undefined ? [] : await readColumns(baseline, graphParts(rows)));
     return deviceState({
       before: { items },
       versions: await parseAll<VersionForm>(later),

@@ -2,6 +2,7 @@
  * Paths in order, so that what lies below a path is one range, found in the logarithm of their number: all at once
  * (`SortedPaths`), or while more are added (`GrowingPaths`).
  */
+import { lowerBound } from "../../model/compare-text.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { PackedItems } from "../../codec/packed-items.ts";
 
@@ -98,15 +99,4 @@ function rangeOf(paths: Iterable<string>, prefix: string): string[] {
 
 function* pathsFrom(sorted: readonly string[], start: string): Generator<string> {
   for (let at = lowerBound(sorted, start); at < sorted.length; at += 1) yield sorted[at] ?? "";
-}
-
-function lowerBound(sorted: readonly string[], value: string): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle] ?? "") < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

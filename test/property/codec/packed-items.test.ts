@@ -7,6 +7,8 @@ import type { Value } from "../../../model/value.ts";
 import type { DesiredItem, Setter } from "../../../services/desired-state.ts";
 import { SortedPaths } from "../../../services/ownership/sorted-paths.ts";
 import { MIN_PACKED_NODES, PackedItems, changedItems, compactItems } from "../../../codec/packed-items.ts";
+import { baselineItems } from "../../../graph/baseline/baseline-items.ts";
+import { encodeColumns } from "../../../graph/baseline/columns.ts";
 import { runCount, testSeed } from "../../support/seed.ts";
 import { compressedText } from "../../../runtime/compressed-text.ts";
 
@@ -94,4 +96,39 @@ test("a device is packed when it becomes large, into less than 50 bytes a node",
   expect(small).toBeInstanceOf(Map);
   const large = changedItems(small, entries(MIN_PACKED_NODES));
   expect(large instanceof PackedItems && large.bytes < 50 * large.size).toBe(true);
+});
+
+/** Undefined stands for a deleted node. */
+async function fromColumns(nodes: ReadonlyMap<string, DesiredItem | undefined>) {
+  return baselineItems(await encodeColumns([...nodes].map(([at, form]) => ({ path: at, from: 1, form }))));
+}
+
+test("the nodes of a baseline, and their changes, equal a sorted map", async () => {
+  const property = fc.asyncProperty(changes, changes, async (stored, later) => {
+    const plain = entries(2 * MIN_PACKED_NODES);
+    const deletedRun = [...plain.keys()]
+      .sort()
+      .slice(300, 700)
+      .map((at) => [at, undefined] as const);
+    const versions = new Map([...plain, ...deletedRun, ...stored]);
+    const before = await fromColumns(versions);
+    const after = changedItems(before, new Map(later));
+    const answers = (items: ReadonlyMap<string, unknown>) => ({
+      size: items.size,
+      found: [...stored, ...later].map(([at]) => [items.get(at), SortedPaths.of(items).below(at)]),
+      entries: [...items],
+    });
+    const expected = (all: typeof versions) => answers(new Map([...all].filter(([, form]) => form).sort(byKey)));
+    expect(answers(after)).toEqual(expected(new Map([...versions, ...later])));
+    expect(answers(before)).toEqual(expected(versions));
+  });
+  await fc.assert(property, { seed: testSeed(), numRuns: runCount(3, 200) });
+}, 120_000);
+
+test("baselines that are read in turn keep their own nodes", async () => {
+  const plain = [entries(1500), entries(2000)] as const;
+  const packed = await Promise.all(plain.map(fromColumns));
+  const inTurn = (devices: readonly ReadonlyMap<string, DesiredItem>[]) =>
+    [...plain[1].keys()].map((at) => devices.map((items) => items.get(at)?.item.path).join());
+  expect(inTurn(packed)).toEqual(inTurn(plain));
 });
