@@ -18,6 +18,7 @@ import { SchemaCache } from "../graph/documents/typed-documents.ts";
 import { RefusedError, refusedUntil } from "./refused-error.ts";
 import type { AccessControl } from "./identity/access-control.ts";
 import { CurrentGoals } from "./devices/current-goals.ts";
+import type { GoalNotes } from "./devices/goal-notes.ts";
 import { GoalCache } from "./devices/goal-cache.ts";
 import { Caches } from "./caches.ts";
 import type { AcceptedPolicies } from "./policies/accepted-policies.ts";
@@ -38,6 +39,8 @@ export interface ServerOptions {
   readonly validationPolicy?: ValidationPolicy | undefined;
   /** For comparing secrets that an earlier version stored in clear text. */
   readonly openSecrets?: () => Promise<SecretBox>;
+  /** Left out: each goal is rendered once after a start. */
+  readonly goalNotes?: GoalNotes;
   readonly logDefect?: (error: Error) => void;
 }
 
@@ -59,12 +62,18 @@ export interface ServerContext extends CompileContext, Pick<ServerOptions, "vali
   readonly desiredGoal: (desired: DesiredDevice) => Promise<string>;
 }
 
-export function serverContext({ registry, profiles = {}, approval, ...shared }: ServerOptions): ServerContext {
+export function serverContext({
+  registry,
+  profiles = {},
+  approval,
+  goalNotes,
+  ...shared
+}: ServerOptions): ServerContext {
   const { store, access } = shared;
   const policy = { ...onePersonPolicy(approval.author), ...approval };
   const read = (digest: string): Promise<string> => store.documents.getText(digest);
   const schemas = new SchemaCache(read);
-  const currentGoals = new CurrentGoals(store);
+  const currentGoals = new CurrentGoals(store, goalNotes);
   const goals = new GoalCache(store, schemas, currentGoals);
   const deviceProfile = ({ provider, profile, chosenProfile }: DeviceRecord): DeviceProfile =>
     profileOf(registry.get(provider), profiles[provider] ?? [], chosenProfile ?? profile);

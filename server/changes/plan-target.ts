@@ -7,7 +7,7 @@ import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
-import type { CurrentGoal } from "../devices/current-goals.ts";
+import type { CurrentGoal } from "../devices/goal-notes.ts";
 import { keptDocument } from "../devices/goal-cache.ts";
 import { seenRevision } from "../devices/record-condition.ts";
 import { ownersOf, servicesAfter } from "../plans/planning/missing-owners.ts";
@@ -98,7 +98,7 @@ async function loadGoal(
   refuseOtherModules(record, desired.moduleSet);
   const goal = (await keptDocument(store.documents, known?.goal)) ?? (await context.desiredGoal(desired));
   const current = { written, moduleSet: desired.moduleSet, goal };
-  currentGoals.set(record.id, current, until);
+  await currentGoals.set(record.id, current, until);
   return { current, desired };
 }
 
@@ -109,7 +109,7 @@ async function storeOwners(
 ): Promise<string | undefined> {
   const owners = ownersOf(desired);
   const document = owners && (await store.documents.put(canonicalText(owners)));
-  currentGoals.set(desired.device, { ...current, owners: { document } }, current.written);
+  await currentGoals.set(desired.device, { ...current, owners: { document } }, current.written);
   return document;
 }
 

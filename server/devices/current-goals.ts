@@ -2,19 +2,12 @@
  * The goal of each device by the revision that wrote it, so that asking for it neither loads nor renders the desired
  * configuration. Holds digests only.
  */
+import { isDeepStrictEqual } from "node:util";
 import { LRUCache } from "lru-cache";
 import type { RevisionView } from "../../graph/reads/revision-reads.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { GraphStore } from "../../graph/store.ts";
-
-export interface CurrentGoal {
-  /** The newest revision that wrote the device. */
-  readonly written: number;
-  readonly moduleSet: string;
-  readonly goal: string;
-  /** Absent: not known. */
-  readonly owners?: { readonly document: string | undefined };
-}
+import type { CurrentGoal, GoalNotes } from "./goal-notes.ts";
 
 interface Entry {
   readonly current: CurrentGoal;
@@ -30,36 +23,44 @@ const MAX_PROPOSED = 4;
 const MAX_REVISIONS = 100;
 
 export class CurrentGoals {
+  /** The rare devices with items that do not round-trip through their goal, such as a value of a later member of a union. */
+  readonly inexact: Set<string> = new Set();
   readonly #store: GraphStore;
+  readonly #notes: GoalNotes | undefined;
   readonly #entries = new LRUCache<string, Entry>({ max: MAX_DEVICES });
   /** All devices of a plan ask for the same range. */
   #range: { readonly from: number; readonly to: number; readonly views: readonly RevisionView[] } | undefined;
 
-  constructor(store: GraphStore) {
+  constructor(store: GraphStore, notes: GoalNotes | undefined) {
+    this.#notes = notes;
     this.#store = store;
   }
 
   async get(device: string): Promise<CurrentGoal | undefined> {
-    const entry = this.#entries.get(device);
+    const entry = this.#entries.get(device) ?? (await this.#recall(device));
     if (entry === undefined) return undefined;
     const written = await this.#store.newestRevision({ kind: "device", id: device });
     if (written === entry.current.written) return entry.current;
     const goal = await this.#committedGoal(device, entry, written);
     if (goal === undefined) return undefined;
     const current = { written, moduleSet: entry.current.moduleSet, goal };
-    if (this.#entries.get(device) === entry) this.#entries.set(device, { current, until: written, proposed: [] });
+    if (this.#entries.get(device) === entry) await this.set(device, current, written);
     return current;
   }
 
   /** `until` is a revision at which `current` still held. */
-  set(device: string, current: CurrentGoal, until: number): void {
+  async set(device: string, current: CurrentGoal, until: number): Promise<void> {
     const entry = this.#entries.get(device);
     const same = entry?.current.written === current.written ? entry : undefined;
+    const merged = { ...same?.current, ...current };
     this.#entries.set(device, {
-      current: { ...same?.current, ...current },
+      current: merged,
       until: Math.max(until, same?.until ?? 0),
       proposed: same?.proposed ?? [],
     });
+    // Only rendering finds that a goal is inexact, so the next server must render it too.
+    if (this.inexact.has(device) || isDeepStrictEqual(merged, same?.current)) return;
+    await this.#notes?.write(device, merged);
   }
 
   /** Notes the goal that the device has if `body` is the next to write it after revision `written`. */
@@ -67,6 +68,15 @@ export class CurrentGoals {
     const entry = this.#entries.get(device);
     if (entry?.current.written !== written) return;
     this.#entries.set(device, { ...entry, proposed: [proposal, ...entry.proposed].slice(0, MAX_PROPOSED) });
+  }
+
+  async #recall(device: string): Promise<Entry | undefined> {
+    if (this.#notes === undefined) return undefined;
+    const written = await this.#store.newestRevision({ kind: "device", id: device });
+    const current = await this.#notes.read(device, written);
+    if (current !== undefined && !this.#entries.has(device))
+      this.#entries.set(device, { current, until: written, proposed: [] });
+    return this.#entries.get(device);
   }
 
   async #committedGoal(device: string, { until, proposed }: Entry, written: number): Promise<string | undefined> {

@@ -17,8 +17,6 @@ export class GoalCache {
   readonly #current: CurrentGoals;
   /** The store returns the same items until a revision changes the device. */
   readonly #ofItems = new WeakMap<DesiredDevice["items"], { readonly moduleSet: string; readonly goal: string }>();
-  /** The rare devices with items that do not round-trip through their goal, such as a value of a later member of a union. */
-  readonly #inexact = new Set<string>();
 
   constructor(store: GraphStore, schemas: SchemaCache, current: CurrentGoals) {
     this.#store = store;
@@ -41,12 +39,12 @@ export class GoalCache {
     const schema = await this.#schemas.get(desired.moduleSet);
     const load = (goal: string): Promise<DataTree> =>
       loadTree((each) => this.#store.documents.getText(each), schema, goal);
-    if (this.#inexact.has(desired.device)) return this.#whole(desired);
+    if (this.#current.inexact.has(desired.device)) return this.#whole(desired);
     const known = await this.#known(desired);
     const tree = known === undefined ? undefined : await load(known).catch(() => undefined);
     if (tree !== undefined) return tree;
     const goal = await this.#render(desired);
-    return this.#inexact.has(desired.device) ? this.#whole(desired) : load(goal);
+    return this.#current.inexact.has(desired.device) ? this.#whole(desired) : load(goal);
   }
 
   async trees(desired: DesiredDevice, writes: DeviceWrites): Promise<DesiredTrees> {
@@ -79,7 +77,7 @@ export class GoalCache {
 
   #text({ device }: DesiredDevice, tree: DataTree): string {
     const { text, isExact } = writeContent(tree);
-    if (!isExact) this.#inexact.add(device);
+    if (!isExact) this.#current.inexact.add(device);
     return text;
   }
 }

@@ -20,6 +20,7 @@ import { type SecretBox, openSecretBox } from "../../runtime/secrets/secrets.ts"
 import { connectTemporal } from "../../runtime/temporal/temporal-client.ts";
 import { withClient } from "../../runtime/temporal/with-client.ts";
 import { requireCurrentKey } from "../../server/secrets/required-keys.ts";
+import { GoalNotes } from "../../server/devices/goal-notes.ts";
 import { openServerStore } from "../../server/system/open-server-store.ts";
 import { reserveBytesOf, timingOf } from "../settings/config.ts";
 import type { Term } from "../standby/become-leader.ts";
@@ -173,7 +174,7 @@ async function openGraph(
   };
   monitor.alerts.add(() => sessionAlerts(store.transactions));
   const policies = await leaderPolicies(context, store, digests, term);
-  return { store, access, registry, ...settings, policies, openSecrets, logDefect };
+  return { store, access, registry, ...settings, policies, openSecrets, logDefect, goalNotes: new GoalNotes(store) };
 }
 
 interface Control {

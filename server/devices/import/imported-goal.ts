@@ -13,7 +13,7 @@ interface RecordedImport {
   readonly items: readonly Item[];
 }
 
-export function noteImportedGoal(goals: CurrentGoals, recorded: RecordedImport): void {
+export async function noteImportedGoal(goals: CurrentGoals, recorded: RecordedImport): Promise<void> {
   const { before, body, revision, moduleSet, content, items } = recorded;
   const writes = body.devices.find(({ device }) => device === before.device);
   if (before.items.size + before.links.length > 0 || writes?.put.length !== items.length) return;
@@ -21,7 +21,7 @@ export function noteImportedGoal(goals: CurrentGoals, recorded: RecordedImport):
   // Content annotates other origins than `set`; a goal does not.
   const isContent = writes.put.every(({ item }) => item.kind !== "leaf" || item.origin === "set");
   if (isContent && writes.putLinks.length === 0)
-    goals.set(
+    await goals.set(
       before.device,
       { written: revision, moduleSet, goal: content, owners: { document: undefined } },
       revision,

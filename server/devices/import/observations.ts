@@ -158,7 +158,7 @@ async function importRead(
   const { content, items, columns, moduleSet } = observed;
   const count = columns === undefined ? items.length : nodeCount(columns);
   if (recorded !== undefined && content !== undefined)
-    noteImportedGoal(context.currentGoals, { before, body, revision: recorded, moduleSet, content, items });
+    await noteImportedGoal(context.currentGoals, { before, body, revision: recorded, moduleSet, content, items });
   const revision = recorded ?? (await context.store.currentRevision());
   if (mode === "record" && keeps) {
     if (!unchanged) await recordUncompared(context.store, device, "not compared since its modules changed");
