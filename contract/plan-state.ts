@@ -33,6 +33,10 @@ export const FINAL_PLAN_STATES: ReadonlySet<PlanState> = new Set([
   PlanState.failed,
 ]);
 
+export const OPEN_PLAN_STATES: readonly PlanState[] = Object.values(PlanState).filter(
+  (state) => !FINAL_PLAN_STATES.has(state),
+);
+
 export const DEVICE_OUTCOME_KINDS = [
   "applied",
   "not-applied",

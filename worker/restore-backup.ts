@@ -4,10 +4,10 @@ import { realFiles } from "../graph/disk/files.ts";
 import { localActor } from "../runtime/api/local-actor.ts";
 import { defaultDataFolder } from "../runtime/paths.ts";
 import { REDO_ADVICE } from "../server/losses/loss-alert.ts";
-import { isOpen } from "../server/plans/plan-views.ts";
 import { programArguments, runReported, withStore } from "./maintenance.ts";
 import { readPostgresSettings } from "./settings/postgres-settings.ts";
 import { writeIdentity } from "./temporal/directory-identity.ts";
+import { OPEN_PLAN_STATES } from "../contract/plan-state.ts";
 
 const [from] = programArguments();
 if (from === undefined) throw new Error("usage: restore-backup DIR");
@@ -43,7 +43,7 @@ await runReported(async () => {
       }
       lines.push(...findings.map((finding) => `${finding.code} ${finding.place}`));
       if (findings.length === 0) lines.push(`next: TENURE_HOME=${dataFolder} tenure up`);
-      const openPlans = (await store.plans()).filter(isOpen).map(({ plan: { plan }, state }) => ({ plan, state }));
+      const openPlans = (await store.plans(OPEN_PLAN_STATES)).map(({ plan: { plan }, state }) => ({ plan, state }));
       lines.push("then find the changes since the backup: tenure drift --all");
       lines.push(...openPlans.map(({ plan, state }) => `plan ${plan} was ${state}; the server will end it`));
       lines.push(REDO_ADVICE);

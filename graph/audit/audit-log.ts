@@ -9,8 +9,10 @@ import type { Journal } from "../journal/journal.ts";
 import { createMutex } from "../mutex.ts";
 import type { GraphAvailability } from "../start/graph-availability.ts";
 import { isStoreError } from "../store-error.ts";
-import { AuditSegments } from "./audit-segments.ts";
+import { AuditSegments, SEGMENT_ENTRIES, segmentOf } from "./audit-segments.ts";
 import { DRIFT, IN_SYNC, journalEvent, syncResult, unplannedDevice } from "./journal-events.ts";
+import { type AuditFilter, SegmentSummary, matchesFilter } from "./segment-summary.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 
 interface AuditSources {
   readonly folder: string;
@@ -28,6 +30,8 @@ export class AuditLog {
   readonly #mutex = createMutex();
   /** Ids of the devices whose latest entry reports drift. */
   readonly #drifted = new Set<string>();
+  /** By the index of the file. */
+  readonly #summaries = new Map<number, SegmentSummary>();
   /** The last journal record that was considered. */
   #position = 0;
   #isLoaded = false;
@@ -55,12 +59,12 @@ export class AuditLog {
     return (await this.#segments.around(id + 1)).filter((entry) => entry.id > id);
   }
 
-  /** The entries that precede `id`, newest first. */
-  async *before(id = Infinity): AsyncGenerator<AuditEntry> {
-    for (let last = Math.min(id - 1, await this.catchUp()); last > 0; ) {
-      const entries = (await this.#segments.around(last)).filter((entry) => entry.id <= last);
-      yield* entries.reverse();
-      last -= entries.length;
+  /** The matching entries that precede `id`, newest first. */
+  async *before(id = Infinity, filter: AuditFilter = {}): AsyncGenerator<AuditEntry> {
+    for (let last = Math.min(id - 1, await this.catchUp()); last > 0; last = segmentOf(last) * SEGMENT_ENTRIES) {
+      if (this.#summaries.get(segmentOf(last))?.mayMatch(filter) === false) continue;
+      const entries = await this.#segments.around(last);
+      yield* entries.filter((entry) => entry.id <= last && matchesFilter(entry, filter)).reverse();
     }
   }
 
@@ -92,7 +96,9 @@ export class AuditLog {
     });
   }
 
-  readonly #track = ({ record, device, action }: AuditEntry): void => {
+  readonly #track = (entry: AuditEntry): void => {
+    const { id, time, record, device, action } = entry;
+    getOrCreate(this.#summaries, segmentOf(id), () => new SegmentSummary(time)).add(entry);
     this.#position = record ?? this.#position;
     if (device === undefined) return;
     if (action === DRIFT) this.#drifted.add(device);

@@ -8,6 +8,11 @@ import { StoreError } from "../store-error.ts";
 
 export const SEGMENT_ENTRIES = 2000;
 
+/** The index of the file that holds this entry. */
+export function segmentOf(id: number): number {
+  return Math.floor((id - 1) / SEGMENT_ENTRIES);
+}
+
 /** Calls of `append` must not overlap. */
 export class AuditSegments {
   readonly #folder: string;
@@ -37,7 +42,7 @@ export class AuditSegments {
 
   /** The entries of the file that holds this id. */
   async around(id: number): Promise<readonly AuditEntry[]> {
-    const index = Math.floor((id - 1) / SEGMENT_ENTRIES);
+    const index = segmentOf(id);
     return index >= this.#index ? this.#newest : this.#read(index, true);
   }
 

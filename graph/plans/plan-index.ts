@@ -65,6 +65,13 @@ export class PlanIndex {
     return this.followers(plan).filter((view) => view.plan.followsAs === "refresh");
   }
 
+  /** Its followers, their followers and so on. */
+  descendants(plan: string): readonly PlanView[] {
+    const found = [...this.followers(plan)];
+    for (const view of found) found.push(...this.followers(view.plan.plan));
+    return found;
+  }
+
   /** The plans that were created or changed their state since that version, oldest first. */
   changedSince(version: number): readonly PlanView[] {
     return this.#transitions

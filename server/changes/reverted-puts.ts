@@ -2,7 +2,6 @@
  * A revert or rollback also takes a service's stored document back, but not its file. So the file is compared with the
  * document that was put last, which the history has.
  */
-import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { getOrCreate } from "../../model/grouped.ts";
@@ -14,6 +13,7 @@ import { readHeader } from "../plans/plan-document.ts";
 import { committedRevision, planContents, revisionBody } from "../plans/stored-plan.ts";
 import type { DocumentSources } from "./compile-context.ts";
 import { storedSubmission, submittedServices } from "./stored-submission.ts";
+import { isAfter, openedAt } from "../../graph/plans/plan-view.ts";
 
 export interface RevertedPut {
   readonly decision: RevisionFacts;
@@ -67,15 +67,12 @@ export function revertFinder({ history, store }: DocumentSources): RevertFinder 
 function standingReverts(
   history: GraphStore,
 ): (name: string, origin: string | undefined, known?: RevisionFacts) => Promise<RevisionFacts | undefined> {
-  let applied: Promise<readonly PlanView[]> | undefined;
   const plans = new Map<PlanView, Promise<AppliedPlan | undefined>>();
   return async (name, origin, known) => {
     if (origin === undefined) return known;
-    applied ??= history
-      .plans([PlanState.applied, PlanState.partial])
-      .then((all) => [...all].sort((a, b) => b.opened.localeCompare(a.opened)));
-    for (const view of await applied) {
-      if (view.opened <= (known?.time ?? "")) break;
+    const revert = known && (await history.revision(known.revision));
+    for (const view of (await history.planIndex()).classes.newestFirst("written")) {
+      if (revert !== undefined && !isAfter(openedAt(view), revert)) break;
       const plan = await getOrCreate(plans, view, () => appliedPlan(history, view));
       if (plan?.reverts.has(name)) return known ?? plan.reverts.get(name);
       if (plan?.covers(origin) && (known === undefined || (await plan.hasSeen(name)))) return undefined;

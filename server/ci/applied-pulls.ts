@@ -98,9 +98,11 @@ export async function writtenPlans(context: CiContext, job: CiJob): Promise<read
 /** Those of the plans that `plan revert` has undone. */
 async function revertedAmong({ store }: CiContext, plans: readonly PlanView[]): Promise<readonly PlanView[]> {
   const reverted = new Set<string>();
-  for (const { plan, opened } of plans.length === 0 ? [] : await store.plans([PlanState.applied])) {
-    if (plan.follows === undefined || plan.direction !== "change" || plans.every((each) => each.opened > opened))
-      continue;
+  const index = await store.planIndex();
+  // The revert may have been refreshed.
+  const later = plans.flatMap(({ plan }) => index.descendants(plan.plan));
+  for (const { plan, state } of later) {
+    if (state !== PlanState.applied || plan.direction !== "change") continue;
     const { submission } = (await unlessPruned(planContents(store, plan))) ?? {};
     if (submission?.kind === "revert") reverted.add(submission.plan);
   }

@@ -3,6 +3,7 @@ import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { isOpen } from "../plans/plan-views.ts";
 import type { CiJob } from "./ci-log.ts";
+import { inCreationOrder } from "../../graph/plans/plan-view.ts";
 
 /** The job's plan with the plans that it refreshes and that refresh it, oldest first. Empty if it has none, or it was pruned. */
 export async function planChain(store: GraphStore, { result }: CiJob): Promise<readonly PlanView[]> {
@@ -15,14 +16,8 @@ export async function planChain(store: GraphStore, { result }: CiJob): Promise<r
   }
   // A refresh withdraws an open plan.
   if (isOpen(own) || own.state === PlanState.applied) return chain;
-  const refreshes = (await store.plans())
-    .filter(({ plan }) => plan.followsAs === "refresh")
-    .sort((a, b) => Date.parse(a.opened) - Date.parse(b.opened));
-  const later = new Set([own.plan.plan]);
-  for (const view of refreshes) {
-    if (!later.has(view.plan.follows ?? "")) continue;
-    later.add(view.plan.plan);
-    chain.push(view);
-  }
-  return chain;
+  const index = await store.planIndex();
+  const refreshes = [...index.refreshes(own.plan.plan)];
+  for (const { plan } of refreshes) refreshes.push(...index.refreshes(plan.plan));
+  return [...chain, ...inCreationOrder(refreshes)];
 }

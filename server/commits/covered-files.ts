@@ -14,6 +14,8 @@ import type { CacheContext } from "../caches.ts";
 import { appliedPaths } from "../origins/single-files.ts";
 import { planSubject } from "../plans/plan-subject.ts";
 import { coveredCommits } from "./origins.ts";
+import { plansBy } from "../plans/groups/plans-by.ts";
+import { WRITTEN_BY_COMMIT } from "../plans/groups/groupings.ts";
 
 /** Whether a file of the earlier plan may be in a directory of the later put. In doubt, its approval must not stay valid. */
 export async function mayCoverFiles(
@@ -54,9 +56,9 @@ export async function coversAllFiles(
 async function originsOfRepository(context: CacheContext, own: PutCommit): Promise<readonly string[]> {
   const covered = await coveredCommits(context.store, own);
   const origins: string[] = [];
-  for (const { plan } of await context.store.plans([PlanState.applied])) {
+  for (const { plan, state } of (await plansBy(context, WRITTEN_BY_COMMIT)).of(covered)) {
     const { commit } = await planSubject(context, plan);
-    if (commit !== undefined && covered.has(commit.link.id)) origins.push(...commit.origins);
+    if (commit !== undefined && state === PlanState.applied) origins.push(...commit.origins);
   }
   return origins;
 }

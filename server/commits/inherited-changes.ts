@@ -11,10 +11,8 @@ import { unlessPruned } from "../plans/stored-plan.ts";
 import { ancestorsOf, appliedTo } from "./origins.ts";
 import type { CacheContext } from "../caches.ts";
 import { planSubject } from "../plans/plan-subject.ts";
-
-const UNWRITTEN = Object.values(PlanState).filter(
-  (state) => state !== PlanState.applied && state !== PlanState.partial,
-);
+import { plansBy } from "../plans/groups/plans-by.ts";
+import { UNAPPLIED_BY_COMMIT } from "../plans/groups/groupings.ts";
 
 interface EarlierChange {
   readonly commit: PutCommit;
@@ -47,9 +45,9 @@ async function earlierChanges(context: CacheContext, own: PutCommit): Promise<Re
   const ancestors = await ancestorsSinceApplied(context, own);
   const changes = new Map<string, EarlierChange[]>();
   if (ancestors.size === 0) return changes;
-  for (const { plan } of [...(await store.plans(UNWRITTEN))].sort((a, b) => a.opened.localeCompare(b.opened))) {
+  for (const { plan, state } of (await plansBy(context, UNAPPLIED_BY_COMMIT)).of(ancestors)) {
     const { commit } = await planSubject(context, plan);
-    if (commit === undefined || commit.unmerged || !ancestors.has(commit.link.id)) continue;
+    if (commit === undefined || commit.unmerged || state === PlanState.partial) continue;
     if (!(await unlessPruned(isUnapplied(store, commit)))) continue;
     const { instances = [] } = (await unlessPruned(readHeader(store, plan.digest))) ?? {};
     for (const instance of instances) appendTo(changes, instance.service, { commit, instance: withoutMarks(instance) });

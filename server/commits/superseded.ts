@@ -7,6 +7,9 @@ import { planCommit, unlessPruned } from "../plans/stored-plan.ts";
 import { ancestorsOf } from "./origins.ts";
 import type { Reason } from "../../plan/review/reason.ts";
 import { submitterScope } from "../identity/scopes/proposal-scope.ts";
+import { plansBy } from "../plans/groups/plans-by.ts";
+import { UNAPPLIED_BY_COMMIT } from "../plans/groups/groupings.ts";
+import type { CacheContext } from "../caches.ts";
 
 const WRITTEN: readonly PlanState[] = [PlanState.applied, PlanState.partial];
 
@@ -44,17 +47,19 @@ interface LaterPlan {
 
 /** Supersedes the plans of the commit's ancestors that its plan replaces. Safe to repeat. */
 export async function supersedeAncestors(
-  store: GraphStore,
+  context: CacheContext,
   commit: PutCommit,
   plan: string,
   later: LaterPlan,
 ): Promise<void> {
   if (commit.unmerged === true) return;
+  const { store } = context;
   const ancestors = new Set((await ancestorsOf(store, commit)).filter((each) => each !== commit.link.id));
   const known = new Set(store.superseded.table.map((each) => each.plan));
-  for (const view of await store.plans(Object.values(PlanState).filter((state) => !WRITTEN.includes(state)))) {
-    const earlier = known.has(view.plan.plan) ? undefined : await unlessPruned(planCommit(store, view.plan));
-    if (earlier === undefined || !ancestors.has(earlier.link.id)) continue;
+  for (const view of (await plansBy(context, UNAPPLIED_BY_COMMIT)).of(ancestors)) {
+    if (WRITTEN.includes(view.state) || known.has(view.plan.plan)) continue;
+    const earlier = await unlessPruned(planCommit(store, view.plan));
+    if (earlier === undefined) continue;
     const isReplaced =
       commit.origins.length === 0
         ? await later.reverts(view)

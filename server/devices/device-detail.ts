@@ -5,7 +5,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import { conditionLine } from "../conditions.ts";
 import { planScope } from "../plans/plan-scope.ts";
 import { planParts, unlessPruned } from "../plans/stored-plan.ts";
-import { FINAL_PLAN_STATES } from "../../contract/plan-state.ts";
+import { OPEN_PLAN_STATES } from "../../contract/plan-state.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { deviceView } from "./device-views.ts";
 import { findDevice } from "./find-device.ts";
@@ -43,7 +43,7 @@ export async function servicesOf(store: GraphStore, device: string): Promise<rea
 /** Ids of the open plans that have the device in their scope. */
 export async function plansOf(store: GraphStore, { id }: DeviceRecord): Promise<readonly string[]> {
   const found: string[] = [];
-  for (const { plan } of (await store.plans()).filter(({ state }) => !FINAL_PLAN_STATES.has(state))) {
+  for (const { plan } of await store.plans(OPEN_PLAN_STATES)) {
     // Without the secrets key, a body may be unreadable.
     const parts =
       (await unlessPruned(planParts(store, plan))) ?? (await planParts(store, { ...plan, body: undefined }));

@@ -21,8 +21,10 @@ export async function withDeviceWarnings(context: CacheContext, detail: DeviceDe
 
 /** Only planning knows the session's address and user, so this is the finding of the last plan with operations for the device. */
 async function managementWarnings(context: CacheContext, { id, name }: DeviceDetail): Promise<readonly string[]> {
-  const plans = (await context.store.plans()).filter(({ plan }) => plan.operations > 0);
-  for (const { plan } of plans.slice(-SEARCHED_PLANS).reverse()) {
+  let searched = 0;
+  for (const { plan } of (await context.store.planIndex()).classes.newestFirst("with-operations")) {
+    searched += 1;
+    if (searched > SEARCHED_PLANS) break;
     if (!(await planSubject(context, plan)).devices.includes(name)) continue;
     const section = (await readHeader(context.store, plan.digest)).sections[name];
     const facts = section === undefined ? undefined : await sectionFacts(context, section);

@@ -46,8 +46,7 @@ export function admissionSteps(store: GraphStore, { hasUsers, signer }: AccessCo
 /** A refreshed plan withdraws its predecessor by a signal, which a workflow cannot sign. */
 async function isReplacement(store: GraphStore, { id, name, args }: WorkflowRequest): Promise<boolean> {
   if (name !== Message.withdraw || typeof args !== "object" || args === null || !("actor" in args)) return false;
-  return (await store.plans()).some(
-    ({ plan }) =>
-      plan.follows !== undefined && workflowId.planAndApply(plan.follows) === id && plan.author === args.actor,
-  );
+  const prefix = workflowId.planAndApply("");
+  if (!id.startsWith(prefix)) return false;
+  return (await store.planIndex()).followers(id.slice(prefix.length)).some(({ plan }) => plan.author === args.actor);
 }

@@ -6,24 +6,13 @@ import { readInstant } from "../history/revision-query.ts";
 
 /** Newest first. */
 export async function queryAudit(audit: AuditLog, query: AuditQuery): Promise<readonly AuditEntry[]> {
-  const matches = filterOf(query);
+  const filter = { ...query, since: pastTime(query.since), until: pastTime(query.until) };
   const found: AuditEntry[] = [];
-  for await (const entry of audit.before(query.before)) {
-    if (matches(entry)) found.push(entry);
+  for await (const entry of audit.before(query.before, filter)) {
+    found.push(entry);
     if (found.length === query.limit) break;
   }
   return found;
-}
-
-function filterOf(query: AuditQuery): (entry: AuditEntry) => boolean {
-  const [since, until] = [query.since, query.until].map(pastTime);
-  return (entry) =>
-    (["actor", "subject", "result"] as const).every(
-      (field) => query[field] === undefined || query[field] === entry[field],
-    ) &&
-    entry.action.startsWith(query.action ?? "") &&
-    (since === undefined || entry.time >= since) &&
-    (until === undefined || entry.time <= until);
 }
 
 function pastTime(text: string | undefined): string | undefined {

@@ -9,13 +9,13 @@ import { IN_SYNC } from "../devices/device-views.ts";
 import { recordCondition } from "../devices/record-condition.ts";
 import { forgetLostRevisions } from "../commits/origins.ts";
 import { inGroups } from "../in-groups.ts";
-import { isOpen } from "../plans/plan-views.ts";
 import { conflict } from "../request-error.ts";
 import type { RequestContext } from "../request-context.ts";
 import { rollbackDeadline } from "../transactions/device-progress.ts";
 import { REDO_ADVICE } from "./loss-alert.ts";
 import { afterLoss, handOverPlan } from "./lost-plans.ts";
 import { noticePlanAhead } from "./workflow-ahead.ts";
+import { OPEN_PLAN_STATES } from "../../contract/plan-state.ts";
 
 const NOT_READ = {
   type: IN_SYNC,
@@ -52,7 +52,7 @@ export class LossService {
       const loss = store.losses.unaccepted;
       if (loss?.restoredBy !== undefined) await this.#accept(loss, loss.restoredBy, "by restoring a backup");
       else if (!this.#hasComparedPlans)
-        for (const view of (await store.plans()).filter(isOpen)) await noticePlanAhead(store, temporal, view);
+        for (const view of await store.plans(OPEN_PLAN_STATES)) await noticePlanAhead(store, temporal, view);
       this.#hasComparedPlans = true;
       await this.#checkDevices();
     });
@@ -82,7 +82,7 @@ export class LossService {
   async #accept(loss: Loss, actor: string, detail: string | undefined): Promise<readonly string[]> {
     const { store, timing } = this.#context;
     const { noticed } = loss;
-    const open = (await store.plans()).filter(isOpen);
+    const open = await store.plans(OPEN_PLAN_STATES);
     const plans = [...new Set([...(loss.plans ?? []), ...open.map(({ plan }) => plan.plan)])];
     await store.losses.update({ plans });
     await this.#endWorkflows(plans);

@@ -79,7 +79,7 @@ export class BranchReadings {
 
 /** Also the commits that may be applied next, so that the answer is there when their plans end. */
 function basesOf(known: KnownOrigin): ReadonlySet<string> {
-  const planned = known.plans.filter(isOpen).map(({ commit }) => commit.link.id);
+  const planned = known.plans.filter(({ view }) => isOpen(view)).map(({ commit }) => commit.link.id);
   const started = known.jobs.filter(({ result }, index, all) => result === undefined || index === all.length - 1);
   return new Set([baseCommit(known) ?? [], started.map(({ commit }) => commit.id), planned].flat());
 }

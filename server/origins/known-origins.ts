@@ -1,6 +1,5 @@
 /** The origins that have a commit, a plan, a CI job or an entry in `config.yaml`. */
 import { posix } from "node:path";
-import type { PutCommit } from "../../contract/commit.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { OriginFiles } from "../../graph/access/origin-files-log.ts";
 import type { AppliedCommit } from "../../graph/access/origin-log.ts";
@@ -16,10 +15,10 @@ import { committedRevision } from "../plans/stored-plan.ts";
 import { devicesLacking } from "../plans/unfinished-plans.ts";
 import type { RequestContext } from "../request-context.ts";
 import { filesOf } from "./record-files.ts";
-
-export interface CommitPlan extends PlanView {
-  readonly commit: PutCommit;
-}
+import { plansBy } from "../plans/groups/plans-by.ts";
+import { OUTSTANDING_BY_ORIGIN } from "../plans/groups/groupings.ts";
+import { inGroups } from "../in-groups.ts";
+import { type CommitPlan, currentPlans } from "./origin-plans.ts";
 
 export interface KnownOrigin {
   readonly origin: string;
@@ -28,37 +27,32 @@ export interface KnownOrigin {
   readonly files: OriginFiles | undefined;
   /** Its apply jobs, oldest first. */
   readonly jobs: readonly CiJob[];
-  /** Those that are not applied, oldest first. */
+  /** See `currentPlans`. */
   readonly plans: readonly CommitPlan[];
   /** Partial plans of a commit whose origin cannot be read. */
   readonly damaged: readonly string[];
 }
 
-const NOT_APPLIED = Object.values(PlanState).filter((state) => state !== PlanState.applied);
-
 export async function knownOrigins(context: RequestContext, all: readonly CiJob[]): Promise<readonly KnownOrigin[]> {
   const { store, repositories } = context;
-  const plans: CommitPlan[] = [];
   const damaged: string[] = [];
-  for (const view of await store.plans(NOT_APPLIED)) {
+  for (const view of await store.plans([PlanState.partial])) {
     const { commit } = await planSubject(context, view.plan);
-    if (commit !== undefined) plans.push({ ...view, commit });
-    else if (await hasUnsentCommit(context, view)) damaged.push(view.plan.plan);
+    if (commit === undefined && (await hasUnsentCommit(context, view))) damaged.push(view.plan.plan);
   }
-  plans.sort((a, b) => Date.parse(a.opened) - Date.parse(b.opened));
   const jobs = grouped(
     all.filter(({ kind, result }) => kind === "apply" || result?.kind === "planned"),
     ({ repository, directory }) => posix.join(repository, directory),
   );
   const names = new Set([
     ...store.origins.table.map(({ origin }) => origin),
-    ...plans.flatMap(({ state, commit }) => (state === PlanState.withdrawn ? [] : commit.origins)),
+    ...(await plansBy(context, OUTSTANDING_BY_ORIGIN)).keys(),
     ...jobs.keys(),
     ...repositories.flatMap(({ settings: { name, directories = [] } }) =>
       directories.map((each) => posix.join(name, each)),
     ),
   ]);
-  const known = sortNaturally(names, String).map((origin) => {
+  const known = await inGroups(sortNaturally(names, String), async (origin) => {
     const applied = store.origins.table.find((each) => each.origin === origin);
     return {
       origin,
@@ -67,7 +61,7 @@ export async function knownOrigins(context: RequestContext, all: readonly CiJob[
       damaged,
       files: applied && filesOf(store, applied),
       jobs: (jobs.get(origin) ?? []).filter(({ kind }) => kind === "apply"),
-      plans: plans.filter(({ commit }) => commit.origins.includes(origin)),
+      plans: await currentPlans(context, origin, applied?.commit),
     };
   });
   const services = known.every(isAllowed) ? [] : await store.services();
@@ -77,7 +71,7 @@ export async function knownOrigins(context: RequestContext, all: readonly CiJob[
 }
 
 async function hasUnsentCommit({ store }: RequestContext, view: PlanView): Promise<boolean> {
-  const revision = view.state === PlanState.partial ? await committedRevision(store, view) : undefined;
+  const revision = await committedRevision(store, view);
   if (revision === undefined || revisionCommit(await store.revision(revision)) === undefined) return false;
   return (await devicesLacking(store, view))?.length !== 0;
 }

@@ -1,5 +1,4 @@
 /** Keeps what the files of a put define, once desired state has them. */
-import { PlanState } from "../../contract/plan-state.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import type { FiledService, OriginFiles } from "../../graph/access/origin-files-log.ts";
 import type { AppliedCommit } from "../../graph/access/origin-log.ts";
@@ -17,6 +16,8 @@ import { readFiles } from "../services/read-files.ts";
 import { filedService } from "./filed-service.ts";
 import { definitionsAfter } from "./lost-files.ts";
 import { type OriginPath, originPaths } from "./file-homes.ts";
+import { plansBy } from "../plans/groups/plans-by.ts";
+import { WRITTEN_BY_COMMIT } from "../plans/groups/groupings.ts";
 
 type Recorded = OriginFiles["recorded"];
 
@@ -94,9 +95,9 @@ function servicesAfter(
 
 /** For a commit that an earlier release applied. Does nothing if its plan was pruned. */
 export async function recoverFiles(context: CacheContext, { origin, commit: id }: AppliedCommit): Promise<void> {
-  for (const { plan, latest } of await context.store.plans([PlanState.applied, PlanState.partial])) {
+  for (const { plan, latest } of (await plansBy(context, WRITTEN_BY_COMMIT)).of([id])) {
     const { commit } = await planSubject(context, plan);
-    if (commit?.link.id !== id || !commit.origins.includes(origin)) continue;
+    if (!commit?.origins.includes(origin)) continue;
     await recordFiles(context, (await planContents(context.store, plan)).submission, { time: Date.parse(latest.time) });
   }
 }

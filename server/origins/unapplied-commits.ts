@@ -14,6 +14,7 @@ import { devicesLacking } from "../plans/unfinished-plans.ts";
 import type { BranchReading } from "./branch-readings.ts";
 import { type KnownOrigin, earlyPull, mergedJobs } from "./known-origins.ts";
 import { stillUnsent } from "./record-files.ts";
+import { lastPlanOf } from "./origin-plans.ts";
 
 export async function unappliedCommits(
   context: CacheContext,
@@ -26,7 +27,7 @@ export async function unappliedCommits(
   const all = new Map((await onlyDesired(context.store, known)).map((each) => [each.commit.id, each]));
   // Before the first applied commit, the branch is read from the first job on.
   for (const commit of [...(known.applied ? [] : tried.slice(0, 1)), ...listed, ...tried])
-    if (!all.has(commit.id)) all.set(commit.id, lastAttempt(known, commit));
+    if (!all.has(commit.id)) all.set(commit.id, await lastAttempt(context, known, commit));
   return [...all.values()].map((each) => ({
     ...each,
     title: each.commit.pullRequest?.title ?? titles.get(each.commit.id),
@@ -59,13 +60,16 @@ const DESCENTS: CacheKind<{ readonly descends: boolean }> = { name: "commit-desc
 
 /** The commits of plans that follow the applied commit, or replace it. */
 async function plannedCommits(
-  { store, caches }: CacheContext,
-  { plans, applied }: KnownOrigin,
+  context: CacheContext,
+  { origin, plans, applied }: KnownOrigin,
 ): Promise<readonly CommitLink[]> {
+  const { store, caches } = context;
   const found: CommitLink[] = [];
-  for (const { state, commit } of new Map(plans.map((each) => [each.commit.link.id, each])).values()) {
-    const { link, history, overrides = [], unmerged } = commit;
-    if (unmerged || state === PlanState.withdrawn || link.id === applied?.commit) continue;
+  for (const id of new Set(plans.map(({ commit }) => commit.link.id))) {
+    const last = await lastPlanOf(context, origin, id);
+    if (last === undefined || last.view.state === PlanState.withdrawn) continue;
+    const { link, history, overrides = [], unmerged } = last.commit;
+    if (unmerged || id === applied?.commit) continue;
     const { descends } = await caches.load(DESCENTS, `${history} ${applied?.commit ?? ""}`, async () => {
       const read = await unlessPruned(sharedDocument<CommitHistory>((each) => store.documents.getText(each), history));
       return { descends: applied === undefined || read?.ancestors.includes(applied.commit) === true };
@@ -75,10 +79,14 @@ async function plannedCommits(
   return found;
 }
 
-function lastAttempt({ plans, jobs }: KnownOrigin, link: CommitLink): UnappliedCommit {
+async function lastAttempt(
+  context: CacheContext,
+  { origin, jobs }: KnownOrigin,
+  link: CommitLink,
+): Promise<UnappliedCommit> {
   const job = jobs.filter(({ commit }) => commit.id === link.id).at(-1);
-  const view = plans.filter(({ commit }) => commit.link.id === link.id).at(-1);
-  const known = { commit: job?.commit ?? view?.commit.link ?? link, job: job?.id };
+  const { view, commit: planned } = (await lastPlanOf(context, origin, link.id)) ?? {};
+  const known = { commit: job?.commit ?? planned?.link ?? link, job: job?.id };
   const isLatest =
     view?.plan.plan === planOfSubmission(job?.submission ?? "") ||
     Date.parse(view?.opened ?? "") >= (job?.created ?? 0);
@@ -97,9 +105,9 @@ function lastAttempt({ plans, jobs }: KnownOrigin, link: CommitLink): UnappliedC
 async function onlyDesired(store: GraphStore, { plans, files }: KnownOrigin): Promise<readonly UnappliedCommit[]> {
   const recorded = await stillUnsent(store, files?.recorded ?? []);
   const found = recorded.map(({ commit, devices }): UnappliedCommit => ({ commit, devices, state: "recorded" }));
-  for (const view of plans) {
+  for (const { view, commit } of plans) {
     const devices = (await devicesLacking(store, view)) ?? [];
-    if (devices.length > 0) found.push({ commit: view.commit.link, state: view.state, plan: view.plan.plan, devices });
+    if (devices.length > 0) found.push({ commit: commit.link, state: view.state, plan: view.plan.plan, devices });
   }
   const names = found.length === 0 ? undefined : await deviceNames(store);
   return found.map(({ devices = [], ...each }) => ({

@@ -5,21 +5,27 @@ import type { PlanView } from "../../graph/reads.ts";
 import type { CacheContext } from "../caches.ts";
 import { planSubject } from "./plan-subject.ts";
 import { devicesLacking } from "./unfinished-plans.ts";
+import { type Grouping, plansBy } from "./groups/plans-by.ts";
+import { UNAPPLIED_BY_COMMIT } from "./groups/groupings.ts";
+import { inCreationOrder } from "../../graph/plans/plan-view.ts";
 
 const FAILED: ReadonlySet<PlanState> = new Set([PlanState.failed, PlanState.aborted, PlanState.partial]);
 /** For a failure of which nothing shows whether it was resolved. */
 const SHOWN_MS = 7 * 86_400_000;
 
+const FAILED_BY_DAY: Grouping = {
+  keysOf: ({ state, latest }) => (FAILED.has(state) ? [dayOf(latest.time)] : []),
+};
+
 export async function failedPlans(
   context: CacheContext,
-  plans: readonly PlanView[],
   origins: readonly OriginStatus[],
 ): Promise<readonly PlanView[]> {
-  const followed = followedByApplied(plans);
+  const index = await context.store.planIndex();
   async function isUnresolved(view: PlanView): Promise<boolean> {
     const lacking = await devicesLacking(context.store, view);
     if (lacking !== undefined) return lacking.length > 0;
-    if (followed.has(view.plan.plan)) return false;
+    if (index.descendants(view.plan.plan).some(({ state }) => state === PlanState.applied)) return false;
     const { commit } = await planSubject(context, view.plan);
     const own = origins.filter(({ origin }) => commit?.origins.includes(origin));
     if (own.some(({ unapplied }) => unapplied.some((each) => each.commit.id === commit?.link.id))) return true;
@@ -30,14 +36,21 @@ export async function failedPlans(
     return !isOvertaken && Date.now() - ended < SHOWN_MS;
   }
   const found: PlanView[] = [];
-  for (const view of plans) if (FAILED.has(view.state) && (await isUnresolved(view))) found.push(view);
+  for (const view of await candidates(context, origins))
+    if (FAILED.has(view.state) && (await isUnresolved(view))) found.push(view);
   return found;
 }
 
-/** The plans that an applied plan refreshes or reverts, also through others. */
-function followedByApplied(plans: readonly PlanView[]): ReadonlySet<string | undefined> {
-  const earlier = new Map(plans.map(({ plan }) => [plan.plan, plan.follows]));
-  const followed = new Set(plans.map(({ plan, state }) => (state === PlanState.applied ? plan.follows : undefined)));
-  for (const id of followed) followed.add(earlier.get(id ?? ""));
-  return followed;
+/** The plans that are partial, failed recently, or have an unapplied commit. */
+async function candidates(context: CacheContext, origins: readonly OriginStatus[]): Promise<readonly PlanView[]> {
+  const byDay = await plansBy(context, FAILED_BY_DAY);
+  const firstDay = dayOf(new Date(Date.now() - SHOWN_MS).toISOString());
+  const recent = byDay.of(byDay.keys().filter((day) => day >= firstDay));
+  const commits = origins.flatMap(({ unapplied }) => unapplied.map(({ commit }) => commit.id));
+  const ofCommits = commits.length === 0 ? [] : (await plansBy(context, UNAPPLIED_BY_COMMIT)).of(commits);
+  return inCreationOrder([...recent, ...ofCommits, ...(await context.store.plans([PlanState.partial]))]);
+}
+
+function dayOf(time: string): string {
+  return time.slice(0, time.indexOf("T"));
 }

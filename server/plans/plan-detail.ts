@@ -91,8 +91,8 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
 
 /** Fills the caches after a restart. A damaged plan reports its error when it is opened. */
 export async function prepareLargePlans(context: RequestContext): Promise<void> {
-  for (const view of await context.store.plans())
-    if (view.state === PlanState.waiting && isLarge(view.plan)) await planDetail(context, view).catch(() => null);
+  for (const view of await context.store.plans([PlanState.waiting]))
+    if (isLarge(view.plan)) await planDetail(context, view).catch(() => null);
 }
 
 function staleRemarks({ staleBecause, policy }: PlanSummary): readonly string[] {

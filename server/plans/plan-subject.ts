@@ -27,14 +27,19 @@ const SUBJECTS: CacheKind<PlanSubject> = {
 };
 
 /** A plan whose documents are pruned or damaged is still listed. */
-export async function planSubject({ store, caches }: CacheContext, plan: PlanRecord): Promise<PlanSubject> {
+export async function planSubject(context: CacheContext, plan: PlanRecord): Promise<PlanSubject> {
   try {
-    return await caches.load(SUBJECTS, plan.digest + plan.contents, () => readSubject(store, plan));
+    return await storedSubject(context, plan);
   } catch (error) {
     if (isStoreError(error) && error.code.startsWith("document-"))
       return { title: plan.direction, devices: [], services: [] };
     throw error;
   }
+}
+
+/** Errors: `document-missing`, `document-damaged`. */
+export function storedSubject({ store, caches }: CacheContext, plan: PlanRecord): Promise<PlanSubject> {
+  return caches.load(SUBJECTS, plan.digest + plan.contents, () => readSubject(store, plan));
 }
 
 async function readSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSubject> {

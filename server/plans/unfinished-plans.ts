@@ -6,7 +6,7 @@ import type { DeviceId, RevisionBody } from "../../services/desired-state.ts";
 import { IN_SYNC } from "../devices/device-views.ts";
 import { seenRevision } from "../devices/record-condition.ts";
 import { changesDevice } from "./plan-scope.ts";
-import { committedRevision, revisionBody, unlessPruned } from "./stored-plan.ts";
+import { committedRevision, revisionBody, unlessPruned, appliedDevices } from "./stored-plan.ts";
 
 interface UnfinishedPlan {
   readonly view: PlanView;
@@ -15,12 +15,45 @@ interface UnfinishedPlan {
   readonly revision: number | undefined;
 }
 
-/** Those that change desired state, unless they were pruned. */
+/** Those that change desired state, unless they were pruned or their devices have caught up. */
 export async function* unfinishedPlans(store: GraphStore): AsyncGenerator<UnfinishedPlan> {
   for (const view of await store.plans([PlanState.applying, PlanState.partial])) {
+    if (await hasCaughtUp(store, view)) continue;
     const body = await unlessPruned(revisionBody(store, view.plan.body));
     if (body !== undefined) yield { view, body, revision: await committedRevision(store, view) };
   }
+}
+
+/** The devices that a partial plan's revision concerns and that did not apply it. */
+interface Remainder {
+  readonly revision: number;
+  readonly devices: readonly DeviceId[];
+}
+
+/** Partial plans are never pruned, so each is read once. A retry replaces the view; recovery adds an outcome. */
+const remainders = new WeakMap<PlanView, { readonly remainder: Remainder; readonly lastOutcome: number }>();
+
+/** True for a partial plan whose other devices have matched desired state since. */
+async function hasCaughtUp(store: GraphStore, view: PlanView): Promise<boolean> {
+  if (view.state !== PlanState.partial) return false;
+  const lastOutcome = (await store.planIndex()).outcomeSpans(view.plan.plan).at(-1)?.last ?? 0;
+  const known = remainders.get(view);
+  const remainder = known?.lastOutcome === lastOutcome ? known.remainder : await readRemainder(store, view);
+  if (remainder === undefined) return false;
+  remainders.set(view, { remainder, lastOutcome });
+  for (const id of remainder.devices) if (await isBehind(store, id, remainder.revision)) return false;
+  return true;
+}
+
+async function readRemainder(store: GraphStore, view: PlanView): Promise<Remainder | undefined> {
+  const revision = await committedRevision(store, view);
+  if (revision === undefined) return undefined;
+  const body = await unlessPruned(revisionBody(store, view.plan.body));
+  if (body === undefined) return undefined;
+  const ofPools = body.basis.pools?.moves?.flatMap(({ devices }) => devices) ?? [];
+  const concerned = new Set([...body.devices.map(({ device }) => device), ...ofPools]);
+  const applied = await appliedDevices(store, view.plan.plan);
+  return { revision, devices: [...concerned].filter((id) => !applied.has(id)) };
 }
 
 const UNDONE: ReadonlySet<string> = new Set(["not-applied", "rolled-back", "compensated"]);
@@ -77,6 +110,7 @@ export async function devicesLackingChange(
 /** The devices that have yet to get a running or partial plan's change. Undefined unless it has committed one. */
 export async function devicesLacking(store: GraphStore, view: PlanView): Promise<readonly DeviceId[] | undefined> {
   if (view.state !== PlanState.partial && view.state !== PlanState.applying) return undefined;
+  if (await hasCaughtUp(store, view)) return [];
   const revision = await committedRevision(store, view);
   if (revision === undefined) return undefined;
   const body = await unlessPruned(revisionBody(store, view.plan.body));

@@ -57,18 +57,14 @@ export async function rotateKey(store: GraphStore, actor: string): Promise<Rotat
   const ciphertexts = await reencryptAll(store, box);
   await setRequiredKeys(store.paths, store.claim.files, [box.keyId]);
   const retired = source === KEYS_VARIABLE ? [] : await retireOldKeys(folder);
-  const open = (await store.plans()).filter(
-    ({ state, plan }) => ["waiting", "held"].includes(state) && plan.direction !== "export",
-  );
+  const open = (await store.plans(["waiting", "held"])).filter(({ plan }) => plan.direction !== "export");
   return { keyId: box.keyId, oldKeyIds, retired, revision, ciphertexts, stalePlans: open.map(({ plan }) => plan.plan) };
 }
 
 /** Unfinished work would resume with the old fingerprints. */
 async function refuseWhileBusy(store: GraphStore): Promise<void> {
   const [reason] = [
-    ...(await store.plans())
-      .filter(({ state }) => state === "applying")
-      .map(({ plan }) => `plan ${plan.plan} is being applied`),
+    ...(await store.plans(["applying"])).map(({ plan }) => `plan ${plan.plan} is being applied`),
     ...(await store.devices())
       .filter(({ id }) => store.transactions.unresolved(id) !== undefined)
       .map(({ name }) => `${name} has an unresolved transaction`),

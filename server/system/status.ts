@@ -1,5 +1,5 @@
 import type { HealthView, LockLine, StatusView } from "../../contract/api/system/views.ts";
-import { PlanState } from "../../contract/plan-state.ts";
+import { PlanState, OPEN_PLAN_STATES } from "../../contract/plan-state.ts";
 import { holderName } from "../../graph/backend/directory-backend.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -8,7 +8,6 @@ import { listDevices } from "../devices/find-device.ts";
 import { waitingDevices } from "../../services/resources/conditions.ts";
 import { planLine } from "../plans/plan-detail.ts";
 import { progressOf, progressText } from "../plans/plan-progress.ts";
-import { isOpen } from "../plans/plan-views.ts";
 import type { RequestContext } from "../request-context.ts";
 import { outdatedServices } from "../services/lifecycle/outdated-services.ts";
 import { overrideViews } from "../services/overrides/override-views.ts";
@@ -44,14 +43,14 @@ export async function serverStatus(
   const { store } = context;
   const { holders, waiters } = store.locks.list();
   const services = await store.services();
-  const plans = await store.plans();
+  const open = await store.plans(OPEN_PLAN_STATES);
   const lockLine = ({ request, since, token }: LockLine): LockLine => ({ request, since, token });
   const devices = await listDevices(store, { selector });
   return {
     health: await serverHealth(context),
     devices: await deviceViews(store, devices),
-    openPlans: await Promise.all(plans.filter(isOpen).map((plan) => openPlan(context, plan))),
-    failedPlans: await inGroups(await failedPlans(context, plans, origins), (plan) => planLine(context, plan)),
+    openPlans: await Promise.all(open.map((plan) => openPlan(context, plan))),
+    failedPlans: await inGroups(await failedPlans(context, origins), (plan) => planLine(context, plan)),
     origins,
     inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),
     ...(await overrideViews(store, services, new Map(devices.map(({ id, name }) => [id, name])), SHOWN_OVERRIDES)),

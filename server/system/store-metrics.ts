@@ -47,13 +47,6 @@ const COUNTS: readonly Count[] = [
       ),
   },
   {
-    name: "tenure_plans",
-    help: "Plans by state.",
-    label: "state",
-    always: Object.values(PlanState),
-    list: async (store) => (await store.plans()).map(({ state }) => state),
-  },
-  {
     name: "tenure_lock_requests",
     help: "Lock requests that are held or waiting.",
     label: "state",
@@ -83,6 +76,17 @@ export function addStoreMetrics(metrics: Registry, context: CacheContext): void 
       },
     });
   }
+  new Gauge({
+    name: "tenure_plans",
+    help: "Plans by state.",
+    labelNames: ["state"],
+    registers: [metrics],
+    async collect() {
+      const index = store.graph.isAvailable() ? await store.planIndex() : undefined;
+      if (index === undefined) this.reset();
+      else for (const state of Object.values(PlanState)) this.labels(state).set(index.classes.count(state));
+    },
+  });
   new Gauge({
     name: "tenure_services_outdated",
     help: "Service instances whose inputs changed since they were compiled.",

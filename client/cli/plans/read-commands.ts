@@ -8,7 +8,9 @@ import { planTable } from "./plan-text.ts";
 import { PROTOCOL_NAMES } from "./request-text.ts";
 import { type CliRun, addCommand, argument, choice, option } from "../command.ts";
 
-type ListOptions = Omit<PlanFilter, "limit"> & { readonly limit?: string; readonly full?: true };
+type ListOptions = Omit<PlanFilter, "limit"> & { readonly limit?: string; readonly all?: true; readonly full?: true };
+
+const TERMINAL_PLANS = 50;
 
 export function addPlanReads(plan: Command, cli: CliRun): void {
   addCommand<ListOptions>(plan, cli, {
@@ -21,13 +23,23 @@ export function addPlanReads(plan: Command, cli: CliRun): void {
       option("--author <name>", "only plans by this author"),
       option("--device <name>", "only plans for this device or selector"),
       option("--service <name>", "only plans that change this service or its status"),
-      option("--limit <n>", "only the newest n"),
+      option("--limit <n>", `only the newest n (default on a terminal: ${TERMINAL_PLANS})`),
+      option("--all", "list all matching plans on a terminal too").conflicts("limit"),
       option("--full", "show whole titles and the services"),
     ],
-    run: async ({ session, options: { state, author, device, service, limit, full } }) => {
-      const query = { state, author, device, service, limit: limit === undefined ? undefined : Number(limit) };
+    run: async ({ session, options: { state, author, device, service, limit, all, full } }) => {
+      const isForPerson = session.terminal.outIsTerminal && session.form === "text";
+      const isShortened = isForPerson && limit === undefined && !all && state !== "open";
+      // One more shows whether there are older plans.
+      const defaultLimit = isShortened ? TERMINAL_PLANS + 1 : undefined;
+      const query = { state, author, device, service, limit: limit === undefined ? defaultLimit : Number(limit) };
       const plans = await session.api.call("GET /v1/plans", { query });
-      session.result(plans, () => planTable(plans, "no plans", { full }));
+      const shown = isShortened ? plans.slice(-TERMINAL_PLANS) : plans;
+      const hint =
+        shown.length < plans.length
+          ? `\n\nShowing the newest ${TERMINAL_PLANS} plans. For older ones, add --limit N or --all.`
+          : "";
+      session.result(plans, () => planTable(shown, "no plans", { full }) + hint);
       return ExitCode.ok;
     },
   });

@@ -16,6 +16,8 @@ import { shownState } from "./plan-labels.ts";
 import { shownTitle } from "../../../contract/attribution.ts";
 import { People } from "../../components/people.tsx";
 
+const NEWEST_PLANS = 200;
+
 export function useInbox(): UseQueryResult<readonly PlanSummary[]> {
   return useRoute("GET /v1/inbox", {}, { ...POLL, enabled: useRole("approver") });
 }
@@ -35,7 +37,12 @@ export function PlansPage(): ReactNode {
   const [search, setSearch] = useFilter("q");
   const [state, setState] = useFilter("state");
   const isUnresolved = state === "unresolved";
-  const all = useRoute("GET /v1/plans", {}, { ...POLL, enabled: !isUnresolved });
+  const [range, setRange] = useFilter("range");
+  const isWhole = range === "all" || search !== "" || state !== "";
+  // An open plan can be shown as stale.
+  const storedState = Object.values(PlanState).find((each) => each === state && each !== PlanState.stale);
+  const query = { state: storedState, limit: isWhole ? undefined : NEWEST_PLANS };
+  const all = useRoute("GET /v1/plans", { query }, { ...POLL, enabled: !isUnresolved });
   const status = useRoute("GET /v1/status", {}, { ...POLL, enabled: isUnresolved });
   const failedPlansUrl = useRoute("GET /v1/health", {}).data?.temporal.failedPlansUrl;
   const isShown = (plan: PlanSummary): boolean =>
@@ -55,7 +62,7 @@ export function PlansPage(): ReactNode {
     <PlanTable
       key={`${state} ${search}`}
       plans={plans.filter(isShown)}
-      empty={plans.length > 0 || isUnresolved ? "No plan matches the filters." : "No plans yet."}
+      empty={plans.length > 0 || state !== "" ? "No plan matches the filters." : "No plans yet."}
     />
   );
   return (
@@ -74,11 +81,25 @@ export function PlansPage(): ReactNode {
       ) : (
         <Loaded query={all}>{list}</Loaded>
       )}
+      {!isWhole && all.data?.length === NEWEST_PLANS && (
+        <p>
+          These are the newest {NEWEST_PLANS} plans. Filters search all plans.{" "}
+          <button
+            type="button"
+            onClick={() => {
+              setRange("all");
+            }}
+          >
+            Show all plans
+          </button>
+        </p>
+      )}
     </>
   );
 }
 
 interface PlanTableProps {
+  /** Oldest first. */
   readonly plans: readonly PlanSummary[];
   readonly empty: string;
   readonly size?: number;
@@ -87,7 +108,7 @@ interface PlanTableProps {
 export function PlanTable({ plans, ...table }: PlanTableProps): ReactNode {
   return (
     <Table
-      rows={plans.toSorted((a, b) => b.opened.localeCompare(a.opened))}
+      rows={plans.toReversed()}
       keyOf={({ plan }) => plan}
       {...table}
       columns={{

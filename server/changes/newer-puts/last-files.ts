@@ -1,6 +1,5 @@
 /** What the files of a put's directories defined when they were last applied. */
 import type { SubmissionDocument } from "../../../contract/documents.ts";
-import { PlanState } from "../../../contract/plan-state.ts";
 import type { FiledDefinition, FiledService } from "../../../graph/access/origin-files-log.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -60,8 +59,7 @@ function replacedWithin<Row extends { readonly directory: string }>(
 
 /** Releases up to 0.11 recorded the services of a directory only with a commit. */
 async function filedInLastPlan(context: CacheContext, directory: string): Promise<readonly FiledService[]> {
-  const plans = await context.store.plans([PlanState.applied, PlanState.partial]);
-  for (const { plan } of [...plans].sort((a, b) => b.opened.localeCompare(a.opened))) {
+  for (const { plan } of (await context.store.planIndex()).classes.newestFirst("written")) {
     const put = await plannedPut(context.store, plan);
     if (put && isSubmitted(put, directory)) return (await readFiled(context, put.document))?.services ?? [];
   }

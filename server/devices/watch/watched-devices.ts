@@ -34,8 +34,7 @@ function selected({ devices }: DriftWatch, records: readonly DeviceRecord[]): re
  */
 export async function devicesBeingChanged(store: GraphStore): Promise<ReadonlyMap<string, string>> {
   const devices = new Map<string, string>();
-  for (const { plan, state } of await store.plans()) {
-    if (state !== PlanState.applying) continue;
+  for (const { plan } of await store.plans([PlanState.applying])) {
     const done = plan.policy === "per-device" ? await appliedDevices(store, plan.plan) : undefined;
     for (const { device } of (await planContents(store, plan)).sections)
       if (!done?.has(device)) devices.set(device, plan.plan);

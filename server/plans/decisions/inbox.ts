@@ -6,8 +6,7 @@ import { type Approver, checkApproval } from "./approval-rules.ts";
 
 export async function inbox(context: RequestContext, approver: Approver): Promise<readonly PlanSummary[]> {
   const plans: PlanSummary[] = [];
-  for (const view of await context.store.plans())
-    if (view.state === PlanState.waiting && (await checkApproval(context, view, approver)).kind === "counts")
-      plans.push(await planLine(context, view));
+  for (const view of await context.store.plans([PlanState.waiting]))
+    if ((await checkApproval(context, view, approver)).kind === "counts") plans.push(await planLine(context, view));
   return plans;
 }

@@ -1,5 +1,4 @@
 /** A rejection does not change the files, so a later put has the rejected change again. Its approvers are warned. */
-import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
@@ -10,6 +9,9 @@ import { type UnsentChange, firstUnsent } from "../holds/unsent-changes.ts";
 import { type PlanParts, planScope } from "../plan-scope.ts";
 import { planSubject } from "../plan-subject.ts";
 import { unlessPruned } from "../stored-plan.ts";
+import { plansBy } from "../groups/plans-by.ts";
+import { REJECTED_BY_SERVICE } from "../groups/groupings.ts";
+import { changedAt } from "../../../graph/plans/plan-view.ts";
 
 const REPEATS: CacheKind<{ readonly change: UnsentChange | undefined }> = {
   name: "rejected-changes",
@@ -21,12 +23,11 @@ export async function rejectedChangeWarnings(
   plan: PlanRecord,
   parts: PlanParts,
 ): Promise<readonly string[]> {
-  const { store, caches } = context;
-  const own = new Set((await planSubject(context, plan)).services);
+  const { caches } = context;
+  const { services } = await planSubject(context, plan);
   const warnings: string[] = [];
-  for (const rejected of await store.plans([PlanState.rejected])) {
-    const { services } = await planSubject(context, rejected.plan);
-    if (rejected.plan.direction !== "change" || !services.some((name) => own.has(name))) continue;
+  for (const rejected of (await plansBy(context, REJECTED_BY_SERVICE)).of(services)) {
+    if (rejected.plan.direction !== "change") continue;
     const { change } = await caches.load(REPEATS, `${plan.plan} ${rejected.plan.plan}`, async () => ({
       change: await unlessPruned(firstRepeated(context, rejected, parts)),
     }));
@@ -43,7 +44,7 @@ async function firstRepeated(
 ): Promise<UnsentChange | undefined> {
   const devices = planScope(parts).map(({ device }) => device);
   const shared = await sharedChanges(context, view, { devices, changesOn: (id) => changesOn(context, parts, id) });
-  return firstUnsent(context, { view, since: view.latest.time }, shared);
+  return firstUnsent(context, { view, since: changedAt(view) }, shared);
 }
 
 async function warningText(

@@ -14,6 +14,7 @@ import { DECLINED, type Hold, approvedHold, isReleased, unmetHold, unmetHolds } 
 import { type HoldContext, changesOn, pendingChanges } from "./planned-changes.ts";
 import { type ChangesByDevice, type UnsentChange, firstUnsent } from "./unsent-changes.ts";
 import { plannedPut } from "../../changes/newer-puts/last-files.ts";
+import { isAfter } from "../../../graph/plans/plan-view.ts";
 
 interface Sender {
   /** Absent in a preview. */
@@ -75,7 +76,7 @@ async function reasonsAgainst(
 /** Of two plans that are held for one change, the earlier may send it. */
 function hasPrecedence(own: Hold | undefined, other: Hold): boolean {
   if (own === undefined) return false;
-  return own.view.plan.plan === other.view.plan.plan || (own.condition === "start" && own.since <= other.since);
+  return own.view.plan.plan === other.view.plan.plan || (own.condition === "start" && !isAfter(own.since, other.since));
 }
 
 /** `--until` alone starts a plan at once, so it does not replace `--at` or `--hold`. */

@@ -18,6 +18,7 @@ import { findPlan } from "../find-plan.ts";
 import { committedRevision, unlessPruned } from "../stored-plan.ts";
 import type { CacheContext } from "../../caches.ts";
 import { isRevertedInGit } from "./reverted-commit.ts";
+import type { Moment } from "../../../graph/plans/plan-view.ts";
 
 export interface Hold {
   readonly view: PlanView;
@@ -25,8 +26,8 @@ export interface Hold {
   readonly condition: Condition;
   /** An approver gave a time. The configured expiry of approvals alone makes no window. */
   readonly isTimed: boolean;
-  /** The time of the first approval with a condition. */
-  readonly since: string;
+  /** The first approval with a condition. */
+  readonly since: Moment;
   /** The number of such approvals. */
   readonly approvals: number;
 }
@@ -79,7 +80,7 @@ export async function unmetHold(store: GraphStore, view: PlanView): Promise<Hold
   return hold === undefined || isMet(hold) || (await isLifted(store, hold)) ? undefined : hold;
 }
 
-/** Whether the hold ended with its plan or a Git revert, or passed to a refresh. Reads all plans. */
+/** Whether the hold ended with its plan or a Git revert, or passed to a refresh. */
 export async function isReleased(context: CacheContext, { view }: Hold): Promise<boolean> {
   const { store } = context;
   if ((await unlessPruned(isRevertedInGit(context, view))) === true) return true;
@@ -101,7 +102,7 @@ export async function approvedHold(store: GraphStore, view: PlanView): Promise<H
     window: commonWindow(approvals),
     condition: conditional.some((each) => conditionOf(each) === "start") ? "start" : "end",
     isTimed: conditional.some(({ at, hasEnd }) => at !== undefined || hasEnd === true),
-    since: first.time,
+    since: first,
     approvals: conditional.length,
   };
 }
@@ -136,7 +137,7 @@ async function isHandedOn(store: GraphStore, { plan }: PlanView): Promise<boolea
 }
 
 async function refreshesOf(store: GraphStore, id: string): Promise<readonly PlanView[]> {
-  return (await store.plans()).filter(({ plan }) => plan.follows === id && plan.followsAs === "refresh");
+  return (await store.planIndex()).refreshes(id);
 }
 
 /** The stored format has no conditions of plans. No service can have this name. */

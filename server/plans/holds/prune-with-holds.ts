@@ -22,7 +22,7 @@ export async function pruneWithHolds(
   const kept: Hold[] = [];
   for (const view of await store.plans([...FINAL_PLAN_STATES])) {
     const hold = await unmetHold(store, view);
-    if (hold === undefined || hold.since >= request.before.toISOString()) continue;
+    if (hold === undefined || hold.since.time >= request.before.toISOString()) continue;
     const isHeld = await unlessPruned(hasHeldChange(context, hold));
     if (view.state !== PlanState.partial) {
       if (isHeld === true) kept.push(hold);
@@ -31,7 +31,7 @@ export async function pruneWithHolds(
       await liftHold(store, view.plan.plan, { actor: request.actor, comment: "later plans have its changes" });
     }
   }
-  const [plansSince] = kept.map(({ since }) => since).sort();
+  const [plansSince] = kept.map(({ since }) => since.time).sort();
   const report =
     mode === "preview"
       ? await store.previewPrune(request.before, plansSince)

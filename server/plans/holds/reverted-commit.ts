@@ -21,8 +21,8 @@ export async function isRevertedInGit(context: CacheContext, held: PlanView): Pr
   const { commit } = await planSubject(context, held.plan);
   const body = commit && (await revisionBody(store, held.plan.body));
   if (commit === undefined || body === undefined) return false;
-  for (const { plan, opened } of await store.plans([PlanState.applied])) {
-    if (opened < held.opened || !(await putsDescendant(context, plan, commit))) continue;
+  for (const { plan } of (await store.planIndex()).classes.since(PlanState.applied, held)) {
+    if (!(await putsDescendant(context, plan, commit))) continue;
     if (!(await coversDocuments(context, plan, { plan: held.plan, commit, body }))) continue;
     if ((await compareFiles(context, plan, body)) !== "as-before") continue;
     // If the held commit changed no document, its operations come from the inventory or a secret.

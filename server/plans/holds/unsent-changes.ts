@@ -1,10 +1,11 @@
 /** A change is no longer held once it was sent, by its own plan or by a correction in its window. */
-import { FINAL_PLAN_STATES, PlanState } from "../../../contract/plan-state.ts";
+import { FINAL_PLAN_STATES } from "../../../contract/plan-state.ts";
 import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
 import { type NodeChange, isAmong } from "../../../plan/approval/node-changes.ts";
 import { appliedDevices, planParts, unlessPruned } from "../stored-plan.ts";
 import type { Hold } from "./holds.ts";
 import { type HoldContext, changesOn } from "./planned-changes.ts";
+import { isWritten } from "../../../graph/plans/plan-index.ts";
 
 export type ChangesByDevice = ReadonlyMap<string, readonly NodeChange[]>;
 
@@ -23,9 +24,10 @@ export async function firstUnsent(
   const applied = await appliedDevices(store, view.plan.plan);
   const unsent = new Map([...changes].filter(([device]) => !applied.has(device)));
   const mayBeCorrected = unsent.size > 0 && FINAL_PLAN_STATES.has(view.state);
-  for (const { plan, latest } of mayBeCorrected ? await store.plans([PlanState.applied, PlanState.partial]) : []) {
+  const later = mayBeCorrected ? (await store.planIndex()).changedAfter(since) : [];
+  for (const { plan } of later.filter(isWritten)) {
     if (unsent.size === 0) break;
-    if (latest.time > since && plan.direction !== "accept") await unlessPruned(removeSent(context, plan, unsent));
+    if (plan.direction !== "accept") await unlessPruned(removeSent(context, plan, unsent));
   }
   for (const [device, [first]] of unsent) if (first !== undefined) return { device, path: first.path };
   return undefined;

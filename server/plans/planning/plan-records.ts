@@ -130,7 +130,7 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         if (isUnchanged && commit?.unmerged !== true) await recordFiles(context, request.submission);
         if (commit !== undefined) {
           const parts = { ...request, body: await revisionBody(context.store, request.body) };
-          await supersedeAncestors(context.store, commit, request.plan, {
+          await supersedeAncestors(context, commit, request.plan, {
             reverts: (view) => revertsPlan(context, request.submission, view.plan),
             waitsFor: (view) => isCarriedBy(context, view, parts),
             coversFiles: (view) => mayCoverFiles(context.store, request.submission, view),

@@ -8,7 +8,8 @@ import { readHeader } from "../plan-document.ts";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
 import { groupBy } from "../../../model/grouped.ts";
-import { stateReasons } from "../plan-views.ts";
+import { stateReasons, isOpen } from "../plan-views.ts";
+import { type Moment, changedAt, inCreationOrder, isAfter, openedAt } from "../../../graph/plans/plan-view.ts";
 
 /** Undefined unless the plan is stale, or ended stale for some of its devices. */
 export async function staleSummary(
@@ -38,16 +39,30 @@ async function laterChanges(store: GraphStore, view: PlanView): Promise<readonly
     const devices = ids.flatMap((id) => names.get(id) ?? []).filter((name) => Object.hasOwn(sections, name));
     if (devices.length > 0) changes.set(label, { label, devices, isSent });
   };
-  const isPruned = view.opened < ((await store.prunedAt())?.time ?? "");
-  const from = isPruned ? 0 : await store.revisionAt(new Date(view.opened));
-  for (const { revision, time, cause, actor, devices } of [...(await store.revisions({ from }))].reverse()) {
+  const from = await revisionBefore(store, openedAt(view));
+  const to = isOpen(view) ? await store.currentRevision() : await revisionBefore(store, changedAt(view));
+  for (const made of [...(await store.revisions({ from, to }))].reverse()) {
+    const { revision, cause, actor, devices } = made;
     if ("plan" in cause && cause.plan === view.plan.plan) continue;
     const label = "plan" in cause ? `plan ${cause.plan}` : `revision ${revision} (${cause.kind} by ${actor})`;
-    if (isMeanwhile(view, time)) add(label, devices, false);
+    if (isMeanwhile(view, made)) add(label, devices, false);
   }
   for (const { plan, devices } of await appliedMeanwhile(store, view))
     if (plan !== view.plan.plan) add(`plan ${plan}`, devices, true);
   return [...changes.values()];
+}
+
+/** The newest revision at that moment, or the oldest that is not pruned. A binary search. */
+async function revisionBefore(store: GraphStore, moment: Moment): Promise<number> {
+  let low = (await store.prunedAt())?.revision ?? 0;
+  let high = await store.currentRevision();
+  while (low < high) {
+    const middle = Math.ceil((low + high) / 2);
+    const made = await store.revision(middle);
+    if (made !== undefined && isAfter(made, moment)) high = middle - 1;
+    else low = middle;
+  }
+  return low;
 }
 
 /** The plans that wrote to devices while this one was open, with the ids of those devices. */
@@ -56,16 +71,24 @@ export async function appliedMeanwhile(
   view: PlanView,
 ): Promise<readonly { readonly plan: string; readonly devices: readonly string[] }[]> {
   const applied = [];
-  for (const { plan, latest, state } of await store.plans()) {
-    if (plan.operations === 0 || (latest.time <= view.opened && state !== PlanState.applying)) continue;
+  const index = await store.planIndex();
+  const active = [...index.changedAfter(openedAt(view)), ...index.classes.of([PlanState.applying])];
+  for (const other of inCreationOrder(active)) {
+    if (!isBeforeEnd(view, openedAt(other))) break;
+    const { plan } = other;
+    if (plan.operations === 0) continue;
     const devices = (await store.outcomes(plan.plan))
-      .filter(({ outcome, time }) => outcome.kind === "applied" && isMeanwhile(view, time))
+      .filter((each) => each.outcome.kind === "applied" && isMeanwhile(view, each))
       .map(({ device }) => device);
     applied.push({ plan: plan.plan, devices });
   }
   return applied;
 }
 
-function isMeanwhile({ opened, state, latest }: PlanView, time: string): boolean {
-  return time > opened && (!FINAL_PLAN_STATES.has(state) || time < latest.time);
+function isMeanwhile(view: PlanView, moment: Moment): boolean {
+  return isAfter(moment, openedAt(view)) && isBeforeEnd(view, moment);
+}
+
+function isBeforeEnd(view: PlanView, moment: Moment): boolean {
+  return isOpen(view) || isAfter(changedAt(view), moment);
 }

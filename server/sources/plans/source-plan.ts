@@ -100,6 +100,6 @@ function ignoreUnknown(error: unknown): undefined {
 export async function latestPlan(store: GraphStore, id: string): Promise<PlanView | undefined> {
   const view = await store.plan(id);
   if (view === undefined || !FINAL_PLAN_STATES.has(view.state)) return view;
-  const next = (await store.plans()).find(({ plan }) => plan.follows === id && plan.followsAs === "refresh");
+  const [next] = (await store.planIndex()).refreshes(id);
   return next === undefined ? view : latestPlan(store, next.plan.plan);
 }
