@@ -15,7 +15,7 @@ import { type ProcessUsage, descendantWith, usageOf } from "./process-usage.ts";
 import { lostTasks } from "./stalls.ts";
 import { type FleetModel, MODELS } from "./models.ts";
 
-type Restart = () => Promise<void>;
+type Restart = (whileStopped?: () => Promise<void>) => Promise<void>;
 
 interface ChangeSample extends Sample {
   /** The part before the approval. */
@@ -40,8 +40,8 @@ export class FleetLab {
     this.devices = devices;
   }
 
-  async restart(): Promise<void> {
-    await this.#restart();
+  async restart(whileStopped?: () => Promise<void>): Promise<void> {
+    await this.#restart(whileStopped);
     this.#worker = descendantWith(process.pid, "--role");
     this.#temporal = descendantWith(process.pid, "start-dev");
   }
@@ -129,8 +129,9 @@ export function withTenure<T>(use: (folder: string, restart: Restart) => Promise
     const settings = { logFile: join(folder, "tenure.log"), signal: new AbortController().signal };
     let tenure = await startTenure(settings);
     try {
-      return await use(folder, async () => {
+      return await use(folder, async (whileStopped) => {
         await tenure.stop();
+        await whileStopped?.();
         tenure = await startTenure({ ...settings, reopens: true });
       });
     } finally {

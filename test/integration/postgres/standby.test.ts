@@ -12,6 +12,7 @@ import { dayStart, fillAged, tellsFrom, testClock } from "../../support/graph-ag
 import { commit, importBody, testFolder } from "../../support/graph-bodies.ts";
 import { type TestPostgres, lacksPostgres, sql, startPostgres } from "../../support/postgres/server.ts";
 import { transactionRecord } from "../../support/transaction-record.ts";
+import { RandomPlans } from "../../support/random-plans.ts";
 
 const leaseMs = 600_000;
 
@@ -80,6 +81,8 @@ describe.skipIf(lacksPostgres)("a standby", () => {
     await leader.prune({ before: dayStart(2), actor: "ann", key: "prune" });
     await caughtUp();
     await leader.commitRevision(commit(importBody("d2", { eth7: "7" }), "after the prune"));
+    const plans = new RandomPlans();
+    await plans.write(leader, 20);
     const content = await tellsFrom(leader, 7);
     await leader.close();
     await sql(
@@ -101,6 +104,7 @@ describe.skipIf(lacksPostgres)("a standby", () => {
     expect(store.opening).toMatchObject({ records: follower.position(), torn: { bytes: 6 } });
     expect(events).toEqual([]);
     expect(await tellsFrom(store, 7)).toBe(content);
+    await plans.compare(store);
     expect(await store.check()).toEqual([]);
   });
 });
