@@ -20,6 +20,7 @@ import { serverFigures } from "./fleet/server-costs.ts";
 import { inTurn } from "./measure.ts";
 import { deviceSizeFigures } from "./fleet/device-size.ts";
 import { soakFigures } from "./fleet/soak/soak.ts";
+import { ageFigures } from "./fleet/age.ts";
 
 const LARGE_LEAFS = 10_000;
 const SMALL_LEAFS = 100;
@@ -43,6 +44,7 @@ export const fleetBench: Bench = {
     rebuild: rebuildFigures,
     server: (options) => serverFigures(shapeOf(options, 30)),
     scale: (options) => scaleFigures(shapeOf(options, 1000)),
+    age: (options) => withFleet(shapeOf(options, 8, SMALL_LEAFS), (lab) => ageFigures(lab, options.runs)),
     memory: (options) => withFleet(shapeOf(options, 100, 500), memoryFigures),
     soak: soakFigures,
   },
