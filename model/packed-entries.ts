@@ -1,6 +1,6 @@
 /** Questions about list entries that are answered without unpacking them. For any other node, the answer is the cautious one. */
 import type { DataSchemaNode } from "./schema.ts";
-import { type DataNode, packedOf } from "./tree.ts";
+import { type Children, type DataNode, type PackedEntry, hasChildren, packedOf } from "./tree.ts";
 
 /** True only if both are packed and have the same content. */
 export function haveSameText(a: DataNode, b: DataNode | undefined): boolean {
@@ -24,4 +24,14 @@ export function mayContain(matches: (schema: DataSchemaNode) => boolean): (node:
 export function mayMatch(node: DataNode, pattern: string | RegExp): boolean {
   const text = packedOf(node)?.text;
   return text === undefined || (typeof pattern === "string" ? text.includes(pattern) : pattern.test(text));
+}
+
+/** The entries at any depth whose children have not been parsed. */
+export function stillPacked(children: Children, into: PackedEntry[] = []): readonly PackedEntry[] {
+  for (const node of children.values()) {
+    const packed = packedOf(node);
+    if (packed?.isUnpacked === false) into.push(packed);
+    else if (packed === undefined && hasChildren(node)) stillPacked(node.children, into);
+  }
+  return into;
 }

@@ -33,6 +33,9 @@ export interface PackedEntry {
   readonly key: string;
   /** At least the schema nodes of its keys and descendants. */
   readonly schemas: ReadonlySet<DataSchemaNode>;
+  readonly isUnpacked: boolean;
+  /** Drops the parsed children. The next use parses them again, as other objects. */
+  repack(): void;
 }
 
 export function packedOf(node: DataNode): PackedEntry | undefined {

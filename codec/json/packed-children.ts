@@ -35,6 +35,10 @@ export class PackedChildren implements Children, PackedEntry {
     return this.#unpacked !== undefined;
   }
 
+  repack(): void {
+    this.#unpacked = undefined;
+  }
+
   get #nodes(): Children {
     return (this.#unpacked ??= this.#group.unpack(this.text));
   }

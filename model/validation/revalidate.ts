@@ -3,6 +3,7 @@
  * and none of its constraints reads a changed node outside it. The findings are those of a whole validation.
  */
 import { getOrCreate } from "../grouped.ts";
+import { stillPacked } from "../packed-entries.ts";
 import type { DataSchemaNode, Schema } from "../schema.ts";
 import type { Children, DataTree } from "../tree.ts";
 import { depthOf } from "../xpath/looked-at.ts";
@@ -49,6 +50,7 @@ export interface Validation {
 
 const records = new WeakMap<Children, ValidationRecord>();
 const results = new WeakMap<Children, Validation>();
+const secrets = new WeakMap<Children, string>();
 /** The rules that any validation has evaluated. A configuration uses few of a vendor's rules. */
 const evaluatedRules = new WeakMap<Schema, Set<NodeRules>>();
 
@@ -66,6 +68,11 @@ export function inheritValidation(tree: DataTree, similar: DataTree): FaultyNode
   return faultyNodesOf(tree) ?? (faultyNodesOf(similar) && revalidate(tree, similar).faulty);
 }
 
+/** Makes `inheritValidation` work from this tree. */
+export function ensureValidated(tree: DataTree): void {
+  if (faultyNodesOf(tree) === undefined) revalidate(tree);
+}
+
 /** `similar` is validated first, unless it has been. Neither tree may change afterwards. */
 export function revalidate(tree: DataTree, similar: DataTree = tree): Validation {
   const { schema, roots } = tree;
@@ -77,7 +84,10 @@ export function revalidate(tree: DataTree, similar: DataTree = tree): Validation
     const base = faultyNodesOf(tree) === undefined && similar.schema === schema ? similar : tree;
     const before = faultyNodesOf(base) ?? (base.roots === roots ? undefined : revalidate(base).faulty);
     const revisit = before && toRevisit(base, tree, before, evaluated);
+    // A whole validation unpacks most entries. The tree is cached, and would stay five times as large.
+    const borrowed = revisit === undefined ? stillPacked(roots) : [];
     new TreeValidation(tree, { rules, nodes: "config", findings, trace: { evaluated, faulty } }).run(revisit);
+    for (const entry of borrowed) entry.repack();
   }
   getOrCreate(records, roots, () => ({})).faulty = faulty;
   const result = { findings: findings.all(), faulty };
@@ -95,8 +105,7 @@ function toRevisit(
   const affected = new Set<DataSchemaNode>();
   if (schemas.size > 0) {
     // They decide which conditions can be evaluated.
-    const [old, now] = [before, after].map(({ roots }) => [...secretNames(roots)].sort().join());
-    if (old !== now) return undefined;
+    if (secretsOf(before) !== secretsOf(after)) return undefined;
     const isChanged = ({ nodes }: Reads): boolean => nodes === "any" || [...nodes].some((node) => schemas.has(node));
     for (const rules of evaluated) {
       const depth = Math.min(
@@ -109,4 +118,8 @@ function toRevisit(
     }
   }
   return { added, above, isInDoubt: (schema, key) => affected.has(schema) || faulty.has(schema, key) };
+}
+
+function secretsOf({ roots }: DataTree): string {
+  return getOrCreate(secrets, roots, () => [...secretNames(roots)].sort().join());
 }

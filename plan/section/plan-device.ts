@@ -5,6 +5,7 @@ import type { Steps } from "../../model/steps.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { ValidationFinding } from "../../model/validation/finding.ts";
 import { withExemptions } from "../../model/validation/policy.ts";
+import { ensureValidated } from "../../model/validation/revalidate.ts";
 import { attributeOperations } from "../attribute.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
 import { WhenRules } from "../compare/when-rules.ts";
@@ -44,6 +45,8 @@ export interface DevicePlan extends Comparison {
 export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
   const { observed, profile } = input;
   const planning = prepare(input);
+  // It is needed at the end anyway. Done now, it spares each search for false conditions a walk of the whole tree.
+  ensureValidated(observed.tree);
   yield;
   const { accepted, ...all } = wantedOperations(planning);
   const wanted: Corrections = input.skipsUnwritable === true ? withoutUnwritable(observed.tree, all) : all;

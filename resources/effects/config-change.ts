@@ -153,13 +153,13 @@ export class ConfigChange {
         watch(at.path);
         return view.has(at);
       },
-      children: (parent, only) => {
+      children: (parent, only, isWanted) => {
         const [before, after] =
           parent.path.length === 0
             ? SIDES.map((each) => this.trees[each].roots)
             : (this.#unshared(parent.path)?.map(childrenOf) ?? []);
         for (const node of changedMembers(before, after, only)) record([...parent.path, segmentOf(node)]);
-        return view.children(parent, only);
+        return view.children(parent, only, isWanted);
       },
     };
   }
@@ -190,6 +190,7 @@ function childrenOf(node: DataNode | undefined): Children | undefined {
 
 /** The children that only one side has, and those that change their place in a user-ordered list. */
 function changedMembers(before?: Children, after?: Children, only?: DataSchemaNode): DataNode[] {
+  if (before !== undefined && after !== undefined && haveSameKeys(before, after)) return [];
   const members = (children?: Children): [string, DataNode][] =>
     [...(children ?? [])].filter(([, { schema }]) => only === undefined || schema === only);
   const ordered = (own?: Children, other?: Children): [string, DataNode][] =>
@@ -200,6 +201,14 @@ function changedMembers(before?: Children, after?: Children, only?: DataSchemaNo
     ...members(after).filter(([key]) => before?.has(key) !== true),
     ...ordered(before, after).filter(([key], index) => newOrder[index]?.[0] !== key),
   ].map(([, node]) => node);
+}
+
+/** In the same order. */
+function haveSameKeys(before: Children, after: Children): boolean {
+  if (before.size !== after.size) return false;
+  const others = after.keys();
+  for (const key of before.keys()) if (others.next().value !== key) return false;
+  return true;
 }
 
 function isSame(before: DataNode | undefined, after: DataNode | undefined): boolean {

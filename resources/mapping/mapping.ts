@@ -21,8 +21,11 @@ export interface ConfigView {
   isDeleted?(at: Location): boolean;
   /** Something exists at or below it. */
   has(at: Location): boolean;
-  /** Entries of a user-ordered list come in their order. `only` selects one list. */
-  children(parent: Location, only?: DataSchemaNode): readonly Location[];
+  /**
+   * Entries of a user-ordered list come in their order. `only` selects one list.
+   * To save time, a view may leave out the list entries whose first key fails `isWanted`.
+   */
+  children(parent: Location, only?: DataSchemaNode, isWanted?: (key: string) => boolean): readonly Location[];
 }
 
 export interface ResourceItem {

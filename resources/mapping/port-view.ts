@@ -2,6 +2,7 @@
 import { splitName } from "../kinds/interface.ts";
 import type { Location } from "./location.ts";
 import type { ConfigView } from "./mapping.ts";
+import type { DataSchemaNode } from "../../model/schema.ts";
 import { type Children, childrenIn, pathText } from "../../model/tree.ts";
 
 /** `ports` is that of the capability. An entry's key may lack the port's type, or have the number of a subinterface. */
@@ -10,16 +11,22 @@ export function portView(view: ConfigView, ports: string, interfaces: readonly s
   const endings = new Set(
     interfaces.map((name) => splitName(name).port).flatMap((port) => Array.from(port, (_, at) => port.slice(at))),
   );
+  const isWanted = (key: string): boolean => endings.has(splitName(key).port);
   const isShown = ({ path }: Location): boolean => {
     const last = path.at(-1);
     const isPort =
       steps.every((step, at) => path[at]?.name === step) && path.find(({ kind }) => kind === "entry") === last;
-    return !isPort || last?.kind !== "entry" || endings.has(splitName(last.keys[0]?.value ?? "").port);
+    return !isPort || last?.kind !== "entry" || isWanted(last.keys[0]?.value ?? "");
+  };
+  const listsPorts = ({ path }: Location, list?: DataSchemaNode): boolean => {
+    const names = [...path.map(({ name }) => name), list?.name];
+    return path.every(({ kind }) => kind !== "entry") && steps.every((step, at) => names[at] === step);
   };
   return {
     get: (at) => view.get(at),
     has: (at) => view.has(at),
-    children: (parent, only) => view.children(parent, only).filter(isShown),
+    children: (parent, only) =>
+      view.children(parent, only, listsPorts(parent, only) ? isWanted : undefined).filter(isShown),
   };
 }
 

@@ -53,13 +53,14 @@ export function treeView(tree: DataTree, find = nodeFinder(tree)): ConfigView {
       return { value: "value" in node ? pathText(node.value) : undefined, isDefault, isUnowned: true };
     },
     has: ({ path }) => find(path) !== undefined,
-    children: (parent, only) =>
+    children: (parent, only, isWanted = () => true) =>
       childrenAt(parent.path)
         .filter(({ schema }) => only === undefined || schema === only)
-        .map((node) => ({
-          path: [...parent.path, segmentOf(node)],
-          text: `${parent.text}/${formatSegment(segmentOf(node), parent.schema?.module)}`,
-          schema: node.schema,
-        })),
+        .filter((node) => node.kind !== "entry" || node.keys[0] === undefined || isWanted(pathText(node.keys[0])))
+        .map((node) => {
+          const segment = segmentOf(node);
+          const text = `${parent.text}/${formatSegment(segment, parent.schema?.module)}`;
+          return { path: [...parent.path, segment], text, schema: node.schema };
+        }),
   };
 }
