@@ -60,6 +60,8 @@ const HEAP_TUNING = [
   "--max-semi-space-size=64",
   "--initial-old-space-size=512",
   "--no-flush-bytecode",
+  "--max-inlined-bytecode-size=100",
+  "--max-inlined-bytecode-size-cumulative=150",
 ];
 
 function project(

@@ -12,10 +12,12 @@ import { TemporalServerError } from "../runtime/temporal/temporal-server-error.t
 import { ROLES, type Role, runWorker } from "./run-worker.ts";
 import { requireTemporalSettings } from "./temporal/configured-server.ts";
 import { releaseCachesWhenFull } from "./process/release-caches.ts";
+import { tuneCompiler } from "./process/tune-compiler.ts";
 import { tuneHeap } from "./process/tune-heap.ts";
 import { print } from "../runtime/output.ts";
 
 tuneHeap();
+tuneCompiler();
 releaseCachesWhenFull();
 
 const { values } = parseArgs({
