@@ -7,7 +7,6 @@ import {
   ApplicationFailure,
   type WorkflowInboundCallsInterceptor,
   type WorkflowOutboundCallsInterceptor,
-  patched,
   proxyActivities,
   workflowInfo,
 } from "@temporalio/workflow";
@@ -17,6 +16,7 @@ import { Message } from "../contract/messages.ts";
 import { TaskQueue } from "../contract/temporal/task-queue.ts";
 import { unscoped } from "../contract/temporal/temporal-scope.ts";
 import { answering } from "./uncancellable.ts";
+import { hasPatch } from "./patches.ts";
 
 /** These may start unsigned, from a schedule for example. They take no configuration, address or credentials as input. */
 const OPEN_WORKFLOWS: ReadonlySet<string> = new Set(["checkDrift", "watchDrift", "recoverTransaction", "runUpkeep"]);
@@ -39,18 +39,18 @@ let pending: Promise<void> | undefined;
 
 export const admissionInbound: WorkflowInboundCallsInterceptor = {
   execute(input, next) {
-    if (!needsAdmission() || !patched("admit-start")) return next(input);
+    if (!needsAdmission() || !hasPatch("admit-start")) return next(input);
     pending = admitStart(input.args[0]).then(() => (pending = undefined));
     return Promise.all([pending, next(input)]).then(([, result]) => result);
   },
   handleUpdate(input, next) {
-    if (input.name === Message.approve || !patched("admit-decision")) return next(input);
+    if (input.name === Message.approve || !hasPatch("admit-decision")) return next(input);
     return admitDecision(input.name, input.args[0], input.updateId).then((answer) =>
       answer.kind === "admitted" ? next(input) : answer,
     );
   },
   handleSignal(input, next) {
-    if (input.signalName !== Message.withdraw || !patched("admit-decision")) return next(input);
+    if (input.signalName !== Message.withdraw || !hasPatch("admit-decision")) return next(input);
     return admitDecision(input.signalName, input.args[0], undefined).then(
       (answer) => (answer.kind === "admitted" ? next(input) : undefined),
       // A signal that cannot be checked, such as an oversized one, must not fail the plan.

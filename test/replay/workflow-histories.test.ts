@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { WorkflowName } from "../../contract/workflows.ts";
 import { workflowBundlePath } from "../../worker/build-workflow-bundle.ts";
 import { dataConverterPaths } from "../../worker/temporal/data-converter.ts";
+import { PATCHES } from "../../workflows/patches.ts";
 import { readHistories, recordHistories } from "../support/workflow-histories.ts";
 
 /** Workflows that were started by an earlier version go on under this one: their histories still replay. */
@@ -28,6 +29,15 @@ test("every workflow has a history", () => {
     histories.map(({ history }) => /"workflowType":\{"name":"(\w+)"/.exec(JSON.stringify(history.events[0]))?.[1]),
   );
   expect([...recorded].sort()).toEqual(Object.values(WorkflowName).sort());
+});
+
+test("every patch has a history, and every recorded patch is listed", () => {
+  const markers = histories.flatMap(({ history }) =>
+    history.events.flatMap((each) => each.markerRecordedEventAttributes ?? []),
+  );
+  const payloads = markers.flatMap(({ details }) => details["patch-data"]?.payloads ?? []);
+  const recorded = new Set(payloads.map(({ data }) => JSON.parse(atob(data)).id));
+  expect(recorded).toEqual(new Set(Object.keys(PATCHES)));
 });
 
 test("a history of other steps is noticed", async () => {

@@ -222,6 +222,38 @@ const reported: Case = async (environment) => {
   return { "plan-and-apply-reported": "plan/reported", "roll-out-reported": "rollout/reported" };
 };
 
+/** Runs that pass the patches which no other case records. */
+const patches: Case = async (environment) => {
+  const { client, world } = environment;
+  const rejected = await environment.waitingPlan(planInput({ name: "admitted", devices: ["r1"] }));
+  await rejected.executeUpdate(Message.reject, { args: [{ actor: "grace", comment: undefined }] });
+
+  const apply = async (shape: PlanShape) => (await environment.approvedPlan(planInput(shape))).result();
+  await apply({ name: "batches", devices: [], source: { devices: await storeList(world, deviceIds("batches", 21)) } });
+  for (const id of ["undo-r1", "undo-r2", "single-r1"]) world.device(id).commitClass = "direct";
+  world.device("undo-r2").next("verify", () => ({ kind: "failed", message: "no" }));
+  await apply({ name: "undo", devices: ["r1", "r2"] });
+  await apply({ name: "single", devices: ["r1"] });
+
+  const checkDrift = (submission: string, devices: readonly string[]) =>
+    client.workflow.execute(WorkflowName.checkDrift, {
+      workflowId: `drift/${submission}`,
+      taskQueue: TaskQueue.workflows,
+      args: [{ submission, devices, actor: "ada" }],
+    });
+  world.device("slow-r1").next("drift", neverAnswer);
+  await checkDrift("slow", ["slow-r1"]);
+  await checkDrift("paged", deviceIds("p", 501));
+  return {
+    "plan-and-apply-admitted-rejection": "plan/admitted",
+    "apply-transaction-full-batches": "apply/batches",
+    "apply-transaction-compensated": "apply/undo",
+    "apply-transaction-one-direct": "apply/single",
+    "check-drift-slow": "drift/slow",
+    "check-drift-paged": "drift/paged",
+  };
+};
+
 const others: Case = async (environment) => {
   const { client, world } = environment;
   const run = (name: string, workflowId: string, input: object) =>
@@ -279,6 +311,7 @@ const others: Case = async (environment) => {
     "check-drift": "drift/s3",
     "change-service-record": "change/s4",
     "change-service-plan": "change/s5",
+    "change-service-final-phase": "change/s5",
   };
 };
 
@@ -298,5 +331,6 @@ const cases: readonly Case[] = [
   rollout,
   retried,
   reported,
+  patches,
   others,
 ];

@@ -1,5 +1,5 @@
 /** A per-device plan: desired state takes the change at approval, then a rollout gives each device its own transaction. */
-import { ParentClosePolicy, patched, startChild, workflowInfo } from "@temporalio/workflow";
+import { ParentClosePolicy, startChild, workflowInfo } from "@temporalio/workflow";
 import { type List, isStored } from "../../contract/list.ts";
 import { Message } from "../../contract/messages.ts";
 import { PlanState } from "../../contract/plan-state.ts";
@@ -20,6 +20,7 @@ import type { MadePlan } from "./make-plan.ts";
 import { type PlanRun, attemptOf, directionOf, enter, finish, isCancelRequested, showPlan } from "./plan-run.ts";
 import { transactionInput } from "./run-transactions.ts";
 import { captionOf } from "../display/plan-details.ts";
+import { hasPatch } from "../patches.ts";
 
 export async function applyPerDevice(run: PlanRun, made: MadePlan): Promise<void> {
   const { devices, unreachable } = made;
@@ -27,7 +28,7 @@ export async function applyPerDevice(run: PlanRun, made: MadePlan): Promise<void
   run.unstarted = isSmall ? devices.length : 1;
   await enter(run, PlanState.applying);
   const work =
-    isSmall && !patched("one-loop")
+    isSmall && !hasPatch("one-loop")
       ? { devices: [...devices, ...unreachable].map(({ device }) => device), targets: devices, unreachable }
       : await graph.scheduleRollout(attemptOf(run));
   const ended = await commitUnderLocks(run, made, work.devices);
@@ -91,7 +92,7 @@ async function applyByRollout(
 
 /** If the child is terminated, recovery finishes its open transactions. */
 async function runChild(run: PlanRun, input: RolloutInput): Promise<RolloutResult> {
-  if (isCancelRequested(run) && patched("one-loop"))
+  if (isCancelRequested(run) && hasPatch("one-loop"))
     return { kinds: [], firstFailure: undefined, stop: CANCELLED_PLAN };
   try {
     run.rollout = await startChild(rollOut, {

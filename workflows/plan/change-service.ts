@@ -6,7 +6,6 @@ import {
   ApplicationFailure,
   executeChild,
   ParentClosePolicy,
-  patched,
   upsertSearchAttributes,
   workflowInfo,
 } from "@temporalio/workflow";
@@ -29,6 +28,7 @@ import { changeSource, makePlan } from "./make-plan.ts";
 import { newPlanRun } from "./plan-run.ts";
 import { captionOf } from "../display/plan-details.ts";
 import { named } from "../display/ui-text.ts";
+import { hasPatch } from "../patches.ts";
 
 export async function changeService(input: ChangeServiceInput): Promise<ChangeServiceResult> {
   upsertSearchAttributes({ TenurePlan: [input.plan], TenurePhase: ["compiling"] });
@@ -105,6 +105,6 @@ export async function changeService(input: ChangeServiceInput): Promise<ChangeSe
     staticSummary: named(title === undefined ? `plan ${input.plan}` : `plan ${input.plan}: ${title}`).summary,
     args: [planInput],
   });
-  if (patched("final-phase")) upsertSearchAttributes({ TenurePhase: [plan.state] });
+  if (hasPatch("final-phase")) upsertSearchAttributes({ TenurePhase: [plan.state] });
   return { proposal: compiled.proposal, plan, revision: plan.revision };
 }

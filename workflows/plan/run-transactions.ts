@@ -1,5 +1,5 @@
 /** Runs transactions as child workflows of their plan. */
-import { ParentClosePolicy, patched, startChild } from "@temporalio/workflow";
+import { ParentClosePolicy, startChild } from "@temporalio/workflow";
 import { Message } from "../../contract/messages.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { workflowId, attemptId } from "../../contract/workflows.ts";
@@ -31,6 +31,7 @@ import { expiryText, isExpired } from "./await-start.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import { isStored } from "../../contract/list.ts";
 import { captionOf } from "../display/plan-details.ts";
+import { hasPatch } from "../patches.ts";
 
 export async function applyTogether(run: PlanRun, made: MadePlan): Promise<void> {
   run.unstarted = 1;
@@ -92,7 +93,7 @@ export async function runTransaction(run: PlanRun, input: ApplyTransactionInput)
     return await child.result();
   } catch (error) {
     // Terminated, failed, or begun by another version: recovery finishes it from the journal.
-    const recovered = patched("recovered-result") ? await recoveredResult(input).catch(() => undefined) : undefined;
+    const recovered = hasPatch("recovered-result") ? await recoveredResult(input).catch(() => undefined) : undefined;
     if (recovered !== undefined) return recovered;
     return withoutResult(input, {
       kind: "partial",

@@ -5,7 +5,6 @@ import {
   defineQuery,
   executeChild,
   getCurrentDetails,
-  patched,
   setCurrentDetails,
   setHandler,
 } from "@temporalio/workflow";
@@ -20,6 +19,7 @@ import { checkDevice } from "./check-device.ts";
 import { deviceState } from "./device-state.ts";
 import { importDevice } from "./import-device.ts";
 import { planDevice } from "./plan-device.ts";
+import { hasPatch } from "../patches.ts";
 
 /** A plain Temporal client passes device ids inline, and gets this many results inline. */
 const MAX_INLINE_RESULTS = 500;
@@ -28,7 +28,7 @@ const MAX_INLINE_RESULTS = 500;
 export function readEach<Job extends ReadJob>(job: Job, list: List<string>): Promise<List<ReadResults[Job["kind"]]>>;
 export async function readEach(job: ReadJob, list: List<string>): Promise<List<ReadResult>> {
   const devices = isStored(list) ? list : [...new Set(list)];
-  if (isStored(devices) || (devices.length > MAX_INLINE_RESULTS && patched("paged-reads")))
+  if (isStored(devices) || (devices.length > MAX_INLINE_RESULTS && hasPatch("paged-reads")))
     return executeChild(readDevices, {
       args: [{ job, devices, results: [] }],
       workflowId: workflowId.readDevices(job.kind, job.kind === "plan" ? job.plan : job.submission),

@@ -1,5 +1,5 @@
 /** Batches keep the history of a large transaction short, and a window bounds its concurrent sessions. */
-import { condition, patched } from "@temporalio/workflow";
+import { condition } from "@temporalio/workflow";
 import type { DeviceWrites } from "../../contract/activities/transaction.ts";
 import { writeTo } from "../activity-proxies.ts";
 import { DEVICE_WINDOW } from "../in-windows.ts";
@@ -7,6 +7,7 @@ import type { DeviceRun, TransactionState } from "./transaction-state.ts";
 import { MAX_INLINE, chunksOf } from "../../contract/list.ts";
 import { BATCH_SIZE } from "../fleet/batching.ts";
 import { attemptText, named } from "../display/ui-text.ts";
+import { hasPatch } from "../patches.ts";
 
 /** After this time, a batch that is confirming or undoing no longer counts against the window. */
 const SLOW_BATCH_MS = 10_000;
@@ -14,7 +15,7 @@ const SLOW_BATCH_MS = 10_000;
 /** A batch goes to the workers of one site. */
 export function batchesOf(runs: readonly DeviceRun[]): readonly (readonly DeviceRun[])[] {
   if (runs.length <= MAX_INLINE) return runs.map((run) => [run]);
-  const count = Math.min(BATCH_SIZE, Math.ceil(runs.length / (patched("full-batches") ? 2 : MAX_INLINE)));
+  const count = Math.min(BATCH_SIZE, Math.ceil(runs.length / (hasPatch("full-batches") ? 2 : MAX_INLINE)));
   const sites = [...new Set(runs.map(({ site }) => site))];
   return sites.flatMap((site) =>
     chunksOf(
@@ -39,7 +40,7 @@ export async function inWindow<T>(
   };
   state.active += held;
   // Two devices that do not answer must not keep the others from being confirmed before their timers fire.
-  if (state.decided !== undefined && state.runs.length > DEVICE_WINDOW && patched("full-batches"))
+  if (state.decided !== undefined && state.runs.length > DEVICE_WINDOW && hasPatch("full-batches"))
     condition(() => held === 0, SLOW_BATCH_MS, named(`limit on waiting for ${batchName(batch)}`)).then(leave, leave);
   try {
     return await work();

@@ -1,5 +1,5 @@
 /** The steps after the decision, shared by a transaction and its recovery. Trouble with one device never holds up another. */
-import { condition, patched } from "@temporalio/workflow";
+import { condition } from "@temporalio/workflow";
 import type { Conclusion, Decided, Resolution } from "../../contract/activities/transaction.ts";
 import { transactionControl } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
@@ -18,6 +18,7 @@ import {
 } from "./transaction-state.ts";
 import { isHistoryFull } from "../fleet/history-limit.ts";
 import { named } from "../display/ui-text.ts";
+import { hasPatch } from "../patches.ts";
 
 /** After this many failed attempts a device is quarantined and its lock freed. The attempts go on. */
 const ATTEMPTS_UNDER_LOCK = 3;
@@ -70,7 +71,7 @@ export async function carryOut(
   for (const batch of batchesOf(runs.filter(isCompensated).reverse())) {
     enterPhase(state, batch, "compensating");
     const attempt = attemptBatch(state, batch);
-    const isPrompt = runs.length === 1 || !patched("prompt-undo") || (await endsPromptly(attempt, batch));
+    const isPrompt = runs.length === 1 || !hasPatch("prompt-undo") || (await endsPromptly(attempt, batch));
     if (isPrompt) work.push(followUp(resolving, batch, await attempt));
     else {
       work.push(attempt.then((first) => followUp(resolving, batch, first)));

@@ -1,5 +1,5 @@
 /** The steps before the decision. A failure sets `state.abort`, after which every further step does nothing. */
-import { condition, patched } from "@temporalio/workflow";
+import { condition } from "@temporalio/workflow";
 import type { BusyLimit, StepResult } from "../../contract/activities/transaction.ts";
 import type { DevicePhase } from "../../contract/messages.ts";
 import { longestTiming, timingRefusal } from "../../plan/documents/health-check.ts";
@@ -20,6 +20,7 @@ import {
 import { isHistoryFull } from "../fleet/history-limit.ts";
 import { named } from "../display/ui-text.ts";
 import { deviceReason } from "../../plan/review/reason.ts";
+import { hasPatch } from "../patches.ts";
 
 interface Step {
   readonly verb: string;
@@ -100,7 +101,7 @@ export async function writeAll(state: TransactionState, token: number): Promise<
   if (checked.length > 0 && !isAborting(state)) await awaitHealth(pass, checked);
   // A check may have passed only because a device lost the change.
   const isOutdated = checked.length > 0 || (hasCommitted && writing.length === 1);
-  if (isOutdated && !isAborting(state) && patched("verify-before-decision")) await runStep(pass, VERIFY, writing);
+  if (isOutdated && !isAborting(state) && hasPatch("verify-before-decision")) await runStep(pass, VERIFY, writing);
   return pass.deadline;
 }
 
