@@ -74,6 +74,8 @@ export interface DeviceFacts {
   /** Recovery waits for a person. `login`: it was rejected. `conflict`: the device holds neither state. */
   readonly blocked?: "no" | "login" | "conflict";
   readonly saving?: SaveResult;
+  /** The workers that were allowed to save and have not reported a result, by process and host. */
+  readonly savers?: readonly string[];
   /** Digest of the behaviour that the write showed, a Lesson. It is recorded with the outcome. */
   readonly learned?: string;
   readonly outcome?: DeviceOutcome;

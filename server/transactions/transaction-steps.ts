@@ -2,7 +2,8 @@
 import type { TransactionControl } from "../../contract/activities/transaction.ts";
 import { isRecoverable } from "./device-progress.ts";
 import { GRAPH_PATIENCE_MS } from "./fence.ts";
-import { hasFailedSave, quarantineOf, recordSaving } from "./quarantine.ts";
+import { quarantineOf } from "./quarantine.ts";
+import { hasFailedSave, recordSaveEnd, recordSaveStart } from "./save-state.ts";
 import { INTERRUPTED, transactionResult } from "./transaction-result.ts";
 import { RefusedError } from "../refused-error.ts";
 import { checkBase } from "./check-base.ts";
@@ -34,7 +35,7 @@ export function transactionSteps(
 
     commitDecision: ({ transaction }) => commitDecision(context, transaction),
     releaseDevices: ({ abort = INTERRUPTED, ...request }) => releaseDevices(context, { ...request, abort }),
-    recordSaving: ({ device, result }) => recordSaving(store, device, result),
+    recordSaving: ({ device, result }) => recordSaveEnd(store, device, result),
 
     async deviceToSave({ device, mode }) {
       if (mode === "retry" && !(await hasFailedSave(store, device))) return undefined;
@@ -42,6 +43,7 @@ export function transactionSteps(
       const refusal =
         record.state === "managed" ? await quarantineOf(store, device) : `${record.name} is ${record.state}`;
       if (refusal !== undefined) throw new RefusedError(`not saved: ${refusal}`, []);
+      await recordSaveStart(store, { device, mode });
       return context.referenceOf(record);
     },
 

@@ -1,4 +1,5 @@
 /** One worker's turn at one device of a transaction: its journalled state, its plan section, and the ways to advance both. */
+import { hostname } from "node:os";
 import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type {
@@ -143,6 +144,18 @@ export class DeviceAttempt {
     );
   }
 
+  /** The fence of a save. The journal names this worker until the next report after `save` has ended. */
+  async fencedSave<Result>(save: () => Promise<Result>): Promise<Result> {
+    const earlier = this.job.progress.savers ?? [];
+    await freshAnswer(
+      () => this.report({ savers: [...earlier, thisWorker()] }),
+      () => this.#checkClaim(),
+    );
+    const result = await save();
+    this.note({ savers: earlier });
+    return result;
+  }
+
   /** The fence of a write that needs no journal entry. Throws if this attempt, or its server, has been replaced. */
   requireClaim(): Promise<void> {
     return freshAnswer(() => this.#checkClaim());
@@ -230,6 +243,10 @@ export class DeviceAttempt {
     const { content } = await readObservation((each) => documents.get(each), digest);
     return loadTree((each) => documents.get(each), this.base.schema, content, this.base.planned);
   }
+}
+
+export function thisWorker(): string {
+  return `process ${process.pid} on ${hostname()}`;
 }
 
 function granted(answer: JobAnswer): DeviceJob {

@@ -3,11 +3,10 @@
  * locks, and a later attempt ends it.
  */
 import { randomUUID } from "node:crypto";
-import { hostname } from "node:os";
 import { type LockSession, describeLockSession } from "../../../contract/transaction-record.ts";
 import { ProviderError, lockOwner } from "../../../providers/error.ts";
 import type { DatastoreLocks, DeviceSessions, DeviceWriter, LockTarget, Logins } from "../../../providers/write.ts";
-import type { DeviceAttempt } from "./device-attempt.ts";
+import { type DeviceAttempt, thisWorker } from "./device-attempt.ts";
 import { asRefusal } from "./step-error.ts";
 
 const UNIDENTIFIED = "the device does not show that it is still the same session";
@@ -98,7 +97,7 @@ class RecordedLocks implements DatastoreLocks {
   async #record(): Promise<void> {
     const id = this.#sessions.own;
     const login = this.#attempt.progress.hidesSessions === true ? undefined : (await this.#readLogins()).get(id);
-    const holder = `process ${process.pid} on ${hostname()}`;
+    const holder = thisWorker();
     const sessions = { locking: { key: this.#key, id, login, holder } };
     await this.#attempt.report({ sessions, ...(login === undefined && { hidesSessions: true }) });
   }

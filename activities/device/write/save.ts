@@ -25,11 +25,13 @@ export async function saveAfterChange({ attempt, writer: { saving } }: WriteSess
       kind: "disabled",
       message: `${NOT_SAVED}: saving is off for ${device.name}. Run: tenure device save ${device.name}`,
     };
+  if (!("save" in saving)) return save(device, saving);
   // A late save could make a later transaction's unconfirmed change survive a reboot.
-  if ("save" in saving) await attempt.requireClaim();
-  return save(device, saving, (reply) => {
-    attempt.noteWarnings(reply);
-  });
+  return attempt.fencedSave(() =>
+    save(device, saving, (reply) => {
+      attempt.noteWarnings(reply);
+    }),
+  );
 }
 
 export async function saveRunning(

@@ -56,6 +56,7 @@ const facts: z.ZodType<ReportedFacts> = z.strictObject({
   pendingBlocksLock: flag,
   hidesSessions: flag,
   savesByCommit: flag,
+  savers: strings.exactOptional(),
   failedVerification: flag,
   login: z.enum(["before", "after"]).exactOptional(),
   before: text,

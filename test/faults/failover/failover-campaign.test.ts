@@ -135,9 +135,14 @@ function thirdServer(): Record<string, string> {
   return { ...cluster.servers[1]!.variables, ...own };
 }
 
-function writesTo(device: Simulator): number {
-  const writes = /^(write|confirm|cancel|save|edit-config)$/u;
+function writesTo(device: Simulator, withSaves = true): number {
+  const writes = withSaves ? /^(write|confirm|cancel|save|edit-config)$/u : /^(write|confirm|cancel|edit-config)$/u;
   return device.rpcs().filter(({ role, operation }) => writes.test(role ?? operation)).length;
+}
+
+async function hasUnansweredSave({ name }: Simulator): Promise<boolean> {
+  const { conditions } = await cluster.api.get(`/devices/${name}`);
+  return conditions.some(({ type, status }) => type === "SaveUnanswered" && status === "true");
 }
 
 async function plannedChange(name: string, { rollout }: Point): Promise<[PlanDetail, readonly Simulator[]]> {
@@ -251,14 +256,16 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
 
     const bringBack = await failure({ leader, subject });
     const ended = await endOf(plan);
-    const writes = devices.map(writesTo);
+    const maySaveLate = await Promise.all(devices.map(hasUnansweredSave));
+    const countWrites = () => devices.map((device, at) => writesTo(device, !maySaveLate[at]));
+    const writes = countWrites();
     await bringBack();
     const after = await cluster.roles();
 
     expect(after.epoch).toBeGreaterThan(epoch);
     if (failure !== restartDatabase) expect(after.standby).toBe(leader);
     const requests = devices.map((device) => device.rpcs().map(({ role, operation }) => role ?? operation));
-    expect(devices.map(writesTo), requests.join("\n")).toEqual(writes);
+    expect(countWrites(), requests.join("\n")).toEqual(writes);
     expect(await cluster.sharedEpochs()).toEqual([]);
     await expectTrueOutcomes(ended, devices, point);
     expect(ended.approvals).toHaveLength(1);
@@ -266,6 +273,44 @@ describe.skipIf(lacksPostgres)("a leader and a standby", { timeout: 4 * PATIENCE
     for (const user of users) expect(listed).toContain(`"${user}"`);
     acknowledged.set(plan, { state: ended.state, outcomes: ended.outcomes, approvals: ended.approvals });
     for (const [id, earlier] of acknowledged) expect(await cluster.api.get(`/plans/${id}`)).toMatchObject(earlier);
+  });
+
+  // The device holds a save that has passed the fence, which equals a leader that froze just before sending it.
+  test("a frozen leader's late save of a change that is then undone makes the device NotSaved", async () => {
+    const { leader } = await cluster.roles();
+    const [first, [twoPhase, , subject]] = await plannedChange("late", CONFIRM_LOCK);
+    const applyUntilHeld = async ({ plan, digest }, id) => {
+      await cluster.api.post(`/plans/${plan}/approve`, { digest });
+      await cluster.eventually("the held request", () => subject.heldBy(id) > 0 || undefined);
+    };
+    const attention = async () => (await cluster.api.get(`/devices/${subject.name}`)).attention ?? [];
+    subject.setFaults([
+      fault("save", { kind: "hold", when: "before" }, { id: "save", occurrence: 1 }),
+      fault("write", { kind: "hold", when: "after" }, { id: "write", occurrence: 2 }),
+    ]);
+
+    await applyUntilHeld(first, "save");
+    const bringBack = await freeze({ leader, subject });
+    expect((await endOf(first.plan)).state).toBe("applied");
+    expect(await hasUnansweredSave(subject)).toBe(true);
+    expect(await attention()).toEqual([]);
+
+    const revert = await cluster.tenure(`plan revert ${first.plan} --policy all-or-nothing`);
+    await applyUntilHeld(revert, "write");
+    subject.releaseFault("save");
+    await cluster.eventually("the late save", () => subject.configXml("startup").includes("1400") || undefined);
+    twoPhase.fireTimer();
+    subject.releaseFault("write");
+    await endOf(revert.plan);
+    await bringBack();
+    expect(subject.configXml("running")).toContain("9000");
+    expect(subject.configXml("startup")).toContain("1400");
+    expect(await attention()).toEqual(["NotSaved"]);
+
+    await cluster.tenure(`device save ${subject.name}`);
+    expect(subject.configXml("startup")).toContain("9000");
+    expect(await attention()).toEqual([]);
+    expect(await hasUnansweredSave(subject)).toBe(false);
   });
 
   test("case 303: a standby with another policy says so, finishes a plan, and makes no other until it is accepted", async () => {

@@ -22,7 +22,8 @@ async function attemptWith({ delayMs, later }) {
 
 describe.each([
   ["commit", (attempt) => attempt.fence("commit")],
-  ["save", (attempt) => attempt.requireClaim()],
+  ["discard", (attempt) => attempt.requireClaim()],
+  ["save", (attempt) => attempt.fencedSave(() => Promise.resolve())],
 ])("the permission to %s", (_, ask) => {
   test("takes one request if it is answered in time", async () => {
     const { attempt, calls } = await attemptWith({ delayMs: 900, later: SUPERSEDED });
