@@ -17,7 +17,13 @@ export const BLOCK_NODES = 128;
 const NODES_A_STEP = 128 * BLOCK_NODES;
 const BLOCK_OVERHEAD_BYTES = 250;
 const DECODED_NODE_BYTES = 300;
-const MAX_DECODED_BYTES = 48 * 1024 * 1024;
+
+let maxDecodedBytes = 48 * 1024 * 1024;
+
+/** Sets the size of the cache of decoded blocks. Pure code cannot ask for the heap limit. */
+export function limitDecodedBlocks(bytes: number): void {
+  maxDecodedBytes = bytes;
+}
 
 /** The same nodes; packed, and then sorted by path, if they are many. */
 export function compactItems(items: Items): Items {
@@ -239,7 +245,7 @@ function nodesOf(block: Block | undefined): readonly DesiredItem[] {
   const bytes = nodes.length * DECODED_NODE_BYTES + 2 * bytesOf(text);
   decodedBytes += bytes;
   for (const [oldest, evicted] of decoded) {
-    if (decodedBytes <= MAX_DECODED_BYTES) break;
+    if (decodedBytes <= maxDecodedBytes) break;
     decoded.delete(oldest);
     decodedBytes -= evicted.bytes;
   }

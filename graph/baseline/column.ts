@@ -14,6 +14,7 @@ import type { Item } from "../../model/item.ts";
 import type { Value } from "../../model/value.ts";
 import { type ItemForm, schemaPathOf } from "../apply/forms.ts";
 import { canonicalJson, digestOf } from "../canonical-json.ts";
+import { cacheBytes } from "../../runtime/cache-budget.ts";
 
 /** A data node from revision `from` on. Without a form, it was deleted then. */
 export interface NodeVersion {
@@ -220,7 +221,7 @@ const PATH_OVERHEAD_BYTES = 64;
 
 /** Devices of a fleet have mostly the same paths, and so share these strings. By the digest of the encoded paths. */
 const pathPool = new LRUCache<string, readonly string[]>({
-  maxSize: 32 * 1024 * 1024,
+  maxSize: cacheBytes("columnPaths"),
   sizeCalculation: (paths) => paths.reduce((sum, path) => sum + path.length + PATH_OVERHEAD_BYTES, 256),
 });
 

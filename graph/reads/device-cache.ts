@@ -1,7 +1,7 @@
 import { LRUCache } from "lru-cache";
 import type { Item } from "../../model/item.ts";
 import type { DesiredDevice } from "../../services/desired-state.ts";
-import { PackedItems } from "../../codec/packed-items.ts";
+import { PackedItems, limitDecodedBlocks } from "../../codec/packed-items.ts";
 import { cacheBytes } from "../../runtime/cache-budget.ts";
 import { compressedText } from "../../runtime/compressed-text.ts";
 
@@ -24,6 +24,7 @@ export interface DeviceCache {
 }
 
 const MAX_BYTES = cacheBytes("desiredDevices");
+limitDecodedBlocks(cacheBytes("decodedBlocks"));
 const NODE_BYTES = 200;
 const LINK_BYTES = 500;
 

@@ -8,6 +8,7 @@ import type { RevisionView } from "../../graph/reads/revision-reads.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { CurrentGoal, GoalNotes } from "./goal-notes.ts";
+import { cacheEntries } from "../../runtime/cache-budget.ts";
 
 interface Entry {
   readonly current: CurrentGoal;
@@ -17,7 +18,7 @@ interface Entry {
   readonly proposed: readonly { readonly body: string; readonly goal: string }[];
 }
 
-const MAX_DEVICES = 50_000;
+const MAX_DEVICES = cacheEntries("currentGoals", 1000);
 const MAX_PROPOSED = 4;
 /** Searching more revisions than this is not worth it. */
 const MAX_REVISIONS = 100;
