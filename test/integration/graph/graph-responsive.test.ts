@@ -111,11 +111,11 @@ test("during a checkpoint reads go on, and the fence needs no database call", as
     subscribe("tenure:database-call", note);
     seen.push(await askFence(store, { transaction: "p1", device: "d1", claim, token: 1, write: "edit" }));
     unsubscribe("tenure:database-call", note);
-    seen.push((await store.plans()).length);
+    seen.push(await store.answerTo("approval", "a"));
   });
   const approval = { approver: "anna", comment: undefined, expires: undefined, hold: "start", key: "a" } as const;
   await store.recordApproval({ plan: "p1", digest: plan.digest, ...approval });
-  expect(seen).toEqual([{ job: expect.anything() as unknown }, 1]);
+  expect(seen).toEqual([{ job: expect.anything() as unknown }, "-"]);
 });
 
 test.each([1, Infinity])("writes during a prune are kept with their documents (baselines from %d)", async (nodes) => {

@@ -7,6 +7,7 @@ import { openStore } from "../../../graph/store.ts";
 import { DAY_MS, dayStart } from "../../support/graph-aged-store.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { RandomPlans } from "../../support/random-plans.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
 
 test("the plan index equals a scan after writes, a restart, a rebuild, a prune and a restore", async () => {
   const plans = new RandomPlans();
@@ -39,7 +40,7 @@ test("the plan index equals a scan after writes, a restart, a rebuild, a prune a
   await store.backup(from);
   await store.close();
   const restored = testFolder();
-  await restoreBackup({ from, dataFolder: restored });
+  await restoreBackup({ from, dataFolder: restored, files: realFiles, clock });
   store = await openStore({ dataFolder: restored, clock });
   await writeAndCompare();
 });
