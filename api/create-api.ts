@@ -32,6 +32,7 @@ import { requireDeclarations, route } from "./http/route.ts";
 import { variable } from "../runtime/environment.ts";
 import { addIdentity } from "./identity/routes.ts";
 import { type Subject, redactedReply } from "../server/agents/redact-reply.ts";
+import { addCredentialRoutes } from "./credentials/routes.ts";
 import { addChangeRoutes } from "./changes/routes.ts";
 import { gateOnSpace } from "./http/space-gate.ts";
 
@@ -127,6 +128,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   const origins = addCiRoutes(app, context);
   addSystemRoutes(app, context, origins, options);
   addDeviceRoutes(app, context, options.watches);
+  addCredentialRoutes(app, context);
   addServiceRoutes(app, context);
   addComplianceRoutes(app, context, options);
   addChangeRoutes(app, context);

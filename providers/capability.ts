@@ -42,12 +42,24 @@ function longestMatch(profiles: readonly DeviceProfile[], announcement: readonly
   return best;
 }
 
+/** Keeps a rejected secret from being sent to many devices. The caller learns of a rejection from the session's error. */
+export interface LoginGate {
+  /** Awaited once the peer has answered, so that a dead one delays no other. If it rejects, the secret is not sent. */
+  enter(): Promise<void>;
+  /** Called as early as a reply proves it, because other logins wait. */
+  accepted(): void;
+  /** The request that will prove it is being sent, and may take long. */
+  proving(): void;
+}
+
 /** Resolved credentials. They live in memory only and never enter a message, an error or a log. */
 export interface Credentials {
   /** Empty if the reference names none, as for a token or a client certificate. */
   readonly username: string;
   /** The password of a CLI's privileged mode. */
   readonly enable?: string;
+  readonly gate?: LoginGate;
+  readonly enableGate?: LoginGate;
   readonly proof:
     | { readonly kind: "password"; readonly password: string }
     /** An SSH key in PEM or OpenSSH format. */

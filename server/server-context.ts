@@ -17,6 +17,7 @@ import { profileOf } from "./devices/behaviour/profile-of.ts";
 import { SchemaCache } from "../graph/documents/typed-documents.ts";
 import { RefusedError, refusedUntil } from "./refused-error.ts";
 import type { AccessControl } from "./identity/access-control.ts";
+import { CredentialGuard } from "./credentials/credential-guard.ts";
 import { CurrentGoals } from "./devices/current-goals.ts";
 import type { GoalNotes } from "./devices/goal-notes.ts";
 import { GoalCache } from "./devices/goal-cache.ts";
@@ -49,6 +50,9 @@ export interface ServerContext extends CompileContext, Pick<ServerOptions, "vali
   readonly approvalPolicy: ApprovalPolicy;
   readonly schemas: SchemaCache;
   readonly currentGoals: CurrentGoals;
+  readonly credentials: CredentialGuard;
+  /** By device id, the time of the last successful read. The journal records only a change of result. */
+  readonly readTimes: Map<string, number>;
   readonly logDefect: (error: Error) => void;
   readonly read: (digest: string) => Promise<string>;
   readonly profileOf: (device: DeviceRecord) => DeviceProfile;
@@ -88,6 +92,8 @@ export function serverContext({
     caches: new Caches(),
     currentGoals,
     goals,
+    credentials: new CredentialGuard(),
+    readTimes: new Map(),
     read,
     schemaOf: (moduleSet) => schemas.get(moduleSet),
     profileOf: deviceProfile,

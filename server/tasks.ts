@@ -11,6 +11,8 @@ const TASKS = {
   "start-recovery": { job: "recover an open transaction", everyMs: 2000, retryMs: [1000, 1000] },
   "close-transactions": { job: "close a finished transaction", everyMs: 2000, retryMs: [1000, 1000] },
   "data-loss": { job: "check for lost data", everyMs: 2000, retryMs: [2000, 10_000] },
+  credentials: { job: "save the state of credentials", retryMs: [2000, 60_000] },
+  "read-times": { job: "save the times of device reads", everyMs: 120_000, retryMs: [60_000, 120_000] },
   "waiting-resources": { job: "plan waiting resources", everyMs: 2000, retryMs: [2000, 60_000] },
   compliance: { job: "check compliance", everyMs: 2000, restFactor: 4, retryMs: [60_000, 60_000] },
   "drift-checks": { job: "start drift checks", everyMs: 1000, retryMs: [2000, 10_000] },

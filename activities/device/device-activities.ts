@@ -21,8 +21,8 @@ export interface DeviceActivityOptions {
 export function createDeviceActivities({ registry, owner, secrets }: DeviceActivityOptions): DeviceActivities {
   const documents = new DeviceDocuments(owner, secrets);
   return translated<DeviceActivities>({
-    ...createContactActivities({ registry, owner, documents }),
-    ...createDeviceReadActivities({ registry, owner, documents }),
+    ...createContactActivities({ registry, owner, secrets, documents }),
+    ...createDeviceReadActivities({ registry, owner, secrets, documents }),
     ...createDeviceWriteActivities({ registry, owner, secrets, documents }),
   });
 }

@@ -5,19 +5,15 @@ import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { isSavingEnabled } from "../../plan/device/profile/write-rules.ts";
 import type { DeviceConnection } from "../../providers/capability.ts";
 import { writeTraits } from "../../providers/write.ts";
-import type { ProviderRegistry } from "../../providers/registry.ts";
-import type { ServerClient } from "../../runtime/api/server-client.ts";
 import type { DeviceKnowledge } from "../../graph/documents/device-knowledge.ts";
 import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
-import { withDevice } from "./device-session.ts";
+import { type SessionServices, withDevice } from "./device-session.ts";
 import { readDeviceState } from "./health/read-device-state.ts";
 import { type SectionRequest, makeSection } from "./plan-section.ts";
 import type { PlannedSection } from "../../contract/planned-devices.ts";
 import type { OwnLogin } from "../../plan/section/own-login.ts";
 
-export interface DeviceReadOptions {
-  readonly registry: ProviderRegistry;
-  readonly owner: ServerClient;
+export interface DeviceReadOptions extends SessionServices {
   readonly documents: DeviceDocuments;
 }
 
@@ -39,10 +35,12 @@ const DRIFT_CHECK = {
   paths: [],
 } as const;
 
-export function createDeviceReadActivities({ registry, documents }: DeviceReadOptions): DeviceReadActivities {
+export function createDeviceReadActivities(services: DeviceReadOptions): DeviceReadActivities {
+  const { documents } = services;
+
   async function withSession<T>(device: DeviceReference, work: (session: ReadSession) => Promise<T>): Promise<T> {
     const knowledge = await documents.knowledgeOf(device);
-    return withDevice({ registry, device, profile: knowledge.profile, documents }, (connection, login) =>
+    return withDevice({ ...services, device, profile: knowledge.profile }, (connection, login) =>
       work({ connection, knowledge, login }),
     );
   }
@@ -79,7 +77,7 @@ export function createDeviceReadActivities({ registry, documents }: DeviceReadOp
         return section(session, { ...wish, purpose: "plan", observed });
       }),
 
-    readDeviceState: (request) => readDeviceState({ registry, documents }, request),
+    readDeviceState: (request) => readDeviceState(services, request),
 
     checkDriftOf: ({ target }) =>
       withSession(target.device, async (session) => {

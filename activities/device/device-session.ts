@@ -12,52 +12,73 @@ import { resolveEndpoint } from "./contact/resolve-endpoint.ts";
 import { withHeartbeat } from "../heartbeat.ts";
 import type { OwnLogin } from "../../plan/section/own-login.ts";
 import type { ExchangeListener } from "../../plan/device-test/transcript.ts";
+import { type GateRequest, LoginGates } from "./login-gates.ts";
 
 /** What is kept back of an attempt's time for closing the session and reporting. */
 const RESERVE_MS = 10_000;
 
-export interface SessionRequest {
+export interface SessionRequest extends GateRequest {
   readonly registry: ProviderRegistry;
-  readonly device: DeviceReference;
   readonly profile: DeviceProfile;
   /** Holds the certificates of a TLS endpoint. */
   readonly documents: { readonly get: ReadDocument };
   /** On the clock of `performance.now()`, for an attempt that opens several sessions. */
   readonly deadline?: number | undefined;
   readonly onExchange?: ExchangeListener | undefined;
-  /** Reference to the credentials whose enable password is used instead of the device's. */
-  readonly enableFrom?: string | undefined;
   /** Reference to the credentials that the session's own write makes valid. */
   readonly nextCredentials?: string | undefined;
 }
 
+export type SessionServices = Pick<SessionRequest, "registry" | "documents" | "owner" | "secrets">;
+
 /** Opens a session, works, closes. */
-export async function withDevice<T>(
+export function withDevice<T>(
   request: SessionRequest,
   work: (connection: DeviceConnection, login: OwnLogin) => Promise<T>,
 ): Promise<T> {
-  const { registry, device, profile, deadline: given } = request;
-  const provider = registry.getEnabled(device.provider);
-  return withAttempt(async ({ signal, deadline }) => {
-    const login = await resolveLogin(request);
-    const connection = await provider.connect({
-      ...login,
-      profile: withOverrides(profile, device),
-      signal,
-      deadline: given ?? deadline,
-      onExchange: request.onExchange,
-    });
+  return withAttempt(async (attempt) => {
+    const { connection, login, gates } = await openDevice(request, attempt);
     try {
-      const { username, proof, enable } = login.credentials;
-      return await work(connection, {
-        user: connection.ssh?.user ?? username,
-        hasPassword: proof.kind === "password",
-        hasEnable: enable !== undefined,
-      });
+      const result = await work(connection, login);
+      gates.succeeded();
+      return result;
+    } catch (error) {
+      throw gates.failed(error);
     } finally {
       await connection.close();
     }
   });
+}
+
+interface OpenDevice {
+  readonly connection: DeviceConnection;
+  readonly login: OwnLogin;
+  /** The caller tells them how the session ended: gNMI may reject a login only at the first read. */
+  readonly gates: LoginGates;
+}
+
+/** Every login to a device is made here. */
+export async function openDevice(request: SessionRequest, { signal, deadline }: Attempt): Promise<OpenDevice> {
+  const { registry, device, profile } = request;
+  const provider = registry.getEnabled(device.provider);
+  const resolved = await resolveLogin(request);
+  const gates = new LoginGates(request);
+  try {
+    const connection = await provider.connect({
+      ...resolved,
+      ...gates.guard(resolved),
+      profile: withOverrides(profile, device),
+      signal,
+      deadline: request.deadline ?? deadline,
+      onExchange: request.onExchange,
+    });
+    const { username, proof, enable } = resolved.credentials;
+    const user = connection.ssh?.user ?? username;
+    const login = { user, hasPassword: proof.kind === "password", hasEnable: enable !== undefined };
+    return { connection, login, gates };
+  } catch (error) {
+    throw gates.failed(error);
+  }
 }
 
 type Login = Pick<ConnectRequest, "endpoint" | "credentials" | "nextCredentials">;

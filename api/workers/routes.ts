@@ -20,7 +20,7 @@ const OCTETS = "application/octet-stream";
 
 export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, options: WorkerOptions): void {
   const { store } = context;
-  const service = workerService(store);
+  const service = workerService(store, context.credentials);
   const watches = (): WatchService => requireWatches(options.watches);
   app.addContentTypeParser(OCTETS, { parseAs: "buffer", bodyLimit: MAX_CIPHERTEXT_BYTES }, (_request, body, done) => {
     done(null, body);

@@ -27,6 +27,8 @@ import { addDevice, importDevices, openBenchStore, putServices } from "../graph/
 import type { WorkReport } from "../measure.ts";
 import { valueOf } from "../model/loading.ts";
 import { serverContext } from "../../server/server-context.ts";
+import { CredentialGuard } from "../../server/credentials/credential-guard.ts";
+import { loginService } from "../../server/workers/worker-service.ts";
 
 /** Devices of one revision when the graph is filled: a revision costs more than the devices in it. */
 const BATCH = 50;
@@ -154,6 +156,7 @@ function providerOf(items: number): Provider {
 function ownerOf(store: GraphStore): ServerClient {
   const refuse = () => Promise.reject(new Error("unexpected call while planning"));
   return {
+    ...loginService(new CredentialGuard()),
     getDocument: (digest) => store.documents.getText(digest),
     putDocuments: (contents) => store.documents.putAll(contents),
     fence: refuse,

@@ -184,6 +184,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./identity/token.ts")).addToken,
     },
     {
+      words: { credentials: "List and retry suspended credentials" },
+      load: async () => (await import("./credentials/credentials.ts")).addCredentials,
+    },
+    {
       words: { audit: "List decisions and refusals" },
       load: async () => (await import("./identity/audit.ts")).addAudit,
     },

@@ -3,6 +3,7 @@ import type { Output } from "./schema.ts";
 import { changeRoutes } from "./changes/routes.ts";
 import { ciRoutes } from "./ci/routes.ts";
 import { complianceRoutes } from "./compliance/routes.ts";
+import { credentialRoutes } from "./credentials/routes.ts";
 import { deviceRoutes } from "./devices/routes.ts";
 import { historyRoutes } from "./history/routes.ts";
 import { hostRoutes } from "./hosts/routes.ts";
@@ -18,6 +19,7 @@ import { workerRoutes } from "./workers/routes.ts";
 
 type RouteTables = typeof systemRoutes &
   typeof deviceRoutes &
+  typeof credentialRoutes &
   typeof changeRoutes &
   typeof ciRoutes &
   typeof serviceRoutes &
@@ -35,6 +37,7 @@ type RouteTables = typeof systemRoutes &
 export const routes: RouteTables = {
   ...systemRoutes,
   ...deviceRoutes,
+  ...credentialRoutes,
   ...changeRoutes,
   ...ciRoutes,
   ...serviceRoutes,

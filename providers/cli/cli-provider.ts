@@ -150,17 +150,22 @@ export async function prepare(
 ): Promise<void> {
   for (const command of rules.setup ?? []) await shell.runAndLearn(command);
   if (shell.prompt.endsWith(">") && (rules.enable ?? credentials.enable !== undefined))
-    await enable(shell, credentials.enable);
+    await enable(shell, credentials);
 }
 
-async function enable(shell: Shell, password: string | undefined): Promise<void> {
+async function enable(shell: Shell, { enable: password, enableGate }: ConnectRequest["credentials"]): Promise<void> {
   // A log message may follow on the same line.
   const asks = (line: string): boolean => /password:$|^password: .*%\w+-\d-\w+:/iu.test(line);
   const until = (line: string): boolean => asks(line) || shell.isPrompt(line);
+  // An abandoned password prompt may count as a failure too.
+  await enableGate?.enter();
   await shell.runAndLearn("enable", { until });
   if (asks(shell.prompt) && password !== undefined && !/\p{Cc}/u.test(password))
     await shell.runAndLearn(password, { until, echo: "", shown: "enable", secrets: [password] });
-  if (shell.prompt.endsWith("#")) return;
+  if (shell.prompt.endsWith("#")) {
+    enableGate?.accepted();
+    return;
+  }
   throw new EnableRefusedError({
     code: "AuthenticationFailed",
     message: `${shell.target} ${password === undefined ? "needs an enable password" : "refused the enable password"}`,

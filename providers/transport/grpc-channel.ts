@@ -16,7 +16,7 @@ import { RpcEffect } from "./classify-error.ts";
 import { HandshakeCredentials, loginMetadata } from "./grpc-credentials.ts";
 import { type GrpcStatus, type SentCall, grpcError, malformedError, tooLargeError } from "./grpc-error.ts";
 import { type SessionLimits, formatSeconds, remainingMs } from "./limits.ts";
-import { connectTls, connectionError, targetOf } from "./tls-connection.ts";
+import { connectForLogin, connectionError, targetOf } from "./tls-connection.ts";
 import { RequestLogin, type SessionCredentials } from "./request-login.ts";
 
 export interface GrpcChannelOptions extends SessionLimits, SessionCredentials {
@@ -110,9 +110,13 @@ export class GrpcChannel {
     request: Request,
     call: GrpcCall<Response>,
   ): Promise<Response> {
+    // A device may tell anybody its capabilities.
+    const gate = method.path.endsWith("/Capabilities") ? undefined : this.#options.credentials.gate;
+    gate?.proving();
     try {
       const response = await this.#unaryOnce(method, request, call);
       this.#login.noteAccepted();
+      gate?.accepted();
       return response;
     } catch (error) {
       const isRejected = isProviderError(error) && error.code === "AuthenticationFailed";
@@ -172,12 +176,14 @@ export class GrpcChannel {
     }, attempt.timeoutMs);
     let budget = this.#options.maxReplyBytes;
     try {
+      this.#options.credentials.gate?.proving();
       stream.write(request);
       for await (const [response, size] of stream as AsyncIterable<[Response, number]>) {
         budget -= FRAME_HEADER_BYTES + size;
         if (budget < 0) throw tooLargeError(attempt.describe());
         const failure = call.failureIn?.(response);
         if (failure !== undefined) throw attempt.errorOf(failure);
+        this.#options.credentials.gate?.accepted();
         if (call.endsLimits(response)) {
           clearTimeout(timer);
           budget = Infinity;
@@ -203,7 +209,12 @@ export class GrpcChannel {
     // TCP keepalive finds a dead subscription; devices drop clients that send HTTP/2 pings too often.
     tcp.setKeepAlive(true, 30_000);
     try {
-      this.#socket = await connectTls(this.#options.endpoint, { ...this.#limits(), socket: tcp, alpn: ["h2"] });
+      const { endpoint, credentials } = this.#options;
+      this.#socket = await connectForLogin(endpoint, credentials.gate, {
+        ...this.#limits(),
+        socket: tcp,
+        alpn: ["h2"],
+      });
       return this.#socket.on("error", (error) => (this.#socketError ??= error));
     } catch (error) {
       this.#socketError = error;

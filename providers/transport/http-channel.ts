@@ -6,7 +6,7 @@ import { type ReplyFailure, RpcEffect, classifyReplyFailure } from "./classify-e
 import { deviceText } from "./device-text.ts";
 import { CONNECT_TIMEOUT_MS, type SessionLimits, remainingMs } from "./limits.ts";
 import { loginError, timeoutError } from "./request-errors.ts";
-import { connectTls, connectionError, targetOf } from "./tls-connection.ts";
+import { connectForLogin, connectionError, targetOf } from "./tls-connection.ts";
 import { RequestLogin, type SessionCredentials } from "./request-login.ts";
 
 export interface HttpChannelOptions extends SessionLimits, SessionCredentials {
@@ -66,7 +66,8 @@ export class HttpChannel {
       bodyTimeout: 0,
       maxResponseSize: maxReplyBytes,
       connect: (_, done) => {
-        connectTls(endpoint, { ...options, alpn: ["http/1.1"], timeoutMs: this.#connectTimeoutMs }).then(
+        const settings = { ...options, alpn: ["http/1.1"], timeoutMs: this.#connectTimeoutMs };
+        connectForLogin(endpoint, options.credentials.gate, settings).then(
           (socket) => {
             this.#address = socket.remoteAddress;
             this.#localAddress = socket.localAddress;
@@ -92,6 +93,8 @@ export class HttpChannel {
     const reply = await this.#sendOnce(request);
     if (reply.status === 401) return this.#login.switchAfterRejection() ? this.send(request) : reply;
     this.#login.noteAccepted();
+    // Anybody may get host-meta, a redirect or an error page.
+    if (reply.status < 300 && !request.path.startsWith("/.well-known/")) this.#options.credentials.gate?.accepted();
     return reply;
   }
 
@@ -110,7 +113,7 @@ export class HttpChannel {
       this.#hasAnswered = true;
       return await replyOf(response);
     } catch (error) {
-      // An error of connectTls: nothing was sent.
+      // An error of connectForLogin: nothing was sent.
       if (isProviderError(error)) throw error;
       if (signal.aborted) throw this.failure(request, "cancelled", "cancelled");
       if (ended.signal.aborted) throw timeoutError({ ...request, target: this.target, timeoutMs });

@@ -5,7 +5,7 @@
 import { once } from "node:events";
 import { type Socket, connect as connectTcp, isIP } from "node:net";
 import { type SecureContext, type TLSSocket, connect, createSecureContext } from "node:tls";
-import type { TlsEndpoint } from "../capability.ts";
+import type { LoginGate, TlsEndpoint } from "../capability.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
 import { deviceText } from "./device-text.ts";
 import { CONNECT_TIMEOUT_MS, type SessionLimits, formatSeconds, remainingMs } from "./limits.ts";
@@ -53,6 +53,23 @@ export async function connectTls(endpoint: TlsEndpoint, options: TlsOptions): Pr
     throw new ProviderError({ code: ProviderErrorCode.Cancelled, message: `connecting to ${target} was cancelled` });
   } finally {
     clearTimeout(timer);
+  }
+}
+
+/** `connectTls` for a protocol whose first request carries a password or token. */
+export async function connectForLogin(
+  endpoint: TlsEndpoint,
+  gate: LoginGate | undefined,
+  options: TlsOptions,
+): Promise<Socket> {
+  const socket = await connectTls(endpoint, options);
+  try {
+    await gate?.enter();
+    if (socket.destroyed) throw new Error("the connection was closed before the login");
+    return socket;
+  } catch (error) {
+    socket.destroy();
+    throw connectionError(endpoint, error);
   }
 }
 

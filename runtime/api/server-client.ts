@@ -11,6 +11,8 @@ import type { Claim, FenceQuestion, JobAnswer, ReportedFacts } from "../../contr
 import { THIS_BUILD } from "../build-id.ts";
 import type { ApiAccess } from "./api-access.ts";
 import { ServerGroup } from "./server-group.ts";
+import type { LoginAttempt, LoginResult } from "../../contract/api/credentials/requests.ts";
+import type { LoginPermission } from "../../contract/api/credentials/views.ts";
 
 type SealedName = Readonly<Record<"keyId" | "hmac", string>>;
 
@@ -33,6 +35,9 @@ export interface ServerClient {
   report(claim: Claim, facts: ReportedFacts): Promise<JobAnswer>;
   /** Records learned behaviour of a device, by id, for later plans. Durable when it returns. */
   recordBehaviour(device: string, learned: Lesson): Promise<void>;
+  /** May this credential be sent now? Waits while other logins are testing it. */
+  askLogin(attempt: LoginAttempt): Promise<LoginPermission>;
+  reportLogin(attempt: LoginAttempt, result: LoginResult): Promise<void>;
   putCiphertext(name: SealedName, ciphertext: Uint8Array): Promise<void>;
   getCiphertext(name: SealedName): Promise<Uint8Array>;
 }
@@ -50,7 +55,7 @@ export class ServerError extends Error {
 const TIMEOUT_MS = 20_000;
 /** The retries of a device read end before a lease does, and the device would be reported as unreachable. */
 const TAKEOVER = { waitMs: 30_000, retryMs: 1000 };
-const CONTENT_PATH = /^\/internal\/v1\/(documents|ciphertexts)\b/u;
+const REPEATABLE_PATH = /^\/internal\/v1\/(documents|ciphertexts|login-permits)\b/u;
 
 const exactly = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
@@ -87,8 +92,8 @@ export function fetchFromLeader(
   const init = { method, body, headers: { ...headers, authorization: `Bearer ${access.token}` } };
   return ("servers" in access ? access.servers : serversAt([access.address])).send({
     timeoutMs,
-    // Documents and ciphertexts are named by their content.
-    isRepeatable: method !== "POST" || CONTENT_PATH.test(path),
+    // Documents and ciphertexts are named by their content, and a login by its id.
+    isRepeatable: method !== "POST" || REPEATABLE_PATH.test(path),
     async send(address, signal): Promise<ServerReply> {
       const response = await fetch(address + path, { ...init, signal });
       const { status, ok } = response;
@@ -109,7 +114,7 @@ export function serverClient(
     const type = octets === undefined ? "application/json" : "application/octet-stream";
     const headers = { [BUILD_HEADER]: THIS_BUILD.build, ...(body !== undefined && { "content-type": type }) };
     const end = performance.now() + takeover.waitMs;
-    const mayWait = (): boolean => CONTENT_PATH.test(path) && performance.now() < end;
+    const mayWait = (): boolean => REPEATABLE_PATH.test(path) && performance.now() < end;
     for (let attempt = 0; ; attempt += 1) {
       if (attempt > 0) await pause(takeover.retryMs);
       const server = await access();
@@ -139,6 +144,10 @@ export function serverClient(
     report: (claim, facts) => call("POST /internal/v1/reports", { body: { ...claim, facts } }),
     recordBehaviour: async (device, body) => {
       await text("POST /internal/v1/devices/:device/lessons", { params: { device }, body });
+    },
+    askLogin: async (body) => (await call("POST /internal/v1/login-permits", { body })).permission,
+    reportLogin: async (attempt, result) => {
+      await text("POST /internal/v1/login-results", { body: { attempt, result } });
     },
     putCiphertext: async (params, ciphertext) => {
       await send(apiRequest("PUT /internal/v1/ciphertexts/:keyId/:hmac" satisfies Endpoint, { params }), ciphertext);

@@ -33,6 +33,7 @@ export async function deviceViews(store: GraphStore, devices: readonly DeviceRec
   const failed = failedReads(all);
   return devices.map((device) => ({
     ...viewOf(device, syncState(newest.get(device.id), conditions.get(device.id), failed.has(device.id))),
+    readError: failed.get(device.id),
     attention: attention.get(device.id)?.map(({ type }) => type),
   }));
 }

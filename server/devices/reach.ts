@@ -1,14 +1,15 @@
 /** The condition `Reachable`: whether the last read of a device succeeded. */
 import type { ConditionView } from "../../graph/reads.ts";
-import type { GraphStore } from "../../graph/store.ts";
+import type { ServerContext } from "../server-context.ts";
 import { recordUncompared } from "./lifecycle/replacement.ts";
 import { recordCondition } from "./record-condition.ts";
 
 export async function recordReach(
-  store: GraphStore,
+  { store, readTimes }: Pick<ServerContext, "store" | "readTimes">,
   id: string,
   failure?: { readonly code: string; readonly message: string },
 ): Promise<void> {
+  if (failure === undefined) readTimes.set(id, Date.now());
   const status = async (type: string) => (await store.condition({ kind: "device", id }, type))?.status;
   // The device may have come back with another configuration, and not every read is compared.
   if (failure === undefined && (await status("Reachable")) === "false" && (await status("InSync")) === "true")

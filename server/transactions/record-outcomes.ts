@@ -8,6 +8,8 @@ import { entriesFor, sharedDocument } from "../../graph/documents/shared-documen
 import { recordReach } from "../devices/reach.ts";
 import { inGroups } from "../in-groups.ts";
 import { recordCliTest } from "../plans/planning/cli-refusals.ts";
+import { FailureType } from "../../contract/failure.ts";
+import { suspensionOf } from "../credentials/suspended-credentials.ts";
 
 export interface PlanEnd {
   readonly outcomes: readonly DeviceOutcome[];
@@ -43,14 +45,21 @@ export async function recordOutcomes(
       revision: verified,
       unrelated: isAfterLoss ? "allow" : stored.options.unrelated,
     });
-    if (sync === undefined) return;
-    if (sync.status === "true" && outcome.observation !== undefined) await recordReach(store, device);
+    if (sync === undefined) return recordSuspension(context, device);
+    if (sync.status === "true" && outcome.observation !== undefined) await recordReach(context, device);
     await recordCondition(store, {
       ...sync,
       ...{ id: device, type: "InSync", revision: verified, observation: outcome.observation },
     });
     if (sync.status === "true") await recordMatch(store, device, verified);
   });
+}
+
+/** A device that a plan could not read for this reason is no longer known to be in sync. */
+async function recordSuspension(context: ServerContext, id: string): Promise<void> {
+  const device = await context.store.device(id);
+  const message = device && suspensionOf(context.credentials, device);
+  if (message !== undefined) await recordReach(context, id, { code: FailureType.authenticationFailed, message });
 }
 
 /** What `storePlan` kept beside the plan's documents. */

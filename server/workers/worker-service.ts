@@ -5,12 +5,29 @@ import { errorMessage } from "../../runtime/error-message.ts";
 import { recordBehaviour } from "../devices/behaviour/stored-behaviour.ts";
 import { errorAnswer } from "../request-error.ts";
 import { askFence, reportFacts } from "../transactions/fence.ts";
+import type { CredentialGuard } from "../credentials/credential-guard.ts";
 
 /** A ciphertext is found by key and fingerprint, whatever its YANG type. */
 const SEALED = { kind: "sealed", type: "string" } as const;
 
+type LoginService = Pick<ServerClient, "askLogin" | "reportLogin">;
+
+export function loginService(credentials: CredentialGuard): LoginService {
+  return {
+    askLogin: (attempt) => credentials.ask(attempt),
+    reportLogin: (attempt, result) => {
+      credentials.report(attempt, result);
+      return Promise.resolve();
+    },
+  };
+}
+
 /** `fail` translates every error. */
-export function workerService(store: GraphStore, fail?: (error: unknown) => never): ServerClient {
+export function workerService(
+  store: GraphStore,
+  credentials: CredentialGuard,
+  fail?: (error: unknown) => never,
+): ServerClient {
   const { documents, sealedDocuments, transactions } = store;
   /** The transaction journal may be older than the devices. */
   const unlessLost = async <T>(call: () => Promise<T>): Promise<T> => {
@@ -18,6 +35,7 @@ export function workerService(store: GraphStore, fail?: (error: unknown) => neve
     return call();
   };
   return {
+    ...loginService(credentials),
     getDocument: (digest) => documents.getText(digest).catch(fail),
     putDocuments: (contents) => documents.putAll(contents).catch(fail),
     claim: ({ transaction, device }) => unlessLost(() => transactions.claim(transaction, device)).catch(fail),
@@ -32,8 +50,8 @@ export function workerService(store: GraphStore, fail?: (error: unknown) => neve
 }
 
 /** Activities retry a failure of the store in the same way, whether or not it came over HTTP. */
-export function inProcessClient(store: GraphStore): ServerClient {
-  return workerService(store, (error) => {
+export function inProcessClient(store: GraphStore, credentials: CredentialGuard): ServerClient {
+  return workerService(store, credentials, (error) => {
     throw new ServerError(`the Tenure server failed: ${errorMessage(error)}`, errorAnswer(error)?.status, error);
   });
 }

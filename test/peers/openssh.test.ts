@@ -1,12 +1,18 @@
 /** The SSH transport against OpenSSH's own server, agent and file formats. */
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import type { JumpHost, SshFacts } from "../../providers/capability.ts";
 import { type SshConnectOptions, connectSsh } from "../../providers/transport/ssh-connection.ts";
 import { type KeyFile, OpenSshLab, missingOpenSsh } from "../support/openssh.ts";
 import { describePeer } from "../support/peer-suite.ts";
+import { openDevice } from "../../activities/device/device-session.ts";
+import { openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { CredentialGuard } from "../../server/credentials/credential-guard.ts";
+import { loginService } from "../../server/workers/worker-service.ts";
+import { createRegistry } from "../../worker/providers.ts";
+import { eventually } from "../support/eventually.ts";
 
 describePeer("OpenSSH", missingOpenSsh(), () => {
   const { username } = userInfo();
@@ -103,6 +109,40 @@ describePeer("OpenSSH", missingOpenSsh(), () => {
     await expect(logIn({ jumpHosts: [{ ...bastion(), ...pin(keys.rsa) }] })).rejects.toThrow("host key of jump host");
     const noForwarding = { ...bastion(), port: ports.device, ...pin(keys.ed25519) };
     await expect(logIn({ jumpHosts: [noForwarding] })).rejects.toThrow(/jump host .* did not forward/);
+  });
+
+  it.each([
+    ["devices", 4],
+    ["a jump host", 3],
+  ])("sends a wrong password to %s %i times in eight sessions", async (peer, times) => {
+    const port = await lab.startSshd([keys.ed25519], keys.user, ["AuthenticationMethods password"]);
+    const user = `absent${String(port)}`;
+    const file = `${lab.home}/${user}.json`;
+    writeFileSync(file, JSON.stringify({ username: user, password: "wrong" }), { mode: 0o600 });
+    const hop = { host, port, credentials: `file:${file}`, hostKey: { kind: "accept-new" } };
+    const device = {
+      ...hop,
+      provider: "netconf",
+      moduleSet: "known",
+      ssh: { jumpHosts: peer === "devices" ? [] : [hop] },
+    };
+    const registry = createRegistry();
+    const request = {
+      registry,
+      profile: registry.get("netconf").profiles[0],
+      owner: loginService(new CredentialGuard()),
+      secrets: await openSecretBox(`${lab.home}/keys`),
+    };
+    const open = (name: string): Promise<unknown> =>
+      openDevice({ ...request, device: { ...device, name } } as never, {
+        signal: new AbortController().signal,
+        deadline: Infinity,
+      });
+    const errors = await Promise.all("abcdefgh".split("").map((name) => open(name).then(() => "", String)));
+    expect(errors.filter((error) => error.includes("login not tried"))).toHaveLength(8 - times);
+    const failures = (): number => lab.log.split(`Failed password for invalid user ${user}`).length - 1;
+    await eventually("the log of sshd", () => Promise.resolve(failures() >= times || undefined));
+    expect(failures()).toBe(times);
   });
 
   it("logs in with the agent, and honours IdentitiesOnly", async () => {

@@ -173,7 +173,11 @@ export class Harness {
       ...createGraphActivities(context),
       ...createLockActivities({ store, isClosed: () => Promise.resolve(false) }),
       ...withFailedAttempts(
-        createDeviceActivities({ registry, secrets: this.#secrets, owner: mortal(inProcessClient(store)) }),
+        createDeviceActivities({
+          registry,
+          secrets: this.#secrets,
+          owner: mortal(inProcessClient(store, context.credentials)),
+        }),
       ),
     };
     return context;

@@ -16,6 +16,8 @@ import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { type Simulator, type SimulatorOptions, startSimulator } from "../../simulator/simulator.ts";
 import { createRegistry } from "../../worker/providers.ts";
 import { testFolder } from "./graph-bodies.ts";
+import { CredentialGuard } from "../../server/credentials/credential-guard.ts";
+import { loginService } from "../../server/workers/worker-service.ts";
 
 const LOGIN = { username: "tester", password: "correct horse" };
 
@@ -42,6 +44,7 @@ export async function openContactLab(documents = new Map<string, string>()): Pro
     return digestOf(text);
   };
   const owner = {
+    ...loginService(new CredentialGuard()),
     getDocument: (digest) => Promise.resolve(documents.get(digest)),
     putDocuments: (texts) => Promise.resolve(texts.map(put)),
   } as ServerClient;

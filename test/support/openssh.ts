@@ -75,6 +75,9 @@ export class OpenSshLab {
     this.run("ssh-add", ...keys.map(({ path }) => path));
   }
 
+  /** What the servers have logged. */
+  log = "";
+
   async stop(): Promise<void> {
     await Promise.all(this.#stops.map((stop) => stop()));
     rmSync(this.home, { recursive: true, force: true });
@@ -89,7 +92,10 @@ export class OpenSshLab {
     });
     let output = "";
     for (const stream of [child.stdout, child.stderr])
-      stream.on("data", (chunk: Buffer) => (output += chunk.toString()));
+      stream.on("data", (chunk: Buffer) => {
+        output += chunk.toString();
+        this.log += chunk.toString();
+      });
     await eventually(`the start of ${program}`, () => Promise.resolve(output.includes(ready) || undefined));
   }
 }

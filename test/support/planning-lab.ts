@@ -33,6 +33,8 @@ import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { testFolder } from "./graph-bodies.ts";
 import { valueOf } from "./results.ts";
 import { serverContext } from "../../server/server-context.ts";
+import { CredentialGuard } from "../../server/credentials/credential-guard.ts";
+import { loginService } from "../../server/workers/worker-service.ts";
 
 export type ReadDevice = (schema: Schema, profile: DeviceProfile) => ReadTree;
 
@@ -320,6 +322,7 @@ function ownerOf(store: GraphStore): ServerClient {
     throw new Error("a plan writes to no device");
   };
   return {
+    ...loginService(new CredentialGuard()),
     getDocument: (digest) => store.documents.getText(digest),
     putDocuments: (contents) => Promise.all(contents.map((content) => store.documents.put(content))),
     fence: nobody,

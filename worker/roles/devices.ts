@@ -64,7 +64,9 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
   };
   const sites = role.sites.length === 0 ? [undefined] : [...new Set(role.sites)];
   const documents = new DeviceDocuments(owner, secrets);
-  closers.push(holdSubscriptions({ registry, documents, server, logger, sites: sites.map((site) => site ?? "") }));
+  closers.push(
+    holdSubscriptions({ registry, owner, secrets, documents, server, logger, sites: sites.map((site) => site ?? "") }),
+  );
   const queues = sites.flatMap((site) => [
     { taskQueue: siteQueue(TaskQueue.devices, site), tuner, maxConcurrentActivityTaskPolls: 2 },
     // Never held back by other calls: a confirm has a deadline.

@@ -43,6 +43,8 @@ import { withBatches } from "../../activities/run-batch.ts";
 import { inProcessClient } from "../../server/workers/worker-service.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import { WatchService } from "../../server/devices/watch/watch-service.ts";
+import { watchUnreadDevices } from "../../server/devices/watch/unread-devices.ts";
+import { watchCredentials } from "../../server/credentials/watch-credentials.ts";
 import { WatchSchedules } from "../../runtime/temporal/watch-schedules.ts";
 import { type RequestContext, requestContext } from "../../server/request-context.ts";
 import { Tasks } from "../../server/tasks.ts";
@@ -104,6 +106,8 @@ export async function startServer(
   closers.push(watchCompliance({ store: graph.store, checks: compliance, tasks }));
   const watches = new WatchService({ ...server, schedules: new WatchSchedules(context.temporal, scope) });
   closers.push(await watches.start());
+  closers.push(await watchUnreadDevices(server, watches.registry, monitor));
+  closers.push(await watchCredentials(server, monitor));
   const upkeep = await startUpkeep(context, server);
   const sources = startSources(context, server);
   await term?.releasePort();
@@ -130,7 +134,7 @@ export async function startServer(
     ready,
     api: served.address,
     scope,
-    inProcess: inProcessClient(graph.store),
+    inProcess: inProcessClient(graph.store, server.credentials),
     createWorker: () => controlWorker(context, { graph, server, watches, upkeep, sources }),
   };
 }

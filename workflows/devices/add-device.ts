@@ -13,6 +13,9 @@ import { graph, routeTo } from "../activity-proxies.ts";
 import { failureText } from "../failure-text.ts";
 import { enableBatching } from "../fleet/batching.ts";
 import { keywordList } from "../keyword-list.ts";
+import { wasNotTried } from "../../contract/suspension.ts";
+
+const NOT_TRIED = "not contacted: the same credentials failed on the first devices";
 
 /** Downloading a thousand modules takes far longer than a read. Each request has its own time-out. */
 function contactActivities(summary: string, device: AddDeviceInput["device"]): DeviceContact {
@@ -44,7 +47,8 @@ export async function addDevices({ submission, actor, contacts }: AddDevicesInpu
       await contactAndRecord({ ...contact, actor, submission: `${submission}/${device}` });
       return [];
     } catch (error) {
-      const { type, message } = failureText(error);
+      const { type, message, details } = failureText(error);
+      if (wasNotTried(details)) return [{ device, code: "not-tried", message: NOT_TRIED }];
       return [{ device, code: type, message: cutText(message, 500) }];
     }
   });

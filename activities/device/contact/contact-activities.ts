@@ -4,7 +4,7 @@ import type { ContactRequest, ContactResult, DeviceContact } from "../../../cont
 import { FailureType } from "../../../contract/failure.ts";
 import type { DiscoveryDocument, ModuleDownloads } from "../../../contract/module-documents.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
-import type { ProviderRegistry } from "../../../providers/registry.ts";
+import type { SessionServices } from "../device-session.ts";
 import { CredentialsError } from "../../../runtime/secrets/credentials.ts";
 import type { ServerClient } from "../../../runtime/api/server-client.ts";
 import { type ReadDocument, canonicalText } from "../../../graph/documents/typed-documents.ts";
@@ -17,8 +17,7 @@ import { DownloadCache, downloadsDocument } from "./module-downloads.ts";
 import { probeReport } from "./probe-report.ts";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
 
-export interface ContactOptions {
-  readonly registry: ProviderRegistry;
+export interface ContactOptions extends SessionServices {
   readonly owner: ServerClient;
   readonly documents: DeviceDocuments;
 }

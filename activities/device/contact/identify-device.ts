@@ -14,7 +14,7 @@ import {
 import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
 import { type GivenProfiles, readProfiles } from "../../../graph/documents/device-knowledge.ts";
 import type { ReadDocument } from "../../../graph/documents/typed-documents.ts";
-import { type SessionRequest, withDevice, withOverrides } from "../device-session.ts";
+import { type SessionServices, withDevice, withOverrides } from "../device-session.ts";
 import { profileOf } from "../../../server/devices/behaviour/profile-of.ts";
 import { readModuleFolder } from "./module-folder.ts";
 import { isProtocolModule } from "./resolve-modules.ts";
@@ -31,10 +31,13 @@ export interface IdentifiedDevice extends ChosenProfile {
   readonly profiles: GivenProfiles;
 }
 
-type Access = Pick<SessionRequest, "registry" | "documents">;
 type Work<T> = (identified: IdentifiedDevice) => Promise<T>;
 
-export async function withIdentifiedDevice<T>(access: Access, request: ContactRequest, work: Work<T>): Promise<T> {
+export async function withIdentifiedDevice<T>(
+  access: SessionServices,
+  request: ContactRequest,
+  work: Work<T>,
+): Promise<T> {
   const read: ReadDocument = (digest) => access.documents.get(digest);
   const profiles = await readProfiles(read, request.profiles);
   const folder = await readModuleFolder(read, request.modules);
@@ -43,7 +46,7 @@ export async function withIdentifiedDevice<T>(access: Access, request: ContactRe
   );
 }
 
-interface Search extends Access {
+interface Search extends SessionServices {
   readonly profiles: GivenProfiles;
   readonly folder: readonly ModuleName[];
   readonly onConnected: () => void;
@@ -54,7 +57,7 @@ const MAX_SESSIONS = 3;
 
 /** Framing quirks, time-outs and options hold from the start of a session, so another profile needs a new one. */
 async function identify<T>(search: Search, candidate: DeviceReference, work: Work<T>): Promise<T> {
-  const { registry, documents, profiles } = search;
+  const { registry, profiles } = search;
   const provider = registry.get(candidate.provider);
   const given = profiles[provider.name] ?? [];
   checkOptions(provider, candidate);
@@ -67,7 +70,7 @@ async function identify<T>(search: Search, candidate: DeviceReference, work: Wor
   };
   for (let session = 0; session < MAX_SESSIONS; session += 1) {
     const { profile } = chosen;
-    const done = await withDevice({ registry, documents, device, profile }, async (connection) => {
+    const done = await withDevice({ ...search, device, profile }, async (connection) => {
       search.onConnected();
       device = pinned(device, connection);
       if (!keeps(profile, connection)) return undefined;

@@ -2,20 +2,20 @@
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { StateDocument, StateQuery } from "../../../contract/workflows/state.ts";
 import { MONITORED_KINDS } from "../../../plan/documents/monitored-kinds.ts";
-import type { ProviderRegistry } from "../../../providers/registry.ts";
 import { type DeviceState, devicePath, statusReader } from "../../../analysis/health/device-state.ts";
 import { RefusedError } from "../../../server/refused-error.ts";
 import { type DeviceDocuments, refuseOtherModules } from "../device-documents.ts";
-import { withDevice } from "../device-session.ts";
+import { type SessionServices, withDevice } from "../device-session.ts";
 import { stateOf } from "./state-of.ts";
 
 const EMPTY: StateDocument = { format: "tenure-state/1", resources: [], unsupported: [], values: [], unreadable: [] };
 
 /** Returns the digest of a StateDocument. */
 export async function readDeviceState(
-  { registry, documents }: { readonly registry: ProviderRegistry; readonly documents: DeviceDocuments },
+  services: SessionServices & { readonly documents: DeviceDocuments },
   { device, query }: { readonly device: DeviceReference; readonly query: StateQuery },
 ): Promise<string> {
+  const { documents } = services;
   const { profile } = await documents.knowledgeOf(device);
   const model = { profile, schema: await documents.schemaOf(device) };
   const path = query.path === undefined ? undefined : devicePath(model, query.path);
@@ -25,7 +25,7 @@ export async function readDeviceState(
     );
     throw new RefusedError(texts.join("; "), []);
   }
-  const document = await withDevice({ registry, device, profile, documents }, (connection) => {
+  const document = await withDevice({ ...services, device, profile }, (connection) => {
     refuseOtherModules(device, connection);
     const state = stateOf(connection, model);
     return query.path === undefined ? statuses(state, query) : values(state, query.path);

@@ -6,6 +6,7 @@ import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
 import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
 import type { ConfigEvent } from "../../../providers/subscribe.ts";
 import { errorMessage } from "../../../runtime/error-message.ts";
+import { SUSPENDED_FIELD } from "../../../contract/suspension.ts";
 
 export type Subscribe = (device: string, signal: AbortSignal) => AsyncIterable<ConfigEvent>;
 
@@ -66,6 +67,9 @@ export function retryAfter(
 ): { readonly state: SubscriptionReport["state"]; readonly delayMs: number } {
   const code = error instanceof ProviderError && !wasSubscribed ? error.code : undefined;
   if (UNSUPPORTED.has(code)) return { state: "unsupported", delayMs: REFUSED_BACKOFF_MS };
-  if (code === ProviderErrorCode.AuthenticationFailed) return { state: "retrying", delayMs: REFUSED_BACKOFF_MS };
+  const wasNotTried =
+    error instanceof ProviderError && error.details.some(({ fieldPath }) => fieldPath === SUSPENDED_FIELD);
+  if (code === ProviderErrorCode.AuthenticationFailed && !wasNotTried)
+    return { state: "retrying", delayMs: REFUSED_BACKOFF_MS };
   return { state: "retrying", delayMs: Math.min(1000 * 2 ** failures, MAX_BACKOFF_MS) };
 }

@@ -3,18 +3,15 @@ import { randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Logger } from "pino";
 import type { Assignment } from "../../../contract/api/workers/views.ts";
-import type { ProviderRegistry } from "../../../providers/registry.ts";
 import type { SubscriptionClient } from "../../../runtime/api/server-client.ts";
 import type { DeviceDocuments } from "../device-documents.ts";
 import { DeviceSubscription, type Subscribe } from "./device-subscription.ts";
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
 import { type ConfigEvent, canWatchConfig } from "../../../providers/subscribe.ts";
-import { resolveEndpoint } from "../contact/resolve-endpoint.ts";
-import { withOverrides } from "../device-session.ts";
+import { type SessionServices, openDevice } from "../device-session.ts";
 
-interface HolderOptions {
-  readonly registry: ProviderRegistry;
+interface HolderOptions extends SessionServices {
   readonly documents: DeviceDocuments;
   readonly server: SubscriptionClient;
   readonly sites: readonly string[];
@@ -66,15 +63,13 @@ function follow(assignment: Assignment, held: Map<string, DeviceSubscription>, s
 
 /** Opens a session that outlasts activities, and yields the device's notifications. Throws when the session ends. */
 async function* configEvents(
-  { registry, documents }: { readonly registry: ProviderRegistry; readonly documents: DeviceDocuments },
+  options: HolderOptions,
   device: DeviceReference,
   signal: AbortSignal,
 ): AsyncGenerator<ConfigEvent> {
-  const profile = withOverrides((await documents.knowledgeOf(device)).profile, device);
-  const login = await resolveEndpoint(device, (digest) => documents.get(digest));
-  const connection = await registry
-    .getEnabled(device.provider)
-    .connect({ ...login, profile, signal, deadline: Infinity });
+  const { documents } = options;
+  const { profile } = await documents.knowledgeOf(device);
+  const { connection, gates } = await openDevice({ ...options, device, profile }, { signal, deadline: Infinity });
   try {
     if (!canWatchConfig(connection))
       throw new ProviderError({
@@ -82,6 +77,9 @@ async function* configEvents(
         message: `no change notifications over ${device.provider}`,
       });
     yield* connection.watchConfig(await documents.schemaOf(device));
+    gates.succeeded();
+  } catch (error) {
+    throw gates.failed(error);
   } finally {
     await connection.close();
   }

@@ -8,6 +8,7 @@ import type { DeviceAttempt, Snapshot } from "./device-attempt.ts";
 import { asRefusal } from "./step-error.ts";
 import { withRecordedLocks } from "./recorded-locks.ts";
 import { type LoginChoice, loginOrder, withWorkingLogin } from "./choose-login.ts";
+import type { LoginPurpose } from "../login-gates.ts";
 
 export interface ReadSession {
   readonly attempt: DeviceAttempt;
@@ -72,6 +73,7 @@ function withLogin<T>(
       ...others,
       device,
       profile: base.profile,
+      purpose: loginPurpose(attempt),
       deadline: request.deadline,
       onExchange: services.recorder?.listen(base),
     },
@@ -84,6 +86,12 @@ function withLogin<T>(
       });
     },
   );
+}
+
+/** A suspended credential stops only a write that has not begun. */
+function loginPurpose({ job, progress, approved }: DeviceAttempt): LoginPurpose {
+  if (progress.state === "intended") return job.decision === undefined ? "ordinary" : "finishing";
+  return approved.section.credentials === undefined ? "finishing" : "switching";
 }
 
 export function withWriteSession<T>(

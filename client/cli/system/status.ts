@@ -11,6 +11,8 @@ import { outdatedText } from "../services/outdated-text.ts";
 import { overrideLines } from "../services/override-text.ts";
 import { linesText } from "../output/terminal-text.ts";
 import { originText } from "./origin-text.ts";
+import { grouped } from "../../../model/grouped.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 
 export function addStatus(program: Command, cli: CliRun): void {
   addCommand(program, cli, {
@@ -25,6 +27,15 @@ export function addStatus(program: Command, cli: CliRun): void {
   });
 }
 
+/** Devices with the same cause share a line. */
+function failedReadsText(devices: StatusView["devices"]): readonly string[] {
+  const failed = sortNaturally(devices, ({ name }) => name).filter(({ readError }) => readError !== undefined);
+  if (failed.length === 0) return [];
+  const byCause = grouped(failed, ({ readError = "" }) => readError);
+  const rows = [...byCause].map(([cause, group]) => [namesText(group.map(({ name }) => name)), cause]);
+  return [table(["failed read", "cause"], rows, "")];
+}
+
 function statusText(status: StatusView): string {
   const { health, failedPlans = [], origins = [] } = status;
   const ui = health.temporal.ui === undefined ? "" : `, web UI ${health.temporal.ui}`;
@@ -37,6 +48,7 @@ function statusText(status: StatusView): string {
       sortNaturally(status.devices, ({ name }) => name).map((each) => [each.name, each.state, syncText(each.sync)]),
       "no devices",
     ),
+    ...failedReadsText(status.devices),
     planTable(status.openPlans, "no open plans"),
     ...(failedPlans.length === 0 ? [] : [`failed plans\n${planTable(failedPlans, "")}`]),
     ...origins.map(originText),

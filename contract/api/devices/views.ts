@@ -139,6 +139,7 @@ export const deviceView = z
     moduleSet: optionalText,
     state: z.enum(["managed", "paused", "removed"]),
     sync: syncState,
+    readError: optionalText.describe("Why the last read failed. Absent if it succeeded."),
     attention: strings.optional().describe("`Quarantined` or `NotSaved`, while the device has that condition."),
   })
   .meta({ id: "Device" });

@@ -27,14 +27,27 @@ export async function planLogin(hop: Hop): Promise<LoginPlan> {
   }
 }
 
-/** Asks for the accepted methods first ("none"), then follows the plan. */
+type AuthHandler = (
+  accepted: readonly string[] | null,
+  isPartial: boolean,
+  send: (method: AnyAuthMethod) => void,
+) => AnyAuthMethod | false | undefined;
+
+/** Awaits its turn, asks for the accepted methods ("none"), then follows the plan. */
 export function authHandler(
   username: string,
   plan: LoginPlan,
-): (accepted: readonly string[] | null) => AnyAuthMethod | false {
+  awaitTurn: () => Promise<void>,
+  hangUp: () => void,
+): AuthHandler {
   let remaining: AnyAuthMethod[] | undefined;
-  return (accepted) => {
-    if (accepted === null) return { type: "none", username };
+  return (accepted, _isPartial, send) => {
+    if (accepted === null) {
+      awaitTurn()
+        .then(() => send({ type: "none", username }))
+        .catch(hangUp);
+      return undefined;
+    }
     remaining ??= [...plan(accepted)];
     return remaining.shift() ?? false;
   };

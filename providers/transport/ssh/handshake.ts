@@ -41,12 +41,17 @@ export const DEFAULT_CONNECT_TIMEOUT_MS = 20_000;
 /** A fingerprint does not tell its key type, so the server's other keys are checked before a pin is a mismatch. */
 export async function logIn(hop: Hop, jumpHost: Client | undefined, options: HandshakeOptions): Promise<Login> {
   const plan = await planLogin(hop);
+  // A jump host drops connections when many are waiting to log in.
+  if (hop.isJumpHost) await hop.credentials.gate?.enter();
   let hostKeys = hostKeyAlgorithms(hop.legacyAlgorithms, expectedKeyTypes(hop));
   let mismatch: ProviderError | undefined;
   for (;;) {
     if (options.signal?.aborted === true) throw cancelled(hop.target);
     const result = await handshake({ hop, plan, hostKeys, stream: open(hop, jumpHost) }, options);
-    if (!("error" in result)) return result;
+    if (!("error" in result)) {
+      hop.credentials.gate?.accepted();
+      return result;
+    }
     if (result.error.code !== ProviderErrorCode.HostKeyMismatch) throw result.error;
     mismatch ??= result.error;
     const isUntypedPin = hop.hostKey.kind === "pinned" && hop.hostKey.type === undefined;
@@ -105,11 +110,16 @@ async function handshake(
     });
   });
   const ready = new Promise<void>((resolve) => client.once("ready", resolve));
+  const limit = timeLimit(options.connectTimeoutMs ?? DEFAULT_CONNECT_TIMEOUT_MS, () => {
+    firstError ??= unreachable(target, "Timed out while waiting for handshake");
+    destroy();
+  });
+  const awaitTurn = (): Promise<void> => limit.except(credentials.gate?.enter());
   client.connect({
     sock: stream,
     username: credentials.username,
     algorithms: clientAlgorithms(hop.legacyAlgorithms, hostKeys),
-    readyTimeout: options.connectTimeoutMs ?? DEFAULT_CONNECT_TIMEOUT_MS,
+    readyTimeout: 0,
     keepaliveInterval: options.keepalive?.intervalMs ?? 15_000,
     keepaliveCountMax: options.keepalive?.maxMissed ?? 3,
     hostVerifier: (key: Buffer): boolean => {
@@ -117,14 +127,39 @@ async function handshake(
       firstError ??= hostKeyRefusal(hop, hostKey.sha256);
       return firstError === undefined;
     },
-    authHandler: authHandler(credentials.username, plan),
+    authHandler: authHandler(credentials.username, plan, awaitTurn, destroy),
   });
   options.signal?.addEventListener("abort", abort, { once: true });
   const error = await Promise.race([ready, ended]);
+  limit.clear();
   options.signal?.removeEventListener("abort", abort);
   if (!(error instanceof ProviderError)) return { client, hostKey, ended, destroy, ...addressesOf(hop, stream) };
   const offered = offer().serverHostKey;
   return { error, otherKeys: hostKeys.filter((name) => offered.includes(name) && keyTypeOf(name) !== hostKey.type) };
+}
+
+interface TimeLimit {
+  /** Stops the clock for a wait that is not the peer's doing. */
+  readonly except: (wait: Promise<void> | undefined) => Promise<void>;
+  readonly clear: () => void;
+}
+
+function timeLimit(limitMs: number, onTimeout: () => void): TimeLimit {
+  const end = performance.now() + limitMs;
+  let timer = setTimeout(onTimeout, limitMs);
+  let isCleared = false;
+  return {
+    async except(wait) {
+      const leftMs = Math.max(0, end - performance.now());
+      clearTimeout(timer);
+      await wait;
+      if (!isCleared) timer = setTimeout(onTimeout, leftMs);
+    },
+    clear() {
+      isCleared = true;
+      clearTimeout(timer);
+    },
+  };
 }
 
 function addressesOf({ host }: Hop, stream: Duplex): Record<"address" | "localAddress", string | undefined> {

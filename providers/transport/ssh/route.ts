@@ -70,7 +70,7 @@ async function resolveHop(wanted: JumpHost, settings: HostSettings, context: Hop
     port,
     target: `${depth > 0 ? "jump host " : ""}${host.includes(":") ? `[${host}]` : host}:${String(port)}`,
     isJumpHost: depth > 0,
-    credentials: { username, proof: withIdentityAgent(wanted.credentials.proof, paths) },
+    credentials: { ...wanted.credentials, username, proof: withIdentityAgent(wanted.credentials.proof, paths) },
     identityFiles: paths("identityfile", DEFAULT_IDENTITIES),
     identitiesOnly: settings("identitiesonly")[0] === "yes",
     hostKey: wanted.hostKey,

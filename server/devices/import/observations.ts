@@ -102,7 +102,7 @@ export function observationSteps(
       });
     },
 
-    recordReach: ({ device, failure }) => recordReach(context.store, device, failure),
+    recordReach: ({ device, failure }) => recordReach(context, device, failure),
 
     async recordSyncState({ device, inSync, revision, observation, scopeReport }) {
       await recordScope(context.store, device, scopeReport);

@@ -16,6 +16,8 @@ import { startSimulator } from "../../../simulator/simulator.ts";
 import { createRegistry } from "../../../worker/providers.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { serverContext } from "../../../server/server-context.ts";
+import { CredentialGuard } from "../../../server/credentials/credential-guard.ts";
+import { loginService } from "../../../server/workers/worker-service.ts";
 
 const DEVICE = "d-00000001";
 const MODULE = `module m { namespace "urn:m"; prefix m;
@@ -41,6 +43,7 @@ async function openLab(provider: "netconf" | "gnmi" | "restconf") {
   onTestFinished(() => store.close());
   const stored: string[] = [];
   const owner = {
+    ...loginService(new CredentialGuard()),
     getDocument: (digest) => store.documents.getText(digest),
     putDocuments: (texts) => {
       stored.push(...texts);

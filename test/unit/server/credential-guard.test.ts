@@ -1,0 +1,122 @@
+import { randomUUID } from "node:crypto";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import type { LoginAttempt } from "../../../contract/api/credentials/requests.ts";
+import { CredentialGuard } from "../../../server/credentials/credential-guard.ts";
+
+const FLEET = Array.from({ length: 200 }, (_, index) => `r${String(index)}`);
+const REPLY_MS = 500;
+let guard: CredentialGuard;
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "Date", "performance"] });
+  guard = new CredentialGuard();
+});
+afterEach(() => vi.useRealTimers());
+
+function attemptOn(device: string, more: Partial<LoginAttempt> = {}): LoginAttempt {
+  return {
+    id: randomUUID(),
+    reference: "env:NET",
+    site: "",
+    use: "login",
+    fingerprint: "a",
+    isNew: false,
+    device,
+    ...more,
+  };
+}
+
+/** Logs in to all devices at once. A rejection takes longer than a success. */
+async function check(
+  accepts: (device: string) => boolean,
+  more: (device: string) => Partial<LoginAttempt> = () => ({}),
+  devices = FLEET,
+) {
+  const counts = { accepted: 0, rejected: 0 };
+  const logins = devices.map(async (device) => {
+    const attempt = attemptOn(device, more(device));
+    let permission = await guard.ask(attempt);
+    while (permission === "ask-again") permission = await guard.ask(attempt);
+    if (permission === "suspended") return;
+    const result = accepts(device) ? "accepted" : "rejected";
+    await new Promise((resolve) => setTimeout(resolve, result === "accepted" ? REPLY_MS : 4 * REPLY_MS));
+    counts[result] += 1;
+    guard.report(attempt, result);
+  });
+  await vi.runAllTimersAsync();
+  await Promise.all(logins);
+  return counts;
+}
+const all = (): boolean => true;
+const none = (): boolean => false;
+const rejections = async (more?: (device: string) => Partial<LoginAttempt>) => (await check(none, more)).rejected;
+
+test("200 healthy devices log in within seven rounds", async () => {
+  const start = Date.now();
+  expect((await check(all)).accepted).toBe(200);
+  expect((Date.now() - start) / REPLY_MS).toBe(7);
+});
+
+test("a rotation costs four rejections, and each trial one", async () => {
+  await check(all);
+  expect([await rejections(), await rejections()]).toEqual([4, 0]);
+  vi.advanceTimersByTime(3_600_000);
+  expect([await rejections(), await rejections()]).toEqual([1, 0]);
+  guard.allowTrial(all);
+  expect([await rejections(), await rejections()]).toEqual([1, 0]);
+  for (const fingerprint of "bcdef") expect(await rejections(() => ({ fingerprint }))).toBe(1);
+  expect((await check(all, () => ({ fingerprint: "right" }))).accepted).toBe(200);
+});
+
+test("a rotation in the middle of a burst costs little more than the logins in progress", async () => {
+  let left = 10;
+  expect((await check(() => (left -= 1) >= 0)).rejected).toBeLessThanOrEqual(14);
+  expect(await rejections()).toBe(0);
+});
+
+test.each([
+  ["the first three", FLEET.slice(0, 3)],
+  ["the first twenty", FLEET.slice(0, 20)],
+  ["the last ten", FLEET.slice(-10)],
+  ["every fifth", FLEET.filter((_, index) => index % 5 === 0)],
+])("devices without the account stop no other: %s", async (_, broken) => {
+  for (let pass = 0; pass < 4; pass += 1)
+    expect((await check((device) => !broken.includes(device))).accepted).toBe(200 - broken.length);
+  expect((await check(all)).accepted).toBe(200);
+  expect(guard.records()).toEqual([]);
+});
+
+test("one device is tried three times, and stops no other", async () => {
+  const counts = [];
+  for (let pass = 0; pass < 5; pass += 1) counts.push((await check(none, undefined, ["r0"])).rejected);
+  expect(counts).toEqual([1, 1, 1, 0, 0]);
+  expect((await check(all)).accepted).toBe(200);
+});
+
+test("the permits of a dead worker lapse", async () => {
+  for (const device of "abc") await guard.ask(attemptOn(device));
+  expect((await check(all)).accepted).toBe(200);
+});
+
+test("a long read makes room for two more logins", async () => {
+  const attempts = FLEET.map((device) => attemptOn(device));
+  const granted = vi.fn();
+  for (const attempt of attempts) void guard.ask(attempt).then(granted);
+  guard.report(attempts[0]!, "slow");
+  await vi.advanceTimersByTimeAsync(0);
+  expect(granted).toHaveBeenCalledTimes(5);
+});
+
+test("the state follows the content, not the reference", async () => {
+  expect(await rejections((device) => ({ reference: `command:/${device}` }))).toBe(4);
+  expect(await rejections(() => ({ site: "east" }))).toBe(0);
+  expect((await check(all, () => ({ site: "west", fingerprint: "b" }))).accepted).toBe(200);
+  expect(await rejections(() => ({ site: "east" }))).toBe(0);
+});
+
+test("a command that prints another password at each call gets three trials", async () => {
+  const oneTime = () => ({ reference: "command:/otp", fingerprint: randomUUID() });
+  expect((await check(all, oneTime)).accepted).toBe(200);
+  const counts = [];
+  for (let pass = 0; pass < 6; pass += 1) counts.push(await rejections(oneTime));
+  expect(counts).toEqual([4, 1, 1, 1, 0, 0]);
+});
