@@ -13,7 +13,7 @@ export interface LoggerOptions {
 
 /** Needs: callers log ids, digests and counts; never credentials, secrets or configuration. */
 export function createLogger(options: LoggerOptions): Logger {
-  const { name, level = process.env["TENURE_LOG"] ?? "info", write } = options;
+  const { name, level = process.env["TENURE_LOG"] ?? "info", write = standardError() } = options;
   const settings = {
     name,
     level,
@@ -21,5 +21,16 @@ export function createLogger(options: LoggerOptions): Logger {
     timestamp: pino.stdTimeFunctions.isoTime,
     hooks: { streamWrite: visibleBlock },
   };
-  return write === undefined ? pino(settings, destination(2)) : pino(settings, { write });
+  return pino(settings, { write });
+}
+
+const MAX_UNWRITTEN_BYTES = 1024 * 1024;
+
+/** A log on a full disk must not end the process. Pino does not get the stream, whose flush would wait for space. */
+function standardError(): (line: string) => void {
+  const stream = destination({ dest: 2, sync: true, maxLength: MAX_UNWRITTEN_BYTES });
+  stream.on("error", () => undefined);
+  // The stream writes its backlog only when it accepts a line.
+  stream.on("drop", () => stream.write(""));
+  return (line) => void stream.write(line);
 }

@@ -39,6 +39,8 @@ export interface StartTenureOptions {
  */
 export async function startTenure({ logFile, signal, reopens }: StartTenureOptions): Promise<RunningTenure> {
   const log = createWriteStream(logFile);
+  // A full disk ends the log, not the run.
+  log.on("error", () => undefined);
   const up = await startTiedProcess(process.execPath, [launcher, "up"], { onOutput: (text) => log.write(text) });
   void up.exited.then(() => log.end());
   try {
