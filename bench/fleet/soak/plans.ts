@@ -58,7 +58,7 @@ export class SoakPlans {
     const { state, reason = "", outcomes } = await this.#ended(plan);
     this.expect(ends.includes(state), `plan ${plan} ends ${ends.join(" or ")}, not ${state} (${reason})`);
     for (const [device, earlier] of before) {
-      const kind = outcomes.find((outcome) => outcome.device === device.name)?.kind ?? "no outcome";
+      const kind = outcomes.find((outcome) => outcome.name === device.name)?.kind ?? "no outcome";
       const running = device.configXml("running");
       const isTrue =
         kind === "applied" ? running.includes(`<mtu>${mtu}<`) : UNCHANGED.includes(kind) && running === earlier;
