@@ -57,6 +57,12 @@ const ONE_PARTITION: readonly string[] = ["Read", "Write"].flatMap((side) => [
   `matching.numTaskqueue${side}Partitions=1`,
 ]);
 
+/** A commit is one append and one fsync. SQLite's default also creates, syncs and deletes a journal file for each. */
+const WRITE_AHEAD_LOG: readonly string[] = ["journal_mode=WAL", "synchronous=FULL"].flatMap((pragma) => [
+  "--sqlite-pragma",
+  pragma,
+]);
+
 /**
  * Starts a server and returns when it answers, the namespace `default` exists and all search attributes are registered.
  *
@@ -104,7 +110,7 @@ async function tryStart(options: StartDevServerOptions, claim: DataClaim | undef
     ...(await optionalFlags(options.program)),
     ...["--log-level", "warn", "--namespace", namespace],
     ...attributes.flatMap(([name, type]) => ["--search-attribute", `${name}=${type}`]),
-    ...(options.storage.kind === "file" ? ["--db-filename", options.storage.path] : ONE_PARTITION),
+    ...(options.storage.kind === "file" ? ["--db-filename", options.storage.path, ...WRITE_AHEAD_LOG] : ONE_PARTITION),
   ];
   const child = await startTiedProcess(
     options.program,

@@ -24,9 +24,13 @@ export function archiveOf(release: string): string {
   return join(RELEASES, release, "files.tar.gz");
 }
 
+/** Moves SQLite's write-ahead log into the database. The log has checksums, so it cannot be edited. */
+const FOLD_LOG = "import sqlite3, sys; sqlite3.connect(sys.argv[1]).execute('PRAGMA wal_checkpoint(TRUNCATE)')";
+
 export function packFixture(folder: string, archive: string): void {
   // Temporal stores the path of its database. A placeholder of equal length keeps the file valid.
   const database = join(folder, "data", "temporal", "temporal.db");
+  execFileSync("python3", ["-c", FOLD_LOG, database]);
   const placeholder = "/fixture".padEnd(folder.length, "-");
   writeFileSync(database, readFileSync(database, "latin1").replaceAll(folder, placeholder), "latin1");
   const omitted = ["secret-keys", "signing-key", "api.json", "owner.json"].map((name) => `--exclude=${name}`);

@@ -55,7 +55,7 @@ describe("the dev server", () => {
     await server.stop();
   });
 
-  test("with a file it keeps workflows over a restart", async () => {
+  test("with a file it keeps workflows over a crash, in a write-ahead log", async () => {
     const options = {
       program,
       storage: { kind: "file", path: join(folder, "data", "temporal.db") },
@@ -71,7 +71,9 @@ describe("the dev server", () => {
         taskQueue: { name: "empty" },
       }),
     );
-    await first.stop();
+    process.kill(first.pid, "SIGKILL");
+    await first.exited;
+    expect((await readFile(`${options.storage.path}-wal`)).includes("nobodyRunsIt")).toBe(true);
     const second = await startDevServer(options);
     const described = await withConnection(second.address, (connection) =>
       connection.workflowService.describeWorkflowExecution({ namespace: "default", execution: { workflowId: "kept" } }),
