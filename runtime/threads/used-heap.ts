@@ -1,4 +1,5 @@
 /** Measures the heap of another thread, even while that thread computes. */
+import { setImmediate } from "node:timers/promises";
 import type { HeapInfo } from "node:v8";
 import type { Worker } from "node:worker_threads";
 
@@ -37,9 +38,8 @@ async function askInspector(name: string): Promise<number> {
       session.post("NodeWorker.sendMessageToWorker", { sessionId, message: REQUEST }).catch(reject);
     });
   } finally {
-    // Not from within one of the session's own callbacks.
-    setImmediate(() => {
-      session.disconnect();
-    });
+    // Not from within one of the session's own callbacks, but before the caller may end the thread.
+    await setImmediate();
+    session.disconnect();
   }
 }
