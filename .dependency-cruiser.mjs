@@ -130,7 +130,14 @@ export default {
         "Shared provider code (providers/*.ts, providers/transport/) knows no protocol folder; it may name a plan.",
       severity: "error",
       from: { path: providerShared },
-      to: { path: ours, pathNot: [...providerShared, ...folders(["model", "codec", "plan", "resources"])] },
+      to: {
+        path: ours,
+        pathNot: [
+          ...providerShared,
+          "^runtime/(cache-budget|compressed-text)\\.ts$",
+          ...folders(["model", "codec", "plan", "resources"]),
+        ],
+      },
     },
     {
       name: "providers-each-imports",
@@ -141,7 +148,6 @@ export default {
         path: ours,
         pathNot: [
           "^providers/$1/",
-          "^runtime/(cache-budget|compressed-text)\\.ts$",
           ...providerShared,
           "^providers/[^/]+/client/",
           ...folders(["model", "codec", "plan", "resources"]),

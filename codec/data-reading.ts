@@ -83,6 +83,7 @@ export class TreeAssembler {
   readonly #keepsMarks: boolean;
   /** How many more findings get words that cost a look at all that stands beside: a hostile text could hold millions. */
   #explained = MAX_EXPLAINED;
+  #skippedState = 0;
 
   constructor(schema: Schema, options: ReadDataOptions, locate: Locate) {
     this.#schema = schema;
@@ -92,9 +93,9 @@ export class TreeAssembler {
     this.root = new OpenParent(undefined, undefined, schema, 0);
   }
 
-  /** The findings, warnings and unmanaged nodes so far. */
-  get problems(): number {
-    return this.#findings.count + this.#log.count;
+  /** The findings, warnings and unmanaged nodes so far, and the state nodes that were skipped, which may hold secrets. */
+  get irregularities(): number {
+    return this.#findings.count + this.#log.count + this.#skippedState;
   }
 
   result(): Result<ReadTree> {
@@ -167,7 +168,11 @@ export class TreeAssembler {
 
   /** Is the node left out unread? One that the scope excludes is recorded as unmanaged. */
   skips(parent: OpenParent, schema: DataSchemaNode): boolean {
-    if (!schema.config) return this.#options.nodes === "config";
+    if (!schema.config) {
+      if (this.#options.nodes === "all") return false;
+      this.#skippedState += 1;
+      return true;
+    }
     const exclusion = this.#options.scope?.exclusionOf(schema);
     if (exclusion === undefined) return false;
     this.#log.unmanaged(exclusion.reason, { message: exclusion.message, place: namePlace(parent, schema) });

@@ -1,7 +1,7 @@
 /** Lists whose keys refer to leafs of the entry itself, as OpenConfig's do to `../config/KEY`. An entry is invalid without them. */
 import type { InstancePath } from "./path.ts";
 import type { DataSchemaNode, LeafSchema, ListSchema } from "./schema.ts";
-import { type Children, type DataNode, type DataTree, entryKeys, hasChildren, segmentOf } from "./tree.ts";
+import { type Children, type DataNode, type DataTree, entryKeys, hasChildren, packedOf, segmentOf } from "./tree.ts";
 
 export interface KeyTarget {
   readonly key: LeafSchema;
@@ -32,12 +32,16 @@ export function withoutStateEntries(tree: DataTree, keeps: (entry: InstancePath)
     lists.set(list, known);
     return known;
   };
+  const mayHoldState = (node: DataNode): boolean => {
+    const bare = packedOf(node)?.bareLists;
+    return bare === undefined || (bare.size > 0 && [...bare].some(hasTargets));
+  };
   const above: DataNode[] = [];
 
   function prune(children: Children): Children {
     let copy: Map<string, DataNode> | undefined;
     for (const [id, node] of children) {
-      if (!hasChildren(node)) continue;
+      if (!hasChildren(node) || !mayHoldState(node)) continue;
       above.push(node);
       const left = prune(node.children);
       const isGone =

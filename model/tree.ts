@@ -36,6 +36,8 @@ export interface PackedEntry {
   readonly isUnpacked: boolean;
   /** Drops the parsed children. The next use parses them again, as other objects. */
   repack(): void;
+  /** At least the lists, its own included, of which it has an entry with no value besides keys and nested entries. */
+  readonly bareLists: ReadonlySet<ListSchema>;
 }
 
 export function packedOf(node: DataNode): PackedEntry | undefined {

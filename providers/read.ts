@@ -5,8 +5,9 @@ import { formatInstancePath, isInSubtree } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import type { Children } from "../model/tree.ts";
 import type { ReadTree } from "../codec/data-scope.ts";
-import { dataFromJson, dataFromJsonText } from "../codec/json/data-from-json.ts";
+import { dataFromJson } from "../codec/json/data-from-json.ts";
 import type { JsonValue } from "../codec/json/json-value.ts";
+import { readJsonReply } from "../codec/json/reply-reader.ts";
 import type { JsonQuirk } from "../codec/json/value-from-json.ts";
 import { type Result, formatDiagnostic, formatPlace } from "../model/diagnostic.ts";
 import type { DeviceProfile } from "../plan/device/device-profile.ts";
@@ -14,6 +15,7 @@ import { deviceReadOptions } from "../plan/device/scope/managed-scope.ts";
 import type { ScopedRead } from "../plan/device/scope/scope-report.ts";
 import { ProviderError, ProviderErrorCode } from "./error.ts";
 import type { DeviceConnection } from "./capability.ts";
+import { parseOnce } from "./transport/reply-cache.ts";
 
 export interface ConfigRead extends ScopedRead {
   /** Entity-tag of the datastore (RFC 8040, 3.4.1.2), if the protocol has one. */
@@ -120,15 +122,21 @@ export function withoutState(read: ConfigRead): ConfigRead {
   return { ...read, tree };
 }
 
-/** Reads an RFC 7951 object of top-level nodes. Decode reply bytes with `decodeLossy`. Throws as `configRead`. */
+/**
+ * Reads an RFC 7951 object of top-level nodes. A text is parsed only where it differs from the target's previous one.
+ * Decode reply bytes with `decodeLossy`. Throws as `configRead`.
+ */
 export function configFromJson(
   schema: Schema,
   json: JsonValue | string,
   { quirks = ["stringly", "loose-identity"], ...context }: ReadContext & { readonly quirks?: readonly JsonQuirk[] },
 ): ConfigRead {
-  const options = { ...deviceReadOptions(context.profile, context.defaultsMode), quirks, source: "reply" };
-  return configRead(
-    typeof json === "string" ? dataFromJsonText(schema, json, options) : dataFromJson(schema, json, options),
-    context,
-  );
+  const { target, profile, defaultsMode } = context;
+  const options = { ...deviceReadOptions(profile, defaultsMode), quirks, source: "reply" };
+  if (typeof json !== "string") return configRead(dataFromJson(schema, json, options), context);
+  const encoding = ["json", ...quirks].join();
+  // The cache estimates a tree by the size of its XML, which is about twice as long.
+  const key = { schema, profile, defaultsMode, encoding, digest: digestOfParts([json]), bytes: 2 * json.length };
+  const result = parseOnce(target, key, (memory) => readJsonReply(schema, json, options, memory));
+  return configRead(result, context);
 }

@@ -10,7 +10,7 @@ import type { Sample } from "../figure.ts";
 import type { WorkReport } from "../measure.ts";
 import { benchModules } from "../model/modules.ts";
 import type { ReadTask } from "./clients.ts";
-import { forgetReplies, forgetRuns } from "../../providers/netconf/reply-cache.ts";
+import { forgetReplies, forgetRuns } from "../../providers/transport/reply-cache.ts";
 
 function countLeafs(children: Children): number {
   let count = 0;

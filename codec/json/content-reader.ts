@@ -65,7 +65,11 @@ export function copyOf(slice: string): string {
 }
 
 function newGroup(members: Members): EntryGroup {
-  return { schemas: new Set(), unpack: (text) => new ContentReader(text, "none").object(members, []) };
+  return {
+    schemas: new Set(),
+    bareLists: new Set(),
+    unpack: (text) => new ContentReader(text, "none").object(members, []),
+  };
 }
 
 /** How packed entries hold their text. */
@@ -145,7 +149,7 @@ class ContentReader {
   #entry(schema: ListSchema, members: Members, group: EntryGroup | undefined, similar: Children): EntryNode {
     const start = this.#at;
     const keys = new Array<Value>(schema.keys.length);
-    if (group !== undefined) this.#skim(members, group.schemas, keys);
+    if (group !== undefined) this.#skimEntry(schema, members, group, keys);
     const key = group && nodeKey(this.#withKeys(schema, keys, NO_CHILDREN));
     if (group === undefined || key === undefined || this.#at - start > MAX_PACKED_CHARACTERS) {
       this.#at = start;
@@ -160,17 +164,27 @@ class ContentReader {
     return { kind: "entry", schema, keys, children };
   }
 
-  /** Passes over an object, and notes its keys and the schema nodes in it. */
-  #skim(members: Members, schemas: Set<DataSchemaNode>, keys?: Value[]): void {
+  #skimEntry(list: ListSchema, members: Members, group: EntryGroup, keys?: Value[]): void {
+    if (this.#skim(members, group, keys) === 0) group.bareLists.add(list);
+  }
+
+  /** Passes over an object, and notes its keys and the schema nodes in it. Counts its other values outside nested lists. */
+  #skim(members: Members, group: EntryGroup, keys?: Value[]): number {
+    const { schemas } = group;
+    let values = 0;
     for (let member = this.#member(members); member !== undefined; member = this.#member(members, member)) {
       const { schema, below } = member;
       if (member.listedIn !== schemas) member.listedIn = schemas.add(schema);
       if (below === undefined) {
-        if (keys === undefined || schema.kind !== "leaf" || !schema.isKey) this.#skipValue();
+        const isKey = schema.kind === "leaf" && schema.isKey;
+        if (!isKey) values += 1;
+        if (keys === undefined || !isKey) this.#skipValue();
         else keys[keyIndex(schema)] = members.value(schema, this.#kept(this.#value()));
-      } else if (schema.kind === "container") this.#skim(below, schemas);
-      else for (let more = this.#firstItem(); more; more = this.#nextItem()) this.#skim(below, schemas);
+      } else if (schema.kind === "list") {
+        for (let more = this.#firstItem(); more; more = this.#nextItem()) this.#skimEntry(schema, below, group);
+      } else values += this.#skim(below, group);
     }
+    return values;
   }
 
   #kept(slice: string): string {

@@ -1,14 +1,14 @@
 /** RFC 7951 JSON to a data tree. */
 import { simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { type Result, ok } from "../../model/diagnostic.ts";
-import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
-import type { AnydataNode, LeafNode, LeafOrigin } from "../../model/tree.ts";
+import type { DataSchemaNode, LeafListSchema, LeafSchema, ListSchema, Schema } from "../../model/schema.ts";
+import type { AnydataNode, DataNode, EntryNode, LeafNode, LeafOrigin } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
 import { type DataPlace, namePlace } from "../data-findings.ts";
 import { type Locate, type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
 import type { OpenParent } from "../data-parent.ts";
 import type { ReadTree } from "../data-scope.ts";
-import { type JsonCursor, JsonValueCursor } from "./json-cursor.ts";
+import { type JsonCursor, type JsonTextCursor, JsonValueCursor } from "./json-cursor.ts";
 import { type JsonValue, formatJson, memberOf } from "./json-value.ts";
 import { type KnownMember, type KnownValue, KnownMembers } from "./known-members.ts";
 import { type JsonLimits, readJson } from "./parse-json.ts";
@@ -27,6 +27,16 @@ export interface DataFromJsonTextOptions extends DataFromJsonOptions {
   readonly limits?: Partial<JsonLimits>;
 }
 
+/** Spares the reader the list entries that are known from an earlier text. */
+export interface EntryShortcut {
+  /** Moves the cursor behind the next entries of the list and returns them, if they are known. */
+  readonly skipKnown: (list: ListSchema) => readonly DataNode[] | undefined;
+  /** Gets each entry that had no problem, secret, state, annotation or skipped entry, with the cursor at its end. */
+  readonly offer: (entry: EntryNode, parent: OpenParent, start: number) => void;
+  /** Called after the last entry, before unmanaged nodes are removed from the tree. */
+  readonly finish: () => void;
+}
+
 /**
  * Reads an object whose members are top-level data nodes, all named with their module (section 4). Guarantees of a tree
  * that is returned: as `dataFromXml`. `[]` is a list without entries; null is never data. A name that is qualified
@@ -41,11 +51,16 @@ export function dataFromJson(schema: Schema, json: JsonValue, options: DataFromJ
  * `dataFromJson` of a text, which is read while it goes by; findings point into it too. What is no JSON gives the errors
  * of `parseJson` alone.
  */
-export function dataFromJsonText(schema: Schema, text: string, options: DataFromJsonTextOptions): Result<ReadTree> {
+export function dataFromJsonText(
+  schema: Schema,
+  text: string,
+  options: DataFromJsonTextOptions,
+  shortcutOf?: (cursor: JsonTextCursor) => EntryShortcut,
+): Result<ReadTree> {
   if (text.length > LARGE_TEXT) keepIdleReader(schema, options);
   const tolerant = options.scope?.tolerated.has("invalid-value") === true;
   return readJson(text, { ...options, tolerant }, (cursor, lines) =>
-    new JsonDataReader(schema, options, (offset) => lines.positionOf(offset)).read(cursor),
+    new JsonDataReader(schema, options, (offset) => lines.positionOf(offset), shortcutOf?.(cursor)).read(cursor),
   );
 }
 
@@ -71,8 +86,14 @@ class JsonDataReader {
   readonly #assembler: TreeAssembler;
   readonly #values: JsonValueReader;
   readonly #dialect: "rfc7951" | "tenure";
+  readonly #shortcut: EntryShortcut | undefined;
+  readonly #isSecret: ((node: DataSchemaNode) => boolean) | undefined;
+  /** The secrets, annotations and skipped runs of entries so far. */
+  #specialParts = 0;
 
-  constructor(schema: Schema, options: DataFromJsonOptions, locate: Locate) {
+  constructor(schema: Schema, options: DataFromJsonOptions, locate: Locate, shortcut?: EntryShortcut) {
+    this.#shortcut = shortcut;
+    this.#isSecret = options.scope?.isSecret;
     this.#assembler = new TreeAssembler(schema, options, locate);
     this.#values = new JsonValueReader(schema, options.quirks ?? []);
     this.#dialect = options.dialect ?? "rfc7951";
@@ -80,7 +101,12 @@ class JsonDataReader {
 
   read(cursor: JsonCursor): Result<ReadTree> {
     this.#object(cursor, this.#assembler.root, new KnownMembers());
+    this.#shortcut?.finish();
     return this.#assembler.result();
+  }
+
+  get #irregularities(): number {
+    return this.#assembler.irregularities + this.#specialParts;
   }
 
   #object(cursor: JsonCursor, parent: OpenParent, members: KnownMembers): void {
@@ -94,6 +120,7 @@ class JsonDataReader {
     for (let name = cursor.nextMember(members.likely); name !== undefined; name = cursor.nextMember(members.likely)) {
       const known = members.find(name);
       if (known === undefined && name.startsWith("@")) {
+        this.#specialParts += 1;
         annotations ??= new Map();
         this.#annotation(cursor, parent, name, annotations);
         continue;
@@ -113,7 +140,7 @@ class JsonDataReader {
         }
         seen.add(schema);
       }
-      this.#member(cursor, known ?? members.add(name, schema), parent);
+      this.#member(cursor, known ?? members.add(name, schema, this.#isSecret?.(schema)), parent);
     }
     if (annotations !== undefined) this.#annotate(parent, annotations);
   }
@@ -158,6 +185,7 @@ class JsonDataReader {
   #member(cursor: JsonCursor, member: KnownMember, parent: OpenParent): void {
     const { schema } = member;
     const mark = cursor.mark();
+    if (member.isSecret) this.#specialParts += 1;
     switch (schema.kind) {
       case "container": {
         const open = this.#assembler.open(parent, schema, mark);
@@ -168,10 +196,7 @@ class JsonDataReader {
       case "list":
         if (!this.#enterArray(cursor, schema, parent)) return;
         while (cursor.nextItem()) {
-          const open = this.#assembler.open(parent, schema, cursor.mark());
-          const isEntry = cursor.kind() === "object";
-          this.#object(cursor, open, member.below);
-          if (isEntry) this.#assembler.close(open);
+          if (!this.#addsKnownEntries(cursor, schema, parent)) this.#entry(cursor, schema, member.below, parent);
         }
         return;
       case "leaf": {
@@ -199,6 +224,23 @@ class JsonDataReader {
         if (content !== undefined) this.#assembler.opaque(parent, schema, content, mark);
       }
     }
+  }
+
+  #addsKnownEntries(cursor: JsonCursor, list: ListSchema, parent: OpenParent): boolean {
+    const entries = this.#shortcut?.skipKnown(list);
+    if (entries === undefined) return false;
+    this.#specialParts += 1;
+    for (const entry of entries) this.#assembler.add(parent, entry, cursor.mark());
+    return true;
+  }
+
+  #entry(cursor: JsonCursor, list: ListSchema, members: KnownMembers, parent: OpenParent): void {
+    const before = this.#irregularities;
+    const open = this.#assembler.open(parent, list, cursor.mark());
+    const isEntry = cursor.kind() === "object";
+    this.#object(cursor, open, members);
+    const node = isEntry ? this.#assembler.close(open) : undefined;
+    if (node?.kind === "entry" && this.#irregularities === before) this.#shortcut?.offer(node, parent, open.mark);
   }
 
   #enterArray(cursor: JsonCursor, schema: DataSchemaNode, parent: OpenParent): boolean {

@@ -34,6 +34,11 @@ export interface JsonCursor {
   skipRepeat(mark: number): boolean;
 }
 
+export interface JsonTextCursor extends JsonCursor {
+  /** Passes over whole items of the open array, which are known to be well-formed. */
+  skipItems(characters: number): void;
+}
+
 export type ScalarKey = string | number | boolean;
 
 type Level =

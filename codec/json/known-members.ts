@@ -24,8 +24,8 @@ export class KnownMembers {
     return (this.#last = member);
   }
 
-  add(name: string, schema: DataSchemaNode): KnownMember {
-    this.#last = new KnownMember(name, schema);
+  add(name: string, schema: DataSchemaNode, isSecret = false): KnownMember {
+    this.#last = new KnownMember(name, schema, isSecret);
     this.#byName.set(name, this.#last);
     return this.#last;
   }
@@ -41,6 +41,7 @@ export interface KnownValue {
 export class KnownMember {
   readonly name: string;
   readonly schema: DataSchemaNode;
+  readonly isSecret: boolean;
   next: KnownMember | undefined;
   #below: KnownMembers | undefined;
   #values: Map<ScalarKey, KnownValue> | undefined;
@@ -48,9 +49,10 @@ export class KnownMember {
   /** Of the value that `recall` last missed. */
   #key: ScalarKey | undefined;
 
-  constructor(name: string, schema: DataSchemaNode) {
+  constructor(name: string, schema: DataSchemaNode, isSecret: boolean) {
     this.name = name;
     this.schema = schema;
+    this.isSecret = isSecret;
   }
 
   get below(): KnownMembers {

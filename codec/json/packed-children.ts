@@ -1,10 +1,11 @@
-import type { DataSchemaNode } from "../../model/schema.ts";
+import type { DataSchemaNode, ListSchema } from "../../model/schema.ts";
 import type { Children, DataNode, PackedEntry } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
 
 /** What neighbouring entries of one list share. */
 export interface EntryGroup {
   readonly schemas: Set<DataSchemaNode>;
+  readonly bareLists: Set<ListSchema>;
   readonly unpack: (text: string) => Children;
 }
 
@@ -29,6 +30,10 @@ export class PackedChildren implements Children, PackedEntry {
 
   get schemas(): ReadonlySet<DataSchemaNode> {
     return this.#group.schemas;
+  }
+
+  get bareLists(): ReadonlySet<ListSchema> {
+    return this.#group.bareLists;
   }
 
   get isUnpacked(): boolean {

@@ -5,7 +5,7 @@
 import { type Diagnostic, type Result, failure, ok, sourceError } from "../../model/diagnostic.ts";
 import { UNREADABLE } from "../decode-text.ts";
 import { TextLines } from "../text-lines.ts";
-import type { JsonCursor, JsonScalar } from "./json-cursor.ts";
+import type { JsonScalar, JsonTextCursor } from "./json-cursor.ts";
 import type { JsonMember, JsonValue } from "./json-value.ts";
 
 export type JsonDiagnosticCode = "json-syntax" | "json-duplicate-member" | "json-limit";
@@ -49,7 +49,7 @@ export function parseJson(text: string, options: ParseJsonOptions): Result<JsonV
 export function readJson<T>(
   text: string,
   options: ParseJsonOptions,
-  read: (cursor: JsonCursor, lines: TextLines) => Result<T>,
+  read: (cursor: JsonTextCursor, lines: TextLines) => Result<T>,
 ): Result<T> {
   const reader = new JsonReader(text, options);
   try {
@@ -113,7 +113,7 @@ function endsBareValue(unit: number): boolean {
   );
 }
 
-class JsonReader implements JsonCursor {
+class JsonReader implements JsonTextCursor {
   readonly duplicates: Diagnostic<JsonDiagnosticCode>[] = [];
   readonly lines: TextLines;
   readonly #text: string;
@@ -200,6 +200,10 @@ class JsonReader implements JsonCursor {
 
   nextItem(): boolean {
     return this.#nextPart(Character.CloseBracket, "]");
+  }
+
+  skipItems(characters: number): void {
+    this.#at += characters;
   }
 
   scalar(): JsonScalar {

@@ -121,11 +121,11 @@ export class XmlDataReader implements XmlHandler {
     return this.#leaf === undefined && this.#opaque === undefined && this.#passedOver === 0 ? this.#parent : undefined;
   }
 
-  /** Grows with each problem, secret, tagged default and first use of a dialect. */
+  /** Grows with each problem, state node, secret, tagged default and first use of a dialect. */
   get irregularities(): number {
     const { namespace, keywordKeys } = this.dialectUse;
     return (
-      this.#assembler.problems +
+      this.#assembler.irregularities +
       this.#specialLeafs +
       Number(namespace !== undefined) +
       Number(keywordKeys !== undefined)

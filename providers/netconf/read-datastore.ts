@@ -19,7 +19,7 @@ import {
 import { supportsWithDefaults } from "../../codec/netconf/capabilities.ts";
 import type { NetconfSession } from "./client/netconf-session.ts";
 import { type Datastore, type ReadOptions, getConfig } from "./client/operations.ts";
-import { type ParsedReply, type ReplyKey, recallReply, rememberReply, replyMemory } from "./reply-cache.ts";
+import { type ParsedReply, type ReplyKey, recallReply, rememberReply, replyMemory } from "../transport/reply-cache.ts";
 import { ReplyReader } from "../../codec/xml/reply-reader.ts";
 
 /**
@@ -63,12 +63,13 @@ async function readReply(
   const basicMode = basicModeOf(capabilities.withDefaults?.basicMode);
   const defaultsMode = mode ?? basicMode;
   const facts = { datastore: source, defaultsMode, basicMode } as const;
+  const reading = { schema, profile, defaultsMode, encoding: "xml" };
   const read = async (filter: Pick<ReadOptions, "filter">, added: readonly ReadWarning[]): Promise<RawRead> => {
-    const memory = replyMemory(session.target, { schema, profile, defaultsMode });
+    const memory = replyMemory(session.target, reading);
     const dataReader = new ReplyReader(schema, deviceReadOptions(profile, defaultsMode), memory);
     const reply: { key?: ReplyKey; digest?: string; known?: ParsedReply | undefined } = {};
     const isKnownReply = (digest: string, bytes: number): boolean => {
-      reply.key = { digest, bytes, schema, profile, defaultsMode };
+      reply.key = { ...reading, digest, bytes };
       reply.digest = digestOfParts([digest, JSON.stringify([facts, added])]);
       if (reply.digest === skipped) return true;
       reply.known = recallReply(session.target, reply.key);
@@ -78,7 +79,11 @@ async function readReply(
     const { digest } = reply;
     if (digest !== undefined && digest === skipped) return { digest, parse: notParsed };
     const { data } = dataReader;
-    const { result, dialectUse, runs } = reply.known ?? {
+    const {
+      result,
+      dialectUse = {},
+      runs,
+    } = reply.known ?? {
       dialectUse: data.dialectUse,
       result: data.result(),
       runs: dataReader.runs,

@@ -2,7 +2,7 @@
 import { type NodeGCPerformanceDetail, PerformanceObserver, constants } from "node:perf_hooks";
 import { type HeapInfo, getHeapStatistics } from "node:v8";
 import { forgetTrees } from "../../graph/documents/content-trees.ts";
-import { forgetReplies, compressRuns } from "../../providers/netconf/reply-cache.ts";
+import { forgetReplies, compressRuns } from "../../providers/transport/reply-cache.ts";
 
 /** The heap grows between collections, and the process needs about 1 GB outside it. */
 const MAX_LIVE_SHARE = 1 / 3;

@@ -1,13 +1,14 @@
 /** Turns the replies of one read into a configuration. A reply with anything else in it is an error, never empty data. */
 import { decodeLossy } from "../../../codec/decode-text.ts";
-import { XmlDataReader } from "../../../codec/xml/data-from-xml.ts";
 import { type XmlHandler, readXml } from "../../../codec/xml/read-xml.ts";
 import { repairXml } from "../../../codec/xml/repair-xml.ts";
+import { ReplyReader } from "../../../codec/xml/reply-reader.ts";
 import type { XmlName } from "../../../codec/xml/xml-element.ts";
 import { describeXmlError } from "../../../codec/xml/xml-result.ts";
 import type { DataSchemaNode, Schema } from "../../../model/schema.ts";
 import { deviceReadOptions } from "../../../plan/device/scope/managed-scope.ts";
 import { type ConfigRead, type ReadContext, configFromJson, configRead, withoutState } from "../../read.ts";
+import { parseOnce } from "../../transport/reply-cache.ts";
 import { errorReports } from "../client/error-reports.ts";
 import { bodyKind, replyDocument } from "../client/reply-document.ts";
 import type { Reply, RestconfClient } from "../client/restconf-client.ts";
@@ -21,6 +22,8 @@ export interface Part {
 interface Decoding {
   readonly client: RestconfClient;
   readonly schema: Schema;
+  /** Of all parts. */
+  readonly digest: string;
 }
 
 const FIRST_MEMBER = /^\s*\{\s*"([^"]{1,200})"\s*:\s*/u;
@@ -31,11 +34,8 @@ const XML_WRAPPERS = ["data", "collection"];
 
 export function decodeConfig(decoding: Decoding, parts: readonly Part[], context: ReadContext): ConfigRead {
   const { schema } = decoding;
-  if (parts.every(({ reply }) => bodyKind(reply) === "xml")) {
-    const reader = new XmlDataReader(schema, deviceReadOptions(context.profile, context.defaultsMode));
-    for (const part of parts) feedXml(decoding, part, reader);
-    return withoutState(configRead(reader.result(), context));
-  }
+  if (parts.every(({ reply }) => bodyKind(reply) === "xml"))
+    return withoutState(configFromXml(decoding, parts, context));
   const objects = parts.map((part) => jsonObjectOf(decoding, part));
   const only = objects.length === 1 ? objects[0] : undefined;
   return withoutState(
@@ -57,7 +57,20 @@ function jsonObjectOf({ client, schema }: Decoding, part: Part): string {
   throw unexpected(client, part, name);
 }
 
-function feedXml({ client, schema }: Decoding, part: Part, reader: XmlDataReader): void {
+function configFromXml(decoding: Decoding, parts: readonly Part[], context: ReadContext): ConfigRead {
+  const { schema, digest } = decoding;
+  const { target, profile, defaultsMode } = context;
+  const bytes = parts.reduce((sum, { reply }) => sum + reply.body.length, 0);
+  const result = parseOnce(target, { schema, profile, defaultsMode, encoding: "xml", digest, bytes }, (memory) => {
+    const reader = new ReplyReader(schema, deviceReadOptions(profile, defaultsMode), memory);
+    for (const part of parts) feedXml(decoding, part, reader, parts.length === 1);
+    return { result: reader.data.result(), runs: reader.runs };
+  });
+  return configRead(result, context);
+}
+
+/** The reader reuses entries only in a text that is the whole reply. */
+function feedXml({ client, schema }: Decoding, part: Part, reader: ReplyReader, isWholeReply: boolean): void {
   const expected = part.node === undefined ? [...schema.roots.values()] : [part.node];
   let root: XmlName | undefined;
   const isNode = (start: XmlName): boolean =>
@@ -68,11 +81,14 @@ function feedXml({ client, schema }: Decoding, part: Part, reader: XmlDataReader
       root ??= start;
     },
     text: (value) => reader.text(value),
-    close: () => {
-      if (!reader.isAtTop) reader.close();
-    },
+    close: (end) => reader.close(end),
   };
-  const read = readXml(repairXml(part.reply.body).trimStart(), handler);
+  const parse = (text: string): ReturnType<typeof readXml> => {
+    root = undefined;
+    return readXml(text, handler);
+  };
+  const xml = repairXml(part.reply.body).trimStart();
+  const read = isWholeReply ? reader.read(xml, parse) : parse(xml);
   if (read.kind === "failed")
     throw client.malformed(part.reply, `the reply is truncated or malformed: ${describeXmlError(read.error)}`);
   if (root !== undefined && !isNode(root) && !XML_WRAPPERS.includes(root.name))

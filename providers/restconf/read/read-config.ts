@@ -102,7 +102,7 @@ class ConfigReader {
       ...parts.flatMap(({ node, reply }) => [JSON.stringify([node?.id, bodyKind(reply)]), reply.body]),
     ]);
     const parse = (): ConfigRead => {
-      const read = decodeConfig({ client, schema: this.#schema }, parts, {
+      const read = decodeConfig({ client, schema: this.#schema, digest }, parts, {
         ...context,
         ...(entityTag === undefined ? {} : { entityTag }),
       });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { EntryRun } from "../../../codec/xml/reply-reader.ts";
-import { RunCache } from "../../../providers/netconf/run-cache.ts";
+import type { EntryRun } from "../../../codec/entry-runs.ts";
+import { RunCache } from "../../../providers/transport/run-cache.ts";
 
 const list = { name: "port" } as EntryRun["list"];
 const reply = (text: string) => ({

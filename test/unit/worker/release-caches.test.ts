@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { digestOf } from "../../../graph/canonical-json.ts";
 import { cachedTree, treeOfContent } from "../../../graph/documents/content-trees.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
-import { recallReply, rememberReply } from "../../../providers/netconf/reply-cache.ts";
+import { recallReply, rememberReply } from "../../../providers/transport/reply-cache.ts";
 import { releaseCachesIfFull } from "../../../worker/process/release-caches.ts";
 import { valueOf } from "../../support/results.ts";
 

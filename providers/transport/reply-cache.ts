@@ -1,9 +1,9 @@
-/** What was parsed of each device's get-config replies. Every read still goes to the device. */
+/** What was parsed of each device's configuration replies, for all protocols. Every read still goes to the device. */
 import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
 import { LRUCache } from "lru-cache";
 import type { ReadTree } from "../../codec/data-scope.ts";
-import type { ReplyMemory, ReplyReader } from "../../codec/xml/reply-reader.ts";
+import type { ReplyMemory, ReplyRuns } from "../../codec/entry-runs.ts";
 import type { DialectUse } from "../../codec/xml/xml-dialect.ts";
 import type { Result } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
@@ -13,8 +13,8 @@ import { RunCache } from "./run-cache.ts";
 
 export interface ParsedReply {
   readonly result: Result<ReadTree>;
-  readonly dialectUse: DialectUse;
-  readonly runs: ReplyReader["runs"];
+  readonly dialectUse?: DialectUse;
+  readonly runs: ReplyRuns;
 }
 
 /** What a result depends on besides the reply. */
@@ -22,6 +22,8 @@ interface Reading {
   readonly schema: Schema;
   readonly profile: DeviceProfile;
   readonly defaultsMode: string;
+  /** With the options of its reader. */
+  readonly encoding: string;
 }
 
 export interface ReplyKey extends Reading {
@@ -46,7 +48,12 @@ const replies = new LRUCache<string, readonly Entry[]>({
 const latestRuns = new RunCache<Reading>(cacheBytes("entryRuns"), cacheBytes("compressedRuns"));
 
 function isSameReading(a: Reading, b: Reading): boolean {
-  return a.schema === b.schema && a.defaultsMode === b.defaultsMode && isDeepStrictEqual(a.profile, b.profile);
+  return (
+    a.schema === b.schema &&
+    a.encoding === b.encoding &&
+    a.defaultsMode === b.defaultsMode &&
+    isDeepStrictEqual(a.profile, b.profile)
+  );
 }
 
 export function recallReply(target: string, key: ReplyKey): ParsedReply | undefined {
@@ -63,10 +70,22 @@ export function replyMemory(target: string, reading: Reading): ReplyMemory {
 }
 
 export function rememberReply(target: string, entry: Entry): void {
-  const { schema, profile, defaultsMode, runs } = entry;
+  const { schema, profile, defaultsMode, encoding, runs } = entry;
   const others = replies.get(target)?.filter(({ digest }) => digest !== entry.digest) ?? [];
   replies.set(target, [entry, ...others].slice(0, REPLIES_PER_DEVICE));
-  if (runs.size > 0) latestRuns.set(target, { reading: { schema, profile, defaultsMode }, runs: [...runs.keys()] });
+  if (runs.size > 0)
+    latestRuns.set(target, { reading: { schema, profile, defaultsMode, encoding }, runs: [...runs.keys()] });
+}
+
+/** For a protocol that has the whole reply before it parses. `parse` is called unless a recent reply had the same key. */
+export function parseOnce(
+  target: string,
+  key: ReplyKey,
+  parse: (memory: ReplyMemory) => ParsedReply,
+): Result<ReadTree> {
+  const parsed = recallReply(target, key) ?? parse(replyMemory(target, key));
+  rememberReply(target, { ...key, ...parsed });
+  return parsed.result;
 }
 
 export function forgetReplies(): void {

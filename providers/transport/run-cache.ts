@@ -4,7 +4,7 @@
  */
 import { LRUCache } from "lru-cache";
 import type { StoredText } from "../../codec/packed-items.ts";
-import type { EntryRun } from "../../codec/xml/reply-reader.ts";
+import type { EntryRun } from "../../codec/entry-runs.ts";
 import { compressedText } from "../../runtime/compressed-text.ts";
 
 interface Runs<Reading> {
