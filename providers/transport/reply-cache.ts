@@ -31,17 +31,21 @@ export interface ReplyKey extends Reading {
   readonly bytes: number;
 }
 
-type Entry = ReplyKey & ParsedReply;
+interface Entry extends ReplyKey, ParsedReply {
+  /** On the monotonic clock. */
+  readonly expiresAt: number;
+}
 
 /** Before and after a change. */
 const REPLIES_PER_DEVICE = 2;
+const REPLY_MS = 120_000;
 
 /** A transaction reads the same replies several times. Their trees hold secrets in clear text, so they expire. */
 const replies = new LRUCache<string, readonly Entry[]>({
   max: 1000,
   maxSize: cacheBytes("replies"),
   sizeCalculation: (entries) => Math.ceil(1.5 * entries.reduce((sum, { bytes }) => sum + bytes, 1)),
-  ttl: 120_000,
+  ttl: REPLY_MS,
   ttlAutopurge: true,
 });
 
@@ -69,10 +73,15 @@ export function replyMemory(target: string, reading: Reading): ReplyMemory {
   };
 }
 
-export function rememberReply(target: string, entry: Entry): void {
+export function rememberReply(target: string, entry: ReplyKey & ParsedReply): void {
   const { schema, profile, defaultsMode, encoding, runs } = entry;
-  const others = replies.get(target)?.filter(({ digest }) => digest !== entry.digest) ?? [];
-  replies.set(target, [entry, ...others].slice(0, REPLIES_PER_DEVICE));
+  const now = performance.now();
+  const others =
+    replies.get(target)?.filter(({ digest, expiresAt }) => digest !== entry.digest && expiresAt > now) ?? [];
+  const kept = [{ ...entry, expiresAt: now + REPLY_MS }, ...others].slice(0, REPLIES_PER_DEVICE);
+  // Frequent reads of a device must not keep its earlier reply alive.
+  const ttl = Math.ceil(Math.min(...kept.map(({ expiresAt }) => expiresAt)) - now);
+  replies.set(target, kept, { ttl });
   if (runs.size > 0)
     latestRuns.set(target, { reading: { schema, profile, defaultsMode, encoding }, runs: [...runs.keys()] });
 }

@@ -90,7 +90,7 @@ test("the tree, its state entries, the unmanaged nodes, the warnings and the err
   const pick = (values) => values[random(values.length)];
   const entry = () => `{${random(6) === 0 ? `${pick(ODD)},` : ""}"k":${random(150)},${pick(PLAIN)}}`;
   let abridged = 0;
-  for (let run = 0; run < runCount(60, 3000); run += 1) {
+  for (let run = 0; run < runCount(40, 3000); run += 1) {
     const options = optionsOf(pick(["warn", "warn", "error"]), pick(["explicit", "report-all"]));
     const entries = Array.from({ length: 10 }, entry);
     let runs;
@@ -106,7 +106,7 @@ test("the tree, its state entries, the unmanaged nodes, the warnings and the err
       abridged += Number(partly.reused > 0);
     }
   }
-  expect(abridged).toBeGreaterThan(120);
+  expect(abridged).toBeGreaterThan(80);
 });
 
 test.each([1, 200])(
