@@ -35,6 +35,7 @@ import { type Subject, redactedReply } from "../server/agents/redact-reply.ts";
 import { addCredentialRoutes } from "./credentials/routes.ts";
 import { addChangeRoutes } from "./changes/routes.ts";
 import { gateOnSpace } from "./http/space-gate.ts";
+import { addTimeDoubtHeader } from "./history/time-doubt.ts";
 
 export interface ApiOptions extends SourceOptions, SystemOptions, WorkerOptions, ComplianceOptions {
   readonly context: RequestContext;
@@ -124,6 +125,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   );
   let openApi: Promise<Record<string, unknown>> | undefined;
   route(app, "GET /v1/openapi.json", () => (openApi ??= openApiDocument(version)));
+  addTimeDoubtHeader(app, store);
   addPolicyRoutes(app, context.policies);
   const origins = addCiRoutes(app, context);
   addSystemRoutes(app, context, origins, options);

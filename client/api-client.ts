@@ -1,5 +1,12 @@
 /** The client of the HTTP API. */
-import { ACTOR_HEADER, AGENT_HEADER, EPOCH_HEADER, NO_EPOCH, VERSION_HEADER } from "../contract/api/protocol.ts";
+import {
+  ACTOR_HEADER,
+  AGENT_HEADER,
+  EPOCH_HEADER,
+  NO_EPOCH,
+  VERSION_HEADER,
+  TIME_DOUBT_HEADER,
+} from "../contract/api/protocol.ts";
 import type { ApiErrorBody } from "../contract/api/common.ts";
 import { type ApiClient, type Transport, apiClient } from "../contract/api/client.ts";
 import { ServerGroup } from "../runtime/api/server-group.ts";
@@ -10,6 +17,8 @@ import { packageVersion } from "../runtime/package-version.ts";
 
 export interface SeenReply {
   reply?: { readonly version: string | undefined };
+  /** Why `--at` may have selected the wrong revision. */
+  timeDoubt?: string | undefined;
 }
 
 export interface ApiClientOptions extends ServerChoice {
@@ -61,6 +70,7 @@ export function httpTransport({ actor, agent, seen = {}, ...server }: ApiClientO
       throw unreachable(server, access.addresses.join(" or "), error);
     }
     seen.reply = { version: response.headers[VERSION_HEADER]?.toString() };
+    seen.timeDoubt ??= response.headers[TIME_DOUBT_HEADER]?.toString();
     if (response.status === 401) throw new CliError(await withLogoutAdvice(server, await errorBody(response)));
     if (response.status >= 300) {
       const error = await errorBody(response);

@@ -152,6 +152,8 @@ export interface TransactionHeader extends Omit<ApplyTransactionInput, "devices"
   /** The workflow that waits for the result and records the plan's state. */
   readonly parent: string;
   readonly openedAt: number;
+  /** The newest record of the main journal then. Releases up to 0.14 omit it. */
+  readonly openedAfter?: number | undefined;
   readonly decision?: DecisionValue;
   /** The deadline that turned a confirm into an abort. */
   readonly missedDeadline?: number;

@@ -15,6 +15,7 @@ import { type GraphSource, createReader } from "./reads/reader.ts";
 import { type RevisionReads, createTimeline } from "./reads/revision-reads.ts";
 import { type WriteReads, createWriteReads } from "./reads/write-reads.ts";
 import { KEY } from "./statements/reads.ts";
+import type { ClockHistory } from "./clock/jumps.ts";
 
 export { type ConditionView, type Describes, PAUSED } from "./reads/condition-reads.ts";
 export type { Blame, ItemChange, ItemVersion } from "./reads/item-reads.ts";
@@ -39,9 +40,9 @@ export interface StoreReads
   answerTo(kind: JournalKind, key: string): Promise<string | undefined>;
 }
 
-export function createReads(source: GraphSource, documents: DocumentStore): StoreReads {
+export function createReads(source: GraphSource, documents: DocumentStore, clock?: () => ClockHistory): StoreReads {
   const reader = createReader(source, documents);
-  const timeline = createTimeline(reader);
+  const timeline = createTimeline(reader, clock);
   const conditions = createConditionReads(reader);
   return {
     ...timeline.reads,

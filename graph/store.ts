@@ -4,6 +4,7 @@
  * database is the same content in a form that answers questions, and is rebuilt whenever it fails. One process owns a
  * data folder at a time.
  */
+import os from "node:os";
 import { join } from "node:path";
 import { type DataPaths, dataPaths } from "../runtime/paths.ts";
 import { type UserDirectory, openUserDirectory } from "./access/user-directory.ts";
@@ -20,7 +21,7 @@ import { DiskSpace } from "./disk/free-space.ts";
 import { type PruneContext, type PruneReport, type PruneRequest, previewPrune, pruneHistory } from "./history/prune.ts";
 import { type VerifyReport, verifyStore } from "./history/verify.ts";
 import { checkFormat, markFormat } from "./journal/format-marker.ts";
-import { type JournalOpening, openJournal } from "./journal/journal.ts";
+import { type JournalOpening, openJournal, type Journal } from "./journal/journal.ts";
 import { type Locks, openLocks } from "./locks/locks.ts";
 import { LossLog } from "./losses/loss-log.ts";
 import { createMutex } from "./mutex.ts";
@@ -33,10 +34,13 @@ import { type CheckBasis, type StoreWrites, createWrites } from "./writes.ts";
 import { type OriginFilesLog, openOriginFilesLog } from "./access/origin-files-log.ts";
 import { type OriginLog, openOriginLog } from "./access/origin-log.ts";
 import { type SupersededLog, openSupersededLog } from "./access/superseded-log.ts";
+import { ClockWatch } from "./clock/clock-watch.ts";
 
 export interface StoreOptions {
   readonly dataFolder: string;
   readonly clock?: () => Date;
+  /** Milliseconds on a clock that cannot be set. A `clock` that is given without it is trusted when it advances. */
+  readonly uptime?: () => number;
   /** Decides whether a revision body is still valid; without it only bodies with an empty basis are safe to commit. */
   readonly checkBasis?: CheckBasis;
   /** Told of repairs at the start and of rebuilds later. */
@@ -78,6 +82,8 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly skippedChecks: Set<string>;
   readonly documents: EncryptedDocuments;
   readonly sealedDocuments: SealedDocuments;
+  readonly clock: ClockWatch;
+  readonly journal: Pick<Journal, "last">;
   readonly locks: Locks;
   readonly transactions: TransactionJournal;
   readonly losses: LossLog;
@@ -118,6 +124,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
  */
 export async function openStore(options: StoreOptions): Promise<GraphStore> {
   const clock = options.clock ?? (() => new Date());
+  const uptime = options.clock === undefined ? () => os.uptime() * 1000 : options.uptime;
   const report = options.report ?? (() => undefined);
   const paths = dataPaths(options.dataFolder);
   const { hangWatch } = options;
@@ -137,10 +144,12 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     const journal = await openJournal({
       folder: paths.journal,
       files,
-      clock,
+      clock: (last) => clockWatch.stamp(last),
       ...(options.segmentBytes === undefined ? {} : { segmentBytes: options.segmentBytes }),
     });
     closers.push(() => journal.close());
+    const clockWatch: ClockWatch = await ClockWatch.open({ folder: paths.access, files, journal, clock, uptime });
+    closers.push(() => clockWatch.close());
     const confirm = (): Promise<void> => claim.confirm();
     const locks = await openLocks({ folder: paths.locks, files, clock, confirm });
     closers.push(() => locks.close());
@@ -167,8 +176,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     const { graph, availability } = whileOpening(opening);
     closers.push(() => graph.close());
     if (options.openGraphInBackground !== true) await availability.opened;
-    const reads = createReads(graph, documents);
-    const users = await openUserDirectory(paths.access, files);
+    const reads = createReads(graph, documents, () => clockWatch.history());
+    const users = await openUserDirectory(paths.access, files, clockWatch);
     closers.push(() => users.close());
     const originFiles = await openOriginFilesLog(paths.access, files);
     closers.push(() => originFiles.close());
@@ -202,7 +211,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       graph: { read: graph.read, rebuild },
       documents,
       sealedDocuments,
-      clock,
+      clock: () => clockWatch.history(),
       writing,
       record,
       openTransactions: () => transactions.list(),
@@ -219,6 +228,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       skippedChecks: new Set(),
       documents: encryptedDocuments(documents, sealedDocuments, paths.secretKeys),
       sealedDocuments,
+      clock: clockWatch,
+      journal,
       locks,
       transactions,
       losses,

@@ -418,7 +418,7 @@ export function createWrites(options: WritesOptions): Writes {
         const condition = withoutFalseSync(asked, options.isUnresolved);
         const present = await reads.condition(condition.subject, condition.type);
         if (present !== undefined) {
-          const { time: _time, describes: _describes, ...stored } = present;
+          const { time: _time, record: _record, describes: _describes, ...stored } = present;
           if (canonicalJson(stored) === canonicalJson(condition)) return undefined;
         }
         return { kind: "condition", body: condition };

@@ -18,6 +18,7 @@ const TASKS = {
   "drift-checks": { job: "start drift checks", everyMs: 1000, retryMs: [2000, 10_000] },
   origins: { job: "compare origins with their commits", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
   dialects: { job: "move a device to the patterns of its profile", everyMs: 2000, retryMs: [2000, 300_000] },
+  clock: { job: "save the reading of the clock", everyMs: 3_600_000, retryMs: [60_000, 3_600_000] },
   // One for each webhook, repository, and source with a webhook.
   webhook: { job: "deliver a webhook event", everyMs: 500, retryMs: [1000, 300_000] },
   "ci-reports": { job: "report a CI job", everyMs: 250, retryMs: [2000, 300_000] },

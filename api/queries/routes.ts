@@ -3,9 +3,13 @@ import { queryPages } from "../../server/queries/query-pages.ts";
 import { search } from "../../server/queries/search.ts";
 import type { ServerContext } from "../../server/server-context.ts";
 import { route } from "../http/route.ts";
+import { timeDoubt } from "../../server/history/revision-query.ts";
 
 export function addQueryRoutes(app: FastifyInstance, context: ServerContext): void {
   const pageOf = queryPages(context);
-  route(app, "GET /v1/query", ({ query }) => pageOf(query));
+  route(app, "GET /v1/query", async ({ query }) => ({
+    ...(await pageOf(query)),
+    timeDoubt: await timeDoubt(context.store, query),
+  }));
   route(app, "GET /v1/search", ({ query }) => search(context, query));
 }

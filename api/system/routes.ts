@@ -19,6 +19,7 @@ import { addOriginMetrics } from "../../server/origins/origin-metrics.ts";
 import { cliInstaller } from "../../server/system/cli-installer.ts";
 import type { CacheKind } from "../../server/caches.ts";
 import { unmatchedRuleAlerts } from "../../server/policies/unmatched-rules.ts";
+import { monitorClock } from "../../server/system/clock-alert.ts";
 
 const INSTALLER: CacheKind<Buffer> = { name: "cli-installer", bytes: (script) => script.length };
 
@@ -41,6 +42,7 @@ export function addSystemRoutes(
   monitor.alerts.add(() => lossAlerts(context.store));
   monitor.alerts.add(() => temporalAlerts(context));
   monitor.alerts.add(async () => unmatchedRuleAlerts(context.approvalPolicy, await context.store.devices()));
+  monitorClock(monitor, context.store.clock);
   addStoreMetrics(monitor.metrics, context);
   addOriginMetrics(monitor.metrics, context.store, origins);
   addUpkeepMetrics(monitor.metrics, upkeep);
@@ -57,6 +59,7 @@ export function addSystemRoutes(
     upkeep: upkeep(),
   }));
   route(app, "POST /v1/store/accept-loss", ({ actor, body }) => losses.accept(actor, body.comment));
+  route(app, "POST /v1/store/accept-clock", async () => ({ time: (await context.store.clock.accept()).toISOString() }));
   route(app, "GET /v1/webhooks", () => Promise.all(webhooks.map((queue) => queue.view())));
   route(app, "POST /v1/webhooks/:name/test", ({ params }) => testWebhook(webhooks, params.name, context.closing));
   route(app, "POST /v1/webhooks/:name/resume", async ({ params }) => {

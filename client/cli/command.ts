@@ -2,7 +2,7 @@ import { Command, InvalidArgumentError, Option } from "commander";
 import { usageError } from "../cli-error.ts";
 import { reportFailure } from "./command-failure.ts";
 import type { ExitCode } from "./exit-code.ts";
-import { type Session, createSession } from "./session.ts";
+import { type Session, createSession, reportTimeDoubt } from "./session.ts";
 import type { OutputForm, Terminal } from "./output/terminal.ts";
 import { DURATION_FORM, parseDuration } from "../../model/duration.ts";
 
@@ -62,8 +62,10 @@ export function addCommand<Options extends object>(parent: Command, cli: CliRun,
       if (options.apply === true && cli.terminal.ask === undefined)
         throw usageError("--apply needs a terminal. In a script, run: tenure plan approve PLAN --digest SHA256");
       cli.finish(await spec.run({ session, args: spec.join?.(command.args, options) ?? command.args, options }));
+      reportTimeDoubt(session);
     } catch (error) {
       session.progress.clear();
+      if (form === "text") reportTimeDoubt(session);
       cli.finish(await reportFailure(session, error));
     }
   });

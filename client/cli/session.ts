@@ -31,7 +31,7 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
   const dataFolder = defaultDataFolder(terminal.environment);
   const actor = localActor(terminal.environment);
   const progress = createProgress(terminal, form);
-  const seen = {};
+  const seen: SeenReply = {};
   return {
     seen,
     api: createApiClient({ dataFolder, actor, seen, environment: terminal.environment }),
@@ -42,7 +42,7 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
     progress,
     result: (value, text) => {
       progress.clear();
-      const result = form === "json" ? JSON.stringify(value) : text();
+      const result = form === "json" ? JSON.stringify(withTimeDoubt(value, seen)) : text();
       if (typeof result === "string") terminal.out(withNewline(result));
       else printLines(terminal, result);
     },
@@ -51,6 +51,16 @@ export function createSession(terminal: Terminal, form: OutputForm): Session {
       if (form === "text") terminal.err(linesText([text]));
     },
   };
+}
+
+function withTimeDoubt(value: object, { timeDoubt }: SeenReply): object {
+  return timeDoubt === undefined || Array.isArray(value) ? value : { ...value, timeDoubt };
+}
+
+/** Also under `--json`, because a result that is a list has no place for it. */
+export function reportTimeDoubt({ seen: { timeDoubt }, form, terminal }: Session): void {
+  if (timeDoubt === undefined) return;
+  terminal.err(form === "json" ? `${JSON.stringify({ timeDoubt })}\n` : linesText([`Warning: ${timeDoubt}`]));
 }
 
 /** Says on standard error why the verb ended, one JSON object under `--json`, and gives the exit code for it. */

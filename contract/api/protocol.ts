@@ -26,6 +26,9 @@ export const BUILD_HEADER = "x-tenure-build";
 /** The server's release, in every reply. */
 export const VERSION_HEADER = "x-tenure-version";
 
+/** Why the parameter `at` may have selected the wrong revision. */
+export const TIME_DOUBT_HEADER = "x-tenure-time-doubt";
+
 /** The leader's epoch, in the reply to `GET /healthz`. `NO_EPOCH` there, and on a 503: the server did nothing. */
 export const EPOCH_HEADER = "x-tenure-epoch";
 export const NO_EPOCH = "none";

@@ -48,6 +48,8 @@ export interface OriginFiles {
   readonly commit: CommitLink;
   /** When the commit was applied, in epoch milliseconds. */
   readonly time: number;
+  /** The newest journal record then. Releases up to 0.14 omit it. */
+  readonly after?: number | undefined;
   readonly services: readonly FiledService[];
   readonly definitions: readonly FiledDefinition[];
   /** While the commit is not merged: the files that a revert returns to. */

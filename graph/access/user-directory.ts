@@ -5,6 +5,8 @@ import type { Role } from "../../contract/api/protocol.ts";
 import type { AuthSettings } from "../../runtime/api/auth-settings.ts";
 import type { FileOperations } from "../disk/files.ts";
 import { type FoldedLog, openFoldedLog } from "../disk/folded-log.ts";
+import { type Expiring, expiringLog } from "../clock/expiring-log.ts";
+import type { ClockWatch } from "../clock/clock-watch.ts";
 
 export interface UserRecord {
   readonly name: string;
@@ -47,9 +49,22 @@ export type UserDirectory = FoldedLog<UserTable, UserEvent>;
 
 const KEEP_EXPIRED_MS = 30 * 86_400_000;
 
-export function openUserDirectory(folder: string, files: FileOperations): Promise<UserDirectory> {
+/** A caller that adds tokens gives the `clock`. */
+export async function openUserDirectory(
+  folder: string,
+  files: FileOperations,
+  clock?: ClockWatch,
+): Promise<UserDirectory> {
   const empty = { users: [], tokens: [] };
-  return openFoldedLog({ path: join(folder, "users.jsonl"), name: "user directory", files, empty, apply, lazy: true });
+  const log = await openFoldedLog<UserTable, UserEvent & Expiring>({
+    path: join(folder, "users.jsonl"),
+    name: "user directory",
+    files,
+    empty,
+    apply,
+    lazy: true,
+  });
+  return clock === undefined ? log : expiringLog(log, clock, KEEP_EXPIRED_MS);
 }
 
 /** Once this holds, names come from authentication alone. */
@@ -57,7 +72,7 @@ export function hasUsers({ table }: UserDirectory, { oidc }: AuthSettings): bool
   return oidc !== undefined || table.users.length > 0;
 }
 
-function apply({ users, tokens }: UserTable, event: UserEvent): UserTable {
+function apply({ users, tokens }: UserTable, event: UserEvent & Expiring): UserTable {
   const without = (name: string): readonly UserRecord[] => users.filter((user) => user.name !== name);
   const revoking = (matches: (token: TokenRecord) => boolean): readonly TokenRecord[] =>
     tokens.map((token) => (matches(token) ? { ...token, revoked: true } : token));
@@ -67,7 +82,7 @@ function apply({ users, tokens }: UserTable, event: UserEvent): UserTable {
     case "remove-user":
       return { users: without(event.name), tokens: revoking(({ user }) => user === event.name) };
     case "add-token": {
-      const kept = tokens.filter(({ expires }) => expires > event.token.created - KEEP_EXPIRED_MS);
+      const kept = tokens.filter(({ expires }) => expires > (event.agesFrom ?? event.token.created) - KEEP_EXPIRED_MS);
       return { users, tokens: [...kept, event.token] };
     }
     case "revoke-token":

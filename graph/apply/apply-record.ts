@@ -105,8 +105,10 @@ function changesOf(
     }
     case "condition": {
       const id = conditionId(record.body.subject, record.body.type);
-      const { foundAt: time = record.time, ...condition } = record.body;
-      const text = form({ ...condition, time });
+      const { foundAt, foundIn, ...condition } = record.body;
+      const found =
+        foundAt === undefined ? { time: record.time, record: record.n } : { time: foundAt, record: foundIn };
+      const text = form({ ...condition, ...found });
       return prior.conditions.has(id)
         ? [{ kind: "update", node: "Condition", rows: [{ id, form: text }] }]
         : [{ kind: "create", node: "Condition", rows: [{ id, subject: subjectKey(record.body.subject), form: text }] }];

@@ -5,7 +5,7 @@ import type { FileOperations } from "../disk/files.ts";
 import { type FileWriter, type ListedFile, backupBroken, readIfThere } from "./backup-files.ts";
 
 const COPIED =
-  /^(users|origins|origin-files|superseded|pull-requests|compliance|webhooks-disabled|audit-\d+)\.jsonl$|^policies\.json$/u;
+  /^(users|clock|origins|origin-files|superseded|pull-requests|compliance|webhooks-disabled|audit-\d+)\.jsonl$|^policies\.json$/u;
 
 /** Writes may continue: an incomplete last line is ignored when the copy is opened. */
 export async function copyAccessFiles(

@@ -21,10 +21,14 @@ import { type ImageSource, type JournalImage, imageOfJournal, imageOfSnapshot, r
 import { type Retention, type Unneeded, openRetention } from "./retention.ts";
 import type { SnapshotManifest } from "./snapshot-documents.ts";
 import { type SnapshotInput, takeSnapshot } from "./take-snapshot.ts";
+import { countOlder, earliestReading } from "../clock/ages.ts";
+import type { ClockHistory } from "../clock/jumps.ts";
 
 export interface PruneRequest {
   /** Records older than this go, as far as whole segments of the journal hold nothing else. */
   readonly before: Date;
+  /** `before` was computed from the server's clock, which may be wrong. */
+  readonly isAge?: boolean | undefined;
   /** Plans that ended at or after this time are kept, however old they are: ISO 8601, UTC. */
   readonly plansSince?: string | undefined;
   readonly actor: string;
@@ -58,7 +62,7 @@ export interface PruneContext {
   readonly graph: Pick<GraphDatabase, "read" | "rebuild">;
   readonly documents: DocumentStore;
   readonly sealedDocuments: SealedDocuments;
-  readonly clock: () => Date;
+  readonly clock: () => ClockHistory;
   /** Runs something between writes, with the graph up to date. */
   readonly writing: Mutex["run"];
   /** Appends a record and brings it into the graph. Needs: called inside `writing`. */
@@ -81,7 +85,7 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
   if (meta?.["base"] !== base) await graph.rebuild(`history up to record ${base} was pruned`);
   if (await context.isAnswered(request.key)) {
     // The first delivery may have died before the documents went.
-    const rest = await plan(context, []);
+    const rest = await plan(context, [], request);
     const unneeded = await rest.unneededNow();
     await removeUnneeded(unneeded, context);
     return {
@@ -91,12 +95,12 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
     };
   }
   const drop = await context.writing(async () => {
-    const older = await olderSegments(journal, request.before);
+    const older = await olderSegments(context, request);
     // Otherwise a record that comes during the prune would be dropped with the newest segment.
     if (older.at(-1)?.last.n === journal.last.n) journal.endSegment();
     return older;
   });
-  const planned = await plan(context, drop, request.plansSince);
+  const planned = await plan(context, drop, request);
   if (planned.kind === "drop") {
     await context.writing(async () => {
       const snapshot = await context.record({ kind: "snapshot", body: planned.snapshot });
@@ -112,17 +116,22 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
 
 /** What `pruneHistory` would do; changes nothing. Needs the same. */
 export async function previewPrune(context: PruneContext, before: Date, plansSince?: string): Promise<PruneReport> {
-  const drop = await olderSegments(context.journal, before);
-  const planned = await plan({ ...context, documents: overlayDocuments(context.documents) }, drop, plansSince);
+  const drop = await olderSegments(context, { before });
+  const planned = await plan({ ...context, documents: overlayDocuments(context.documents) }, drop, {
+    before,
+    plansSince,
+  });
   return { ...reportOf(context, planned), oldestKept: await oldestKept(context.journal, drop) };
 }
 
 /* ---- what goes ---- */
 
-/** Times never run backwards, so the segments that are wholly older are the first ones. */
-async function olderSegments(journal: Journal, before: Date): Promise<readonly SegmentSpan[]> {
-  const limit = before.toISOString();
-  return (await journal.segments()).filter((segment) => segment.last.time < limit);
+type Limits = Pick<PruneRequest, "before" | "isAge" | "plansSince">;
+
+async function olderSegments({ journal, clock }: PruneContext, limits: Limits): Promise<readonly SegmentSpan[]> {
+  const segments = await journal.segments();
+  const ends = segments.map(({ last }) => last);
+  return segments.slice(0, countOlder(ends, { ...limits, prunedTime: journal.base?.prune.body.lastTime }, clock()));
 }
 
 async function oldestKept(journal: Journal, drop: readonly SegmentSpan[]): Promise<string | undefined> {
@@ -146,10 +155,13 @@ type Planned =
     } & Leftovers);
 
 /** Takes the snapshot, proves it, and finds what is not needed once `drop` is gone. */
-async function plan(context: PruneContext, drop: readonly SegmentSpan[], plansSince?: string): Promise<Planned> {
+async function plan(
+  context: PruneContext,
+  drop: readonly SegmentSpan[],
+  { before, plansSince }: Limits,
+): Promise<Planned> {
   const { journal, documents, sealedDocuments } = context;
-  const now = context.clock().getTime();
-  const than = now - RETENTION_DAYS * DAY_MS;
+  const than = earliestReading(RETENTION_DAYS * DAY_MS, context.clock());
   const seen = journal.last.n;
   const retention = await openRetention(documents, sealedDocuments);
   for (const transaction of context.openTransactions()) retention.scan(JSON.stringify(transaction));
@@ -173,7 +185,8 @@ async function plan(context: PruneContext, drop: readonly SegmentSpan[], plansSi
     return { kind: "nothing", ...(await leftovers()) };
   }
 
-  const keysSince = new Date(plansSince === undefined ? than : Math.min(than, Date.parse(plansSince))).toISOString();
+  const heldSince = plansSince === undefined ? Infinity : Date.parse(plansSince);
+  const keysSince = new Date(Math.min(than, heldSince, before.getTime())).toISOString();
   const store = async (text: string, mentions: "needed" | "history"): Promise<Digest> => {
     const digest = await documents.put(text);
     retention.keep(digest);

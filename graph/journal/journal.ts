@@ -17,7 +17,8 @@ import { breathe, isTurnOver } from "../../runtime/in-turns.ts";
 export interface JournalOptions {
   readonly folder: string;
   readonly files: FileOperations;
-  readonly clock: () => Date;
+  /** The time for the next records, up to number `last`. */
+  readonly clock: (last: number) => Date | Promise<Date>;
   /** A segment that has reached this size is followed by a new one. */
   readonly segmentBytes?: number;
 }
@@ -61,6 +62,8 @@ export interface Journal {
   digestOf(n: number): Promise<Digest | undefined>;
   /** The segments that hold records, oldest first. */
   segments(): Promise<readonly SegmentSpan[]>;
+  /** The last record of each of them, from memory. */
+  segmentEnds(): readonly ChainPosition[];
   /** The next record starts a new segment, so that the present ones no longer grow. Must not overlap with appending. */
   endSegment(): void;
   /** Removes the segments that the newest prune record has dropped. Repeats do nothing. Must not overlap with reading. */
@@ -130,11 +133,13 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
   function needsNewSegment(record: JournalRecord, bytes: number): boolean {
     if (log.size === 0) return false;
     if (last.n === segmentEnd) return true;
+    // The last record of a segment must have its latest time.
+    if (record.time < last.time) return true;
     return log.size + bytes > segmentBytes || dayOf(record.time) !== dayOf(last.time) || record.kind === "snapshot";
   }
 
   async function appendAll(entries: readonly JournalEntry[]): Promise<readonly JournalRecord[]> {
-    const now = clock();
+    const now = await clock(last.n + entries.length);
     const records: JournalRecord[] = [];
     const lines = entries.map((entry) => {
       const { record, line } = sealRecord(entry, records.at(-1) ?? last, now);
@@ -207,6 +212,11 @@ export async function openJournal(options: JournalOptions): Promise<Journal> {
       }
       return spans;
     },
+    segmentEnds: () =>
+      segments.flatMap(({ after }, index) => {
+        const end = segments[index + 1]?.after ?? last;
+        return end.n === after.n ? [] : [end];
+      }),
     endSegment() {
       segmentEnd = last.n;
     },

@@ -20,9 +20,7 @@ export function sealRecord(
   after: ChainPosition,
   clock: Date,
 ): { readonly record: JournalRecord; readonly line: Uint8Array } {
-  const now = clock.toISOString();
-  const time = now > after.time ? now : after.time;
-  const unsealed = { n: after.n + 1, time, prev: after.digest, ...entry };
+  const unsealed = { n: after.n + 1, time: clock.toISOString(), prev: after.digest, ...entry };
   const record: JournalRecord = { ...unsealed, digest: digestOf(canonicalJson(unsealed)) };
   const line = Buffer.from(`${canonicalJson(record)}\n`, "utf8");
   if (line.byteLength > MAX_LINE_BYTES) {
@@ -33,7 +31,7 @@ export function sealRecord(
 }
 
 /**
- * Reads one complete line (without its newline) and proves it: canonical bytes, own digest, number, link and time.
+ * Reads one complete line (without its newline) and proves it: canonical bytes, own digest, number and link.
  * Errors, each with the record's number: `journal-broken`; `journal-newer` for an intact record of unknown kind.
  */
 export function openRecord(line: string, after: ChainPosition, segment: string): JournalRecord {
@@ -61,7 +59,7 @@ export function openRecord(line: string, after: ChainPosition, segment: string):
   if (unsealed["n"] !== n) throw broken(`has the record number ${String(unsealed["n"])}`);
   if (unsealed["prev"] !== after.digest) throw broken(`does not follow record ${String(after.n)}`);
   const { time, kind } = unsealed;
-  if (typeof time !== "string" || time < after.time) throw broken("is older than the previous record");
+  if (typeof time !== "string") throw broken("has no time");
   if (typeof kind !== "string" || !JOURNAL_KINDS.has(kind)) {
     throw new StoreError("journal-newer", `journal record ${n} is of kind ${String(kind)}, unknown to this version`, {
       record: n,

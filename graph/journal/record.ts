@@ -63,6 +63,8 @@ export interface ConditionEntry {
   readonly observation: Digest | undefined;
   /** When it was found, if this record only carries it over to another revision. */
   readonly foundAt?: string;
+  /** The number of the record of that time. */
+  readonly foundIn?: number | undefined;
 }
 
 /**
@@ -128,7 +130,7 @@ export const JOURNAL_KINDS: ReadonlySet<string> = new Set<JournalKind>([
 export interface RecordEnvelope {
   /** 1, 2, 3 .. without a gap. */
   readonly n: number;
-  /** UTC, ISO 8601 with milliseconds; never earlier than the record before. */
+  /** UTC, ISO 8601 with milliseconds; as the clock showed it, so only `n` gives the order. */
   readonly time: string;
   /** Digest of the record before; of the first record, 64 zeros. */
   readonly prev: Digest;

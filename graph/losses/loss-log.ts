@@ -15,6 +15,8 @@ export interface Loss {
   readonly audited?: true;
   /** Epoch milliseconds. */
   readonly accepted?: number;
+  /** The newest journal record then. */
+  readonly acceptedAfter?: number;
   /** The plans that were open. */
   readonly plans?: readonly string[];
   /** Epoch milliseconds at which all devices are still to be checked for drift. */

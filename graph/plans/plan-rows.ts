@@ -4,13 +4,17 @@ import type { Change } from "../apply/change.ts";
 import type { ResultRow } from "../database/ladybug.ts";
 import type { PlanRecord } from "../journal/plan-record.ts";
 import type { RowReader } from "../reads/row-reader.ts";
-import { APPROVALS, OUTCOME_SPANS, PLANS } from "../statements/reads.ts";
+import { APPROVALS, OUTCOME_SPANS, PLANS, META } from "../statements/reads.ts";
 import type { OutcomeSpan, PlanLookup, PlanUpdate } from "./plan-index.ts";
-import type { ApprovalView, Moment, PlanView } from "./plan-view.ts";
+import { type ApprovalView, type Moment, type PlanView, UNNUMBERED } from "./plan-view.ts";
 
 export async function storedPlans(reader: RowReader): Promise<PlanUpdate> {
   const plans: PlanView[] = [];
-  for (const row of await reader.rows(PLANS)) plans.push(await planOf(reader, row));
+  const [meta] = await reader.rows(META);
+  for (const row of await reader.rows(PLANS)) {
+    const view = await planOf(reader, row);
+    plans.push(view.record === UNNUMBERED ? { ...view, notAfter: Number(meta?.["base"]) } : view);
+  }
   const approvals: (ApprovalView & Moment)[] = [];
   for (const row of await reader.rows(APPROVALS)) approvals.push(await approvalOf(reader, row));
   const outcomes = (await reader.rows(OUTCOME_SPANS)).map((row) => spanOf(row, "oldest", "newest"));
@@ -34,6 +38,7 @@ export async function changedPlans(
 /** The row of a transition lacks the columns that never change. */
 async function planOf({ parse }: RowReader, row: ResultRow, before?: PlanView): Promise<PlanView> {
   return {
+    ...before,
     plan: before?.plan ?? (await parse<PlanRecord>(row["form"])),
     opened: before?.opened ?? String(row["opened"]),
     record: before?.record ?? Number(row["record"]),

@@ -14,6 +14,8 @@ export interface PlanView {
   readonly record: number;
   /** The same for `latest`. */
   readonly changed: number;
+  /** If it is unnumbered: the last record that the snapshot stands for. */
+  readonly notAfter?: number;
 }
 
 export type ApprovalView =
@@ -26,18 +28,22 @@ export const UNNUMBERED = 0;
 /** A place in the journal. */
 export interface Moment extends Recorded {
   readonly record: number;
+  /** If it is unnumbered, records with a higher number than this are later, whatever their times. */
+  readonly notAfter?: number | undefined;
 }
 
-export function openedAt({ record, opened }: PlanView): Moment {
-  return { record, time: opened };
+export function openedAt({ record, opened, notAfter }: PlanView): Moment {
+  return { record, time: opened, notAfter };
 }
 
-export function changedAt({ changed, latest }: PlanView): Moment {
-  return { record: changed, time: latest.time };
+export function changedAt({ changed, latest, notAfter }: PlanView): Moment {
+  return { record: changed, time: latest.time, notAfter };
 }
 
 export function isAfter(a: Moment, b: Moment): boolean {
-  return a.record === UNNUMBERED || b.record === UNNUMBERED ? a.time > b.time : a.record > b.record;
+  const unnumbered = [a, b].find(({ record }) => record === UNNUMBERED);
+  const areInSnapshot = unnumbered !== undefined && Math.max(a.record, b.record) <= (unnumbered.notAfter ?? Infinity);
+  return areInSnapshot ? a.time > b.time : a.record > b.record;
 }
 
 export function byCreation(a: PlanView, b: PlanView): number {

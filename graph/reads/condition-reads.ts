@@ -3,6 +3,7 @@ import type { ConditionEntry, Subject } from "../journal/record.ts";
 import * as statements from "../statements/reads.ts";
 import type { Reader, Recorded } from "./reader.ts";
 import type { StoredCondition } from "../catalog/catalog.ts";
+import { type Moment, UNNUMBERED } from "../plans/plan-view.ts";
 
 /**
  * Whether a condition speaks of its subject as it is now. `{ revision }`: it was found on that revision, the subject
@@ -11,7 +12,16 @@ import type { StoredCondition } from "../catalog/catalog.ts";
  */
 export type Describes = "current" | { readonly revision: number };
 
-export type ConditionView = ConditionEntry & Recorded & { readonly describes: Describes };
+export interface ConditionView extends ConditionEntry, Recorded {
+  readonly describes: Describes;
+  /** The number of the record that found it. Snapshots of releases up to 0.14 lack it. */
+  readonly record?: number;
+}
+
+/** Compares it with an event of a plan. Conditions and plans without a number are older than all that have one. */
+export function isFoundAfter({ record = UNNUMBERED, time }: ConditionView, event: Moment): boolean {
+  return record === UNNUMBERED && event.record === UNNUMBERED ? time >= event.time : record > event.record;
+}
 
 /** What is the matter: conditions as last found, each with whether it still speaks of the present. */
 export interface ConditionReads {

@@ -4,6 +4,9 @@ import * as statements from "../statements/reads.ts";
 import { StoreError } from "../store-error.ts";
 import type { Reader, Recorded } from "./reader.ts";
 import { keyRange } from "./row-reader.ts";
+import { type ClockHistory, type ClockJump, isSetting } from "../clock/jumps.ts";
+import { type RevisionAtTime, revisionAtTime } from "../clock/revision-at.ts";
+import { type Moment, UNNUMBERED } from "../plans/plan-view.ts";
 
 export type RevisionView = RevisionEntry & Recorded & { readonly record: number };
 
@@ -31,6 +34,10 @@ export interface RevisionReads {
   }): Promise<readonly RevisionView[]>;
   /** Newest revision at or before an instant; 0 when there was none. Errors: `pruned`. */
   revisionAt(time: Date): Promise<number>;
+  /** The jump of the clock that puts that answer in doubt. */
+  doubtAt(time: Date): Promise<ClockJump | undefined>;
+  /** Newest revision at a place in the journal; 0 when there was none. Errors: `pruned`. */
+  revisionBefore(moment: Moment): Promise<number>;
   /** Undefined while nothing was pruned. */
   prunedAt(): Promise<PrunedAt | undefined>;
 }
@@ -55,7 +62,7 @@ export function refusePruned(what: string, { revision, time }: PrunedAt): never 
   });
 }
 
-export function createTimeline({ rows, parse, catalog }: Reader): Timeline {
+export function createTimeline({ rows, parse, catalog }: Reader, clock?: () => ClockHistory): Timeline {
   async function prunedAt(): Promise<PrunedAt | undefined> {
     const [row] = await (await catalog()).cached("Meta", "graph", () => rows(statements.META));
     const revision = Number(row?.["pruned"] ?? 0);
@@ -89,6 +96,25 @@ export function createTimeline({ rows, parse, catalog }: Reader): Timeline {
     return found;
   }
 
+  /** Undefined if the clock was never set. */
+  async function acrossJumps(time: Date): Promise<RevisionAtTime | undefined> {
+    const history = clock?.();
+    if (history?.jumps.some(isSetting) !== true) return undefined;
+    const found = await rows(statements.REVISION_TIMES, { from: (await prunedAt())?.revision ?? 0 });
+    const revisions = found.map((row) => ({
+      revision: Number(row["revision"]),
+      record: Number(row["record"]),
+      time: Date.parse(String(row["time"])),
+    }));
+    return revisionAtTime(revisions, time.getTime(), history);
+  }
+
+  async function unlessPruned(revision: number, instant: string): Promise<number> {
+    const pruned = await prunedAt();
+    if (pruned !== undefined && revision < pruned.revision) refusePruned(`the state at ${instant}`, pruned);
+    return revision;
+  }
+
   const reads: RevisionReads = {
     currentRevision,
     prunedAt,
@@ -109,10 +135,18 @@ export function createTimeline({ rows, parse, catalog }: Reader): Timeline {
     },
     async revisionAt(time) {
       const instant = time.toISOString();
-      const pruned = await prunedAt();
-      if (pruned !== undefined && instant < pruned.time) refusePruned(`the state at ${instant}`, pruned);
-      const [row] = await rows(statements.REVISION_AT_TIME, { time: instant });
-      return Math.max(Number(row?.["revision"] ?? 0), pruned?.revision ?? 0);
+      const found = (await acrossJumps(time)) ?? (await rows(statements.REVISION_AT_TIME, { time: instant }))[0];
+      return unlessPruned(Number(found?.revision ?? 0), instant);
+    },
+    doubtAt: async (time) => (await acrossJumps(time))?.doubt,
+    async revisionBefore({ record, time }) {
+      if (record === UNNUMBERED) {
+        // It is in a snapshot, so no later revision precedes it.
+        const pruned = await prunedAt();
+        return unlessPruned(pruned !== undefined && pruned.time <= time ? pruned.revision : 0, time);
+      }
+      const [row] = await rows(statements.REVISION_AT_RECORD, { to: record });
+      return unlessPruned(Number(row?.["revision"] ?? 0), time);
     },
   };
   return { reads, lookAt };

@@ -20,6 +20,7 @@ import type { ServerContext } from "../server-context.ts";
 import type { Item } from "../../model/item.ts";
 import { inDialect, inDialectsOf } from "../dialects/translate.ts";
 import { withLearnedOrders } from "../dialects/learned-orders.ts";
+import { openedAt } from "../../graph/plans/plan-view.ts";
 
 /** Refused if a path or service of the plan has changed since. */
 export async function compileRevert(context: ServerContext, plan: string): Promise<CompiledSubmission> {
@@ -86,7 +87,7 @@ async function aroundWrites(
   const { store, read } = context;
   const applied = await appliedDevices(store, view.plan.plan);
   const [before, after] = [new Map<string, DesiredDevice>(), new Map<string, DesiredDevice>()];
-  const revision = await store.revisionAt(new Date(view.opened));
+  const revision = await store.revisionBefore(openedAt(view));
   for (const { device, section, operations } of (await planContents(store, view.plan)).sections) {
     const desired = operations > 0 && applied.has(device) ? await store.desiredDevice(device, { revision }) : undefined;
     if (desired === undefined) continue;

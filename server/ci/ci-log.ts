@@ -8,6 +8,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import type { Showing } from "./count-reviews.ts";
 import type { PlanReader } from "../../contract/plan-reader.ts";
 import type { Reason } from "../../plan/review/reason.ts";
+import { type Expiring, expiringLog } from "../../graph/clock/expiring-log.ts";
 
 export interface CiJob {
   readonly id: string;
@@ -18,6 +19,8 @@ export interface CiJob {
   readonly commit: CommitLink;
   /** Epoch milliseconds. */
   readonly created: number;
+  /** The newest journal record then. Releases up to 0.14 omit it. */
+  readonly createdAfter?: number;
   /** Absent if the job was refused at once. */
   readonly submission?: string | undefined;
   readonly earlyFormat?: PlanReader["earlyFormat"];
@@ -106,30 +109,31 @@ interface CiTable {
   readonly pulls: readonly PullRecord[];
 }
 
-type CiEvent = { readonly job: CiJob } | { readonly pull: PullRecord };
+type CiEvent = ({ readonly job: CiJob } | { readonly pull: PullRecord }) & Expiring;
 
 export type CiLog = FoldedLog<CiTable, CiEvent>;
 
 const DAY_MS = 86_400_000;
 export const KEEP_MS = { plan: 7 * DAY_MS, apply: 90 * DAY_MS, pull: 180 * DAY_MS };
 
-export function openCiLog({ paths, claim }: GraphStore): Promise<CiLog> {
-  return openFoldedLog<CiTable, CiEvent>({
+export async function openCiLog({ paths, claim, clock }: GraphStore): Promise<CiLog> {
+  const log = await openFoldedLog<CiTable, CiEvent>({
     path: join(paths.access, "pull-requests.jsonl"),
     name: "log of pull requests",
     files: claim.files,
     empty: { jobs: [], pulls: [] },
-    apply: ({ jobs, pulls }, event) =>
-      "job" in event
-        ? {
-            pulls,
-            jobs: put(jobs, event.job).filter(
-              (job) => job.created > event.job.created - KEEP_MS[job.isDone ? job.kind : "apply"],
-            ),
-          }
-        : { jobs, pulls: put(pulls, event.pull).filter((pull) => pull.updated > event.pull.updated - KEEP_MS.pull) },
+    apply,
     lazy: true,
   });
+  return expiringLog(log, clock, KEEP_MS.pull);
+}
+
+function apply({ jobs, pulls }: CiTable, event: CiEvent): CiTable {
+  const now = Math.min(event.agesFrom ?? Infinity, "job" in event ? event.job.created : event.pull.updated);
+  if ("pull" in event)
+    return { jobs, pulls: put(pulls, event.pull).filter((pull) => pull.updated > now - KEEP_MS.pull) };
+  const isKept = (job: CiJob): boolean => job.created > now - KEEP_MS[job.isDone ? job.kind : "apply"];
+  return { pulls, jobs: put(jobs, event.job).filter(isKept) };
 }
 
 function put<Row extends { readonly id: string }>(rows: readonly Row[], row: Row): readonly Row[] {

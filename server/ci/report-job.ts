@@ -110,9 +110,11 @@ function unwantedBecause(
     if (head !== undefined) return `its pull request has the later commit ${shortCommit(head)}`;
     return pull?.state === "closed" ? "its pull request was closed" : undefined;
   }
-  const later = applyJobs(context, job.directory).filter(
-    (each) => each.created >= job.created && !each.isOffBranch && each.commit.id !== id && each.ancestors?.includes(id),
-  );
+  const jobs = applyJobs(context, job.directory);
+  const position = jobs.findIndex((each) => each.id === job.id);
+  const later = jobs
+    .slice(position + 1)
+    .filter((each) => !each.isOffBranch && each.commit.id !== id && each.ancestors?.includes(id));
   const endsPlan = (each: CiJob): boolean =>
     held === undefined || (each.result?.kind === "refused" && each.keptHolds?.includes(held) !== true);
   const { commit, result } = later.find(endsPlan) ?? {};

@@ -14,9 +14,22 @@ import { jsonDigest } from "./change-digest.ts";
 import { type CiContext, originOf } from "./ci-context.ts";
 import { type CiJob, saveJob } from "./ci-log.ts";
 
-export function newJob({ settings }: CiContext, kind: CiJob["kind"], directory: string, commit: CommitLink): CiJob {
+export function newJob(
+  { settings, store }: CiContext,
+  kind: CiJob["kind"],
+  directory: string,
+  commit: CommitLink,
+): CiJob {
   const place = { repository: settings.name, directory, commit };
-  return { id: newRunId("ci"), kind, ...place, created: Date.now(), authors: [], notes: [] };
+  return {
+    id: newRunId("ci"),
+    kind,
+    ...place,
+    created: Date.now(),
+    createdAfter: store.journal.last.n,
+    authors: [],
+    notes: [],
+  };
 }
 
 export function commitLink({ forge, settings }: CiContext, id: string, pull: PullRequest | undefined): CommitLink {

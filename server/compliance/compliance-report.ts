@@ -6,7 +6,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
 import { namesText } from "../../plan/text/value-text.ts";
 import { deviceViews } from "../devices/device-views.ts";
-import { readInstant } from "../history/revision-query.ts";
+import { readInstant, timeDoubt } from "../history/revision-query.ts";
 import { type Fleet, fleetAt } from "../queries/fleet-at.ts";
 import { notFound } from "../request-error.ts";
 import { checkFleet, countsOf } from "./check-fleet.ts";
@@ -49,6 +49,7 @@ export async function complianceReport(checks: ComplianceChecks, query: Complian
     revision,
     time: new Date(time).toISOString(),
     revisionTime,
+    timeDoubt: await timeDoubt(store, query),
     selector,
     devices: devices.length,
     totals: countsOf(check.rules.flatMap((each) => each.results)),

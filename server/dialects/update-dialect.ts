@@ -99,9 +99,15 @@ async function carrySyncState(context: DialectContext, id: string): Promise<void
   if (seen !== undefined) await recordSeen(store, id, carried(seen));
   const sync = await store.condition({ kind: "device", id }, IN_SYNC);
   if (sync?.revision === undefined || sync.revision >= last.revision) return;
-  const { time, describes: _describes, ...entry } = sync;
+  const { time, record, describes: _describes, ...entry } = sync;
   const observation = sync.observation && (await unlessPruned(presentObservation(context, sync.observation)));
-  await store.recordCondition({ ...entry, revision: carried(sync.revision), observation, foundAt: time });
+  await store.recordCondition({
+    ...entry,
+    revision: carried(sync.revision),
+    observation,
+    foundAt: time,
+    foundIn: record,
+  });
 }
 
 /** A stored read in the dialect of its device's present profile. */

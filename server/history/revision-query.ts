@@ -17,6 +17,15 @@ export async function revisionOf(store: GraphStore, query: RevisionQuery): Promi
   return query.at === undefined ? current : store.revisionAt(readInstant(query.at));
 }
 
+/** Why `at` may select the wrong revision. Error: 400 for an invalid time. */
+export async function timeDoubt(store: GraphStore, { at }: RevisionQuery): Promise<string | undefined> {
+  const jump = at === undefined ? undefined : await store.doubtAt(readInstant(at));
+  if (jump === undefined) return undefined;
+  const from = new Date(jump.from).toISOString();
+  const to = new Date(jump.to).toISOString();
+  return `The revision at this time is in doubt: the server's clock jumped from ${from} to ${to}. Select a revision by its number.`;
+}
+
 const INSTANT =
   /^(\d{4})-(\d{2})-(\d{2})[Tt ](\d{2}):(\d{2})(?::(\d{2})(?:\.(\d{1,9}))?)?\s?([Zz]|[+-]\d{2}(?::?\d{2})?)$/;
 

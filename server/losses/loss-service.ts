@@ -89,14 +89,18 @@ export class LossService {
     await forgetLostRevisions(store);
     await inGroups(await this.#importedDevices(), (id) => recordCondition(store, { id, ...NOT_READ }));
     for (const view of open) await handOverPlan(this.#context, view, { actor, noticed });
-    await inGroups(store.transactions.list(), (record) => store.transactions.replace(afterLoss(record, noticed)));
+    await inGroups(store.transactions.list(), (record) => {
+      // The journal uses the numbers of lost records again.
+      const openedAfter = record.openedAfter && Math.min(record.openedAfter, store.journal.last.n);
+      return store.transactions.replace({ ...afterLoss(record, noticed), openedAfter });
+    });
     const { waiters, holders } = store.locks.list();
     for (const { request } of [...waiters, ...holders])
       if (store.transactions.find(request.request) === undefined) await store.locks.reap(request.request);
     await store.audit.record({ action: "store.accept-loss", result: "ok", actor, detail });
     // A plan that is lost whole may have commits pending, so the check is repeated when they have rolled back.
     const checksDue = loss.restoredBy === undefined ? [noticed, rollbackDeadline(timing, noticed)] : [];
-    await store.losses.update({ accepted: Date.now(), checksDue });
+    await store.losses.update({ accepted: Date.now(), acceptedAfter: store.journal.last.n, checksDue });
     return plans;
   }
 

@@ -10,6 +10,8 @@ import { journalledEnd } from "../transactions/end-plan.ts";
 import { adoptPlanDevices } from "../transactions/open-transaction.ts";
 import { contentsOf } from "../transactions/record-outcomes.ts";
 import { hasStarted } from "./workflow-ahead.ts";
+import { followsEvent } from "../../graph/clock/event-order.ts";
+import { changedAt } from "../../graph/plans/plan-view.ts";
 
 export interface Acceptance {
   readonly actor: string;
@@ -36,8 +38,9 @@ export async function handOverPlan(context: RequestContext, view: PlanView, acce
   if (!isApplying && !(await hasStarted(store, temporal, view))) return enter(PlanState.withdrawn);
   if (!isApplying) await enter(PlanState.applying);
 
-  const since = Date.parse(view.latest.time);
-  const open = store.transactions.list().filter((each) => each.plan === plan && each.openedAt >= since);
+  const open = store.transactions
+    .list()
+    .filter((each) => each.plan === plan && !followsEvent(changedAt(view), each.openedAfter, each.openedAt));
   const outcomes = new Map((await store.outcomes(plan)).map(({ device, outcome }) => [device, outcome.kind]));
   // A device test writes again after its first round has an outcome.
   const covering = open.flatMap(({ devices }) => Object.values(devices)).filter(({ recorded }) => !(test && recorded));
@@ -63,7 +66,8 @@ export async function isEndedByLoss(store: GraphStore, plan: string): Promise<bo
   if (store.losses.latest?.plans?.includes(plan) !== true) return false;
   const view = await store.plan(plan);
   if (view?.state !== PlanState.applying) return true;
-  return Date.parse(view.latest.time) <= (store.losses.latest.accepted ?? Infinity);
+  const { accepted = Infinity, acceptedAfter } = store.losses.latest;
+  return !followsEvent(changedAt(view), acceptedAfter, accepted);
 }
 
 /** The transaction as recovery must see it: whatever is not in the main journal yet has to be read again. */

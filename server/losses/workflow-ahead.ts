@@ -56,7 +56,7 @@ export async function noticePlanAhead(store: GraphStore, temporal: TemporalPort,
   if (!isOpen(view) || store.losses.latest?.plans?.includes(plan) === true) return;
   const reached = await stateAhead(store, temporal, view);
   // The plan may have gone on meanwhile.
-  if (reached !== undefined && (await store.plan(plan))?.latest.time === view.latest.time)
+  if (reached !== undefined && (await store.plan(plan))?.changed === view.changed)
     await store.losses.notice([`plan ${plan} is ${view.state} in the store, but ${reached} in Temporal`]);
 }
 

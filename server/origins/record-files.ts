@@ -34,7 +34,12 @@ export async function recordFiles(
   {
     unsent,
     time = Date.now(),
-  }: { readonly unsent?: Omit<Recorded[number], "commit"> | undefined; readonly time?: number } = {},
+    after = context.store.journal.last.n,
+  }: {
+    readonly unsent?: Omit<Recorded[number], "commit"> | undefined;
+    readonly time?: number;
+    readonly after?: number;
+  } = {},
 ): Promise<void> {
   if (submission?.kind !== "put") return;
   const { store } = context;
@@ -62,6 +67,7 @@ export async function recordFiles(
       anyFile: filed.namedOrigins.find((each) => each.origin === origin)?.anyFile ?? before?.anyFile,
       commit: commit.link,
       time: before?.commit.id === applied ? before.time : time,
+      after: before?.commit.id === applied ? before.after : after,
       services: lastOfEachName([...kept.services, ...own]),
       definitions: lastOfEachName([...kept.definitions, ...given]),
       merged: commit.unmerged && (before?.merged ?? before),
@@ -95,10 +101,13 @@ function servicesAfter(
 
 /** For a commit that an earlier release applied. Does nothing if its plan was pruned. */
 export async function recoverFiles(context: CacheContext, { origin, commit: id }: AppliedCommit): Promise<void> {
-  for (const { plan, latest } of (await plansBy(context, WRITTEN_BY_COMMIT)).of([id])) {
+  for (const { plan, latest, changed } of (await plansBy(context, WRITTEN_BY_COMMIT)).of([id])) {
     const { commit } = await planSubject(context, plan);
     if (!commit?.origins.includes(origin)) continue;
-    await recordFiles(context, (await planContents(context.store, plan)).submission, { time: Date.parse(latest.time) });
+    await recordFiles(context, (await planContents(context.store, plan)).submission, {
+      time: Date.parse(latest.time),
+      after: changed,
+    });
   }
 }
 

@@ -15,6 +15,8 @@ import type { BranchReading } from "./branch-readings.ts";
 import { type KnownOrigin, earlyPull, mergedJobs } from "./known-origins.ts";
 import { stillUnsent } from "./record-files.ts";
 import { lastPlanOf } from "./origin-plans.ts";
+import { followsEvent } from "../../graph/clock/event-order.ts";
+import { openedAt } from "../../graph/plans/plan-view.ts";
 
 export async function unappliedCommits(
   context: CacheContext,
@@ -42,9 +44,18 @@ export async function triedCommits(context: CacheContext, known: KnownOrigin): P
 /** The merged commits whose first job came after that of the applied one. */
 function jobCommits(known: KnownOrigin): readonly CommitLink[] {
   const { applied, files, jobs } = known;
-  const since =
-    jobs.find(({ commit }) => commit.id === applied?.commit)?.created ?? files?.time ?? (applied ? Infinity : 0);
-  const earlier = new Set(jobs.flatMap((job) => (job.created <= since || wasApplied(job) ? job.commit.id : [])));
+  const position = jobs.findIndex(({ commit }) => commit.id === applied?.commit);
+  const isEarlier = (job: CiJob, index: number): boolean => {
+    if (position >= 0) return index <= position;
+    if (files === undefined) return applied !== undefined;
+    // Equal numbers, or those that earlier releases omit, leave only the times.
+    if (job.createdAfter === undefined || files.after === undefined || job.createdAfter === files.after)
+      return job.created <= files.time;
+    return job.createdAfter < files.after;
+  };
+  const earlier = new Set(
+    jobs.flatMap((job, index) => (isEarlier(job, index) || wasApplied(job) ? job.commit.id : [])),
+  );
   const early = earlyPull(known, applied?.commit);
   // The merge of an applied head counts only if its job does not find it applied.
   const isExpected = ({ commit, result }: CiJob): boolean =>
@@ -89,7 +100,7 @@ async function lastAttempt(
   const known = { commit: job?.commit ?? planned?.link ?? link, job: job?.id };
   const isLatest =
     view?.plan.plan === planOfSubmission(job?.submission ?? "") ||
-    Date.parse(view?.opened ?? "") >= (job?.created ?? 0);
+    (view !== undefined && followsEvent(openedAt(view), job?.createdAfter, job?.created ?? 0));
   if (view !== undefined && isLatest) return { ...known, state: view.state, plan: view.plan.plan };
   if (job === undefined) return { ...known, state: "no-job" };
   if (job.result?.kind === "refused") return { ...known, state: "refused" };

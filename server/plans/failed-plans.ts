@@ -7,7 +7,8 @@ import { planSubject } from "./plan-subject.ts";
 import { devicesLacking } from "./unfinished-plans.ts";
 import { type Grouping, plansBy } from "./groups/plans-by.ts";
 import { UNAPPLIED_BY_COMMIT } from "./groups/groupings.ts";
-import { inCreationOrder } from "../../graph/plans/plan-view.ts";
+import { inCreationOrder, changedAt } from "../../graph/plans/plan-view.ts";
+import { followsEvent } from "../../graph/clock/event-order.ts";
 
 const FAILED: ReadonlySet<PlanState> = new Set([PlanState.failed, PlanState.aborted, PlanState.partial]);
 /** For a failure of which nothing shows whether it was resolved. */
@@ -31,7 +32,7 @@ export async function failedPlans(
     if (own.some(({ unapplied }) => unapplied.some((each) => each.commit.id === commit?.link.id))) return true;
     const ended = Date.parse(view.latest.time);
     const isOvertaken = context.store.originFiles.table.origins.some(
-      ({ origin, time }) => time > ended && commit?.origins.includes(origin),
+      ({ origin, after, time }) => !followsEvent(changedAt(view), after, time) && commit?.origins.includes(origin),
     );
     return !isOvertaken && Date.now() - ended < SHOWN_MS;
   }

@@ -6,6 +6,7 @@ import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import type { SectionRisk } from "../../plan/text/write-text.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import type { PlannedWrites } from "../transactions/paused-writes.ts";
+import type { Moment } from "../../graph/plans/plan-view.ts";
 
 /** The digests of documents that earlier steps of a workflow made. */
 export interface PreparedDocuments {
@@ -31,7 +32,7 @@ export interface PlannedChange {
 }
 
 export interface OpenedPlan {
-  readonly opened: string;
+  readonly opened: Moment;
   /** The revision body, if it is still to be committed. */
   readonly body: RevisionBody | undefined;
   readonly anyDevice: string | undefined;

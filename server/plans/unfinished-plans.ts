@@ -7,6 +7,8 @@ import { IN_SYNC } from "../devices/device-views.ts";
 import { seenRevision } from "../devices/record-condition.ts";
 import { changesDevice } from "./plan-scope.ts";
 import { committedRevision, revisionBody, unlessPruned, appliedDevices } from "./stored-plan.ts";
+import { isFoundAfter } from "../../graph/reads/condition-reads.ts";
+import { type Moment, changedAt } from "../../graph/plans/plan-view.ts";
 
 interface UnfinishedPlan {
   readonly view: PlanView;
@@ -61,32 +63,28 @@ const UNDONE: ReadonlySet<string> = new Set(["not-applied", "rolled-back", "comp
 /** Which of these devices may be on the other side of the plan than desired state is. */
 export async function devicesBehind(
   store: GraphStore,
-  { view: { plan, latest }, revision }: Omit<UnfinishedPlan, "body">,
+  { view, revision }: Omit<UnfinishedPlan, "body">,
   devices: readonly DeviceId[],
 ): Promise<ReadonlySet<DeviceId>> {
   const behind = new Set<DeviceId>();
   if (devices.length === 0) return behind;
-  const outcomes = new Map((await store.outcomes(plan.plan)).map(({ device, outcome }) => [device, outcome.kind]));
+  const outcomes = new Map((await store.outcomes(view.plan.plan)).map(({ device, outcome }) => [device, outcome.kind]));
   for (const id of new Set(devices)) {
     const outcome = outcomes.get(id) ?? "not-applied";
     if (revision === undefined ? UNDONE.has(outcome) : outcome === "applied") continue;
-    if (await isBehind(store, id, revision ?? { time: latest.time })) behind.add(id);
+    if (await isBehind(store, id, revision ?? changedAt(view))) behind.add(id);
   }
   return behind;
 }
 
-/** Whether a device was not seen to match desired state since a revision or a time. */
-export async function isBehind(
-  store: GraphStore,
-  id: DeviceId,
-  since: number | { readonly time: string },
-): Promise<boolean> {
+/** Whether a device was not seen to match desired state since a revision or an event of a plan. */
+export async function isBehind(store: GraphStore, id: DeviceId, since: number | Moment): Promise<boolean> {
   if (((await store.device(id))?.state ?? "removed") === "removed") return false;
   // Later drift does not put a device behind again.
   if (typeof since === "number" && ((await seenRevision(store, id)) ?? 0) >= since) return false;
   const sync = await store.condition({ kind: "device", id }, IN_SYNC);
   if (sync?.status !== "true") return true;
-  return typeof since === "number" ? (sync.revision ?? 0) < since : sync.time < since.time;
+  return typeof since === "number" ? (sync.revision ?? 0) < since : !isFoundAfter(sync, since);
 }
 
 export function changedDevices({ devices }: RevisionBody): readonly DeviceId[] {

@@ -1,6 +1,8 @@
 /** When the secrets key was last rotated. It is a condition of each device, because conditions survive a prune. */
 import type { GraphStore } from "../../graph/store.ts";
 import type { Reason } from "../../plan/review/reason.ts";
+import { isFoundAfter } from "../../graph/reads/condition-reads.ts";
+import type { Moment } from "../../graph/plans/plan-view.ts";
 
 const REKEYED = "Rekeyed";
 
@@ -35,11 +37,11 @@ async function retiredBy(store: GraphStore, revision: number): Promise<readonly 
 /** An earlier plan holds fingerprints that no longer compare. A rotation marks all devices, so any one of the plan tells. */
 export async function rekeyStaleness(
   store: GraphStore,
-  opened: string,
+  opened: Moment,
   device: string | undefined,
 ): Promise<readonly Reason[]> {
-  const time = device === undefined ? undefined : await rekeyedAt(store, device);
-  return time !== undefined && time >= opened
+  const rekeyed = device === undefined ? undefined : await store.condition({ kind: "device", id: device }, REKEYED);
+  return rekeyed !== undefined && isFoundAfter(rekeyed, opened)
     ? [{ code: "key-rotated", message: "the secrets key was rotated after the plan was made" }]
     : [];
 }

@@ -6,6 +6,8 @@ import { isUnchanged } from "./transaction-result.ts";
 import { type PartResult, finalPlanState } from "../../contract/final-plan-state.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { committedRevision, planContents } from "../plans/stored-plan.ts";
+import { followsEvent } from "../../graph/clock/event-order.ts";
+import { changedAt } from "../../graph/plans/plan-view.ts";
 
 /** Needs: the transaction is concluded and its parent workflow is closed. */
 export async function endPlanAfter(store: GraphStore, record: TransactionRecord): Promise<void> {
@@ -25,9 +27,10 @@ export async function endPlanAfter(store: GraphStore, record: TransactionRecord)
   });
 }
 
-function isLeftOpen({ state, latest }: PlanView, { openedAt, recovered }: TransactionRecord): boolean {
+function isLeftOpen(view: PlanView, { openedAt, openedAfter, recovered }: TransactionRecord): boolean {
+  const { state } = view;
   // A plan that became `applying` after this transaction began is being retried.
-  if (state === PlanState.applying) return Date.parse(latest.time) <= openedAt;
+  if (state === PlanState.applying) return !followsEvent(changedAt(view), openedAfter, openedAt);
   return state === PlanState.partial && recovered === true;
 }
 

@@ -105,7 +105,13 @@ async function openTransaction(
     };
   }
   const decided = known === undefined ? undefined : await context.store.decision(input.transaction);
-  await context.store.transactions.open({ ...header, parent, devices, ...(decided && { decision: decided.value }) });
+  await context.store.transactions.open({
+    ...header,
+    parent,
+    devices,
+    openedAfter: context.store.journal.last.n,
+    ...(decided && { decision: decided.value }),
+  });
 }
 
 /** Opens a transaction whose workflow ended without having opened it, so that recovery can finish it. */

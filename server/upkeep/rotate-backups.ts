@@ -20,13 +20,17 @@ export async function writeRotatedBackup(
   await realFiles.rename(`${folder}.partial`, folder);
   await realFiles.syncFolder(directory);
 
-  const superseded: string[] = [];
+  const superseded: { readonly path: string; readonly last: number }[] = [];
   for (const name of names.filter((each) => NAME.test(each))) {
+    const path = join(directory, name);
+    const last = await lastRecord(path);
     // One with more records is from before a restore or a loss of data, and may be the only copy of them.
-    if ((await lastRecord(join(directory, name))) <= manifest.records.last) superseded.push(join(directory, name));
+    if (last <= manifest.records.last) superseded.push({ path, last });
   }
+  // A name has the time of a clock that may have been wrong.
+  superseded.sort((a, b) => a.last - b.last);
   const expired = superseded.slice(0, Math.max(0, superseded.length - (keep - 1)));
-  for (const path of expired) {
+  for (const { path } of expired) {
     await realFiles.rename(path, `${path}.partial`);
     await realFiles.remove(`${path}.partial`);
   }

@@ -22,6 +22,11 @@ const MARK = `written by Tenure ${packageVersion()} and has format version ${Str
 
 const restoring = (from: string) => ({ from, dataFolder: testFolder(), files: realFiles, clock: () => new Date() });
 
+/** Earlier releases do not give plans, approvals and outcomes their record numbers. */
+function withoutNumbers(state: string): unknown {
+  return JSON.parse(state, (name, value) => (["record", "changed", "notAfter"].includes(name) ? undefined : value));
+}
+
 function storedFiles(folder: string): readonly string[] {
   return readdirSync(folder, { recursive: true, encoding: "utf8" }).flatMap((name) => {
     const stats = statSync(join(folder, name));
@@ -116,7 +121,7 @@ describe.skipIf(lacksHistory)("the previous release", () => {
       onTestFinished(() => store.close());
       expect((await store.verify()).findings).toEqual([]);
       if (folder === dataFolder) await store.prune({ before: dayStart(5), actor: "ann", key: "again" });
-      expect(await wholeState(store)).toBe(expected);
+      expect(withoutNumbers(await wholeState(store))).toEqual(withoutNumbers(expected));
     }
   });
 

@@ -135,6 +135,15 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "lift", pick: 0 },
     { kind: "approve", pick: 0 },
   ],
+  "a revert lasts, and drift makes a plan stale, although the clock goes back": [
+    { kind: "clock", hours: 3 },
+    put("directory", "s2", leaf("c", "2")),
+    { kind: "clock", hours: 0 },
+    { kind: "revert", pick: 0, ...APPROVED },
+    put("directory", "s1", leaf("b", "2"), OPEN),
+    { kind: "clock", hours: -3 },
+    { kind: "out-of-band", place: "core b", value: "3", isChecked: true },
+  ],
   "an older plan does not send a held change, and its release does": [
     { kind: "edit", place: "e2 c", value: "2", ...OPEN },
     put("file", "s2", leaf("c", "2"), { ...APPROVED, fate: "hold" }),

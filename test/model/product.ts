@@ -47,6 +47,7 @@ export const KINDS: Table<DeviceKind> = { core: TWO_PHASE, e1: RESTCONF, e2: RES
 const REPLACE = ' xmlns:nc="urn:ietf:params:xml:ns:netconf:base:1.0" nc:operation="replace"';
 const PROFILE_FILE = join("profiles", "lab.json");
 const AUTHOR = "author";
+const REAL_DATE = Date;
 
 /** Withholds a device's reply to its next write. */
 export interface Gate {
@@ -128,6 +129,7 @@ export class Product {
   /** Returns to the state of a new `Network`. */
   async reset({ running }: Network): Promise<void> {
     await this.#close();
+    this.setClock(0);
     rmSync(this.#folder, { recursive: true });
     this.#folder = join(this.#root, String((this.#copies += 1)));
     cpSync(join(this.#root, "template"), this.#folder, { recursive: true });
@@ -137,6 +139,17 @@ export class Product {
       this.configure(name, running);
     }
     await this.#open();
+  }
+
+  /** Of this process only. */
+  setClock(hours: number): void {
+    const now = (): number => REAL_DATE.now() + hours * 3_600_000;
+    // The workflow sandbox accepts only instances of the real class, which fake timers do not make.
+    const shifted = new Proxy(REAL_DATE, {
+      construct: (target, args) => Reflect.construct(target, args.length === 0 ? [now()] : args),
+      get: (target, name) => (name === "now" ? now : Reflect.get(target, name)),
+    });
+    globalThis.Date = hours === 0 ? REAL_DATE : shifted;
   }
 
   /** Open plans keep their workflows. */
@@ -228,6 +241,7 @@ export class Product {
   }
 
   async stop(): Promise<void> {
+    this.setClock(0);
     await this.#close().finally(() =>
       Promise.all([
         this.#netbox.close(),

@@ -67,6 +67,9 @@ export class Sequence extends Trial {
         return this.#switchPermission();
       case "rotate":
         return rotate(this, step.fault);
+      case "clock":
+        this.note(`the clock is wrong by ${step.hours} h`);
+        return this.product.setClock(step.hours);
       case "dialect":
         return this.#switchDialect();
       case "out-of-band":

@@ -67,6 +67,8 @@ export type Step =
   | { readonly kind: "variable"; readonly device: string; readonly value: string }
   /** The server restarts with other patterns for the CLI device, or with the first ones again. */
   | { readonly kind: "dialect" }
+  /** From now on the clock is wrong by so many hours. No approval expires by that, and no window opens. */
+  | { readonly kind: "clock"; readonly hours: number }
   /** A plan changes Tenure's password on the CLI device. If it is applied, it is reverted. */
   | { readonly kind: "rotate"; readonly fault: RotationFault }
   /** These three switch back if they are repeated. `permission` is the option `writeUntested` of the CLI device. */

@@ -412,6 +412,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
     lift: { pick },
     permission: {},
     dialect: {},
+    clock: { hours: constantFrom(-6, -3, 0, 3) },
     rotate: { fault: constantFrom(...ROTATION_FAULTS) },
     "out-of-band": { place, value: valueOrNone, isChecked: sometimes(6) },
     lose: { place, value: valueOrNone },
@@ -423,7 +424,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
     down: { device },
     pause: { subject: weighted([2, service], [1, device]) },
   };
-  const kinds = Object.entries(weights) as [Step["kind"], number][];
+  const kinds = Object.entries({ clock: 2, ...weights }) as [Step["kind"], number][];
   const steps = weighted(
     ...kinds.map(
       ([kind, weight]) => [weight, record({ kind: constant(kind), ...fields[kind] }) as fc.Arbitrary<Step>] as const,

@@ -1,4 +1,5 @@
 /** A change that was approved for a window, or held, is sent by no other plan. */
+import os from "node:os";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import type { PlanSummary } from "../../contract/api/plans/views.ts";
 import { rejects } from "../faults/cell.ts";
@@ -409,7 +410,7 @@ test("an expired plan keeps its hold", async () => {
   await expectHeldBy(missed, await put());
 });
 
-// Last, because the journal's time never runs backwards.
+// Last, because it prunes the history.
 test("a prune neither ends a hold nor brings back one whose change was sent", async () => {
   const { lab, put } = await directory("p");
   const held = await put();
@@ -430,6 +431,9 @@ test("a prune neither ends a hold nor brings back one whose change was sent", as
   const repair = await other.plan("plan", "create", "--device", "q2");
 
   vi.setSystemTime(Date.now() + 60 * 86_400_000);
+  const uptime = vi.spyOn(os, "uptime");
+  uptime.mockReturnValue(os.uptime() + 60 * 86_400);
+  onTestFinished(() => uptime.mockRestore());
   onTestFinished(() => void vi.useRealTimers());
   const prune = () => lab.tenure(0, "history", "prune", "--before", "2999-01-01T00:00:00Z");
   const report = await prune();

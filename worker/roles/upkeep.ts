@@ -20,6 +20,7 @@ export async function startUpkeep(
   });
   const schedules = new Schedules(context.temporal, scope);
   const { stop } = tasks.start("upkeep-schedules", () => putSchedules(context, schedules));
+  context.closers.push(tasks.start("clock", () => store.clock.save()).stop);
   context.closers.push(async () => {
     await stop();
     await service.close();

@@ -33,7 +33,7 @@ code { font: 12.5px ui-monospace, monospace; }
 </style>`;
 
 export function reportHtml(report: ComplianceReport): string {
-  const drift = words.driftLines(report);
+  const doubts = words.driftLines(report).concat(report.timeDoubt ?? []);
   return html`<!doctype html>
 <html lang="en">
 <head>
@@ -46,7 +46,7 @@ ${HEAD}
 <p class="verdict">${words.verdictLine(report)}</p>
 <p>${words.scopeLine(report)} Desired state is the configuration that Tenure holds for each device.
 Each result is that of one rule on one device. Waivers were checked for expiry at ${timeText(report.time)}.</p>
-${drift.map((line) => html`<p class="unknown">${line}</p>`)}
+${doubts.map((line) => html`<p class="unknown">${line}</p>`)}
 ${table("Summary", ["Rule", "Severity", "Fail", "Unknown", "Pass", "Not applicable", "Waived violations"], report.rules.map(summaryRow))}
 ${report.rules.map((each, index) => ruleSection(each, index, Date.parse(report.time)))}
 </main>

@@ -13,6 +13,7 @@ import { addAcceptLoss } from "./accept-loss.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
 import { type CliRun, addCommand, choice, repeated } from "../command.ts";
+import { addAcceptClock } from "./accept-clock.ts";
 
 export function addUp(program: Command, cli: CliRun): void {
   addCommand(program, cli, {
@@ -65,6 +66,7 @@ export function addStorePrograms(program: Command, cli: CliRun): void {
 
   const store = program.command("store").description("Move the data into PostgreSQL, or accept a loss of data");
   addAcceptLoss(store, cli);
+  addAcceptClock(store, cli);
   addCommand<{ readonly json?: true }>(store, cli, {
     usage: "move",
     summary: "Move the data directory into an empty PostgreSQL database, and verify it. The server must be stopped.",

@@ -54,10 +54,11 @@ export function DriftNotice({ report, results }: DriftNoticeProps): ReactNode {
   const checked = results && new Set(results.map(({ device }) => device));
   const isShown = (name: string): boolean => checked?.has(name) ?? true;
   const [drifted, unverified] = [report.drifted.filter(isShown), (report.unverified ?? []).filter(isShown)];
-  if (drifted.length + unverified.length === 0) return null;
+  if (drifted.length + unverified.length === 0 && report.timeDoubt === undefined) return null;
   return (
     <div className="notice warn">
       <strong>These results describe desired state</strong>
+      {report.timeDoubt !== undefined && <p>{report.timeDoubt}</p>}
       {drifted.length > 0 && (
         <p>
           The running configuration differs on <Links to="devices" names={drifted} most={2} />.

@@ -20,6 +20,7 @@ export function SearchResults({ page }: { readonly page: QueryPage }): ReactNode
   const scope = `${found}; ${shownOf(answered, devices, "device")} searched at revision ${revision}`;
   return (
     <>
+      {page.timeDoubt !== undefined && <div className="notice warn">{page.timeDoubt}</div>}
       <DeviceNotes notes={notes} />
       <Card
         title="Results"

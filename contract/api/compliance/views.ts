@@ -81,6 +81,7 @@ export const complianceReport = z
   .object({
     revision: z.int(),
     time: z.string().describe("The time against which the expiry of waivers was checked."),
+    timeDoubt: z.string().optional().describe("Why `at` may have selected the wrong revision."),
     revisionTime: z.string().optional().describe("When the revision was made."),
     selector: z.string().optional(),
     devices: z.int().optional().describe("The number of selected devices."),

@@ -42,6 +42,7 @@ export type DeviceNote = Output<typeof deviceNote>;
 export const queryPage = z
   .object({
     revision: z.int(),
+    timeDoubt: z.string().optional().describe("Why `at` may have selected the wrong revision."),
     devices: z.int().describe("The number of selected devices."),
     answered: z.int().describe("The number of those that were searched. The others are in `notes`."),
     removed: strings.describe("Selected devices that are no longer in the inventory."),

@@ -29,6 +29,11 @@ export const systemRoutes = {
     body: z.strictObject({ comment: z.string().max(500).optional() }),
     reply: acceptedLoss,
   },
+  "POST /v1/store/accept-clock": {
+    role: "admin",
+    summary: "Confirm that the server's clock is right, although the journal is ahead of it",
+    reply: z.object({ time: z.string().describe("The time on the server's clock.") }).meta({ id: "AcceptedClock" }),
+  },
   "GET /v1/openapi.json": {
     role: "viewer",
     summary: "Get this OpenAPI document",

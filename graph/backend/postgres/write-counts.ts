@@ -22,9 +22,9 @@ export interface WriteCount {
   readonly writes: number;
 }
 
-/** Undefined for a document, which matters only through a record that names it. */
+/** Undefined for a document or a reading of the clock, which matter only through a later record. */
 export function logOf(name: string): Log | undefined {
-  if (/^(documents|secrets)\b/u.test(name)) return undefined;
+  if (/^(documents|secrets|access\/clock)\b/u.test(name)) return undefined;
   const match = /^(?:locks|access)\/(transactions|losses|users|audit)\b|^(journal|locks)\b/u.exec(name);
   return (match?.[1] ?? match?.[2] ?? "other") as Log;
 }

@@ -30,6 +30,7 @@ import {
 import { type Draft, readDraft, shownPreviews } from "./draft.ts";
 import { type Reason, deviceReason, fewReasons } from "../../../plan/review/reason.ts";
 import { reasonsByCause } from "../../../plan/review/brief/stale-reasons.ts";
+import { followsEvent } from "../../../graph/clock/event-order.ts";
 
 type Reasons = Promise<readonly Reason[]>;
 
@@ -45,8 +46,13 @@ export async function outdatedBecause(context: CiContext, draft: Draft): Reasons
   const inputs = [await store.currentRevision(), put, inventory, await unversionedInputs(context)];
   const reasons = [...(await cached(inputs, () => changedDesiredState(context, draft, put, inventory)))];
   for (const { device: id, section } of draft.sections) {
-    const { status, observation, time = "" } = (await store.condition({ kind: "device", id }, IN_SYNC)) ?? {};
-    if (observation === undefined || Date.parse(time) <= job.created) continue;
+    const {
+      status,
+      observation,
+      record = 0,
+      time = "",
+    } = (await store.condition({ kind: "device", id }, IN_SYNC)) ?? {};
+    if (observation === undefined || !followsEvent({ record, time }, job.createdAfter, job.created)) continue;
     const read = { observation, hasDrift: status === "false" };
     reasons.push(...(await cached([section, read], () => changedDrift(context, section, read))));
   }

@@ -8,6 +8,7 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import { conflict } from "../../request-error.ts";
 import { committedRevision, planContents, unlessPruned } from "../stored-plan.ts";
 import { shownBasis } from "../../../services/edits/shown-edit.ts";
+import { openedAt } from "../../../graph/plans/plan-view.ts";
 
 const NAMED_LINES = 20;
 
@@ -29,7 +30,7 @@ export async function storeShownEdit(store: GraphStore, view: PlanView): Promise
     correction.document,
     "tenure-edit/1",
   );
-  const revision = await store.revisionAt(new Date(view.opened));
+  const revision = await store.revisionBefore(openedAt(view));
   const shown = [...(edit.shown ?? [])];
   for (const each of correction.shown) {
     const desired = await store.desiredDevice(each.device, { revision });

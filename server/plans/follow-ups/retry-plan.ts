@@ -65,12 +65,12 @@ async function startRetry(
 /** So that a caller who then watches the plan does not see the end of the previous attempt. */
 async function untilReopened(
   { store, temporal, closing }: RequestContext,
-  { plan: { plan }, latest }: PlanView,
+  { plan: { plan }, changed }: PlanView,
 ): Promise<void> {
   const isReopened = async (): Promise<boolean> => {
     const run = await temporal.state(workflowId.planAndApply(plan));
     if (run?.kind === "failed") throw new RequestError(409, failureBody(run.failure));
-    return (await findPlan(store, plan)).latest.time !== latest.time;
+    return (await findPlan(store, plan)).changed !== changed;
   };
   if (await askUntil(isReopened, { done: Boolean, waitSeconds: START_SECONDS, signal: closing })) return;
   throw new RequestError(503, {

@@ -7,6 +7,7 @@ import { planParts, unlessPruned } from "../stored-plan.ts";
 import { type Hold, isReleased, liftHold, unmetHold } from "./holds.ts";
 import { type HoldContext, changesOn } from "./planned-changes.ts";
 import { firstUnsent } from "./unsent-changes.ts";
+import type { PlanLookup } from "../../../graph/plans/plan-index.ts";
 
 export interface HeldPruneReport extends PruneReport {
   /** Ended plans whose changes are still held. They and all later plans were kept. */
@@ -19,10 +20,11 @@ export async function pruneWithHolds(
   mode: "prune" | "preview" = "prune",
 ): Promise<HeldPruneReport> {
   const { store } = context;
+  const index = await store.planIndex();
   const kept: Hold[] = [];
   for (const view of await store.plans([...FINAL_PLAN_STATES])) {
     const hold = await unmetHold(store, view);
-    if (hold === undefined || hold.since.time >= request.before.toISOString()) continue;
+    if (hold === undefined || earliestTime(index, hold) >= request.before.toISOString()) continue;
     const isHeld = await unlessPruned(hasHeldChange(context, hold));
     if (view.state !== PlanState.partial) {
       if (isHeld === true) kept.push(hold);
@@ -31,12 +33,17 @@ export async function pruneWithHolds(
       await liftHold(store, view.plan.plan, { actor: request.actor, comment: "later plans have its changes" });
     }
   }
-  const [plansSince] = kept.map(({ since }) => since.time).sort();
+  const [plansSince] = kept.map((hold) => earliestTime(index, hold)).sort();
   const report =
     mode === "preview"
       ? await store.previewPrune(request.before, plansSince)
       : await store.prune({ ...request, plansSince });
   return kept.length === 0 ? report : { ...report, heldPlans: kept.map(({ view }) => view.plan.plan) };
+}
+
+/** Of the hold and the later plans, whose clock may have been behind. */
+function earliestTime(index: PlanLookup, { since }: Hold): string {
+  return index.changedAfter(since).reduce((time, { latest }) => (latest.time < time ? latest.time : time), since.time);
 }
 
 async function hasHeldChange(context: HoldContext, hold: Hold): Promise<boolean> {

@@ -33,7 +33,7 @@ export async function commandStaleness(
 
 /** Then this release derived its commands, and deriving them again would only cost time. */
 async function isOfThisProcess({ store }: GoalContext, plan: string): Promise<boolean> {
-  return Date.parse((await store.plan(plan))?.opened ?? "") > performance.timeOrigin;
+  return ((await store.plan(plan))?.record ?? 0) > store.opening.records;
 }
 
 async function changedCommands({ store, read, schemaOf }: GoalContext, digest: string): Promise<readonly Reason[]> {

@@ -18,6 +18,8 @@ import { type Reasons, staleCauses } from "./stale-rules.ts";
 import type { CacheContext, CacheKind } from "../../caches.ts";
 import { appliedMeanwhile } from "./stale-summary.ts";
 import { type Reason, deviceReason } from "../../../plan/review/reason.ts";
+import { isFoundAfter } from "../../../graph/reads/condition-reads.ts";
+import { openedAt } from "../../../graph/plans/plan-view.ts";
 
 const MAX_REASONS = 3;
 
@@ -77,8 +79,9 @@ async function lastReadChanges(context: GoalContext, planned: PlannedDevice): Re
   if ((await store.device(device))?.moduleSet !== moduleSet)
     return [deviceReason("modules-changed", name, `the YANG modules of ${name} changed`)];
   const subject = { kind: "device", id: device } as const;
-  const { observation, time = "" } = (await store.condition(subject, IN_SYNC)) ?? {};
-  if (observation === undefined || time <= view.opened) return [];
+  const sync = await store.condition(subject, IN_SYNC);
+  if (sync?.observation === undefined || !isFoundAfter(sync, openedAt(view))) return [];
+  const { observation } = sync;
   return cached(context, [view.plan.plan, section, observation, await store.newestRevision(subject)], async () => {
     const [reason] = await reasonsInRead(context, planned, observation);
     if (reason === undefined) return [];

@@ -11,6 +11,7 @@ import { storedSection } from "../plan-document.ts";
 import { type Reason, deviceReason, withCommand } from "../../../plan/review/reason.ts";
 import { presentBody } from "../../dialects/present-body.ts";
 import { sectionsInUse } from "../../dialects/present-section.ts";
+import { openedAt } from "../../../graph/plans/plan-view.ts";
 
 export interface StaleCause {
   readonly reason: Reason;
@@ -44,7 +45,7 @@ export async function* staleCauses(context: GoalContext, question: StaleQuestion
     reasons.map((reason) => ({ reason: withRefresh(reason, plan), ...(device !== undefined && { device }) }));
   const pending = body === undefined ? undefined : await presentBody(context, body);
   const anyDevice = devices[0] ?? sections[0]?.device;
-  const voided = await voidBecause(context, { opened: view.opened, body: pending, anyDevice });
+  const voided = await voidBecause(context, { opened: openedAt(view), body: pending, anyDevice });
   yield* causes(voided);
   if (voided.length > 0) return;
   const change = body ?? (await assertedBody(context, view.plan));

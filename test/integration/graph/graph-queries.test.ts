@@ -75,6 +75,8 @@ const READS: Readonly<Record<keyof typeof reads, Access>> = {
   CURRENT_REVISION: scan("Revision"),
   REVISION: "key",
   REVISIONS: "key",
+  REVISION_TIMES: scan("Revision"),
+  REVISION_AT_RECORD: scan("Revision"),
   REVISION_AT_TIME: scan("Revision"),
   PLANS: scan("Plan"),
   APPROVALS: scan("Approval"),

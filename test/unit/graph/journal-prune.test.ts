@@ -93,14 +93,13 @@ describe("after a prune", () => {
     }
   });
 
-  test("the time still never runs backwards, even when all that is left is of a slow clock", async () => {
+  test("a record may be dated before those that were dropped", async () => {
     const folder = testFolder();
     const journal = await daily(folder, 2);
     await appendPrune(journal, 1);
     await journal.removeDropped();
     const again = await open(folder, () => new Date("2029-01-01T00:00:00Z"));
-    const { time } = again.last;
-    expect((await again.append(decision("late"))).time).toBe(time);
+    expect((await again.append(decision("late"))).time).toBe("2029-01-01T00:00:00.000Z");
     await open(folder);
   });
 

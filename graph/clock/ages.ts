@@ -1,0 +1,68 @@
+/** Which records and files are certainly old, although the clock may have been wrong, or may be wrong now. */
+import { type ClockHistory, type ClockJump, isSetting, sizeOf } from "./jumps.ts";
+
+/** The last record of a segment. */
+interface SegmentEnd {
+  readonly n: number;
+  readonly time: string;
+}
+
+interface Cutoff {
+  readonly before: Date;
+  /** `before` was computed from the server's clock, so downtime must not count as age. */
+  readonly isAge?: boolean | undefined;
+  /** The time of the last record that an earlier prune dropped. */
+  readonly prunedTime?: string | undefined;
+}
+
+/**
+ * How many of the first segments are older than the cutoff. Examples in days, with a cutoff of 50 on day 100:
+ *
+ *     10  20  99  5 | 100    2: the clock was behind and then set forward (|) by 95, so 5 counts as 100
+ *     10  385  21  99        3: 385 is a leap that 21 reverses, and cannot be younger than 21
+ *     49  50  60  40  99     1: no leap explains the fall to 40, so the clock may be behind since then
+ */
+export function countOlder(ends: readonly SegmentEnd[], cutoff: Cutoff, clock: ClockHistory): number {
+  const limit = cutoff.before.getTime();
+  const jumps = cutoff.isAge === true ? clock.jumps : clock.jumps.filter(isSetting);
+  let count = 0;
+  let lastOld = Date.parse(cutoff.prunedTime ?? "");
+  /** Of the segments since then, whose times are too late. */
+  let late: { readonly first: number; readonly last: number; readonly n: number } | undefined;
+  for (const [index, end] of ends.entries()) {
+    const time = Date.parse(end.time) + advanceSince(end.n, jumps);
+    if (time >= limit) {
+      late = { first: late?.first ?? time, last: time, n: end.n };
+      continue;
+    }
+    if (late !== undefined) {
+      const isLeap = late.first - lastOld >= late.last - time;
+      // A cutoff in the future may be a true date, given to a server whose clock is behind.
+      if (limit > clock.now || !(isLeap || late.n <= clock.accepted)) break;
+    }
+    count = index + 1;
+    lastOld = time;
+    late = undefined;
+  }
+  return count;
+}
+
+/** How far the clock was set forward after a record, in total. */
+function advanceSince(record: number, jumps: readonly ClockJump[]): number {
+  const later = jumps.filter((jump) => jump.record >= record && jump.kind !== "inherited");
+  const total = later.reduce((sum, jump) => sum + sizeOf(jump), 0);
+  return Math.max(0, total);
+}
+
+/** A time before every reading of the clock during the last `ageMs` in which a server ran. */
+export function earliestReading(ageMs: number, { now, jumps }: ClockHistory): number {
+  let time = now;
+  let remaining = ageMs;
+  for (const { from, to } of [...jumps].reverse()) {
+    const ran = Math.max(0, time - to);
+    if (ran >= remaining) break;
+    remaining -= ran;
+    time = Math.min(time, from, to);
+  }
+  return time - remaining;
+}

@@ -1,0 +1,132 @@
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { type GraphStore, openStore } from "../../../graph/store.ts";
+import { MTU_PATH, importDevice } from "../../support/api-lab.ts";
+import { openTestApi } from "../../support/api-server.ts";
+import { DAY_MS, ageDocuments, dayStart, documentsOf } from "../../support/graph-aged-store.ts";
+import { commit, deviceRecord, importBody, testFolder } from "../../support/graph-bodies.ts";
+
+/** A store whose clock is wrong by `error` days. It has revision 1 of day 0, and revision 2 of day 99. */
+class Lab {
+  readonly folder = testFolder();
+  day = 0;
+  error = 0;
+  store!: GraphStore;
+
+  static async onDay100(): Promise<Lab> {
+    const lab = new Lab();
+    await lab.open();
+    onTestFinished(() => lab.store.close());
+    await lab.store.documents.put("module set");
+    await lab.store.putDevice({ device: deviceRecord("d1"), actor: "t", key: "add" });
+    await lab.write();
+    lab.day = 99;
+    await lab.write();
+    lab.day = 100;
+    return lab;
+  }
+
+  async open(): Promise<void> {
+    const clock = () => dayStart(this.day + this.error);
+    this.store = await openStore({ dataFolder: this.folder, clock, uptime: () => this.day * DAY_MS });
+    await this.store.clock.save();
+  }
+
+  async restart(): Promise<void> {
+    await this.store.close();
+    await this.open();
+  }
+
+  async write(): Promise<void> {
+    const next = String((await this.store.currentRevision()) + 1);
+    await this.store.commitRevision(commit(importBody("d1", { eth0: next }), next));
+  }
+
+  /** Keeps 30 days, as a schedule does. Returns the newest revision whose record was dropped. */
+  async prune(): Promise<number | undefined> {
+    const before = dayStart(this.day + this.error - 30);
+    await this.store.prune({ before, isAge: true, actor: "t", key: before.toISOString() });
+    return (await this.store.prunedAt())?.revision;
+  }
+}
+
+test.each([
+  { error: 365, restarts: false },
+  { error: 365, restarts: true },
+  { error: -365, restarts: false },
+  { error: -365, restarts: true },
+])(
+  "prunes keep what is recent under a clock that is off by $error days (restarts: $restarts)",
+  async ({ error, restarts }) => {
+    const lab = await Lab.onDay100();
+    const recent = await lab.store.documents.put("not named yet");
+    ageDocuments(lab.folder, 100 + Math.min(0, error));
+    lab.error = error;
+    if (restarts) await lab.restart();
+    await lab.write();
+    expect(await lab.prune()).toBe(error > 0 ? 1 : undefined);
+
+    lab.error = 0;
+    if (restarts) await lab.restart();
+    await lab.write();
+    expect(await lab.prune()).toBe(1);
+    await lab.restart();
+    expect(documentsOf(lab.folder)).toContain(recent);
+    const times = (await lab.store.revisions()).map(({ time }) => new Date(time));
+    expect(times).toEqual([100, 100 + error, 99, 0].map(dayStart));
+    expect(await lab.store.revisionAt(dayStart(50))).toBe(1);
+    expect(await lab.store.verify()).toMatchObject({ findings: [] });
+
+    lab.day = 150;
+    expect(await lab.prune()).toBe(4);
+    expect(documentsOf(lab.folder)).not.toContain(recent);
+  },
+);
+
+test("a journal whose times an earlier release froze gets true times, and is pruned on time", async () => {
+  const lab = await Lab.onDay100();
+  lab.error = 365;
+  await lab.write();
+  await lab.write();
+  await lab.store.close();
+  rmSync(join(lab.folder, "access", "clock.jsonl"));
+  lab.error = 0;
+  lab.day = 110;
+  await lab.open();
+  expect(await lab.store.revisionAt(dayStart(110))).toBe(4);
+  expect(await lab.store.doubtAt(dayStart(105))).toMatchObject({ kind: "inherited" });
+  await lab.write();
+  expect((await lab.store.revision(5))?.time).toBe(dayStart(110).toISOString());
+  expect(lab.store.clock.ahead()?.aheadMs).toBe(355 * DAY_MS);
+  lab.day = 135;
+  expect(await lab.prune()).toBe(2);
+  lab.day = 141;
+  expect(await lab.prune()).toBe(5);
+  expect(lab.store.clock.ahead()).toBeUndefined();
+});
+
+test("status, metrics and --at report a revision from the future, and accept-clock ends the alert", async () => {
+  const api = await openTestApi();
+  await importDevice(api.store, { id: "d-aaaaaaaa", name: "r1" });
+  vi.setSystemTime(Date.now() + 365 * DAY_MS);
+  onTestFinished(() => void vi.useRealTimers());
+  await importDevice(api.store, { id: "d-bbbbbbbb", name: "r2" });
+  vi.useRealTimers();
+  expect((await api.cli("status")).out).toContain("the journal is ahead of the server's clock");
+  expect(JSON.stringify(await api.get("/metrics"))).toMatch(/tenure_journal_ahead_seconds 3153\d{4}/u);
+
+  const at = ["--at", new Date(Date.now() + 60_000).toISOString()];
+  const doubt = { timeDoubt: expect.stringContaining("is in doubt") };
+  expect(JSON.parse((await api.cli("query", "r2", MTU_PATH, ...at, "--json")).out)).toMatchObject({
+    revision: 2,
+    ...doubt,
+  });
+  expect((await api.cli("show", "r2", ...at)).err).toContain("Warning: The revision at this time is in doubt");
+  const list = await api.cli("service", "list", ...at, "--json");
+  expect([JSON.parse(list.out), JSON.parse(list.err)]).toEqual([[], doubt]);
+
+  expect(await api.cli("admin", "store", "accept-clock")).toMatchObject({ code: 0 });
+  expect((await api.cli("status")).out).not.toContain("the journal is ahead");
+  expect((await api.cli("audit")).out).toContain("store.accept-clock");
+});

@@ -1,0 +1,93 @@
+import { expect, onTestFinished, test } from "vitest";
+import { openUserDirectory } from "../../../graph/access/user-directory.ts";
+import { countOlder, earliestReading } from "../../../graph/clock/ages.ts";
+import { ClockWatch } from "../../../graph/clock/clock-watch.ts";
+import type { ClockJump } from "../../../graph/clock/jumps.ts";
+import { revisionAtTime } from "../../../graph/clock/revision-at.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
+import { CHAIN_START } from "../../../graph/journal/record-line.ts";
+import { testFolder } from "../../support/graph-bodies.ts";
+import { UNNUMBERED, isAfter } from "../../../graph/plans/plan-view.ts";
+
+const DAY = 86_400_000;
+
+function jump(record: number, from: number, to: number, kind: ClockJump["kind"] = "step"): ClockJump {
+  return { kind, record, from: from * DAY, to: to * DAY };
+}
+
+test.each([
+  { clock: "is right", days: [10, 20, 99], count: 2 },
+  { clock: "was behind", days: [10, 20, 99, 5], jumps: [jump(3, 100, 5), jump(4, 5, 100)], count: 2 },
+  { clock: "was behind from the start", days: [1, 2], jumps: [jump(2, 2, 99)], count: 0 },
+  { clock: "is behind", days: [10, 99, 30], now: 30, count: 1 },
+  { clock: "may be behind", days: [49, 50, 60, 40, 99], count: 1 },
+  { clock: "was ahead", days: [10, 385, 21, 99], count: 3 },
+  { clock: "was ahead lately", days: [10, 385, 98], count: 1 },
+  { clock: "was ahead from the start", days: [385, 21, 99], count: 0 },
+  { clock: "was ahead from the start, and is accepted", days: [385, 21, 99], accepted: 1, count: 2 },
+])(
+  "before day 50, $count segments are old if the clock $clock",
+  ({ days, jumps = [], now = 100, accepted = 0, count }) => {
+    const ends = days.map((day, index) => ({ n: index + 1, time: new Date(day * DAY).toISOString() }));
+    expect(countOlder(ends, { before: new Date(50 * DAY) }, { now: now * DAY, jumps, accepted })).toBe(count);
+  },
+);
+
+test.each([
+  { jumps: [], day: 55 },
+  { jumps: [jump(1, 10, 20)], day: 55 },
+  { jumps: [jump(1, 60, 90, "downtime")], day: 25 },
+  { jumps: [jump(1, 90, 455), jump(2, 455, 90)], day: 55 },
+  { jumps: [jump(1, 90, 40), jump(2, 40, 90)], day: 5 },
+])("45 days of running before day 100 begin no earlier than day $day", ({ jumps, day }) => {
+  expect(earliestReading(45 * DAY, { now: 100 * DAY, jumps, accepted: 0 })).toBe(day * DAY);
+});
+
+test.each([
+  { clock: "was ahead", days: [5, 376, 20], jumps: [jump(1, 10, 375), jump(2, 377, 12)], answers: "1 2? 2? 3" },
+  { clock: "was behind", days: [5, 2, 20], jumps: [jump(1, 10, 1), jump(2, 3, 12)], answers: "1? 2? 2 3" },
+  {
+    clock: "was wrong between revisions",
+    days: [5, 20],
+    jumps: [jump(1, 10, 375), jump(1, 377, 12)],
+    answers: "1 1 1 2",
+  },
+  { clock: "froze the journal", days: [5, 375, 20], jumps: [jump(2, 375, 12, "inherited")], answers: "1? 1? 2? 3?" },
+  {
+    clock: "froze it, and is accepted",
+    days: [5, 375, 20],
+    jumps: [jump(2, 375, 12)],
+    accepted: 2,
+    answers: "1? 1? 2? 3",
+  },
+])("revisions and doubts on days 7, 11, 15 and 25 if the clock $clock", ({ days, jumps, accepted = 0, answers }) => {
+  const revisions = days.map((day, index) => ({ revision: index + 1, record: index + 1, time: day * DAY }));
+  const found = [7, 11, 15, 25].map((day) => revisionAtTime(revisions, day * DAY, { now: 30 * DAY, jumps, accepted }));
+  expect(found.map(({ revision, doubt }) => `${revision}${doubt ? "?" : ""}`).join(" ")).toBe(answers);
+});
+
+test("a token that is issued while the clock is ahead deletes no other", async () => {
+  const folder = testFolder();
+  let now = 0;
+  const journal = { last: CHAIN_START, segmentEnds: () => [] };
+  const watch = await ClockWatch.open({
+    folder,
+    files: realFiles,
+    journal,
+    clock: () => new Date(now),
+    uptime: () => 0,
+  });
+  const users = await openUserDirectory(folder, realFiles, watch);
+  onTestFinished(() => users.close());
+  for (const id of ["first", "second"]) {
+    const token = { id, user: "ann", label: id, sha256: id, created: now, expires: now + DAY, revoked: false };
+    await users.record(() => ({ kind: "add-token", token }));
+    now += 365 * DAY;
+  }
+  expect(users.table.tokens.map(({ id }) => id)).toEqual(["first", "second"]);
+});
+
+test("a new record follows an unnumbered plan of an old snapshot, whatever its time", () => {
+  const plan = { record: UNNUMBERED, notAfter: 7, time: "2030" };
+  expect([7, 8].map((record) => isAfter({ record, time: "1970" }, plan))).toEqual([false, true]);
+});
