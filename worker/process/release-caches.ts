@@ -3,6 +3,7 @@ import { type NodeGCPerformanceDetail, PerformanceObserver, constants } from "no
 import { type HeapInfo, getHeapStatistics } from "node:v8";
 import { forgetTrees } from "../../graph/documents/content-trees.ts";
 import { forgetReplies, compressRuns } from "../../providers/transport/reply-cache.ts";
+import { HEAP_LIMIT } from "../../runtime/cache-budget.ts";
 
 /** The heap grows between collections, and the process needs about 1 GB outside it. */
 const MAX_LIVE_SHARE = 1 / 3;
@@ -18,6 +19,7 @@ export function releaseCachesIfFull(heap: Pick<HeapInfo, "used_heap_size" | "hea
 export function releaseCachesWhenFull(part = 1): void {
   new PerformanceObserver((list) => {
     const kinds = list.getEntries().map((entry) => (entry as { detail?: NodeGCPerformanceDetail }).detail?.kind);
-    if (kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR)) releaseCachesIfFull(getHeapStatistics(), part);
+    if (kinds.includes(constants.NODE_PERFORMANCE_GC_MAJOR))
+      releaseCachesIfFull({ ...getHeapStatistics(), heap_size_limit: HEAP_LIMIT }, part);
   }).observe({ entryTypes: ["gc"] });
 }
