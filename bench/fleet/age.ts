@@ -43,7 +43,7 @@ export async function ageFigures(lab: FleetLab, runs: number): Promise<readonly 
 async function requestCosts(lab: FleetLab, home: string, runs: number): Promise<ReadonlyMap<string, number>> {
   const access = await readApiAccess(home);
   if (access === undefined) throw new Error(`no server uses ${home}`);
-  const headers = { authorization: `Bearer ${access.token}` };
+  const headers = { authorization: `Bearer ${access.token}`, "x-tenure-actor": "bench" };
   const measure = async (path: string): Promise<number> => {
     const before = lab.worker().cpu;
     for (let sent = 0; sent < REQUESTS; sent++) {

@@ -52,7 +52,7 @@ async function readRemainder(store: GraphStore, view: PlanView): Promise<Remaind
   if (revision === undefined) return undefined;
   const body = await unlessPruned(revisionBody(store, view.plan.body));
   if (body === undefined) return undefined;
-  const ofPools = body.basis.pools?.moves?.flatMap(({ devices }) => devices) ?? [];
+  const ofPools = body.basis.pools?.moves.flatMap(({ devices }) => devices) ?? [];
   const concerned = new Set([...body.devices.map(({ device }) => device), ...ofPools]);
   const applied = await appliedDevices(store, view.plan.plan);
   return { revision, devices: [...concerned].filter((id) => !applied.has(id)) };

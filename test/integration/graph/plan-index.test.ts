@@ -4,15 +4,18 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
 import { mayChange } from "../../../graph/journal/plan-transitions.ts";
 import { openStore } from "../../../graph/store.ts";
-import { DAY_MS, dayStart } from "../../support/graph-aged-store.ts";
+import { dayStart } from "../../support/graph-aged-store.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { RandomPlans } from "../../support/random-plans.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 
+/** Enough to disorder the times. After larger steps back, a prune keeps more. */
+const JITTER_MS = 500;
+
 test("the plan index equals a scan after writes, a restart, a rebuild, a prune and a restore", async () => {
   const plans = new RandomPlans();
   let day = 0;
-  const clock = () => new Date(dayStart(day).getTime() + plans.random(DAY_MS));
+  const clock = () => new Date(dayStart(day).getTime() + plans.random(JITTER_MS));
   const dataFolder = testFolder();
   let store = await openStore({ dataFolder, clock });
   onTestFinished(() => store.close());
