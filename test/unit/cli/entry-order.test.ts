@@ -18,7 +18,7 @@ function isSafe(numbering, from, to) {
   const { old, goal } = aligned;
   const settled = ["tcp", "udp", "icmp"].filter((each) => permits(old, each) === permits(goal, each));
   let now = old;
-  for (const { action, entry } of entryMoves(aligned, { twin: "log", guard: "deny ip any any" })) {
+  for (const { action, entry } of entryMoves(numbering, aligned, { twin: "log", guard: "deny ip any any" })) {
     if (action === "add" && now.some(({ seq, rule }) => seq === entry.seq || rule === entry.rule)) return false;
     now = action === "add" ? [...now, entry].sort((a, b) => a.seq - b.seq) : now.filter(({ seq }) => seq !== entry.seq);
     for (const each of settled) if (permits(now, each) !== permits(old, each)) return false;
