@@ -14,6 +14,7 @@ import {
 } from "./detours.ts";
 import { makeEdit, removeLines } from "./make-edit.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
+import { unreleasedSubnets } from "./subnet-rules.ts";
 import type { Progress } from "./wait-rules.ts";
 
 export interface Remedy {
@@ -42,6 +43,7 @@ export const REMEDIES: readonly Remedy[] = [
   { against: ["harm"], apply: ({ script }, edit) => createHeld(script, edit, []) },
   // The device needs this gap, and the waiting edits may be waiting for it.
   { against: ["erasure", "refused"], opensGap: true, apply: blocking },
+  { against: ["waits"], opensGap: true, apply: releaseSubnet },
   // Waiting is only a preference.
   { against: ["waits"], apply: tolerating(["early"]) },
   { against: ["waits"], apply: ({ script }, edit) => createInverted(script, edit, []) || createHeld(script, edit, []) },
@@ -62,6 +64,13 @@ function blocking({ script }: Progress, edit: LineEdit): boolean {
     createHeld(script, edit, BLOCKING) ||
     createInverted(script, edit, BLOCKING)
   );
+}
+
+/** Two interfaces cannot swap their subnets until one has no address. */
+function releaseSubnet({ script }: Progress, edit: LineEdit): boolean {
+  const holders = unreleasedSubnets(script, edit);
+  const removals = holders.map((line) => () => force(script, editOf("remove", line), BLOCKING));
+  return holders.length > 0 && script.allOrNone(removals) === undefined;
 }
 
 function tolerating(tolerance: Tolerance): Remedy["apply"] {

@@ -20,6 +20,7 @@ import { isDone, makeEdit } from "./make-edit.ts";
 import { inPreferredOrder } from "./preferred-order.ts";
 import { REMEDIES, type Remedy } from "./remedies.ts";
 import { type Obstacle, Script, type Task } from "./script.ts";
+import { unreleasedSubnets } from "./subnet-rules.ts";
 import { whyUnreachable } from "./unreachable.ts";
 import { type Progress, waitsAmong } from "./wait-rules.ts";
 import type { Waits } from "./waits.ts";
@@ -132,7 +133,8 @@ class Scheduler implements Progress {
         after: childrenOf([node]),
       });
     });
-    for (const edit of edits.sort(byPatterns))
+    const ready = edits.filter((edit) => unreleasedSubnets(script, edit).length === 0);
+    for (const edit of ready.sort(byPatterns))
       if (makeEdit(script, edit)?.kind === "harm") createHeld(script, edit, []);
   }
 

@@ -1,9 +1,12 @@
 /** IOS and EOS refuse a primary address whose subnet overlaps with that of another interface. */
 import { maskLength } from "../../../codec/cli/grammar/word-types.ts";
-import { ownText } from "../../../codec/cli/statements.ts";
+import { treeOf } from "../../../codec/cli/predict/state.ts";
+import { ownText, statementsIn } from "../../../codec/cli/statements.ts";
+import { childrenIn, findNode } from "../../../model/tree.ts";
 import { ipv4Prefix } from "../../../model/values/canonical-address.ts";
 import type { LineEdit } from "../line-edits.ts";
-import type { PlacedLine } from "../placed-lines.ts";
+import { type PlacedLine, isSameLine, pathOf } from "../placed-lines.ts";
+import type { Script } from "./script.ts";
 import type { Waits } from "./waits.ts";
 
 const ADDRESS = /^ip address (?:virtual )?(?<address>[\d.]+)(?:\/(?<length>[12]?\d|3[0-2])| (?<mask>[\d.]+))$/u;
@@ -21,6 +24,23 @@ export function waitForSubnets(waits: Waits, edit: LineEdit, oldLines: readonly 
   const prefixes = prefixesOf(edit);
   if (prefixes[0] !== undefined) waits.awaits(edit, `part of ${prefixes[0]}`);
   for (const prefix of prefixes) waits.awaits(edit, `subnet ${prefix}`);
+}
+
+/** The addresses of other interfaces that overlap with a new one, and that the goal lacks. */
+export function unreleasedSubnets({ state, task }: Script, edit: LineEdit): readonly PlacedLine[] {
+  const wanted = prefixesOf(edit);
+  const [port] = edit.above;
+  if (edit.action === "remove" || wanted.length === 0 || port === undefined) return [];
+  return statementsIn(task.dialect.root, treeOf(state).roots)
+    .filter((other) => other.pattern === port.pattern && ownText(other) !== ownText(port))
+    .flatMap((other) =>
+      statementsIn(other.pattern, childrenIn(other.node)).map((line) => ({ ...line, above: [other] })),
+    )
+    .filter((line) => !isSameLine(line, findNode(task.after, pathOf(line))) && overlap(wanted, prefixesOf(line)));
+}
+
+function overlap(a: readonly string[], b: readonly string[]): boolean {
+  return a.includes(b[0] ?? "") || b.includes(a[0] ?? "");
 }
 
 /** The subnet of a primary address, then each shorter prefix. Where addresses are a list, none is primary. */
