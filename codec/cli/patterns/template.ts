@@ -2,6 +2,7 @@
 import { sortNaturally } from "../../../model/natural-order.ts";
 import { ipv4Prefix } from "../../../model/values/canonical-address.ts";
 import { interfacesInRange } from "../grammar/interface-names.ts";
+import { listDifference, listUnion } from "../grammar/spaced-lists.ts";
 import { NotationError, type Variables, WILDCARD } from "../grammar/term.ts";
 import { dotted, maskLength } from "../grammar/word-types.ts";
 import { type Route, readRoute } from "./selector.ts";
@@ -20,6 +21,8 @@ const FUNCTIONS = new Map<string, (first: string, second: string) => string | nu
   ["union", (first, second) => sortNaturally(new Set(members(`${first} ${second}`)), String).join(" ")],
   ["append", (first, second) => [...new Set(members(`${first} ${second}`))].join(" ")],
   ["minus", without],
+  ["list-union", listUnion],
+  ["list-minus", listDifference],
   ["length", (netmask) => maskLength(netmask) ?? netmask],
   ["inverse", (mask) => mask.replaceAll(/\d+/gu, (octet) => String(255 - Number(octet)))],
   ["dotted", (text) => dotted(text) ?? text],

@@ -1,5 +1,6 @@
-/** IOS commands that change other lines: HSRP versions, IP SLA operations and auto-QoS. */
-import { type Block, has, lineOf, removeLines } from "../config-lines.ts";
+/** IOS commands that change other lines: HSRP versions, IP SLA operations, SPAN sources and auto-QoS. */
+import { type Block, captures, has, lineOf, removeLines } from "../config-lines.ts";
+import { listOf, numbersOf, without } from "../numbers.ts";
 import { derive } from "../store.ts";
 import { type Behaviour, type Edit, type Groups, INVALID, topLevel } from "./behaviour.ts";
 
@@ -46,6 +47,12 @@ export const IOS_EFFECTS: readonly Behaviour[] = [
   { when: /^no ip sla (\d+)$/u, after: ({ root }, [number = ""]) => removeLines(root, `ip sla schedule ${number}`) },
   { when: /^(?:no )?icmp-echo/u, refuse: ({ block }) => has(block, "icmp-echo") && INVALID },
   { on: "ios", when: /^(?:auto qos voip cisco-phone|(no) auto qos)/u, before: phoneQos },
+  // Public configurations show the sources of one direction in one line.
+  {
+    on: "ios",
+    when: /^(no )?(monitor session \d+ source (?:interface|vlan)) (.+?)(?: both|( [rt]x))?$/u,
+    instead: editSources,
+  },
 ];
 
 function groupZero(port: Block): string {
@@ -59,4 +66,27 @@ function phoneQos(edit: Edit, [no]: Groups): void {
     for (const line of port) derive(edit, line);
   } else if (lineOf(edit.block, "auto qos voip cisco-phone") !== undefined)
     for (const line of port) removeLines(edit.block, line);
+}
+
+function editSources({ root }: Edit, [no, start = "", list = "", direction = ""]: Groups): void {
+  const line = new RegExp(`^${start} (.*\\d)${direction}$`, "u");
+  const present = sourcesBySlot(captures(root, line)[0]?.[0] ?? "");
+  for (const [slot, numbers] of sourcesBySlot(list)) {
+    const others = without(present.get(slot) ?? [], numbers);
+    present.set(slot, no === undefined ? [...others, ...numbers] : others);
+  }
+  const items = [...present.keys()].sort().flatMap((slot) => {
+    const ranges = listOf(present.get(slot) ?? []).match(/[^,]+/gu) ?? [];
+    return ranges.map((range) => slot + range.replace("-", " - "));
+  });
+  removeLines(root, line);
+  if (items.length > 0) root.lines.push({ text: `${start} ${items.join(" , ")}${direction}`, lines: [] });
+}
+
+/** `Gi1/0/1 - 2` has the numbers 1 and 2 in the slot `Gi1/0/`. */
+function sourcesBySlot(list: string): Map<string, number[]> {
+  const slots = new Map<string, number[]>();
+  for (const [, slot = "", range = ""] of list.replaceAll(" ", "").matchAll(/([^,]*?)(\d+(?:-\d+)?)(?:,|$)/gu))
+    slots.set(slot, [...(slots.get(slot) ?? []), ...numbersOf(range)]);
+  return slots;
 }

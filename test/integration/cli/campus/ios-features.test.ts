@@ -31,15 +31,6 @@ test("a mirrored port gets its short name", () => {
   expect(commandsOf(PORT, `${SOURCE} GigabitEthernet1/0/1 both`)).toEqual([`${SOURCE} Gi1/0/1`]);
 });
 
-test("a second line of mirrored ports is refused, because the device would join them", () => {
-  expect(() => commandsOf(`${SOURCE} Gi1/0/1`, `${SOURCE} Gi1/0/2`)).toThrow("write all sources in one");
-});
-
-test("a session is written again as a whole", () => {
-  const commands = commandsOf(`${SOURCE} Gi1/0/1`, `no monitor session 1\n${SOURCE} Gi1/0/1 - 2`);
-  expect(commands).toEqual([`no ${SOURCE} Gi1/0/1`, `${SOURCE} Gi1/0/1 - 2`]);
-});
-
 test("an action of a control policy is replaced by its number", () => {
   const commands = commandsOf(`${POLICY}\n   10 authorize`, `${POLICY}\n   10 terminate mab`);
   expect(commands.slice(3)).toEqual(["no 10", "10 terminate mab"]);
