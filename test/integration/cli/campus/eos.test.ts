@@ -75,3 +75,19 @@ test("a VLAN setting on a member of a port-channel gets a warning", async () => 
   const { warnings } = await runTicket(EOS[0], config, "int et1\n switchport mode trunk");
   expect(warnings).toEqual([expect.stringContaining("has no effect")]);
 });
+
+test("a new subinterface is enabled where ports are shut by default", async () => {
+  const config = "interface defaults\n ethernet\n  shutdown\ninterface Ethernet1\n no switchport";
+  const { commands } = await runTicket(EOS[1], config, "int et1.5\n description new");
+  expect(commands).toEqual(["interface Ethernet1.5", " description new", " no shutdown", "exit"]);
+});
+
+test.for([
+  [EOS[0], "", "192.0.2.9 514"],
+  [EOS[0], "system l1\nlogging host 192.0.2.1 514 protocol tcp", "192.0.2.9 514"],
+  [EOS[1], "system l1", "192.0.2.9"],
+  [EOS[1], "logging host 192.0.2.1 protocol tcp", "192.0.2.9"],
+])("%s with %j shows a TCP log host as %s", async ([release, config, host]) => {
+  const { changes } = await runTicket(release, config, "logging host 192.0.2.9 protocol tcp");
+  expect(changes).toEqual([`+ logging host ${host} protocol tcp`]);
+});
