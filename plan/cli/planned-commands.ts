@@ -15,6 +15,7 @@ import {
   undoCommands,
 } from "./commands.ts";
 import { lineEdits } from "./line-edits.ts";
+import { rivalHints } from "./rival-hints.ts";
 
 export interface PlannedCommands extends SectionCli, Pick<Commands, "affected"> {
   readonly gaps: readonly Gap[];
@@ -32,10 +33,9 @@ export function plannedCommands(
   return mapOk(inBestOrder(dialect, before, after, options), (best) => {
     const { commands, unmatched, warnings, affected, gaps, written } = best;
     const undo = undoCommands(dialect, after, before);
+    const hints = unmatched.length === 0 ? undefined : rivalHints(dialect, before, after);
     const unsure = [
-      ...unmatched.map(
-        (line) => `${JSON.stringify(line)} matches no pattern of the profile, so its effect and its undo are not known`,
-      ),
+      ...unmatched.map((line) => unmatchedReason(line, hints?.get(line))),
       ...undo.left.map((message) => `an undo by commands ${message}`),
     ];
     return {
@@ -48,6 +48,11 @@ export function plannedCommands(
       undoGaps: undo.gaps,
     };
   });
+}
+
+function unmatchedReason(line: string, hint: string | undefined): string {
+  const reason = `${JSON.stringify(line)} matches no pattern of the profile, so its effect and its undo are not known`;
+  return hint === undefined ? reason : `${reason} (${hint})`;
 }
 
 /** The author's order, unless the default order has fewer gaps. `written` is set only if the writer needs it. */

@@ -3,6 +3,7 @@ import type { Dialect } from "../../codec/cli/dialect.ts";
 import { UNMATCHED } from "../../codec/cli/pattern.ts";
 import { lineAt, topOf } from "../../codec/cli/predict/state.ts";
 import { findHolder, linesWith } from "../../codec/cli/predict/store.ts";
+import { areRivals, keywordGuesses, rivalHint } from "../../codec/cli/rival-lines.ts";
 import { maskedText, negation } from "../../codec/cli/statements.ts";
 import { type LineProblem, isUnknownLine, problemAt } from "../../codec/cli/typed/line-problems.ts";
 import { type TextRun, isFixedLine } from "../../codec/cli/typed/run-text.ts";
@@ -43,25 +44,12 @@ function skippedNote(typed: TypedLine): LineProblem | undefined {
   return problemAt(typed, `not loaded, because no command changes it${kept}`);
 }
 
-/** Without a pattern, a new value cannot be told from a further line. */
 function rivalNote(typed: TypedLine): LineProblem | undefined {
   if (!isUnknownLine(typed)) return undefined;
-  const words = typed.line.text.split(/\s+/u);
-  const [rival] = words.flatMap((word, at) => {
-    const mayBeValue = at === words.length - 1 || /\d/u.test(word);
-    return (mayBeValue ? lineDifferingAt(typed, words, at) : undefined) ?? [];
-  });
-  if (rival === undefined) return undefined;
-  return problemAt(typed, `added beside ${JSON.stringify(rival)}; if it replaces that line, negate that line first`);
-}
-
-function lineDifferingAt(typed: TypedLine, words: readonly string[], at: number): string | undefined {
-  const others = (all: readonly string[]): readonly string[] => all.filter((_, place) => place !== at);
-  const kept = others(words);
-  return unmatchedNeighbor(typed, kept, (text) => {
-    const own = text.split(" ");
-    return own.length === words.length && others(own).join(" ") === kept.join(" ");
-  });
+  const { text } = typed.line;
+  const isRival = (other: string): boolean => areRivals(text, other);
+  const [rival] = keywordGuesses(text).flatMap((words) => unmatchedNeighbor(typed, words, isRival) ?? []);
+  return rival === undefined ? undefined : problemAt(typed, rivalHint(rival, typed.before.top.pattern.negation));
 }
 
 function lineStartingWith(typed: TypedLine, words: readonly string[]): string | undefined {
