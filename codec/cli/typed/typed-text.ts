@@ -70,7 +70,8 @@ export function typedText(text: string, dialect: Dialect): TypedText {
   const promptsNameModes = dialect.isComplete || topRows.size > 0;
   // Only a first split tells the lines from the rows of text blocks. In an unknown block, `quit` may be a line.
   const top = splitLines(rows.join("\n"), dialect);
-  const output = outputRows(top);
+  // A dialect ignores a prompt without a command, which also ends an output.
+  const output = outputRows(splitLines(rows.join("\n"), { ignore: [], blocks: dialect.blocks }));
   for (const number of output) kept[number - 1] = "";
   for (const line of dialect.isComplete ? everyLine(top) : top) {
     const at = line.number - 1;
