@@ -235,13 +235,13 @@ export function canTraceSession(connection: DeviceConnection): connection is Dev
   return "traceSession" in connection;
 }
 
-export interface ReadEntryNumbers {
-  /** The sequence numbers in the output of a command that shows one ACL, in their printed order. */
-  readonly readEntryNumbers: (command: string) => Promise<readonly number[]>;
+export interface ReadOutput {
+  /** The output of an operational command from the device's profile. */
+  readonly readOutput: (command: string) => Promise<string>;
 }
 
-export function canReadEntryNumbers(connection: DeviceConnection): connection is DeviceConnection & ReadEntryNumbers {
-  return "readEntryNumbers" in connection;
+export function canReadOutput(connection: DeviceConnection): connection is DeviceConnection & ReadOutput {
+  return "readOutput" in connection;
 }
 
 export function canListModules(connection: DeviceConnection): connection is DeviceConnection & ListModules {

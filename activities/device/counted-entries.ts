@@ -5,7 +5,7 @@ import type { CountedList } from "../../codec/cli/lists/typed-lists.ts";
 import { stateOf } from "../../codec/cli/predict/state.ts";
 import { ownText, statementsIn } from "../../codec/cli/statements.ts";
 import type { DataTree } from "../../model/tree.ts";
-import { type DeviceConnection, canReadEntryNumbers } from "../../providers/capability.ts";
+import { type DeviceConnection, canReadOutput } from "../../providers/capability.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 
 const SHOWN_NUMBERS = 12;
@@ -17,7 +17,7 @@ export async function refuseOtherNumbers(
   running: DataTree,
   counted: readonly CountedList[] = [],
 ): Promise<void> {
-  if (counted.length === 0 || !canReadEntryNumbers(connection)) return;
+  if (counted.length === 0 || !canReadOutput(connection)) return;
   const state = stateOf(running);
   const lists = statementsIn(state.top.pattern, running.roots).filter(isRuleList);
   for (const { header, rules } of counted) {
@@ -31,7 +31,8 @@ export async function refuseOtherNumbers(
           `desired configuration. Nothing was sent. ${REMEDY}`,
         [],
       );
-    const numbers = await connection.readEntryNumbers(command);
+    const output = await connection.readOutput(command);
+    const numbers = output.match(/^ +\d+(?= )/gmu)?.map(Number) ?? [];
     if (numbers.length === rules.length && numbers.every((each, at) => each === (at + 1) * STEP)) continue;
     throw new RefusedError(
       `the text counts the ${String(rules.length)} entries of ${header} as 10, 20 and so on, but "${command}" has ` +

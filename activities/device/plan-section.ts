@@ -45,6 +45,7 @@ import {
 import { forbiddenGapProblem } from "../../plan/cli/order/gaps.ts";
 import type { DeviceConnection } from "../../providers/capability.ts";
 import { refuseOtherNumbers } from "./counted-entries.ts";
+import { refuseGuardedChanges } from "./change-guards.ts";
 import { refuseAddressLoss } from "./address-loss.ts";
 import { readSessionRisk } from "./session-risk.ts";
 import { withOverrides } from "./device-session.ts";
@@ -304,6 +305,7 @@ async function commandsOf(request: SectionRequest, plan: GuardedPlan): Promise<P
   const { gaps: _gaps, undoGaps: _undoGaps, affected, ...cli } = planned;
   const profile = withOverrides(knowledge.profile, target.device);
   await refuseOtherNumbers(request.connection, observed.tree, wish?.counted);
+  await refuseGuardedChanges(request.connection, profile, observed.tree, plan.expected);
   await refuseAddressLoss(request.connection, profile, observed.tree, plan.expected);
   const { shell, options } = profile;
   const untested = shell?.untested === true && options?.["writeUntested"] !== "true";

@@ -22,6 +22,18 @@ shell:
   end: end
   guards:
     - { command: show privilege, refuse: 'level is (?!15)', accept: 'level is \d', problem: "below privilege level 15, lines are hidden" }
+  changeGuards:
+    - line: '^set vlan (?!100[0-5])\d{4}$'
+      when: ^vtp mode server$
+      command: show vtp status
+      refuse: 'VTP [Vv]ersion(?: running)?\s*: (?:running VTP)?[12]\b'
+      problem: a VTP 1 or 2 server has no VLANs above 1005; use a lower number, VTP 3 or transparent mode
+    - line: '^(?:set|remove) vlan \d+(?: > |$)'
+      when: ^vtp mode server$
+      command: show vtp status
+      # The first mode is that for VLANs.
+      refuse: 'VTP [Vv]ersion(?: running)?\s*: (?:running VTP)?3\b(?! \(capable)(?:(?!Operating Mode)[^])*Operating Mode\s*: (?:Secondary )?Server'
+      problem: only the VTP 3 primary server can change VLANs; change them there, or run "vtp primary vlan" on this switch
   write: ios-archive
   untested: true
   portTickets:
@@ -201,7 +213,8 @@ dialect:
   blocks:
     - start: '^banner [a-z-]+(?=\s*[^\sa-z-]|\s+\S)'
     - start: '^aaa authentication (?:banner|fail-message)(?=\s+\S)'
-    - start: '^\s*(?:vacant|refuse)-message(?=\s+\S)'
+    # A message that ends on its first row is an ordinary line.
+    - start: '^\s*(?:vacant|refuse)-message(?=\s+(\^C|(?!\^C)\S)(?!.*\1))'
     - { start: '^macro name ', end: "@" }
   reads:
     - name: vlans

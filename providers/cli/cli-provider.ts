@@ -12,7 +12,7 @@ import type {
   FetchModule,
   ListModules,
   Provider,
-  ReadEntryNumbers,
+  ReadOutput,
   TraceSession,
 } from "../capability.ts";
 import { EnableRefusedError, ProviderError } from "../error.ts";
@@ -60,7 +60,7 @@ type CliConnection = DeviceConnection &
   ReadState &
   WriteConfig &
   TraceSession &
-  ReadEntryNumbers;
+  ReadOutput;
 
 async function connectCli(request: ConnectRequest): Promise<CliConnection> {
   const { endpoint, credentials, profile, signal, deadline } = request;
@@ -101,10 +101,7 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
         name === CLI_MODULE ? dialectModule({ ...dialect, daemons: await runningDaemons(shell, rules) }) : undefined,
       ...readsOf((schema) => readRunning(shell, rules, schema)),
       readState: (schema, path) => readStatus(shell, profile, schema, path),
-      readEntryNumbers: async (command) => {
-        const output = await shell.run(command, { timeout: "read" });
-        return output.match(/^ +\d+(?= )/gmu)?.map(Number) ?? [];
-      },
+      readOutput: (command) => shell.run(command, { timeout: "read" }),
       readPorts: async ({ ports }) =>
         portsIn(groupsIn(await shell.run(ports.command, { timeout: "read" }), ports.patterns)),
       traceSession: (access) =>

@@ -75,6 +75,17 @@ describe.for(process.env["TENURE_TEST_LONG"] ? SWITCHES : SWITCHES.slice(0, 2))(
     expect(shell.device.text()).not.toContain("network");
   });
 
+  test("a VLAN that the VTP server would reject is refused at planning", async () => {
+    const { name, shell } = await added("vlan 10");
+    const answer = async (text) => (await cli.tenure(`load ${name} @`, text)).text;
+    expect(await answer("int gi1/0/1\n switchport access vlan 2000")).toContain("no VLANs above 1005");
+    const session = new ShellSession(shell.device, LOGIN.name, undefined);
+    for (const command of ["configure terminal", "vtp version 3", "end"]) session.run(command);
+    expect(await answer("vlan 10\n name staff")).toContain("only the VTP 3 primary server");
+    for (const command of ["vtp primary vlan", ""]) session.run(command);
+    expect(await cli.apply(`load ${name} @`, "vlan 2000")).toContain(`${name} applied`);
+  });
+
   test("hashed, generated and respelled lines are verified and reverted", async () => {
     const { name, shell } = await added("interface GigabitEthernet1/0/1", "auto qos voip cisco-phone");
     const before = sortedConfig(shell.device.running);

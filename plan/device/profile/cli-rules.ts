@@ -89,6 +89,12 @@ export const cliRules = z.object({
         .array(z.strictObject({ command, refuse: regExp, accept: regExp.exactOptional(), problem: z.string() }))
         .exactOptional()
         .describe("A read fails if a line of the command's output matches refuse, or none matches accept."),
+      changeGuards: z
+        .array(z.strictObject({ line: regExp, when: regExp, command, refuse: regExp, problem: z.string() }))
+        .exactOptional()
+        .describe(
+          "On a device with the line when, a change of line is refused if the command's output matches refuse.",
+        ),
       write: z
         .enum(["terminal", "eos-session", "ios-archive", "none"])
         .exactOptional()

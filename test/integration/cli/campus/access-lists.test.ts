@@ -309,7 +309,11 @@ test("a typed number is refused if it means another entry on the device", async 
   const desired = standard("permit 10.0.0.1;permit 10.0.0.2");
   const { counted } = typedDevice(ios, desired).compile("ip access-list standard 5\n no 10");
   const check = (running, numbers) =>
-    refuseOtherNumbers({ readEntryNumbers: () => numbers }, ios.read(running), counted);
+    refuseOtherNumbers(
+      { readOutput: () => numbers.map((each) => `    ${each} permit`).join("\n") },
+      ios.read(running),
+      counted,
+    );
   await expect(check(desired, [10, 20])).resolves.toBeUndefined();
   await expect(check(desired, [5, 10])).rejects.toThrow("has 5, 10");
   await expect(check(standard("permit 10.0.0.2;permit 10.0.0.1"), [10, 20])).rejects.toThrow("another order");

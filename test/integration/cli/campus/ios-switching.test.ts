@@ -168,3 +168,32 @@ test("a trunk's first list, too long for one command, never lacks a VLAN that st
   const { commands } = await runTicket("ios-xe-17", `${PORT}1\n switchport mode trunk`, text);
   expect(commands.slice(1, -1).map((each) => /vlan (\w+)/u.exec(each)[1])).toEqual(["remove", "remove"]);
 });
+
+test("the note on a line with several other numbers has the command that replaces it", () => {
+  const { notes } = typedDevice(ios, "fan timers 1 2").compile("fan timers 3 4");
+  expect(notes).toEqual([expect.stringContaining('write "no fan timers 1 2" above it')]);
+  const { unsure } = ios.plan("fan timers 1 2", "fan timers 1 2\nfan timers 3 4").value;
+  expect(unsure).toEqual([expect.stringContaining('write "no fan timers 1 2" above it')]);
+});
+
+test.for(["vtp version 3", "no vtp version", "vtp pruning", "no vtp pruning"])("%s is refused", (line) => {
+  expect(() => typedDevice(ios, "vtp version 2").load(line)).toThrow("enter it on the device");
+});
+
+test.for([
+  ["vtp version 2", "vtp version 2", []],
+  [`${PORT}1`, "cdp run", []],
+  [`${PORT}1`, "no cdp run", ["+ no cdp run"]],
+  ["no cdp run", "cdp run", ["- no cdp run"]],
+  ["license udi pid CSR1000V sn 1", "cdp run", ["+ cdp run"]],
+  ["interface GigabitEthernet1", "no cdp run", []],
+  ["interface GigabitEthernet1\ncdp run", "no cdp run", ["- cdp run"]],
+  ["hostname a", "a#show version\nuptime is 1 day\na#\nhostname b\na#", ["- hostname a", "+ hostname b"]],
+])("on %j, predicts %j", ([config, text, changes]) => {
+  expect(typedDevice(ios, config).load(text)).toEqual(changes);
+});
+
+test("a terminal message of one row can be removed", () => {
+  const { commands } = ios.plan("line con 0\n vacant-message ^Cfree^C", "line con 0").value;
+  expect(commands).toContain(" no vacant-message ^Cfree^C");
+});
