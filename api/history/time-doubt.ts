@@ -7,7 +7,10 @@ import { timeDoubt } from "../../server/history/revision-query.ts";
 export function addTimeDoubtHeader(app: FastifyInstance, store: GraphStore): void {
   app.addHook("onSend", (request, reply, _payload, done) => {
     const { at, revision } = (request.query ?? {}) as Readonly<Record<string, unknown>>;
-    if (typeof at !== "string" || revision !== undefined || request.caller === undefined) return done();
+    if (typeof at !== "string" || revision !== undefined || request.caller === undefined) {
+      done();
+      return;
+    }
     void timeDoubt(store, { at })
       // The route itself reports an invalid or pruned time.
       .catch(() => undefined)
