@@ -23,9 +23,9 @@ export function readJsonReply(
   if (!isShortReply(text, memory)) {
     const collector = new RunCollector(schema, memory);
     const result = dataFromJsonText(schema, text, options, (cursor) => shortcutOver(text, cursor, collector));
-    // An error may point at a reused entry, whose position only a whole parse knows.
-    if (result.kind === "ok" || memory.runs.length === 0) return { result, runs: collector.runs };
+    if (result.kind === "ok") return { result, runs: collector.runs };
   }
+  // An error may point at a reused entry, whose position only a whole parse knows, or lie inside a new run.
   return { result: dataFromJsonText(schema, text, options), runs: new Map() };
 }
 

@@ -121,3 +121,10 @@ test.each([1, 200])(
     expect([...roots.values()].filter(({ children }) => children.isUnpacked === false)).toHaveLength(400);
   },
 );
+
+test("a reply that was refused for a duplicate member is refused again", () => {
+  const text = '{"m:e":[{"k":1,"any":{"z":1,"z":2}},{"k":2},{"k":3},{"k":4}]}';
+  const first = read(text, optionsOf("error"));
+  expect(first.result.kind).toBe("error");
+  expect(read(text, optionsOf("error"), first.runs).result.kind).toBe("error");
+});
