@@ -6,7 +6,7 @@ import { LRUCache } from "lru-cache";
 import type { KnownDevice } from "../../plan/device/device-words.ts";
 import type { DeviceMemory } from "../../plan/device/device-memory.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { type ReadDocument, canonicalText, readFormat } from "./typed-documents.ts";
+import { type ReadDocument, canonicalText, readFormat, requireFormat } from "./typed-documents.ts";
 import { cacheBytes, countedBytes } from "../../runtime/cache-budget.ts";
 
 interface KnowledgeDocument {
@@ -33,11 +33,9 @@ export async function readKnowledge(read: ReadDocument, knowledge: string): Prom
   const known = parsed.get(knowledge);
   if (known !== undefined) return known;
   const text = await read(knowledge);
-  const { profile, memory } = await readFormat<KnowledgeDocument>(
-    () => Promise.resolve(text),
-    knowledge,
-    "tenure-device-knowledge/1",
-  );
+  const document = JSON.parse(text) as KnowledgeDocument;
+  requireFormat(document, knowledge, "tenure-device-knowledge/1");
+  const { profile, memory } = document;
   const result = parsed.get(knowledge) ?? { knowledge, profile, device: { quirks: profile.quirks, memory } };
   parsed.set(knowledge, result, { size: countedBytes("knowledge", 2 * text.length, 16) });
   return result;
