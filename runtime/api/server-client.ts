@@ -29,7 +29,7 @@ export interface ServerClient {
   claim(device: Omit<Claim, "claim">): Promise<JobAnswer & Pick<Claim, "claim">>;
   /** May this write be sent now? If so, it is journalled. */
   fence(question: FenceQuestion): Promise<JobAnswer>;
-  /** The fence of a write outside a transaction. */
+  /** The fence of a save outside a transaction. The server records the permission. */
   holdsLock(lock: { readonly device: string; readonly token: number }): Promise<boolean>;
   /** Durable when it returns. */
   report(claim: Claim, facts: ReportedFacts): Promise<JobAnswer>;

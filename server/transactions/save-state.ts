@@ -58,10 +58,21 @@ export async function hasFailedSave(store: GraphStore, id: string): Promise<bool
 
 /** Before a save outside a transaction. A user who asks for one has been told to end a lost worker first. */
 export async function recordSaveStart(store: GraphStore, { device, mode }: SaveDeviceInput): Promise<void> {
-  const earlier = mode === "retry" ? await unansweredSave(store, device) : undefined;
-  const reason = earlier === undefined ? IN_PROGRESS : WORKER_LOST;
-  const message = earlier ?? unansweredMessage("a device worker");
+  const message = await unansweredSave(store, device);
+  if (message === undefined) return;
+  const reason = mode === "retry" ? WORKER_LOST : IN_PROGRESS;
   await setCondition(store, device, { type: SAVE_UNANSWERED, status: "true", reason, message });
+}
+
+/** The fence of such a save. A worker asks after its login, so an attempt that cannot connect sets no condition. */
+export async function allowSave(store: GraphStore, device: string, token: number): Promise<boolean> {
+  const holdsLock = (): boolean => store.locks.holds(token, `device/${device}`);
+  if (holdsLock() && (await unansweredSave(store, device)) === undefined) {
+    const message = unansweredMessage("a device worker");
+    await setCondition(store, device, { type: SAVE_UNANSWERED, status: "true", reason: IN_PROGRESS, message });
+  }
+  await store.claim.confirm();
+  return holdsLock();
 }
 
 export async function recordSaveEnd(store: GraphStore, device: string, result: SaveResult): Promise<void> {

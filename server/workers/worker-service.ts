@@ -5,6 +5,7 @@ import { errorMessage } from "../../runtime/error-message.ts";
 import { recordBehaviour } from "../devices/behaviour/stored-behaviour.ts";
 import { errorAnswer } from "../request-error.ts";
 import { askFence, reportFacts } from "../transactions/fence.ts";
+import { allowSave } from "../transactions/save-state.ts";
 import type { CredentialGuard } from "../credentials/credential-guard.ts";
 
 /** A ciphertext is found by key and fingerprint, whatever its YANG type. */
@@ -40,8 +41,7 @@ export function workerService(
     putDocuments: (contents) => documents.putAll(contents).catch(fail),
     claim: ({ transaction, device }) => unlessLost(() => transactions.claim(transaction, device)).catch(fail),
     fence: (question) => unlessLost(() => askFence(store, question)).catch(fail),
-    holdsLock: ({ device, token }) =>
-      unlessLost(() => store.claim.confirm().then(() => store.locks.holds(token, `device/${device}`))).catch(fail),
+    holdsLock: ({ device, token }) => unlessLost(() => allowSave(store, device, token)).catch(fail),
     report: (claim, facts) => reportFacts(store, claim, facts).catch(fail),
     recordBehaviour: (device, learned) => recordBehaviour(store, device, learned).catch(fail),
     putCiphertext: (name, ciphertext) => sealedDocuments.put({ ...name, ...SEALED }, ciphertext).catch(fail),
