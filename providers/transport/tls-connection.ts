@@ -5,6 +5,7 @@
 import { once } from "node:events";
 import { type Socket, connect as connectTcp, isIP } from "node:net";
 import { type SecureContext, type TLSSocket, connect, createSecureContext } from "node:tls";
+import { LRUCache } from "lru-cache";
 import type { LoginGate, TlsEndpoint } from "../capability.ts";
 import { ProviderError, ProviderErrorCode, isProviderError } from "../error.ts";
 import { deviceText } from "./device-text.ts";
@@ -102,7 +103,18 @@ function verifyServer(endpoint: TlsEndpoint, socket: TLSSocket): void {
   if (error !== undefined) throw error;
 }
 
+/** By CA, whose certificates are otherwise parsed at each login. No TLS session is resumed, so each server is still verified. */
+const contexts = new LRUCache<string, SecureContext>({ max: 16 });
+
 function secureContextOf(endpoint: TlsEndpoint): SecureContext {
+  // A private key must not outlive its connection.
+  if (endpoint.client !== undefined || endpoint.ca === undefined) return newSecureContext(endpoint);
+  const context = contexts.get(endpoint.ca) ?? newSecureContext(endpoint);
+  contexts.set(endpoint.ca, context);
+  return context;
+}
+
+function newSecureContext(endpoint: TlsEndpoint): SecureContext {
   const { ca, client } = endpoint;
   const invalid = (problem: string, remedy: string): ProviderError =>
     new ProviderError({
