@@ -12,7 +12,7 @@
 import { related } from "../../../codec/cli/predict/relations.ts";
 import { valueText } from "../../../codec/cli/statements.ts";
 import { sortNaturally } from "../../../model/natural-order.ts";
-import { freeName, isNameTaken } from "../order/detours.ts";
+import { freeName, isNameTaken } from "../order/free-names.ts";
 import type { Obstacle, Script } from "../order/script.ts";
 import { type Step, stepBeside, typed } from "../order/steps.ts";
 import { wordChanges } from "../order/word-changes.ts";

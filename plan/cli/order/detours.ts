@@ -9,7 +9,8 @@ import { sortNaturally } from "../../../model/natural-order.ts";
 import type { LineEdit } from "../line-edits.ts";
 import { lineText } from "../placed-lines.ts";
 import type { Channel } from "../policy/channels.ts";
-import { type FilterName, type PolicyLine, filterId, ownFilterId, renamed } from "../policy/policy-lines.ts";
+import { type FilterName, type PolicyLine, ownFilterId, renamed } from "../policy/policy-lines.ts";
+import { freeName } from "./free-names.ts";
 import { shutdownGap } from "./gaps.ts";
 import { makeEdit } from "./make-edit.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
@@ -83,18 +84,6 @@ export function rebindBehindGuard(script: Script, edit: LineEdit): boolean {
       () => makeEdit(script, edit, ["early"]),
     ]);
   return entries.some((entry) => rebindBehind(entry) === undefined);
-}
-
-export function freeName(script: Script, { name, source }: Pick<FilterName, "name" | "source">): string {
-  for (let count = 1; ; count += 1) {
-    const candidate = `${name}-tenure-tmp${count === 1 ? "" : String(count)}`;
-    if (!isNameTaken(script, { name: candidate, source })) return candidate;
-  }
-}
-
-export function isNameTaken({ judge }: Script, { name, source }: Pick<FilterName, "name" | "source">): boolean {
-  const id = filterId(source, name);
-  return [judge.old, judge.now, judge.goal].some(({ filters }) => filters.has(id) || filters.usersOf(id).length > 0);
 }
 
 /** Explains the filters that the commands create and the goal lacks. */

@@ -3,15 +3,8 @@ import { lineAt } from "../../../codec/cli/predict/state.ts";
 import { type LineEdit, editOf } from "../line-edits.ts";
 import { type PlacedLine, pathOf } from "../placed-lines.ts";
 import { filterId } from "../policy/policy-lines.ts";
-import {
-  bindBesideCopy,
-  createHeld,
-  createInverted,
-  freeName,
-  rebindBehindGuard,
-  shutDown,
-  switchToCopy,
-} from "./detours.ts";
+import { bindBesideCopy, createHeld, createInverted, rebindBehindGuard, shutDown, switchToCopy } from "./detours.ts";
+import { freeName } from "./free-names.ts";
 import { makeEdit, removeLines } from "./make-edit.ts";
 import type { Obstacle, Script, Tolerance } from "./script.ts";
 import { unreleasedSubnets } from "./subnet-rules.ts";
