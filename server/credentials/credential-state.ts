@@ -72,7 +72,7 @@ export function isDeciding(state: CredentialState): boolean {
 export function maySend(state: CredentialState, target: Target, now: number): boolean {
   if (!isSuspended(state) || isTrialDue(state, now)) return true;
   if (state.isWrong || hasRejected(state, target)) return false;
-  // A new device may lack the account too. It decides only if another new one has just accepted the credential.
+  // A new device may lack the account too. One is tried only if another new one has just accepted the credential.
   return !isDeciding(state) || !target.isNew || state.acceptedByNew;
 }
 
@@ -86,15 +86,30 @@ export function afterRejection(state: CredentialState, target: Target, decides: 
   const rejectedBy = including(state.rejectedBy, target.device);
   const isExpected = state.broken.includes(target.device) && !state.rejectedBy.includes(target.device);
   if (isExpected && !isSuspended(state)) return { ...state, rejectedBy };
+  const second = secondChance(state, target, now);
   return {
     ...state,
     rejections: state.rejections + 1,
-    rejectedBy,
+    rejectedBy: rejectedBy.filter((device) => device !== second),
     lastRejected: now,
-    isWrong: state.isWrong || (decides && !hasRejected(state, target)),
+    isWrong: isWrongAfter(state, target, decides, now),
     hasTrial: false,
+    acceptedByNew: state.acceptedByNew && !decides,
     rejectedByNew: target.isNew,
   };
+}
+
+/** A device that is new, or has rejected before, may lack the account. If it had the trial, another device decides. */
+function isWrongAfter(state: CredentialState, target: Target, decides: boolean, now: number): boolean {
+  if (target.isNew || hasRejected(state, target)) return state.isWrong && !isTrialDue(state, now);
+  return state.isWrong || decides;
+}
+
+/** Every device may have rejected by the time of such a trial, so the one whose rejection is oldest may decide too. */
+function secondChance(state: CredentialState, target: Target, now: number): string | undefined {
+  const isTrial = isSuspended(state) && isTrialDue(state, now);
+  if (!isTrial || !hasRejected(state, target)) return undefined;
+  return state.rejectedBy.find((device) => device !== target.device && !state.broken.includes(device));
 }
 
 /** For a device that rejected the credential before another one accepted it. */

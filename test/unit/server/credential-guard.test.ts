@@ -92,6 +92,34 @@ test("one device is tried three times, and stops no other", async () => {
   expect((await check(all)).accepted).toBe(200);
 });
 
+/** As with one watch for each device, or a slow link to some. */
+async function checkInTurn(accepts: (device: string) => boolean, more: Partial<LoginAttempt> = {}) {
+  const counts = { accepted: 0, rejected: 0 };
+  for (const device of FLEET.slice(0, 10)) {
+    const { accepted, rejected } = await check(accepts, () => more, [device]);
+    counts.accepted += accepted;
+    counts.rejected += rejected;
+  }
+  return counts;
+}
+
+test("a broken device that always comes first does not use up the trial", async () => {
+  const works = (device: string): boolean => device !== "r0";
+  await checkInTurn(works);
+  await checkInTurn(none);
+  for (let hour = 0; hour < 12; hour += 1) {
+    vi.advanceTimersByTime(3_600_000);
+    expect((await checkInTurn(none)).rejected).toBe(2);
+    expect((await checkInTurn(none)).rejected).toBe(0);
+  }
+  expect((await checkInTurn(works, { fingerprint: "right" })).accepted).toBe(9);
+});
+
+test("new devices without the account do not stop the managed ones", async () => {
+  expect(await checkInTurn((device) => device === "r0", { isNew: true })).toEqual({ accepted: 1, rejected: 4 });
+  expect((await check(all, undefined, FLEET.slice(100))).accepted).toBe(100);
+});
+
 test("the permits of a dead worker lapse", async () => {
   for (const device of "abc") await guard.ask(attemptOn(device));
   expect((await check(all)).accepted).toBe(200);
