@@ -22,9 +22,12 @@ export interface WriteCount {
   readonly writes: number;
 }
 
-/** Undefined for a document or a reading of the clock, which matter only through a later record. */
+/**
+ * Undefined where a lost write is no loss of data. A document or a reading of the clock matters only through a later
+ * record, and the next drift check finds rejected logins and read times again.
+ */
 export function logOf(name: string): Log | undefined {
-  if (/^(documents|secrets|access\/clock)\b/u.test(name)) return undefined;
+  if (/^(documents|secrets|access\/(clock|credentials|read-times))\b/u.test(name)) return undefined;
   const match = /^(?:locks|access)\/(transactions|losses|users|audit)\b|^(journal|locks)\b/u.exec(name);
   return (match?.[1] ?? match?.[2] ?? "other") as Log;
 }

@@ -66,6 +66,17 @@ describe.skipIf(lacksPostgres)("case 377", () => {
     expect((await start()).losses.unaccepted.evidence).toEqual([expect.stringContaining(`writes to ${log}`)]);
   });
 
+  it("lost background saves are no loss of data", async () => {
+    const url = await postgres.createDatabase();
+    const start = await machine(url);
+    const leader = await start();
+    const rewind = await snapshot(url);
+    for (const name of ["clock", "credentials", "read-times"]) await leader.write(`access/${name}.jsonl`);
+    await rewind();
+    await leader.claim.confirm();
+    expect((await start()).losses.unaccepted).toBeUndefined();
+  });
+
   it("a standby deposes a leader that knows nothing, and a late witness only revokes tokens", async () => {
     const url = await postgres.createDatabase();
     const [first, standby, fresh] = [await machine(url), await machine(url), await machine(url)];
