@@ -7,8 +7,10 @@ const MAY_USE_RESERVE: readonly RegExp[] = [
   /^POST \/v1\/(?:devices|services)\/:\w+\/(?:pause|resume|resolve|save|settings)$/u,
   /^DELETE \/v1\/drift-watches\//u,
   // Administration. NetBox does not repeat a webhook.
-  / \/v1\/(?:history\/prune|backups|service-exports|store\/accept-loss)$/u,
+  / \/v1\/(?:history\/prune|backups|service-exports|store\/accept-(?:loss|clock))$/u,
   / \/v1\/(?:session|users|tokens|credentials|policy|webhooks|sources\/:source\/webhook)/u,
+  // They only ask the forge.
+  /^POST \/v1\/ci\/(?:check|merges)$/u,
   // It fails for each device, which then no longer counts as in sync.
   /^POST \/v1\/drift-checks$/u,
 ];

@@ -127,6 +127,11 @@ test("new work is refused, and a waiting plan keeps waiting", async () => {
   expect((await site.apply(planned)).state).toBe("applied");
 });
 
+test("the clock can be accepted in the reserve, as a prune may need that", async () => {
+  freeMib = 100;
+  expect((await tenure("admin store accept-clock")).out).toContain("Accepted");
+});
+
 test("a rollout starts no further batch, and a retry finishes it", async () => {
   const names = ["batch1", "batch2", "batch3"] as const;
   const devices = await site.imported(names, DIRECT);
