@@ -103,7 +103,7 @@ function unreadAlerts(lines: readonly string[]): readonly Alert[] {
       severity: "warning",
       message: `no recent read of ${counted(lines.length, "device")}, so drift would go unnoticed`,
       details: [...lines.slice(0, SHOWN_DEVICES), ...more],
-      remedy: "check tenure watch status, correct the cause, then run: tenure drift",
+      remedy: "check tenure watch status, correct the cause, then run: tenure drift --all",
     },
   ];
 }
