@@ -6,7 +6,7 @@ import type { Reader, Recorded } from "./reader.ts";
 import { keyRange } from "./row-reader.ts";
 import { type ClockHistory, type ClockJump, isSetting } from "../clock/jumps.ts";
 import { type RevisionAtTime, revisionAtTime } from "../clock/revision-at.ts";
-import { type Moment, UNNUMBERED } from "../plans/plan-view.ts";
+import { type Moment, isAfter } from "../plans/plan-view.ts";
 
 export type RevisionView = RevisionEntry & Recorded & { readonly record: number };
 
@@ -139,14 +139,17 @@ export function createTimeline({ rows, parse, catalog }: Reader, clock?: () => C
       return unlessPruned(Number(found?.revision ?? 0), instant);
     },
     doubtAt: async (time) => (await acrossJumps(time))?.doubt,
-    async revisionBefore({ record, time }) {
-      if (record === UNNUMBERED) {
-        // It is in a snapshot, so no later revision precedes it.
-        const pruned = await prunedAt();
-        return unlessPruned(pruned !== undefined && pruned.time <= time ? pruned.revision : 0, time);
+    async revisionBefore(moment) {
+      // A binary search, from one below the oldest revision that is kept.
+      let low = ((await prunedAt())?.revision ?? 1) - 1;
+      let high = await currentRevision();
+      while (low < high) {
+        const middle = Math.ceil((low + high) / 2);
+        const made = await reads.revision(middle);
+        if (made !== undefined && isAfter(made, moment)) high = middle - 1;
+        else low = middle;
       }
-      const [row] = await rows(statements.REVISION_AT_RECORD, { to: record });
-      return unlessPruned(Number(row?.["revision"] ?? 0), time);
+      return unlessPruned(low, moment.time);
     },
   };
   return { reads, lookAt };

@@ -93,10 +93,9 @@ export const REVISION =
   "MATCH (n:Revision {id: $id}) RETURN n.id AS revision, n.record AS record, n.time AS time, n.form AS form";
 export const REVISIONS =
   "UNWIND $ids AS id MATCH (n:Revision {id: id}) RETURN n.id AS revision, n.record AS record, n.time AS time, n.form AS form ORDER BY revision DESC";
-/** Newest revision at or before an instant; times never run backwards with the number. */
 export const REVISION_TIMES =
   "MATCH (n:Revision) WHERE n.id >= $from RETURN n.id AS revision, n.record AS record, n.time AS time ORDER BY n.id";
-export const REVISION_AT_RECORD = "MATCH (n:Revision) WHERE n.record <= $to RETURN max(n.id) AS revision";
+/** Newest revision at or before an instant, if the clock was never set. */
 export const REVISION_AT_TIME = "MATCH (n:Revision) WHERE n.time <= $time RETURN max(n.id) AS revision";
 
 /* ---- plans and what was decided: tens of thousands over the years, scanned once for the catalog ---- */

@@ -2,6 +2,7 @@
 import { PlanState, FINAL_PLAN_STATES } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
+import { isStoreError } from "../../../graph/store-error.ts";
 import { type LaterChange, reasonsByCause, staleReasonOf } from "../../../plan/review/brief/stale-reasons.ts";
 import { deviceNames } from "../../devices/device-views.ts";
 import { readHeader } from "../plan-document.ts";
@@ -39,8 +40,8 @@ async function laterChanges(store: GraphStore, view: PlanView): Promise<readonly
     const devices = ids.flatMap((id) => names.get(id) ?? []).filter((name) => Object.hasOwn(sections, name));
     if (devices.length > 0) changes.set(label, { label, devices, isSent });
   };
-  const from = await revisionBefore(store, openedAt(view));
-  const to = isOpen(view) ? await store.currentRevision() : await revisionBefore(store, changedAt(view));
+  const from = await keptRevisionAt(store, openedAt(view));
+  const to = isOpen(view) ? await store.currentRevision() : await keptRevisionAt(store, changedAt(view));
   for (const made of [...(await store.revisions({ from, to }))].reverse()) {
     const { revision, cause, actor, devices } = made;
     if ("plan" in cause && cause.plan === view.plan.plan) continue;
@@ -52,17 +53,14 @@ async function laterChanges(store: GraphStore, view: PlanView): Promise<readonly
   return [...changes.values()];
 }
 
-/** The newest revision at that moment, or the oldest that is not pruned. A binary search. */
-async function revisionBefore(store: GraphStore, moment: Moment): Promise<number> {
-  let low = (await store.prunedAt())?.revision ?? 0;
-  let high = await store.currentRevision();
-  while (low < high) {
-    const middle = Math.ceil((low + high) / 2);
-    const made = await store.revision(middle);
-    if (made !== undefined && isAfter(made, moment)) high = middle - 1;
-    else low = middle;
+/** The newest revision at that moment, or the oldest that is not pruned. */
+async function keptRevisionAt(store: GraphStore, moment: Moment): Promise<number> {
+  try {
+    return await store.revisionBefore(moment);
+  } catch (error) {
+    if (!isStoreError(error, "pruned")) throw error;
+    return (await store.prunedAt())?.revision ?? 0;
   }
-  return low;
 }
 
 /** The plans that wrote to devices while this one was open, with the ids of those devices. */

@@ -76,7 +76,6 @@ const READS: Readonly<Record<keyof typeof reads, Access>> = {
   REVISION: "key",
   REVISIONS: "key",
   REVISION_TIMES: scan("Revision"),
-  REVISION_AT_RECORD: scan("Revision"),
   REVISION_AT_TIME: scan("Revision"),
   PLANS: scan("Plan"),
   APPROVALS: scan("Approval"),

@@ -84,6 +84,15 @@ test.each([
   },
 );
 
+test("the revision before a record is found by number, unless it is pruned", async () => {
+  const lab = await Lab.onDay100();
+  const before = (record: number) => lab.store.revisionBefore({ record, time: dayStart(-365).toISOString() });
+  expect(await Promise.all([1, 2, 3, 4].map(before))).toEqual([0, 1, 2, 2]);
+  await lab.prune();
+  expect(await Promise.all([2, 3].map(before))).toEqual([1, 2]);
+  await expect(before(1)).rejects.toMatchObject({ code: "pruned" });
+});
+
 test("a journal whose times an earlier release froze gets true times, and is pruned on time", async () => {
   const lab = await Lab.onDay100();
   lab.error = 365;
