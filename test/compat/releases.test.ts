@@ -15,7 +15,7 @@ const LONG = process.env["TENURE_TEST_LONG"] !== undefined;
 /** Only `--long` opens these. Other fixtures have the same formats and kinds of data. */
 const LONG_ONLY = LONG ? [] : ["17381fe", "99205e8", "567582f"];
 /** Every step runs on this fixture, and `tenure up` opens it even without `--long`. */
-const RUNS_ALL_STEPS = "4f776d2";
+const RUNS_ALL_STEPS = "1b5755b";
 /** Its new plans name a built-in approval policy, so their replies differ from those on `RUNS_ALL_STEPS`. */
 const WITHOUT_POLICY_FILE = "392d1c4";
 /** An upgrade runs over a hundred commands. */
