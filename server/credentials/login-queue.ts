@@ -39,7 +39,9 @@ interface Permit {
   readonly order: number;
   readonly since: number;
   readonly decides: boolean;
+  /** The request that proves the login has had no reply for a while. */
   isSlow?: boolean;
+  isPresumedAccepted?: boolean;
 }
 
 export class LoginQueue {
@@ -64,6 +66,8 @@ export class LoginQueue {
   ask(attempt: LoginAttempt): Promise<LoginPermission> {
     if (this.#permits.has(attempt.id)) return Promise.resolve("granted");
     this.#answer(attempt.id, "ask-again");
+    // The reads of an earlier burst must not widen the window of a new one.
+    this.#presumeAccepted();
     if (this.#waiters.size === 0 && this.#awaitedReplies() === 0) this.#window = MAX_REJECTIONS;
     return new Promise((answer) => {
       this.#waiters.set(attempt.id, { attempt, since: performance.now(), answer });
@@ -74,7 +78,7 @@ export class LoginQueue {
   /** A login that confirms or undoes a change is reported without a permit. */
   report(attempt: LoginAttempt, result: LoginResult): void {
     const permit = this.#permits.get(attempt.id) ?? this.#newPermit(false);
-    if (result === "slow") this.#slowed(permit);
+    if (result === "slow") permit.isSlow = true;
     else this.#permits.delete(attempt.id);
     this.#answer(attempt.id, "ask-again");
     if (result === "accepted") this.#accepted(attempt, permit);
@@ -90,11 +94,19 @@ export class LoginQueue {
     this.#widen();
   }
 
-  /** Only a read proves a gNMI login, and long reads must not take turns. */
-  #slowed(permit: Permit): void {
+  /**
+   * Only a read proves a gNMI login, and long reads must not take turns. Rejections are slow too, so until a login of
+   * this burst has worked, a read must outlast them.
+   */
+  #presumeAccepted(): void {
     if (this.state.rejections > 0) return;
-    permit.isSlow = true;
-    this.#widen();
+    const hasWorked = this.#window > MAX_REJECTIONS;
+    for (const permit of this.#permits.values()) {
+      if (!permit.isSlow || permit.isPresumedAccepted) continue;
+      if (!hasWorked && ageOf(permit) < SILENCE_MS) continue;
+      permit.isPresumedAccepted = true;
+      this.#widen();
+    }
   }
 
   #widen(): void {
@@ -111,6 +123,7 @@ export class LoginQueue {
   }
 
   #advance(): void {
+    this.#presumeAccepted();
     for (let room = this.#room(); room > 0; room -= 1) {
       const id = this.#next()?.attempt.id;
       if (id === undefined) break;
@@ -136,7 +149,8 @@ export class LoginQueue {
   }
 
   #awaitedReplies(): number {
-    return [...this.#permits.values()].filter((permit) => !permit.isSlow && ageOf(permit) < SILENCE_MS).length;
+    return [...this.#permits.values()].filter((permit) => !permit.isPresumedAccepted && ageOf(permit) < SILENCE_MS)
+      .length;
   }
 
   #next(): Waiter | undefined {

@@ -125,13 +125,37 @@ test("the permits of a dead worker lapse", async () => {
   expect((await check(all)).accepted).toBe(200);
 });
 
-test("a long read makes room for two more logins", async () => {
+test.each([2000, 5000])("a rotation costs four rejections if each takes a read of %i ms", async (replyMs) => {
+  let rejected = 0;
+  const logins = FLEET.map(async (device) => {
+    const attempt = attemptOn(device);
+    if ((await guard.ask(attempt)) !== "granted") return;
+    rejected += 1;
+    setTimeout(() => guard.report(attempt, "slow"), 1000);
+    setTimeout(() => guard.report(attempt, "rejected"), replyMs);
+  });
+  await vi.runAllTimersAsync();
+  await Promise.all(logins);
+  expect(rejected).toBe(4);
+});
+
+test("reads that outlast any rejection make room for twice as many logins", async () => {
   const attempts = FLEET.map((device) => attemptOn(device));
   const granted = vi.fn();
   for (const attempt of attempts) void guard.ask(attempt).then(granted);
+  for (const attempt of attempts.slice(0, 3)) guard.report(attempt, "slow");
+  await vi.advanceTimersByTimeAsync(7000);
+  expect(granted).toHaveBeenCalledTimes(3 + 6);
+});
+
+test("after a success, a long read makes room for two more logins", async () => {
+  const attempts = FLEET.map((device) => attemptOn(device));
+  const granted = vi.fn();
+  for (const attempt of attempts) void guard.ask(attempt).then(granted);
+  guard.report(attempts[1]!, "accepted");
   guard.report(attempts[0]!, "slow");
   await vi.advanceTimersByTimeAsync(0);
-  expect(granted).toHaveBeenCalledTimes(5);
+  expect(granted).toHaveBeenCalledTimes(3 + 2 + 2);
 });
 
 test("the state follows the content, not the reference", async () => {
