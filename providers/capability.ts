@@ -44,6 +44,8 @@ function longestMatch(profiles: readonly DeviceProfile[], announcement: readonly
 
 /** Keeps a rejected secret from being sent to many devices. The caller learns of a rejection from the session's error. */
 export interface LoginGate {
+  /** Awaited before connecting to a peer that many sessions share. It may `enter` early. */
+  approach(): Promise<void>;
   /** Awaited once the peer has answered, so that a dead one delays no other. If it rejects, the secret is not sent. */
   enter(): Promise<void>;
   /** Called as early as a reply proves it, because other logins wait. */

@@ -62,7 +62,7 @@ export async function openDevice(request: SessionRequest, { signal, deadline }: 
   const { registry, device, profile } = request;
   const provider = registry.getEnabled(device.provider);
   const resolved = await resolveLogin(request);
-  const gates = new LoginGates(request);
+  const gates = new LoginGates(request, signal);
   try {
     const connection = await provider.connect({
       ...resolved,

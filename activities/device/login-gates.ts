@@ -29,11 +29,16 @@ type Login = Pick<ConnectRequest, "endpoint" | "credentials">;
 
 const SLOW_MS = 1000;
 
+/** For each jump host that a first session of this process is logging in to: whether it answers. */
+const firstContacts = new Map<string, Promise<boolean>>();
+
 export class LoginGates {
   readonly #request: GateRequest;
   readonly #gates: Gate[] = [];
+  readonly #signal: AbortSignal;
 
-  constructor(request: GateRequest) {
+  constructor(request: GateRequest, signal: AbortSignal) {
+    this.#signal = signal;
     this.#request = request;
   }
 
@@ -82,7 +87,7 @@ export class LoginGates {
   #gate(subject: Pick<LoginAttempt, "use" | "reference" | "device">, content: readonly unknown[]): Gate {
     const { secrets, device } = this.#request;
     const secret = { device: "", path: `credential ${subject.use}`, type: "string", text: JSON.stringify(content) };
-    const gate = new Gate(this.#request, {
+    const gate = new Gate(this.#request, this.#signal, {
       ...subject,
       id: randomUUID(),
       site: device.site ?? "",
@@ -99,17 +104,31 @@ class Gate implements LoginGate {
   refusal: unknown;
   readonly #request: GateRequest;
   readonly #attempt: LoginAttempt;
+  readonly #signal: AbortSignal;
+  /** Set if this session makes the first contact. */
+  #tellOthers: ((hasAnswered: boolean) => void) | undefined;
   #entered: Promise<void> | undefined;
   #slowTimer: NodeJS.Timeout | undefined;
   #wasSent = false;
   #hasEnded = false;
 
-  constructor(request: GateRequest, attempt: LoginAttempt) {
+  constructor(request: GateRequest, signal: AbortSignal, attempt: LoginAttempt) {
+    this.#signal = signal;
     this.#request = request;
     this.#attempt = attempt;
   }
 
+  /** One session connects without a permit. The others ask early only if it gets an answer, so a dead host holds none. */
+  async approach(): Promise<void> {
+    const { purpose = "ordinary" } = this.#request;
+    if (purpose !== "ordinary" || this.#hasEnded) return;
+    const answers = firstContacts.get(this.#attempt.device);
+    if (answers === undefined) this.#makeFirstContact();
+    else if (await this.#unlessCancelled(answers)) await this.enter();
+  }
+
   enter(): Promise<void> {
+    this.#tellOthers?.(true);
     this.#entered ??= this.#awaitPermission().catch((error: unknown) => {
       this.refusal = error;
       throw error;
@@ -130,7 +149,32 @@ class Gate implements LoginGate {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
     clearTimeout(this.#slowTimer);
+    this.#endFirstContact();
     if (this.#entered !== undefined) this.#report(this.#wasSent ? result : "unknown");
+  }
+
+  #makeFirstContact(): void {
+    const answers = new Promise<boolean>((resolve) => {
+      this.#tellOthers = resolve;
+    });
+    firstContacts.set(this.#attempt.device, answers);
+  }
+
+  #endFirstContact(): void {
+    if (this.#tellOthers === undefined) return;
+    this.#tellOthers(false);
+    firstContacts.delete(this.#attempt.device);
+  }
+
+  #unlessCancelled<T>(wait: Promise<T>): Promise<T> {
+    const signal = this.#signal;
+    const message = `the login to ${this.#attempt.device} was cancelled`;
+    return new Promise((resolve, reject) => {
+      const cancel = (): void => reject(new ProviderError({ code: ProviderErrorCode.Cancelled, message }));
+      if (signal.aborted) cancel();
+      signal.addEventListener("abort", cancel);
+      wait.finally(() => signal.removeEventListener("abort", cancel)).then(resolve, reject);
+    });
   }
 
   /** A session never waits for this. The server gives up on a permit whose report is lost. */
@@ -141,7 +185,8 @@ class Gate implements LoginGate {
   async #awaitPermission(): Promise<void> {
     const { owner, purpose = "ordinary" } = this.#request;
     let permission: LoginPermission = purpose === "ordinary" ? "ask-again" : "granted";
-    while (permission === "ask-again" && !this.#hasEnded) permission = await owner.askLogin(this.#attempt);
+    while (permission === "ask-again" && !this.#hasEnded)
+      permission = await this.#unlessCancelled(owner.askLogin(this.#attempt));
     if (this.#hasEnded) throw new Error("the session ended before its login");
     if (permission === "suspended") throw notTried(this.#attempt);
     this.#wasSent = true;

@@ -42,7 +42,7 @@ export const DEFAULT_CONNECT_TIMEOUT_MS = 20_000;
 export async function logIn(hop: Hop, jumpHost: Client | undefined, options: HandshakeOptions): Promise<Login> {
   const plan = await planLogin(hop);
   // A jump host drops connections when many are waiting to log in.
-  if (hop.isJumpHost) await hop.credentials.gate?.enter();
+  if (hop.isJumpHost) await hop.credentials.gate?.approach();
   let hostKeys = hostKeyAlgorithms(hop.legacyAlgorithms, expectedKeyTypes(hop));
   let mismatch: ProviderError | undefined;
   for (;;) {
