@@ -14,8 +14,7 @@ import { failureText } from "../failure-text.ts";
 import { enableBatching } from "../fleet/batching.ts";
 import { keywordList } from "../keyword-list.ts";
 import { wasNotTried } from "../../contract/suspension.ts";
-
-const NOT_TRIED = "not contacted: the same credentials failed on the first devices";
+import { NOT_TRIED } from "../../contract/inventory-batches.ts";
 
 /** Downloading a thousand modules takes far longer than a read. Each request has its own time-out. */
 function contactActivities(summary: string, device: AddDeviceInput["device"]): DeviceContact {
