@@ -101,6 +101,24 @@ test("a change is verified and confirmed while its credential is suspended", asy
   expect([(await site.waitForPlan(plan.plan)).state, await alerts()]).toEqual(["applied", []]);
 });
 
+test("an undo logs in while its credential is suspended", async () => {
+  const { account, devices, names } = await fleet("u", Array(5).fill("netconf"));
+  const device = devices[0]!;
+  const plan = await site.put(mtuService({ name: "u", definition: "u", mtu: 9000, targets: ["u0"] }));
+  device.setFaults([{ id: "held", operation: "commit", occurrence: 1, action: { kind: "hold", when: "after" } }]);
+  await site.approve(plan);
+  await eventually("the commit", () => Promise.resolve(mtuOn(device)));
+  account.password = "locked";
+  await site.drift(names.slice(1));
+  await site.api.post(`/plans/${plan.plan}/cancel`, {});
+  expect(await site.api.get("/credentials")).toMatchObject([{ othersAreTried: false }]);
+  account.password = "first word";
+  device.releaseFault("held");
+  const { outcomes } = await site.waitForPlan(plan.plan);
+  expect(outcomes).toMatchObject([{ kind: "rolled-back" }]);
+  expect([mtuOn(device), device.state().pending, await alerts()]).toEqual([undefined, undefined, []]);
+});
+
 test("a wrong enable password is suspended, although each login succeeds", async () => {
   const user = { name: "e", password: "word" };
   const shell = await ShellSimulator.start({ platform: "ios", config: "hostname e\n", user, enable: "right" });
