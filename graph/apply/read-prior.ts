@@ -1,4 +1,5 @@
-import { type Run, batches } from "../database/ladybug.ts";
+import { batches } from "../database/batches.ts";
+import type { Run } from "../database/ladybug.ts";
 import type { DocumentStore } from "../documents/document-store.ts";
 import { DEFINITIONS_AT, KNOWN_SERVICES, SERVICE_AT } from "../statements/reads.ts";
 import { OPEN_END } from "../schema/migrations.ts";

@@ -1,4 +1,5 @@
-import { type Run, batches } from "../database/ladybug.ts";
+import { batches } from "../database/batches.ts";
+import type { Run } from "../database/ladybug.ts";
 import { type BatchStatement, batchesOf } from "../statements/batch-statement.ts";
 import { CLOSE, CONNECT, CREATE_NODES, UPDATE_NODES } from "../statements/writes.ts";
 import { type Change, EDGE_COLUMNS, type EdgeEnd, NODE_COLUMNS, UPDATE_COLUMNS } from "./change.ts";

@@ -1,5 +1,6 @@
 import { itemOfVersion, versionId } from "../apply/forms.ts";
-import { type ResultRow, type Run, batches } from "../database/ladybug.ts";
+import { batches } from "../database/batches.ts";
+import type { ResultRow, Run } from "../database/ladybug.ts";
 import type { RowReader } from "../reads/row-reader.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import { BASELINE_PARTS, ITEMS, VERSIONS, VERSIONS_AT } from "../statements/reads.ts";

@@ -3,7 +3,8 @@
  * in whatever order; then the tables are counted, and only one that has too many rows is searched for them.
  */
 import { EDGE_COLUMNS, type EdgeName, NODE_COLUMNS, type NodeName } from "../apply/change.ts";
-import { type ParameterRow, type PropertyValue, type ResultRow, type Run, batches } from "../database/ladybug.ts";
+import { batches } from "../database/batches.ts";
+import type { ParameterRow, PropertyValue, ResultRow, Run } from "../database/ladybug.ts";
 import type { GraphImage } from "../start/image.ts";
 import { EDGE_COUNTS, EDGE_LABELS, EDGE_ROWS, NODE_COUNTS, NODE_ROWS } from "../statements/checks.ts";
 import { type CheckFinding, MAX_FINDINGS } from "./finding.ts";

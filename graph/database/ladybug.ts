@@ -46,12 +46,6 @@ export interface Ladybug {
   close(): Promise<void>;
 }
 
-export const MAX_BATCH_ROWS = 1000;
-
-export function* batches<T>(rows: readonly T[], size = MAX_BATCH_ROWS): Generator<readonly T[]> {
-  for (let start = 0; start < rows.length; start += size) yield rows.slice(start, start + size);
-}
-
 const ROWS_A_TURN = 2000;
 
 export interface LadybugOptions {

@@ -3,7 +3,7 @@ import { compareText } from "../../model/compare-text.ts";
 import type { GivenApproval } from "../../plan/approval/approvals.ts";
 import type { DecisionEntry, OutcomeEntry } from "../journal/record.ts";
 import type { ApprovalEntry } from "../journal/plan-record.ts";
-import { batches } from "../database/ladybug.ts";
+import { batches } from "../database/batches.ts";
 import * as statements from "../statements/reads.ts";
 import type { Reader, Recorded } from "./reader.ts";
 import type { ApprovalView, Moment, PlanView } from "../plans/plan-view.ts";

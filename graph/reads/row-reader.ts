@@ -1,5 +1,6 @@
 import type { DocumentStore } from "../documents/document-store.ts";
-import { type Parameters, type ResultRow, type Run, batches } from "../database/ladybug.ts";
+import { batches } from "../database/batches.ts";
+import type { Parameters, ResultRow, Run } from "../database/ladybug.ts";
 import { loadText } from "../database/stored-text.ts";
 import { breathe } from "../../runtime/in-turns.ts";
 
