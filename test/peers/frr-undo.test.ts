@@ -160,7 +160,7 @@ router ospf
     expect(summary(await site.apply(plan))).toMatch(/^partial: full unknown/u);
     await routers.full.vtysh("configure\ninterface e1\n no ip ospf passive");
     vi.restoreAllMocks();
-    const ended = await site.planWhen(plan.plan, ({ outcomes }) => outcomes[0].kind !== "unknown");
+    const ended = await site.planWhen(plan.plan, ({ state }) => state !== "partial");
     expect(summary(ended)).toMatch(/full compensated.*removed out of band/u);
     expect(ended.reason).not.toContain("unknown");
   });
