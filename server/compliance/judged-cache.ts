@@ -57,11 +57,13 @@ export class JudgedCache {
     const newest = written ?? (await store.newestRevisions());
     const definitions = await store.definitions({ revision });
     const stamps = new Map<string, string>();
-    for (const { id, provider, profile, chosenProfile, providerConfigRef } of devices) {
+    for (const { id, provider, profile, chosenProfile, providerConfigRef, firstModuleSet } of devices) {
       const config =
         providerConfigRef && definitions.find(({ name }) => name === CONFIG_PREFIX + providerConfigRef)?.document;
       const state = Math.min(newest.get(id) ?? 0, revision);
-      stamps.set(id, [id, state, provider, chosenProfile ?? profile, config, await scopeDigest(store, id)].join(" "));
+      const scope = await scopeDigest(store, id);
+      // A change of dialect records `firstModuleSet` after its revision, and a check may run between the two.
+      stamps.set(id, [id, state, provider, chosenProfile ?? profile, firstModuleSet, config, scope].join(" "));
     }
     return stamps;
   }
