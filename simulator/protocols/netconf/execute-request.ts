@@ -1,4 +1,5 @@
 import { type XmlElement, xmlElement, xmlTextElement } from "../../../codec/xml/xml-element.ts";
+import type { DataSchemaNode } from "../../../model/schema.ts";
 import { type DataTree, emptyTree } from "../../../model/tree.ts";
 import {
   type EditResult,
@@ -72,19 +73,21 @@ function read(device: Device, request: ReadRequest, faults: readonly Fault[]): H
     const namespace = device.offer.dialect.schemaDataNamespace ?? monitoringNamespace;
     return { errors: [], value: xmlTextElement({ namespace, name: "data" }, found.text) };
   }
-  const tree =
-    request.kind === "get" ? device.withState(device.read("running", faults)) : device.read(request.source, faults);
+  const roots = namedRoots(device, request.filter);
+  const stored = device.read(request.kind === "get" ? "running" : request.source, faults);
+  // State is derived from the whole configuration, which a request for the monitoring data does not need.
+  const tree = request.kind === "get" && roots.length > 0 ? device.withState(stored) : stored;
   const text = isPlainRead(device, request) ? configText(tree) : "";
   if (text !== "") return { errors: [], value: { kind: "written", text } };
-  const names = new Set(request.filter?.map(({ name }) => name));
-  const isSelected =
-    request.filter === undefined ||
-    device.recording !== undefined ||
-    [...device.schema.roots.values()].some(({ name, config }) => names.has(name) && (config || hasRoot(tree, name)));
+  const isSelected = device.recording !== undefined || roots.some(({ name, config }) => config || hasRoot(tree, name));
   const config = isSelected ? configOf(device, tree, request.report) : [];
   const content = request.kind === "get" ? [...config, ...stateOf(device)] : config;
   const children = request.filter === undefined ? content : filterSubtree(device.schema, content, request.filter);
   return { errors: [], value: xmlElement({ namespace: baseNamespace, name: "data", children }) };
+}
+
+function namedRoots({ schema }: Device, filter: readonly XmlElement[] | undefined): readonly DataSchemaNode[] {
+  return [...schema.roots.values()].filter((root) => filter?.some(({ name }) => name === root.name) ?? true);
 }
 
 /** The reply shows the whole tree as it is stored. */
