@@ -2,6 +2,7 @@
  * The desired nodes of a large device as blocks of text, which take a tenth of the memory of objects. A look-up decodes
  * one block, and a change encodes only the blocks that it touches. Recently decoded blocks are cached for all devices.
  */
+import { countBefore } from "../model/binary-search.ts";
 import { getOrCreate } from "../model/grouped.ts";
 import type { DesiredItem } from "../model/item.ts";
 import { filledNode, plainTextOf, shapesEqual } from "./item-shape.ts";
@@ -162,15 +163,7 @@ const byPath = (a: DesiredItem, b: DesiredItem): number => (a.item.path < b.item
 
 /** 0 if all are after the path. */
 function lastAtOrBefore<T>(sorted: readonly T[], path: string, keyOf: (each: T) => string): number {
-  let low = 0;
-  let high = sorted.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    const each = sorted[middle];
-    if (each !== undefined && keyOf(each) <= path) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return Math.max(0, countBefore(sorted, (each) => keyOf(each) <= path) - 1);
 }
 
 function merged(nodes: Iterable<DesiredItem>, changes: ItemChanges): DesiredItem[] {

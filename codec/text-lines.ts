@@ -1,4 +1,5 @@
 /** Offsets of a text as line and column. */
+import { countBefore } from "../model/binary-search.ts";
 import type { SourcePosition } from "../model/diagnostic.ts";
 
 /** A text with its name. Finding lines costs one pass over the text, and only when a place is asked for. */
@@ -15,14 +16,11 @@ export class TextLines {
   /** `offset` in UTF-16 units; line and column from 1, the column in UTF-16 units, as editors count. */
   positionOf(offset: number): SourcePosition {
     this.#starts ??= lineStarts(this.text);
-    let low = 0;
-    let high = this.#starts.length - 1;
-    while (low < high) {
-      const middle = (low + high + 1) >> 1;
-      if ((this.#starts[middle] ?? 0) <= offset) low = middle;
-      else high = middle - 1;
-    }
-    return { source: this.#source, line: low + 1, column: offset - (this.#starts[low] ?? 0) + 1 };
+    const line = Math.max(
+      1,
+      countBefore(this.#starts, (start) => start <= offset),
+    );
+    return { source: this.#source, line, column: offset - (this.#starts[line - 1] ?? 0) + 1 };
   }
 }
 

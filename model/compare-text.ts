@@ -1,3 +1,5 @@
+import { countBefore } from "./binary-search.ts";
+
 /** By UTF-16 code units, so that the order is the same on every machine and in every locale. For `sort`. */
 export function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
@@ -10,12 +12,5 @@ export function byKey(a: readonly [string, unknown], b: readonly [string, unknow
 
 /** The index of the first text that is not before `value`. */
 export function lowerBound(sorted: readonly string[], value: string): number {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle] ?? "") < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countBefore(sorted, (each) => each < value);
 }

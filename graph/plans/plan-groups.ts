@@ -1,3 +1,4 @@
+import { countBefore } from "../../model/binary-search.ts";
 import { getOrCreate } from "../../model/grouped.ts";
 import { type PlanView, byCreation, inCreationOrder } from "./plan-view.ts";
 
@@ -61,14 +62,6 @@ export class PlanGroups<Key = string> {
   }
 }
 
-/** A binary search. */
 function countOlder(group: readonly PlanView[], view: PlanView): number {
-  let low = 0;
-  let high = group.length;
-  while (low < high) {
-    const middle = Math.floor((low + high) / 2);
-    if (byCreation(group[middle] ?? view, view) < 0) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countBefore(group, (each) => byCreation(each, view) < 0);
 }

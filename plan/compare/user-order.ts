@@ -1,3 +1,4 @@
+import { countBefore } from "../../model/binary-search.ts";
 import type { LeafListSchema, ListSchema } from "../../model/schema.ts";
 import { type Children, type DataNode, instancesOf } from "../../model/tree.ts";
 
@@ -44,16 +45,10 @@ function longestIncreasing(values: readonly number[]): readonly number[] {
   const ends: number[] = [];
   const previous = new Map<number, number>();
   for (const value of values) {
-    let low = 0;
-    let high = ends.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((ends[middle] ?? value) < value) low = middle + 1;
-      else high = middle;
-    }
-    const before = ends[low - 1];
+    const length = countBefore(ends, (end) => end < value);
+    const before = ends[length - 1];
     if (before !== undefined) previous.set(value, before);
-    ends[low] = value;
+    ends[length] = value;
   }
   const run: number[] = [];
   for (let value = ends.at(-1); value !== undefined; value = previous.get(value)) run.push(value);

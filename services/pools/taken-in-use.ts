@@ -1,4 +1,5 @@
 /** Compares the values that a plan takes with those that devices use. */
+import { countBefore } from "../../model/binary-search.ts";
 import { type Indexes, compareIndexes, extentOfVersion, indexOf, indexesOf } from "./extent.ts";
 import type { Use } from "./in-use.ts";
 import type { UnusedValues } from "./pool-types.ts";
@@ -25,14 +26,7 @@ export function usesOfTaken(
 }
 
 function within<T extends { readonly index: bigint }>(sorted: readonly T[], { from, to }: Indexes): readonly T[] {
-  const countBelow = (index: bigint): number => {
-    let [low, high] = [0, sorted.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((sorted[middle]?.index ?? index) < index) low = middle + 1;
-      else high = middle;
-    }
-    return low;
-  };
-  return sorted.slice(countBelow(from), countBelow(to + 1n));
+  const start = countBefore(sorted, ({ index }) => index < from);
+  const end = countBefore(sorted, ({ index }) => index <= to);
+  return sorted.slice(start, end);
 }

@@ -1,4 +1,5 @@
 /** The entries of a rule list, and the lines that a device prints for them. */
+import { countBefore } from "../../../model/binary-search.ts";
 
 export interface ListEntry {
   readonly seq: number;
@@ -90,12 +91,5 @@ export function printEntries(numbering: Numbering, entries: readonly ListEntry[]
 
 /** The index of the first entry whose number is not lower. */
 export function placeOf(entries: readonly ListEntry[], seq: number): number {
-  let low = 0;
-  let high = entries.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((entries[middle]?.seq ?? seq) < seq) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countBefore(entries, (entry) => entry.seq < seq);
 }
