@@ -64,6 +64,17 @@ const WRITE_AHEAD_LOG: readonly string[] = ["journal_mode=WAL", "synchronous=FUL
 ]);
 
 /**
+ * The server has one history shard, which by default looks for new tasks 20 times a second. A small plan takes about
+ * 50 tasks, one after the other, so it would spend most of its time waiting for that.
+ */
+const PROMPT_TASKS: readonly string[] = ["--dynamic-config-value", "history.transferProcessorMaxPollRPS=100"];
+
+function storageFlags(storage: StartDevServerOptions["storage"]): readonly string[] {
+  if (storage.kind === "memory") return ONE_PARTITION;
+  return ["--db-filename", storage.path, ...WRITE_AHEAD_LOG, ...PROMPT_TASKS];
+}
+
+/**
  * Starts a server and returns when it answers, the namespace `default` exists and all search attributes are registered.
  *
  * Rejects with a TemporalServerError: `data-in-use`, or `start-failed` with what the server said last. Nothing is left
@@ -110,7 +121,7 @@ async function tryStart(options: StartDevServerOptions, claim: DataClaim | undef
     ...(await optionalFlags(options.program)),
     ...["--log-level", "warn", "--namespace", namespace],
     ...attributes.flatMap(([name, type]) => ["--search-attribute", `${name}=${type}`]),
-    ...(options.storage.kind === "file" ? ["--db-filename", options.storage.path, ...WRITE_AHEAD_LOG] : ONE_PARTITION),
+    ...storageFlags(options.storage),
   ];
   const child = await startTiedProcess(
     options.program,
