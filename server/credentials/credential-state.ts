@@ -1,14 +1,17 @@
 /**
- * When a credential may be sent. Three rejections with no success between them suspend it. A wrong password and three
- * broken devices look the same until then, so one other device decides:
+ * When a credential may be sent. Three rejections with no success between them suspend it. A wrong password and broken
+ * devices look the same, so one device decides. It is the third if that is an independent witness, else the fourth:
  *
- *     r1 r2 r3 reject, r9 rejects   the credential is wrong; only a trial may send it again
- *     r1 r2 r3 reject, r9 accepts   r1 to r3 are broken; their next rejections do not count
+ *     r1 r2 reject, witness r9 rejects   the credential is wrong; only a trial may send it again
+ *     r1 r2 reject, witness r9 accepts   r1 and r2 are broken; their next rejections do not count
+ *     r1 r2 r3 reject, one at a time     there was no choice of witness, so r4 decides
  */
 import type { LoginAttempt } from "../../contract/api/credentials/requests.ts";
 
 export const MAX_REJECTIONS = 3;
-export const TRIAL_PAUSE_MS = 3_600_000;
+const TRIAL_PAUSE_MS = 3_600_000;
+/** After a witness has decided, because it may have been broken too. */
+const FIRST_PAUSE_MS = 600_000;
 /** A command may print another secret at each call. */
 const MAX_CHANGE_TRIALS = 3;
 
@@ -18,6 +21,8 @@ export interface CredentialState {
   readonly rejections: number;
   /** Since the last success. */
   readonly rejectedBy: readonly string[];
+  /** The sites of those that were expected to accept it. */
+  readonly sites?: readonly string[];
   readonly lastRejected: number;
   /** Devices that rejected it while others accepted it. */
   readonly broken: readonly string[];
@@ -32,7 +37,7 @@ export interface CredentialState {
   readonly rejectedByNew: boolean;
 }
 
-type Target = Pick<LoginAttempt, "device" | "isNew">;
+export type Target = Pick<LoginAttempt, "device" | "site" | "isNew">;
 
 export const UNTRIED: CredentialState = {
   rejections: 0,
@@ -50,9 +55,22 @@ export function isSuspended({ rejections }: CredentialState): boolean {
   return rejections >= MAX_REJECTIONS;
 }
 
+/** Rejections at only one site may be an outage of its authentication server. */
+export function isWrongAt({ isWrong, sites = [] }: CredentialState, site: string): boolean {
+  return isWrong && (sites.length !== 1 || sites.includes(site));
+}
+
+function wasDecidedByWitness({ isWrong, rejections }: CredentialState): boolean {
+  return isWrong && rejections === MAX_REJECTIONS;
+}
+
+export function pauseMs(state: CredentialState): number {
+  return wasDecidedByWitness(state) ? FIRST_PAUSE_MS : TRIAL_PAUSE_MS;
+}
+
 /** A clock that was set back does not prolong the pause. */
-export function isPauseOver({ lastRejected }: CredentialState, now: number): boolean {
-  return Math.abs(now - lastRejected) >= TRIAL_PAUSE_MS;
+export function isPauseOver(state: CredentialState, now: number): boolean {
+  return Math.abs(now - state.lastRejected) >= pauseMs(state);
 }
 
 export function isTrialDue(state: CredentialState, now: number): boolean {
@@ -65,13 +83,22 @@ export function hasRejected({ rejectedBy, broken }: CredentialState, { device }:
 
 /** Whether the next login decides between a wrong credential and broken devices. */
 export function isDeciding(state: CredentialState): boolean {
-  const counted = state.rejectedBy.filter((device) => !state.broken.includes(device));
-  return counted.length >= MAX_REJECTIONS;
+  return newlyRejecting(state) >= MAX_REJECTIONS;
+}
+
+/** Whether the next login decides, provided that it goes to an independent witness. */
+export function needsWitness(state: CredentialState): boolean {
+  const { rejections, rejectedByNew } = state;
+  return rejections === MAX_REJECTIONS - 1 && newlyRejecting(state) === rejections && !rejectedByNew;
+}
+
+function newlyRejecting({ rejectedBy, broken }: CredentialState): number {
+  return rejectedBy.filter((device) => !broken.includes(device)).length;
 }
 
 export function maySend(state: CredentialState, target: Target, now: number): boolean {
   if (!isSuspended(state) || isTrialDue(state, now)) return true;
-  if (state.isWrong || hasRejected(state, target)) return false;
+  if (isWrongAt(state, target.site) || hasRejected(state, target)) return false;
   // A new device may lack the account too. One is tried only if another new one has just accepted the credential.
   return !isDeciding(state) || !target.isNew || state.acceptedByNew;
 }
@@ -86,11 +113,13 @@ export function afterRejection(state: CredentialState, target: Target, decides: 
   const rejectedBy = including(state.rejectedBy, target.device);
   const isExpected = state.broken.includes(target.device) && !state.rejectedBy.includes(target.device);
   if (isExpected && !isSuspended(state)) return { ...state, rejectedBy };
+  const { sites = [] } = state;
   const second = secondChance(state, target, now);
   return {
     ...state,
     rejections: state.rejections + 1,
     rejectedBy: rejectedBy.filter((device) => device !== second),
+    sites: mayLackAccount(state, target) ? sites : including(sites, target.site),
     lastRejected: now,
     isWrong: isWrongAfter(state, target, decides, now),
     hasTrial: false,
@@ -99,16 +128,20 @@ export function afterRejection(state: CredentialState, target: Target, decides: 
   };
 }
 
-/** A device that is new, or has rejected before, may lack the account. If it had the trial, another device decides. */
+function mayLackAccount(state: CredentialState, target: Target): boolean {
+  return target.isNew || hasRejected(state, target);
+}
+
+/** If a device that may lack the account had the trial, another device decides. */
 function isWrongAfter(state: CredentialState, target: Target, decides: boolean, now: number): boolean {
-  if (target.isNew || hasRejected(state, target)) return state.isWrong && !isTrialDue(state, now);
+  if (mayLackAccount(state, target)) return state.isWrong && !isTrialDue(state, now);
   return state.isWrong || decides;
 }
 
 /** Every device may have rejected by the time of such a trial, so the one whose rejection is oldest may decide too. */
 function secondChance(state: CredentialState, target: Target, now: number): string | undefined {
   const isTrial = isSuspended(state) && isTrialDue(state, now);
-  if (!isTrial || !hasRejected(state, target)) return undefined;
+  if (!isTrial || !hasRejected(state, target) || wasDecidedByWitness(state)) return undefined;
   return state.rejectedBy.find((device) => device !== target.device && !state.broken.includes(device));
 }
 
@@ -122,6 +155,6 @@ export function afterChange(state: CredentialState): CredentialState {
   return { ...state, hasTrial: true, changes: state.changes + 1 };
 }
 
-function including(devices: readonly string[], device: string): readonly string[] {
-  return devices.includes(device) ? devices : [...devices, device];
+function including(names: readonly string[], name: string): readonly string[] {
+  return names.includes(name) ? names : [...names, name];
 }

@@ -1,9 +1,10 @@
 /**
  * Paces the logins with one credential, like TCP's slow start. The password may have been rotated since its last use,
- * so a burst starts with three logins, and each success makes room for one more: 3, 6, 12, 24 at a time.
+ * so a burst starts with two logins, and each success makes room for one more: 2, 4, 8, 16 at a time.
  */
 import type { LoginAttempt, LoginResult } from "../../contract/api/credentials/requests.ts";
 import type { LoginPermission } from "../../contract/api/credentials/views.ts";
+import { chooseWitness } from "./choose-witness.ts";
 import {
   type CredentialState,
   MAX_REJECTIONS,
@@ -14,22 +15,25 @@ import {
   isSuspended,
   isTrialDue,
   maySend,
+  needsWitness,
   withBroken,
 } from "./credential-state.ts";
 
-const MAX_WINDOW = 64;
+/** The last login before a suspension is kept for a witness. */
+const FIRST_WINDOW = MAX_REJECTIONS - 1;
+/** A rotation in the middle of a burst fails this many logins before the first rejection arrives. */
+const MAX_WINDOW = 16;
 /** A device or worker that is silent for this long makes room for others. A rejection often takes 2 to 5 s. */
 const SILENCE_MS = 7000;
 /** After this, the worker is taken for dead. */
 const FORGET_MS = 120_000;
-/** For this long, a device that has rejected the credential leaves a trial to the others. */
+/** While the credential is in doubt, a login waits this long for a device whose reply would prove more. */
 const YIELD_MS = 1000;
 /** Shorter than a worker's time-out for a request. */
 const POLL_MS = 15_000;
 const TICK_MS = 250;
 
-interface Waiter {
-  readonly attempt: LoginAttempt;
+interface Waiter extends LoginAttempt {
   readonly since: number;
   readonly answer: (permission: LoginPermission) => void;
 }
@@ -38,17 +42,28 @@ interface Permit {
   /** Replies arrive in another order than the one in which the logins were sent. */
   readonly order: number;
   readonly since: number;
+  /** A rejection shows that the credential is wrong. */
   readonly decides: boolean;
   /** The request that proves the login has had no reply for a while. */
   isSlow?: boolean;
-  isPresumedAccepted?: boolean;
 }
 
+interface Choice {
+  readonly waiter: Waiter | undefined;
+  readonly decides: boolean;
+}
+
+/** All collections are in order of age. Only a credential in doubt needs more than their first entries. */
 export class LoginQueue {
   state: CredentialState;
   readonly #waiters = new Map<string, Waiter>();
+  /** The waiters whose device had not rejected the credential when they asked. */
+  readonly #preferred = new Set<Waiter>();
   readonly #permits = new Map<string, Permit>();
-  #window = MAX_REJECTIONS;
+  /** The permits that occupy the window. */
+  readonly #awaited = new Set<Permit>();
+  readonly #acceptedInBurst = new Set<string>();
+  #window = FIRST_WINDOW;
   #sent = 0;
   #newestAccepted = 0;
   #newestRejected = 0;
@@ -67,50 +82,52 @@ export class LoginQueue {
     if (this.#permits.has(attempt.id)) return Promise.resolve("granted");
     this.#answer(attempt.id, "ask-again");
     // The reads of an earlier burst must not widen the window of a new one.
-    this.#presumeAccepted();
-    if (this.#waiters.size === 0 && this.#awaitedReplies() === 0) this.#window = MAX_REJECTIONS;
+    this.#expirePermits();
+    if (this.#waiters.size === 0 && this.#awaited.size === 0) this.#startBurst();
+    this.#allowRecheck(attempt);
     return new Promise((answer) => {
-      this.#waiters.set(attempt.id, { attempt, since: performance.now(), answer });
-      this.#advance();
+      const waiter = { ...attempt, since: performance.now(), answer };
+      this.#waiters.set(waiter.id, waiter);
+      if (!hasRejected(this.state, waiter)) this.#preferred.add(waiter);
+      // During a suspension, the next tick serves all arrivals in one pass.
+      if (this.#waiters.size === 1 || !isSuspended(this.state)) this.#advance();
     });
   }
 
   /** A login that confirms or undoes a change is reported without a permit. */
   report(attempt: LoginAttempt, result: LoginResult): void {
     const permit = this.#permits.get(attempt.id) ?? this.#newPermit(false);
-    if (result === "slow") permit.isSlow = true;
-    else this.#permits.delete(attempt.id);
+    if (result === "slow") {
+      permit.isSlow = true;
+      return;
+    }
+    this.#permits.delete(attempt.id);
+    this.#awaited.delete(permit);
     this.#answer(attempt.id, "ask-again");
     if (result === "accepted") this.#accepted(attempt, permit);
     if (result === "rejected") this.#rejected(attempt, permit);
     this.#advance();
   }
 
+  #startBurst(): void {
+    this.#window = FIRST_WINDOW;
+    if (!this.state.isWrong) this.#acceptedInBurst.clear();
+  }
+
+  /** A burst that ends with many broken devices looks like a rotation. A device from its start tells them apart. */
+  #allowRecheck({ device }: LoginAttempt): void {
+    if (!this.state.isWrong || !this.#acceptedInBurst.has(device)) return;
+    this.#acceptedInBurst.clear();
+    this.state = { ...this.state, hasTrial: true };
+  }
+
   #accepted(attempt: LoginAttempt, { order }: Permit): void {
+    this.#acceptedInBurst.add(attempt.device);
     this.#newestAccepted = Math.max(this.#newestAccepted, order);
     // The password may have been rotated between the two logins.
     if (order < this.#newestRejected) return;
     this.state = afterSuccess(this.state, attempt);
     this.#widen();
-  }
-
-  /**
-   * Only a read proves a gNMI login, and long reads must not take turns. Rejections are slow too, so until a login of
-   * this burst has worked, a read must outlast them.
-   */
-  #presumeAccepted(): void {
-    if (this.state.rejections > 0) return;
-    const hasWorked = this.#window > MAX_REJECTIONS;
-    for (const permit of this.#permits.values()) {
-      if (!permit.isSlow || permit.isPresumedAccepted) continue;
-      if (!hasWorked && ageOf(permit) < SILENCE_MS) continue;
-      permit.isPresumedAccepted = true;
-      this.#widen();
-    }
-  }
-
-  #widen(): void {
-    if (this.#waiters.size > 0) this.#window = Math.min(this.#window + 1, MAX_WINDOW);
   }
 
   #rejected(attempt: LoginAttempt, { order, decides }: Permit): void {
@@ -122,58 +139,85 @@ export class LoginQueue {
     if (this.state.rejections > 0) this.#newestRejected = Math.max(this.#newestRejected, order);
   }
 
+  #widen(): void {
+    if (this.#waiters.size > 0) this.#window = Math.min(this.#window + 1, MAX_WINDOW);
+  }
+
+  #expirePermits(): void {
+    for (const permit of this.#awaited) {
+      if (ageOf(permit) < SILENCE_MS) break;
+      this.#awaited.delete(permit);
+      // Only a read proves a gNMI login. This one has outlasted any rejection.
+      if (permit.isSlow && this.state.rejections === 0) this.#widen();
+    }
+    for (const [id, permit] of this.#permits) {
+      if (ageOf(permit) < FORGET_MS) break;
+      this.#permits.delete(id);
+    }
+  }
+
   #advance(): void {
-    this.#presumeAccepted();
-    for (let room = this.#room(); room > 0; room -= 1) {
-      const id = this.#next()?.attempt.id;
-      if (id === undefined) break;
-      this.#permits.set(id, this.#newPermit(isDeciding(this.state)));
-      this.#answer(id, "granted");
+    this.#expirePermits();
+    const limit = this.state.rejections === 0 ? this.#window : 1;
+    while (this.#awaited.size < limit) {
+      const { waiter, decides } = this.#choose();
+      if (waiter === undefined) break;
+      this.#grant(waiter, decides);
     }
     // A reply that is still awaited may end the suspension.
-    if (isSuspended(this.state) && this.#awaitedReplies() === 0) this.#refuseWaiters();
+    if (isSuspended(this.state) && this.#awaited.size === 0) this.#refuseWaiters();
     if (this.#waiters.size > 0) this.#timer ??= setTimeout(() => this.#tick(), TICK_MS).unref();
   }
 
   #tick(): void {
     this.#timer = undefined;
-    for (const [id, waiter] of this.#waiters) if (ageOf(waiter) >= POLL_MS) this.#answer(id, "ask-again");
+    for (const waiter of this.#waiters.values()) {
+      if (ageOf(waiter) < POLL_MS) break;
+      this.#answer(waiter.id, "ask-again");
+    }
     this.#advance();
   }
 
-  #room(): number {
-    for (const [id, permit] of this.#permits) if (ageOf(permit) >= FORGET_MS) this.#permits.delete(id);
-    const { rejections } = this.state;
-    const limit = rejections === 0 ? this.#window : Math.max(1, MAX_REJECTIONS - rejections);
-    return limit - this.#awaitedReplies();
+  #choose(): Choice {
+    if (isSuspended(this.state)) return this.#chooseInDoubt();
+    const [oldest] = this.#preferred.size > 0 ? this.#preferred : this.#waiters.values();
+    if (oldest === undefined || this.#yields(oldest)) return { waiter: undefined, decides: false };
+    return this.state.rejections < FIRST_WINDOW ? { waiter: oldest, decides: false } : this.#chooseInDoubt();
   }
 
-  #awaitedReplies(): number {
-    return [...this.#permits.values()].filter((permit) => !permit.isPresumedAccepted && ageOf(permit) < SILENCE_MS)
-      .length;
-  }
-
-  #next(): Waiter | undefined {
+  #chooseInDoubt(): Choice {
     const { state } = this;
     const now = Date.now();
-    const allowed = [...this.#waiters.values()].filter((each) => maySend(state, each.attempt, now));
-    // Broken devices are often neighbours, so a trial goes to the other end of the queue.
-    if (isSuspended(state)) allowed.reverse();
-    return allowed.find(({ attempt }) => !hasRejected(state, attempt)) ?? allowed.find((each) => !this.#yields(each));
+    const allowed = [...this.#waiters.values()].filter((each) => maySend(state, each, now));
+    const untried = allowed.filter((each) => !hasRejected(state, each));
+    const managed = untried.filter(({ isNew }) => !isNew);
+    const witness = chooseWitness(state, managed);
+    if (witness?.isIndependent && needsWitness(state)) return { waiter: witness.target, decides: true };
+    const waiter = witness?.target ?? untried.at(-1) ?? allowed.findLast((each) => !this.#yields(each));
+    return { waiter, decides: isDeciding(state) };
   }
 
   #yields(waiter: Waiter): boolean {
     const { state } = this;
+    if (ageOf(waiter) >= YIELD_MS) return false;
+    if (needsWitness(state)) return !waiter.isNew;
     if (state.isWrong && !isTrialDue(state, Date.now())) return false;
     const isInDoubt = isSuspended(state) || state.rejectedBy.length >= MAX_REJECTIONS;
-    return isInDoubt && hasRejected(state, waiter.attempt) && ageOf(waiter) < YIELD_MS;
+    return isInDoubt && hasRejected(state, waiter);
   }
 
   #refuseWaiters(): void {
-    for (const [id, waiter] of this.#waiters) {
-      const isRefused = !maySend(this.state, waiter.attempt, Date.now()) && !this.#yields(waiter);
-      if (isRefused) this.#answer(id, "suspended");
+    for (const waiter of this.#waiters.values()) {
+      const isRefused = !maySend(this.state, waiter, Date.now()) && !this.#yields(waiter);
+      if (isRefused) this.#answer(waiter.id, "suspended");
     }
+  }
+
+  #grant({ id }: Waiter, decides: boolean): void {
+    const permit = this.#newPermit(decides);
+    this.#permits.set(id, permit);
+    this.#awaited.add(permit);
+    this.#answer(id, "granted");
   }
 
   #newPermit(decides: boolean): Permit {
@@ -182,8 +226,11 @@ export class LoginQueue {
   }
 
   #answer(id: string, permission: LoginPermission): void {
-    this.#waiters.get(id)?.answer(permission);
+    const waiter = this.#waiters.get(id);
+    if (waiter === undefined) return;
     this.#waiters.delete(id);
+    this.#preferred.delete(waiter);
+    waiter.answer(permission);
   }
 }
 

@@ -7,7 +7,7 @@ import { namesText } from "../../plan/text/value-text.ts";
 import { notFound } from "../request-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { type CredentialGuard, type CredentialRecord, type CredentialSource, sourceKey } from "./credential-guard.ts";
-import { TRIAL_PAUSE_MS, isPauseOver, isSuspended, isTrialDue } from "./credential-state.ts";
+import { isPauseOver, isSuspended, isTrialDue, isWrongAt, pauseMs } from "./credential-state.ts";
 
 type Context = Pick<ServerContext, "store" | "credentials">;
 
@@ -36,7 +36,8 @@ export function retryCredentials(guard: CredentialGuard, wanted: string | undefi
 export function suspensionOf(guard: CredentialGuard, device: DeviceRecord): string | undefined {
   const source = sourcesOf(device).find((each) => {
     const state = guard.stateOf(each);
-    const isAffected = state.isWrong || each.use === "jump-host" || state.rejectedBy.includes(device.name);
+    const isAffected =
+      isWrongAt(state, each.site) || each.use === "jump-host" || state.rejectedBy.includes(device.name);
     return isSuspended(state) && isAffected;
   });
   return source && suspensionText(source);
@@ -76,8 +77,8 @@ function viewOf({ sources, state }: CredentialRecord): SuspendedCredential | und
     sites: [...new Set(sources.map(({ site }) => site))].filter((site) => site !== "").sort(),
     use,
     rejectedBy: state.rejectedBy,
-    othersAreTried: !state.isWrong,
+    othersAreTried: sources.some(({ site }) => !isWrongAt(state, site)),
     lastRejected: new Date(state.lastRejected).toISOString(),
-    nextTrial: isTrialDue(state, Date.now()) ? undefined : new Date(state.lastRejected + TRIAL_PAUSE_MS).toISOString(),
+    nextTrial: isTrialDue(state, Date.now()) ? undefined : new Date(state.lastRejected + pauseMs(state)).toISOString(),
   };
 }

@@ -111,10 +111,11 @@ describePeer("OpenSSH", missingOpenSsh(), () => {
     await expect(logIn({ jumpHosts: [noForwarding] })).rejects.toThrow(/jump host .* did not forward/);
   });
 
+  // Among devices, the third decides only if enough sessions have connected by then.
   it.each([
     ["devices", 4],
     ["a jump host", 3],
-  ])("sends a wrong password to %s %i times in eight sessions", async (peer, times) => {
+  ])("sends a wrong password to %s at most %i times in eight sessions", async (peer, limit) => {
     const port = await lab.startSshd([keys.ed25519], keys.user, ["AuthenticationMethods password"]);
     const user = `absent${String(port)}`;
     const file = `${lab.home}/${user}.json`;
@@ -139,7 +140,8 @@ describePeer("OpenSSH", missingOpenSsh(), () => {
         deadline: Infinity,
       });
     const errors = await Promise.all("abcdefgh".split("").map((name) => open(name).then(() => "", String)));
-    expect(errors.filter((error) => error.includes("login not tried"))).toHaveLength(8 - times);
+    const times = errors.filter((error) => !error.includes("login not tried")).length;
+    expect([3, limit]).toContain(times);
     const failures = (): number => lab.log.split(`Failed password for invalid user ${user}`).length - 1;
     await eventually("the log of sshd", () => Promise.resolve(failures() >= times || undefined));
     expect(failures()).toBe(times);

@@ -36,14 +36,14 @@ function writeLogin(username: string, password: string, enable?: string): string
 }
 
 /** Imported devices that share one account. */
-async function fleet(prefix: string, providers: readonly ("netconf" | "gnmi" | "restconf")[]) {
+async function fleet(prefix: string, providers: readonly ("netconf" | "gnmi" | "restconf")[], options = {}) {
   const account = { name: prefix, password: "first word" };
   const credentials = writeLogin(prefix, account.password);
   const devices = await Promise.all(
     providers.map(async (provider, index) => {
       const name = `${prefix}${String(index)}`;
       const usesTls = provider !== "netconf";
-      const device = await site.start(name, { users: [account], ...(usesTls && { [provider]: {} }) });
+      const device = await site.start(name, { ...options, users: [account], ...(usesTls && { [provider]: {} }) });
       const address = `127.0.0.1:${String(usesTls ? device.ports[provider] : device.port)}`;
       const tls = usesTls && { hostKey: undefined, tls: { mode: "insecure" }, modules: exampleModules() };
       expect(await site.add({ name, address, provider, credentials, ...tls })).toMatchObject({ kind: "completed" });
@@ -65,13 +65,16 @@ test("a rotated password is suspended for every workflow and protocol, also afte
   const waiting = await plan();
   account.password = "second word";
   const { state, outcomes } = await site.apply(waiting);
-  expect([state, rejected()]).toEqual(["aborted", 4]);
+  expect(state).toBe("aborted");
+  // The third device decides only if all sessions have connected by then.
+  const cost = rejected();
+  expect([3, 4]).toContain(cost);
   expect(outcomes).toMatchObject(names.map(() => ({ kind: "not-applied" })));
   expect((await site.status()).devices.map(({ sync }) => sync.kind)).not.toContain("in-sync");
 
   await site.worker().shutDown();
   await site.restart();
-  expect([await inSync(names), rejected()]).toEqual([0, 4]);
+  expect([await inSync(names), rejected()]).toEqual([0, cost]);
   expect(await alerts()).toMatchObject([{ message: expect.stringContaining(credentials) }]);
   expect(await tenure("status")).toMatch(/^r0, r1.* login not tried: credential file:/mu);
   expect(readFileSync(join(site.folder, "access", "credentials.jsonl"), "utf8")).not.toContain("first word");
@@ -80,10 +83,10 @@ test("a rotated password is suspended for every workflow and protocol, also afte
   expect(await tenure("credentials", "retry", "env:OTHER")).toContain("no suspended credential");
   expect(await tenure("credentials", "retry", credentials)).toContain("at the next login");
   expect(await tenure("audit")).toContain("credential.retry");
-  expect([await inSync(names), rejected()]).toEqual([0, 5]);
+  expect([await inSync(names), rejected()]).toEqual([0, cost + 1]);
 
   writeLogin("r", account.password);
-  expect([await inSync(names), rejected(), await alerts()]).toEqual([7, 5, []]);
+  expect([await inSync(names), rejected(), await alerts()]).toEqual([7, cost + 1, []]);
 });
 
 test("a change is verified and confirmed while its credential is suspended", async () => {

@@ -38,6 +38,7 @@ async function check(
     while (permission === "ask-again") permission = await guard.ask(attempt);
     if (permission === "suspended") return;
     const result = accepts(device) ? "accepted" : "rejected";
+    if (result === "rejected") setTimeout(() => guard.report(attempt, "slow"), 2 * REPLY_MS);
     await new Promise((resolve) => setTimeout(resolve, result === "accepted" ? REPLY_MS : 4 * REPLY_MS));
     counts[result] += 1;
     guard.report(attempt, result);
@@ -50,15 +51,19 @@ const all = (): boolean => true;
 const none = (): boolean => false;
 const rejections = async (more?: (device: string) => Partial<LoginAttempt>) => (await check(none, more)).rejected;
 
-test("200 healthy devices log in within seven rounds", async () => {
+test("200 healthy devices log in within fifteen rounds", async () => {
   const start = Date.now();
   expect((await check(all)).accepted).toBe(200);
-  expect((Date.now() - start) / REPLY_MS).toBe(7);
+  expect((Date.now() - start) / REPLY_MS).toBe(15);
 });
 
-test("a rotation costs four rejections, and each trial one", async () => {
+test("a rotation costs three rejections, and each trial one", async () => {
   await check(all);
-  expect([await rejections(), await rejections()]).toEqual([4, 0]);
+  expect([await rejections(), await rejections()]).toEqual([3, 0]);
+  vi.advanceTimersByTime(600_000);
+  expect([await rejections(), await rejections()]).toEqual([1, 0]);
+  vi.advanceTimersByTime(600_000);
+  expect(await rejections()).toBe(0);
   vi.advanceTimersByTime(3_600_000);
   expect([await rejections(), await rejections()]).toEqual([1, 0]);
   guard.allowTrial(all);
@@ -67,16 +72,65 @@ test("a rotation costs four rejections, and each trial one", async () => {
   expect((await check(all, () => ({ fingerprint: "right" }))).accepted).toBe(200);
 });
 
-test("a rotation in the middle of a burst costs little more than the logins in progress", async () => {
-  let left = 10;
-  expect((await check(() => (left -= 1) >= 0)).rejected).toBeLessThanOrEqual(14);
-  expect(await rejections()).toBe(0);
+test.each([1, 10, 100])("a rotation after %i logins of a burst costs at most 18 rejections", async (successes) => {
+  let left = successes;
+  expect((await check(() => (left -= 1) >= 0)).rejected).toBeLessThanOrEqual(17);
+  expect([await rejections(), await rejections()]).toEqual([1, 0]);
+});
+
+test("three adjacent broken devices stop no other, in any order of arrival", async () => {
+  const ten = FLEET.slice(5, 15);
+  for (let start = 0; start < 8; start += 1) {
+    const broken = ten.slice(start, start + 3);
+    const healthy = ten.filter((device) => !broken.includes(device));
+    for (const last of broken) {
+      guard = new CredentialGuard();
+      const order = [...broken.filter((device) => device !== last), ...healthy, last];
+      expect((await check((device) => healthy.includes(device), undefined, order)).accepted).toBe(7);
+    }
+  }
+});
+
+test("a command for three distant broken devices stops no other", async () => {
+  const broken = ["r0", "r90", "r199"];
+  await check(none, undefined, broken);
+  expect((await check((device) => !broken.includes(device))).accepted).toBe(197);
+});
+
+test("a broken witness delays the others by ten minutes", async () => {
+  const works = (device: string): boolean => !["r0", "r1", "r199"].includes(device);
+  expect(await check(works)).toEqual({ accepted: 0, rejected: 3 });
+  vi.advanceTimersByTime(600_000);
+  expect((await check(works)).accepted).toBe(197);
+});
+
+const WEST = FLEET.slice(50, 60);
+const EAST = FLEET.filter((device) => !WEST.includes(device));
+const isWest = (device: string): boolean => WEST.includes(device);
+const atSite = (device: string) => ({ site: isWest(device) ? "west" : "east" });
+
+test("an outage of one site's authentication server stops no other site", async () => {
+  for (let pass = 0; pass < 3; pass += 1) {
+    await check(isWest, atSite, EAST);
+    const records = guard.records();
+    guard = new CredentialGuard();
+    guard.restore(records, () => undefined);
+    expect((await check(isWest, atSite, WEST)).accepted).toBe(10);
+    expect((await check(isWest, atSite)).accepted).toBe(10);
+  }
+  await check(all, atSite, WEST);
+  expect((await check(all, atSite)).accepted).toBe(200);
+});
+
+test("a rotation costs three rejections at sites that are checked together", async () => {
+  expect([await rejections(atSite), await rejections(atSite)]).toEqual([3, 0]);
 });
 
 test.each([
   ["the first three", FLEET.slice(0, 3)],
   ["the first twenty", FLEET.slice(0, 20)],
   ["the last ten", FLEET.slice(-10)],
+  ["the last forty", FLEET.slice(-40)],
   ["every fifth", FLEET.filter((_, index) => index % 5 === 0)],
 ])("devices without the account stop no other: %s", async (_, broken) => {
   for (let pass = 0; pass < 4; pass += 1)
@@ -121,11 +175,11 @@ test("new devices without the account do not stop the managed ones", async () =>
 });
 
 test("the permits of a dead worker lapse", async () => {
-  for (const device of "abc") await guard.ask(attemptOn(device));
+  for (const device of "ab") await guard.ask(attemptOn(device));
   expect((await check(all)).accepted).toBe(200);
 });
 
-test.each([2000, 5000])("a rotation costs four rejections if each takes a read of %i ms", async (replyMs) => {
+test.each([2000, 5000])("a rotation costs three rejections if each takes a read of %i ms", async (replyMs) => {
   let rejected = 0;
   const logins = FLEET.map(async (device) => {
     const attempt = attemptOn(device);
@@ -136,31 +190,22 @@ test.each([2000, 5000])("a rotation costs four rejections if each takes a read o
   });
   await vi.runAllTimersAsync();
   await Promise.all(logins);
-  expect(rejected).toBe(4);
+  expect(rejected).toBe(3);
 });
 
 test("reads that outlast any rejection make room for twice as many logins", async () => {
   const attempts = FLEET.map((device) => attemptOn(device));
   const granted = vi.fn();
   for (const attempt of attempts) void guard.ask(attempt).then(granted);
-  for (const attempt of attempts.slice(0, 3)) guard.report(attempt, "slow");
+  for (const attempt of attempts.slice(0, 2)) guard.report(attempt, "slow");
   await vi.advanceTimersByTimeAsync(7000);
-  expect(granted).toHaveBeenCalledTimes(3 + 6);
-});
-
-test("after a success, a long read makes room for two more logins", async () => {
-  const attempts = FLEET.map((device) => attemptOn(device));
-  const granted = vi.fn();
-  for (const attempt of attempts) void guard.ask(attempt).then(granted);
-  guard.report(attempts[1]!, "accepted");
-  guard.report(attempts[0]!, "slow");
-  await vi.advanceTimersByTimeAsync(0);
-  expect(granted).toHaveBeenCalledTimes(3 + 2 + 2);
+  expect(granted).toHaveBeenCalledTimes(2 + 4);
 });
 
 test("the state follows the content, not the reference", async () => {
-  expect(await rejections((device) => ({ reference: `command:/${device}` }))).toBe(4);
-  expect(await rejections(() => ({ site: "east" }))).toBe(0);
+  expect(await rejections((device) => ({ reference: `command:/${device}` }))).toBe(3);
+  expect(await rejections(() => ({ site: "east" }))).toBe(1);
+  expect(await rejections(() => ({ site: "north" }))).toBe(0);
   expect((await check(all, () => ({ site: "west", fingerprint: "b" }))).accepted).toBe(200);
   expect(await rejections(() => ({ site: "east" }))).toBe(0);
 });
@@ -170,5 +215,5 @@ test("a command that prints another password at each call gets three trials", as
   expect((await check(all, oneTime)).accepted).toBe(200);
   const counts = [];
   for (let pass = 0; pass < 6; pass += 1) counts.push(await rejections(oneTime));
-  expect(counts).toEqual([4, 1, 1, 1, 0, 0]);
+  expect(counts).toEqual([3, 1, 1, 1, 0, 0]);
 });
