@@ -2,6 +2,7 @@
 import { parseConfig } from "../../simulator/shell/config-lines.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { CREDENTIALS, USER } from "../support/pipeline-world.ts";
+import type { Account } from "./account.ts";
 import { cliConfig, nodesInLines } from "./notation.ts";
 import type { Table } from "./tables.ts";
 
@@ -23,8 +24,8 @@ export const ROTATION_ENV = {
 export class CliDevice {
   readonly #shell: ShellSimulator;
 
-  static async start(nodes: Table<string>): Promise<CliDevice> {
-    return new CliDevice(await ShellSimulator.start({ platform: "ios", config: cliConfig(nodes), user: USER }));
+  static async start(nodes: Table<string>, user: Account): Promise<CliDevice> {
+    return new CliDevice(await ShellSimulator.start({ platform: "ios", config: cliConfig(nodes), user }));
   }
 
   private constructor(shell: ShellSimulator) {

@@ -44,6 +44,12 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     put("file", "s5", leaf("c", "2")),
     { kind: "revert", pick: 0, ...APPROVED },
   ],
+  "a suspended credential stops a write, but no confirm or undo": [
+    { kind: "edit", place: "core n", value: "2", ...WHOLE, fate: { suspendedBefore: "confirm" } },
+    { kind: "edit", place: "e1 n", value: "2", ...WHOLE, fate: { suspendedBefore: "undo" } },
+    { kind: "edit", place: "e2 n", value: "2", ...WHOLE, fate: { suspendedBefore: "write" } },
+    { kind: "retry", pick: 0 },
+  ],
   "an open plan does not get a reserved value": [
     put("file", "s3", NONE, OPEN),
     put("file", "s4", NONE),

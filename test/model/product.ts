@@ -18,8 +18,9 @@ import { type RunningEngine, startEngine, startInProcess } from "../support/engi
 import { eventually } from "../support/eventually.ts";
 import { type Netbox, startNetbox } from "../support/netbox/one-device.ts";
 import type { WorkerProcess } from "../support/pipeline-process.ts";
-import { CREDENTIALS, CREDENTIALS_ENV, USER } from "../support/pipeline-world.ts";
+import { CREDENTIALS, CREDENTIALS_ENV } from "../support/pipeline-world.ts";
 import { type RawApi, rawApi } from "../support/raw-api.ts";
+import { Account } from "./account.ts";
 import { CliDevice, OTHER_DIALECT, PROFILE, ROTATION_ENV } from "./cli-device.ts";
 import { DEFINITION, MODULES, POLICY, POOL, documentFor, instanceDocument } from "./documents.ts";
 import { FIRST_PUT } from "./files.ts";
@@ -60,6 +61,7 @@ export class Product {
   /** The YANG devices. */
   readonly devices: Table<Simulator>;
   readonly cli: CliDevice;
+  readonly account: Account;
   readonly #netbox: Netbox;
   readonly #root = mkdtempSync(join(tmpdir(), "tenure-model-"));
   #folder = join(this.#root, "template");
@@ -70,23 +72,26 @@ export class Product {
   static async start(): Promise<Product> {
     Object.assign(process.env, CREDENTIALS_ENV, ROTATION_ENV);
     const { running } = new Network();
+    const account = new Account();
     const devices: Record<string, Simulator> = {};
     for (const name of Object.keys(KINDS)) {
       const initialConfigXml = linkXml(contentFor(name, running));
       devices[name] = await startSimulator({
         name,
         modules: MODULES,
-        users: [USER],
+        users: [account],
         initialConfigXml,
         ...KINDS[name]!.simulator,
       });
     }
-    const product = new Product(devices, await CliDevice.start(running), await startNetbox(SYNCED, { v: "1" }));
+    const cli = await CliDevice.start(running, account);
+    const product = new Product(devices, cli, account, await startNetbox(SYNCED, { v: "1" }));
     await product.#makeTemplate();
     return product;
   }
 
-  private constructor(devices: Table<Simulator>, cli: CliDevice, netbox: Netbox) {
+  private constructor(devices: Table<Simulator>, cli: CliDevice, account: Account, netbox: Netbox) {
+    this.account = account;
     this.cli = cli;
     this.#netbox = netbox;
     this.devices = devices;
@@ -130,6 +135,7 @@ export class Product {
   async reset({ running }: Network): Promise<void> {
     await this.#close();
     this.setClock(0);
+    this.account.restore();
     rmSync(this.#folder, { recursive: true });
     this.#folder = join(this.#root, String((this.#copies += 1)));
     cpSync(join(this.#root, "template"), this.#folder, { recursive: true });

@@ -11,6 +11,7 @@ import type { Product } from "./product.ts";
 import { CLI, DEVICES } from "./reference.ts";
 import { mayRotate, rotate } from "./rotating.ts";
 import type { Planning, Request, Step } from "./steps.ts";
+import { applySuspended } from "./suspending.ts";
 import { type Place, deviceOf, same } from "./tables.ts";
 import { Trial, expectNone } from "./trial.ts";
 
@@ -196,7 +197,9 @@ export class Sequence extends Trial {
       const first = open.findLast((each) => each !== plan && gateOf(this, each) !== undefined);
       return first === undefined ? compare(this) : overlap(this, first, plan);
     }
-    if (fate === "approved" || down.has(fate.down)) return apply(this, plan);
+    if (fate === "approved") return apply(this, plan);
+    if ("suspendedBefore" in fate) return applySuspended(this, plan, fate.suspendedBefore);
+    if (down.has(fate.down)) return apply(this, plan);
     this.#setDown(fate.down, true);
     await apply(this, plan);
     this.#setDown(fate.down, false);

@@ -10,14 +10,25 @@ export type Condition = "hold" | "window";
 export const ROTATION_FAULTS = ["none", "mistyped", "cut"] as const;
 export type RotationFault = (typeof ROTATION_FAULTS)[number];
 
+export const SUSPENDED_BEFORE = ["write", "confirm", "undo"] as const;
+export type SuspendedBefore = (typeof SUSPENDED_BEFORE)[number];
+
 export interface Planning {
   readonly policy: Policy;
   /**
    * What happens to the plan: it stays open, or is approved, perhaps with a condition or while a device is down.
    * `overlapping`: it is approved while the newest other open plan is between its write and its decision. Without one, it stays open.
    * `disturbed`: the CLI device refuses its last line, just after a colleague has changed another.
+   * `suspendedBefore`: a rotation on the central server suspends the credential. For `undo`, the plan is then cancelled.
    */
-  readonly fate: "open" | "approved" | Condition | "overlapping" | "disturbed" | { readonly down: string };
+  readonly fate:
+    | "open"
+    | "approved"
+    | Condition
+    | "overlapping"
+    | "disturbed"
+    | { readonly down: string }
+    | { readonly suspendedBefore: SuspendedBefore };
   readonly isPreviewed: boolean;
   /** An agent makes the request, if it is one that an agent can make. */
   readonly byAgent?: boolean;

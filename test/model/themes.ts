@@ -1,7 +1,7 @@
 /** How often each step is drawn. */
 import fc from "fast-check";
 import { CLI, DEVICES, type Instance, NATIVE } from "./reference.ts";
-import { ROTATION_FAULTS, APPROVED, type FileEdit, type Planning, type Step } from "./steps.ts";
+import { ROTATION_FAULTS, SUSPENDED_BEFORE, APPROVED, type FileEdit, type Planning, type Step } from "./steps.ts";
 
 const SERVICES = ["s1", "s2", "s3", "s4", "s5", NATIVE];
 
@@ -29,7 +29,9 @@ interface Theme {
   readonly services: readonly string[];
   readonly places: readonly string[];
   readonly edits: fc.Arbitrary<FileEdit>;
-  readonly fates: Partial<Record<"open" | "approved" | "down" | "held" | "overlapping" | "disturbed", number>>;
+  readonly fates: Partial<
+    Record<"open" | "approved" | "down" | "held" | "overlapping" | "disturbed" | "suspended", number>
+  >;
   readonly perDevice: number;
 }
 
@@ -153,7 +155,7 @@ const EVERYTHING: Theme = {
   services: SERVICES,
   places: PLACES,
   edits: anyEdit,
-  fates: { open: 2, approved: 5, down: 2, held: 1, overlapping: 1 },
+  fates: { open: 2, approved: 5, down: 2, held: 1, overlapping: 1, suspended: 1 },
   perDevice: 5,
 };
 
@@ -384,6 +386,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
       [fates.held ?? 0, condition],
       [fates.overlapping ?? 0, constant("overlapping")],
       [fates.disturbed ?? 0, constant("disturbed")],
+      [fates.suspended ?? 0, record({ suspendedBefore: constantFrom(...SUSPENDED_BEFORE) })],
     ),
     isPreviewed: sometimes(1),
     byAgent: sometimes(3),
