@@ -21,6 +21,7 @@ import {
 } from "../database/ladybug.ts";
 import { MODEL } from "../schema/migrations.ts";
 import { StoreError } from "../store-error.ts";
+import { CheckpointSchedule } from "./checkpoint-schedule.ts";
 import { type Probe, probeDatabase } from "./probe.ts";
 import { rebuildGraph } from "./rebuild.ts";
 import { type RecordWithContent, writeSetOf } from "./replay.ts";
@@ -77,9 +78,6 @@ export interface GraphDatabaseOptions extends AheadOptions {
   readonly beforeCheckpoint?: () => Promise<void>;
 }
 
-/** Of the buffer pool. Folding a log of baselines fails for lack of memory at twice this share. */
-const CHECKPOINT_SHARE = 1 / 16;
-
 /** More records than this are replayed faster in bulk. */
 const CATCH_UP_RECORDS = 500;
 /** Each round takes the records that were appended during the one before. */
@@ -108,6 +106,8 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
   let rebuiltTo = 0;
   let outage: Promise<unknown> | undefined;
   const catalogs = new WeakMap<Ladybug, Promise<Catalog>>();
+  const poolBytes = options.bufferPoolBytes ?? DEFAULT_BUFFER_POOL_BYTES;
+  const checkpoints = new CheckpointSchedule(poolBytes, bytesOf(`${file}.wal`), options.checkpointBytes);
   const base = journal.base?.prune.body.last ?? 0;
   if (
     meta === undefined ||
@@ -225,9 +225,7 @@ export async function openGraphDatabase(options: GraphDatabaseOptions): Promise<
 
   async function foldLog(open: Ladybug): Promise<void> {
     const bytes = bytesOf(`${file}.wal`);
-    const pool = options.bufferPoolBytes ?? DEFAULT_BUFFER_POOL_BYTES;
-    const limit = options.checkpointBytes ?? pool * CHECKPOINT_SHARE;
-    if (bytes <= limit) return;
+    if (checkpoints.count({ logBytes: bytes, fileBytes: bytesOf(file) }) === "not-due") return;
     report({ kind: "checkpoint", bytes });
     await options.beforeCheckpoint?.();
     await open.checkpoint();
