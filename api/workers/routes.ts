@@ -41,6 +41,7 @@ export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, o
   );
   route(app, "POST /internal/v1/claims", ({ body }) => service.claim(body));
   route(app, "POST /internal/v1/fence", ({ body }) => service.fence(body));
+  route(app, "POST /internal/v1/save-intents", ({ body }) => service.announceSave(body));
   route(app, "POST /internal/v1/lock-checks", ({ body }) => service.holdsLock(body));
   route(app, "POST /internal/v1/reports", ({ body: { facts, ...claim } }) => service.report(claim, facts));
   route(app, "POST /internal/v1/devices/:device/lessons", async ({ params, body }) =>

@@ -154,7 +154,19 @@ export interface TransactionControl {
   awaitRecovery(request: BeginRequest): Promise<ApplyTransactionResult>;
   /** Refused for a paused, removed or quarantined device. Undefined: a retry is no longer needed. */
   deviceToSave(request: SaveDeviceInput): Promise<DeviceReference | undefined>;
-  recordSaving(request: { readonly device: string; readonly result: SaveResult }): Promise<void>;
+  recordSaving(report: SaveReport): Promise<void>;
+}
+
+export interface SaveReport {
+  readonly device: string;
+  readonly result: SaveResult;
+  /** Absent if no save was attempted: a device test marks the device as unsaved in advance. */
+  readonly startedBy?: "user" | "tenure";
+}
+
+export interface DeviceLock {
+  readonly device: string;
+  readonly token: number;
 }
 
 export interface Batch extends OfTransaction {

@@ -67,4 +67,6 @@ export interface SaveDeviceInput {
   readonly device: string;
   /** `retry`: a save has just failed; try again several times, with growing pauses. */
   readonly mode: "once" | "retry";
+  /** A device test saves the restored configuration. */
+  readonly isTest?: boolean;
 }

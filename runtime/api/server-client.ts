@@ -2,6 +2,7 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { type ApiRequest, type Transport, apiClient, apiRequest } from "../../contract/api/client.ts";
 import { BUILD_HEADER, EPOCH_HEADER, NO_EPOCH } from "../../contract/api/protocol.ts";
+import type { DeviceLock } from "../../contract/activities/transaction.ts";
 import type { Endpoint } from "../../contract/api/routes.ts";
 import type { WorkerReport } from "../../contract/api/workers/requests.ts";
 import type { Assignment } from "../../contract/api/workers/views.ts";
@@ -29,8 +30,9 @@ export interface ServerClient {
   claim(device: Omit<Claim, "claim">): Promise<JobAnswer & Pick<Claim, "claim">>;
   /** May this write be sent now? If so, it is journalled. */
   fence(question: FenceQuestion): Promise<JobAnswer>;
-  /** The fence of a save outside a transaction. The server records the permission. */
-  holdsLock(lock: { readonly device: string; readonly token: number }): Promise<boolean>;
+  /** Journals that the holder of the lock is about to save outside a transaction. */
+  announceSave(lock: DeviceLock): Promise<void>;
+  holdsLock(lock: DeviceLock): Promise<boolean>;
   /** Durable when it returns. */
   report(claim: Claim, facts: ReportedFacts): Promise<JobAnswer>;
   /** Records learned behaviour of a device, by id, for later plans. Durable when it returns. */
@@ -139,6 +141,9 @@ export function serverClient(
     reportSubscriptions: (body) => call("POST /internal/v1/subscriptions", { body }),
     deviceReference: (device) => call("GET /internal/v1/subscriptions/:device", { params: { device } }),
     claim: (body) => call("POST /internal/v1/claims", { body }),
+    announceSave: async (body) => {
+      await text("POST /internal/v1/save-intents", { body });
+    },
     holdsLock: (body) => call("POST /internal/v1/lock-checks", { body }),
     fence: (body) => call("POST /internal/v1/fence", { body }),
     report: (claim, facts) => call("POST /internal/v1/reports", { body: { ...claim, facts } }),

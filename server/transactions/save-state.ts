@@ -7,7 +7,7 @@
  * 3. B is undone, but a reboot would bring it back. So the device gets `NotSaved`.
  */
 import type { SaveResult } from "../../contract/transaction-record.ts";
-import type { SaveDeviceInput } from "../../contract/workflows/transaction.ts";
+import type { DeviceLock, SaveReport } from "../../contract/activities/transaction.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { OpenDevice } from "../../graph/transactions/transaction-journal.ts";
 import { clearCondition, setCondition } from "./device-conditions.ts";
@@ -56,28 +56,27 @@ export async function hasFailedSave(store: GraphStore, id: string): Promise<bool
   return (await store.condition({ kind: "device", id }, NOT_SAVED))?.reason === SAVE_REASONS.failed;
 }
 
-/** Before a save outside a transaction. A user who asks for one has been told to end a lost worker first. */
-export async function recordSaveStart(store: GraphStore, { device, mode }: SaveDeviceInput): Promise<void> {
+/** Before a save outside a transaction. It holds the device's lock, so a save that is still open is a lost worker's. */
+export async function recordSaveStart(store: GraphStore, device: string): Promise<void> {
   const message = await unansweredSave(store, device);
   if (message === undefined) return;
-  const reason = mode === "retry" ? WORKER_LOST : IN_PROGRESS;
-  await setCondition(store, device, { type: SAVE_UNANSWERED, status: "true", reason, message });
+  await setCondition(store, device, { type: SAVE_UNANSWERED, status: "true", reason: WORKER_LOST, message });
 }
 
-/** The fence of such a save. A worker asks after its login, so an attempt that cannot connect sets no condition. */
-export async function allowSave(store: GraphStore, device: string, token: number): Promise<boolean> {
-  const holdsLock = (): boolean => store.locks.holds(token, `device/${device}`);
-  if (holdsLock() && (await unansweredSave(store, device)) === undefined) {
-    const message = unansweredMessage("a device worker");
-    await setCondition(store, device, { type: SAVE_UNANSWERED, status: "true", reason: IN_PROGRESS, message });
-  }
-  await store.claim.confirm();
-  return holdsLock();
+/** A worker announces such a save after its login, so an attempt that cannot connect sets no condition. */
+export async function recordSaveIntent(store: GraphStore, { device, token }: DeviceLock): Promise<void> {
+  if (!store.locks.holds(token, `device/${device}`)) return;
+  if ((await unansweredSave(store, device)) !== undefined) return;
+  const message = unansweredMessage("a device worker");
+  await setCondition(store, device, { type: SAVE_UNANSWERED, status: "true", reason: IN_PROGRESS, message });
 }
 
-export async function recordSaveEnd(store: GraphStore, device: string, result: SaveResult): Promise<void> {
-  const started = await store.condition({ kind: "device", id: device }, SAVE_UNANSWERED);
-  if (started?.reason === IN_PROGRESS)
+/** A result answers only its own save. The exception is a user's successful one: the user was told to end a lost worker first. */
+export async function recordSaveEnd(store: GraphStore, { device, result, startedBy }: SaveReport): Promise<void> {
+  const open = await store.condition({ kind: "device", id: device }, SAVE_UNANSWERED);
+  const isOwn = startedBy !== undefined && open?.reason === IN_PROGRESS;
+  const isAcknowledged = startedBy === "user" && result.kind === "saved";
+  if (isOwn || isAcknowledged)
     await clearCondition(store, device, { type: SAVE_UNANSWERED, reason: "Answered", message: "no save is open" });
   await recordSaving(store, device, result);
 }

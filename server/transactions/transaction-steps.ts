@@ -35,7 +35,7 @@ export function transactionSteps(
 
     commitDecision: ({ transaction }) => commitDecision(context, transaction),
     releaseDevices: ({ abort = INTERRUPTED, ...request }) => releaseDevices(context, { ...request, abort }),
-    recordSaving: ({ device, result }) => recordSaveEnd(store, device, result),
+    recordSaving: (report) => recordSaveEnd(store, report),
 
     async deviceToSave({ device, mode }) {
       if (mode === "retry" && !(await hasFailedSave(store, device))) return undefined;
@@ -43,7 +43,7 @@ export function transactionSteps(
       const refusal =
         record.state === "managed" ? await quarantineOf(store, device) : `${record.name} is ${record.state}`;
       if (refusal !== undefined) throw new RefusedError(`not saved: ${refusal}`, []);
-      await recordSaveStart(store, { device, mode });
+      await recordSaveStart(store, device);
       return context.referenceOf(record);
     },
 

@@ -1,11 +1,12 @@
 /** The server's side of `ServerClient`. The routes for workers call it, as does a device worker in the same process. */
+import type { DeviceLock } from "../../contract/activities/transaction.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { type ServerClient, ServerError } from "../../runtime/api/server-client.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { recordBehaviour } from "../devices/behaviour/stored-behaviour.ts";
 import { errorAnswer } from "../request-error.ts";
 import { askFence, reportFacts } from "../transactions/fence.ts";
-import { allowSave } from "../transactions/save-state.ts";
+import { recordSaveIntent } from "../transactions/save-state.ts";
 import type { CredentialGuard } from "../credentials/credential-guard.ts";
 
 /** A ciphertext is found by key and fingerprint, whatever its YANG type. */
@@ -41,12 +42,19 @@ export function workerService(
     putDocuments: (contents) => documents.putAll(contents).catch(fail),
     claim: ({ transaction, device }) => unlessLost(() => transactions.claim(transaction, device)).catch(fail),
     fence: (question) => unlessLost(() => askFence(store, question)).catch(fail),
-    holdsLock: ({ device, token }) => unlessLost(() => allowSave(store, device, token)).catch(fail),
+    announceSave: (lock) => unlessLost(() => recordSaveIntent(store, lock)).catch(fail),
+    holdsLock: (lock) => unlessLost(() => holdsLock(store, lock)).catch(fail),
     report: (claim, facts) => reportFacts(store, claim, facts).catch(fail),
     recordBehaviour: (device, learned) => recordBehaviour(store, device, learned).catch(fail),
     putCiphertext: (name, ciphertext) => sealedDocuments.put({ ...name, ...SEALED }, ciphertext).catch(fail),
     getCiphertext: (name) => sealedDocuments.get({ ...name, ...SEALED }).catch(fail),
   };
+}
+
+/** A replaced leader has outdated locks, and must not answer. */
+async function holdsLock(store: GraphStore, { device, token }: DeviceLock): Promise<boolean> {
+  await store.claim.confirm();
+  return store.locks.holds(token, `device/${device}`);
 }
 
 /** Activities retry a failure of the store in the same way, whether or not it came over HTTP. */

@@ -105,7 +105,7 @@ export class TestRun {
       return;
     }
     const failure = await executeChild(saveDevice, {
-      args: [{ device: run.device, mode: "once" }],
+      args: [{ device: run.device, mode: "once", isTest: true }],
       workflowId: workflowId.saveDevice(run.device, this.#state.input.transaction),
       staticSummary: `save ${run.name}`,
     }).then(

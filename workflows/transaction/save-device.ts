@@ -21,16 +21,17 @@ import { attemptText, named, plain } from "../display/ui-text.ts";
 const RETRIES = 8;
 const LONGEST_PAUSE_MS = 300_000;
 
-export async function saveDevice({ device, mode }: SaveDeviceInput): Promise<SaveResult> {
+export async function saveDevice(input: SaveDeviceInput): Promise<SaveResult> {
+  const { device, mode } = input;
   upsertSearchAttributes({ TenureDevice: [device], TenurePhase: ["saving"] });
-  if (mode === "once") return saveOnce({ device, mode }, 0);
+  if (mode === "once") return saveOnce(input, 0);
   let reason = "the save after the commit failed";
   for (let retry = 1; ; retry += 1) {
     const repeat = attemptText("save", retry + 1, reason);
     setCurrentDetails(`Attempt ${retry} of ${RETRIES + 1} to save failed: ${plain(reason)}`);
     await sleep(backoffMs(retry + 1, LONGEST_PAUSE_MS), named(`wait before ${repeat}`));
     try {
-      const result = await saveOnce({ device, mode }, retry, repeat);
+      const result = await saveOnce(input, retry, repeat);
       if (result.kind !== "failed" || retry === RETRIES) return result;
       reason = result.message;
     } catch (error) {
@@ -52,7 +53,8 @@ function saveOnce(input: SaveDeviceInput, attempt: number, repeat?: string): Pro
       device: reference,
       token,
     });
-    await graph.recordSaving({ device, result });
+    const startedBy = input.mode === "retry" || input.isTest === true ? "tenure" : "user";
+    await graph.recordSaving({ device, result, startedBy });
     return result;
   });
 }

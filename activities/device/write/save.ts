@@ -1,5 +1,6 @@
 /** Saving the running configuration. A failure is a result: the change is applied either way. */
 import { cutText } from "../../../contract/temporal/cut-outcomes.ts";
+import type { DeviceLock } from "../../../contract/activities/transaction.ts";
 import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { SaveResult } from "../../../contract/transaction-record.ts";
 import { isSavingEnabled } from "../../../plan/device/profile/write-rules.ts";
@@ -41,13 +42,19 @@ export async function saveRunning(
 ): Promise<SaveResult> {
   const { profile } = await services.documents.knowledgeOf(device);
   return withDevice({ ...services, device, profile }, async (connection) =>
-    token === undefined || (await freshAnswer(() => services.owner.holdsLock({ device: device.id, token })))
+    token === undefined || (await fenceSave(services, { device: device.id, token }))
       ? save(device, writerOf(connection, withOverrides(profile, device))?.saving ?? { method: "none" })
       : {
           kind: "failed",
           message: `${NOT_SAVED}: the lock of ${device.name} was lost. Run: tenure device save ${device.name}`,
         },
   );
+}
+
+/** False if the lock is lost. The announcement comes first, so that the next holder of the lock finds it. */
+async function fenceSave({ owner }: WriteServices, lock: DeviceLock): Promise<boolean> {
+  await owner.announceSave(lock);
+  return freshAnswer(() => owner.holdsLock(lock));
 }
 
 async function save(

@@ -7,6 +7,7 @@ import type { RouteTable } from "../route.ts";
 import { claimRequest, fenceRequest, learnedBehaviour, reportRequest, workerReport } from "./requests.ts";
 import { assignment, workerSettings } from "./views.ts";
 
+const deviceLock = z.strictObject({ device: z.string(), token: z.number() });
 const role = "worker";
 
 export const workerRoutes = {
@@ -34,10 +35,16 @@ export const workerRoutes = {
     body: fenceRequest,
     reply: z.custom<JobAnswer>(),
   },
+  "POST /internal/v1/save-intents": {
+    role,
+    summary: "Announce a save outside a transaction",
+    body: deviceLock,
+    status: 204,
+  },
   "POST /internal/v1/lock-checks": {
     role,
     summary: "Ask whether a token still holds the lock of a device",
-    body: z.strictObject({ device: z.string(), token: z.number() }),
+    body: deviceLock,
     reply: z.boolean(),
   },
   "POST /internal/v1/reports": {
