@@ -62,7 +62,6 @@ export class JudgedCache {
         providerConfigRef && definitions.find(({ name }) => name === CONFIG_PREFIX + providerConfigRef)?.document;
       const state = Math.min(newest.get(id) ?? 0, revision);
       const scope = await scopeDigest(store, id);
-      // A change of dialect records `firstModuleSet` after its revision, and a check may run between the two.
       stamps.set(id, [id, state, provider, chosenProfile ?? profile, firstModuleSet, config, scope].join(" "));
     }
     return stamps;

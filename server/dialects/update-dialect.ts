@@ -1,6 +1,6 @@
 /**
  * Moves a CLI device to the dialect of its present profile, without contacting it. Each step can be repeated, and the
- * device's record is written last, so the next call completes an interrupted one.
+ * module set in the device's record is written last, so the next call completes an interrupted one.
  */
 import { randomUUID } from "node:crypto";
 import { readObservation } from "../../graph/documents/typed-documents.ts";
@@ -76,6 +76,7 @@ async function commitTranslation(context: DialectContext, device: CliDevice): Pr
     return status === stored ? [] : { service: name, status };
   });
   await addGuessedOrders(store, id, translated.guessedOrders);
+  await recordFirstModuleSet(store, id, earlier.moduleSet);
   const title = `Use the present patterns of profile ${device.profile.name}`;
   await store.commitRevision({
     body: { ...emptyBody, devices: [{ ...writes, put }], statuses },
@@ -86,6 +87,13 @@ async function commitTranslation(context: DialectContext, device: CliDevice): Pr
     staleReasons: async () =>
       (await store.newestRevision({ kind: "device", id })) === follows ? [] : [`${earlier.name} was changed meanwhile`],
   });
+}
+
+/** Rules and queries need it to read a translated revision, so it is recorded before that exists. */
+async function recordFirstModuleSet(store: GraphStore, id: string, present: string): Promise<void> {
+  if ((await store.device(id))?.firstModuleSet !== undefined) return;
+  const firstModuleSet = (await dialectRevisions(store, id)).at(-1)?.from ?? present;
+  await store.updateDevice({ id, set: { firstModuleSet }, actor: ACTOR, key: `dialect/${randomUUID()}` });
 }
 
 /** What the last read showed, drift included, is as true of the new revision as of the one that it translates. */
@@ -124,6 +132,7 @@ async function updateRecord(context: DialectContext, device: CliDevice): Promise
   const { id, moduleSet: stored } = device.record;
   if (stored === undefined) return;
   const moduleSet = await presentModuleSet(context, device, stored);
+  // An interrupted move of release 0.15 or earlier has not recorded it.
   const firstModuleSet = device.record.firstModuleSet ?? (await dialectRevisions(store, id)).at(-1)?.from;
   const set = { moduleSet, firstModuleSet, announcement: undefined };
   await store.updateDevice({ id, set, actor: ACTOR, key: `dialect/${randomUUID()}` });

@@ -58,9 +58,11 @@ async function expectInterruptedMove(options: Parameters<typeof openStore>[0]): 
   const { profiles } = await readGivenProfiles(options.dataFolder, { profiles: [] }, registry);
   const context = serverContext({ store, registry, profiles, approval: { author: "may-approve" } });
   const { id } = (await store.device("r1"))!;
+  const first = (await store.desiredDevice(id))!.moduleSet;
   for (const write of ["commitRevision", "recordCondition", "updateDevice"]) {
     const failing = { ...store, [write]: () => Promise.reject(new Error("stopped")) };
     await expect(updateDialect({ ...context, store: failing }, id)).rejects.toThrow("stopped");
+    expect((await store.device(id))?.firstModuleSet).toBe(first);
   }
   await updateDialect(context, id);
   expect(await store.currentRevision()).toBe(3);
