@@ -4,7 +4,6 @@
  * database is the same content in a form that answers questions, and is rebuilt whenever it fails. One process owns a
  * data folder at a time.
  */
-import os from "node:os";
 import { join } from "node:path";
 import { type DataPaths, dataPaths } from "../runtime/paths.ts";
 import { type UserDirectory, openUserDirectory } from "./access/user-directory.ts";
@@ -35,12 +34,12 @@ import { type OriginFilesLog, openOriginFilesLog } from "./access/origin-files-l
 import { type OriginLog, openOriginLog } from "./access/origin-log.ts";
 import { type SupersededLog, openSupersededLog } from "./access/superseded-log.ts";
 import { ClockWatch } from "./clock/clock-watch.ts";
+import { type UptimeSource, machineUptime } from "./clock/machine-uptime.ts";
+import { SkippedChecks } from "./disk/skipped-checks.ts";
 
-export interface StoreOptions {
+export interface StoreOptions extends UptimeSource {
   readonly dataFolder: string;
   readonly clock?: () => Date;
-  /** Milliseconds on a clock that cannot be set. A `clock` that is given without it is trusted when it advances. */
-  readonly uptime?: () => number;
   /** Decides whether a revision body is still valid; without it only bodies with an empty basis are safe to commit. */
   readonly checkBasis?: CheckBasis;
   /** Told of repairs at the start and of rebuilds later. */
@@ -78,8 +77,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly graph: GraphAvailability;
   /** Writes may use the reserve, so a caller asks this before it starts new work. */
   readonly space: DiskSpace;
-  /** Ids of the devices whose check failed for lack of space, until there is space to record that. */
-  readonly skippedChecks: Set<string>;
+  readonly skippedChecks: SkippedChecks;
   readonly documents: EncryptedDocuments;
   readonly sealedDocuments: SealedDocuments;
   readonly clock: ClockWatch;
@@ -124,7 +122,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
  */
 export async function openStore(options: StoreOptions): Promise<GraphStore> {
   const clock = options.clock ?? (() => new Date());
-  const uptime = options.clock === undefined ? () => os.uptime() * 1000 : options.uptime;
+  const { uptime, bootId } = options.clock === undefined ? machineUptime() : options;
   const report = options.report ?? (() => undefined);
   const paths = dataPaths(options.dataFolder);
   const { hangWatch } = options;
@@ -148,8 +146,16 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       ...(options.segmentBytes === undefined ? {} : { segmentBytes: options.segmentBytes }),
     });
     closers.push(() => journal.close());
-    const clockWatch: ClockWatch = await ClockWatch.open({ folder: paths.access, files, journal, clock, uptime });
+    const clockWatch: ClockWatch = await ClockWatch.open({
+      folder: paths.access,
+      files,
+      journal,
+      clock,
+      uptime,
+      bootId,
+    });
     closers.push(() => clockWatch.close());
+    const skippedChecks = await SkippedChecks.open(paths.access, files);
     const confirm = (): Promise<void> => claim.confirm();
     const locks = await openLocks({ folder: paths.locks, files, clock, confirm });
     closers.push(() => locks.close());
@@ -225,7 +231,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       opening: journal.opening,
       graph: availability,
       space,
-      skippedChecks: new Set(),
+      skippedChecks,
       documents: encryptedDocuments(documents, sealedDocuments, paths.secretKeys),
       sealedDocuments,
       clock: clockWatch,
@@ -244,7 +250,10 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
         upkeep.run(async () => {
           space.requireToFinish("a prune", await files.size(join(paths.graph, "graph.lbug")));
           await audit.catchUp();
-          return pruneHistory(pruning, request);
+          const pruned = await pruneHistory(pruning, request);
+          const oldest = pruned.prunedAt && (await reads.revision(pruned.prunedAt.revision));
+          if (oldest !== undefined) await clockWatch.trim(oldest);
+          return pruned;
         }),
       previewPrune: (before, plansSince) => upkeep.run(() => previewPrune(pruning, before, plansSince)),
       backup: (folder) =>

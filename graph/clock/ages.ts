@@ -1,5 +1,5 @@
 /** Which records and files are certainly old, although the clock may have been wrong, or may be wrong now. */
-import { type ClockHistory, type ClockJump, isSetting, sizeOf } from "./jumps.ts";
+import { type ClockHistory, totalOf } from "./jumps.ts";
 
 /** The last record of a segment. */
 interface SegmentEnd {
@@ -9,8 +9,6 @@ interface SegmentEnd {
 
 interface Cutoff {
   readonly before: Date;
-  /** `before` was computed from the server's clock, so downtime must not count as age. */
-  readonly isAge?: boolean | undefined;
   /** The time of the last record that an earlier prune dropped. */
   readonly prunedTime?: string | undefined;
 }
@@ -24,13 +22,12 @@ interface Cutoff {
  */
 export function countOlder(ends: readonly SegmentEnd[], cutoff: Cutoff, clock: ClockHistory): number {
   const limit = cutoff.before.getTime();
-  const jumps = cutoff.isAge === true ? clock.jumps : clock.jumps.filter(isSetting);
   let count = 0;
   let lastOld = Date.parse(cutoff.prunedTime ?? "");
   /** Of the segments since then, whose times are too late. */
   let late: { readonly first: number; readonly last: number; readonly n: number } | undefined;
   for (const [index, end] of ends.entries()) {
-    const time = Date.parse(end.time) + advanceSince(end.n, jumps);
+    const time = latestTime(end, clock);
     if (time >= limit) {
       late = { first: late?.first ?? time, last: time, n: end.n };
       continue;
@@ -47,14 +44,13 @@ export function countOlder(ends: readonly SegmentEnd[], cutoff: Cutoff, clock: C
   return count;
 }
 
-/** How far the clock was set forward after a record, in total. */
-function advanceSince(record: number, jumps: readonly ClockJump[]): number {
-  const later = jumps.filter((jump) => jump.record >= record && jump.kind !== "inherited");
-  const total = later.reduce((sum, jump) => sum + sizeOf(jump), 0);
-  return Math.max(0, total);
+/** The record's time, plus the amount by which the clock may have been set forward since. */
+export function latestTime({ n, time }: SegmentEnd, { jumps }: ClockHistory): number {
+  const later = jumps.filter((jump) => jump.record >= n && jump.kind !== "inherited");
+  return Date.parse(time) + Math.max(0, totalOf(later));
 }
 
-/** A time before every reading of the clock during the last `ageMs` in which a server ran. */
+/** A time before every reading of the clock during the last `ageMs` that the uptime confirms. */
 export function earliestReading(ageMs: number, { now, jumps }: ClockHistory): number {
   let time = now;
   let remaining = ageMs;

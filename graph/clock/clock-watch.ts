@@ -5,24 +5,26 @@ import { type FoldedLog, openFoldedLog } from "../disk/folded-log.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { ChainPosition } from "../journal/record-line.ts";
 import { type ClockHistory, type ClockJump, TOLERANCE_MS, isSetting, reverses, sizeOf } from "./jumps.ts";
+import type { UptimeSource } from "./machine-uptime.ts";
+import { neededJumps } from "./open-jumps.ts";
 
 interface Reading {
   readonly time: number;
   /** The newest journal record then. */
   readonly record: number;
+  readonly uptime?: number | undefined;
+  readonly bootId?: string | undefined;
 }
 
 interface Table extends Omit<ClockHistory, "now"> {
   readonly seen?: Reading;
 }
 
-interface WatchOptions {
+interface WatchOptions extends UptimeSource {
   readonly folder: string;
   readonly files: FileOperations;
   readonly journal: Pick<Journal, "last" | "segmentEnds">;
   readonly clock: () => Date;
-  /** Milliseconds on a clock that cannot be set. Without it, `clock` is trusted when it advances. */
-  readonly uptime: (() => number) | undefined;
 }
 
 export class ClockWatch {
@@ -32,7 +34,7 @@ export class ClockWatch {
   #known: Table;
   /** The newest record that has a time, although it may not be written yet. */
   #stamped: number;
-  #previous: { readonly time: number; readonly uptime?: number | undefined } | undefined;
+  #previous: Pick<Reading, "time" | "uptime"> | undefined;
 
   static async open(options: WatchOptions): Promise<ClockWatch> {
     const log = await openFoldedLog<Table, Table>({
@@ -49,12 +51,11 @@ export class ClockWatch {
 
   private constructor(options: WatchOptions, log: FoldedLog<Table, Table>) {
     const { last } = options.journal;
-    const { seen } = log.table;
     this.#options = options;
     this.#log = log;
     this.#stamped = last.n;
     this.#known = withinJournal(log.table, last.n);
-    this.#previous = last.n > (seen?.record ?? 0) ? { time: Date.parse(last.time) } : seen;
+    this.#previous = lastReading(log.table, options);
   }
 
   /** Reads the clock. Writes nothing. */
@@ -75,10 +76,10 @@ export class ClockWatch {
     return new Date(now);
   }
 
-  /** At the next start, the time since the last save or record counts as downtime. */
+  /** After a reboot, the time since the last save or record counts as downtime. */
   async save(): Promise<void> {
     const { now: time, jumps, accepted } = this.history();
-    const seen = { time, record: this.#stamped };
+    const seen = { time, record: this.#stamped, uptime: this.#previous?.uptime, bootId: this.#options.bootId };
     await this.#log.record(() => ({ seen, jumps, accepted }));
   }
 
@@ -92,9 +93,19 @@ export class ClockWatch {
 
   /** Records that the clock is right, and the records that are ahead of it are wrong. */
   async accept(): Promise<Date> {
-    this.#known = { ...this.#known, accepted: this.#options.journal.last.n };
+    const jumps = this.history().jumps.map((jump): ClockJump => ({ ...jump, isAccepted: true }));
+    this.#known = { jumps, accepted: this.#options.journal.last.n };
     await this.save();
     return this.#options.clock();
+  }
+
+  /** Deletes the jumps that matter only to the history before `oldest`. */
+  async trim(oldest: { readonly record: number; readonly time: string }): Promise<void> {
+    const history = this.history();
+    const jumps = neededJumps(history, oldest);
+    if (jumps.length === history.jumps.length) return;
+    this.#known = { ...this.#known, jumps };
+    await this.save();
   }
 
   close(): Promise<void> {
@@ -107,7 +118,8 @@ export class ClockWatch {
     const elapsed = uptime === undefined || previous.uptime === undefined ? undefined : uptime - previous.uptime;
     const jump = { record: this.#stamped, from: previous.time + Math.round(elapsed ?? 0), to };
     if (Math.abs(sizeOf(jump)) <= TOLERANCE_MS) return undefined;
-    const kind = elapsed === undefined ? this.#unmeasuredKind(jump) : "step";
+    if (elapsed !== undefined) return { ...jump, kind: "step", isMeasured: true };
+    const kind = this.#unmeasuredKind(jump);
     return kind && { ...jump, kind };
   }
 
@@ -117,6 +129,20 @@ export class ClockWatch {
     if (last !== undefined && reverses(jump, last)) return "step";
     return this.#options.uptime === undefined ? undefined : "downtime";
   }
+}
+
+/** From before this start. It has an uptime only if the machine has been up since then. */
+function lastReading({ seen }: Table, options: WatchOptions): Pick<Reading, "time" | "uptime"> | undefined {
+  if (seen !== undefined && isOfThisBoot(seen, options)) return seen;
+  const { last } = options.journal;
+  if (last.n > (seen?.record ?? 0)) return { time: Date.parse(last.time) };
+  return seen && { time: seen.time };
+}
+
+/** A container may count its uptime from its own start. */
+function isOfThisBoot(seen: Reading, { bootId, uptime }: UptimeSource): boolean {
+  if (bootId === undefined || uptime === undefined || seen.uptime === undefined) return false;
+  return seen.bootId === bootId && seen.uptime <= uptime();
 }
 
 /** After a restore or a loss of data, the journal uses record numbers again. */

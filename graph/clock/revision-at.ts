@@ -1,5 +1,5 @@
 /** Finds the revision that was the newest at a time, when the clock has jumped. */
-import { type ClockHistory, type ClockJump, TOLERANCE_MS, isSetting, reverses, sizeOf } from "./jumps.ts";
+import { type ClockHistory, type ClockJump, type Excursion, TOLERANCE_MS, pairJumps, sizeOf } from "./jumps.ts";
 
 export interface TimedRevision {
   readonly revision: number;
@@ -12,12 +12,6 @@ export interface RevisionAtTime {
   readonly revision: number;
   /** The jump because of which another revision may be the right one. */
   readonly doubt?: ClockJump | undefined;
-}
-
-/** The clock was wrong between two jumps. */
-interface Excursion {
-  readonly start: ClockJump;
-  readonly end: ClockJump;
 }
 
 /**
@@ -44,24 +38,6 @@ export function revisionAtTime(revisions: readonly TimedRevision[], time: number
       ? jump.from <= time && time < jump.to
       : neighbours.some((each) => overlaps(each, jump, clock.accepted));
   return { revision, doubt: excursions.find(isAffected)?.end ?? single.find(isAmbiguous) };
-}
-
-function pairJumps(jumps: readonly ClockJump[]): { excursions: readonly Excursion[]; single: readonly ClockJump[] } {
-  const excursions: Excursion[] = [];
-  const open = new Set<ClockJump>();
-  for (const end of jumps) {
-    const start = isSetting(end) ? [...open].reverse().find((each) => isCorrection(end, each)) : undefined;
-    if (start === undefined) open.add(end);
-    else {
-      open.delete(start);
-      excursions.push({ start, end });
-    }
-  }
-  return { excursions, single: [...open].filter(isSetting) };
-}
-
-function isCorrection(end: ClockJump, start: ClockJump): boolean {
-  return reverses(end, start) && reverses(start, end) && end.to >= start.from - TOLERANCE_MS;
 }
 
 function isDuring({ record }: TimedRevision, { start, end }: Excursion): boolean {

@@ -21,14 +21,12 @@ import { type ImageSource, type JournalImage, imageOfJournal, imageOfSnapshot, r
 import { type Retention, type Unneeded, openRetention } from "./retention.ts";
 import type { SnapshotManifest } from "./snapshot-documents.ts";
 import { type SnapshotInput, takeSnapshot } from "./take-snapshot.ts";
-import { countOlder, earliestReading } from "../clock/ages.ts";
+import { countOlder, earliestReading, latestTime } from "../clock/ages.ts";
 import type { ClockHistory } from "../clock/jumps.ts";
 
 export interface PruneRequest {
   /** Records older than this go, as far as whole segments of the journal hold nothing else. */
   readonly before: Date;
-  /** `before` was computed from the server's clock, which may be wrong. */
-  readonly isAge?: boolean | undefined;
   /** Plans that ended at or after this time are kept, however old they are: ISO 8601, UTC. */
   readonly plansSince?: string | undefined;
   readonly actor: string;
@@ -53,6 +51,8 @@ export interface PruneReport {
   readonly prunedAt: { readonly revision: number; readonly time: string } | undefined;
   /** Time of the newest record in the oldest segment that stays: only a prune before a later time drops it. */
   readonly oldestKept: string | undefined;
+  /** The later time that a prune uses for it, if the clock may have been set forward since. */
+  readonly oldestKeptCountsAs?: string;
   /** Documents and ciphertexts that nothing needs. */
   readonly documents: { readonly count: number; readonly bytes: number };
 }
@@ -111,7 +111,7 @@ export async function pruneHistory(context: PruneContext, request: PruneRequest)
   }
   const unneeded = await planned.unneededNow();
   await removeUnneeded(unneeded, { documents, sealedDocuments });
-  return { ...reportOf(context, { ...planned, unneeded }), oldestKept: await oldestKept(journal, []) };
+  return { ...reportOf(context, { ...planned, unneeded }), ...(await oldestKept(context, [])) };
 }
 
 /** What `pruneHistory` would do; changes nothing. Needs the same. */
@@ -121,12 +121,12 @@ export async function previewPrune(context: PruneContext, before: Date, plansSin
     before,
     plansSince,
   });
-  return { ...reportOf(context, planned), oldestKept: await oldestKept(context.journal, drop) };
+  return { ...reportOf(context, planned), ...(await oldestKept(context, drop)) };
 }
 
 /* ---- what goes ---- */
 
-type Limits = Pick<PruneRequest, "before" | "isAge" | "plansSince">;
+type Limits = Pick<PruneRequest, "before" | "plansSince">;
 
 async function olderSegments({ journal, clock }: PruneContext, limits: Limits): Promise<readonly SegmentSpan[]> {
   const segments = await journal.segments();
@@ -134,8 +134,14 @@ async function olderSegments({ journal, clock }: PruneContext, limits: Limits): 
   return segments.slice(0, countOlder(ends, { ...limits, prunedTime: journal.base?.prune.body.lastTime }, clock()));
 }
 
-async function oldestKept(journal: Journal, drop: readonly SegmentSpan[]): Promise<string | undefined> {
-  return (await journal.segments())[drop.length]?.last.time;
+async function oldestKept(
+  { journal, clock }: PruneContext,
+  drop: readonly SegmentSpan[],
+): Promise<Pick<PruneReport, "oldestKept" | "oldestKeptCountsAs">> {
+  const end = (await journal.segments())[drop.length]?.last;
+  if (end === undefined) return { oldestKept: undefined };
+  const countsAs = new Date(latestTime(end, clock())).toISOString();
+  return { oldestKept: end.time, ...(countsAs !== end.time && { oldestKeptCountsAs: countsAs }) };
 }
 
 interface Leftovers {

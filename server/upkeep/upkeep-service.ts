@@ -98,7 +98,7 @@ export class UpkeepService {
     if (task === "backup" && settings.backup !== undefined) return writeRotatedBackup(store, settings.backup, now);
     if (settings.prune === undefined) throw new RangeError(`no settings of ${task}`);
     const before = new Date(now.getTime() - settings.prune.keepDays * DAY_MS);
-    const request = { before, isAge: true, actor: "upkeep", key: `upkeep/${now.toISOString()}` };
+    const request = { before, actor: "upkeep", key: `upkeep/${now.toISOString()}` };
     const { dropped, documents, heldPlans } = await pruneWithHolds(this.#options, request);
     const kept = heldPlans === undefined ? "" : `; plans were kept for the held changes of ${heldPlans.join(", ")}`;
     return `pruned ${String(dropped?.revisions ?? 0)} revisions and ${String(documents.count)} documents${kept}`;

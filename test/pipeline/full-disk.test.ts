@@ -188,6 +188,19 @@ test.for([
   expect(await syncOf(name)).toBe("drift");
 });
 
+test("a check that failed at zero bytes is not forgotten in a restart", async () => {
+  await site.imported(["restarted"]);
+  freeMib = 0;
+  expect(await site.drift(["restarted"])).toMatchObject([{ kind: "failed" }]);
+  freeMib = 5;
+  await site.worker().shutDown();
+  freeMib = PLENTY;
+  await site.restart();
+  expect(await syncOf("restarted")).toBe("unchecked");
+  await site.drift(["restarted"]);
+  expect(await syncOf("restarted")).toBe("in-sync");
+});
+
 test("a restart and a prune work in the reserve, and a prune that does not fit says so", async () => {
   await site.imported(["pruned"]);
   const prune = `history prune --before ${new Date().toISOString()} --json`;
@@ -197,5 +210,6 @@ test("a restart and a prune work in the reserve, and a prune that does not fit s
   freeMib = 100;
   await site.worker().shutDown();
   await site.restart();
+  expect(await syncOf("pruned")).toBe("in-sync");
   expect((await tenure(prune)).out).toContain('"dropped"');
 });

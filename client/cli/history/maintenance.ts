@@ -57,7 +57,7 @@ export function addHistoryPrune(program: Command, cli: CliRun): void {
 }
 
 function pruneText(
-  { alreadyThere, dropped, prunedAt, oldestKept, documents, heldPlans = [] }: PruneView,
+  { alreadyThere, dropped, prunedAt, oldestKept, oldestKeptCountsAs, documents, heldPlans = [] }: PruneView,
   mode: "prune" | "preview",
 ) {
   const lines: string[] = [];
@@ -70,6 +70,10 @@ function pruneText(
     lines.push(`records ${first} to ${last} ${outcome}: ${revisions} revisions, ${bytes} bytes`);
   }
   if (oldestKept !== undefined) lines.push(`the oldest remaining segment ends ${timeText(oldestKept)}`);
+  if (oldestKeptCountsAs !== undefined)
+    lines.push(
+      `the clock may have been set forward since, so only a --before later than ${oldestKeptCountsAs} deletes it`,
+    );
   lines.push(`${documents.count} unreferenced documents, ${documents.bytes} bytes, ${outcome}`);
   if (prunedAt !== undefined)
     lines.push(`history begins with revision ${prunedAt.revision} (${timeText(prunedAt.time)})`);

@@ -6,7 +6,7 @@ import { timeText } from "../output/value-text.ts";
 export function addAcceptClock(store: Command, cli: CliRun): void {
   addCommand(store, cli, {
     usage: "accept-clock",
-    summary: "Confirm that the server's clock is right, although the journal is ahead of it. Clears that alert.",
+    summary: "Confirm that the server's clock is right. Clears the alerts about it.",
     examples: ["tenure store accept-clock"],
     run: async ({ session }) => {
       const accepted = await session.api.call("POST /v1/store/accept-clock");

@@ -19,6 +19,10 @@ const pruneView = z
       .describe("The deleted journal records. Absent if no segment is old enough."),
     prunedAt: z.object({ revision: z.int(), time: z.string() }).optional().describe("The oldest remaining revision."),
     oldestKept: z.string().optional().describe("The time of the last record in the oldest remaining segment."),
+    oldestKeptCountsAs: z
+      .string()
+      .optional()
+      .describe("The later time that a prune uses for that segment, if the clock may have been set forward since."),
     documents,
     heldPlans: z
       .array(z.string())

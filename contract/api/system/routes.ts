@@ -31,7 +31,7 @@ export const systemRoutes = {
   },
   "POST /v1/store/accept-clock": {
     role: "admin",
-    summary: "Confirm that the server's clock is right, although the journal is ahead of it",
+    summary: "Confirm that the server's clock is right, and clear the alerts about it",
     reply: z.object({ time: z.string().describe("The time on the server's clock.") }).meta({ id: "AcceptedClock" }),
   },
   "GET /v1/openapi.json": {

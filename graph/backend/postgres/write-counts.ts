@@ -27,7 +27,7 @@ export interface WriteCount {
  * record, and the next drift check finds rejected logins and read times again.
  */
 export function logOf(name: string): Log | undefined {
-  if (/^(documents|secrets|access\/(clock|credentials|read-times))\b/u.test(name)) return undefined;
+  if (/^(documents|secrets|access\/(checks-recorded|clock|credentials|read-times))\b/u.test(name)) return undefined;
   const match = /^(?:locks|access)\/(transactions|losses|users|audit)\b|^(journal|locks)\b/u.exec(name);
   return (match?.[1] ?? match?.[2] ?? "other") as Log;
 }

@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { forwardJumpMs } from "../../../graph/clock/open-jumps.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { MTU_PATH, importDevice } from "../../support/api-lab.ts";
 import { openTestApi } from "../../support/api-server.ts";
@@ -12,6 +13,7 @@ class Lab {
   readonly folder = testFolder();
   day = 0;
   error = 0;
+  boots = 0;
   store!: GraphStore;
 
   static async onDay100(): Promise<Lab> {
@@ -29,7 +31,12 @@ class Lab {
 
   async open(): Promise<void> {
     const clock = () => dayStart(this.day + this.error);
-    this.store = await openStore({ dataFolder: this.folder, clock, uptime: () => this.day * DAY_MS });
+    this.store = await openStore({
+      dataFolder: this.folder,
+      clock,
+      uptime: () => this.day * DAY_MS,
+      bootId: String(this.boots),
+    });
     await this.store.clock.save();
   }
 
@@ -38,15 +45,20 @@ class Lab {
     await this.open();
   }
 
+  async reboot(): Promise<void> {
+    this.boots += 1;
+    await this.restart();
+  }
+
   async write(): Promise<void> {
     const next = String((await this.store.currentRevision()) + 1);
     await this.store.commitRevision(commit(importBody("d1", { eth0: next }), next));
   }
 
-  /** Keeps 30 days, as a schedule does. Returns the newest revision whose record was dropped. */
+  /** Keeps 30 days. Returns the newest revision whose record was dropped. */
   async prune(): Promise<number | undefined> {
     const before = dayStart(this.day + this.error - 30);
-    await this.store.prune({ before, isAge: true, actor: "t", key: before.toISOString() });
+    await this.store.prune({ before, actor: "t", key: before.toISOString() });
     return (await this.store.prunedAt())?.revision;
   }
 }
@@ -63,12 +75,12 @@ test.each([
     const recent = await lab.store.documents.put("not named yet");
     ageDocuments(lab.folder, 100 + Math.min(0, error));
     lab.error = error;
-    if (restarts) await lab.restart();
+    if (restarts) await lab.reboot();
     await lab.write();
     expect(await lab.prune()).toBe(error > 0 ? 1 : undefined);
 
     lab.error = 0;
-    if (restarts) await lab.restart();
+    if (restarts) await lab.reboot();
     await lab.write();
     expect(await lab.prune()).toBe(1);
     await lab.restart();
@@ -83,6 +95,28 @@ test.each([
     expect(documentsOf(lab.folder)).not.toContain(recent);
   },
 );
+
+test("a stop is measured unless the machine reboots, and a prune reports what it cannot measure", async () => {
+  const lab = await Lab.onDay100();
+  lab.day = 110;
+  lab.error = 2;
+  await lab.restart();
+  expect(forwardJumpMs(lab.store.clock.history())).toBe(2 * DAY_MS);
+  await lab.store.clock.accept();
+  lab.error = 50;
+  await lab.reboot();
+  expect(forwardJumpMs(lab.store.clock.history())).toBe(0);
+  expect(await lab.store.previewPrune(dayStart(130))).toMatchObject({
+    oldestKept: dayStart(99).toISOString(),
+    oldestKeptCountsAs: dayStart(149).toISOString(),
+  });
+
+  await lab.write();
+  lab.day = 500;
+  expect(await lab.prune()).toBe(3);
+  await lab.restart();
+  expect(lab.store.clock.history().jumps).toEqual([]);
+});
 
 test("the revision before a record is found by number, unless it is pruned", async () => {
   const lab = await Lab.onDay100();
@@ -121,7 +155,10 @@ test("status, metrics and --at report a revision from the future, and accept-clo
   vi.setSystemTime(Date.now() + 365 * DAY_MS);
   onTestFinished(() => void vi.useRealTimers());
   await importDevice(api.store, { id: "d-bbbbbbbb", name: "r2" });
+  expect((await api.cli("status")).out).toContain("clock jumped forward");
+  expect(JSON.stringify(await api.get("/metrics"))).toMatch(/tenure_clock_jump_seconds 3153\d{4}/u);
   vi.useRealTimers();
+  expect((await api.cli("status")).out).not.toContain("clock jumped forward");
   expect((await api.cli("status")).out).toContain("the journal is ahead of the server's clock");
   expect(JSON.stringify(await api.get("/metrics"))).toMatch(/tenure_journal_ahead_seconds 3153\d{4}/u);
 

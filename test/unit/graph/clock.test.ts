@@ -3,6 +3,7 @@ import { openUserDirectory } from "../../../graph/access/user-directory.ts";
 import { countOlder, earliestReading } from "../../../graph/clock/ages.ts";
 import { ClockWatch } from "../../../graph/clock/clock-watch.ts";
 import type { ClockJump } from "../../../graph/clock/jumps.ts";
+import { forwardJumpMs, neededJumps } from "../../../graph/clock/open-jumps.ts";
 import { revisionAtTime } from "../../../graph/clock/revision-at.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { CHAIN_START } from "../../../graph/journal/record-line.ts";
@@ -19,6 +20,7 @@ test.each([
   { clock: "is right", days: [10, 20, 99], count: 2 },
   { clock: "was behind", days: [10, 20, 99, 5], jumps: [jump(3, 100, 5), jump(4, 5, 100)], count: 2 },
   { clock: "was behind from the start", days: [1, 2], jumps: [jump(2, 2, 99)], count: 0 },
+  { clock: "may have been corrected in a reboot", days: [1, 2], jumps: [jump(2, 2, 99, "downtime")], count: 0 },
   { clock: "is behind", days: [10, 99, 30], now: 30, count: 1 },
   { clock: "may be behind", days: [49, 50, 60, 40, 99], count: 1 },
   { clock: "was ahead", days: [10, 385, 21, 99], count: 3 },
@@ -64,6 +66,33 @@ test.each([
   const revisions = days.map((day, index) => ({ revision: index + 1, record: index + 1, time: day * DAY }));
   const found = [7, 11, 15, 25].map((day) => revisionAtTime(revisions, day * DAY, { now: 30 * DAY, jumps, accepted }));
   expect(found.map(({ revision, doubt }) => `${revision}${doubt ? "?" : ""}`).join(" ")).toBe(answers);
+});
+
+const step = (from: number, to: number): ClockJump => ({ ...jump(1, from, to), isMeasured: true });
+
+test.each([
+  { clock: "jumped forward", jumps: [step(90, 99)], days: 9 },
+  { clock: "jumped by a minute", jumps: [step(99, 99.001)], days: 0 },
+  { clock: "jumped over a week ago", jumps: [step(80, 90)], days: 0 },
+  { clock: "jumped then and again", jumps: [step(80, 90), step(97, 99)], days: 2 },
+  { clock: "was corrected", jumps: [step(98, 400), step(401, 99)], days: 0 },
+  { clock: "was corrected in part", jumps: [step(96, 105), step(105, 99)], days: 3 },
+  { clock: "was corrected in a reboot", jumps: [step(96, 105), jump(1, 105, 99)], days: 0 },
+  { clock: "was behind for long", jumps: [step(60, 10), step(49, 99)], days: 0 },
+  { clock: "was behind after a reboot", jumps: [jump(1, 95, 0), step(0, 99)], days: 0 },
+  { clock: "was switched off", jumps: [jump(1, 50, 99, "downtime")], days: 0 },
+])("a clock that $clock is reported as $days days ahead", ({ jumps, days }) => {
+  expect(forwardJumpMs({ now: 100 * DAY, jumps, accepted: 0 })).toBe(days * DAY);
+});
+
+test.each([
+  { which: "precede the history", jumps: [jump(1, 5, 6, "downtime"), jump(2, 10, 900), jump(3, 900, 10)], kept: 0 },
+  { which: "surround its first revision", jumps: [jump(4, 10, 50), jump(5, 50, 10)], kept: 2 },
+  { which: "repeat its times", jumps: [jump(1, 60, 40)], kept: 1 },
+  { which: "are within a year of measured time", jumps: [jump(1, 5, 6), jump(2, 40, 990, "downtime")], kept: 2 },
+])("a prune keeps $kept of the jumps that $which", ({ jumps, kept }) => {
+  const oldest = { record: 5, time: new Date(50 * DAY).toISOString() };
+  expect(neededJumps({ now: 1000 * DAY, jumps, accepted: 0 }, oldest)).toHaveLength(kept);
 });
 
 test("a token that is issued while the clock is ahead deletes no other", async () => {
