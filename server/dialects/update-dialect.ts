@@ -1,6 +1,6 @@
 /**
  * Moves a CLI device to the dialect of its present profile, without contacting it. Each step can be repeated, and the
- * module set in the device's record is written last, so the next call completes an interrupted one.
+ * device's module set is written last, so the next call completes an interrupted one.
  */
 import { randomUUID } from "node:crypto";
 import { readObservation } from "../../graph/documents/typed-documents.ts";
