@@ -28,6 +28,7 @@ const SHARES = {
   serverResults: 7,
   currentGoals: 1.2,
   durableDigests: 0.25,
+  verifiedFiles: 0.25,
   columns: 0.8,
   columnPaths: 0.8,
   checkedSections: 1.6,
@@ -55,4 +56,13 @@ export function cacheEntries(cache: Cache, entryBytes: number): number {
 /** The size to count for an entry, so that the cache keeps `leastEntries` however large they are. */
 export function countedBytes(cache: Cache, bytes: number, leastEntries: number): number {
   return Math.floor(Math.min(bytes, cacheBytes(cache) / leastEntries));
+}
+
+/** The options of an LRU cache whose entries expire. With the default resolution, most reads would start a timer. */
+export function expiresAfter(ms: number): {
+  readonly ttl: number;
+  readonly ttlAutopurge: true;
+  readonly ttlResolution: 0;
+} {
+  return { ttl: ms, ttlAutopurge: true, ttlResolution: 0 };
 }

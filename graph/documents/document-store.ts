@@ -35,10 +35,13 @@ export interface StoredDocuments extends DocumentStore {
   /** Stores what `get` returns. An envelope never replaces the document itself. */
   putAs(digest: Digest, bytes: Uint8Array): Promise<void>;
   isInClear(digest: Digest): Promise<boolean>;
+  /** As a `put` of the stored document, which keeps it from being pruned. False if it is lost or encrypted. */
+  keep(digest: Digest): Promise<boolean>;
 }
 
 const DIGEST = /^[0-9a-f]{64}$/;
 const REMEMBERED_DIGESTS = cacheEntries("durableDigests", 200);
+const VERIFIED_FILES = cacheEntries("verifiedFiles", 300);
 const START = /^[0-9a-f]{2}$/;
 
 /** Documents below `folder`, spread over 256 folders by the first two digits. */
@@ -50,57 +53,94 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
   /** Documents and folders whose names this process has forced to the disk. */
   const durable = new LRUCache<Digest, true>({ max: REMEMBERED_DIGESTS });
   const durableFolders = new Set<string>();
+  /** For a compressed document, the digest of a file that is known to hold it. Hashing a file costs a fraction of unpacking it. */
+  const verified = new LRUCache<Digest, Digest>({ max: VERIFIED_FILES });
 
   function pathOf(digest: Digest): string {
     if (!DIGEST.test(digest)) throw new StoreError("unknown-document", `${digest} is not a document digest`);
     return join(folder, digest.slice(0, 2), digest.slice(2));
   }
 
-  async function get(digest: Digest): Promise<Uint8Array> {
-    let bytes: Uint8Array;
+  async function readStored(digest: Digest): Promise<Uint8Array> {
     try {
-      bytes = await files.read(pathOf(digest));
+      return await files.read(pathOf(digest));
     } catch (error) {
       if (!isMissing(error)) throw error;
       throw new StoreError("document-missing", `document ${digest} is missing`, { digest });
     }
-    const plain = await plainForm(bytes, digest);
+  }
+
+  function noteVerified(digest: Digest, plain: Uint8Array, stored: Uint8Array): void {
+    if (stored !== plain && readEnvelope(digest, plain) === undefined) verified.set(digest, digestOf(stored));
+  }
+
+  async function pack(digest: Digest, plain: Uint8Array): Promise<Uint8Array> {
+    const stored = await storedForm(plain);
+    noteVerified(digest, plain, stored);
+    return stored;
+  }
+
+  async function unpack(digest: Digest, stored: Uint8Array): Promise<Uint8Array> {
+    const plain = await plainForm(stored, digest);
     if (plain === undefined) {
       throw new StoreError("document-damaged", `document ${digest} is corrupt: its digest does not match`, { digest });
     }
+    if (!verified.has(digest)) noteVerified(digest, plain, stored);
     return plain;
   }
 
-  /** A document that stands there damaged is written anew: its content is at hand again. */
-  async function isInClear(digest: Digest): Promise<boolean> {
+  async function get(digest: Digest): Promise<Uint8Array> {
+    return unpack(digest, await readStored(digest));
+  }
+
+  /** The stored bytes, unless the document is missing, damaged or encrypted. */
+  async function intactFile(digest: Digest): Promise<Uint8Array | undefined> {
     try {
-      return readEnvelope(digest, await get(digest)) === undefined;
+      const stored = await readStored(digest);
+      if (verified.has(digest) && verified.get(digest) === digestOf(stored)) return stored;
+      return readEnvelope(digest, await unpack(digest, stored)) === undefined ? stored : undefined;
     } catch (error) {
-      if (isLostDocument(error)) return false;
+      if (isLostDocument(error)) return undefined;
       throw error;
     }
   }
 
-  /** Returns the folders that still have to be synced. */
+  async function isInClear(digest: Digest): Promise<boolean> {
+    return (await intactFile(digest)) !== undefined;
+  }
+
+  /** Makes an intact document count as just put. Returns the folders that still have to be synced, or else undefined. */
+  async function renew(digest: Digest): Promise<readonly string[] | undefined> {
+    const path = pathOf(digest);
+    const intact = await intactFile(digest);
+    if (intact === undefined) return undefined;
+    const stored = files.inDatabase?.(path);
+    if (stored !== undefined) {
+      await stored.replace(intact);
+      return [];
+    }
+    await retained.freshen(path);
+    // Whoever put it may have died before the folder was synced.
+    return durable.get(digest) === undefined ? [dirname(path)] : [];
+  }
+
+  /** Returns the folders that still have to be synced. A damaged document is written again. */
   async function write(digest: Digest, bytes: Uint8Array): Promise<readonly string[]> {
     const path = pathOf(digest);
     const stored = files.inDatabase?.(path);
     if (stored !== undefined) {
-      const isKept = readEnvelope(digest, bytes) !== undefined && (await isInClear(digest));
-      await stored.replace(await storedForm(isKept ? await get(digest) : bytes));
+      const kept = readEnvelope(digest, bytes) === undefined ? undefined : await intactFile(digest);
+      await stored.replace(kept ?? (await pack(digest, bytes)));
       return [];
     }
+    const unsynced = (await files.size(path)) === undefined ? undefined : await renew(digest);
+    if (unsynced !== undefined) return unsynced;
     const parent = dirname(path);
-    if ((await files.size(path)) !== undefined && (await isInClear(digest))) {
-      await retained.freshen(path);
-      // Whoever put it may have died before the folder was synced.
-      return durable.get(digest) === undefined ? [parent] : [];
-    }
     durable.delete(digest);
     const isNewFolder = !durableFolders.has(parent) || (await files.size(parent)) === undefined;
     if (isNewFolder) await files.makeFolder(parent);
     durableFolders.add(parent);
-    await replaceFile(files, path, join(temporaryFolder, randomUUID()), await storedForm(bytes));
+    await replaceFile(files, path, join(temporaryFolder, randomUUID()), await pack(digest, bytes));
     return isNewFolder ? [parent, folder] : [parent];
   }
 
@@ -128,6 +168,13 @@ export async function openDocumentStore(folder: string, files: FileOperations): 
     async putAs(digest, bytes) {
       for (const touched of await retained.put(pathOf(digest), () => write(digest, bytes)))
         await files.syncFolder(touched);
+    },
+    async keep(digest) {
+      const unsynced = await retained.put(pathOf(digest), () => renew(digest));
+      if (unsynced === undefined) return false;
+      for (const touched of unsynced) await files.syncFolder(touched);
+      durable.set(digest, true);
+      return true;
     },
     isInClear,
     get,

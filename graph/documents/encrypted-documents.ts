@@ -8,7 +8,7 @@ import { envelopeBytes, readEnvelope } from "./envelope.ts";
 import type { SealedDocuments } from "./sealed-documents.ts";
 
 /** `get` and `getText` decrypt. Error: `document-missing` without the key. */
-export interface EncryptedDocuments extends DocumentStore, Pick<StoredDocuments, "isInClear"> {
+export interface EncryptedDocuments extends DocumentStore, Pick<StoredDocuments, "isInClear" | "keep"> {
   /** Returns the digest of the text, as `put` does. A prune cannot read it, and keeps `needs` with it. */
   putEncrypted(text: string, needs?: readonly string[]): Promise<Digest>;
   /** Stores an encrypted document in clear text. Does nothing for any other digest. */

@@ -2,7 +2,6 @@
 import { editedTree, treeFromItems } from "../../codec/items.ts";
 import { writeContent } from "../../codec/json/content-writer.ts";
 import { loadTree, storeEdited } from "../../graph/documents/content-trees.ts";
-import type { DocumentStore } from "../../graph/documents/document-store.ts";
 import { type SchemaCache, must } from "../../graph/documents/typed-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { Item } from "../../model/item.ts";
@@ -86,8 +85,10 @@ function asInGoal(item: Item): Item {
   return item.kind === "leaf" && item.origin === "unknown" ? { ...item, origin: "set" } : item;
 }
 
-/** Puts a known document again, which keeps it from being pruned. Undefined if it is lost. */
-export async function keptDocument(documents: DocumentStore, known: string | undefined): Promise<string | undefined> {
-  const stored = known === undefined ? undefined : await documents.get(known).catch(() => undefined);
-  return stored && documents.put(stored);
+/** Keeps a known document from being pruned. Undefined if it is lost. */
+export async function keptDocument(
+  documents: GraphStore["documents"],
+  known: string | undefined,
+): Promise<string | undefined> {
+  return known !== undefined && (await documents.keep(known)) ? known : undefined;
 }

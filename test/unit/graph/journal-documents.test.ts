@@ -1,8 +1,10 @@
-import { readFileSync, readdirSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { canonicalJson, digestOf } from "../../../graph/canonical-json.ts";
 import { openDocumentStore } from "../../../graph/documents/document-store.ts";
+import { envelopeBytes } from "../../../graph/documents/envelope.ts";
 import { openSealedDocuments } from "../../../graph/documents/sealed-documents.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
@@ -65,6 +67,56 @@ describe("documents", () => {
     expect(await store.getText(digest)).toBe("content");
     await expect(store.get(digestOf("never put"))).rejects.toMatchObject({ code: "document-missing" });
     await expect(store.get("../../etc/passwd")).rejects.toMatchObject({ code: "unknown-document" });
+  });
+});
+
+describe("a compressed document", () => {
+  const content = "interface eth0\n".repeat(1000);
+  const digest = digestOf(content);
+
+  test("is judged by its present file, as by a store that has never seen it", async () => {
+    const folder = testFolder();
+    const store = await openDocumentStore(folder, realFiles);
+    await store.put(content);
+    const stored = readFileSync(pathOf(folder, digest));
+    const forms = [
+      { bytes: stored, isIntact: true },
+      { bytes: stored.map((byte, at) => (at === 20 ? byte ^ 1 : byte)), isIntact: false },
+      { bytes: stored.subarray(0, -1), isIntact: false },
+      { bytes: gzipSync("another document"), isIntact: false },
+      { bytes: gzipSync(content, { level: 9 }), isIntact: true },
+      { bytes: content, isIntact: true },
+    ];
+    for (const { bytes, isIntact } of forms) {
+      writeFileSync(pathOf(folder, digest), bytes);
+      const fresh = await openDocumentStore(folder, realFiles);
+      expect([await store.keep(digest), await fresh.keep(digest)]).toEqual([isIntact, isIntact]);
+      await store.put(content);
+      expect(await fresh.getText(digest)).toBe(content);
+    }
+  });
+
+  test("that is kept counts as just put, and its name is forced to the disk", async () => {
+    const folder = testFolder();
+    await (await openDocumentStore(folder, realFiles)).put(content);
+    utimesSync(pathOf(folder, digest), 1, 1);
+    const files = faultyFiles();
+    const store = await openDocumentStore(folder, files);
+    expect(await store.keep(digest)).toBe(true);
+    expect(files.steps.at(-1)).toMatchObject({ what: "sync-folder", path: join(folder, digest.slice(0, 2)) });
+    expect(await store.removeIfOlder(digest, 2000)).toBe("kept");
+    await store.removeIfOlder(digest, Infinity);
+    expect(await store.keep(digest)).toBe(false);
+  });
+
+  test("is not mistaken for its compressed envelope", async () => {
+    const store = await openDocumentStore(testFolder(), realFiles);
+    const sealed = { kind: "sealed", type: "string", keyId: "k", hmac: digest } as const;
+    await store.putAs(digest, envelopeBytes(digest, { content: sealed, needs: Array<string>(100).fill(digest) }));
+    await store.get(digest);
+    expect(await store.keep(digest)).toBe(false);
+    await store.put(content);
+    expect(await store.getText(digest)).toBe(content);
   });
 });
 
