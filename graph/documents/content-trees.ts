@@ -8,7 +8,7 @@ import { getOrCreate } from "../../model/grouped.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { type ValidationRecord, inheritValidation, shareValidation } from "../../model/validation/revalidate.ts";
-import { cacheBytes } from "../../runtime/cache-budget.ts";
+import { cacheBytes, expiresAfter } from "../../runtime/cache-budget.ts";
 import { digestOf } from "../canonical-json.ts";
 import { type ReadDocument, must } from "./typed-documents.ts";
 
@@ -18,8 +18,7 @@ const BYTES_PER_CHARACTER = 3;
 const trees = new LRUCache<string, DataTree>({
   max: 2000,
   maxSize: cacheBytes(isMainThread ? "serverTrees" : "deviceTrees"),
-  ttl: 600_000,
-  ttlAutopurge: true,
+  ...expiresAfter(600_000),
 });
 const validations = new WeakMap<Schema, LRUCache<string, ValidationRecord>>();
 

@@ -2,7 +2,7 @@
 import { LRUCache } from "lru-cache";
 import type { ReadDocument } from "./typed-documents.ts";
 import { grouped } from "../../model/grouped.ts";
-import { cacheBytes, countedBytes } from "../../runtime/cache-budget.ts";
+import { cacheBytes, countedBytes, expiresAfter } from "../../runtime/cache-budget.ts";
 
 /** Smaller documents are read and verified each time. */
 const MIN_CHARACTERS = 8 * 1024;
@@ -11,8 +11,7 @@ const MAX_DOCUMENTS = 16;
 const parsed = new LRUCache<string, object>({
   max: MAX_DOCUMENTS,
   maxSize: cacheBytes("sharedDocuments"),
-  ttl: 60_000,
-  ttlAutopurge: true,
+  ...expiresAfter(60_000),
 });
 const reading = new Map<string, Promise<object>>();
 

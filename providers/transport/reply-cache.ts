@@ -8,7 +8,7 @@ import type { DialectUse } from "../../codec/xml/xml-dialect.ts";
 import type { Result } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { cacheBytes } from "../../runtime/cache-budget.ts";
+import { cacheBytes, expiresAfter } from "../../runtime/cache-budget.ts";
 import { RunCache } from "./run-cache.ts";
 
 export interface ParsedReply {
@@ -45,8 +45,7 @@ const replies = new LRUCache<string, readonly Entry[]>({
   max: 1000,
   maxSize: cacheBytes("replies"),
   sizeCalculation: (entries) => Math.ceil(1.5 * entries.reduce((sum, { bytes }) => sum + bytes, 1)),
-  ttl: REPLY_MS,
-  ttlAutopurge: true,
+  ...expiresAfter(REPLY_MS),
 });
 
 const latestRuns = new RunCache<Reading>(cacheBytes("entryRuns"), cacheBytes("compressedRuns"));

@@ -5,6 +5,7 @@
 import { LRUCache } from "lru-cache";
 import type { StoredText } from "../../codec/packed-items.ts";
 import type { EntryRun } from "../../codec/entry-runs.ts";
+import { expiresAfter } from "../../runtime/cache-budget.ts";
 import { compressedText } from "../../runtime/compressed-text.ts";
 
 interface Runs<Reading> {
@@ -20,7 +21,7 @@ interface CompressedRuns<Reading> {
 
 const RUN_BYTES = 500;
 /** Frees the schema of a removed device. */
-const EXPIRY = { ttl: 7 * 24 * 3_600_000, ttlAutopurge: true } as const;
+const EXPIRY = expiresAfter(7 * 24 * 3_600_000);
 
 export class RunCache<Reading> {
   readonly #plain: LRUCache<string, Runs<Reading>>;
