@@ -44,12 +44,11 @@ export interface BackupReport {
 /**
  * Copies journal, documents and ciphertexts into `folder`, which must be empty or absent, while writes go on: the
  * backup is of the moment in which this was called. Returns once all is on the disk. Needs: history is not pruned
- * meanwhile. Errors: `not-empty`; `document-damaged` with its digest, what is copied so far then being no backup.
+ * meanwhile. Errors: `not-empty`; `document-damaged` with its digest. A backup that fails leaves the folder empty.
  */
 export async function writeBackup(context: BackupContext, folder: string): Promise<BackupReport> {
-  const { journal, documents, sealedDocuments, files, clock } = context;
+  const { files } = context;
   const root = resolve(folder);
-  const paths = backupPaths(root);
   if (files.inDatabase?.(root) !== undefined)
     throw new StoreError("not-empty", `${root} is reserved for Tenure's own data; use another directory`, {
       folder: root,
@@ -58,6 +57,18 @@ export async function writeBackup(context: BackupContext, folder: string): Promi
     throw new StoreError("not-empty", `${root} is not empty; a backup needs an empty directory`, { folder: root });
   }
   await files.makeFolder(root);
+  try {
+    return await copyInto(context, root);
+  } catch (error) {
+    // A partial copy would keep its disk full and block the next attempt.
+    await Promise.allSettled(Object.values(backupPaths(root)).map((path) => files.remove(path)));
+    throw error;
+  }
+}
+
+async function copyInto(context: BackupContext, root: string): Promise<BackupReport> {
+  const { journal, documents, sealedDocuments, files, clock } = context;
+  const paths = backupPaths(root);
   const writer = fileWriter(root, files);
   // First, so that the audit log is not ahead of the journal.
   const access = await copyAccessFiles({ from: context.source.access, to: paths.access }, files, writer);

@@ -1,3 +1,4 @@
+import { isOutOfSpace } from "../../graph/disk/free-space.ts";
 import { isAbsolute } from "node:path";
 import type { Logger } from "pino";
 import type { StartedRun } from "../../contract/api/common.ts";
@@ -46,6 +47,8 @@ async function writeBackup({ store }: RequestContext, directory: string): Promis
 /** The operator can correct a file system error, so it is not reported as an internal one. */
 function explainFileError(error: unknown): never {
   if (!(error instanceof Error) || !("syscall" in error)) throw error;
-  const remedy = "use an empty or new directory that the Tenure server can write to";
+  const remedy = isOutOfSpace(error)
+    ? "free space on that file system, or use a directory on another one"
+    : "use an empty or new directory that the Tenure server can write to";
   throw conflict("backup-failed", `backup failed: ${error.message}`, remedy);
 }

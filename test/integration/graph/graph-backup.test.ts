@@ -107,7 +107,7 @@ describe("a backup", () => {
     expect(again.unseal(sealed, secret, await other.sealedDocuments.get(sealed))).toBe("hunter2");
   });
 
-  test("goes into an empty folder alone, and is none when a document was found damaged", async () => {
+  test("goes into an empty folder alone, and leaves it empty when a document was found damaged", async () => {
     const { store, folder } = await agedStore();
     const used = testFolder();
     writeFileSync(join(used, "mine"), "x");
@@ -119,6 +119,7 @@ describe("a backup", () => {
     const backup = freshFolder();
     await expect(store.backup(backup)).rejects.toMatchObject({ code: "document-damaged", details: { digest } });
     await expect(verifyBackup(backup, realFiles)).rejects.toMatchObject({ code: "backup-broken" });
+    expect(readdirSync(backup)).toEqual([]);
   });
 });
 
