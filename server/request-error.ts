@@ -104,7 +104,8 @@ function statusOfFastify(error: unknown): number | undefined {
 const REMEDIES: Readonly<Record<string, string>> = {
   [FailureType.notImported]: "import it first: tenure import NAME",
   [FailureType.stale]: "create a new plan, or run: tenure plan refresh PLAN",
-  [FailureType.authenticationFailed]: "correct the credentials, or use others with --credentials REF",
+  [FailureType.authenticationFailed]:
+    "correct the credentials, or give the device others: --credentials REF of device add or device set",
   [FailureType.unreachable]: "check the address and the network between worker and device",
 };
 
