@@ -24,7 +24,7 @@ const SHARES = {
   // Only in the main thread.
   desiredDevices: 9.8,
   decodedBlocks: 1.2,
-  serverTrees: 1.05,
+  serverTrees: 3.5,
   serverResults: 7,
   currentGoals: 1.2,
   durableDigests: 0.25,
