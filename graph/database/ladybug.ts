@@ -240,11 +240,15 @@ export function isInterrupted(file: string): boolean {
   return existsSync(`${file}.wal.checkpoint`) || existsSync(`${file}.shadow`);
 }
 
+/** The first checkpoints add up to 9 MB each, however small the log is. */
+const MIN_FOLD_BYTES = 16 * 1024 * 1024;
+
 /** The copy is as large as the main file and the log together, and the checkpoint may need that again. */
 async function hasRoomToFold(file: string): Promise<boolean> {
   const { bavail, bsize } = await statfs(dirname(file));
   const sizes = [file, `${file}.wal`].map((path) => statSync(path, { throwIfNoEntry: false })?.size ?? 0);
-  return bavail * bsize > 2 * sizes.reduce((sum, size) => sum + size, 0);
+  const copyBytes = sizes.reduce((sum, size) => sum + size, 0);
+  return bavail * bsize > copyBytes + Math.max(copyBytes, MIN_FOLD_BYTES);
 }
 
 async function keepAside(file: string, files: FileOperations): Promise<void> {
