@@ -12,15 +12,22 @@ const listed = z.enum(["devices", "services", "definitions", "pools", "plans", "
 const shown = z.enum(["device", "service", "definition", "pool", "plan", "submission"]);
 
 const LAST_CHECK = "The sync state is that of the last check. No device was read.";
+const OLDER_PLANS = "There may be older plans than the total counts. Read on with a larger offset.";
+/** Plans are counted this far beyond the requested page. */
+const PLANS_AHEAD = 100;
 
 export function addObjectTools(server: McpServer, api: ApiClient): void {
   addTool(server, "list", {
     description: "List objects with their state. Plans are listed newest first.",
     input: z.strictObject({ kind: listed, devices: selector.optional(), ...paging }),
-    run: async ({ kind, devices, ...page }) => ({
-      ...paged(await list(api, kind, devices), page),
-      unknown: [kind === "devices" && LAST_CHECK],
-    }),
+    async run({ kind, devices, ...page }) {
+      const limit = kind === "plans" ? page.offset + page.limit + PLANS_AHEAD : undefined;
+      const rows = await list(api, kind, devices, limit);
+      return {
+        ...paged(rows, page),
+        unknown: [kind === "devices" && LAST_CHECK, rows.length === limit && OLDER_PLANS],
+      };
+    },
   });
 
   addTool(server, "show", {
@@ -35,6 +42,7 @@ async function list(
   api: ApiClient,
   kind: z.infer<typeof listed>,
   devices: string | undefined,
+  limit: number | undefined,
 ): Promise<readonly object[]> {
   const selected = () => api.call("GET /v1/devices", { query: { selector: devices } });
   switch (kind) {
@@ -47,7 +55,7 @@ async function list(
     }
     case "plans":
     case "open-plans": {
-      const query = { device: devices, state: kind === "plans" ? undefined : ("open" as const) };
+      const query = { device: devices, limit, state: kind === "plans" ? undefined : ("open" as const) };
       return (await api.call("GET /v1/plans", { query })).map(withoutDigest).reverse();
     }
     case "definitions":
