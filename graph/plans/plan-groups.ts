@@ -36,6 +36,11 @@ export class PlanGroups<Key = string> {
     return this.#group(key)[0];
   }
 
+  /** At most `count` plans, newest first. */
+  newest(key: Key, count: number): readonly PlanView[] {
+    return this.#group(key).slice(-count).reverse();
+  }
+
   /** The plans that have one of the keys, oldest first. */
   of(keys: Iterable<Key>): readonly PlanView[] {
     return inCreationOrder([...keys].flatMap((key) => this.#group(key)));

@@ -13,6 +13,8 @@ import { readHeader } from "../plans/plan-document.ts";
 import { committedRevision, planContents, revisionBody } from "../plans/stored-plan.ts";
 import type { DocumentSources } from "./compile-context.ts";
 import { storedSubmission, submittedServices } from "./stored-submission.ts";
+import { writtenPlansAbout } from "./written-puts.ts";
+import type { CacheContext } from "../caches.ts";
 import { isAfter, openedAt } from "../../graph/plans/plan-view.ts";
 
 export interface RevertedPut {
@@ -28,13 +30,13 @@ const NEUTRAL: readonly RevisionFacts["kind"][] = ["decommission", "rekey"];
 /** `origin` is that of the service's file, in case the service does not exist. */
 export type RevertFinder = (name: string, origin?: string) => Promise<RevertedPut | undefined>;
 
-export function revertFinder({ history, store }: DocumentSources): RevertFinder {
+export function revertFinder({ history, store, caches }: DocumentSources): RevertFinder {
   const facts = new Map<number, Promise<RevisionFacts>>();
   const versions = new Map<number | undefined, Promise<ReadonlyMap<string, ServiceState>>>();
   const ends = new Map<number | undefined, Promise<ReadonlyMap<string, number>>>();
   const servicesAt = async (revision: number | undefined): Promise<ReadonlyMap<string, ServiceState>> =>
     new Map((await (revision ? history.services({ revision }) : store.services())).map((each) => [each.name, each]));
-  const standing = standingReverts(history);
+  const standing = standingReverts({ store: history, caches });
   return async (name, origin) => {
     const first = (await history.prunedAt())?.revision ?? 0;
     let decision: RevisionFacts | undefined;
@@ -65,13 +67,14 @@ export function revertFinder({ history, store }: DocumentSources): RevertFinder 
  * the file agrees with it: a later difference is a new request.
  */
 function standingReverts(
-  history: GraphStore,
+  context: CacheContext,
 ): (name: string, origin: string | undefined, known?: RevisionFacts) => Promise<RevisionFacts | undefined> {
+  const { store: history } = context;
   const plans = new Map<PlanView, Promise<AppliedPlan | undefined>>();
   return async (name, origin, known) => {
     if (origin === undefined) return known;
     const revert = known && (await history.revision(known.revision));
-    for (const view of (await history.planIndex()).classes.newestFirst("written")) {
+    for await (const view of writtenPlansAbout(context, origin, name)) {
       if (revert !== undefined && !isAfter(openedAt(view), revert)) break;
       const plan = await getOrCreate(plans, view, () => appliedPlan(history, view));
       if (plan?.reverts.has(name)) return known ?? plan.reverts.get(name);

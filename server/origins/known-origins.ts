@@ -1,6 +1,5 @@
 /** The origins that have a commit, a plan, a CI job or an entry in `config.yaml`. */
 import { posix } from "node:path";
-import { PlanState } from "../../contract/plan-state.ts";
 import type { OriginFiles } from "../../graph/access/origin-files-log.ts";
 import type { AppliedCommit } from "../../graph/access/origin-log.ts";
 import type { PlanView } from "../../graph/reads.ts";
@@ -12,7 +11,7 @@ import type { Repository } from "../commits/repositories.ts";
 import { revisionCommit } from "../history/revision-people.ts";
 import { planSubject } from "../plans/plan-subject.ts";
 import { committedRevision } from "../plans/stored-plan.ts";
-import { devicesLacking } from "../plans/unfinished-plans.ts";
+import { devicesLacking, unresolvedPartialPlans } from "../plans/unfinished-plans.ts";
 import type { RequestContext } from "../request-context.ts";
 import { filesOf } from "./record-files.ts";
 import { plansBy } from "../plans/groups/plans-by.ts";
@@ -36,7 +35,7 @@ export interface KnownOrigin {
 export async function knownOrigins(context: RequestContext, all: readonly CiJob[]): Promise<readonly KnownOrigin[]> {
   const { store, repositories } = context;
   const damaged: string[] = [];
-  for (const view of await store.plans([PlanState.partial])) {
+  for (const view of await unresolvedPartialPlans(store)) {
     const { commit } = await planSubject(context, view.plan);
     if (commit === undefined && (await hasUnsentCommit(context, view))) damaged.push(view.plan.plan);
   }

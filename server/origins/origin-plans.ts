@@ -1,11 +1,12 @@
 /** The unapplied plans that can matter to the status of an origin. */
 import type { PutCommit } from "../../contract/commit.ts";
-import { OPEN_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
+import { OPEN_PLAN_STATES } from "../../contract/plan-state.ts";
 import { type PlanView, inCreationOrder } from "../../graph/plans/plan-view.ts";
 import type { CacheContext } from "../caches.ts";
 import { FIRST_SUCCESSOR, OUTSTANDING_BY_ORIGIN, UNAPPLIED_BY_COMMIT } from "../plans/groups/groupings.ts";
 import { plansBy } from "../plans/groups/plans-by.ts";
 import { planSubject } from "../plans/plan-subject.ts";
+import { unresolvedPartialPlans } from "../plans/unfinished-plans.ts";
 
 export interface CommitPlan {
   readonly view: PlanView;
@@ -24,9 +25,10 @@ export async function currentPlans(
       ? outstanding.oldest(origin)
       : (await plansBy(context, FIRST_SUCCESSOR)).oldest(appliedCommit);
   const later = first === undefined ? [] : outstanding.since(origin, first);
-  const unfinished = await context.store.plans([...OPEN_PLAN_STATES, PlanState.partial]);
+  const open = await context.store.plans(OPEN_PLAN_STATES);
+  const partial = await unresolvedPartialPlans(context.store);
   const plans: CommitPlan[] = [];
-  for (const view of inCreationOrder([...later, ...unfinished])) {
+  for (const view of inCreationOrder([...later, ...open, ...partial])) {
     const { commit } = await planSubject(context, view.plan);
     if (commit?.origins.includes(origin)) plans.push({ view, commit });
   }

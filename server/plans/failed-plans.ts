@@ -4,8 +4,9 @@ import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { CacheContext } from "../caches.ts";
 import { planSubject } from "./plan-subject.ts";
-import { devicesLacking } from "./unfinished-plans.ts";
-import { type Grouping, plansBy } from "./groups/plans-by.ts";
+import { devicesLacking, unresolvedPartialPlans } from "./unfinished-plans.ts";
+import type { Grouping } from "./groups/grouped-plans.ts";
+import { plansBy } from "./groups/plans-by.ts";
 import { UNAPPLIED_BY_COMMIT } from "./groups/groupings.ts";
 import { inCreationOrder, changedAt } from "../../graph/plans/plan-view.ts";
 import { followsEvent } from "../../graph/clock/event-order.ts";
@@ -15,7 +16,8 @@ const FAILED: ReadonlySet<PlanState> = new Set([PlanState.failed, PlanState.abor
 const SHOWN_MS = 7 * 86_400_000;
 
 const FAILED_BY_DAY: Grouping = {
-  keysOf: ({ state, latest }) => (FAILED.has(state) ? [dayOf(latest.time)] : []),
+  states: [...FAILED],
+  keysOf: ({ latest }) => [dayOf(latest.time)],
 };
 
 export async function failedPlans(
@@ -49,7 +51,7 @@ async function candidates(context: CacheContext, origins: readonly OriginStatus[
   const recent = byDay.of(byDay.keys().filter((day) => day >= firstDay));
   const commits = origins.flatMap(({ unapplied }) => unapplied.map(({ commit }) => commit.id));
   const ofCommits = commits.length === 0 ? [] : (await plansBy(context, UNAPPLIED_BY_COMMIT)).of(commits);
-  return inCreationOrder([...recent, ...ofCommits, ...(await context.store.plans([PlanState.partial]))]);
+  return inCreationOrder([...recent, ...ofCommits, ...(await unresolvedPartialPlans(context.store))]);
 }
 
 function dayOf(time: string): string {

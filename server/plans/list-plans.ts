@@ -4,12 +4,14 @@ import type { PlanView } from "../../graph/reads.ts";
 import { findDevices } from "../devices/find-device.ts";
 import type { RequestContext } from "../request-context.ts";
 import { planLine } from "./plan-detail.ts";
-import { type Grouping, plansBy, readKeys } from "./groups/plans-by.ts";
+import { type Grouping, readKeys } from "./groups/grouped-plans.ts";
+import { candidatePlans } from "./groups/plans-by.ts";
 import { BY_AUTHOR, BY_DEVICE, BY_SERVICE } from "./groups/groupings.ts";
 import { inCreationOrder } from "../../graph/plans/plan-view.ts";
-import type { PlanClass } from "../../graph/plans/plan-index.ts";
 import { inGroups } from "../in-groups.ts";
-import { OPEN_PLAN_STATES } from "../../contract/plan-state.ts";
+import { OPEN_PLAN_STATES, type PlanState } from "../../contract/plan-state.ts";
+
+type ListedClass = PlanState | "all";
 
 /** A plan must have one of the keys. */
 interface Criterion {
@@ -17,26 +19,13 @@ interface Criterion {
   readonly keys: ReadonlySet<string>;
 }
 
-/** So many plans are tested one by one. The first use of a grouping reads the documents of all plans. */
-const MAX_TESTED = 200;
-
 /** Oldest first. */
 export async function listPlans(context: RequestContext, filter: PlanFilter): Promise<readonly PlanSummary[]> {
   const { state, limit = Infinity } = filter;
-  const states = state === "open" ? OPEN_PLAN_STATES : state && [state];
+  const classes: readonly ListedClass[] = state === "open" ? OPEN_PLAN_STATES : [state ?? "all"];
   const criteria = await criteriaOf(context, filter);
-  const found = new Set<PlanView>();
-  for (const group of await candidates(context, states ?? ["all"], criteria)) {
-    let count = 0;
-    for (const view of group) {
-      if (count === limit) break;
-      if (states?.includes(view.state) === false) continue;
-      if (!found.has(view) && !(await meetsAll(context, view, criteria))) continue;
-      found.add(view);
-      count += 1;
-    }
-  }
-  return inGroups(inCreationOrder([...found]).slice(-limit), (view) => planLine(context, view));
+  const found = await Promise.all(classes.map((among) => newestMatches(context, among, criteria, limit)));
+  return inGroups(inCreationOrder(found.flat()).slice(-limit), (view) => planLine(context, view));
 }
 
 async function criteriaOf(
@@ -53,17 +42,22 @@ async function criteriaOf(
   return criteria;
 }
 
-/** Groups that together hold every matching plan, each newest first. */
-async function candidates(
+async function newestMatches(
   context: RequestContext,
-  names: readonly PlanClass[],
-  [criterion]: readonly Criterion[],
-): Promise<readonly Iterable<PlanView>[]> {
-  const { classes } = await context.store.planIndex();
-  if (criterion === undefined || names.every((name) => classes.count(name) <= MAX_TESTED))
-    return names.map((name) => classes.newestFirst(name));
-  const groups = await plansBy(context, criterion.grouping);
-  return [...criterion.keys].map((key) => groups.newestFirst(key));
+  among: ListedClass,
+  criteria: readonly Criterion[],
+  limit: number,
+): Promise<readonly PlanView[]> {
+  const [first] = criteria;
+  if (first === undefined) return (await context.store.planIndex()).classes.newest(among, limit);
+  const search = { among, grouping: first.grouping, isWanted: (key: string) => first.keys.has(key) };
+  const found: PlanView[] = [];
+  for await (const view of candidatePlans(context, search)) {
+    if (among !== "all" && view.state !== among) continue;
+    if (await meetsAll(context, view, criteria)) found.push(view);
+    if (found.length === limit) break;
+  }
+  return found;
 }
 
 async function meetsAll(context: RequestContext, view: PlanView, criteria: readonly Criterion[]): Promise<boolean> {

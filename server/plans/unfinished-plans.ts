@@ -8,7 +8,9 @@ import { seenRevision } from "../devices/record-condition.ts";
 import { changesDevice } from "./plan-scope.ts";
 import { committedRevision, revisionBody, unlessPruned, appliedDevices } from "./stored-plan.ts";
 import { isFoundAfter } from "../../graph/reads/condition-reads.ts";
-import { type Moment, changedAt } from "../../graph/plans/plan-view.ts";
+import { type Moment, changedAt, inCreationOrder } from "../../graph/plans/plan-view.ts";
+import type { PlanLookup } from "../../graph/plans/plan-index.ts";
+import { getOrCreate } from "../../model/grouped.ts";
 
 interface UnfinishedPlan {
   readonly view: PlanView;
@@ -19,32 +21,76 @@ interface UnfinishedPlan {
 
 /** Those that change desired state, unless they were pruned or their devices have caught up. */
 export async function* unfinishedPlans(store: GraphStore): AsyncGenerator<UnfinishedPlan> {
-  for (const view of await store.plans([PlanState.applying, PlanState.partial])) {
+  for (const view of await unresolvedPlans(store)) {
     if (await hasCaughtUp(store, view)) continue;
     const body = await unlessPruned(revisionBody(store, view.plan.body));
     if (body !== undefined) yield { view, body, revision: await committedRevision(store, view) };
   }
 }
 
+/** Partial plans are never pruned, so the resolved ones are set aside. */
+const unresolved = new WeakMap<PlanLookup, { readonly views: Set<PlanView>; version: number }>();
+const UNFINISHED: readonly PlanState[] = [PlanState.applying, PlanState.partial];
+
+/** Oldest first. No device can lack the change of another partial plan. */
+export async function unresolvedPartialPlans(store: GraphStore): Promise<readonly PlanView[]> {
+  return (await unresolvedPlans(store)).filter(({ state }) => state === PlanState.partial);
+}
+
+async function unresolvedPlans(store: GraphStore): Promise<readonly PlanView[]> {
+  const index = await store.planIndex();
+  const { version } = index;
+  const known = getOrCreate(unresolved, index, () => ({ views: new Set(index.classes.of(UNFINISHED)), version }));
+  for (const view of index.changedSince(known.version)) if (UNFINISHED.includes(view.state)) known.views.add(view);
+  for (const view of known.views) if (index.get(view.plan.plan) !== view) known.views.delete(view);
+  known.version = version;
+  const found: PlanView[] = [];
+  for (const view of inCreationOrder([...known.views])) {
+    if (await isResolved(store, view)) {
+      known.views.delete(view);
+      remainders.delete(view);
+    } else found.push(view);
+  }
+  return found;
+}
+
+/** Unlike `hasCaughtUp`, this stays true whatever outcome or drift is recorded later. */
+async function isResolved(store: GraphStore, view: PlanView): Promise<boolean> {
+  const remainder = await remainderOf(store, view);
+  if (remainder === undefined) return false;
+  for (const id of remainder.concerned) {
+    const isSeen = ((await seenRevision(store, id)) ?? 0) >= remainder.revision;
+    if (!isSeen && (await store.device(id))?.state !== "removed") return false;
+  }
+  return true;
+}
+
 /** The devices that a partial plan's revision concerns and that did not apply it. */
 interface Remainder {
   readonly revision: number;
   readonly devices: readonly DeviceId[];
+  /** Also those that applied it. */
+  readonly concerned: readonly DeviceId[];
 }
 
-/** Partial plans are never pruned, so each is read once. A retry replaces the view; recovery adds an outcome. */
+/** Each partial plan is read once. A retry replaces the view; recovery adds an outcome. */
 const remainders = new WeakMap<PlanView, { readonly remainder: Remainder; readonly lastOutcome: number }>();
 
 /** True for a partial plan whose other devices have matched desired state since. */
 async function hasCaughtUp(store: GraphStore, view: PlanView): Promise<boolean> {
-  if (view.state !== PlanState.partial) return false;
+  const remainder = await remainderOf(store, view);
+  if (remainder === undefined) return false;
+  for (const id of remainder.devices) if (await isBehind(store, id, remainder.revision)) return false;
+  return true;
+}
+
+async function remainderOf(store: GraphStore, view: PlanView): Promise<Remainder | undefined> {
+  if (view.state !== PlanState.partial) return undefined;
   const lastOutcome = (await store.planIndex()).outcomeSpans(view.plan.plan).at(-1)?.last ?? 0;
   const known = remainders.get(view);
   const remainder = known?.lastOutcome === lastOutcome ? known.remainder : await readRemainder(store, view);
-  if (remainder === undefined) return false;
-  remainders.set(view, { remainder, lastOutcome });
-  for (const id of remainder.devices) if (await isBehind(store, id, remainder.revision)) return false;
-  return true;
+  if (remainder !== undefined) remainders.set(view, { remainder, lastOutcome });
+  return remainder;
 }
 
 async function readRemainder(store: GraphStore, view: PlanView): Promise<Remainder | undefined> {
@@ -53,9 +99,9 @@ async function readRemainder(store: GraphStore, view: PlanView): Promise<Remaind
   const body = await unlessPruned(revisionBody(store, view.plan.body));
   if (body === undefined) return undefined;
   const ofPools = body.basis.pools?.moves.flatMap(({ devices }) => devices) ?? [];
-  const concerned = new Set([...body.devices.map(({ device }) => device), ...ofPools]);
+  const concerned = [...new Set([...body.devices.map(({ device }) => device), ...ofPools])];
   const applied = await appliedDevices(store, view.plan.plan);
-  return { revision, devices: [...concerned].filter((id) => !applied.has(id)) };
+  return { revision, concerned, devices: concerned.filter((id) => !applied.has(id)) };
 }
 
 const UNDONE: ReadonlySet<string> = new Set(["not-applied", "rolled-back", "compensated"]);

@@ -10,6 +10,7 @@ import { appliedTo } from "../../commits/origins.ts";
 import { filesOf, readFiled } from "../../origins/record-files.ts";
 import { planContents, unlessPruned } from "../../plans/stored-plan.ts";
 import { storedSubmission } from "../stored-submission.ts";
+import { writtenPlansAbout } from "../written-puts.ts";
 import type { PutCommit } from "../../../contract/commit.ts";
 
 export interface LastFiles {
@@ -59,7 +60,7 @@ function replacedWithin<Row extends { readonly directory: string }>(
 
 /** Releases up to 0.11 recorded the services of a directory only with a commit. */
 async function filedInLastPlan(context: CacheContext, directory: string): Promise<readonly FiledService[]> {
-  for (const { plan } of (await context.store.planIndex()).classes.newestFirst("written")) {
+  for await (const { plan } of writtenPlansAbout(context, directory)) {
     const put = await plannedPut(context.store, plan);
     if (put && isSubmitted(put, directory)) return (await readFiled(context, put.document))?.services ?? [];
   }

@@ -11,7 +11,10 @@ import { planSubject } from "../plan-subject.ts";
 import { unlessPruned } from "../stored-plan.ts";
 import { plansBy } from "../groups/plans-by.ts";
 import { REJECTED_BY_SERVICE } from "../groups/groupings.ts";
-import { changedAt } from "../../../graph/plans/plan-view.ts";
+import { changedAt, inCreationOrder } from "../../../graph/plans/plan-view.ts";
+
+/** Of each service. A comparison reads the sections of both plans. */
+const COMPARED_REJECTIONS = 20;
 
 const REPEATS: CacheKind<{ readonly change: UnsentChange | undefined }> = {
   name: "rejected-changes",
@@ -26,7 +29,9 @@ export async function rejectedChangeWarnings(
   const { caches } = context;
   const { services } = await planSubject(context, plan);
   const warnings: string[] = [];
-  for (const rejected of (await plansBy(context, REJECTED_BY_SERVICE)).of(services)) {
+  const byService = await plansBy(context, REJECTED_BY_SERVICE);
+  const recent = services.flatMap((service) => byService.newest(service, COMPARED_REJECTIONS));
+  for (const rejected of inCreationOrder(recent)) {
     if (rejected.plan.direction !== "change") continue;
     const { change } = await caches.load(REPEATS, `${plan.plan} ${rejected.plan.plan}`, async () => ({
       change: await unlessPruned(firstRepeated(context, rejected, parts)),
