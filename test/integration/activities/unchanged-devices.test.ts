@@ -157,10 +157,10 @@ test("a target has the goal of its revision, even if the device is written while
   const target = () => run(() => graph.planTarget({ device: DEVICE, proposal: undefined }));
   const commit = await propose("b", 9000);
   const before = await target();
-  const put = store.documents.put.bind(store.documents);
-  vi.spyOn(store.documents, "put").mockImplementationOnce(async (content) => {
+  const keep = store.documents.keep.bind(store.documents);
+  vi.spyOn(store.documents, "keep").mockImplementationOnce(async (digest) => {
     await commit();
-    return put(content);
+    return keep(digest);
   });
   const during = await target();
   expect(during.revision).toBe(before.revision + 1);
