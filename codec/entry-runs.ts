@@ -5,11 +5,12 @@
  * The reader calls `reuse` when it arrives at them, and parses and `offer`s e3 and e4, of which `pack` makes a new run.
  */
 import type { ListSchema, Schema } from "../model/schema.ts";
-import { type DataNode, type EntryNode, nodeKey } from "../model/tree.ts";
+import { type DataNode, type EntryNode, nodeKey, packedOf } from "../model/tree.ts";
 import type { OpenParent } from "./data-parent.ts";
 import { NotContentError } from "./json/content-members.ts";
 import { MAX_PACKED_CHARACTERS, copyOf, readEntries } from "./json/content-reader.ts";
 import { writeEntry } from "./json/content-writer.ts";
+import { PackedChildren } from "./json/packed-children.ts";
 
 /** Adjacent entries of one list that were read without any irregularity. No leaf in them matches a secret rule. */
 export interface EntryRun {
@@ -37,7 +38,7 @@ export interface ReplyMemory {
 }
 
 /** A parsed entry, with its offsets in the parsed text. */
-interface Candidate {
+export interface Candidate {
   readonly node: EntryNode;
   readonly parent: OpenParent;
   readonly context: string;
@@ -162,10 +163,7 @@ export class RunCollector {
   #packRun(text: string, { first, end, texts, nodes }: OpenRun): void {
     const list = first.node.schema;
     const json = ["[", texts.join(), "]"].join("");
-    const entries = readEntries(this.#schema, list, json);
-    const { children } = first.parent;
-    for (const [at, entry] of entries.entries())
-      if (children.get(nodeKey(entry)) === nodes[at]) children.set(nodeKey(entry), entry);
+    const entries = sharingText(nodes, json) ?? this.#replaceByPacked(first, nodes, json);
     const source = text.slice(first.start, end);
     // A short run is cheap to parse, and likely to be found in another place.
     if (source.length < this.#runCharacters / 16) return;
@@ -174,4 +172,24 @@ export class RunCollector {
     const run = { head, length: source.length, digest, list, context: first.context, json };
     this.#collected.push({ end, entries, run });
   }
+
+  #replaceByPacked({ node, parent }: Candidate, nodes: readonly DataNode[], json: string): readonly DataNode[] {
+    const entries = readEntries(this.#schema, node.schema, json);
+    const { children } = parent;
+    for (const [at, entry] of entries.entries())
+      if (children.get(nodeKey(entry)) === nodes[at]) children.set(nodeKey(entry), entry);
+    return entries;
+  }
+}
+
+/** If all entries are packed already, their texts become slices of their array, so that memory holds them once. */
+function sharingText(entries: readonly DataNode[], json: string): readonly DataNode[] | undefined {
+  const all = entries.map(packedOf);
+  if (!all.every((each) => each instanceof PackedChildren)) return undefined;
+  let start = "[".length;
+  for (const packed of all) {
+    packed.text = json.slice(start, start + packed.text.length);
+    start += packed.text.length + ",".length;
+  }
+  return entries;
 }

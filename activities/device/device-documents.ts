@@ -121,7 +121,8 @@ export class DeviceDocuments {
     const observation = await this.#keepObservation(device, known, { read, content, scope });
     if (!preview) this.lastReads.remember(device, known.knowledge, read, { observation, content, scope });
     // The tree of the document shares its entries and its validation with an equal goal.
-    const treeOf = (): DataTree => (isExact ? treeOfContent(tree.schema, text, { digest: content }) : tree);
+    const treeOf = (): DataTree =>
+      isExact ? treeOfContent(tree.schema, text, { digest: content, similar: tree }) : tree;
     return { observation, content, treeOf, read, scope };
   }
 

@@ -15,6 +15,7 @@ import {
   packedOf,
 } from "../../model/tree.ts";
 import type { Value } from "../../model/value.ts";
+import { inCanonicalOrder } from "../../model/values/canonical-order.ts";
 import { type Member, type Members, NotContentError, jsonOf, membersOf, valid } from "./content-members.ts";
 import { UNKNOWN_ORIGIN } from "./content-writer.ts";
 import { type EntryGroup, PackedChildren } from "./packed-children.ts";
@@ -57,6 +58,21 @@ export function readEntries(schema: Schema, list: ListSchema, text: string): rea
   const entries = new Map<string, DataNode>();
   new ContentReader(text, "slices").list(list, membersOf(schema, list), entries, NO_CHILDREN);
   return [...entries.values()];
+}
+
+/** Takes the JSON of an entry and that of each key. Throws NotContentError. */
+export type EntryPacker = (text: string, keys: readonly string[]) => EntryNode;
+
+/** Packs entries that have the same members as the example at every depth, without scanning them. */
+export function packerLike(schema: Schema, list: ListSchema, example: string): EntryPacker {
+  const members = membersOf(schema, list);
+  const group = newGroup(members);
+  new ContentReader(example, "slices").skimEntry(list, members, group);
+  return (text, keyTexts) => {
+    const keys = list.keys.map((leaf, index) => members.value(leaf, keyTexts[index] ?? ""));
+    const key = nodeKey({ kind: "entry", schema: list, keys, children: NO_CHILDREN });
+    return { kind: "entry", schema: list, keys, children: new PackedChildren(text, keys, key, group) };
+  };
 }
 
 /** A slice keeps its whole text alive, which a copy does not. */
@@ -121,7 +137,7 @@ class ContentReader {
 
   list(schema: ListSchema, members: Members, into: Map<string, DataNode>, similar: Children): void {
     if (schema.keys.length === 0) this.#fail();
-    const known = instancesOf(similar, schema);
+    const known = inCanonicalOrder(schema, instancesOf(similar, schema));
     let [next, groupEnd] = [0, 0];
     let group: EntryGroup | undefined;
     for (let more = this.#firstItem(); more; more = this.#nextItem()) {
@@ -133,7 +149,7 @@ class ContentReader {
         entry = this.#entry(schema, members, group, similar);
         const before = next < known.length ? similar.get(nodeKey(entry)) : undefined;
         // The search ends for good at an entry that has moved, so that it stays linear.
-        if (before !== undefined) next = known.indexOf(before as EntryNode, next) + 1 || known.length;
+        if (before !== undefined) next = known.indexOf(before, next) + 1 || known.length;
       }
       into.set(nodeKey(entry), entry);
     }
@@ -149,7 +165,7 @@ class ContentReader {
   #entry(schema: ListSchema, members: Members, group: EntryGroup | undefined, similar: Children): EntryNode {
     const start = this.#at;
     const keys = new Array<Value>(schema.keys.length);
-    if (group !== undefined) this.#skimEntry(schema, members, group, keys);
+    if (group !== undefined) this.skimEntry(schema, members, group, keys);
     const key = group && nodeKey(this.#withKeys(schema, keys, NO_CHILDREN));
     if (group === undefined || key === undefined || this.#at - start > MAX_PACKED_CHARACTERS) {
       this.#at = start;
@@ -164,7 +180,7 @@ class ContentReader {
     return { kind: "entry", schema, keys, children };
   }
 
-  #skimEntry(list: ListSchema, members: Members, group: EntryGroup, keys?: Value[]): void {
+  skimEntry(list: ListSchema, members: Members, group: EntryGroup, keys?: Value[]): void {
     if (this.#skim(members, group, keys) === 0) group.bareLists.add(list);
   }
 
@@ -181,7 +197,7 @@ class ContentReader {
         if (keys === undefined || !isKey) this.#skipValue();
         else keys[keyIndex(schema)] = members.value(schema, this.#kept(this.#value()));
       } else if (schema.kind === "list") {
-        for (let more = this.#firstItem(); more; more = this.#nextItem()) this.#skimEntry(schema, below, group);
+        for (let more = this.#firstItem(); more; more = this.#nextItem()) this.skimEntry(schema, below, group);
       } else values += this.#skim(below, group);
     }
     return values;
@@ -207,9 +223,7 @@ class ContentReader {
   }
 
   #isAt(label: string): boolean {
-    const [text, start] = [this.#text, this.#at];
-    for (let at = 0; at < label.length; at += 1) if (text.charCodeAt(start + at) !== label.charCodeAt(at)) return false;
-    return true;
+    return this.#text.slice(this.#at, this.#at + label.length) === label;
   }
 
   #firstItem(): boolean {

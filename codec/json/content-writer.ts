@@ -3,16 +3,9 @@
  * order and layout. A packed entry has its text already.
  */
 import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
-import {
-  type Children,
-  type DataNode,
-  type DataTree,
-  type ParentNode,
-  isUserOrdered,
-  packedOf,
-} from "../../model/tree.ts";
+import { type Children, type DataNode, type DataTree, type ParentNode, packedOf } from "../../model/tree.ts";
 import type { PlainValue, Value } from "../../model/value.ts";
-import { compareSortKeys, sortKeysOf } from "../../model/values/canonical-order.ts";
+import { inCanonicalOrder } from "../../model/values/canonical-order.ts";
 import { parseValue, simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { jsonFormOf } from "./json-form.ts";
 import { type JsonValue, formatJson } from "./json-value.ts";
@@ -38,7 +31,13 @@ export function writeContent({ schema, roots }: DataTree): Content {
 }
 
 export function writeEntry(schema: Schema, entry: ParentNode): Content {
-  return new ContentWriter(schema).write(entry.children, entry);
+  const text = packedOf(entry)?.text;
+  return text === undefined ? new ContentWriter(schema).write(entry.children, entry) : { text, isExact: true };
+}
+
+/** Undefined if it would be read back as another member of its union. */
+export function writeValue(schema: Schema, leaf: LeafSchema | LeafListSchema, value: Value): string | undefined {
+  return new ContentWriter(schema).exactValue(value, leaf);
 }
 
 class ContentWriter {
@@ -51,6 +50,11 @@ class ContentWriter {
 
   write(children: Children, parent: ParentNode | undefined): Content {
     return { text: this.#object(children, parent), isExact: this.#isExact };
+  }
+
+  exactValue(value: Value, leaf: LeafSchema | LeafListSchema): string | undefined {
+    const text = this.#value(value, leaf);
+    return this.#isExact ? text : undefined;
   }
 
   #object(children: Children, parent: ParentNode | undefined): string {
@@ -139,12 +143,4 @@ function insert(members: Member[], member: Member): void {
 
 function canonical(json: JsonValue): string {
   return formatJson(json, { layout: "canonical" });
-}
-
-function inCanonicalOrder(schema: DataSchemaNode, entries: readonly DataNode[]): readonly DataNode[] {
-  if (entries.length === 1 || isUserOrdered(schema)) return entries;
-  return entries
-    .map((entry) => ({ entry, keys: sortKeysOf(entry) }))
-    .sort((a, b) => compareSortKeys(a.keys, b.keys))
-    .map(({ entry }) => entry);
 }

@@ -11,7 +11,7 @@ export interface EntryGroup {
 
 /** The children of a list entry, which are parsed from its text on first use. */
 export class PackedChildren implements Children, PackedEntry {
-  readonly text: string;
+  text: string;
   readonly keyValues: readonly Value[];
   readonly key: string;
   readonly #group: EntryGroup;

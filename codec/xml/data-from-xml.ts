@@ -65,7 +65,7 @@ export interface XmlDataReaderOptions extends ReadDataOptions {
 }
 
 /** A leaf or leaf-list entry that has started. */
-interface OpenLeaf {
+export interface OpenLeaf {
   readonly schema: LeafSchema | LeafListSchema;
   readonly start: XmlElementStart;
   readonly end: number;
@@ -119,6 +119,25 @@ export class XmlDataReader implements XmlHandler {
   /** The parent of the next element. Undefined within a leaf, anydata or an element that is skipped. */
   get parent(): OpenParent | undefined {
     return this.#leaf === undefined && this.#opaque === undefined && this.#passedOver === 0 ? this.#parent : undefined;
+  }
+
+  get leaf(): OpenLeaf | undefined {
+    return this.#leaf;
+  }
+
+  /** Reads other content for a leaf that was read. It gives no value that has a finding, or another origin. */
+  readerLike({ schema, start, text }: OpenLeaf): (content: string) => Value | undefined {
+    const context = this.#contextOf(start.scope);
+    const parse = (content: string): Value | undefined => {
+      const result = parseValue(schema.type, content, context);
+      return result.kind === "ok" && result.warnings.length === 0 ? result.value : undefined;
+    };
+    if (schema.kind !== "leaf" || schema.defaultText === undefined) return parse;
+    const origin = this.#assembler.originOf(schema, parse(text), "none");
+    return (content) => {
+      const value = parse(content);
+      return this.#assembler.originOf(schema, value, "none") === origin ? value : undefined;
+    };
   }
 
   /** Grows with each problem, state node, secret, tagged default and first use of a dialect. */

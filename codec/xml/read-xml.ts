@@ -52,7 +52,14 @@ export const defaultXmlLimits: XmlLimits = {
 
 export interface ReadXmlOptions {
   readonly limits?: Partial<XmlLimits>;
+  readonly readSiblings?: ReadSiblings | undefined;
 }
+
+/**
+ * Called behind an element that another of its name follows. It may read whole elements from there, which then cause no
+ * events, and do not count in the lines and columns of an error.
+ */
+export type ReadSiblings = (start: number) => { readonly end: number; readonly elements: number };
 
 /** An element as it starts: everything but its children. */
 export type XmlElementStart = Omit<XmlElement, "children">;
@@ -119,6 +126,9 @@ export function readXml(text: string, handler: XmlHandler, options: ReadXmlOptio
   let elements = 0;
   let attributes = 0;
   let pending = "";
+  /** The characters that the parser has not seen. */
+  let skipped = 0;
+  let closedAt = 0;
   /** While the handler runs: what is thrown then is not about the text. */
   const state = { handling: false };
   const flush = (): void => {
@@ -174,7 +184,7 @@ export function readXml(text: string, handler: XmlHandler, options: ReadXmlOptio
     scopes.push(scope);
     openNames.push(tag.name);
     state.handling = true;
-    handler.open(start, parser.position);
+    handler.open(start, skipped + parser.position);
     state.handling = false;
   });
   parser.on("closetag", () => {
@@ -182,13 +192,34 @@ export function readXml(text: string, handler: XmlHandler, options: ReadXmlOptio
     scopes.pop();
     closed = openNames.pop();
     scope = scopes[scopes.length - 1] ?? documentScope;
+    closedAt = skipped + parser.position;
     state.handling = true;
-    handler.close(parser.position);
+    handler.close(closedAt);
     state.handling = false;
   });
 
+  const writeAround = (readSiblings: ReadSiblings): void => {
+    let at = 0;
+    while (at < text.length) {
+      const stop = nextSiblingGap(text, at);
+      parser.write(text.slice(at, stop));
+      at = stop;
+      // It may have been text in a comment or a CDATA section.
+      if (closedAt !== stop) continue;
+      state.handling = true;
+      const read = readSiblings(stop);
+      state.handling = false;
+      elements += read.elements;
+      checkLimit("maxElements", elements);
+      skipped += read.end - stop;
+      at = read.end;
+    }
+  };
+
   try {
-    parser.write(text).close();
+    if (options.readSiblings === undefined) parser.write(text);
+    else writeAround(options.readSiblings);
+    parser.close();
   } catch (error) {
     if (error instanceof XmlReadFailure) {
       return { kind: "failed", error: error.error };
@@ -263,6 +294,14 @@ export function decodeUtf8(bytes: Uint8Array): XmlResult<string> {
   const [problem] = text.diagnostics;
   const code = problem?.code === "not-utf8" ? XmlErrorCode.NotUtf8 : XmlErrorCode.LimitExceeded;
   return { kind: "failed", error: { code, message: problem?.message ?? "not valid UTF-8" } };
+}
+
+const END_BEFORE_SIBLING = /<\/([\w.:-]{1,200})>(?=\s{0,200}<\1[\s>])/gu;
+
+/** The offset behind the next end tag that a start tag of the same name follows, or the end of the text. */
+function nextSiblingGap(text: string, from: number): number {
+  END_BEFORE_SIBLING.lastIndex = from;
+  return END_BEFORE_SIBLING.test(text) ? END_BEFORE_SIBLING.lastIndex : text.length;
 }
 
 function specialCharacters(text: string): number {

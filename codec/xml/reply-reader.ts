@@ -1,12 +1,21 @@
 /**
  * Reads a device's XML only where it differs from its previous reply. Runs of list entries that the previous reply had are
  * replaced by a placeholder element before parsing. If a placeholder turns up in another context, the whole text is parsed.
+ * Of the remaining entries, those with the layout of an earlier one bypass the parser.
  */
 import type { Schema } from "../../model/schema.ts";
 import type { ReadDataOptions } from "../data-reading.ts";
-import { type EntryRun, type ReplyMemory, type ReplyRuns, RunCollector, isShortReply } from "../entry-runs.ts";
+import {
+  type Candidate,
+  type EntryRun,
+  type ReplyMemory,
+  type ReplyRuns,
+  RunCollector,
+  isShortReply,
+} from "../entry-runs.ts";
 import { XmlDataReader } from "./data-from-xml.ts";
-import { type XmlElementStart, type XmlHandler, startOfTag } from "./read-xml.ts";
+import { KnownLayouts } from "./known-layouts.ts";
+import { type ReadSiblings, type XmlElementStart, type XmlHandler, startOfTag } from "./read-xml.ts";
 import type { XmlScope } from "./xml-element.ts";
 import type { XmlResult } from "./xml-result.ts";
 
@@ -26,6 +35,9 @@ export class ReplyReader implements XmlHandler {
   readonly #options: ReadDataOptions;
   readonly #memory: ReplyMemory;
   #collector: RunCollector;
+  #layouts: KnownLayouts | undefined;
+  /** The latest entry that was parsed without any irregularity. */
+  #latest: Candidate | undefined;
   #text: string | undefined;
   /** Those that were not met yet, by the offset of their end. */
   #placeholders = new Map<number, EntryRun>();
@@ -45,12 +57,11 @@ export class ReplyReader implements XmlHandler {
   }
 
   /** `parse` must give this handler the events of the data. It is called once or twice. */
-  read<T>(text: string, parse: (text: string) => XmlResult<T>): XmlResult<T> {
+  read<T>(text: string, parse: (text: string, readSiblings?: ReadSiblings) => XmlResult<T>): XmlResult<T> {
     if (isShortReply(text, this.#memory)) return parse(text);
     let parsed = this.#begin(text, this.#memory.runs);
-    let result = parse(parsed);
-    if (parsed !== text && (result.kind === "failed" || this.#placeholders.size > 0))
-      result = parse((parsed = this.#begin(text, [])));
+    let result = parse(parsed, (start) => this.#readSiblings(start));
+    if (result.kind === "failed" || this.#placeholders.size > 0) result = parse((parsed = this.#begin(text, [])));
     if (result.kind === "ok") this.#collector.pack(parsed, SEPARATOR);
     return result;
   }
@@ -73,6 +84,7 @@ export class ReplyReader implements XmlHandler {
   close(end?: number): void {
     const element = this.#open.pop();
     if (typeof element !== "object") return;
+    if (end !== undefined) this.#layouts?.noteLeaf(end);
     const node = this.data.close();
     if (node?.kind !== "entry" || end === undefined || this.#text === undefined) return;
     const { parent } = this.data;
@@ -80,7 +92,23 @@ export class ReplyReader implements XmlHandler {
     // The scope around a top-level entry is not known here.
     if (parent === undefined || typeof around !== "object" || element.irregularities !== this.#irregularities) return;
     const start = startOfTag(this.#text, element.tagEnd);
-    this.#collector.offer({ node, parent, context: this.#contextOf(around.scope), start, end });
+    this.#latest = { node, parent, context: this.#contextOf(around.scope), start, end };
+    this.#collector.offer(this.#latest);
+  }
+
+  #readSiblings(start: number): ReturnType<ReadSiblings> {
+    const read = { end: start, elements: 0 };
+    if (this.#latest?.end !== start || this.#layouts === undefined) return read;
+    const { parent, context } = this.#latest;
+    for (const { node, start: entryStart, end, elements } of this.#layouts.entriesAfter(this.#latest)) {
+      const irregularities = this.#irregularities;
+      this.data.add(node, end);
+      if (irregularities === this.#irregularities)
+        this.#collector.offer({ node, parent, context, start: entryStart, end });
+      read.end = end;
+      read.elements += elements;
+    }
+    return read;
   }
 
   /** A placeholder counts as one, because the text around it is not the device's. */
@@ -102,7 +130,9 @@ export class ReplyReader implements XmlHandler {
       from = at + run.length;
       this.#placeholders.set(abridged.length, run);
     }
-    return (this.#text = abridged + text.slice(from));
+    this.#text = abridged + text.slice(from);
+    this.#layouts = new KnownLayouts(this.#schema, this.#text, this.data);
+    return this.#text;
   }
 
   #restore(run: EntryRun, scope: XmlScope, end: number): void {

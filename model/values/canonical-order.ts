@@ -3,7 +3,8 @@
  * equal data gives equal bytes. Numbers are ordered as numbers; texts by UTF-16 code units, whatever the locale.
  */
 import { BUILT_IN_TYPES, type BuiltInType, type Value } from "../value.ts";
-import type { DataNode } from "../tree.ts";
+import type { DataSchemaNode } from "../schema.ts";
+import { type DataNode, isUserOrdered } from "../tree.ts";
 
 const RANKS: ReadonlyMap<BuiltInType, number> = new Map(BUILT_IN_TYPES.map((type, rank) => [type, rank]));
 
@@ -57,6 +58,23 @@ function compare<T extends bigint | number | string>(a: T, b: T): number {
 export function scaledDecimal(canonical: string): bigint {
   const [whole = "0", fraction = ""] = canonical.split(".");
   return BigInt(whole + fraction.padEnd(18, "0"));
+}
+
+/** The entries of one list or leaf-list, as a document has them. */
+export function inCanonicalOrder(schema: DataSchemaNode, entries: readonly DataNode[]): readonly DataNode[] {
+  if (entries.length < 2 || isUserOrdered(schema)) return entries;
+  // Most lists have one string as their key, which needs no preparation.
+  if (entries.every((entry) => nameOf(entry) !== undefined))
+    return [...entries].sort((a, b) => compare(nameOf(a) ?? "", nameOf(b) ?? ""));
+  return entries
+    .map((entry) => ({ entry, keys: sortKeysOf(entry) }))
+    .sort((a, b) => compareSortKeys(a.keys, b.keys))
+    .map(({ entry }) => entry);
+}
+
+function nameOf(node: DataNode): string | undefined {
+  const key = node.kind === "entry" && node.keys.length === 1 ? node.keys[0] : undefined;
+  return key?.kind === "plain" && key.type === "string" ? key.text : undefined;
 }
 
 /** Of a list or leaf-list entry. Other nodes have none. */

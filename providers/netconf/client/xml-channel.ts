@@ -3,6 +3,7 @@ import { formatXml } from "../../../codec/xml/format-xml.ts";
 import {
   decodeUtf8,
   readXml,
+  type ReadSiblings,
   type XmlElementStart,
   type XmlHandler,
   type XmlLimits,
@@ -24,7 +25,7 @@ export interface XmlChannelLimits {
 
 export interface DataReader extends XmlHandler {
   /** Takes over the reading of the message, to leave out the parts that it knows. */
-  read?<T>(text: string, parse: (text: string) => XmlResult<T>): XmlResult<T>;
+  read?<T>(text: string, parse: (text: string, readSiblings?: ReadSiblings) => XmlResult<T>): XmlResult<T>;
 }
 
 export interface XmlChannelOptions {
@@ -164,7 +165,7 @@ export class XmlChannel {
   #parse(bytes: Uint8Array): XmlResult<XmlElement> {
     const reader = this.#options.expectedReader?.(bytes);
     const read = (text: string): XmlResult<XmlElement> =>
-      reader?.read?.(text, (part) => this.#read(part)) ?? this.#read(text);
+      reader?.read?.(text, (part, readSiblings) => this.#read(part, readSiblings)) ?? this.#read(text);
     const decoded = decodeUtf8(bytes);
     if (decoded.kind === "ok") return read(repairXmlText(decoded.value));
     if (decoded.error.code !== XmlErrorCode.NotUtf8) return decoded;
@@ -172,10 +173,10 @@ export class XmlChannel {
     return repaired.kind === "ok" ? repaired : decoded;
   }
 
-  #read(text: string): XmlResult<XmlElement> {
+  #read(text: string, readSiblings?: ReadSiblings): XmlResult<XmlElement> {
     const builder = new XmlTreeBuilder();
     const reader = new MessageReader(builder, (root) => this.#options.dataReaderOf?.(root));
-    const read = readXml(text, reader, { limits: this.#options.limits?.xml ?? {} });
+    const read = readXml(text, reader, { limits: this.#options.limits?.xml ?? {}, readSiblings });
     if (read.kind === "failed") {
       return read;
     }

@@ -1,6 +1,6 @@
 /** Turns the replies of one read into a configuration. A reply with anything else in it is an error, never empty data. */
 import { decodeLossy } from "../../../codec/decode-text.ts";
-import { type XmlHandler, readXml } from "../../../codec/xml/read-xml.ts";
+import { type ReadSiblings, type XmlHandler, readXml } from "../../../codec/xml/read-xml.ts";
 import { repairXml } from "../../../codec/xml/repair-xml.ts";
 import { ReplyReader } from "../../../codec/xml/reply-reader.ts";
 import type { XmlName } from "../../../codec/xml/xml-element.ts";
@@ -83,9 +83,9 @@ function feedXml({ client, schema }: Decoding, part: Part, reader: ReplyReader, 
     text: (value) => reader.text(value),
     close: (end) => reader.close(end),
   };
-  const parse = (text: string): ReturnType<typeof readXml> => {
+  const parse = (text: string, readSiblings?: ReadSiblings): ReturnType<typeof readXml> => {
     root = undefined;
-    return readXml(text, handler);
+    return readXml(text, handler, { readSiblings });
   };
   const xml = repairXml(part.reply.body).trimStart();
   const read = isWholeReply ? reader.read(xml, parse) : parse(xml);

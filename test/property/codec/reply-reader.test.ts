@@ -62,11 +62,17 @@ function read(text, options, before?, runCharacters = 60) {
   const memory = { runs: [...(before?.keys() ?? [])], digestOf: (xml) => xml, runCharacters };
   const reader = new ReplyReader(schema, options, { ...memory, entries: text.length % 2 === 0 ? before : undefined });
   let characters = 0;
-  const parsed = reader.read(text, (part) => {
+  let bypassed = 0;
+  const parsed = reader.read(text, (part, readSiblings) => {
     characters += part.length;
-    return readXml(part, reader);
+    const counting = (start) => {
+      const siblings = readSiblings(start);
+      bypassed += siblings.end - start;
+      return siblings;
+    };
+    return readXml(part, reader, { readSiblings: readSiblings && counting });
   });
-  return { outcome: outcome(parsed, reader.data), runs: reader.runs, characters };
+  return { outcome: outcome(parsed, reader.data), runs: reader.runs, characters, bypassed };
 }
 
 const reply = (entries, wrapper = "<a>|</a>") =>
@@ -94,6 +100,58 @@ test("the tree, the unmanaged nodes, the warnings and the errors are those of a 
     }
   }
   expect(abridged).toBeGreaterThan(200);
+});
+
+/** Each `?` takes one of the contents, mostly one of the first two. */
+const LEAFS = [
+  ["<v>?</v>", "a", '"é\\😀>', "", " ", "a&amp;b", "a\r\nb", "]]>", "\u0001", "\uffff", "a<!--</e><e>-->b", "\\u00000"],
+  ["<d>?</d>", "1", "2", " 01 ", "256", ""],
+  ["<ds>?</ds>", "1", "2", "x"],
+  ["<ds>?</ds><!-- (a|b)* --><ds>?</ds>", "3", "2", "1"],
+  ["<id>?</id>", "p:i", "i", "q:i"],
+  ['<id xmlns:p="urn:n">?</id>', "p:i", "i"],
+  ["<u>?</u>", "p:i", "text", "m:i"],
+  ["<mac>?</mac>", "AA:00:00:00:00:01", "00:00:00:00:00:02", "aa"],
+  ["<in><k>?</k></in>", "a", "b'", ""],
+  ["<in><k>?</k></in> <in><k>?</k></in>", "b", "a", "c"],
+  ["<any><x>?</x></any>", "a", "b"],
+  ["<pin>?</pin>", "hunter2", ""],
+  ["?", "<v/>", "\n ", ...ODD],
+];
+
+test("entries that share a layout are read as the parser reads them", () => {
+  const random = randomFrom(testSeed());
+  const pick = (values) => values[random(values.length)];
+  const fill = ([markup, ...contents]) =>
+    markup.replaceAll("?", () => pick(random(6) === 0 ? contents : contents.slice(0, 2)));
+  let shortened = 0;
+  for (let run = 0; run < runCount(300, 20_000); run += 1) {
+    const faults = pick(["warn", "warn", "error"]);
+    const mode = pick(["explicit", "report-all"]);
+    const options = deviceReadOptions({ ...profile, unknownNodes: faults, invalidValues: faults }, mode);
+    const leafs = [pick(LEAFS), pick(LEAFS)];
+    const entries = () => Array.from({ length: 6 }, () => `<e>${leafs.map(fill).join("")}<k>${random(90) - 1}</k></e>`);
+    const text = reply(entries(), `<a>|</a>${pick(WRAPPERS).replace("|", entries().join(""))}`);
+    const whole = new XmlDataReader(schema, options);
+    const expected = outcome(readXml(text, whole), whole);
+    const first = read(text, options);
+    expect(first.outcome, text).toEqual(expected);
+    expect(read(text, options, first.runs).outcome, text).toEqual(expected);
+    expect([...first.runs.keys()].map(({ digest, json }) => digest + json).join()).not.toContain("hunter2");
+    shortened += Number(first.bypassed > 0);
+  }
+  expect(shortened).toBeGreaterThan(100);
+});
+
+test("entries that bypass the parser count towards its limit of elements", () => {
+  const text = reply(Array.from({ length: 50 }, (_, at) => `<e><k>${at}</k></e>`));
+  const kinds = [101, 102].map((maxElements) => {
+    const memory = { runs: [], digestOf: String, runCharacters: 60 };
+    const reader = new ReplyReader(schema, deviceReadOptions(profile, "explicit"), memory);
+    return reader.read(text, (part, readSiblings) => readXml(part, reader, { readSiblings, limits: { maxElements } }))
+      .kind;
+  });
+  expect(kinds).toEqual(["failed", "ok"]);
 });
 
 test("after a change of one entry, one run is parsed", () => {
