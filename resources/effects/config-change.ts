@@ -6,9 +6,11 @@ import {
   type Children,
   type DataNode,
   type DataTree,
+  type EntryNode,
   findNode,
   hasChildren,
   isUserOrdered,
+  nodeKey,
   pathText,
   segmentOf,
 } from "../../model/tree.ts";
@@ -159,7 +161,9 @@ export class ConfigChange {
             ? SIDES.map((each) => this.trees[each].roots)
             : (this.#unshared(parent.path)?.map(childrenOf) ?? []);
         for (const node of changedMembers(before, after, only)) record([...parent.path, segmentOf(node)]);
-        return view.children(parent, only, isWanted);
+        // The reader must meet an entry that only the other side wants, or it would miss that difference.
+        const wantedThere = wantedKeys(side === "before" ? after : before, isWanted);
+        return view.children(parent, only, isWanted && ((entry) => isWanted(entry) || wantedThere.has(nodeKey(entry))));
       },
     };
   }
@@ -170,6 +174,11 @@ export class ConfigChange {
     const after = this.#find.after(path);
     return before === after || haveEqualValues(before, after) ? undefined : [before, after];
   }
+}
+
+function wantedKeys(children?: Children, isWanted?: (entry: EntryNode) => boolean): ReadonlySet<string> {
+  if (children === undefined || isWanted === undefined) return new Set();
+  return new Set([...children.values()].filter((node) => node.kind === "entry" && isWanted(node)).map(nodeKey));
 }
 
 function haveEqualValues(before: DataNode | undefined, after: DataNode | undefined): boolean {

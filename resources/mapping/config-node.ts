@@ -15,6 +15,8 @@ import type { ResourceError } from "./errors.ts";
 import type { EntryFilter } from "../../model/exclusive-list.ts";
 import { entryFilter } from "./exclusive.ts";
 import { isUserOrdered } from "../../model/tree.ts";
+import { mayContain } from "../../model/packed-entries.ts";
+import { firstKey } from "./tree-view.ts";
 import { otherCases } from "../../model/other-cases.ts";
 
 type LeafValue = Scalar | { readonly secretRef: string };
@@ -192,6 +194,19 @@ export class ConfigNode {
     const { desired } = this.#mapping;
     const found = at.schema.kind === "container" ? desired.children(at) : desired.children(parentOf(at), at.schema);
     return found.filter(({ text }) => text.endsWith("]")).map((each) => this.#node(each));
+  }
+
+  /** The entries of a list that have this descendant, or one of these keys. It is faster than filtering `entries`. */
+  entriesWith(list: string, descendant: string, orKeys: ReadonlySet<string> = new Set()): ConfigNode[] {
+    const at = this.at(list).#at;
+    if ("reason" in at) return [];
+    const sought = this.at(list).at(descendant).schema;
+    const mayHave = mayContain((schema) => schema === sought);
+    return this.#mapping.desired
+      .children(parentOf(at), at.schema, (entry) => mayHave(entry) || orKeys.has(firstKey(entry)))
+      .filter(({ text }) => text.endsWith("]"))
+      .map((each) => this.#node(each))
+      .filter((entry) => entry.exists(descendant) || orKeys.has(entry.key));
   }
 
   /** The values of a leaf-list, the first keys of a list, or the value of a leaf. */

@@ -1,6 +1,7 @@
 /** The input and output of mapping one resource to one device. */
 import type { InstancePath } from "../../model/path.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import type { EntryNode } from "../../model/tree.ts";
 import type { PlainValue } from "../../model/value.ts";
 import type { ResourceError } from "./errors.ts";
 import type { Location } from "./location.ts";
@@ -23,9 +24,9 @@ export interface ConfigView {
   has(at: Location): boolean;
   /**
    * Entries of a user-ordered list come in their order. `only` selects one list.
-   * To save time, a view may leave out the list entries whose first key fails `isWanted`.
+   * To save time, a view may leave out the list entries that fail `isWanted`.
    */
-  children(parent: Location, only?: DataSchemaNode, isWanted?: (key: string) => boolean): readonly Location[];
+  children(parent: Location, only?: DataSchemaNode, isWanted?: (entry: EntryNode) => boolean): readonly Location[];
 }
 
 export interface ResourceItem {

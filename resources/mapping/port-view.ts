@@ -2,6 +2,7 @@
 import { splitName } from "../kinds/interface.ts";
 import type { Location } from "./location.ts";
 import type { ConfigView } from "./mapping.ts";
+import { firstKey } from "./tree-view.ts";
 import type { DataSchemaNode } from "../../model/schema.ts";
 import { type Children, childrenIn, pathText } from "../../model/tree.ts";
 
@@ -11,7 +12,7 @@ export function portView(view: ConfigView, ports: string, interfaces: readonly s
   const endings = new Set(
     interfaces.map((name) => splitName(name).port).flatMap((port) => Array.from(port, (_, at) => port.slice(at))),
   );
-  const isWanted = (key: string): boolean => endings.has(splitName(key).port);
+  const isWanted = (key: string): boolean => endings.has(key.includes(".") ? splitName(key).port : key);
   const isShown = ({ path }: Location): boolean => {
     const last = path.at(-1);
     const isPort =
@@ -26,7 +27,9 @@ export function portView(view: ConfigView, ports: string, interfaces: readonly s
     get: (at) => view.get(at),
     has: (at) => view.has(at),
     children: (parent, only) =>
-      view.children(parent, only, listsPorts(parent, only) ? isWanted : undefined).filter(isShown),
+      view
+        .children(parent, only, listsPorts(parent, only) ? (entry) => isWanted(firstKey(entry)) : undefined)
+        .filter(isShown),
   };
 }
 

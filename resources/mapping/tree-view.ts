@@ -1,6 +1,14 @@
 /** A data tree as families see it, for reading resources from a running or expected configuration. */
 import { type InstancePath, formatSegment, segmentKey } from "../../model/path.ts";
-import { type DataNode, type DataTree, hasChildren, packedOf, pathText, segmentOf } from "../../model/tree.ts";
+import {
+  type DataNode,
+  type DataTree,
+  type EntryNode,
+  hasChildren,
+  packedOf,
+  pathText,
+  segmentOf,
+} from "../../model/tree.ts";
 import type { Location } from "./location.ts";
 import type { ConfigView } from "./mapping.ts";
 import { type DataSchemaNode, isParentSchema } from "../../model/schema.ts";
@@ -40,6 +48,11 @@ function lacks(entry: DataNode, path: InstancePath, depth: number): boolean {
   return false;
 }
 
+/** As `ConfigNode.key`. */
+export function firstKey({ keys }: EntryNode): string {
+  return keys[0] === undefined ? "" : pathText(keys[0]);
+}
+
 export function treeView(tree: DataTree, find = nodeFinder(tree)): ConfigView {
   const childrenAt = (path: Location["path"]): DataNode[] => {
     const node = find(path);
@@ -56,7 +69,7 @@ export function treeView(tree: DataTree, find = nodeFinder(tree)): ConfigView {
     children: (parent, only, isWanted = () => true) =>
       childrenAt(parent.path)
         .filter(({ schema }) => only === undefined || schema === only)
-        .filter((node) => node.kind !== "entry" || node.keys[0] === undefined || isWanted(pathText(node.keys[0])))
+        .filter((node) => node.kind !== "entry" || isWanted(node))
         .map((node) => {
           const segment = segmentOf(node);
           const text = `${parent.text}/${formatSegment(segment, parent.schema?.module)}`;

@@ -1,3 +1,4 @@
+import { grouped } from "../../../../model/grouped.ts";
 import { type Capability, ownedNodesOnly } from "../../../family.ts";
 import { type LagSpec, lagKind } from "../../../kinds/lag.ts";
 import type { ConfigNode } from "../../../mapping/config-node.ts";
@@ -16,11 +17,9 @@ const MIN_LINKS = "aggregation/config/min-links";
 
 export const lagCapability: Capability<LagSpec> = {
   read({ root }) {
-    const ports = root.entries(PORTS);
-    const bundled = ports.filter((port) => port.exists(MEMBER_OF));
-    return ports.flatMap((lag) => {
-      const members = bundled.filter((port) => port.value(MEMBER_OF) === lag.key);
-      if (members.length === 0 && !lag.exists(TYPE)) return [];
+    const bundled = grouped(root.entriesWith(PORTS, MEMBER_OF), (port) => port.value(MEMBER_OF) ?? "");
+    return root.entriesWith(PORTS, TYPE, new Set(bundled.keys())).flatMap((lag) => {
+      const members = bundled.get(lag.key) ?? [];
       const minLinks = lag.number(MIN_LINKS);
       const spec = {
         name: lag.key,
