@@ -7,6 +7,7 @@ import { compareText } from "../model/compare-text.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { type PolicyExemption, type ValidationPolicy, withExemptions } from "../model/validation/policy.ts";
 import type { ValidationFinding } from "../model/validation/finding.ts";
+import { mayAddFindings } from "../model/validation/revalidate.ts";
 import { judgeChange, refusedBy } from "../plan/validation-findings.ts";
 import type { DesiredDevice, DesiredState, DeviceWrites } from "../services/desired-state.ts";
 import type { Proposal } from "../services/ownership/propose.ts";
@@ -62,7 +63,9 @@ export async function judgeProposal(
     if (device === undefined) throw new RangeError(`no state of device ${writes.device}`);
     const { before, after } = await change.treesOf(device, writes);
     const exemptions = await change.exemptionsOf?.(writes.device);
-    const { introduced } = judgeChange(before, after, withExemptions(policy, exemptions));
+    const introduced = mayAddFindings(before, after)
+      ? judgeChange(before, after, withExemptions(policy, exemptions)).introduced
+      : [];
     judged.push({ device: device.device, name: device.name, introduced });
   }
   return judged.sort((a, b) => compareText(a.name, b.name));

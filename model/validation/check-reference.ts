@@ -5,7 +5,7 @@
  * length which refers to another costs one look-up an entry.
  */
 import { parseValue, simpleTypesOf } from "../values/canonical-value.ts";
-import { type InstancePath, segmentKey } from "../path.ts";
+import { type InstancePath, predicate, segmentKey } from "../path.ts";
 import { parseInstancePath } from "../paths/parse-path.ts";
 import {
   type DataSchemaNode,
@@ -15,8 +15,8 @@ import {
   type Schema,
   isParentSchema,
 } from "../schema.ts";
-import type { DataTree } from "../tree.ts";
-import type { PlainValue } from "../value.ts";
+import { type DataTree, childrenIn } from "../tree.ts";
+import { type PlainValue, type Value, valuesEqual } from "../value.ts";
 import { isImplied } from "./check-elements.ts";
 import type { Conditions } from "./conditions.ts";
 import type { Findings } from "./finding.ts";
@@ -100,6 +100,8 @@ export class References {
     let start: Place | undefined = place;
     while (start !== undefined && start.schema !== path.start) start = start.parent;
     if (start === undefined) return "missing";
+    const target = path.target.config ? lookUp(start, path, value) : undefined;
+    if (target !== undefined && valuesEqual(target, value)) return "found";
     return this.#valuesBelow(start, path).has(comparable(path.target, value)) ? "found" : "missing";
   }
 
@@ -208,6 +210,22 @@ export class References {
     }
     return true;
   }
+}
+
+/**
+ * One of the target's values, found without gathering all. Most paths lead through containers to a leaf, or to the
+ * key of the entry that `value` names.
+ */
+function lookUp(start: Place, { steps, target }: PlainLeafrefPath, value: PlainValue): Value | undefined {
+  let { children } = start;
+  for (const step of steps) {
+    const isKeyedByTarget = step.kind === "list" && step.keys[0] === target;
+    const node = children.get(isKeyedByTarget ? step.id + predicate(target.name, value.text) : step.id);
+    if (node?.kind === "entry") return node.keys[0];
+    if (node?.kind === "leaf") return node.value;
+    children = childrenIn(node);
+  }
+  return undefined;
 }
 
 function keyValue(place: Place, schema: DataSchemaNode): Place["value"] {

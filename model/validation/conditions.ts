@@ -4,7 +4,7 @@
  */
 import { getOrCreate } from "../grouped.ts";
 import type { DataSchemaNode, Schema, SchemaExpression, WhenConstraint } from "../schema.ts";
-import { type Children, type DataTree, hasChildren } from "../tree.ts";
+import { type DataNode, type DataTree, hasChildren } from "../tree.ts";
 import { type CompiledXPath, compileXPath } from "../xpath/compile-xpath.ts";
 import { DataDocument, XPathNode } from "../xpath/data-document.ts";
 import { namesIn } from "./expression-names.ts";
@@ -145,7 +145,7 @@ export class Conditions {
   /** The value of a sealed secret is not known, so what an expression says of it means nothing. */
   #maySeeSecret(expression: SchemaExpression, node: XPathNode): boolean {
     if (node.value?.kind === "sealed") return true;
-    this.#secrets ??= secretNames(this.#config.tree.roots);
+    this.#secrets ??= secretNames(this.#config.tree.roots.values());
     if (this.#secrets.size === 0) return false;
     const names = namesIn(expression);
     return names === "any" || [...(names ?? [])].some((name) => this.#secrets?.has(name));
@@ -206,10 +206,10 @@ function sameText({ value }: XPathNode, other: Place["value"]): boolean {
   return value?.kind === "plain" && other?.kind === "plain" && value.text === other.text;
 }
 
-export function secretNames(children: Children, into = new Set<string>()): ReadonlySet<string> {
-  for (const node of children.values()) {
+export function secretNames(nodes: Iterable<DataNode>, into = new Set<string>()): ReadonlySet<string> {
+  for (const node of nodes) {
     if (!mayMatch(node, "keyId")) continue;
-    if (hasChildren(node)) secretNames(node.children, into);
+    if (hasChildren(node)) secretNames(node.children.values(), into);
     else if (node.kind !== "anydata" && node.value.kind === "sealed") into.add(node.schema.name);
   }
   return into;

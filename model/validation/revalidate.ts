@@ -10,8 +10,9 @@ import { depthOf } from "../xpath/looked-at.ts";
 import { secretNames } from "./conditions.ts";
 import { type Reads, readsOf } from "./constraint-reads.ts";
 import { Findings, type ValidationFinding } from "./finding.ts";
-import { type NodeRules, rulesOf } from "./schema-rules.ts";
+import { rulesOf } from "./schema-rules.ts";
 import { TreeDifference } from "./tree-difference.ts";
+import { usedRules } from "./used-rules.ts";
 import { type Revisit, TreeValidation } from "./validate-tree.ts";
 
 /** Far above what anybody reads, so that a rule that is already broken never hides a new violation. */
@@ -50,9 +51,6 @@ export interface Validation {
 
 const records = new WeakMap<Children, ValidationRecord>();
 const results = new WeakMap<Children, Validation>();
-const secrets = new WeakMap<Children, string>();
-/** The rules that any validation has evaluated. A configuration uses few of a vendor's rules. */
-const evaluatedRules = new WeakMap<Schema, Set<NodeRules>>();
 
 export function shareValidation(tree: DataTree, record: ValidationRecord): void {
   records.set(tree.roots, record);
@@ -78,15 +76,14 @@ export function revalidate(tree: DataTree, similar: DataTree = tree): Validation
   const { schema, roots } = tree;
   const known = results.get(roots);
   if (known?.faulty.schema === schema) return known;
-  const evaluated = getOrCreate(evaluatedRules, schema, () => new Set());
   const [findings, faulty, rules] = [new Findings(LIMIT), new FaultyNodes(schema), rulesOf(schema, "config")];
   if (!rules.quiet) {
     const base = faultyNodesOf(tree) === undefined && similar.schema === schema ? similar : tree;
     const before = faultyNodesOf(base) ?? (base.roots === roots ? undefined : revalidate(base).faulty);
-    const revisit = before && toRevisit(base, tree, before, evaluated);
+    const revisit = before && toRevisit(base, tree, before);
     // A whole validation unpacks most entries. The tree is cached, and would stay five times as large.
     const borrowed = revisit === undefined ? stillPacked(roots) : [];
-    new TreeValidation(tree, { rules, nodes: "config", findings, trace: { evaluated, faulty } }).run(revisit);
+    new TreeValidation(tree, { rules, nodes: "config", findings, faulty }).run(revisit);
     for (const entry of borrowed) entry.repack();
   }
   getOrCreate(records, roots, () => ({})).faulty = faulty;
@@ -95,19 +92,30 @@ export function revalidate(tree: DataTree, similar: DataTree = tree): Validation
   return result;
 }
 
-function toRevisit(
-  before: DataTree,
-  after: DataTree,
-  faulty: FaultyNodes,
-  evaluated: ReadonlySet<NodeRules>,
-): Revisit | undefined {
-  const { schemas, added, above } = new TreeDifference(before.roots, after.roots);
+/**
+ * False only if `before` has every finding of `after`. It validates what the change can affect, so neither tree is
+ * validated whole: any other subtree has the same findings in both.
+ */
+export function mayAddFindings(before: DataTree, after: DataTree): boolean {
+  const { schema } = after;
+  const rules = rulesOf(schema, "config");
+  if (rules.quiet) return false;
+  const revisit = before.schema === schema ? toRevisit(before, after, new FaultyNodes(schema)) : undefined;
+  if (revisit === undefined) return true;
+  const findings = new Findings(1);
+  new TreeValidation(after, { rules, nodes: "config", findings }).run(revisit);
+  return findings.count > 0;
+}
+
+function toRevisit(before: DataTree, after: DataTree, faulty: FaultyNodes): Revisit | undefined {
+  const { schemas, added, removed, above } = new TreeDifference(before.roots, after.roots);
   const affected = new Set<DataSchemaNode>();
   if (schemas.size > 0) {
-    // They decide which conditions can be evaluated.
-    if (secretsOf(before) !== secretsOf(after)) return undefined;
+    // Secrets decide which conditions can be evaluated.
+    const changesSecret = secretNames([...added, ...removed]).size > 0;
+    if (changesSecret && secretsOf(before) !== secretsOf(after)) return undefined;
     const isChanged = ({ nodes }: Reads): boolean => nodes === "any" || [...nodes].some((node) => schemas.has(node));
-    for (const rules of evaluated) {
+    for (const rules of usedRules(before)) {
       const depth = Math.min(
         ...readsOf(after.schema, rules)
           .filter(isChanged)
@@ -121,5 +129,5 @@ function toRevisit(
 }
 
 function secretsOf({ roots }: DataTree): string {
-  return getOrCreate(secrets, roots, () => [...secretNames(roots)].sort().join());
+  return [...secretNames(roots.values())].sort().join();
 }

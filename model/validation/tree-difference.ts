@@ -1,7 +1,7 @@
 /** Where two configurations differ, as far as a constraint could notice. */
 import { haveSameText } from "../packed-entries.ts";
 import type { DataSchemaNode } from "../schema.ts";
-import { type Children, type DataNode, hasChildren } from "../tree.ts";
+import { type Children, type DataNode, hasChildren, nodeKey } from "../tree.ts";
 import { valuesEqual } from "../value.ts";
 import { appendTo } from "../grouped.ts";
 
@@ -10,6 +10,8 @@ export class TreeDifference {
   readonly schemas = new Set<DataSchemaNode>();
   /** The nodes of `after` that are new, with everything below them. */
   readonly added = new Set<DataNode>();
+  /** The nodes of `before` that are gone or have another value. */
+  readonly removed: DataNode[] = [];
   /** The nodes of `after` with a difference below them. */
   readonly above = new Set<DataNode>();
   #count = 0;
@@ -25,15 +27,18 @@ export class TreeDifference {
 
   #compare(before: Children, after: Children): void {
     if (before === after) return;
-    const inOrder = before.keys();
+    const inOrder = before.values();
     let isSameOrder = before.size === after.size;
-    for (const [key, node] of after) {
-      isSameOrder &&= inOrder.next().value === key;
-      const old = before.get(key);
+    for (const node of after.values()) {
+      const atSamePlace = inOrder.next().value;
+      if (atSamePlace === node) continue;
+      const old = before.get(nodeKey(node));
+      isSameOrder &&= old === atSamePlace;
       if (old === node || haveSameText(node, old)) continue;
       if (old === undefined || !hasSameValue(old, node)) {
         this.#note(node.schema);
         this.added.add(node);
+        if (old !== undefined) this.removed.push(old);
       } else if (hasChildren(old) && hasChildren(node)) {
         const count = this.#count;
         this.#compare(old.children, node.children);
@@ -44,6 +49,7 @@ export class TreeDifference {
   }
 
   #compareMembers(before: Children, after: Children): void {
+    for (const [key, node] of before) if (!after.has(key)) this.removed.push(node);
     const keysOf = (children: Children): Map<DataSchemaNode, string[]> => {
       const keys = new Map<DataSchemaNode, string[]>();
       for (const [key, { schema }] of children) appendTo(keys, schema, key);

@@ -72,10 +72,7 @@ interface ValidationContext {
   readonly nodes: ValidatedNodes;
   readonly findings: Findings;
   /** Filled for a later `Revisit`. */
-  readonly trace?: {
-    readonly evaluated: Set<NodeRules>;
-    readonly faulty: { add(schema: DataSchemaNode, key: string): void };
-  };
+  readonly faulty?: { add(schema: DataSchemaNode, key: string): void };
 }
 
 export class TreeValidation {
@@ -99,7 +96,7 @@ export class TreeValidation {
 
   /** Checks what is below a place that exists: everything, or what `revisit` selects. */
   #level(place: Place, level: LevelRules, revisit: Revisit | undefined): void {
-    const { trace } = this.#context;
+    const { faulty } = this.#context;
     const { children } = place;
     const allowed = new AllowedNodes(this.#conditions, place);
     const chosen = chosenCases(level, children.values());
@@ -111,30 +108,25 @@ export class TreeValidation {
         allow: (index) => this.#conditions.allowChoice(place, level, index),
       });
     }
-    const entries = new Map<NodeRules, DataNode[]>(level.counted.map((each) => [each, []]));
     for (const node of children.values()) {
       const rules = level.nodes.get(node.schema);
-      if (rules === undefined) continue;
-      if (entries.size > 0) entries.get(rules)?.push(node);
-      if (rules.quiet) continue;
-      trace?.evaluated.add(rules);
-      const [instance, { count }] = [dataPlace(place, node), this.#findings];
-      this.#checkWhen(instance, rules, allowed);
-      if (revisit === undefined || revisit.added.has(node)) this.#instance(instance, rules);
+      if (rules === undefined || rules.quiet) continue;
+      const { count } = this.#findings;
+      this.#checkWhen(place, node, allowed);
+      if (revisit === undefined || revisit.added.has(node)) this.#instance(dataPlace(place, node), rules);
       else if (revisit.above.has(node) || revisit.isInDoubt(node.schema, nodeKey(node)))
-        this.#instance(instance, rules, revisit);
-      if (this.#findings.count > count) trace?.faulty.add(node.schema, nodeKey(node));
+        this.#instance(dataPlace(place, node), rules, revisit);
+      if (this.#findings.count > count) faulty?.add(node.schema, nodeKey(node));
     }
-    for (const [rules, found] of entries) {
-      trace?.evaluated.add(rules);
+    for (const rules of level.counted) {
+      const found = [...children.values()].filter(({ schema }) => schema === rules.schema);
       this.#count(place, rules, found, { chosen, allowed });
       if (found.length < 2 || revisit?.isInDoubt(rules.schema, "") === false) continue;
       const { count } = this.#findings;
       checkUnique({ findings: this.#findings, conditions: this.#conditions }, place, { rules, entries: found });
-      if (this.#findings.count > count) trace?.faulty.add(rules.schema, "");
+      if (this.#findings.count > count) faulty?.add(rules.schema, "");
     }
     for (const rules of level.absent) {
-      trace?.evaluated.add(rules);
       if (!stands(rules, children)) this.#absent(place, rules, { level, chosen, allowed });
     }
   }
@@ -143,8 +135,8 @@ export class TreeValidation {
    * A node under a false `when` is reported once for all its instances. What stands there is held to its other rules all
    * the same: public models have conditions that are never true, and a policy may exempt them.
    */
-  #checkWhen(place: Place, rules: NodeRules, allowed: AllowedNodes): void {
-    if (allowed.of(rules.schema) === "refused") this.#conditions.reportRefused(place, rules.schema);
+  #checkWhen(parent: Place, node: DataNode, allowed: AllowedNodes): void {
+    if (allowed.of(node.schema) === "refused") this.#conditions.reportRefused(dataPlace(parent, node), node.schema);
   }
 
   /** Checks a node that exists, whether or not it stands in the data itself. */
@@ -154,7 +146,6 @@ export class TreeValidation {
     const { data } = place;
     if (data?.kind === "entry") {
       for (const { index, rules: key } of rules.keys) {
-        this.#context.trace?.evaluated.add(key);
         this.#instance(impliedPlace(place, key.schema, data.keys[index]), key);
       }
     }

@@ -391,31 +391,35 @@ export interface KeptChildren {
 export class Instances {
   readonly parent: XPathNode;
   readonly data: DataNode[] = [];
+  readonly #byData = new Map<DataNode, XPathNode>();
   #nodes: readonly XPathNode[] | undefined;
-  #byData: Map<DataNode, XPathNode> | undefined;
+  #searched = 0;
 
   constructor(parent: XPathNode) {
     this.parent = parent;
   }
 
   nodes(): readonly XPathNode[] {
-    this.#nodes ??= this.data.map(
-      (data, index) =>
-        new XPathNode(this.parent.document, {
-          kind: "element",
-          schema: data.schema,
-          data,
-          parent: this.parent,
-          value: data.kind === "leaf-list-entry" ? data.value : undefined,
-          index,
-        }),
-    );
-    return this.#nodes;
+    return (this.#nodes ??= this.data.map((data, index) => this.#byData.get(data) ?? this.#node(data, index)));
   }
 
+  /** A walk asks in document order, and often for few. Any other order indexes all, so that the search stays linear. */
   nodeOf(data: DataNode): XPathNode | undefined {
-    this.#byData ??= new Map(this.nodes().map((node) => [node.data as DataNode, node]));
+    if (this.#byData.has(data) || this.#byData.size === this.data.length) return this.#byData.get(data);
+    const index = this.data.indexOf(data, this.#searched);
+    if (index < 0) {
+      for (const node of this.nodes()) this.#byData.set(node.data as DataNode, node);
+    } else {
+      this.#searched = index;
+      this.#byData.set(data, this.#nodes?.[index] ?? this.#node(data, index));
+    }
     return this.#byData.get(data);
+  }
+
+  #node(data: DataNode, index: number): XPathNode {
+    const { parent } = this;
+    const value = data.kind === "leaf-list-entry" ? data.value : undefined;
+    return new XPathNode(parent.document, { kind: "element", schema: data.schema, data, parent, value, index });
   }
 }
 

@@ -6,13 +6,14 @@ import { treeFromItems } from "../../codec/items.ts";
 import { compareText } from "../../model/compare-text.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import type { Item } from "../../model/item.ts";
-import { type InstancePath, formatInstancePath, subtreeRoots } from "../../model/path.ts";
-import type { DataSchemaNode, Schema } from "../../model/schema.ts";
+import { type InstancePath, formatInstancePath, schemaPathOf, subtreeRoots } from "../../model/path.ts";
+import { type DataSchemaNode, type Schema, isParentSchema } from "../../model/schema.ts";
 import { hasWhen } from "../../model/subtree-summary.ts";
 import { type DataTree, emptyTree, findNode, walkTree } from "../../model/tree.ts";
 import { namesIn } from "../../model/validation/expression-names.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import type { RefusedNode } from "../../model/validation/refused-nodes.ts";
+import { ensureValidated } from "../../model/validation/revalidate.ts";
 import { falseConditions } from "../../plan/compare/when-rules.ts";
 import type { DeviceQuirks } from "../../plan/device/device-quirks.ts";
 import { withoutReserved, withoutVolatile } from "../../plan/device/without-nodes.ts";
@@ -74,7 +75,7 @@ export class DesiredChange {
 
   /** `unknown`: the rest of the device's configuration is not known, so a condition counts only if it reads known nodes. */
   refusals(put: readonly Item[], configuration: "known" | "unknown" = "known"): readonly Diagnostic[] {
-    const written = [...this.#conditionsAfter()].filter(([path]) => writesAt(put, path));
+    const written = [...this.#conditionsOver(put, "request")].filter(([path]) => writesAt(put, path));
     const ignored = written.length === 0 ? undefined : this.#ignoredByDevice();
     const errors = written
       .filter(
@@ -87,7 +88,7 @@ export class DesiredChange {
   /** The links, after the writes, to nodes under a false condition. `shown`: the running configuration of an import. */
   unsentLinks(shown?: DataTree): readonly UnsentLink[] {
     const { before, writes } = this.#input;
-    const conditions = this.#conditionsAfter();
+    const conditions = this.#conditionsOver([...before.links, ...writes.putLinks], shown ? "import" : "request");
     if (conditions.size === 0) return [];
     const keyOf = ({ service, relation, path }: LinkKey): string => `${service} ${relation} ${path}`;
     const replaced = new Set([...writes.removeLinks, ...writes.putLinks].map(keyOf));
@@ -146,12 +147,15 @@ export class DesiredChange {
     return this.#falseBefore;
   }
 
-  #conditionsAfter(): Conditions {
+  /** At least the conditions at or above these nodes that are false after the writes. */
+  #conditionsOver(nodes: readonly { readonly path: string }[], cause: "request" | "import"): Conditions {
     const { schema, policy, trees } = this.#input;
-    this.#falseAfter ??= [...schema.roots.values()].some(hasWhen)
-      ? falseConditions(this.#treeAfter(), policy, trees?.before)
-      : new Map();
-    return this.#falseAfter;
+    if (![...schema.roots.values()].some(hasWhen)) return new Map();
+    const schemaPaths = new Set(nodes.map(({ path }) => schemaPathOf(path)));
+    if (![...schemaPaths].some((path) => mayBeConditional(schema, path))) return new Map();
+    // This search and later ones then skip the valid nodes. An import may replace nodes that cannot be read any more.
+    if (trees !== undefined && cause === "request") ensureValidated(trees.before);
+    return (this.#falseAfter ??= falseConditions(this.#treeAfter(), policy, trees?.before));
   }
 
   #treeAfter(): DataTree {
@@ -167,6 +171,19 @@ export class DesiredChange {
 }
 
 const PROFILE_REMEDY = "leave this node out, or change the profile";
+
+/** False if neither the node nor an ancestor has a `when`. */
+function mayBeConditional({ roots }: Schema, keylessPath: string): boolean {
+  let children: Schema["roots"] | undefined = roots;
+  let module = "";
+  for (const name of keylessPath.split("/").slice(1)) {
+    const node: DataSchemaNode | undefined = children?.get(name.includes(":") ? name : `${module}:${name}`);
+    if (node === undefined || node.whens.length > 0) return true;
+    children = isParentSchema(node) ? node.children : undefined;
+    module = node.module;
+  }
+  return false;
+}
 
 function covering(conditions: Conditions, path: string): RefusedNode | undefined {
   return subtreeRoots(path)

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { itemsOf } from "../../../codec/items.ts";
 import { parseGoal } from "../../../goal/device-goal.ts";
 import { settleRefused } from "../../../model/validation/refused-nodes.ts";
-import { revalidate } from "../../../model/validation/revalidate.ts";
+import { mayAddFindings, revalidate } from "../../../model/validation/revalidate.ts";
 import { validateTree } from "../../../model/validation/validate-tree.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { randomFrom } from "../../support/graph-random-ops.ts";
@@ -90,6 +90,7 @@ test("the findings and the false conditions are those of a whole validation", ()
   const random = randomFrom(testSeed());
   const pick = (values) => values[random(values.length)];
   const codes = new Set();
+  let harmless = 0;
   for (let run = 0; run < runCount(100, 3000); run += 1) {
     const schema = schemaOf(pick);
     const data = { "m:sys": {}, "m:top": { vlan: [{ id: 1 }], port: [1, 2].map((name) => ({ name, a: 1, vlan: 1 })) } };
@@ -101,9 +102,14 @@ test("the findings and the false conditions are those of a whole validation", ()
       expect(findings, `run ${run}: ${JSON.stringify(data)}`).toEqual(validateTree(unpacked(tree)));
       const [partly, whole] = [before, undefined].map((similar) => settleRefused(tree, () => undefined, similar));
       expect(itemsOf(partly)).toEqual(itemsOf(whole));
+      if (before !== undefined && !mayAddFindings(before, tree)) {
+        harmless += 1;
+        expect(revalidate(before).findings).toEqual(expect.arrayContaining(findings));
+      }
       for (const { code } of findings) codes.add(code);
       before = tree;
     }
   }
+  expect(harmless).toBeGreaterThan(200);
   expect(codes.size).toBeGreaterThanOrEqual(8);
 });
