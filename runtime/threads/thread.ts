@@ -3,10 +3,12 @@ import { randomUUID } from "node:crypto";
 import { resolve } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { type ResourceLimits, SHARE_ENV, Worker } from "node:worker_threads";
+import { errorCode } from "../durable-folder.ts";
 import { errorMessage } from "../error-message.ts";
 import { packageRoot } from "../package-root.ts";
+import { startWithHeadroom } from "./heap-headroom.ts";
 import { type ErrorCodec, type Remote, connect } from "./thread-calls.ts";
-import { usedHeap } from "./used-heap.ts";
+import { liveHeap, usedHeap } from "./used-heap.ts";
 
 export interface ThreadOptions {
   /** The program's `workerData`. */
@@ -17,7 +19,7 @@ export interface ThreadOptions {
   readonly limits?: ResourceLimits;
   /** The thread is ended if its event loop is blocked for so long. */
   readonly hangMs?: number;
-  /** The thread is ended if its heap, with garbage, grows beyond this. */
+  /** Beyond this size the heap is collected. The thread is ended if that frees too little. */
   readonly heapBytes?: number;
   /** It does not keep the process running. */
   readonly isBackground?: boolean;
@@ -36,6 +38,8 @@ export class ThreadEnded extends Error {
 
 const PINGS_A_HANG = 12;
 const HEAP_CHECK_MS = 200;
+/** A fuller heap would be collected again at once. */
+const MAX_LIVE_SHARE = 0.8;
 
 export class Thread<Functions> {
   readonly remote: Remote<Functions>;
@@ -47,14 +51,16 @@ export class Thread<Functions> {
   /** `program` is a module such as `runtime/schema/compile-worker`. A thread cannot run TypeScript, so it runs the build. */
   constructor(program: string, options: ThreadOptions = {}) {
     const { data, serves = {}, errors, limits, hangMs, heapBytes, isBackground } = options;
-    this.#worker = new Worker(resolve(packageRoot, "dist", `${program}.js`), {
-      name: this.#name,
-      workerData: data,
-      env: SHARE_ENV,
-      // The optional add-ons of the SSH library do not support threads.
-      execArgv: ["--no-addons"],
-      resourceLimits: limits,
-    });
+    const start = (): Worker =>
+      new Worker(resolve(packageRoot, "dist", `${program}.js`), {
+        name: this.#name,
+        workerData: data,
+        env: SHARE_ENV,
+        // The optional add-ons of the SSH library do not support threads.
+        execArgv: ["--no-addons"],
+        resourceLimits: limits,
+      });
+    this.#worker = heapBytes === undefined ? start() : startWithHeadroom(start);
     const { remote, end } = connect<Functions>(this.#worker, serves, errors);
     this.remote = remote;
     this.#worker.on("error", (error) => (this.#reason ??= reasonOf(error)));
@@ -79,13 +85,14 @@ export class Thread<Functions> {
     await this.#worker.terminate();
   }
 
-  /** V8's own limit is not safe: if a thread passes it by more than 16 MB at once, the whole process aborts. */
   async #watchHeap(heapBytes: number): Promise<void> {
     while (this.#reason === undefined) {
       await setTimeout(HEAP_CHECK_MS, undefined, { ref: false });
       if (process.memoryUsage.rss() <= heapBytes) continue;
       const used = await usedHeap(this.#worker, this.#name).catch(() => 0);
-      if (used > heapBytes) await this.#end(new ThreadEnded("memory", "ran out of memory"));
+      if (used <= heapBytes) continue;
+      const live = await liveHeap(this.#name).catch(() => used);
+      if (live > MAX_LIVE_SHARE * heapBytes) await this.#end(new ThreadEnded("memory", "ran out of memory"));
     }
   }
 
@@ -122,7 +129,6 @@ export async function inThread<Functions, Result>(
 }
 
 function reasonOf(error: unknown): ThreadEnded {
-  if (error instanceof Error && "code" in error && error.code === "ERR_WORKER_OUT_OF_MEMORY")
-    return new ThreadEnded("memory", "ran out of memory");
+  if (errorCode(error) === "ERR_WORKER_OUT_OF_MEMORY") return new ThreadEnded("memory", "ran out of memory");
   return new ThreadEnded("crash", `crashed (${errorMessage(error)})`, error);
 }

@@ -48,8 +48,6 @@ export interface Call {
 const HANG_MS = 120_000;
 /** Large enough for the garbage of parsing one reply to die young. */
 const YOUNG_GENERATION_MB = 96;
-/** The rest is for what a thread allocates before it can be ended. */
-const USABLE_HEAP = 0.8;
 
 export class ActivityThread {
   readonly ended: Promise<ThreadEnded>;
@@ -69,7 +67,7 @@ export class ActivityThread {
       serves,
       errors: ACTIVITY_ERRORS,
       limits: { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB },
-      heapBytes: USABLE_HEAP * settings.heapLimit,
+      heapBytes: settings.heapLimit,
       hangMs: HANG_MS,
     });
     this.ended = this.#thread.ended;
