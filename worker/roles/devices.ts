@@ -50,10 +50,8 @@ export async function deviceWorkers(context: RoleContext, role: DeviceRole): Pro
   closers.push(() => starter.close());
   const pool = new DeviceThreads(threads, () => starter.start());
   await pool.ready();
-  const inThreads = threads === 0 ? {} : pool.activities();
-  const activities = withBatches(
-    slots.counted({ ...createDeviceActivities({ registry, secrets, owner }), ...inThreads }),
-  );
+  const calls = threads === 0 ? createDeviceActivities({ registry, secrets, owner }) : pool.activities();
+  const activities = withBatches(slots.counted(calls));
   const options = { ...base, activities, shutdownGraceTime: "5s" } as const;
   const unused = { type: "fixed-size", numSlots: 2 } as const;
   const tuner = {

@@ -1,5 +1,5 @@
 /**
- * Runs the activities that read a whole configuration in a pool of threads. A device always goes to the same thread, which
+ * Runs the device activities in a pool of threads. A device always goes to the same thread, which
  * caches its trees, unless it may have caused the loss of one. The main thread keeps the heartbeats, the fence and the API going.
  */
 import { hash } from "node:crypto";
@@ -12,16 +12,23 @@ import type { DeviceReference } from "../../contract/device-reference.ts";
 import { type Group, groupBy } from "../../model/grouped.ts";
 import { variable } from "../../runtime/environment.ts";
 import { type Call, monotonicMs } from "./activity-thread.ts";
-import { isLoss, lostRead, lostStep } from "./lost-calls.ts";
+import { SharedLoss, isLoss, lostRead, lostStep } from "./lost-calls.ts";
 import { Suspects, type Work } from "./suspects.ts";
-import { SoloThreads, type StartThread, ThreadSlot } from "./thread-slots.ts";
+import { SoloThreads, type StartThread, ThreadSlot, UrgentThreads } from "./thread-slots.ts";
 import { HEAP_LIMIT } from "../../runtime/cache-budget.ts";
 
 type Activity = Call["activity"];
 type StepResults = readonly (StepResult | Resolution)[];
 
+interface Isolation extends Record<Work, SoloThreads> {
+  /** For confirms and undos. */
+  readonly resolve: UrgentThreads;
+}
+
 const DEFAULT_MOST_THREADS = 4;
 const LEAST_HEAP_MB = 128;
+/** These run in the first thread, so that all devices use one cache of downloaded modules. */
+const CONTACTS: ReadonlySet<Activity> = new Set(["contactDevice", "probeDevice"]);
 
 export function deviceThreadCount(): number {
   const given = variable("TENURE_DEVICE_THREADS");
@@ -39,15 +46,23 @@ export function deviceHeapLimit(): number {
 
 export class DeviceThreads {
   readonly #shared: readonly ThreadSlot[];
-  /** Separate queues: a confirm waits for no read, and no device waits for one that is known to exhaust its thread. */
-  readonly #solo: Readonly<Record<"suspect" | "culprit", Record<Work, SoloThreads>>>;
+  /** Separate threads: a step waits for no read, and no device waits for one that is known to exhaust its thread. */
+  readonly #solo: Readonly<Record<"suspect" | "culprit", Isolation>>;
   readonly #suspects = new Suspects();
 
   constructor(threads: number, start: StartThread) {
     this.#shared = Array.from({ length: threads }, () => new ThreadSlot(start));
     this.#solo = {
-      suspect: { read: new SoloThreads(2, start), step: new SoloThreads(2, start) },
-      culprit: { read: new SoloThreads(1, start), step: new SoloThreads(1, start) },
+      suspect: {
+        read: new SoloThreads(2, start),
+        step: new SoloThreads(2, start),
+        resolve: new UrgentThreads(4, start),
+      },
+      culprit: {
+        read: new SoloThreads(1, start),
+        step: new SoloThreads(1, start),
+        resolve: new UrgentThreads(2, start),
+      },
     };
   }
 
@@ -56,13 +71,16 @@ export class DeviceThreads {
     await Promise.all(this.#shared.map((slot) => slot.thread()));
   }
 
-  activities(): Partial<DeviceActivities> {
+  activities(): DeviceActivities {
     return {
+      contactDevice: (input) => this.#read("contactDevice", input.device, input),
+      probeDevice: (input) => this.#read("probeDevice", input.device, input),
       observeDevice: (input) => this.#read("observeDevice", input.device, input),
       planDevice: (input) => this.#read("planDevice", input.target.device, input),
       checkDriftOf: (input) => this.#read("checkDriftOf", input.target.device, input),
       readDeviceState: (input) => this.#read("readDeviceState", input.device, input),
-      testDevice: (batch) => this.#probe(batch),
+      testDevice: (batch) => this.#single("testDevice", batch.devices[0] ?? "", batch),
+      saveRunning: (input) => this.#single("saveRunning", input.device.id, input),
       preflightDevices: (batch) => this.#each("preflightDevices", batch),
       writeDevices: (batch) => this.#each("writeDevices", batch),
       verifyDevices: (batch) => this.#each("verifyDevices", batch),
@@ -89,9 +107,9 @@ export class DeviceThreads {
     }) as Promise<Result>;
   }
 
-  #probe<Result>(batch: Batch): Promise<Result> {
-    const [device = ""] = batch.devices;
-    const call = callOf("testDevice", batch);
+  /** A step on one device. The loss of its thread fails the activity, as that of its worker would. */
+  #single<Result>(activity: Activity, device: string, input: unknown): Promise<Result> {
+    const call = callOf(activity, input);
     return withHeartbeat(() =>
       this.#suspects.mayShare(device, "step")
         ? this.#runShared([device], "step", call)
@@ -125,29 +143,32 @@ export class DeviceThreads {
       return (await running) as StepResults;
     } catch (error) {
       if (!isLoss(error)) throw error;
-      return devices.map(() => lostStep(call, error, thread));
+      return devices.map(() => lostStep(call, error));
     }
   }
 
   async #runShared(devices: Group<string>, work: Work, call: Call): Promise<unknown> {
-    const slot = this.#shared[this.#indexOf(devices[0])];
+    const index = CONTACTS.has(call.activity) ? 0 : this.#indexOf(devices[0]);
+    const slot = this.#shared[index];
     if (slot === undefined) throw new RangeError("the pool has no threads");
     try {
       return await slot.run(call);
     } catch (error) {
-      if (isLoss(error)) for (const device of devices) this.#suspects.lostShared(device, work, error);
-      throw error;
+      if (!isLoss(error)) throw error;
+      for (const device of devices) this.#suspects.lostShared(device, work, error);
+      throw new SharedLoss(error);
     }
   }
 
   async #runAlone(device: string, work: Work, call: Call): Promise<unknown> {
-    const queues = this.#suspects.isCulprit(device) ? this.#solo.culprit : this.#solo.suspect;
+    const isolation = this.#suspects.isCulprit(device) ? this.#solo.culprit : this.#solo.suspect;
+    const threads = call.activity === "resolveDevices" ? isolation.resolve : isolation[work];
     try {
-      const result = await queues[work].run(call);
+      const result = await threads.run(call);
       if (isSuccess(result)) this.#suspects.succeededAlone(device, call.activity);
       return result;
     } catch (error) {
-      if (isLoss(error)) this.#suspects.lostAlone(device, call.activity);
+      if (isLoss(error) && !(error instanceof SharedLoss)) this.#suspects.lostAlone(device, call.activity);
       throw error;
     }
   }

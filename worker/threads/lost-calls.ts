@@ -8,6 +8,14 @@ import type { Call } from "./activity-thread.ts";
 
 const BRIEF = "thread lost";
 
+/** The thread also worked for other devices, so its loss proves nothing about this one. */
+export class SharedLoss extends ThreadEnded {
+  constructor(loss: ThreadEnded) {
+    super(loss.kind, "was lost", loss);
+    this.message = `${loss.message}, possibly because of another device`;
+  }
+}
+
 export function isLoss(error: unknown): error is ThreadEnded {
   return error instanceof ThreadEnded && error.kind !== "closed";
 }
@@ -20,11 +28,11 @@ export function lostRead(name: string, loss: ThreadEnded): Error {
 }
 
 /** It says nothing about the device's state. The next step learns that from the journal and a read, as after a crash. */
-export function lostStep({ activity }: Call, loss: ThreadEnded, thread: "shared" | "own"): StepResult | Resolution {
-  const message =
-    thread === "own" ? `${loss.message}; ${remedyFor(loss)}` : `${loss.message}, possibly because of another device`;
+export function lostStep({ activity }: Call, loss: ThreadEnded): StepResult | Resolution {
+  const isShared = loss instanceof SharedLoss;
+  const message = isShared ? loss.message : `${loss.message}; ${remedyFor(loss)}`;
   if (activity === "resolveDevices") return { kind: "unresolved", message, brief: BRIEF, timerLeftMs: undefined };
-  return { kind: thread === "own" ? "failed" : "unreachable", message, brief: BRIEF };
+  return { kind: isShared ? "unreachable" : "failed", message, brief: BRIEF };
 }
 
 function remedyFor({ kind }: ThreadEnded): string {

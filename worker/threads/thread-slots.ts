@@ -1,5 +1,6 @@
 /** Places for device threads. A place starts a thread when it has work and no thread. */
 import type { ActivityThread, Call } from "./activity-thread.ts";
+import { SharedLoss, isLoss } from "./lost-calls.ts";
 
 export type StartThread = () => Promise<ActivityThread>;
 
@@ -61,5 +62,54 @@ export class SoloThreads {
     for (let next = this.#waiting.shift(); next !== undefined; next = this.#waiting.shift()) await next(slot);
     this.#free += 1;
     await slot.close();
+  }
+}
+
+interface BusyThread {
+  readonly slot: ThreadSlot;
+  calls: number;
+  isShared: boolean;
+}
+
+/**
+ * For calls with a deadline, which must not wait. Each gets its own thread, or joins the least busy one if there are too many.
+ *
+ * Example: one of 16 confirms ends its thread. In 4 threads, 12 succeed. The workflow repeats the other 4, which then run alone.
+ */
+export class UrgentThreads {
+  readonly #threads: number;
+  readonly #start: StartThread;
+  readonly #busy = new Set<BusyThread>();
+
+  constructor(threads: number, start: StartThread) {
+    this.#threads = threads;
+    this.#start = start;
+  }
+
+  async run(call: Call): Promise<unknown> {
+    const thread = this.#busy.size < this.#threads ? this.#add() : this.#leastBusy();
+    thread.calls += 1;
+    thread.isShared ||= thread.calls > 1;
+    try {
+      return await thread.slot.run(call);
+    } catch (error) {
+      throw isLoss(error) && thread.isShared ? new SharedLoss(error) : error;
+    } finally {
+      thread.calls -= 1;
+      if (thread.calls === 0) {
+        this.#busy.delete(thread);
+        await thread.slot.close();
+      }
+    }
+  }
+
+  #add(): BusyThread {
+    const thread = { slot: new ThreadSlot(this.#start), calls: 0, isShared: false };
+    this.#busy.add(thread);
+    return thread;
+  }
+
+  #leastBusy(): BusyThread {
+    return [...this.#busy].reduce((least, thread) => (thread.calls < least.calls ? thread : least));
   }
 }

@@ -1,8 +1,12 @@
 import { join } from "node:path";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { packageRoot } from "../../../runtime/package-root.ts";
+import { HEAP_LIMIT } from "../../../runtime/cache-budget.ts";
+import { Thread } from "../../../runtime/threads/thread.ts";
 import { Suspects } from "../../../worker/threads/suspects.ts";
 import { startPool } from "../../support/threads/pool.ts";
+
+const PROGRAM = join(packageRoot, "test/support/threads/faulty-thread");
 
 afterEach(() => {
   vi.useRealTimers();
@@ -19,10 +23,11 @@ async function poolWith(fault: string) {
     hanging: () => void vi.advanceTimersByTime(130_000),
   };
   const giveUp = vi.fn();
-  const run = await startPool(1, owner, { program: join(packageRoot, "test/support/threads/faulty-thread"), giveUp });
+  const run = await startPool(1, owner, { program: PROGRAM, giveUp });
   const read = (id: string) => run("observeDevice", { device: { id, name: id } });
-  const step = async (activity: string) => (await run(activity, { devices: ["good", "bad"] })).map(({ kind }) => kind);
-  return { ...owner, giveUp, read, step };
+  const step = async (activity: string, devices = ["good", "bad"]) =>
+    (await run(activity, { devices })).map(({ kind }) => kind);
+  return { ...owner, giveUp, run, read, step };
 }
 
 test.each([
@@ -59,6 +64,48 @@ test("a lost step is left to its workflow, whose third attempt fails only the cu
   expect(await step("writeDevices")).toEqual(["unreachable", "unreachable"]);
   expect(await step("writeDevices")).toEqual(["done", "failed"]);
   expect(await step("resolveDevices")).toEqual(["done", "unresolved"]);
+});
+
+test("confirms of suspects wait for no other, and their repeats isolate the culprit", async () => {
+  const { step, faultOf } = await poolWith("crash");
+  const devices = ["bad", "a", "b", "c", "d", "e"];
+  await step("resolveDevices", devices);
+  await step("resolveDevices", devices);
+  const held = new Map();
+  faultOf.mockImplementation(
+    (device) =>
+      new Promise((answer) => {
+        held.set(device, answer);
+        if (held.size < devices.length) return;
+        for (const [each, release] of held) if (each !== "d") release(each === "bad" ? "crash" : "none");
+      }),
+  );
+  expect(await step("resolveDevices", devices)).toEqual(["unresolved", "done", "done", "done", "unresolved", "done"]);
+  faultOf.mockImplementation((device) => (device === "bad" ? "crash" : "none"));
+  expect(await step("resolveDevices", ["bad", "d"])).toEqual(["unresolved", "done"]);
+});
+
+test("a first contact that loses its thread fails that device", async () => {
+  const { run } = await poolWith("crash");
+  await expect(run("contactDevice", { device: { id: "bad", name: "r1" } })).rejects.toThrow(
+    "cannot read r1: the thread crashed",
+  );
+});
+
+test("garbage beyond the heap limit does not end a busy thread", async () => {
+  const { read } = await poolWith("garbage");
+  const shared = await read("good");
+  expect(await read("bad")).toBe(shared);
+});
+
+test("V8's own limit is far away only for a thread whose heap is watched", async () => {
+  const headroomGiB = async (options) => {
+    const thread = new Thread(PROGRAM, options);
+    onTestFinished(() => thread.close());
+    return Math.round(((await thread.remote.heapLimit()) - HEAP_LIMIT) / 2 ** 30);
+  };
+  expect(await headroomGiB({ heapBytes: HEAP_LIMIT })).toBe(4);
+  expect(await headroomGiB({})).toBe(0);
 });
 
 test("a thread of another build gets no work", async () => {
