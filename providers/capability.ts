@@ -143,6 +143,8 @@ export interface ConnectRequest {
   readonly signal: AbortSignal;
   /** On the clock of `performance.now()`; nothing is sent after it. */
   readonly deadline: number;
+  /** A larger message from the device fails with LimitExceeded before it is parsed. Default: the provider's own limit. */
+  readonly maxMessageBytes?: number | undefined;
   /** A provider with a shell reports each command and its reply. */
   readonly onExchange?: ExchangeListener | undefined;
 }

@@ -24,6 +24,7 @@ export interface SessionRequest extends GateRequest {
   readonly documents: { readonly get: ReadDocument };
   /** On the clock of `performance.now()`, for an attempt that opens several sessions. */
   readonly deadline?: number | undefined;
+  readonly maxMessageBytes?: number | undefined;
   readonly onExchange?: ExchangeListener | undefined;
   /** Reference to the credentials that the session's own write makes valid. */
   readonly nextCredentials?: string | undefined;
@@ -70,6 +71,7 @@ export async function openDevice(request: SessionRequest, { signal, deadline }: 
       profile: withOverrides(profile, device),
       signal,
       deadline: request.deadline ?? deadline,
+      maxMessageBytes: request.maxMessageBytes,
       onExchange: request.onExchange,
     });
     const { username, proof, enable } = resolved.credentials;

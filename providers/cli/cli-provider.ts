@@ -77,6 +77,7 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
       deadline,
       timeouts: replyTimeouts(profile),
       rules,
+      maxMessageBytes: request.maxMessageBytes,
       onExchange: request.onExchange,
       skippedReads: z.string().safeParse(profile.options?.["skipReads"]).data?.split(","),
     };

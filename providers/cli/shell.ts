@@ -40,6 +40,7 @@ export interface ShellOptions extends SessionLimits {
   readonly rules: ShellRules;
   /** Names in `dialect.reads`. */
   readonly skippedReads?: readonly string[] | undefined;
+  readonly maxMessageBytes?: number | undefined;
   readonly onExchange?: ExchangeListener | undefined;
 }
 
@@ -73,10 +74,11 @@ export class Shell {
     this.skippedReads = options.skippedReads ?? [];
     this.#stream = stream;
     this.#options = options;
+    const limit = options.maxMessageBytes ?? MAX_REPLY_BYTES;
     stream.setEncoding("utf8").on("data", (text: string) => {
       this.#received += text;
       this.#tail = (this.#tail + text).slice(-TAIL);
-      if (this.#received.length > MAX_REPLY_BYTES) this.#fail(configTooLarge(this.target));
+      if (this.#received.length > limit) this.#fail(configTooLarge(this.target, limit));
       this.#notify?.();
     });
     for (const event of ["end", "close", "error"])

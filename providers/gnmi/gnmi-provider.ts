@@ -64,7 +64,7 @@ async function connect(request: ConnectRequest): Promise<GnmiConnection> {
 }
 
 function openChannel(
-  { endpoint, credentials, nextCredentials, profile, signal, deadline }: ConnectRequest,
+  { endpoint, credentials, nextCredentials, profile, signal, deadline, maxMessageBytes = Infinity }: ConnectRequest,
   maxReplyBytes: number,
 ): GrpcChannel {
   if (endpoint.kind !== "tls")
@@ -76,6 +76,7 @@ function openChannel(
     signal,
     deadline,
     maxReplyBytes,
+    maxMessageBytes: Math.min(maxMessageBytes, maxReplyBytes),
     errorRules: profile.errors,
   });
 }

@@ -11,13 +11,14 @@ import {
 } from "./client/netconf-session.ts";
 
 export function openSession(
-  { endpoint, credentials, profile, signal, deadline }: ConnectRequest,
+  { endpoint, credentials, profile, signal, deadline, maxMessageBytes }: ConnectRequest,
   listeners: Pick<SessionOptions, "onNotification"> = {},
 ): Promise<NetconfSession> {
   const options = {
     lineFeedAfterHello: profile.lineFeedAfterHello,
     timeouts: profile.timeouts,
     errorRules: profile.errors,
+    limits: maxMessageBytes === undefined ? {} : { maxMessageBytes },
     signal,
     deadline,
     ...listeners,

@@ -1,5 +1,5 @@
 /** Configuration changes from the NETCONF event stream (RFC 5277, RFC 6470). */
-import { type EventEmitter, on } from "node:events";
+import { EventEmitter, on } from "node:events";
 import { notificationNamespace } from "../../codec/netconf/namespaces.ts";
 import { type XmlElement, childElements, textOf, xmlElement } from "../../codec/xml/xml-element.ts";
 import { ProviderError, ProviderErrorCode } from "../error.ts";
@@ -16,19 +16,29 @@ export async function* watchConfig(session: NetconfSession, source: EventEmitter
       code: ProviderErrorCode.CapabilityMissing,
       message: `${session.target} does not advertise the :notification capability`,
     });
-  const messages = on(source, "message") as AsyncIterable<[XmlElement | ProviderError]>;
-  void session.ended.then((error) => source.emit("message", error));
+  const queue = new EventEmitter();
+  const messages = on(queue, "message") as AsyncIterable<[ConfigEvent | ProviderError]>;
+  const completed = new ProviderError({
+    code: ProviderErrorCode.Unreachable,
+    message: `${session.target} ended the subscription`,
+  });
+  let isSubscribed = false;
+  source.on("message", (message: XmlElement) => {
+    // Earlier changes would pile up, and `subscribed` covers them.
+    const change = isSubscribed ? configChange(message) : undefined;
+    if (change !== undefined) queue.emit("message", change);
+    if (named(message, "notificationComplete").length > 0) queue.emit("message", completed);
+  });
+  void session.ended.then((error) => queue.emit("message", error));
   // No filter: it is one less thing for a device to refuse, and the stream is quiet.
   const body = xmlElement({ namespace: notificationNamespace, name: "create-subscription" });
   await session.request({ body, effect: RpcEffect.None, expects: "data" });
+  isSubscribed = true;
   yield { kind: "subscribed" };
   for await (const [message] of messages) {
     if (message instanceof ProviderError) throw message;
-    if (named(message, "notificationComplete").length > 0) break;
-    const change = configChange(message);
-    if (change !== undefined) yield change;
+    yield message;
   }
-  throw new ProviderError({ code: ProviderErrorCode.Unreachable, message: `${session.target} ended the subscription` });
 }
 
 /** Elements are matched by name alone: a needless check costs less than a missed change. */

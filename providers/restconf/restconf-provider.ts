@@ -34,7 +34,8 @@ async function connect({ endpoint, profile, ...request }: ConnectRequest): Promi
   if (endpoint.kind !== "tls")
     throw new ProviderError({ code: ProviderErrorCode.InvalidArgument, message: "RESTCONF does not run over SSH" });
   const options = restconfOptionsOf(profile);
-  const channel = new HttpChannel({ ...request, endpoint, maxReplyBytes: options.maxReplyMiB * 2 ** 20 });
+  const maxReplyBytes = Math.min(options.maxReplyMiB * 2 ** 20, request.maxMessageBytes ?? Infinity);
+  const channel = new HttpChannel({ ...request, endpoint, maxReplyBytes });
   const client = new RestconfClient(channel, {
     timeouts: replyTimeouts(profile),
     redirects: options.redirects,

@@ -21,7 +21,9 @@ import { RequestLogin, type SessionCredentials } from "./request-login.ts";
 
 export interface GrpcChannelOptions extends SessionLimits, SessionCredentials {
   readonly endpoint: TlsEndpoint;
+  /** For the messages of a streamed reply together. */
   readonly maxReplyBytes: number;
+  readonly maxMessageBytes: number;
   readonly errorRules?: readonly ErrorRule[] | undefined;
 }
 
@@ -74,7 +76,7 @@ export class GrpcChannel {
       handshake: (socket) => this.#handshake(socket),
     });
     this.#client = new Client(`dns:${this.target}`, credentials, {
-      "grpc.max_receive_message_length": options.maxReplyBytes,
+      "grpc.max_receive_message_length": options.maxMessageBytes,
       "grpc.default_authority": targetOf({ host: endpoint.serverName ?? endpoint.host, port: endpoint.port }),
       "grpc.enable_retries": 0,
       "grpc.enable_http_proxy": 0,
@@ -174,13 +176,14 @@ export class GrpcChannel {
     const timer = setTimeout(() => {
       stream.destroy(attempt.errorOf({ code: Status.DEADLINE_EXCEEDED, details: "" }));
     }, attempt.timeoutMs);
-    let budget = this.#options.maxReplyBytes;
+    const { maxReplyBytes } = this.#options;
+    let budget = maxReplyBytes;
     try {
       this.#options.credentials.gate?.proving();
       stream.write(request);
       for await (const [response, size] of stream as AsyncIterable<[Response, number]>) {
         budget -= FRAME_HEADER_BYTES + size;
-        if (budget < 0) throw tooLargeError(attempt.describe());
+        if (budget < 0) throw tooLargeError({ ...attempt.describe(), maxReplyBytes });
         const failure = call.failureIn?.(response);
         if (failure !== undefined) throw attempt.errorOf(failure);
         this.#options.credentials.gate?.accepted();
@@ -240,7 +243,7 @@ export class GrpcChannel {
       effect: isSent ? (call.effect ?? RpcEffect.None) : RpcEffect.None,
       secrets: [...this.#login.secrets, ...(call.secrets ?? [])],
       timeoutMs,
-      maxReplyBytes: this.#options.maxReplyBytes,
+      maxReplyBytes: this.#options.maxMessageBytes,
       contentType,
       cancelled: this.#closed.signal.aborted,
     });

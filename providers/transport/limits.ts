@@ -29,11 +29,11 @@ export function formatSeconds(milliseconds: number): string {
   return `${String(Math.round(milliseconds / 100) / 10)} s`;
 }
 
-/** For a configuration whose parts together exceed MAX_REPLY_BYTES. */
-export function configTooLarge(target: string): ProviderError {
+/** For a configuration whose parts together exceed the limit. */
+export function configTooLarge(target: string, limit: number = MAX_REPLY_BYTES): ProviderError {
   return new ProviderError({
     code: ProviderErrorCode.LimitExceeded,
-    message: `the configuration of ${target} exceeds ${String(MAX_REPLY_BYTES / 2 ** 20)} MiB`,
+    message: `the configuration of ${target} exceeds ${String(limit / 2 ** 20)} MiB`,
     remedy: "narrow managedModules in the device profile",
   });
 }

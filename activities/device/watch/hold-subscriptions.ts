@@ -19,6 +19,8 @@ interface HolderOptions extends SessionServices {
 }
 
 const REPORT_MS = 2000;
+/** Subscriptions run on the main thread, which no message may exhaust. */
+const MAX_MESSAGE_BYTES = 4 * 2 ** 20;
 
 /** Returns the function that stops it. */
 export function holdSubscriptions(options: HolderOptions): () => Promise<void> {
@@ -69,7 +71,8 @@ async function* configEvents(
 ): AsyncGenerator<ConfigEvent> {
   const { documents } = options;
   const { profile } = await documents.knowledgeOf(device);
-  const { connection, gates } = await openDevice({ ...options, device, profile }, { signal, deadline: Infinity });
+  const request = { ...options, device, profile, maxMessageBytes: MAX_MESSAGE_BYTES };
+  const { connection, gates } = await openDevice(request, { signal, deadline: Infinity });
   try {
     if (!canWatchConfig(connection))
       throw new ProviderError({

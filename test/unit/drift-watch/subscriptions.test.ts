@@ -1,9 +1,10 @@
+import { EventEmitter } from "node:events";
 import { expect, test } from "vitest";
 import { retryAfter } from "../../../activities/device/watch/device-subscription.ts";
 import { LEASE_MS, MAX_NEW_PER_REPORT, SubscriptionLeases } from "../../../server/devices/watch/subscription-leases.ts";
 import { parseXml } from "../../../codec/xml/read-xml.ts";
 import { ProviderError } from "../../../providers/error.ts";
-import { configChange } from "../../../providers/netconf/watch-config.ts";
+import { configChange, watchConfig } from "../../../providers/netconf/watch-config.ts";
 
 test("workers share a site's devices evenly, never hold one twice, and take over from a dead worker", () => {
   const leases = new SubscriptionLeases();
@@ -51,4 +52,16 @@ test.each([
   const event = `<n:${name} xmlns:n="urn:ietf:params:xml:ns:yang:ietf-netconf-notifications">${content}</n:${name}>`;
   const parsed = parseXml(`<notification>${event}</notification>`);
   expect(parsed.kind === "ok" ? configChange(parsed.value) !== undefined : parsed).toBe(triggers);
+});
+
+test("of the notifications before a subscription is confirmed, only its end is kept", async () => {
+  const source = new EventEmitter();
+  const request = () => {
+    for (const name of ["netconf-config-change", "notificationComplete"])
+      source.emit("message", parseXml(`<notification><${name}/></notification>`).value);
+  };
+  const capabilities = { uris: ["urn:ietf:params:netconf:capability:notification:1.0"] };
+  const events = watchConfig({ target: "r1", capabilities, request, ended: new Promise(() => undefined) }, source);
+  expect((await events.next()).value).toEqual({ kind: "subscribed" });
+  await expect(events.next()).rejects.toThrow("r1 ended the subscription");
 });

@@ -80,6 +80,15 @@ describe("the gNMI provider against the simulator", () => {
     await expect(events.next()).rejects.toMatchObject({ code: "Unreachable" });
   });
 
+  it("fails a subscription at a message above the limit of its session", async () => {
+    const { port } = await startDevice();
+    const { connection } = await connect(port, { maxMessageBytes: 10_000 });
+    const events = connection.watchConfig(boxSchema)[Symbol.asyncIterator]();
+    await events.next();
+    await (await connect(port)).write(box({ hostname: "h".repeat(20_000) }));
+    await expect(events.next()).rejects.toMatchObject({ code: "LimitExceeded" });
+  });
+
   it("reads features from the path that the profile names", async () => {
     const { port } = await startDevice({ modelNames: "with-namespace", state: { "/system/features": ["b", "a"] } });
     const list = async (path: string) =>
