@@ -122,6 +122,34 @@ test("an undo logs in while its credential is suspended", async () => {
   expect([mtuOn(device), device.state().pending, await alerts()]).toEqual([undefined, undefined, []]);
 });
 
+test("the retries of a save outlast a suspension", async () => {
+  const { account, devices, names } = await fleet("s", Array(5).fill("netconf"), { offer: { startup: "offered" } });
+  const device = devices[0]!;
+  const plan = await site.put(mtuService({ name: "s", definition: "s", mtu: 9000, targets: ["s0"] }));
+  device.setFaults([
+    { id: "held", operation: "save", occurrence: 1, action: { kind: "hold", when: "before" } },
+    {
+      id: "full",
+      operation: "save",
+      occurrence: "every",
+      action: { kind: "fail", tag: "operation-failed", message: "full" },
+    },
+  ]);
+  await site.approve(plan);
+  await eventually("the save", () => Promise.resolve(device.heldBy("held") || undefined));
+  account.password = "locked";
+  await site.drift(names.slice(1));
+  device.releaseFault("held");
+  await site.waitForPlan(plan.plan);
+  await site.idle();
+  expect(device.state().saved).toBe(false);
+
+  device.setFaults([]);
+  account.password = "first word";
+  await tenure("credentials", "retry");
+  await eventually("the retry", () => Promise.resolve(device.state().saved || undefined));
+});
+
 test("a wrong enable password is suspended, although each login succeeds", async () => {
   const user = { name: "e", password: "word" };
   const shell = await ShellSimulator.start({ platform: "ios", config: "hostname e\n", user, enable: "right" });

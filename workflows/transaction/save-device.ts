@@ -8,17 +8,21 @@ import {
   workflowInfo,
 } from "@temporalio/workflow";
 import type { Participant } from "../../contract/activities/transaction.ts";
+import { FailureType } from "../../contract/failure.ts";
+import { wasNotTried } from "../../contract/suspension.ts";
 import type { SaveResult } from "../../contract/transaction-record.ts";
 import { workflowId } from "../../contract/workflows.ts";
 import type { SaveDeviceInput } from "../../contract/workflows/transaction.ts";
 import { graph, writeTo } from "../activity-proxies.ts";
 import { backoffMs } from "../backoff.ts";
-import { failureText, isTerminalAccess } from "../failure-text.ts";
+import { failureText } from "../failure-text.ts";
 import { withLocks } from "../with-locks.ts";
 import { attemptText, named, plain } from "../display/ui-text.ts";
 
 /** About a quarter of an hour. */
 const RETRIES = 8;
+/** With those that a suspended credential prevents. More than two hours, which include two trials of the credential. */
+const MAX_RETRIES = 42;
 const LONGEST_PAUSE_MS = 300_000;
 
 export async function saveDevice(input: SaveDeviceInput): Promise<SaveResult> {
@@ -26,17 +30,21 @@ export async function saveDevice(input: SaveDeviceInput): Promise<SaveResult> {
   upsertSearchAttributes({ TenureDevice: [device], TenurePhase: ["saving"] });
   if (mode === "once") return saveOnce(input, 0);
   let reason = "the save after the commit failed";
+  let retries = RETRIES;
   for (let retry = 1; ; retry += 1) {
     const repeat = attemptText("save", retry + 1, reason);
-    setCurrentDetails(`Attempt ${retry} of ${RETRIES + 1} to save failed: ${plain(reason)}`);
+    setCurrentDetails(`Attempt ${retry} of ${retries + 1} to save failed: ${plain(reason)}`);
     await sleep(backoffMs(retry + 1, LONGEST_PAUSE_MS), named(`wait before ${repeat}`));
     try {
       const result = await saveOnce(input, retry, repeat);
-      if (result.kind !== "failed" || retry === RETRIES) return result;
+      if (result.kind !== "failed" || retry === retries) return result;
       reason = result.message;
     } catch (error) {
-      if (isTerminalAccess(failureText(error)) || retry === RETRIES) throw error;
-      reason = failureText(error).message;
+      const { type, message, details } = failureText(error);
+      if (wasNotTried(details)) retries = Math.min(retries + 1, MAX_RETRIES);
+      // A rejected login is repeated too: the state of the credential decides whether it is sent.
+      if (type === FailureType.hostKey || retry === retries) throw error;
+      reason = message;
     }
   }
 }
