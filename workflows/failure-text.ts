@@ -1,6 +1,6 @@
 /** Reads what an activity failure says, without `instanceof` across the Temporal boundary on our own classes. */
 import { ActivityFailure, ApplicationFailure, ChildWorkflowFailure, TimeoutFailure } from "@temporalio/workflow";
-import { type FailureDetails, FailureType } from "../contract/failure.ts";
+import type { FailureDetails } from "../contract/failure.ts";
 
 export interface FailureText {
   /** A `FailureType`, or `Lost` when the attempt ended without an answer (time-out, heartbeat, worker death). */
@@ -42,11 +42,6 @@ export function failureText(error: unknown): FailureText {
   if (cause instanceof TimeoutFailure) return { type: "Lost", message: cause.message, details: undefined };
   const message = cause instanceof Error ? cause.message : String(cause);
   return { type: "Lost", message, details: undefined };
-}
-
-/** Asking again with the same key or password does not help, and locks accounts. */
-export function isTerminalAccess(words: FailureText): boolean {
-  return words.type === FailureType.authenticationFailed || words.type === FailureType.hostKey;
 }
 
 function isFailureDetails(value: unknown): value is FailureDetails {

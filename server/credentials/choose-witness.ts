@@ -26,14 +26,14 @@ export function chooseWitness<T extends Target>(
   const distanceOf = ({ device }: T): number => distances.get(device) ?? 0;
   const elsewhere = candidates.filter(({ site }) => !sites.includes(site));
   const preferred = elsewhere.length > 0 ? elsewhere : candidates;
-  const [target] = preferred.toSorted((left, right) => distanceOf(right) - distanceOf(left));
+  const [target] = [...preferred].sort((left, right) => distanceOf(right) - distanceOf(left));
   return target && { target, isIndependent: names.size >= MIN_CANDIDATES && distanceOf(target) > 1 };
 }
 
 function distancesFrom(origins: ReadonlySet<string>, others: ReadonlySet<string>): ReadonlyMap<string, number> {
   const names = [...origins, ...others].sort(NAME_ORDER.compare);
   const distances = new Map<string, number>();
-  for (const direction of [names, names.toReversed()]) {
+  for (const direction of [names, [...names].reverse()]) {
     let distance = names.length;
     for (const name of direction) {
       distance = origins.has(name) ? 0 : distance + 1;

@@ -193,7 +193,7 @@ export class LoginQueue {
     const managed = untried.filter(({ isNew }) => !isNew);
     const witness = chooseWitness(state, managed);
     if (witness?.isIndependent && needsWitness(state)) return { waiter: witness.target, decides: true };
-    const waiter = witness?.target ?? untried.at(-1) ?? allowed.findLast((each) => !this.#yields(each));
+    const waiter = witness?.target ?? untried.at(-1) ?? allowed.reverse().find((each) => !this.#yields(each));
     return { waiter, decides: isDeciding(state) };
   }
 
