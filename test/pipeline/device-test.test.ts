@@ -4,6 +4,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { PlanDetail } from "../../contract/api/plans/views.ts";
+import { readApiAccess } from "../../runtime/api/api-access.ts";
+import { serverClient } from "../../runtime/api/server-client.ts";
 import { readSimulatorConfig } from "../../simulator/simulator-config.ts";
 import { type Simulator, startSimulator } from "../../simulator/simulator.ts";
 import { eventually } from "../support/eventually.ts";
@@ -69,6 +71,29 @@ test.concurrent("a two-phase device passes, and the simulator plays its recordin
   site.atEnd(() => player.stop());
   expect(player.configXml("running")).toMatch(/<contact>noc<\/contact>/u);
   expect(player.configXml("running")).not.toContain("shared-secret");
+});
+
+/** Acts as a worker that announces a save and freezes. It borrows the lock of a drift check. */
+async function leaveSaveUnanswered(device: Simulator): Promise<void> {
+  device.setFaults([{ id: "hold", operation: "read", occurrence: 1, action: { kind: "hold", when: "after" } }]);
+  const check = site.drift([device.name]);
+  await eventually("the read", () => device.heldBy("hold") || undefined);
+  const { id } = await site.show(device.name);
+  const { holders } = await site.status();
+  const { token } = holders.find(({ request }) => request.reads === id)!;
+  await serverClient(() => readApiAccess(site.folder)).announceSave({ device: id, token: token! });
+  device.setFaults([]);
+  await check;
+}
+
+test.concurrent("the saves of a test do not clear SaveUnanswered, and a user's save does", async () => {
+  const [device] = await site.imported(["frozen"], { offer: { startup: "offered" } });
+  const unanswered = async () => (await site.show("frozen")).conditions.find(({ type }) => type === "SaveUnanswered");
+  await leaveSaveUnanswered(device);
+  expect((await tested(device, await planned("frozen", TIMER))).state).toBe("applied");
+  expect(await unanswered()).toMatchObject({ status: "true" });
+  await run("device", "save", "frozen");
+  expect(await unanswered()).toMatchObject({ status: "false" });
 });
 
 test.concurrent("a self-guarded device passes", async () => {
