@@ -1,5 +1,5 @@
 /**
- * Every change to the steps of a workflow that an earlier release may have started. Each has a history in `test/replay/`.
+ * Every change to the steps of a workflow that an earlier release may have started. `test/replay/` has a history of each branch.
  * Open workflows of all releases must continue, so neither a name nor its old branch is ever removed.
  */
 import { patched } from "@temporalio/workflow";
