@@ -35,7 +35,7 @@ async function isAccepted(trial: Trial, plan: Plan, decision: Promise<unknown>, 
 }
 
 /** Approves a waiting plan, releases a held one, or retries a failed one. False if that is refused. */
-export async function start(trial: Trial, plan: Plan): Promise<boolean> {
+async function start(trial: Trial, plan: Plan): Promise<boolean> {
   const { api } = trial.product;
   if (plan.state === "waiting") {
     trial.note(`approve ${trial.nameOf(plan)}`);
@@ -81,7 +81,7 @@ function takeOver({ network }: Trial, { plan, detail, revision, applied }: Attem
 }
 
 /** Waits for the end of a started plan. */
-export async function finish(trial: Trial, plan: Plan): Promise<void> {
+async function finish(trial: Trial, plan: Plan): Promise<void> {
   const before = trial.network.running;
   const attempt = judge(trial, plan, await trial.product.ended(plan.id));
   takeOver(trial, attempt);
@@ -130,6 +130,35 @@ export async function cancel(trial: Trial, plan: Plan, verb: "cancel" | "withdra
 /** The device that can stop the plan between its write and its decision. The simulated shell cannot delay a reply. */
 export function gateOf({ network }: Trial, plan: Plan): string | undefined {
   return unwritten(plan).find((device) => device !== CLI && !network.down.has(device));
+}
+
+/** Calls `interrupt` while the device withholds its reply to the plan's write, if the plan gets that far. */
+export async function applyInterrupted(
+  trial: Trial,
+  plan: Plan,
+  device: string,
+  interrupt: () => Promise<void>,
+): Promise<void> {
+  const { network, product } = trial;
+  product.clearLogs();
+  const gate = product.gate(device);
+  const isStarted = await start(trial, plan);
+  try {
+    if (isStarted && (await gate.stops(plan.id))) {
+      trial.note(`  ${device} is written, and withholds its reply`);
+      await interrupt();
+    }
+  } finally {
+    gate.open();
+  }
+  await (isStarted ? finish(trial, plan) : compare(trial));
+  network.interrupted = [];
+}
+
+export async function cancelRunning(trial: Trial, plan: Plan): Promise<void> {
+  trial.note(`cancel ${trial.nameOf(plan)}`);
+  await trial.product.api.post(`/plans/${plan.id}/cancel`, {});
+  trial.network.events.push(plan.devices);
 }
 
 /**

@@ -150,6 +150,13 @@ export const EXAMPLES: Readonly<Record<string, readonly Step[]>> = {
     { kind: "clock", hours: -3 },
     { kind: "out-of-band", place: "core b", value: "3", isChecked: true },
   ],
+  "in the disk reserve an open transaction is undone or confirmed, and a waiting plan is kept for later": [
+    put("file", "s5", leaf("a", "2"), OPEN),
+    put("file", "s1", leaf("b", "2"), { ...WHOLE, fate: "low-disk-cancel" }),
+    put("file", "s1", NONE, { ...WHOLE, fate: "low-disk" }),
+    { kind: "low-disk", device: "e1" },
+    { kind: "approve", pick: 0 },
+  ],
   "an older plan does not send a held change, and its release does": [
     { kind: "edit", place: "e2 c", value: "2", ...OPEN },
     put("file", "s2", leaf("c", "2"), { ...APPROVED, fate: "hold" }),

@@ -37,6 +37,8 @@ export class Network implements Inputs {
   reserved: Table<string> = {};
   readonly paused = new Set<string>();
   readonly down = new Set<string>();
+  /** The devices that the running plan may leave unchanged for lack of disk space. */
+  interrupted: readonly string[] = [];
   /** Whether the CLI device has the option `writeUntested`. */
   mayWriteCli = true;
   decommissioned: string | undefined;

@@ -79,6 +79,7 @@ export function hasExcuse(network: Network, plan: Plan, device: string | undefin
     .flatMap((place) => [plan.base, plan.next].flatMap((each) => owners(each, place)));
   return (
     network.down.has(device) ||
+    network.interrupted.includes(device) ||
     plan.unread.includes(device) ||
     [device, ...served].some((name) => network.paused.has(name))
   );

@@ -3,6 +3,7 @@ import type { CheckDriftResult, ImportDevicesResult } from "../../contract/workf
 import { apply, cancel, gateOf, hold, lift, overlap } from "./applying.ts";
 import { pickedPlan } from "./asks.ts";
 import { compare, compareDesired } from "./compare.ts";
+import { applyOnLowDisk, refuseOnLowDisk } from "./low-disk.ts";
 import type { Plan } from "./plan.ts";
 import { LEAFS, valueAt } from "./notation.ts";
 import { isOrder, withNode } from "./ordered-list.ts";
@@ -71,6 +72,8 @@ export class Sequence extends Trial {
       case "clock":
         this.note(`the clock is wrong by ${step.hours} h`);
         return this.product.setClock(step.hours);
+      case "low-disk":
+        return refuseOnLowDisk(this, step.device);
       case "dialect":
         return this.#switchDialect();
       case "out-of-band":
@@ -190,6 +193,8 @@ export class Sequence extends Trial {
     if (fate === "open") return compare(this);
     if (fate === "hold" || fate === "window") return hold(this, plan, fate);
     if (fate === "disturbed") return this.#applyDisturbed(plan);
+    if (fate === "low-disk" || fate === "low-disk-cancel")
+      return applyOnLowDisk(this, plan, fate === "low-disk-cancel");
     if (fate === "overlapping") {
       const open = plans.filter(
         ({ state, condition }) => state === "waiting" || (state === "held" && condition === "hold"),

@@ -19,6 +19,7 @@ export interface Planning {
    * What happens to the plan: it stays open, or is approved, perhaps with a condition or while a device is down.
    * `overlapping`: it is approved while the newest other open plan is between its write and its decision. Without one, it stays open.
    * `disturbed`: the CLI device refuses its last line, just after a colleague has changed another.
+   * `low-disk`: the disk fills to its reserve after a write. With `low-disk-cancel`, an all-or-nothing plan is then cancelled.
    * `suspendedBefore`: a rotation on the central server suspends the credential. For `undo`, the plan is then cancelled.
    */
   readonly fate:
@@ -27,6 +28,8 @@ export interface Planning {
     | Condition
     | "overlapping"
     | "disturbed"
+    | "low-disk"
+    | "low-disk-cancel"
     | { readonly down: string }
     | { readonly suspendedBefore: SuspendedBefore };
   readonly isPreviewed: boolean;
@@ -80,6 +83,8 @@ export type Step =
   | { readonly kind: "dialect" }
   /** From now on the clock is wrong by so many hours. No approval expires by that, and no window opens. */
   | { readonly kind: "clock"; readonly hours: number }
+  /** While only the disk reserve is left, work is requested on the device and on every plan. */
+  | { readonly kind: "low-disk"; readonly device: string }
   /** A plan changes Tenure's password on the CLI device. If it is applied, it is reverted. */
   | { readonly kind: "rotate"; readonly fault: RotationFault }
   /** These three switch back if they are repeated. `permission` is the option `writeUntested` of the CLI device. */

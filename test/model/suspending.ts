@@ -1,8 +1,7 @@
 /** Applies a plan while the credential of all devices is suspended. That stops a write, but never a confirm or an undo. */
 import assert from "node:assert/strict";
 import type { SuspendedCredential } from "../../contract/api/credentials/views.ts";
-import { apply, finish, gateOf, start } from "./applying.ts";
-import { compare } from "./compare.ts";
+import { apply, applyInterrupted, cancelRunning, gateOf } from "./applying.ts";
 import type { Plan } from "./plan.ts";
 import { DEVICES } from "./reference.ts";
 import type { SuspendedBefore } from "./steps.ts";
@@ -36,28 +35,12 @@ async function suspendBeforeWrite(trial: Trial, plan: Plan): Promise<void> {
 }
 
 async function suspendAfterWrite(trial: Trial, plan: Plan, device: string, moment: SuspendedBefore): Promise<void> {
-  const { product } = trial;
-  product.clearLogs();
-  const gate = product.gate(device);
-  const isStarted = await start(trial, plan);
-  try {
-    if (isStarted && (await gate.stops(plan.id))) {
-      trial.note(`  ${device} is written, and withholds its reply`);
-      await suspend(trial);
-      if (moment === "undo") await cancelRunning(trial, plan);
-      trial.note("the password is restored, without a retry");
-      product.account.restore();
-    }
-  } finally {
-    gate.open();
-  }
-  await (isStarted ? finish(trial, plan) : compare(trial));
-}
-
-async function cancelRunning(trial: Trial, plan: Plan): Promise<void> {
-  trial.note(`cancel ${trial.nameOf(plan)}`);
-  await trial.product.api.post(`/plans/${plan.id}/cancel`, {});
-  trial.network.events.push(plan.devices);
+  await applyInterrupted(trial, plan, device, async () => {
+    await suspend(trial);
+    if (moment === "undo") await cancelRunning(trial, plan);
+    trial.note("the password is restored, without a retry");
+    trial.product.account.restore();
+  });
 }
 
 async function suspend(trial: Trial): Promise<void> {

@@ -386,6 +386,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
       [fates.held ?? 0, condition],
       [fates.overlapping ?? 0, constant("overlapping")],
       [fates.disturbed ?? 0, constant("disturbed")],
+      [1, constantFrom("low-disk", "low-disk-cancel")],
       [fates.suspended ?? 0, record({ suspendedBefore: constantFrom(...SUSPENDED_BEFORE) })],
     ),
     isPreviewed: sometimes(1),
@@ -416,6 +417,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
     permission: {},
     dialect: {},
     clock: { hours: constantFrom(-6, -3, 0, 3) },
+    "low-disk": { device },
     rotate: { fault: constantFrom(...ROTATION_FAULTS) },
     "out-of-band": { place, value: valueOrNone, isChecked: sometimes(6) },
     lose: { place, value: valueOrNone },
@@ -427,7 +429,7 @@ export function stepOf({ weights, services, places, edits, fates, perDevice }: T
     down: { device },
     pause: { subject: weighted([2, service], [1, device]) },
   };
-  const kinds = Object.entries({ clock: 2, ...weights }) as [Step["kind"], number][];
+  const kinds = Object.entries({ clock: 2, "low-disk": 1, ...weights }) as [Step["kind"], number][];
   const steps = weighted(
     ...kinds.map(
       ([kind, weight]) => [weight, record({ kind: constant(kind), ...fields[kind] }) as fc.Arbitrary<Step>] as const,
