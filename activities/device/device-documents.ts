@@ -10,7 +10,6 @@ import type { ScopeSummary } from "../../contract/workflows/observation.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { DataSchemaNode, Schema } from "../../model/schema.ts";
 import type { DataTree } from "../../model/tree.ts";
-import { parseSectionDocument } from "../../plan/documents/read-document.ts";
 import { type ScopeReport, isEmptyReport, scopeReport } from "../../plan/device/scope/scope-report.ts";
 import { withoutReserved } from "../../plan/device/without-nodes.ts";
 import { type DeviceConnection, capabilityMissing } from "../../providers/capability.ts";
@@ -19,16 +18,15 @@ import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profi
 import { type ServerClient, ServerError } from "../../runtime/api/server-client.ts";
 import { IDENTITY_KEY, type IdentityKey, type SecretBox } from "../../runtime/secrets/secrets.ts";
 import { type DeviceKnowledge, readKnowledge } from "../../graph/documents/device-knowledge.ts";
-import { SchemaCache, canonicalText, must } from "../../graph/documents/typed-documents.ts";
+import { SchemaCache, canonicalText } from "../../graph/documents/typed-documents.ts";
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
 import { refusedUntil } from "../../server/refused-error.ts";
-import { type SectionBase, loadSectionBase } from "../../server/transactions/section-base.ts";
+import type { SectionBase } from "../../server/transactions/section-base.ts";
 import { type LastRead, LastReads, type StoredRead } from "./last-reads.ts";
+import { LoadedSections } from "./loaded-sections.ts";
 import { requireSafetySettings } from "./safety-settings.ts";
 import { treeOfContent } from "../../graph/documents/content-trees.ts";
-import { LRUCache } from "lru-cache";
 import { type Identify, hasIdentities, withIdentities } from "../../codec/cli/line-identity.ts";
-import { cacheBytes, countedBytes } from "../../runtime/cache-budget.ts";
 
 /** A read of a device as it was kept. */
 export interface KeptObservation extends StoredRead {
@@ -37,21 +35,12 @@ export interface KeptObservation extends StoredRead {
   readonly read: ConfigRead;
 }
 
-const MANY_OPERATIONS = 5000;
-/** An estimate, with its nodes in the trees before and after. */
-const OPERATION_BYTES = 4000;
-
 export class DeviceDocuments {
   readonly lastReads: LastReads;
   readonly #owner: ServerClient;
   readonly #secrets: SecretBox;
   readonly #schemas: SchemaCache;
-  /** Each step of a transaction would parse one again, for seconds. */
-  readonly #largeSections = new LRUCache<string, SectionBase>({
-    maxSize: cacheBytes("loadedSections"),
-    ttl: 60_000,
-    ttlAutopurge: true,
-  });
+  readonly #sections: LoadedSections;
   #identityKey: IdentityKey | undefined;
 
   constructor(owner: ServerClient, secrets: SecretBox) {
@@ -59,6 +48,7 @@ export class DeviceDocuments {
     this.#owner = owner;
     this.#secrets = secrets;
     this.#schemas = new SchemaCache((digest) => owner.getDocument(digest));
+    this.#sections = new LoadedSections((digest) => owner.getDocument(digest), this.#schemas);
   }
 
   /** Errors: NotImported for a device that was never contacted. */
@@ -210,15 +200,8 @@ export class DeviceDocuments {
     return this.redact(device, profile, withoutReserved(tree, profile.quirks));
   }
 
-  async section(digest: string): Promise<SectionBase> {
-    const known = this.#largeSections.get(digest);
-    if (known !== undefined) return known;
-    const bytes = await this.#owner.getDocument(digest);
-    const section = must("plan section", parseSectionDocument(bytes, { expected: digest, actual: digestOf(bytes) }));
-    const base = await loadSectionBase((each) => this.get(each), await this.#schemas.get(section.moduleSet), section);
-    const size = countedBytes("loadedSections", OPERATION_BYTES * base.operations.length, 2);
-    if (base.operations.length >= MANY_OPERATIONS) this.#largeSections.set(digest, base, { size });
-    return base;
+  section(digest: string): Promise<SectionBase> {
+    return this.#sections.get(digest);
   }
 
   async put(content: string): Promise<string> {

@@ -20,19 +20,32 @@ export interface SectionBase extends DeviceKnowledge {
   readonly unread?: ObservationDocument["unread"];
 }
 
+export type SectionParts = Omit<SectionBase, "planned" | "expected">;
+
 export async function loadSectionBase(read: ReadDocument, schema: Schema, section: PlanSection): Promise<SectionBase> {
+  return withTrees(read, await loadSectionParts(read, schema, section));
+}
+
+export async function loadSectionParts(
+  read: ReadDocument,
+  schema: Schema,
+  section: PlanSection,
+): Promise<SectionParts> {
   const observation = await readObservation(read, section.observation);
-  const planned = await loadTree(read, schema, observation.content);
-  const expected = await loadTree(read, schema, section.expectedState, planned);
   const knowledge = await readKnowledge(read, section.profile);
   return {
     ...knowledge,
     section,
     schema,
     operations: must("operations", operationsFromDocuments(schema, section.operations)),
-    planned,
-    expected,
     plannedContent: observation.content,
     unread: observation.unread,
   };
+}
+
+export async function withTrees(read: ReadDocument, parts: SectionParts): Promise<SectionBase> {
+  const { schema, plannedContent, section } = parts;
+  const planned = await loadTree(read, schema, plannedContent);
+  const expected = await loadTree(read, schema, section.expectedState, planned);
+  return { ...parts, planned, expected };
 }
