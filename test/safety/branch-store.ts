@@ -130,5 +130,6 @@ function documentsOver(base: GraphStore["documents"]): GraphStore["documents"] {
     get: async (digest) => added.get(digest) ?? base.get(digest),
     getText: async (digest) => added.get(digest)?.toString() ?? base.getText(digest),
     has: async (digest) => added.has(digest) || base.has(digest),
+    keep: async (digest) => added.has(digest) || base.keep(digest),
   };
 }
