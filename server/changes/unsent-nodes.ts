@@ -1,6 +1,7 @@
 /** Checks a compiled submission for nodes that would not be sent to a device. */
 import type { Submission } from "../../contract/workflows.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
+import type { Item } from "../../model/item.ts";
 import type { Schema } from "../../model/schema.ts";
 import { withExemptions } from "../../model/validation/policy.ts";
 import type { DesiredState, DeviceWrites } from "../../services/desired-state.ts";
@@ -32,8 +33,9 @@ export async function withUnsentNodes(
   const unsent: UnsentLinks = new Map();
   for (const writes of proposal.body.devices) {
     await breathe();
-    const change = await deviceChange(context, { state, schemas }, writes);
-    diagnostics.push(...change.refusals(requested.get(writes.device) ?? []));
+    const put = requested.get(writes.device) ?? [];
+    const change = await deviceChange(context, { state, schemas }, writes, put);
+    diagnostics.push(...change.refusals(put));
     unsent.set(writes.device, change.unsentLinks());
   }
   if (diagnostics.length > 0) throw refusal(diagnostics);
@@ -47,16 +49,18 @@ export async function deviceChange(
   context: ServerContext,
   { state, schemas }: { readonly state: DesiredState; readonly schemas: ReadonlyMap<string, Schema> },
   writes: DeviceWrites,
+  requested: readonly Item[] = [],
 ): Promise<DesiredChange> {
   const [before, schema] = [state.devices.get(writes.device), schemas.get(writes.device)];
   if (before === undefined || schema === undefined) throw new RangeError(`no state of device ${writes.device}`);
   const quirks = context.quirksOf(await context.device(writes.device));
   const policy = withExemptions(context.validationPolicy, quirks.exemptions);
+  const input = { before, writes, schema, policy, quirks };
   // An import may change the modules, or rewrite most of the device.
   const isEdit = writes.put.length < before.items.size && (writes.moduleSet ?? before.moduleSet) === before.moduleSet;
-  const isNeeded = isEdit && mayHaveUnsent(schema, quirks) && schema === (await context.schemaOf(before.moduleSet));
+  const isNeeded = isEdit && mayHaveUnsent(input, requested) && schema === (await context.schemaOf(before.moduleSet));
   const trees = isNeeded ? await context.goals.trees(before, writes).catch(unlessInvalid) : undefined;
-  return new DesiredChange({ before, writes, schema, policy, quirks, trees });
+  return new DesiredChange({ ...input, trees });
 }
 
 /** An import must be able to replace items that the schema no longer accepts. */

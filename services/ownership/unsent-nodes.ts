@@ -58,8 +58,10 @@ export type UnsentLinks = Map<string, readonly UnsentLink[]>;
 
 type Conditions = ReadonlyMap<string, RefusedNode>;
 
-export function mayHaveUnsent({ roots }: Schema, quirks: ChangeInput["quirks"]): boolean {
-  return quirks.reserved.length + (quirks.volatile?.length ?? 0) > 0 || [...roots.values()].some(hasWhen);
+/** False if a `DesiredChange` needs no tree to judge the requested nodes and the links. */
+export function mayHaveUnsent({ before, writes, schema, quirks }: ChangeInput, requested: readonly Item[]): boolean {
+  if (quirks.reserved.length + (quirks.volatile?.length ?? 0) > 0) return true;
+  return anyConditional(schema, [...requested, ...before.links, ...writes.putLinks]);
 }
 
 /** The desired configuration of one device before and after a write set. Trees are built when they are needed. */
@@ -150,9 +152,7 @@ export class DesiredChange {
   /** At least the conditions at or above these nodes that are false after the writes. */
   #conditionsOver(nodes: readonly { readonly path: string }[], cause: "request" | "import"): Conditions {
     const { schema, policy, trees } = this.#input;
-    if (![...schema.roots.values()].some(hasWhen)) return new Map();
-    const schemaPaths = new Set(nodes.map(({ path }) => schemaPathOf(path)));
-    if (![...schemaPaths].some((path) => mayBeConditional(schema, path))) return new Map();
+    if (!anyConditional(schema, nodes)) return new Map();
     // This search and later ones then skip the valid nodes. An import may replace nodes that cannot be read any more.
     if (trees !== undefined && cause === "request") ensureValidated(trees.before);
     return (this.#falseAfter ??= falseConditions(this.#treeAfter(), policy, trees?.before));
@@ -171,6 +171,12 @@ export class DesiredChange {
 }
 
 const PROFILE_REMEDY = "leave this node out, or change the profile";
+
+function anyConditional(schema: Schema, nodes: readonly { readonly path: string }[]): boolean {
+  if (![...schema.roots.values()].some(hasWhen)) return false;
+  const schemaPaths = new Set(nodes.map(({ path }) => schemaPathOf(path)));
+  return [...schemaPaths].some((path) => mayBeConditional(schema, path));
+}
 
 /** False if neither the node nor an ancestor has a `when`. */
 function mayBeConditional({ roots }: Schema, keylessPath: string): boolean {

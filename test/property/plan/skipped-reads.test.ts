@@ -8,7 +8,7 @@ import { compileYang } from "../../../model/yang/compile-yang.ts";
 import { falseConditions } from "../../../plan/compare/when-rules.ts";
 import { ConfigChange } from "../../../resources/effects/config-change.ts";
 import { lagCapability } from "../../../resources/families/openconfig/kinds/lag.ts";
-import { DesiredChange } from "../../../services/ownership/unsent-nodes.ts";
+import { DesiredChange, mayHaveUnsent } from "../../../services/ownership/unsent-nodes.ts";
 import { randomFrom } from "../../support/graph-random-ops.ts";
 import { openedEntries, packed, unpacked } from "../../support/packed-trees.ts";
 import { valueOf } from "../../support/results.ts";
@@ -70,6 +70,17 @@ test("a write is refused, and a link is unsent, exactly under a false condition"
       expect(changeOf(trees, []).refusals([item])).toHaveLength(length);
       expect(changeOf(trees, [item]).unsentLinks()).toHaveLength(length);
     }
+  }
+});
+
+test("the goal's tree is loaded only for a write or a link that has a condition above it", () => {
+  const needsTree = (put, links, putLinks) =>
+    mayHaveUnsent({ before: { links }, writes: { putLinks }, schema, quirks: { reserved: [] } }, put);
+  for (const item of itemsOf(treeOf(randomPorts()))) {
+    const isConditional = /\/(?:ethernet|bound)/u.test(item.path);
+    expect(needsTree([item], [], [])).toBe(isConditional);
+    expect(needsTree([], [item], [])).toBe(isConditional);
+    expect(needsTree([], [], [item])).toBe(isConditional);
   }
 });
 
