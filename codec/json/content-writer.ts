@@ -118,15 +118,9 @@ class ContentWriter {
   #fitsEarlierMember({ type, text }: PlainValue, leaf: LeafSchema | LeafListSchema): boolean {
     const rivals = simpleTypesOf(leaf.type).filter(({ kind }) => jsonFormOf(kind) === jsonFormOf(type));
     if (rivals.every(({ kind }) => kind === type)) return false;
-    for (const { kind } of rivals) {
-      const read = parseValue(leaf.type, text, {
-        schema: this.#schema,
-        form: { kind: "json", module: leaf.module },
-        as: kind,
-      });
-      if (read.kind === "ok") return kind !== type;
-    }
-    return false;
+    const context = { schema: this.#schema, form: { kind: "json", module: leaf.module } } as const;
+    const readAs = rivals.find((member) => parseValue(member, text, context).kind === "ok");
+    return readAs !== undefined && readAs.kind !== type;
   }
 }
 

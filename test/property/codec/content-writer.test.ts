@@ -19,7 +19,8 @@ import { packed } from "../../support/packed-trees.ts";
 
 const MODULE = `module m { yang-version 1.1; namespace "urn:m"; prefix m;
   list l { key k; leaf k { type uint8; } leaf v { type string; } list n { key k; leaf k { type uint16; } } }
-  leaf u { type union { type enumeration { enum a; } type string; } } }`;
+  leaf u { type union { type enumeration { enum a; } type string; } }
+  leaf w { type union { type string { length 9; } type enumeration { enum a; } type string; } } }`;
 const schema = valueOf(compileYang([{ name: "m", text: MODULE }], { implement: "all", features: "all" }));
 
 /** Everything but the schemas, in document order. */
@@ -80,9 +81,9 @@ test.each(['{ "m:u":"a"}', '{"m:l":[{"k":1,"w":2}]}', '{"m:l":[{"v":"x"}]}', '{"
   (text) => expect(readContent(schema, text)).toBeUndefined(),
 );
 
-test("the text is not exact if a union value would be read back as another type", () => {
+test.each(["/m:u", "/m:w"])("the text is not exact if the union %s would be read back as another type", (path) => {
   const written = (text: string): DataTree | undefined => {
-    const put = [{ kind: "leaf", path: "/m:u", value: plainValue("string", text), origin: "set" }] as const;
+    const put = [{ kind: "leaf", path, value: plainValue("string", text), origin: "set" }] as const;
     return expectSlowResult(changeTarget({ schema, roots: new Map() }, { put, remove: [] }));
   };
   expect(written("a")).toBeUndefined();
