@@ -7,7 +7,7 @@ import type { CacheContext, CacheKind } from "../caches.ts";
 import { LRUCache } from "lru-cache";
 import { LARGE_BYTES, runJob } from "./large/run-job.ts";
 import type { CheckedSection, StoredSection } from "./large/plan-jobs.ts";
-import { cacheBytes, countedBytes } from "../../runtime/cache-budget.ts";
+import { cacheBytes, countedBytes, expiresAfter } from "../../runtime/cache-budget.ts";
 
 /** The document store has verified the digest. */
 export async function readHeader(store: GraphStore, digest: string): Promise<PlanHeader> {
@@ -18,8 +18,7 @@ export async function readHeader(store: GraphStore, digest: string): Promise<Pla
 /** Planning and applying read a section about ten times. */
 const largeSections = new LRUCache<string, CheckedSection>({
   maxSize: cacheBytes("checkedSections"),
-  ttl: 120_000,
-  ttlAutopurge: true,
+  ...expiresAfter(120_000),
 });
 
 export async function checkedSection(stored: StoredSection): Promise<CheckedSection> {

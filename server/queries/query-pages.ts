@@ -9,7 +9,7 @@ import type { FleetContext } from "./fleet-at.ts";
 import { queryKey, readCursor, shortDigest, writeCursor } from "./query-cursor.ts";
 import { queryRows } from "./query-rows.ts";
 import { type QueryResult, runQuery } from "./run-query.ts";
-import { cacheBytes } from "../../runtime/cache-budget.ts";
+import { cacheBytes, expiresAfter } from "../../runtime/cache-budget.ts";
 
 const CACHE_BYTES = cacheBytes("queryPages");
 const BYTES_A_ROW = 300;
@@ -19,8 +19,7 @@ const CACHE_MS = 5 * 60_000;
 export function queryPages(context: FleetContext, limits?: QueryLimits): (query: FleetQuery) => Promise<QueryPage> {
   const results = new LRUCache<string, QueryResult>({
     maxSize: CACHE_BYTES,
-    ttl: CACHE_MS,
-    ttlAutopurge: true,
+    ...expiresAfter(CACHE_MS),
     sizeCalculation: ({ size, rows, notes }) => 2 * size + BYTES_A_ROW * (1 + rows.length + notes.length),
   });
   return async (query) => {
