@@ -125,18 +125,14 @@ export class XmlDataReader implements XmlHandler {
     return this.#leaf;
   }
 
-  /** Reads other content for a leaf that was read. It gives no value that has a finding, or another origin. */
-  readerLike({ schema, start, text }: OpenLeaf): (content: string) => Value | undefined {
+  /** Reads other content for a leaf that was read. It gives no value that has a finding, or may be a reported default. */
+  readerLike({ schema, start }: OpenLeaf): (content: string) => Value | undefined {
     const context = this.#contextOf(start.scope);
-    const parse = (content: string): Value | undefined => {
-      const result = parseValue(schema.type, content, context);
-      return result.kind === "ok" && result.warnings.length === 0 ? result.value : undefined;
-    };
-    if (schema.kind !== "leaf" || schema.defaultText === undefined) return parse;
-    const origin = this.#assembler.originOf(schema, parse(text), "none");
     return (content) => {
-      const value = parse(content);
-      return this.#assembler.originOf(schema, value, "none") === origin ? value : undefined;
+      const result = parseValue(schema.type, content, context);
+      if (result.kind === "error" || result.warnings.length > 0) return undefined;
+      const isSet = schema.kind !== "leaf" || this.#assembler.originOf(schema, result.value, "none") === "set";
+      return isSet ? result.value : undefined;
     };
   }
 

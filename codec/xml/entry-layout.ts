@@ -39,8 +39,8 @@ export interface LaidOutEntry extends Omit<Example, "slots"> {
 }
 
 const MAX_CHARACTERS = 4096;
-/** Content that XML neither forbids nor changes. */
-const LITERAL_CONTENT = String.raw`([^<&\]\x00-\x1f\ufffe\uffff]*)`;
+/** Content that XML neither forbids nor changes. Without `>`, it cannot contain `]]>`. */
+const LITERAL_CONTENT = String.raw`([^<>&\x00-\x1f\ufffe\uffff]*)`;
 /** Stands for a slot in the JSON. No value from XML has this character. */
 const MARK = /"\\u0000(\d+)"/u;
 

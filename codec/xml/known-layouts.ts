@@ -10,10 +10,14 @@ interface ListLayouts {
   readonly context: string;
   readonly layouts: EntryLayout[];
   examples: number;
+  /** Entries that the parser read, less those that a layout read. */
+  misses: number;
 }
 
-/** For each list. It bounds the cost of one whose entries all differ. */
+/** For each list. They bound the cost of one whose entries all differ. */
 const MAX_EXAMPLES = 24;
+const MAX_MISSES = 200;
+
 const MAX_LEAFS = 1000;
 
 export class KnownLayouts {
@@ -42,28 +46,34 @@ export class KnownLayouts {
   /** The entries of a known layout that directly follow the entry which the parser has just read. */
   *entriesAfter(parsed: Candidate): Generator<LaidOutEntry> {
     const { node, context } = parsed;
-    const list = getOrCreate(this.#lists, node.schema, () => ({ context, layouts: [], examples: 0 }));
-    if (list.context !== context) return;
+    const list = getOrCreate(this.#lists, node.schema, () => ({ context, layouts: [], examples: 0, misses: 0 }));
+    if (list.context !== context || list.misses === MAX_MISSES) return;
+    list.misses += 1;
     this.#learn(list, parsed);
-    for (let next = this.#entryAt(list, parsed.end); next !== undefined; next = this.#entryAt(list, next.end))
+    for (let next = this.#entryAt(list, parsed.end); next !== undefined; next = this.#entryAt(list, next.end)) {
+      list.misses -= 1;
       yield next;
+    }
   }
 
   #learn(list: ListLayouts, parsed: Candidate): void {
     if (list.examples === MAX_EXAMPLES || this.#entryAt(list, parsed.start) !== undefined) return;
     list.examples += 1;
-    const slots = this.#leafs
-      .filter(({ end }) => end > parsed.start)
-      .map(
-        ({ leaf, end }): Slot => ({
-          schema: leaf.schema,
-          start: leaf.end,
-          end: startOfTag(this.#text, end),
-          read: this.#data.readerLike(leaf),
-        }),
-      );
-    const layout = EntryLayout.of(this.#schema, this.#text, { ...parsed, slots });
-    if (layout !== undefined) list.layouts.push(layout);
+    const layout = EntryLayout.of(this.#schema, this.#text, { ...parsed, slots: this.#slotsAfter(parsed.start) });
+    // An example that needs the parser for a value may have a known layout, which would then be tried twice.
+    if (layout?.read(this.#text, parsed.start) !== undefined) list.layouts.push(layout);
+  }
+
+  /** A value that may be a reported default gets no slot. It is part of the markup, so another value fails early. */
+  #slotsAfter(offset: number): readonly Slot[] {
+    const slots: Slot[] = [];
+    for (const { leaf, end } of this.#leafs) {
+      if (end <= offset) continue;
+      const read = this.#data.readerLike(leaf);
+      if (read(leaf.text) === undefined) continue;
+      slots.push({ schema: leaf.schema, start: leaf.end, end: startOfTag(this.#text, end), read });
+    }
+    return slots;
   }
 
   #entryAt({ layouts }: ListLayouts, from: number): LaidOutEntry | undefined {

@@ -121,6 +121,7 @@ export class ReplyReader implements XmlHandler {
     this.data = new XmlDataReader(this.#schema, this.#options);
     this.#collector = new RunCollector(this.#schema, { ...this.#memory, runs });
     this.#open = [];
+    this.#latest = undefined;
     this.#context = undefined;
     this.#placeholders = new Map();
     let abridged = "";

@@ -1,7 +1,8 @@
 /** Reading a reply with the runs of the one before, against reading it whole. */
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { itemsOf } from "../../../codec/items.ts";
 import { XmlDataReader } from "../../../codec/xml/data-from-xml.ts";
+import { EntryLayout } from "../../../codec/xml/entry-layout.ts";
 import { readXml } from "../../../codec/xml/read-xml.ts";
 import { ReplyReader } from "../../../codec/xml/reply-reader.ts";
 import { compileYang } from "../../../model/yang/compile-yang.ts";
@@ -104,7 +105,7 @@ test("the tree, the unmanaged nodes, the warnings and the errors are those of a 
 
 /** Each `?` takes one of the contents, mostly one of the first two. */
 const LEAFS = [
-  ["<v>?</v>", "a", '"é\\😀>', "", " ", "a&amp;b", "a\r\nb", "]]>", "\u0001", "\uffff", "a<!--</e><e>-->b", "\\u00000"],
+  ["<v>?</v>", "a", '"é\\😀]', "", " ", "a&amp;b", "a\r\nb", "]]>", "\u0001", "\uffff", "a<!--</e><e>-->b", "\\u00000"],
   ["<d>?</d>", "1", "2", " 01 ", "256", ""],
   ["<ds>?</ds>", "1", "2", "x"],
   ["<ds>?</ds><!-- (a|b)* --><ds>?</ds>", "3", "2", "1"],
@@ -141,6 +142,23 @@ test("entries that share a layout are read as the parser reads them", () => {
     shortened += Number(first.bypassed > 0);
   }
   expect(shortened).toBeGreaterThan(100);
+});
+
+test("a value with brackets bypasses the parser, beside a reported default", () => {
+  const entries = [1, 2].map((key) => `<e><k>${key}</k><d>1</d><v>uplink [circuit ${key}]</v></e>`);
+  const { bypassed } = read(reply(entries), deviceReadOptions(profile, "report-all"));
+  expect(bypassed).toBe(`\r\n${entries[1]}`.length);
+});
+
+test.each([
+  ["need the parser", 100, () => "<v>R&amp;D</v>"],
+  ["differ in their markup", 600, (at) => (at === 0 ? "" : `<ds>1</ds><ds>2</ds><!--${at}-->`)],
+])("few layouts are tried on entries that all %s", (_name, length, leafs) => {
+  const entries = Array.from({ length }, (_, at) => `<e><k>${at}</k>${leafs(at)}</e>`);
+  const attempts = vi.spyOn(EntryLayout.prototype, "read");
+  read(reply(entries), deviceReadOptions(profile, "explicit"));
+  expect(attempts.mock.calls.length).toBeLessThan(length / 2);
+  attempts.mockRestore();
 });
 
 test("entries that bypass the parser count towards its limit of elements", () => {
