@@ -13,7 +13,7 @@ export interface CommitPlan {
   readonly commit: PutCommit;
 }
 
-/** Those that are open or partial, or may follow the applied commit and are not withdrawn. Oldest first. */
+/** Those that are open, are partial and unresolved, or may follow the applied commit and are not withdrawn. Oldest first. */
 export async function currentPlans(
   context: CacheContext,
   origin: string,

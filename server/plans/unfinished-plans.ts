@@ -32,7 +32,7 @@ export async function* unfinishedPlans(store: GraphStore): AsyncGenerator<Unfini
 const unresolved = new WeakMap<PlanLookup, { readonly views: Set<PlanView>; version: number }>();
 const UNFINISHED: readonly PlanState[] = [PlanState.applying, PlanState.partial];
 
-/** Oldest first. No device can lack the change of another partial plan. */
+/** The partial plans whose change a device may still lack, oldest first. */
 export async function unresolvedPartialPlans(store: GraphStore): Promise<readonly PlanView[]> {
   return (await unresolvedPlans(store)).filter(({ state }) => state === PlanState.partial);
 }

@@ -21,7 +21,7 @@ import { attemptText, named, plain } from "../display/ui-text.ts";
 
 /** About a quarter of an hour. */
 const RETRIES = 8;
-/** With those that a suspended credential prevents. More than two hours, which include two trials of the credential. */
+/** Each attempt that a suspended credential prevents adds a retry, up to this total: over two hours, or two trials. */
 const MAX_RETRIES = 42;
 const LONGEST_PAUSE_MS = 300_000;
 
