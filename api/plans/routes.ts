@@ -6,7 +6,7 @@ import { findPlan, watchPlan } from "../../server/plans/find-plan.ts";
 import { refreshPlan } from "../../server/plans/follow-ups/refresh-plan.ts";
 import { retryPlan } from "../../server/plans/follow-ups/retry-plan.ts";
 import { revertPlan } from "../../server/plans/follow-ups/revert-plan.ts";
-import { listPlans } from "../../server/plans/list-plans.ts";
+import { countPlans, listPlans } from "../../server/plans/list-plans.ts";
 import { planDetail, prepareLargePlans } from "../../server/plans/plan-detail.ts";
 import { progressOf } from "../../server/plans/plan-progress.ts";
 import { planListOrders, reviewPage } from "../../server/plans/plan-review.ts";
@@ -25,6 +25,7 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext): vo
   app.addHook("onListen", () => prepareLargePlans(context));
 
   route(app, "GET /v1/plans", ({ query }) => listPlans(context, query));
+  route(app, "GET /v1/plan-count", async ({ query }) => ({ total: await countPlans(context, query.device) }));
   route(app, "GET /v1/inbox", ({ actor, request }) =>
     inbox(context, { approver: actor, isUser: isUser(callerOf(request)), ...source(request) }),
   );

@@ -5,6 +5,7 @@ import type { ApiClient } from "../../contract/api/client.ts";
 import type { PageQuery } from "../../contract/api/common.ts";
 import type { DeviceView } from "../../contract/api/devices/views.ts";
 import { usageError } from "../cli-error.ts";
+import { planPage } from "./plan-page.ts";
 import { planAnswer, submissionAnswer, withoutDigest } from "./plans.ts";
 import { type Answer, addTool, name, paged, paging, selector } from "./tool.ts";
 
@@ -12,21 +13,14 @@ const listed = z.enum(["devices", "services", "definitions", "pools", "plans", "
 const shown = z.enum(["device", "service", "definition", "pool", "plan", "submission"]);
 
 const LAST_CHECK = "The sync state is that of the last check. No device was read.";
-const OLDER_PLANS = "There may be older plans than the total counts. Read on with a larger offset.";
-/** Plans are counted this far beyond the requested page. */
-const PLANS_AHEAD = 100;
 
 export function addObjectTools(server: McpServer, api: ApiClient): void {
   addTool(server, "list", {
     description: "List objects with their state. Plans are listed newest first.",
     input: z.strictObject({ kind: listed, devices: selector.optional(), ...paging }),
     async run({ kind, devices, ...page }) {
-      const limit = kind === "plans" ? page.offset + page.limit + PLANS_AHEAD : undefined;
-      const rows = await list(api, kind, devices, limit);
-      return {
-        ...paged(rows, page),
-        unknown: [kind === "devices" && LAST_CHECK, rows.length === limit && OLDER_PLANS],
-      };
+      if (kind === "plans") return planPage(api, devices, page);
+      return { ...paged(await list(api, kind, devices), page), unknown: [kind === "devices" && LAST_CHECK] };
     },
   });
 
@@ -40,9 +34,8 @@ export function addObjectTools(server: McpServer, api: ApiClient): void {
 
 async function list(
   api: ApiClient,
-  kind: z.infer<typeof listed>,
+  kind: Exclude<z.infer<typeof listed>, "plans">,
   devices: string | undefined,
-  limit: number | undefined,
 ): Promise<readonly object[]> {
   const selected = () => api.call("GET /v1/devices", { query: { selector: devices } });
   switch (kind) {
@@ -53,9 +46,8 @@ async function list(
       const services = await api.call("GET /v1/services");
       return services.filter(({ targets }) => names === undefined || targets.some((each) => names.has(each)));
     }
-    case "plans":
     case "open-plans": {
-      const query = { device: devices, limit, state: kind === "plans" ? undefined : ("open" as const) };
+      const query = { device: devices, state: "open" } as const;
       return (await api.call("GET /v1/plans", { query })).map(withoutDigest).reverse();
     }
     case "definitions":

@@ -5,7 +5,7 @@ import { findDevices } from "../devices/find-device.ts";
 import type { RequestContext } from "../request-context.ts";
 import { planLine } from "./plan-detail.ts";
 import { type Grouping, readKeys } from "./groups/grouped-plans.ts";
-import { candidatePlans } from "./groups/plans-by.ts";
+import { candidatePlans, plansBy } from "./groups/plans-by.ts";
 import { BY_AUTHOR, BY_DEVICE, BY_SERVICE } from "./groups/groupings.ts";
 import { inCreationOrder } from "../../graph/plans/plan-view.ts";
 import { inGroups } from "../in-groups.ts";
@@ -17,6 +17,8 @@ type ListedClass = PlanState | "all";
 interface Criterion {
   readonly grouping: Grouping;
   readonly keys: ReadonlySet<string>;
+  /** For a plan whose documents cannot be read. */
+  readonly recordedKeys?: (view: PlanView) => readonly string[];
 }
 
 /** Oldest first. */
@@ -26,6 +28,12 @@ export async function listPlans(context: RequestContext, filter: PlanFilter): Pr
   const criteria = await criteriaOf(context, filter);
   const found = await Promise.all(classes.map((among) => newestMatches(context, among, criteria, limit)));
   return inGroups(inCreationOrder(found.flat()).slice(-limit), (view) => planLine(context, view));
+}
+
+export async function countPlans(context: RequestContext, device: string | undefined): Promise<number> {
+  const [criterion] = await criteriaOf(context, { device });
+  if (criterion === undefined) return (await context.store.planIndex()).classes.count("all");
+  return (await plansBy(context, criterion.grouping)).of(criterion.keys).length;
 }
 
 async function criteriaOf(
@@ -38,7 +46,8 @@ async function criteriaOf(
     const devices = await findDevices(store, [device]);
     criteria.push({ grouping: BY_DEVICE, keys: new Set(devices.map(({ name }) => name)) });
   }
-  if (author !== undefined) criteria.push({ grouping: BY_AUTHOR, keys: new Set([author]) });
+  if (author !== undefined)
+    criteria.push({ grouping: BY_AUTHOR, keys: new Set([author]), recordedKeys: ({ plan }) => [plan.author] });
   return criteria;
 }
 
@@ -61,8 +70,8 @@ async function newestMatches(
 }
 
 async function meetsAll(context: RequestContext, view: PlanView, criteria: readonly Criterion[]): Promise<boolean> {
-  for (const { grouping, keys } of criteria) {
-    const own = await readKeys(context, grouping, view);
+  for (const { grouping, keys, recordedKeys } of criteria) {
+    const own = (await readKeys(context, grouping, view)) ?? recordedKeys?.(view);
     if (!own?.some((key) => keys.has(key))) return false;
   }
   return true;

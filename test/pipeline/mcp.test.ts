@@ -5,6 +5,7 @@ import { Client, InMemoryTransport } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { createApiClient } from "../../client/api-client.ts";
+import { planPage } from "../../client/mcp/plan-page.ts";
 import { serveAgent } from "../../client/mcp/server.ts";
 import {
   type Site,
@@ -131,6 +132,15 @@ test("device text is data, and secrets are left out even if they are stored in c
     await call("show", { kind: "device", name: "c1" }),
   ])
     expect(JSON.stringify(result.data)).not.toMatch(/sesame|device-login/u);
+});
+
+test.each([undefined, "a1", "*1"])("a page of the plans of %s has the total of all pages", async (device) => {
+  const all = (await api.call("GET /v1/plans", { query: { device } })).reverse();
+  const expected = { offset: 1, total: all.length, rows: [{ plan: all[1].plan }] };
+  const page = { offset: 1, limit: 1 };
+  expect((await call("list", { kind: "plans", devices: device, ...page })).data).toMatchObject(expected);
+  const olderServer = { call: (route, request) => api.call(route.replace("plan-count", "absent"), request) };
+  expect((await planPage(olderServer, device, page)).data).toMatchObject(expected);
 });
 
 test("results say what was not read, checked or shown", async () => {

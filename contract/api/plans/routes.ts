@@ -29,6 +29,12 @@ const decision = { role: ["operator", "approver"], scope: "plan", reply: decisio
 
 export const planRoutes = {
   "GET /v1/plans": { role: "viewer", summary: "List plans", query: planFilter, reply: z.array(planSummary) },
+  "GET /v1/plan-count": {
+    role: "viewer",
+    summary: "Count plans",
+    query: planFilter.pick({ device: true }),
+    reply: z.object({ total: z.int() }).meta({ id: "PlanCount" }),
+  },
   "GET /v1/inbox": {
     role: "approver",
     scope: "filtered",

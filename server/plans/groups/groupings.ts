@@ -3,7 +3,7 @@ import { requester } from "../../../contract/attribution.ts";
 import type { PutCommit } from "../../../contract/commit.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { ancestorsOf } from "../../commits/origins.ts";
-import { planSubject, storedSubject } from "../plan-subject.ts";
+import { storedSubject } from "../plan-subject.ts";
 import { planCommit } from "../stored-plan.ts";
 import type { Grouping } from "./grouped-plans.ts";
 
@@ -26,7 +26,7 @@ export const BY_SERVICE: Grouping = {
 export const BY_AUTHOR: Grouping = {
   savedAs: "by-author",
   async keysOf({ plan }, context) {
-    const { commit } = await planSubject(context, plan);
+    const { commit } = await storedSubject(context, plan);
     return [plan.author, requester(commit?.link, commit?.authors) ?? plan.author];
   },
 };

@@ -8,7 +8,9 @@ import { openStore } from "../../../graph/store.ts";
 import { Caches } from "../../../server/caches.ts";
 import { writtenPlansAbout } from "../../../server/changes/written-puts.ts";
 import { recordSeen } from "../../../server/devices/record-condition.ts";
+import { BY_AUTHOR } from "../../../server/plans/groups/groupings.ts";
 import { candidatePlans, plansBy } from "../../../server/plans/groups/plans-by.ts";
+import { listPlans } from "../../../server/plans/list-plans.ts";
 import { unresolvedPartialPlans } from "../../../server/plans/unfinished-plans.ts";
 import { commit, deviceRecord, importBody, planRecord, testFolder } from "../../support/graph-bodies.ts";
 
@@ -72,6 +74,16 @@ test("a search starts without reading, and then offers the matching and the unre
   expect(keysOf).not.toHaveBeenCalled();
   expect((await recordsOf(candidatePlans(context, search))).slice(199)).toEqual([101, 9, 7, 3]);
   expect(await recordsOf(candidatePlans(context, search))).toEqual([250, 9, 7, 3]);
+});
+
+test("an unreadable plan is listed under its author, but its incomplete keys are not kept", async () => {
+  const store = await open();
+  const plan = planRecord("p1");
+  await store.putPlan({ plan, state: "applied" });
+  const context = { store, caches: new Caches() };
+  expect((await plansBy(context, BY_AUTHOR)).keys()).toEqual([]);
+  expect(await listPlans(context, { author: plan.author })).toMatchObject([{ plan: "p1" }]);
+  expect(await listPlans(context, { author: "another" })).toEqual([]);
 });
 
 test("old puts and reverts are found among the puts of other directories", async () => {
