@@ -5,7 +5,7 @@ import { type StoreErrorCode, isStoreError } from "../graph/store-error.ts";
 import type { Diagnostic } from "../model/diagnostic.ts";
 import { TemporalUnavailableError } from "../runtime/temporal/temporal-port.ts";
 import { terminalConditions } from "../services/resources/conditions.ts";
-import { SPACE_REMEDY, isOutOfSpace } from "../graph/disk/free-space.ts";
+import { isOutOfSpace, spaceRemedy } from "../graph/disk/free-space.ts";
 import { errorMessage } from "../runtime/error-message.ts";
 
 /** A refused request, with its HTTP status. */
@@ -69,7 +69,7 @@ export function errorAnswer(error: unknown): { readonly status: number; readonly
     return { status: 409, body: { code: error.code, message: error.message, remedy } };
   }
   if (isOutOfSpace(error))
-    return { status: 507, body: { code: "no-space", message: errorMessage(error), remedy: SPACE_REMEDY } };
+    return { status: 507, body: { code: "no-space", message: errorMessage(error), remedy: spaceRemedy(error) } };
   if (isStoreError(error)) {
     return { status: STORE_STATUS[error.code] ?? 500, body: { code: error.code, message: error.message } };
   }

@@ -6,3 +6,12 @@ export function workflowNow(): number {
   // oxlint-disable-next-line no-restricted-properties -- the sandbox replaces Date.now by the replayed clock.
   return Date.now();
 }
+
+/**
+ * How far the server's clock is ahead of the workflow's, from a time that it read between `askedAt` and now. A time
+ * within that span shows no difference. Otherwise this is the lowest possible value, which extends no deadline.
+ */
+export function serverAheadMs(serverTime: number, askedAt: number): number {
+  const now = workflowNow();
+  return askedAt <= serverTime && serverTime <= now ? 0 : serverTime - now;
+}

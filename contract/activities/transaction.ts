@@ -43,7 +43,7 @@ export interface Participant {
 export interface DecideRequest {
   readonly transaction: string;
   readonly value: DecisionValue;
-  /** Milliseconds since the epoch; a confirm asked for later is answered abort. */
+  /** Epoch milliseconds on the server's clock; a confirm asked for later is answered abort. */
   readonly deadline: number | undefined;
   /** The devices that the workflow knows to be written, by id. */
   readonly written?: readonly string[];
@@ -94,7 +94,8 @@ export type CommitResult =
   | ({ readonly kind: "stale" } & Objections);
 
 export type BaseVerdict =
-  | { readonly kind: "valid" }
+  /** `serverTime` is given to a transaction, in epoch milliseconds. Releases up to 0.15 omit it. */
+  | { readonly kind: "valid"; readonly serverTime?: number }
   | ({ readonly kind: "stale" } & Objections)
   | ({ readonly kind: "paused" } & Objections);
 

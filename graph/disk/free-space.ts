@@ -11,7 +11,8 @@ const DEFAULT_RESERVE_BYTES = 128 * MIB;
 const FLOOR_BYTES = 16 * MIB;
 const WARNING = { reserves: 3, share: 0.1, maxShareBytes: 2048 * MIB } as const;
 
-export const SPACE_REMEDY = "free space on that file system, or run: tenure history prune --before TIME";
+const PRUNE_REMEDY = "free space on that file system, or run: tenure history prune --before TIME";
+const FULL_REMEDY = "enlarge that file system, or delete files on it outside the data directory";
 
 /** Sizes are in bytes. */
 export interface SpaceReading {
@@ -20,6 +21,17 @@ export interface SpaceReading {
   readonly free: number;
   readonly warning: number;
   readonly reserve: number;
+  /** Advises a prune only if there is space for one. */
+  readonly remedy: string;
+}
+
+class SpaceError extends StoreError {
+  readonly remedy: string;
+
+  constructor(message: string, details: StoreError["details"], remedy: string) {
+    super("no-space", message, details);
+    this.remedy = remedy;
+  }
 }
 
 export class DiskSpace {
@@ -39,13 +51,15 @@ export class DiskSpace {
     const { bavail, blocks, bsize } = statfsSync(this.folder);
     const free = bavail * bsize;
     // A prune builds a second graph before it frees anything.
-    const reserve = this.#reserveBytes + (statSync(this.#graphFile, { throwIfNoEntry: false })?.size ?? 0);
+    const graphBytes = statSync(this.#graphFile, { throwIfNoEntry: false })?.size ?? 0;
+    const reserve = this.#reserveBytes + graphBytes;
+    const remedy = free < this.#floor + graphBytes ? FULL_REMEDY : PRUNE_REMEDY;
     const share = Math.min(Math.round(WARNING.share * blocks * bsize), WARNING.maxShareBytes);
     const warning = Math.max(WARNING.reserves * reserve, share);
-    const sizes = { free, warning, reserve };
-    if (free < this.#floor) return { level: "full", ...sizes };
-    if (free < reserve) return { level: "reserve", ...sizes };
-    return { level: free < warning ? "low" : "ok", ...sizes };
+    const facts = { free, warning, reserve, remedy };
+    if (free < this.#floor) return { level: "full", ...facts };
+    if (free < reserve) return { level: "reserve", ...facts };
+    return { level: free < warning ? "low" : "ok", ...facts };
   }
 
   /** Why no new work may start, if that is so. */
@@ -75,13 +89,18 @@ export class DiskSpace {
 
   #error(work: string, free: number, reserve: number): StoreError {
     const message = `not enough disk space for ${this.folder}: ${mebibytes(free)} free, and ${work} needs ${mebibytes(reserve)}`;
-    return new StoreError("no-space", message, { free, reserve });
+    return new SpaceError(message, { free, reserve }, this.read().remedy);
   }
 }
 
 /** Did one of the limits refuse a write, or the file system itself? */
 export function isOutOfSpace(error: unknown): boolean {
   return isStoreError(error, "no-space") || errorCode(error) === "ENOSPC" || errorCode(error) === "EDQUOT";
+}
+
+/** If the file system itself refused a write, it would refuse a prune too. */
+export function spaceRemedy(error: unknown): string {
+  return error instanceof SpaceError ? error.remedy : FULL_REMEDY;
 }
 
 export function mebibytes(bytes: number): string {

@@ -1,7 +1,7 @@
 /** The alert, metrics and readiness warning for the data directory's file system. */
 import { Gauge } from "prom-client";
 import type { Alert } from "../../contract/api/system/views.ts";
-import { type DiskSpace, SPACE_REMEDY, mebibytes } from "../../graph/disk/free-space.ts";
+import { type DiskSpace, mebibytes } from "../../graph/disk/free-space.ts";
 import type { Monitor } from "../system/monitor.ts";
 
 const GAUGES = [
@@ -27,22 +27,21 @@ export function monitorDisk(monitor: Monitor, space: DiskSpace): void {
 }
 
 function diskAlerts(space: DiskSpace): readonly Alert[] {
-  const { level, free, reserve } = space.read();
+  const { level, free, reserve, remedy } = space.read();
   const left = `${space.folder} has ${mebibytes(free)} of disk space left`;
   switch (level) {
     case "ok":
       return [];
     case "low": {
       const message = `${left}. Plans and drift checks stop below ${mebibytes(reserve)}`;
-      return [{ code: "disk-low", severity: "warning", message, remedy: SPACE_REMEDY }];
+      return [{ code: "disk-low", severity: "warning", message, remedy }];
     }
     case "reserve": {
       const message = `${left}. Plans and drift checks need ${mebibytes(reserve)}; open transactions still finish`;
-      return [{ code: "disk-reserve", severity: "error", message, remedy: SPACE_REMEDY }];
+      return [{ code: "disk-reserve", severity: "error", message, remedy }];
     }
     case "full": {
       const message = `${left}. No outcome is recorded, and open transactions may be unable to confirm or undo`;
-      const remedy = "enlarge that file system, or delete files on it outside the data directory";
       return [{ code: "disk-full", severity: "error", message, remedy }];
     }
   }

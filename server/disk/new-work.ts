@@ -1,6 +1,6 @@
 /** New work fails without disk space. The steps of an open transaction wait for space instead. */
 import { FailureType } from "../../contract/failure.ts";
-import { SPACE_REMEDY, isOutOfSpace } from "../../graph/disk/free-space.ts";
+import { isOutOfSpace, spaceRemedy } from "../../graph/disk/free-space.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { Reason } from "../../plan/review/reason.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
@@ -60,11 +60,11 @@ async function asStepOfRead<T>(store: GraphStore, device: string, step: () => Pr
 }
 
 function reasonOf(error: unknown): Reason {
-  return { code: "no-space", message: errorMessage(error), remedy: SPACE_REMEDY };
+  return { code: "no-space", message: errorMessage(error), remedy: spaceRemedy(error) };
 }
 
 function refusalOf(error: unknown): RefusedError {
   const reason = reasonOf(error);
-  const message = `${reason.message}; ${SPACE_REMEDY}`;
+  const message = `${reason.message}; ${spaceRemedy(error)}`;
   return new RefusedError(message, [], FailureType.failedPrecondition, { reasons: [reason] });
 }

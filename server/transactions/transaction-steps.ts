@@ -21,9 +21,11 @@ export function transactionSteps(
     beginTransaction: ({ input, parent }) => beginTransaction(context, input, parent),
 
     async checkBase(question) {
+      if (question.transaction === undefined) return checkBase(context, question);
       // The wait for locks may have been long.
-      if (question.transaction !== undefined) await refreshReferences(context, question.transaction);
-      return checkBase(context, question);
+      await refreshReferences(context, question.transaction);
+      const verdict = await checkBase(context, question);
+      return verdict.kind === "valid" ? { ...verdict, serverTime: context.store.transactions.now() } : verdict;
     },
 
     async refreshDevices({ transaction }) {

@@ -207,6 +207,7 @@ test("a restart and a prune work in the reserve, and a prune that does not fit s
   freeMib = 5;
   const refused = await tenure(prune);
   expect(refused.out + refused.err).toContain("a prune needs");
+  expect(await site.refusal(site.importOf("pruned"))).toMatchObject({ remedy: expect.stringMatching(/^enlarge/u) });
   freeMib = 100;
   await site.worker().shutDown();
   await site.restart();

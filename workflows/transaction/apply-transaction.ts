@@ -21,6 +21,7 @@ import type {
 } from "../../contract/workflows/transaction.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { transactionControl } from "../activity-proxies.ts";
+import { serverAheadMs, workflowNow } from "../clock.ts";
 import { failureText } from "../failure-text.ts";
 import { keywordList } from "../keyword-list.ts";
 import { uncancellable } from "../uncancellable.ts";
@@ -71,8 +72,8 @@ export async function runTransaction(
   let deadline: number | undefined;
   try {
     const { token } = await lock(state, input);
-    await checkBase(state, input);
-    if (test === undefined) deadline = await writeAll(state, token);
+    const aheadMs = await checkBase(state, input);
+    if (test === undefined) deadline = (await writeAll(state, token)) + aheadMs;
     else await test.write(token);
   } catch (error) {
     state.abort ??= { kind: "aborted", reason: failureText(error).message };
@@ -108,10 +109,12 @@ function lock(
   );
 }
 
+/** Returns how far the server's clock, which decides whether a confirm is late, is ahead of the workflow's. */
 async function checkBase(
   state: TransactionState,
   { transaction, plan, digest, body, devices, timing }: ApplyTransactionInput,
-): Promise<void> {
+): Promise<number> {
+  const askedAt = workflowNow();
   const verdict = await transactionControl(timing).checkBase({
     transaction,
     plan,
@@ -120,12 +123,13 @@ async function checkBase(
     devices: devices.map(({ device }) => device),
     writes: devices.filter(({ operations }) => operations > 0).map(({ device }) => device),
   });
-  if (verdict.kind !== "valid")
-    state.abort ??= {
-      kind: verdict.kind === "stale" ? "stale" : "aborted",
-      reason: verdict.reasons.join("; "),
-      causes: verdict.causes,
-    };
+  if (verdict.kind === "valid") return serverAheadMs(verdict.serverTime ?? askedAt, askedAt);
+  state.abort ??= {
+    kind: verdict.kind === "stale" ? "stale" : "aborted",
+    reason: verdict.reasons.join("; "),
+    causes: verdict.causes,
+  };
+  return 0;
 }
 
 function refused({ devices }: ApplyTransactionInput, { kind, reason }: Abort): ApplyTransactionResult {

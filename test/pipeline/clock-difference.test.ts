@@ -1,0 +1,45 @@
+/** The server's clock differs from Temporal's. */
+import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { eventually } from "../support/eventually.ts";
+import { type Site, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
+
+let site: Site;
+
+beforeAll(async () => {
+  site = await startSite({ transaction: { confirmWindow: 300, reserve: 60 } });
+});
+afterEach(() => void vi.unstubAllGlobals());
+afterAll(() => site.stop());
+
+/** The Temporal SDK does not recognize the dates of `vi.setSystemTime`. */
+function moveClock(ms: number): void {
+  const earlier = Date;
+  const now = () => earlier.now() + ms;
+  const moved = new Proxy(earlier, {
+    construct: (target, args) => Reflect.construct(target, args.length === 0 ? [now()] : args),
+    get: (target, key) => (key === "now" ? now : Reflect.get(target, key)),
+  });
+  vi.stubGlobal("Date", moved);
+}
+
+test.for([
+  { name: "ahead", minutes: 25 * 60, seconds: 0, state: "applied", mtu: "9000" },
+  { name: "behind", minutes: -10, seconds: 0, state: "applied", mtu: "9000" },
+  { name: "late", minutes: -10, seconds: 290, state: "aborted", mtu: undefined },
+])(
+  "at a difference of $minutes min, a write of $seconds s is $state",
+  async ({ name, minutes, seconds, state, mtu }) => {
+    const [device] = await site.imported([name]);
+    moveClock(minutes * 60_000);
+    const planned = await site.put(mtuService({ name, definition: name, mtu: 9000, targets: [name] }));
+    device.setFaults([
+      { id: "hold", operation: "edit-config", occurrence: 1, action: { kind: "hold", when: "after" } },
+    ]);
+    await site.approve(planned);
+    await eventually("the write", () => device.heldBy("hold") || undefined);
+    moveClock(seconds * 1000);
+    device.setFaults([]);
+    expect((await site.waitForPlan(planned.plan)).state).toBe(state);
+    expect(mtuOn(device)).toBe(mtu);
+  },
+);
