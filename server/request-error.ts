@@ -38,7 +38,6 @@ const STORE_STATUS: Readonly<Partial<Record<StoreErrorCode, number>>> = {
   "unknown-device": 404,
   "unknown-plan": 404,
   "unknown-revision": 404,
-  pruned: 410,
   "unknown-document": 404,
   "document-missing": 404,
   "name-taken": 409,
@@ -67,6 +66,10 @@ export function errorAnswer(error: unknown): { readonly status: number; readonly
   if (isStoreError(error, "data-lost")) {
     const remedy = "see what is lost with tenure status, then run: tenure store accept-loss";
     return { status: 409, body: { code: error.code, message: error.message, remedy } };
+  }
+  if (isStoreError(error, "pruned")) {
+    const remedy = "use a later revision, make the change with a new plan, or read the history from a backup";
+    return { status: 410, body: { code: error.code, message: error.message, remedy } };
   }
   if (isOutOfSpace(error))
     return { status: 507, body: { code: "no-space", message: errorMessage(error), remedy: spaceRemedy(error) } };

@@ -1,5 +1,5 @@
 /** Which records and files are certainly old, although the clock may have been wrong, or may be wrong now. */
-import { type ClockHistory, totalOf } from "./jumps.ts";
+import { type ClockHistory, isSetting, pairJumps, sizeOf, totalOf } from "./jumps.ts";
 
 /** The last record of a segment. */
 interface SegmentEnd {
@@ -35,13 +35,29 @@ export function countOlder(ends: readonly SegmentEnd[], cutoff: Cutoff, clock: C
     if (late !== undefined) {
       const isLeap = late.first - lastOld >= late.last - time;
       // A cutoff in the future may be a true date, given to a server whose clock is behind.
-      if (limit > clock.now || !(isLeap || late.n <= clock.accepted)) break;
+      const mayBeRecent = limit > clock.now && !wereAhead(ends.slice(count, index), clock);
+      if (mayBeRecent || !(isLeap || late.n <= clock.accepted)) break;
     }
     count = index + 1;
     lastOld = time;
     late = undefined;
   }
   return count;
+}
+
+/** Whether each was written between a step forward and its correction. */
+function wereAhead(ends: readonly SegmentEnd[], { jumps }: ClockHistory): boolean {
+  const ahead = pairJumps(jumps).excursions.filter(({ start }) => isSetting(start) && sizeOf(start) > 0);
+  return ends.every(({ n }) => ahead.some(({ start, end }) => start.record < n && n <= end.record));
+}
+
+/** The record's time, less the amount by which the clock was set back since. */
+export function correctedTime(
+  { record, time }: { readonly record: number; readonly time: string },
+  { jumps }: ClockHistory,
+): number {
+  const later = jumps.filter((jump) => jump.record >= record && jump.kind === "step");
+  return Date.parse(time) + Math.min(0, totalOf(later));
 }
 
 /** The record's time, plus the amount by which the clock may have been set forward since. */

@@ -9,6 +9,7 @@ import type { Grouping } from "./groups/grouped-plans.ts";
 import { plansBy } from "./groups/plans-by.ts";
 import { UNAPPLIED_BY_COMMIT } from "./groups/groupings.ts";
 import { inCreationOrder, changedAt } from "../../graph/plans/plan-view.ts";
+import { correctedTime } from "../../graph/clock/ages.ts";
 import { followsEvent } from "../../graph/clock/event-order.ts";
 
 const FAILED: ReadonlySet<PlanState> = new Set([PlanState.failed, PlanState.aborted, PlanState.partial]);
@@ -32,7 +33,7 @@ export async function failedPlans(
     const { commit } = await planSubject(context, view.plan);
     const own = origins.filter(({ origin }) => commit?.origins.includes(origin));
     if (own.some(({ unapplied }) => unapplied.some((each) => each.commit.id === commit?.link.id))) return true;
-    const ended = Date.parse(view.latest.time);
+    const ended = correctedTime(changedAt(view), context.store.clock.history());
     const isOvertaken = context.store.originFiles.table.origins.some(
       ({ origin, after, time }) => !followsEvent(changedAt(view), after, time) && commit?.origins.includes(origin),
     );

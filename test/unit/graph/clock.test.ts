@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { openUserDirectory } from "../../../graph/access/user-directory.ts";
-import { countOlder, earliestReading } from "../../../graph/clock/ages.ts";
+import { correctedTime, countOlder, earliestReading } from "../../../graph/clock/ages.ts";
 import { ClockWatch } from "../../../graph/clock/clock-watch.ts";
 import type { ClockJump } from "../../../graph/clock/jumps.ts";
 import { forwardJumpMs, neededJumps } from "../../../graph/clock/open-jumps.ts";
@@ -21,6 +21,13 @@ test.each([
   { clock: "was behind", days: [10, 20, 99, 5], jumps: [jump(3, 100, 5), jump(4, 5, 100)], count: 2 },
   { clock: "was behind from the start", days: [1, 2], jumps: [jump(2, 2, 99)], count: 0 },
   { clock: "may have been corrected in a reboot", days: [1, 2], jumps: [jump(2, 2, 99, "downtime")], count: 0 },
+  {
+    clock: "was ahead, and shows day 30",
+    days: [10, 385, 21],
+    jumps: [jump(1, 20, 385), jump(2, 385, 20)],
+    now: 30,
+    count: 3,
+  },
   { clock: "is behind", days: [10, 99, 30], now: 30, count: 1 },
   { clock: "may be behind", days: [49, 50, 60, 40, 99], count: 1 },
   { clock: "was ahead", days: [10, 385, 21, 99], count: 3 },
@@ -93,6 +100,12 @@ test.each([
 ])("a prune keeps $kept of the jumps that $which", ({ jumps, kept }) => {
   const oldest = { record: 5, time: new Date(50 * DAY).toISOString() };
   expect(neededJumps({ now: 1000 * DAY, jumps, accepted: 0 }, oldest)).toHaveLength(kept);
+});
+
+test("only the time of a record from a clock that was ahead is corrected", () => {
+  const clock = { now: 30 * DAY, jumps: [jump(1, 20, 385), jump(2, 386, 21)], accepted: 0 };
+  const records = [10, 385, 22].map((day, index) => ({ record: index + 1, time: new Date(day * DAY).toISOString() }));
+  expect(records.map((each) => correctedTime(each, clock) / DAY)).toEqual([10, 20, 22]);
 });
 
 test("a token that is issued while the clock is ahead deletes no other", async () => {
