@@ -39,7 +39,7 @@ const meanings: Readonly<Record<ProviderErrorCode, CodeMeaning>> = {
   InvalidArgument: { retry: "never", remedy: "correct the request" },
   FailedPrecondition: { retry: "later", remedy: "wait until the device is ready for the request" },
   Unreachable: { retry: "later", remedy: "check that the device is up and reachable at this address and port" },
-  AuthenticationFailed: { retry: "never", remedy: "correct the credentials, then run tenure device test" },
+  AuthenticationFailed: { retry: "never", remedy: "correct the credentials, then try again" },
   HostKeyUnknown: { retry: "never", remedy: "compare the fingerprint with the device's own, then accept it" },
   HostKeyMismatch: {
     retry: "never",
