@@ -54,16 +54,19 @@ function wereAhead(ends: readonly SegmentEnd[], { jumps }: ClockHistory): boolea
 /** The record's time, less the amount by which the clock was set back since. */
 export function correctedTime(
   { record, time }: { readonly record: number; readonly time: string },
-  { jumps }: ClockHistory,
+  clock: ClockHistory,
 ): number {
-  const later = jumps.filter((jump) => jump.record >= record && jump.kind === "step");
-  return Date.parse(time) + Math.min(0, totalOf(later));
+  return Date.parse(time) + Math.min(0, shiftSince(record, clock));
 }
 
 /** The record's time, plus the amount by which the clock may have been set forward since. */
-export function latestTime({ n, time }: SegmentEnd, { jumps }: ClockHistory): number {
-  const later = jumps.filter((jump) => jump.record >= n && jump.kind !== "inherited");
-  return Date.parse(time) + Math.max(0, totalOf(later));
+export function latestTime({ n, time }: SegmentEnd, clock: ClockHistory): number {
+  return Date.parse(time) + Math.max(0, shiftSince(n, clock));
+}
+
+/** The sum of the jumps after a record. Downtime counts, because the clock may have been set forward in a reboot. */
+function shiftSince(record: number, { jumps }: ClockHistory): number {
+  return totalOf(jumps.filter((jump) => jump.record >= record && jump.kind !== "inherited"));
 }
 
 /** A time before every reading of the clock during the last `ageMs` that the uptime confirms. */

@@ -102,8 +102,8 @@ test.each([
   expect(neededJumps({ now: 1000 * DAY, jumps, accepted: 0 }, oldest)).toHaveLength(kept);
 });
 
-test("only the time of a record from a clock that was ahead is corrected", () => {
-  const clock = { now: 30 * DAY, jumps: [jump(1, 20, 385), jump(2, 386, 21)], accepted: 0 };
+test.each(["step", "downtime"] as const)("only times from a clock that a %s put ahead are corrected", (kind) => {
+  const clock = { now: 30 * DAY, jumps: [jump(1, 20, 385, kind), jump(2, 386, 21)], accepted: 0 };
   const records = [10, 385, 22].map((day, index) => ({ record: index + 1, time: new Date(day * DAY).toISOString() }));
   expect(records.map((each) => correctedTime(each, clock) / DAY)).toEqual([10, 20, 22]);
 });
