@@ -39,7 +39,11 @@ await runReported(async () => {
       if (postgres === undefined && (await readPostgresSettings(dataFolder)) !== undefined)
         lines.push(`the data is now in this directory: remove postgres.url from ${store.paths.configFile}`);
       if (secretKeys.length > 0) {
-        lines.push(`its secrets need the key ${secretKeys.join(", ")}: put it into ${store.paths.secretKeys}`);
+        lines.push(
+          `its secrets need the key ${secretKeys.join(", ")}. Before the first start, do one of these:`,
+          "  set TENURE_SECRET_KEYS_FILE to a file with the output of tenure admin secrets export-key",
+          `  copy the earlier directory secret-keys to ${store.paths.secretKeys}`,
+        );
       }
       lines.push(...findings.map((finding) => `${finding.code} ${finding.place}`));
       if (findings.length === 0) lines.push(`next: TENURE_HOME=${dataFolder} tenure up`);
