@@ -4,7 +4,7 @@ import type { FileOperations } from "../disk/files.ts";
 import { type FoldedLog, openFoldedLog } from "../disk/folded-log.ts";
 import type { Journal } from "../journal/journal.ts";
 import type { ChainPosition } from "../journal/record-line.ts";
-import { type ClockHistory, type ClockJump, TOLERANCE_MS, isSetting, reverses, sizeOf } from "./jumps.ts";
+import { type ClockHistory, type ClockJump, TOLERANCE_MS, isSetting, reverses, sizeOf, totalOf } from "./jumps.ts";
 import type { UptimeSource } from "./machine-uptime.ts";
 import { neededJumps } from "./open-jumps.ts";
 
@@ -83,10 +83,12 @@ export class ClockWatch {
     await this.#log.record(() => ({ seen, jumps, accepted }));
   }
 
-  /** The record that is furthest ahead of the clock, unless the clock was accepted after it. */
+  /** The record that is furthest ahead of the clock, unless the clock was accepted after it and not set back since. */
   ahead(): (ChainPosition & { readonly aheadMs: number }) | undefined {
-    const { now, accepted } = this.history();
-    const ends = this.#options.journal.segmentEnds().filter(({ n }) => n > accepted);
+    const { now, accepted, jumps } = this.history();
+    const newSteps = jumps.filter(({ isMeasured, isAccepted }) => isMeasured === true && isAccepted !== true);
+    const wasSetBack = totalOf(newSteps) < -TOLERANCE_MS;
+    const ends = this.#options.journal.segmentEnds().filter(({ n }) => wasSetBack || n > accepted);
     const ahead = ends.map((end) => ({ ...end, aheadMs: Date.parse(end.time) - now }));
     return ahead.filter(({ aheadMs }) => aheadMs > TOLERANCE_MS).sort((a, b) => b.aheadMs - a.aheadMs)[0];
   }

@@ -176,3 +176,12 @@ test("status, metrics and --at report a revision from the future, and accept-clo
   expect((await api.cli("status")).out).not.toContain("the journal is ahead");
   expect((await api.cli("audit")).out).toContain("store.accept-clock");
 });
+
+test("accepting the clock does not hide a later jump back", async () => {
+  const lab = await Lab.onDay100();
+  await lab.store.clock.accept();
+  lab.error = -5;
+  expect(lab.store.clock.ahead()).toBeDefined();
+  await lab.store.clock.accept();
+  expect(lab.store.clock.ahead()).toBeUndefined();
+});
