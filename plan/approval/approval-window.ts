@@ -46,6 +46,11 @@ export function hasExpired({ until }: ApprovalWindow, now: number): boolean {
   return until !== undefined && until <= now;
 }
 
+/** Allows for a small difference between two clocks. */
+export function isTooEarly({ at }: ApprovalWindow, now: number): boolean {
+  return at !== undefined && now < at - GRACE_MS;
+}
+
 export interface WindowRequest extends Pick<TimedApproval, "hold" | "at"> {
   readonly until?: number | undefined;
 }

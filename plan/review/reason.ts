@@ -33,6 +33,7 @@ export const REASON_CODES = [
   "profile-unusable",
   "not-checked",
   "no-space",
+  "clocks-differ",
   // It did not run to its end.
   "busy",
   "unreachable",

@@ -2,9 +2,10 @@
 import type { BaseQuestion, BaseVerdict } from "../../contract/activities/transaction.ts";
 import { entriesFor } from "../../graph/documents/shared-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import { isTooEarly, utcText, windowText } from "../../plan/approval/approval-window.ts";
 import { blockedBy } from "../plans/guards.ts";
 import { staleCauses } from "../plans/staleness/stale-rules.ts";
-import { planContents, revisionBody } from "../plans/stored-plan.ts";
+import { planContents, planWindow, revisionBody } from "../plans/stored-plan.ts";
 import type { ServerContext } from "../server-context.ts";
 import { type PlannedWrites, pausedServiceReasons } from "./paused-writes.ts";
 import { objections } from "../plans/objections.ts";
@@ -22,6 +23,8 @@ export async function checkBase(context: ServerContext, question: BaseQuestion):
   const stale: Reason[] = [];
   for await (const { reason } of staleCauses(context, { view, sections, body, devices })) stale.push(reason);
   if (stale.length > 0) return { kind: "stale", ...objections(stale) };
+  const early = await earlyStart(store, plan);
+  if (early !== undefined) return { kind: "paused", ...objections([early]) };
   const blocked =
     devices.length === 0
       ? spaceReasons(store).concat(await pausedReleases(store, await sectionsInUse(context, sections), body))
@@ -32,6 +35,16 @@ export async function checkBase(context: ServerContext, question: BaseQuestion):
           writes: await sectionsInUse(context, entriesFor(sections, writes)),
         });
   return blocked.length === 0 ? { kind: "valid" } : { kind: "paused", ...objections(blocked) };
+}
+
+/** Temporal's clock starts a scheduled plan. If the server's disagrees, either may be the one that the approver meant. */
+async function earlyStart(store: GraphStore, plan: string): Promise<Reason | undefined> {
+  const window = await planWindow(store, plan);
+  const now = Date.now();
+  if (!isTooEarly(window, now)) return undefined;
+  const remedy = "correct the clock of the server or of Temporal";
+  const fact = `the plan is approved only ${windowText(window)}, but Temporal started it at ${utcText(now)} by the server's clock`;
+  return { code: "clocks-differ", message: `${fact}; ${remedy}`, remedy };
 }
 
 /** A per-device plan commits first. After that, no preflight can tell that a paused service owned the nodes that it deletes. */

@@ -1,5 +1,6 @@
 /** The server's clock differs from Temporal's. */
-import { afterAll, afterEach, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import { workflowClock } from "../support/engine/sandbox.ts";
 import { eventually } from "../support/eventually.ts";
 import { type Site, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
 
@@ -8,10 +9,14 @@ let site: Site;
 beforeAll(async () => {
   site = await startSite({ transaction: { confirmWindow: 300, reserve: 60 } });
 });
-afterEach(() => void vi.unstubAllGlobals());
+beforeEach(() => void vi.spyOn(workflowClock, "now").mockImplementation(Date.now));
+afterEach(() => {
+  vi.unstubAllGlobals();
+  vi.restoreAllMocks();
+});
 afterAll(() => site.stop());
 
-/** The Temporal SDK does not recognize the dates of `vi.setSystemTime`. */
+/** Moves only the server's clock. The Temporal SDK does not recognize the dates of `vi.setSystemTime`. */
 function moveClock(ms: number): void {
   const earlier = Date;
   const now = () => earlier.now() + ms;
@@ -41,5 +46,18 @@ test.for([
     device.setFaults([]);
     expect((await site.waitForPlan(planned.plan)).state).toBe(state);
     expect(mtuOn(device)).toBe(mtu);
+  },
+);
+
+test.for(["all-or-nothing", "per-device"] as const)(
+  "a scheduled plan sends nothing if its window has begun only for Temporal: %s",
+  async (policy) => {
+    const [device] = await site.imported([policy]);
+    moveClock(-3_600_000);
+    const service = mtuService({ name: policy, definition: policy, mtu: 9000, targets: [policy] });
+    const { plan, digest } = await site.put(service, { policy });
+    await site.api.post(`/plans/${plan}/approve`, { digest, at: "+30m" });
+    expect((await site.waitForPlan(plan)).reason).toContain("correct the clock of the server or of Temporal");
+    expect(mtuOn(device)).toBeUndefined();
   },
 );

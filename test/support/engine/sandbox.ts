@@ -7,6 +7,9 @@ import type { WorkflowCreateOptions } from "@temporalio/worker/lib/workflow/inte
 import { ReusableVMWorkflowCreator } from "@temporalio/worker/lib/workflow/reusable-vm.js";
 import { workflowBundlePath } from "../../../worker/temporal/workflow-bundle-path.ts";
 
+/** The time that workflows see. A test replaces `now` to make it differ from the server's. */
+export const workflowClock = { now: () => Date.now() };
+
 export type Job = coresdk.workflow_activation.IWorkflowActivationJob;
 export type Command = coresdk.workflow_commands.IWorkflowCommand;
 
@@ -53,13 +56,18 @@ export async function openSandbox(run: RunInfo): Promise<Sandbox> {
     typedSearchAttributes: new TypedSearchAttributes(),
     unsafe: { isReplaying: false },
   };
-  const options = { info, now: Date.now(), randomnessSeed: [...Buffer.from(run.runId)], showStackTraceSources: false };
+  const options = {
+    info,
+    now: workflowClock.now(),
+    randomnessSeed: [...Buffer.from(run.runId)],
+    showStackTraceSources: false,
+  };
   const workflow = await creator.createWorkflow(options as unknown as WorkflowCreateOptions);
   let historyLength = 0;
   return {
     async activate(jobs) {
       historyLength += EVENTS_OF_A_TASK + 2 * jobs.length;
-      const task = { runId: run.runId, timestamp: msToTs(Date.now()), historyLength, jobs };
+      const task = { runId: run.runId, timestamp: msToTs(workflowClock.now()), historyLength, jobs };
       const completion = await workflow.activate(WorkflowActivation.fromObject(task));
       await workflow.getAndResetSinkCalls();
       // Encoding gives the commands their defaults, and the classes of this realm.
