@@ -20,6 +20,6 @@ export function unsignedRefusal(what: string): {
   readonly code: string;
   readonly message: string;
 } {
-  const message = `${what} was sent directly to Temporal without a valid signature; users are configured, so use the Tenure CLI, console or API`;
+  const message = `${what} reached Temporal without a valid signature; users are configured, so use the Tenure CLI, console or API. If you did, correct the clock of the server or of Temporal`;
   return { kind: "refused", code: "unsigned", message };
 }
