@@ -21,7 +21,7 @@ const SHARES = {
   knowledge: 3,
   sharedDocuments: 0.8,
   loadedSections: 6,
-  // Only in the main thread.
+  // Only one thread has these.
   desiredDevices: 9.8,
   decodedBlocks: 1.2,
   serverTrees: 3.5,
