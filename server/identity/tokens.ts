@@ -1,7 +1,7 @@
 /** Personal tokens. They hold 256 random bits, so a plain SHA-256 protects them at rest. */
 import { randomBytes } from "node:crypto";
 import type { TokenRequest } from "../../contract/api/identity/requests.ts";
-import type { IssuedToken, TokenView } from "../../contract/api/identity/views.ts";
+import type { IssuedToken, RevokedToken, TokenView } from "../../contract/api/identity/views.ts";
 import type { TokenRecord, UserDirectory } from "../../graph/access/user-directory.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import { newApiToken } from "../../runtime/api/api-access.ts";
@@ -36,9 +36,11 @@ export function findToken(users: UserDirectory, caller: Caller, id: string): Tok
   return token;
 }
 
-export async function revokeToken(users: UserDirectory, token: TokenView): Promise<TokenView> {
+export async function revokeToken(users: UserDirectory, token: TokenView): Promise<RevokedToken> {
+  const descendants = users.table.tokens.filter(({ parents }) => parents?.includes(token.id)).map(tokenView);
+  const alsoRevoked = descendants.filter(({ state }) => state === "active").map(({ id }) => id);
   await users.record(() => ({ kind: "revoke-token", id: token.id }));
-  return { ...token, state: "revoked" };
+  return { ...token, state: "revoked", alsoRevoked };
 }
 
 export async function createToken(users: UserDirectory, caller: Caller, request: TokenRequest): Promise<IssuedToken> {
@@ -80,5 +82,5 @@ export async function issueToken(
       throw conflict("too-many-tokens", `${user} has ${active.length} active tokens`, "tenure token revoke ID");
     return { kind: "add-token", token: record };
   });
-  return { ...tokenView(record), token };
+  return { ...tokenView(record), token, endsWith: parent };
 }

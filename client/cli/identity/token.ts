@@ -20,6 +20,10 @@ export function addToken(program: Command, cli: CliRun): void {
     run: async ({ session, options: { user, label, expires } }) => {
       const issued = await session.api.call("POST /v1/tokens", { body: { user, label, expires } });
       session.remark(`Created token ${issued.id} for ${issued.user}. It expires ${timeText(issued.expires)}.`);
+      if (issued.endsWith !== undefined)
+        session.remark(
+          `Revoking ${issued.endsWith} also revokes it. To replace that token, ask an admin for a new one.`,
+        );
       session.result(issued, () => issued.token);
       return ExitCode.ok;
     },
@@ -51,6 +55,7 @@ export function addToken(program: Command, cli: CliRun): void {
     run: async ({ session, args }) => {
       const revoked = await session.api.call("DELETE /v1/tokens/:id", { params: { id: argument(args, 0) } });
       session.result(revoked, () => `Revoked token ${revoked.id} of ${revoked.user}.`);
+      for (const id of revoked.alsoRevoked ?? []) session.remark(`Also revoked ${id}, which was created with it.`);
       return ExitCode.ok;
     },
   });

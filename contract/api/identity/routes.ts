@@ -9,7 +9,7 @@ import {
   userName,
   userRoles,
 } from "./requests.ts";
-import { auditEntry, issuedToken, sessionView, signInLink, tokenView, userView } from "./views.ts";
+import { auditEntry, issuedToken, revokedToken, sessionView, signInLink, tokenView, userView } from "./views.ts";
 
 export const identityRoutes = {
   "GET /v1/session": {
@@ -72,7 +72,7 @@ export const identityRoutes = {
   "DELETE /v1/tokens/:id": {
     role: "viewer",
     summary: "Revoke one of your tokens; as an admin, any token",
-    reply: tokenView,
+    reply: revokedToken,
   },
   "GET /v1/audit": {
     role: "viewer",

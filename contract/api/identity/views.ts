@@ -79,8 +79,21 @@ export const tokenView = z
   .meta({ id: "Token" });
 export type TokenView = Output<typeof tokenView>;
 
+export const revokedToken = tokenView
+  .extend({
+    alsoRevoked: z.array(z.string()).optional().describe("The ids of the active tokens that were created with it."),
+  })
+  .meta({ id: "RevokedToken" });
+export type RevokedToken = Output<typeof revokedToken>;
+
 export const issuedToken = tokenView
-  .extend({ token: z.string().describe("Returned once. The server keeps only its hash.") })
+  .extend({
+    token: z.string().describe("Returned once. The server keeps only its hash."),
+    endsWith: z
+      .string()
+      .optional()
+      .describe("The id of the token that created it, if both expire and are revoked together."),
+  })
   .meta({ id: "IssuedToken" });
 export type IssuedToken = Output<typeof issuedToken>;
 

@@ -20,7 +20,7 @@ test("a token is stored only as a hash; it and the tokens made with it expire an
   const parent = JSON.parse((await api.remote("operator", "token", "create", "--expires", "1h", "--json")).out);
   const child = (await api.send("POST /v1/tokens", { token: parent.token })).body;
   const { cookie } = await api.send("POST /v1/session", { body: { token: child.token } });
-  expect(child.expires).toBe(parent.expires);
+  expect(child).toMatchObject({ expires: parent.expires, endsWith: parent.id });
   expect((await api.remote("operator", "token", "revoke", parent.token)).code).toBe(1);
   const { access } = api.store.paths;
   for (const name of readdirSync(access)) expect(readFileSync(join(access, name), "utf8")).not.toContain(parent.token);
@@ -31,7 +31,7 @@ test("a token is stored only as a hash; it and the tokens made with it expire an
   expect((await api.as("viewer", `DELETE /v1/tokens/${parent.id}`)).status).toBe(404);
   expect((await api.as("viewer", "POST /v1/tokens", { user: "admin1" })).status).toBe(403);
   expect((await api.send("GET /v1/plans", { headers: { cookie } })).status).toBe(200);
-  await api.remote("operator", "token", "revoke", parent.id);
+  expect((await api.remote("operator", "token", "revoke", parent.id)).err).toContain(`Also revoked ${child.id}`);
   for (const options of [{ token: child.token }, { headers: { cookie } }])
     expect((await api.send("GET /v1/plans", options)).body.code).toBe("token-revoked");
   expect((await api.remote("viewer", "audit", "--actor", "operator1", "--limit", "1")).out).toContain(
