@@ -258,8 +258,8 @@ export const mutations: readonly Mutation[] = [
   },
   {
     file: "plan/compare/user-order.ts",
-    source: "if ((ends[middle] ?? value) < value) low = middle + 1;",
-    instead: "if ((ends[middle] ?? value) > value) low = middle + 1;",
+    source: "const length = countBefore(ends, (end) => end < value);",
+    instead: "const length = countBefore(ends, (end) => end > value);",
     harm: "entries are left in an order that is not the desired one",
   },
 ];
