@@ -18,18 +18,27 @@ import { Fleet } from "./fleet.ts";
 const SIZE = Number(process.env["TENURE_FLEET_DEVICES"] ?? (WHOLE_MATRIX ? 2000 : 100));
 const LIMIT_MS = PATIENCE_MS * (2 + SIZE / 100);
 const CANARIES = 2;
-const FAULTS = [
-  rejects("edit-config"),
+/**
+ * The first write is unanswered, as when its worker is killed. A `direct` device that then rejects the undo may hold
+ * that write, so it is quarantined.
+ */
+const LOST_THEN_REJECTED = [
+  fault("write", { kind: "drop-session", when: "before" }, { id: "lost write" }),
   rejects("write"),
-  rejects("login"),
-  fault("write", { kind: "ignore" }, { occurrence: "every" }),
-  fault("lock", { kind: "drop-session", when: "before" }, { occurrence: "every" }),
+];
+const FAULTS = [
+  [rejects("edit-config")],
+  LOST_THEN_REJECTED,
+  [rejects("login")],
+  [fault("write", { kind: "ignore" }, { occurrence: "every" })],
+  [fault("lock", { kind: "drop-session", when: "before" }, { occurrence: "every" })],
 ];
 
 let fleet: Fleet;
 let workflowWorker: WorkerProcess;
 let plan: PlanDetail;
 let failing: readonly Simulator[];
+let quarantined: readonly string[];
 
 beforeAll(async () => {
   fleet = await Fleet.start();
@@ -89,7 +98,7 @@ describe(`${SIZE} devices`, { timeout: LIMIT_MS }, () => {
 
   test("have true outcomes after a device worker and the server were killed", async () => {
     failing = fleet.devices.filter((_, index) => index % 20 === CANARIES + (testSeed() % 18));
-    for (const [index, device] of failing.entries()) device.setFaults([FAULTS[index % FAULTS.length]!]);
+    for (const [index, device] of failing.entries()) device.setFaults(FAULTS[index % FAULTS.length]!);
     const [prepared, confirmed] = [holdAt(0.2, "write"), holdAt(0.7, "confirm")];
     await fleet.site.approve(plan);
 
@@ -108,6 +117,9 @@ describe(`${SIZE} devices`, { timeout: LIMIT_MS }, () => {
     expect(ended.state).toBe("partial");
     const applied = new Set(ended.outcomes.filter(({ kind }) => kind === "applied").map(({ name }) => name));
     expect(failing.filter(({ name }) => applied.has(name))).toHaveLength(0);
+    quarantined = ended.outcomes.filter(({ kind }) => kind === "compensation-refused").map(({ name }) => name);
+    const refusing = failing.filter((device) => device.faults().some(({ action }) => action.kind === "fail"));
+    expect(refusing.map(({ name }) => name)).toEqual(expect.arrayContaining([...quarantined]));
     // A self-guarded commit ends with its worker's session and is not repeated.
     await expectInvariants(
       ended,
@@ -117,6 +129,7 @@ describe(`${SIZE} devices`, { timeout: LIMIT_MS }, () => {
 
   test("are finished by plan retry", async () => {
     for (const device of failing) device.setFaults([]);
+    for (const name of quarantined) await fleet.tenure(`device resolve ${name}`);
     const ended = await fleet.tenure(`plan retry ${plan.plan}`);
     expect(ended.state, ended.reason).toBe("applied");
     await expectInvariants(ended, () => true);
