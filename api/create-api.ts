@@ -10,6 +10,7 @@ import { addPolicyRoutes } from "./system/policy-routes.ts";
 import { addCiRoutes } from "./ci/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
+import { addRunningRoutes } from "./running/routes.ts";
 import { addImpactRoutes } from "./impact/routes.ts";
 import { addHostRoutes } from "./hosts/routes.ts";
 import { addConsoleRoutes } from "./http/console-routes.ts";
@@ -137,6 +138,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addSourceRoutes(app, context, options);
   addPlanRoutes(app, context);
   addHistoryRoutes(app, context, logger);
+  addRunningRoutes(app, context);
   addImpactRoutes(app, context);
   addQueryRoutes(app, context);
   addConsoleRoutes(app);

@@ -36,6 +36,7 @@ import { type SupersededLog, openSupersededLog } from "./access/superseded-log.t
 import { ClockWatch } from "./clock/clock-watch.ts";
 import { type UptimeSource, machineUptime } from "./clock/machine-uptime.ts";
 import { SkippedChecks } from "./disk/skipped-checks.ts";
+import { RunningHistory } from "./running/running-history.ts";
 
 export interface StoreOptions extends UptimeSource {
   readonly dataFolder: string;
@@ -90,6 +91,7 @@ export interface GraphStore extends StoreReads, StoreWrites {
   readonly origins: OriginLog;
   readonly superseded: SupersededLog;
   readonly audit: AuditLog;
+  readonly running: RunningHistory;
   /** Tells a second opener where the API of this owner answers. */
   announce(api: string): Promise<void>;
   /** Invariants that do not hold; none when all is well. */
@@ -208,6 +210,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     });
     closers.push(() => exclusive(() => Promise.resolve()));
     const sealedDocuments = openSealedDocuments(paths.sealedDocuments, files);
+    const running = await RunningHistory.open(paths.running, files, documents);
+    closers.push(() => running.close());
     /** Whoever reads the whole journal or changes its files takes its turn. */
     const upkeep = createMutex();
     closers.push(() => upkeep.run(() => Promise.resolve()));
@@ -244,6 +248,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       origins,
       superseded,
       audit,
+      running,
       announce: (api) => claim.announce(api),
       check: () => upkeep.run(async () => [...(await checkStore(checking)), ...(await audit.check())]),
       prune: (request) =>

@@ -16,6 +16,8 @@ export interface DataPaths {
   readonly locks: string;
   /** Users, the audit log and the key that signs requests to Temporal. */
   readonly access: string;
+  /** The versions of running configurations. */
+  readonly running: string;
   readonly secretKeys: string;
   readonly configFile: string;
   readonly driftWatches: string;
@@ -54,6 +56,7 @@ export function dataPaths(folder: string): DataPaths {
     graph: join(folder, "graph"),
     locks: join(folder, "locks"),
     access: join(folder, "access"),
+    running: join(folder, "running"),
     secretKeys: join(folder, "secret-keys"),
     configFile: join(folder, "config.yaml"),
     driftWatches: join(folder, "drift-watches.json"),

@@ -12,6 +12,7 @@ import { impactRoutes } from "./impact/routes.ts";
 import { planRoutes } from "./plans/routes.ts";
 import { poolRoutes } from "./pools/routes.ts";
 import { queryRoutes } from "./queries/routes.ts";
+import { runningRoutes } from "./running/routes.ts";
 import { serviceRoutes } from "./services/routes.ts";
 import { sourceRoutes } from "./sources/routes.ts";
 import { systemRoutes } from "./system/routes.ts";
@@ -29,6 +30,7 @@ type RouteTables = typeof systemRoutes &
   typeof complianceRoutes &
   typeof planRoutes &
   typeof historyRoutes &
+  typeof runningRoutes &
   typeof impactRoutes &
   typeof hostRoutes &
   typeof identityRoutes &
@@ -47,6 +49,7 @@ export const routes: RouteTables = {
   ...complianceRoutes,
   ...planRoutes,
   ...historyRoutes,
+  ...runningRoutes,
   ...impactRoutes,
   ...hostRoutes,
   ...identityRoutes,

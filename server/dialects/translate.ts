@@ -6,6 +6,7 @@ import { knowledgeDocument } from "../../graph/documents/device-knowledge.ts";
 import { canonicalText, readObservation } from "../../graph/documents/typed-documents.ts";
 import type { Item } from "../../model/item.ts";
 import { listPathText } from "../../model/path.ts";
+import type { DataTree } from "../../model/tree.ts";
 import type { SealedValue, Value } from "../../model/value.ts";
 import { isSecretLeaf } from "../../plan/device/device-profile.ts";
 import { SecretError, openSecretBox } from "../../runtime/secrets/secrets.ts";
@@ -104,6 +105,10 @@ export async function earlierLinks(
 /** `digest` is that of a content or goal document. */
 export async function translateContent(context: DialectContext, move: Move, digest: string): Promise<Translation> {
   const tree = await loadTree((each) => context.store.documents.getText(each), move.from.schema, digest);
+  return translateTree(context, move, tree);
+}
+
+export function translateTree(context: DialectContext, move: Move, tree: DataTree): Promise<Translation> {
   const items: readonly Item[] = itemsOf(tree);
   return translating(context, move, items.map(itemValue), (change) => new Translation(change, items));
 }

@@ -51,10 +51,10 @@ export async function configurationText(
   const { path, as } = query;
   const desired = await desiredOf(context, device, query);
   const whole = await treeOf(context, desired);
-  if (path === undefined) return render(whole, as);
+  if (path === undefined) return renderConfiguration(whole, as);
   const subtree = pruneTree(whole, validPath(parseDevicePath(whole.schema, desired, path)).path);
   if (subtree === undefined) throw notFound("not-set", `desired state has nothing at ${path}`);
-  return render(subtree, as);
+  return renderConfiguration(subtree, as);
 }
 
 export function validPath<T>(result: Result<T>): T {
@@ -62,7 +62,7 @@ export function validPath<T>(result: Result<T>): T {
   throw badRequest(result.diagnostics[0]?.message ?? "invalid path", result.diagnostics);
 }
 
-function render(tree: DataTree, form: ConfigurationQuery["as"]): string {
+export function renderConfiguration(tree: DataTree, form: ConfigurationQuery["as"]): string {
   switch (form) {
     case "goal":
       return renderGoal(tree);

@@ -46,7 +46,7 @@ export class Rekeyer {
     const items = new Map<string, DesiredItem>();
     for (const each of desired.items.values()) {
       const mayChange = each.item.kind === "order" || ("value" in each.item && each.item.value.kind === "sealed");
-      const next = mayChange ? { ...each, item: await this.#item(desired.device, each.item) } : each;
+      const next = mayChange ? { ...each, item: await this.item(desired.device, each.item) } : each;
       items.set(next.item.path, next);
     }
     const links: ServiceLink[] = [];
@@ -78,7 +78,7 @@ export class Rekeyer {
     return next;
   }
 
-  async #item(device: string, item: Item): Promise<Item> {
+  async item(device: string, item: Item): Promise<Item> {
     const place = { device, path: item.path };
     if (item.kind === "order")
       return { ...item, order: await Promise.all(item.order.map((key) => this.#entry(place, key))) };

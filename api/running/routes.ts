@@ -1,0 +1,20 @@
+import type { FastifyInstance } from "fastify";
+import type { RequestContext } from "../../server/request-context.ts";
+import { diffVersions } from "../../server/running/version-diff.ts";
+import { runningText } from "../../server/running/version-text.ts";
+import { listVersions, versionFeed } from "../../server/running/versions.ts";
+import { route } from "../http/route.ts";
+
+export function addRunningRoutes(app: FastifyInstance, context: RequestContext): void {
+  const { store } = context;
+  route(app, "GET /v1/devices/:device/running/versions", ({ params, query }) =>
+    listVersions(store, params.device, query),
+  );
+  route(app, "GET /v1/devices/:device/running/config", ({ params, query }) =>
+    runningText(context, params.device, query),
+  );
+  route(app, "GET /v1/devices/:device/running/diff", ({ params, query }) =>
+    diffVersions(context, params.device, query),
+  );
+  route(app, "GET /v1/running/versions", ({ query }) => versionFeed(store, query));
+}

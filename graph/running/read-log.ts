@@ -1,0 +1,58 @@
+/** The last read of each device. A read that finds no change writes nothing, so this is saved only now and then. */
+import type { MissedReads } from "../../contract/api/running/views.ts";
+import { createMutex } from "../mutex.ts";
+import { isLostDocument } from "../store-error.ts";
+import type { RunningFiles } from "./segment.ts";
+
+export interface LastRead {
+  /** When the latest version was last read. */
+  readonly readAt?: string | undefined;
+  readonly missed?: MissedReads | undefined;
+  readonly model?: string | undefined;
+  readonly release?: string | undefined;
+  /** The last change that the device reported by then. */
+  readonly change?: string | undefined;
+}
+
+const NAME = "all.reads";
+
+export class ReadLog {
+  readonly #files: RunningFiles;
+  readonly #reads: Map<string, LastRead>;
+  readonly #saving = createMutex();
+  #isSaved = true;
+
+  /** Without the file, each device counts as last read when its latest version was made. */
+  static async open(files: RunningFiles): Promise<ReadLog> {
+    const saved = await files.read<Record<string, LastRead>>(NAME).catch((error: unknown) => {
+      if (isLostDocument(error)) return {};
+      throw error;
+    });
+    return new ReadLog(files, new Map(Object.entries(saved)));
+  }
+
+  private constructor(files: RunningFiles, reads: Map<string, LastRead>) {
+    this.#files = files;
+    this.#reads = reads;
+  }
+
+  get all(): ReadonlyMap<string, LastRead> {
+    return this.#reads;
+  }
+
+  update(device: string, facts: LastRead): void {
+    this.#reads.set(device, { ...this.#reads.get(device), ...facts });
+    this.#isSaved = false;
+  }
+
+  save(): Promise<void> {
+    return this.#saving.run(async () => {
+      if (this.#isSaved) return;
+      this.#isSaved = true;
+      await this.#files.write(NAME, Object.fromEntries(this.#reads)).catch((error: unknown) => {
+        this.#isSaved = false;
+        throw error;
+      });
+    });
+  }
+}
