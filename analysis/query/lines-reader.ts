@@ -14,7 +14,7 @@ import {
   ownText,
   withoutNegation,
 } from "../../codec/cli/statements.ts";
-import { type Children, NO_CHILDREN, childrenIn, nodeKey } from "../../model/tree.ts";
+import { type Children, type DataTree, NO_CHILDREN, childrenIn, nodeKey } from "../../model/tree.ts";
 import { matchesWildcard } from "../../model/wildcard.ts";
 import type { Answer, LinesSubject, NodeReader, QueryModel, Unanswerable } from "./subject.ts";
 import type { Steps } from "../../model/steps.ts";
@@ -25,7 +25,7 @@ import { idOf } from "../../codec/cli/pattern.ts";
 import { readNumbers } from "../../codec/cli/number-set.ts";
 import { type CliState, stateOf, withMode } from "../../codec/cli/predict/state.ts";
 import { respellLines } from "../../codec/cli/typed/respell-lines.ts";
-import { typedText } from "../../codec/cli/typed/typed-text.ts";
+import { type TypedText, typedText } from "../../codec/cli/typed/typed-text.ts";
 import { predictLine } from "../../codec/cli/predict/predict.ts";
 
 interface Block extends Context {
@@ -33,23 +33,29 @@ interface Block extends Context {
   /** With the block as its mode. */
   readonly state: CliState;
   readonly nodes: Children;
-  readonly path: string;
+  readonly above: readonly PrintedLine[];
   readonly isForbidden: boolean;
 }
 
-interface Verdict {
+const FORBIDDEN = "the line is forbidden";
+
+/** What one line of a rule says of one block. */
+export interface Verdict {
   readonly path: string;
   /** Undefined: it depends on a secret. */
   readonly value: true | string | undefined;
+  /** The blocks around it, outermost first. */
+  readonly above: readonly PrintedLine[];
+  /** In the device's spelling. */
+  readonly rule: Line;
+  /** The configured lines that decided it. A default has none. */
+  readonly found: readonly PrintedLine[];
 }
 
-export function linesReader(
-  { lines: text, forbidden }: LinesSubject,
-  { schema }: QueryModel,
-): NodeReader | Unanswerable {
+export function linesReader(subject: LinesSubject, { schema }: QueryModel): NodeReader | Unanswerable {
   const dialect = dialectOf(schema);
   if (dialect === undefined) return { reason: "not-in-model", message: "lines need a device with the provider cli" };
-  const lines = located("lines", () => typedText(text, dialect));
+  const lines = located("lines", () => typedText(subject.lines, dialect));
   if (lines.kind === "error") return { reason: "not-evaluated", message: lines.diagnostics[0]?.message ?? "" };
   if (lines.value.lines.length === 0) return { reason: "not-evaluated", message: "the rule has only comments" };
   return {
@@ -65,24 +71,7 @@ export function linesReader(
           nodes: [],
           gaps: [{ reason: "not-evaluated", message: "the configuration does not fit its dialect" }],
         };
-      const top = {
-        dialect,
-        state: stateOf(tree.value),
-        schema,
-        pattern: dialect.root,
-        schemas: schema.roots,
-        nodes: tree.value.roots,
-        path: "",
-        isForbidden: forbidden,
-      };
-      const spelled = respellLines(dialect, top.state, {
-        text: lines.value,
-        isTolerant: true,
-        hasWildcards: true,
-        prefersDefaults: true,
-        areAlternatives: forbidden,
-      });
-      const all = yield* verdicts(top, spelled.lines);
+      const all = yield* lineVerdicts(dialect, { text: lines.value, isForbidden: subject.forbidden }, tree.value);
       return {
         nodes: all.flatMap(({ path, value }) =>
           value === undefined ? [] : { path, value, isDefault: false, subtrees: [], schemaPaths: "all" },
@@ -97,7 +86,27 @@ export function linesReader(
   };
 }
 
+export function* lineVerdicts(
+  dialect: Dialect,
+  { text, isForbidden }: { readonly text: TypedText; readonly isForbidden: boolean },
+  tree: DataTree,
+): Steps<readonly Verdict[]> {
+  const { schema, roots: nodes } = tree;
+  const state = stateOf(tree);
+  const spelled = respellLines(dialect, state, {
+    text,
+    isTolerant: true,
+    hasWildcards: true,
+    prefersDefaults: true,
+    areAlternatives: isForbidden,
+  });
+  const root = { schema, pattern: dialect.root, schemas: schema.roots };
+  return yield* verdicts({ ...root, dialect, state, nodes, above: [], isForbidden }, spelled.lines);
+}
+
 function* verdicts(block: Block, rules: readonly Line[]): Steps<readonly Verdict[]> {
+  const { above } = block;
+  const blockPath = above.map((each) => `${shown(each)} > `).join("");
   const present = linesIn(block.pattern, block.nodes);
   const all: (readonly Verdict[])[] = [];
   for (const rule of rules.flatMap((each) => withoutRanges(block.pattern, each))) {
@@ -107,35 +116,36 @@ function* verdicts(block: Block, rules: readonly Line[]): Steps<readonly Verdict
       .map((line) => ({ line, matches: hasNumbers(line, rule, block.isForbidden) || matches(line, text, rule.body) }))
       .filter((each) => each.matches !== false);
     const found = tested.flatMap((each) => (each.matches === true ? each.line : []));
-    const verdict = (line: string, value: Verdict["value"]): Verdict => ({ path: block.path + line, value });
+    const verdict = (line: string, value: Verdict["value"], lines: Verdict["found"] = []): Verdict => ({
+      ...{ path: blockPath + line, value, above, rule },
+      found: lines,
+    });
     const doubts = tested.flatMap((each) => (each.matches === undefined ? verdict(shown(each.line), undefined) : []));
     const isImplicit =
       groupDefault(block.dialect, block.state, rule.text) ??
       (holdsByDefault || hasEveryNumber(block, present, rule) || isHiddenSetting(block, rule));
-    const hits = isImplicit ? [spaced(rule.text)] : found.map(shown);
+    const isPresent = isImplicit || found.length > 0;
     if (rule.children.length > 0) {
       for (const line of found) {
         const inner = {
           ...contextIn(block, line.pattern, line.node),
           nodes: childrenIn(line.node),
           state: withMode(block.state, [...block.state.modeChain, line]),
-          path: `${block.path}${shown(line)} > `,
+          above: [...above, line],
         };
         all.push(yield* verdicts({ ...block, ...inner }, rule.children));
       }
       all.push(doubts);
       if (tested.length === 0 && !text.includes("*"))
         all.push([verdict(text, block.isForbidden || "the required block is missing")]);
-    } else if (block.isForbidden)
+    } else if (block.isForbidden) {
+      const hits = isImplicit
+        ? [verdict(spaced(rule.text), FORBIDDEN)]
+        : found.map((line) => verdict(shown(line), FORBIDDEN, [line]));
+      all.push(doubts, isPresent ? hits : [verdict(text, true)]);
+    } else
       all.push(
-        doubts,
-        hits.length === 0 ? [verdict(text, true)] : hits.map((each) => verdict(each, "the line is forbidden")),
-      );
-    else
-      all.push(
-        hits.length === 0 && doubts.length > 0
-          ? doubts
-          : [verdict(text, hits.length > 0 || "the required line is missing")],
+        !isPresent && doubts.length > 0 ? doubts : [verdict(text, isPresent || "the required line is missing", found)],
       );
   }
   return all.flat();

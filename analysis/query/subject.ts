@@ -52,7 +52,7 @@ export interface QueryNode {
 
 /** Why a device's nodes may be incomplete. */
 export interface Gap {
-  readonly reason: "not-imported" | "unmanaged" | "not-in-model" | "not-evaluated";
+  readonly reason: "not-imported" | "not-read" | "unmanaged" | "not-in-model" | "not-evaluated";
   readonly message: string;
 }
 

@@ -1,7 +1,8 @@
 import type { FastifyInstance } from "fastify";
 import { ComplianceChecks } from "../../server/compliance/compliance-checks.ts";
 import { complianceReport } from "../../server/compliance/compliance-report.ts";
-import type { ServerContext } from "../../server/server-context.ts";
+import { submitFix } from "../../server/compliance/fix-rule.ts";
+import type { RequestContext } from "../../server/request-context.ts";
 import { route } from "../http/route.ts";
 
 export interface ComplianceOptions {
@@ -11,9 +12,12 @@ export interface ComplianceOptions {
 
 export function addComplianceRoutes(
   app: FastifyInstance,
-  context: ServerContext,
+  context: RequestContext,
   { compliance }: ComplianceOptions,
 ): void {
   const checks = compliance ?? new ComplianceChecks(context);
   route(app, "GET /v1/compliance", ({ query }) => complianceReport(checks, query));
+  route(app, "POST /v1/compliance/:rule/fix", ({ params, body: { selector, running, ...change }, actor }) =>
+    submitFix(context, { rule: params.rule, selector, running }, { change, actor }),
+  );
 }

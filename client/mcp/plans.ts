@@ -30,6 +30,12 @@ const change = z.discriminatedUnion("kind", [
     devices: selector,
     configuration: text.describe("XML, JSON or YAML text to merge, for several changes in one plan."),
   }),
+  z.strictObject({
+    kind: z.literal("fix"),
+    rule: name.describe("A compliance rule whose violations are corrected."),
+    devices: selector.optional(),
+    running: z.boolean().optional().describe("Correct those of the running configuration as last read."),
+  }),
 ]);
 
 export function addProposeTool(server: McpServer, api: ApiClient): void {
@@ -59,6 +65,7 @@ export function addProposeTool(server: McpServer, api: ApiClient): void {
 
 function requestedChange(given: z.infer<typeof change>): AgentPlanRequest["change"] {
   if (given.kind === "put" || given.kind === "remove") return given;
+  if (given.kind === "fix") return { kind: "fix", rule: given.rule, selector: given.devices, running: given.running };
   const { devices, ...edit } = given;
   return {
     kind: "edit",

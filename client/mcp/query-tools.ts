@@ -3,25 +3,29 @@ import type { McpServer } from "@modelcontextprotocol/server";
 import { z } from "zod";
 import type { ApiClient } from "../../contract/api/client.ts";
 import type { ImpactView } from "../../contract/api/impact/views.ts";
-import type { DeviceNote } from "../../contract/api/queries/views.ts";
+import type { DeviceNote, DeviceRead } from "../../contract/api/queries/views.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
+import { oldestRead } from "../../plan/text/read-ages.ts";
 import { usageError } from "../cli-error.ts";
 import { addTool, limit, name, paged, paging, path, selector, text } from "./tool.ts";
 
 const NOT_LIVE = "This is desired state. No device was read.";
+const LAST_READS = "This is running configuration as last read; data.oldestRead has the greatest age.";
+
+const running = z.boolean().optional().describe("Use running configuration as last read, in place of desired state.");
 
 export function addQueryTools(server: McpServer, api: ApiClient): void {
   addTool(server, "search", {
     description:
       "Find a word, IP address or prefix in desired configuration and service parameters. Start here to learn paths. Secrets are not searched.",
-    input: z.strictObject({ text: text.max(200), devices: selector.optional(), limit }),
-    run: async (query) => {
-      const { notes, ...found } = await api.call("GET /v1/search", { query });
+    input: z.strictObject({ text: text.max(200), devices: selector.optional(), running, limit }),
+    run: async (input) => {
+      const { notes, reads, ...found } = await api.call("GET /v1/search", { query: asQuery(input) });
       return {
-        data: { ...found, notes: groupedNotes(notes) },
+        data: { ...found, oldestRead: reads && oldestRead(reads), notes: groupedNotes(notes) },
         totals: { rows: found.total, parameters: found.totalParameters },
-        unknown: gaps(notes),
+        unknown: gaps(notes, reads),
       };
     },
   });
@@ -36,16 +40,19 @@ export function addQueryTools(server: McpServer, api: ApiClient): void {
       where: text.optional().describe("A CEL condition, such as value.mtu > 1500."),
       groupBy: z.literal("value").optional().describe("Count the nodes with each value."),
       at: text.optional().describe("An earlier time, such as 2030-01-31T12:00:00Z."),
+      running,
       cursor: text.optional().describe("The next of the previous result."),
       limit,
     }),
     run: async ({ devices, ...query }) => {
-      const { notes, next, ...page } = await api.call("GET /v1/query", { query: { ...query, selector: devices } });
+      const { notes, next, reads, ...page } = await api.call("GET /v1/query", {
+        query: { ...asQuery(query), selector: devices },
+      });
       return {
-        data: { ...page, notes: groupedNotes(notes) },
+        data: { ...page, oldestRead: reads && oldestRead(reads), notes: groupedNotes(notes) },
         totals: { [page.groups === undefined ? "rows" : "groups"]: page.total },
         next,
-        unknown: gaps(notes),
+        unknown: gaps(notes, reads),
       };
     },
   });
@@ -87,22 +94,27 @@ export function addQueryTools(server: McpServer, api: ApiClient): void {
   addTool(server, "compliance", {
     description:
       "Check desired state against the compliance rules. The rows are the failed, unknown and waived results.",
-    input: z.strictObject({ devices: selector.optional(), rule: text.optional(), ...paging }),
-    run: async ({ devices, rule: only, ...page }) => {
-      const { rules, ...report } = await api.call("GET /v1/compliance", { query: { selector: devices, rule: only } });
+    input: z.strictObject({ devices: selector.optional(), rule: text.optional(), running, ...paging }),
+    run: async ({ devices, rule: only, running: isRunning, ...page }) => {
+      const query = asQuery({ selector: devices, rule: only, running: isRunning });
+      const { rules, reads, ...report } = await api.call("GET /v1/compliance", { query });
       const rows = rules.flatMap(({ rule, results }) =>
         results
           .filter(({ result, violations }) => result === "fail" || result === "unknown" || violations.length > 0)
           .map((each) => ({ rule: rule.name, ...each })),
       );
       return {
-        ...paged(rows, page, { ...report, rules: rules.map(({ rule, counts }) => ({ ...rule, counts })) }),
+        ...paged(rows, page, {
+          ...report,
+          oldestRead: reads && oldestRead(reads),
+          rules: rules.map(({ rule, counts }) => ({ ...rule, counts })),
+        }),
         unknown: [
-          NOT_LIVE,
+          reads ? LAST_READS : NOT_LIVE,
           report.totals.pass + report.totals.fail === 0 && "No rule was evaluated on any device.",
           report.totals.unknown > 0 && "Some results are unknown. They are not passes.",
           report.drifted.length + (report.unverified?.length ?? 0) > 0 &&
-            "The devices in data.drifted and data.unverified may not run the configuration that was checked.",
+            "The devices in data.drifted and data.unverified may not run the configuration that was checked. Repeat with running.",
         ],
       };
     },
@@ -128,9 +140,16 @@ function groupedNotes(notes: readonly DeviceNote[]): readonly object[] {
   }));
 }
 
-function gaps(notes: readonly DeviceNote[]): readonly (string | false)[] {
+function asQuery<Input extends { readonly running?: boolean | undefined }>({
+  running: isRunning,
+  ...query
+}: Input): Omit<Input, "running"> & { readonly running: "true" | undefined } {
+  return { ...query, running: isRunning === true ? "true" : undefined };
+}
+
+function gaps(notes: readonly DeviceNote[], reads: readonly DeviceRead[] | undefined): readonly (string | false)[] {
   return [
-    NOT_LIVE,
+    reads ? LAST_READS : NOT_LIVE,
     notes.some(({ reason }) => reason !== "drifted") && "Rows may be missing for some devices; see data.notes.",
     notes.some(({ reason }) => reason === "drifted") && "Some devices differ from desired state; see data.notes.",
   ];

@@ -5,6 +5,7 @@ import type { Dialect } from "./dialect.ts";
 import { numberLists } from "./number-set.ts";
 import type { Pattern } from "./pattern.ts";
 import { joinable, withList } from "./ranges.ts";
+import type { Line } from "./split-lines.ts";
 import { type Statement, bodyOf, inGroup, inPatternOrder, ownText, statementsIn } from "./statements.ts";
 
 export interface PrintedLine extends Statement {
@@ -31,8 +32,15 @@ export function linesIn(
 }
 
 /** A line with its text block. */
-export function withBody({ blocks }: Dialect, { text, node }: PrintedLine, delimiters = ["^C", "#", "@", "~"]): string {
-  const body = bodyOf(node);
+export function withBody(dialect: Dialect, { text, node }: PrintedLine, delimiters?: readonly string[]): string {
+  return textWithBody(dialect, { text, body: bodyOf(node) }, delimiters);
+}
+
+export function textWithBody(
+  { blocks }: Dialect,
+  { text, body }: Pick<Line, "text" | "body">,
+  delimiters: readonly string[] = ["^C", "#", "@", "~"],
+): string {
   if (body === undefined) return text;
   const isDelimited = blocks.some(({ start, end }) => end === undefined && start.test(`${text} ^C`));
   const last = blocks.find(({ start, end }) => end !== undefined && (start.test(text) || start.test(` ${text}`)))?.end;

@@ -6,10 +6,12 @@ import { putServices, removeService } from "../services/service-changes.ts";
 import { NO_REFERENCES } from "../services/service-secrets.ts";
 import { badRequest } from "../request-error.ts";
 import { submitEdit } from "../changes/edit.ts";
-import type { ChangeContext, ChangeRequest } from "../changes/start-change.ts";
+import type { ChangeRequest } from "../changes/start-change.ts";
+import { submitFix } from "../compliance/fix-rule.ts";
+import type { RequestContext } from "../request-context.ts";
 
 export function submitAgentPlan(
-  context: ChangeContext,
+  context: RequestContext,
   { change, comment, policy }: AgentPlanRequest,
   actor: string,
   agent = "unnamed",
@@ -26,6 +28,8 @@ export function submitAgentPlan(
       return removeService(context, change.service, options, actor);
     case "edit":
       return submitEdit(context, { ...options, devices: change.devices, edit: change.edit }, actor);
+    case "fix":
+      return submitFix(context, change, { change: options, actor });
   }
 }
 

@@ -20,7 +20,7 @@ import type { StartedSubmission } from "../../contract/api/common.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { findDevices } from "../devices/find-device.ts";
-import { type ChangeContext, startChange } from "./start-change.ts";
+import { type ChangeContext, type ChangeRequest, startChange } from "./start-change.ts";
 import type { ProposalRequest } from "../../contract/activities/plan.ts";
 import { hasIdentities } from "../../codec/cli/line-identity.ts";
 
@@ -30,9 +30,18 @@ export async function submitEdit(
   actor: string,
 ): Promise<StartedSubmission> {
   const ids = (await findDevices(context.store, devices)).map(({ id }) => id);
-  const isStrict = edit.kind === "load" && change.mode === "plan" && change.unmatchedLines === undefined;
+  return startEdit(context, { ids, edit }, { change, actor });
+}
+
+export async function startEdit(
+  context: ChangeContext,
+  { ids, edit }: { readonly ids: readonly string[]; readonly edit: Edit },
+  request: ChangeRequest,
+): Promise<StartedSubmission> {
+  const { mode, unmatchedLines } = request.change;
+  const isStrict = (edit.kind === "load" || edit.kind === "fix") && mode === "plan" && unmatchedLines === undefined;
   const document = await storeEdit(context.store, ids, isStrict ? { ...edit, refusesUnmatched: true } : edit);
-  return startChange(context, { kind: "edit", document }, { change, actor });
+  return startChange(context, { kind: "edit", document }, request);
 }
 
 export async function storeEdit(store: GraphStore, devices: readonly string[], edit: Edit): Promise<string> {

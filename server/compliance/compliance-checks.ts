@@ -1,6 +1,7 @@
 /** The check of the present fleet, which the overview, the metrics and the webhook share. */
 import { digestOf } from "../../graph/canonical-json.ts";
-import { type FleetContext, fleetAt } from "../queries/fleet-at.ts";
+import { fleetAt } from "../queries/fleet-at.ts";
+import type { ServerContext } from "../server-context.ts";
 import { type FleetCheck, checkFleet } from "./check-fleet.ts";
 import { JudgedCache } from "./judged-cache.ts";
 import { type StoredRule, storedRules } from "./stored-rules.ts";
@@ -12,14 +13,14 @@ interface Inputs {
 }
 
 export class ComplianceChecks {
-  readonly context: FleetContext;
+  readonly context: ServerContext;
   readonly cache: JudgedCache;
   readonly clock: () => number;
   readonly #closing = new AbortController();
   #shared: { readonly key: string; readonly check: Promise<FleetCheck> } | undefined;
   #latest: FleetCheck | undefined;
 
-  constructor(context: FleetContext, clock: () => number = Date.now) {
+  constructor(context: ServerContext, clock: () => number = Date.now) {
     this.context = context;
     this.cache = new JudgedCache(context, this.#closing.signal);
     this.clock = clock;

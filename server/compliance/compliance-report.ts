@@ -4,22 +4,30 @@ import type { ComplianceReport, RuleView } from "../../contract/api/compliance/v
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
-import { namesText } from "../../plan/text/value-text.ts";
 import { deviceViews } from "../devices/device-views.ts";
 import { readInstant, timeDoubt } from "../history/revision-query.ts";
 import { type Fleet, fleetAt } from "../queries/fleet-at.ts";
-import { notFound } from "../request-error.ts";
-import { checkFleet, countsOf } from "./check-fleet.ts";
+import { deviceReads, runningFleet } from "../queries/running-fleet.ts";
+import type { ServerContext } from "../server-context.ts";
+import { type CheckRequest, type FleetCheck, type RuleCheck, checkFleet, countsOf } from "./check-fleet.ts";
+import { JudgedCache } from "./judged-cache.ts";
 import type { ComplianceChecks } from "./compliance-checks.ts";
 import { resultViews } from "./result-views.ts";
-import { type StoredRule, storedRules } from "./stored-rules.ts";
+import { type StoredRule, namedRule, storedRules } from "./stored-rules.ts";
 import { waiverTerms, waiverViewer } from "./waiver-views.ts";
 import { inGroups } from "../in-groups.ts";
 
 interface ComplianceQuery extends RevisionQuery {
   readonly selector?: string | undefined;
   readonly rule?: string | undefined;
+  readonly running?: "true" | "false" | undefined;
   readonly detail: "all" | "counts";
+}
+
+type FleetChoice = Omit<ComplianceQuery, "rule" | "detail">;
+
+export interface RuleResults extends RuleCheck {
+  readonly fleet: Fleet;
 }
 
 /** Errors: those of `fleetAt`; 404 `unknown-rule`. */
@@ -28,20 +36,17 @@ export async function complianceReport(checks: ComplianceChecks, query: Complian
   const { store } = context;
   const { selector } = query;
   const isPast = (query.revision ?? query.at) !== undefined;
-  const shared = isPast || (selector ?? query.rule) !== undefined ? undefined : await checks.current();
-  const chosen = shared ?? (await fleetAt(context, selector, query));
+  const isShared = !isPast && query.running !== "true" && (selector ?? query.rule) === undefined;
+  const shared = isShared ? await checks.current() : undefined;
+  const chosen = shared ?? (await chosenFleet(context, query));
   const { revision } = chosen;
-  const rules = namedRules(await storedRules(checks.context, revision), query.rule, revision);
+  const rules =
+    query.rule === undefined ? await storedRules(context, revision) : [await namedRule(context, query.rule, revision)];
   const revisionTime = await timeOf(store, revision);
   const asked = query.at ?? (isPast ? revisionTime : undefined);
   const time = asked === undefined ? checks.clock() : readInstant(asked).getTime();
   const devices = shared?.rules.length === 0 ? await store.devices() : chosen.devices.map(({ record }) => record);
-  const selected = new Set(devices.map(({ id }) => id));
-  const needsOthers = selector !== undefined && rules.some(({ unique }) => unique);
-  const fleet = needsOthers
-    ? withOthers(chosen, await fleetAt(context, undefined, query, { pinned: revision }))
-    : chosen;
-  const check = shared ?? (await checkFleet(checks.cache, { fleet, rules, time, selected }));
+  const check = shared ?? (await checkChosen(context, checks.cache, query, { fleet: chosen, rules, time }));
   const results = query.detail === "counts" ? [] : await resultViews(checks, check);
   const viewers =
     query.detail === "counts" ? [] : await inGroups(check.rules, ({ rule }) => waiverViewer(context, rule, revision));
@@ -58,20 +63,50 @@ export async function complianceReport(checks: ComplianceChecks, query: Complian
       counts: countsOf(each.results),
       results: results[index] ?? [],
     })),
-    ...(await syncStates(store, devices, revision)),
+    reads: deviceReads(chosen),
+    ...(chosen.isRunning ? { drifted: [] } : await syncStates(store, devices, revision)),
   };
+}
+
+/** The present results of one rule. Errors: those of a report. */
+export async function checkRule(
+  context: ServerContext,
+  {
+    rule: name,
+    selector,
+    running,
+  }: { readonly rule: string; readonly selector?: string | undefined; readonly running?: boolean | undefined },
+): Promise<RuleResults> {
+  const query = { selector, running: running === true ? "true" : "false" } as const;
+  const fleet = await chosenFleet(context, query);
+  const rule = await namedRule(context, name, fleet.revision);
+  const check = await checkChosen(context, new JudgedCache(context), query, { fleet, rules: [rule], time: Date.now() });
+  return { fleet, rule, results: check.rules.flatMap(({ results }) => results) };
+}
+
+function chosenFleet(context: ServerContext, query: FleetChoice, pinned?: number): Promise<Fleet> {
+  if (query.running === "true") return runningFleet(context, query.selector, query);
+  return fleetAt(context, query.selector, query, { pinned });
+}
+
+/** A `unique` rule also needs the devices that were not chosen. */
+async function checkChosen(
+  context: ServerContext,
+  cache: JudgedCache,
+  query: FleetChoice,
+  { fleet: chosen, rules, time }: CheckRequest,
+): Promise<FleetCheck> {
+  const selected = new Set(chosen.devices.map(({ record }) => record.id));
+  const needsOthers = query.selector !== undefined && rules.some(({ unique }) => unique);
+  const fleet = needsOthers
+    ? withOthers(chosen, await chosenFleet(context, { ...query, selector: undefined }, chosen.revision))
+    : chosen;
+  return checkFleet(cache, { fleet, rules, time, selected });
 }
 
 function withOthers(chosen: Fleet, { devices }: Fleet): Fleet {
   const known = new Set(devices.map(({ record }) => record.id));
   return { ...chosen, devices: [...devices, ...chosen.devices.filter(({ record }) => !known.has(record.id))] };
-}
-
-function namedRules(rules: readonly StoredRule[], name: string | undefined, revision: number): readonly StoredRule[] {
-  const named = rules.filter((rule) => name === undefined || rule.name === name);
-  if (name === undefined || named.length > 0) return named;
-  const known = rules.length === 0 ? undefined : `one of: ${namesText(rules.map((rule) => rule.name))}`;
-  throw notFound("unknown-rule", `there is no compliance rule ${name} at revision ${String(revision)}`, known);
 }
 
 async function timeOf(store: GraphStore, revision: number): Promise<string | undefined> {
@@ -103,5 +138,6 @@ function ruleView(rule: StoredRule, waiverView = waiverTerms): RuleView {
     ...("path" in subject && { path: subject.path }),
     ...("lines" in subject && subject),
     waivers: rule.waivers.map(waiverView),
+    fix: rule.fix !== undefined || "lines" in subject ? { definition: rule.fix?.definition } : undefined,
   };
 }

@@ -86,8 +86,8 @@ export class JudgedCache {
       this.#closing?.throwIfAborted();
     };
     stopIfClosed();
-    const keyOf = ({ record, model }: FleetDevice, of = rule): string =>
-      cacheKey(of, model?.profile?.name, stamps.get(record.id));
+    const keyOf = ({ record, model, running }: FleetDevice, of = rule): string =>
+      cacheKey(of, model?.profile?.name, stamps.get(record.id)) + (running?.stamp ?? "");
     const sharing = next.filter(({ subject }) => isDeepStrictEqual(subject, rule.subject));
     const found = new Map(
       fleet.devices.map((each) => [each, each.model && this.#context.caches.get(JUDGED, keyOf(each))]),

@@ -21,6 +21,8 @@ interface ListedResult extends DeviceCheck {
 }
 
 const MAX_LISTED = 20_000;
+/** No revision is known to have written a running value. */
+const NO_ORIGINS = new Map<string, never>();
 
 /** For each rule of the check, in its order. */
 export async function resultViews(
@@ -38,10 +40,11 @@ export async function resultViews(
   );
   const ruleRevisions = new Map((await store.definitions({ revision })).map((each) => [each.name, each.revision]));
   const finder = new OriginFinder(checks, check);
+  const reads = new Map(check.devices.map(({ record, running }) => [record.id, running?.read]));
   const facts = new Map<number, Introduced>();
   const all: DeviceResultView[][] = [];
   for (const { rule, results } of rules) {
-    const origins = await finder.origins(rule, results);
+    const origins = check.isRunning ? NO_ORIGINS : await finder.origins(rule, results);
     for (const origin of origins.values())
       if ("revision" in origin && !facts.has(origin.revision))
         facts.set(origin.revision, await introduced(store, origin.revision));
@@ -59,8 +62,10 @@ export async function resultViews(
       };
     };
     all.push(
-      results.map(({ device, result, reason, violations, omitted }) => ({
+      results.map(({ id, device, result, reason, violations, omitted }) => ({
         device,
+        version: reads.get(id)?.version,
+        readAt: reads.get(id)?.readAt,
         result,
         reason,
         violations: violations.map(viewOf),

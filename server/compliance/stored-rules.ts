@@ -4,6 +4,8 @@ import { type ComplianceRule, RULE_PREFIX } from "../../services/documents/rules
 import type { DefinitionWrite } from "../../services/desired-state.ts";
 import { storedDefinition } from "../services/definitions.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";
+import { notFound } from "../request-error.ts";
+import { namesText } from "../../plan/text/value-text.ts";
 
 export interface StoredRule extends ComplianceRule {
   /** The digest of its document. */
@@ -16,6 +18,15 @@ const RULES: CacheKind<StoredRule> = { name: "rules", bytes: () => 20_000 };
 /** The rules at a revision, or the current ones, by name. */
 export async function storedRules(context: CacheContext, revision?: number): Promise<readonly StoredRule[]> {
   return rulesAmong(context, await context.store.definitions(revision === undefined ? undefined : { revision }));
+}
+
+/** Error: 404 `unknown-rule`. */
+export async function namedRule(context: CacheContext, name: string, revision: number): Promise<StoredRule> {
+  const rules = await storedRules(context, revision);
+  const named = rules.find((rule) => rule.name === name);
+  if (named !== undefined) return named;
+  const known = rules.length === 0 ? undefined : `one of: ${namesText(rules.map((rule) => rule.name))}`;
+  throw notFound("unknown-rule", `there is no compliance rule ${name} at revision ${String(revision)}`, known);
 }
 
 export async function rulesAmong(

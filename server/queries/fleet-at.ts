@@ -6,7 +6,10 @@ import type { GraphStore } from "../../graph/store.ts";
 import { isSelector } from "../../model/device-selector.ts";
 import { grouped } from "../../model/grouped.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
-import type { QueryModel } from "../../analysis/query/subject.ts";
+import type { Gap, QueryModel } from "../../analysis/query/subject.ts";
+import type { DeviceRead } from "../../contract/api/queries/views.ts";
+import type { DataTree } from "../../model/tree.ts";
+import type { ScopeReport } from "../../plan/device/scope/scope-report.ts";
 import { findDevice, findDeviceAt, selected } from "../devices/find-device.ts";
 import { revisionOf } from "../history/revision-query.ts";
 import { badRequest } from "../request-error.ts";
@@ -19,12 +22,31 @@ export interface FleetDevice {
   readonly record: DeviceRecord;
   /** Undefined if it was not imported by then. Devices with equal modules and profile share the object. */
   readonly model: QueryModel | undefined;
+  /** If present, it takes the place of the desired configuration, and `model` is that of the read. */
+  readonly running?: RunningSource;
+}
+
+export interface RunningSource {
+  readonly read: DeviceRead;
+  /** Equal as long as `load` gives the same. */
+  readonly stamp: string;
+  /** A gap says why there is no configuration. */
+  readonly load: () => Promise<RunningData | Gap>;
+}
+
+export interface RunningData {
+  readonly tree: DataTree;
+  readonly scope: ScopeReport | undefined;
+  /** Why it may be outdated. */
+  readonly gaps: readonly Gap[];
 }
 
 export interface Fleet {
   readonly revision: number;
   /** In natural order. */
   readonly devices: readonly FleetDevice[];
+  /** Each device has `running`. */
+  readonly isRunning?: true;
 }
 
 interface FleetOptions {

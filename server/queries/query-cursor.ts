@@ -19,8 +19,8 @@ const fields = z.tuple([
 ]);
 
 /** Without `revision`, which a caller may add on later pages. */
-export function queryKey({ selector, path, kind, where, groupBy, at }: FleetQuery): string {
-  return JSON.stringify([selector, path, kind, where, groupBy, at]);
+export function queryKey({ selector, path, kind, where, groupBy, at, running }: FleetQuery): string {
+  return JSON.stringify([selector, path, kind, where, groupBy, running === "true" ? "running" : at]);
 }
 
 export function shortDigest(text: string): string {

@@ -5,7 +5,7 @@ import type { QueryPage } from "../../contract/api/queries/views.ts";
 import type { QueryLimits } from "../../analysis/query/limits.ts";
 import { jsonValue } from "../../analysis/query/value-text.ts";
 import { badRequest, conflict } from "../request-error.ts";
-import type { FleetContext } from "./fleet-at.ts";
+import type { ServerContext } from "../server-context.ts";
 import { queryKey, readCursor, shortDigest, writeCursor } from "./query-cursor.ts";
 import { queryRows } from "./query-rows.ts";
 import { type QueryResult, runQuery } from "./run-query.ts";
@@ -16,7 +16,7 @@ const BYTES_A_ROW = 300;
 const CACHE_MS = 5 * 60_000;
 
 /** Results with further pages are kept for a while. A cursor outlives them: its query is then run again. */
-export function queryPages(context: FleetContext, limits?: QueryLimits): (query: FleetQuery) => Promise<QueryPage> {
+export function queryPages(context: ServerContext, limits?: QueryLimits): (query: FleetQuery) => Promise<QueryPage> {
   const results = new LRUCache<string, QueryResult>({
     maxSize: CACHE_BYTES,
     ...expiresAfter(CACHE_MS),
@@ -35,7 +35,7 @@ export function queryPages(context: FleetContext, limits?: QueryLimits): (query:
         "the selected devices changed since the first page",
         "repeat the query without the cursor",
       );
-    const { revision, devices, answered, removed, rows, groups, notes } = result;
+    const { revision, devices, answered, reads, removed, rows, groups, notes } = result;
     const start = cursor?.offset ?? 0;
     const end = start + query.limit;
     const total = (groups ?? rows).length;
@@ -44,9 +44,10 @@ export function queryPages(context: FleetContext, limits?: QueryLimits): (query:
       revision,
       devices,
       answered,
+      reads,
       removed,
       total,
-      rows: await queryRows(context, revision, rows.slice(start, end)),
+      rows: await queryRows(context, { revision, isRunning: reads !== undefined }, rows.slice(start, end)),
       groups: groups?.slice(start, end).map(({ value, devices: having, ...group }) => ({
         ...group,
         value: jsonValue(value),
@@ -58,9 +59,10 @@ export function queryPages(context: FleetContext, limits?: QueryLimits): (query:
   };
 }
 
-function resultId(query: FleetQuery, { revision, rows, groups = [] }: QueryResult): string {
+function resultId(query: FleetQuery, { revision, rows, groups = [], reads = [] }: QueryResult): string {
   const counts = new Map<string, number>();
   for (const { device } of rows) counts.set(device.id, (counts.get(device.id) ?? 0) + 1);
   const sizes = groups.map(({ text, count }) => [text, count]);
-  return shortDigest(JSON.stringify([queryKey(query), revision, [...counts], sizes]));
+  const versions = reads.map(({ version }) => version);
+  return shortDigest(JSON.stringify([queryKey(query), revision, [...counts], sizes, ...versions]));
 }

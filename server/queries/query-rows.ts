@@ -14,9 +14,10 @@ import { breathe } from "../../runtime/in-turns.ts";
 
 const DEVICES_A_READ = 100;
 
+/** No revision is known to have written a running value. */
 export async function queryRows(
   context: CacheContext,
-  revision: number,
+  { revision, isRunning }: { readonly revision: number; readonly isRunning: boolean },
   matches: readonly Match[],
 ): Promise<QueryRow[]> {
   const { store } = context;
@@ -24,7 +25,7 @@ export async function queryRows(
   const changes = await lastChanges(
     store,
     revision,
-    matches.filter(({ node }) => node.since === undefined),
+    matches.filter(({ node }) => !isRunning && node.since === undefined),
   );
   const described = new Map<number, Promise<QueryRow["changed"]>>();
   const rows: QueryRow[] = [];
@@ -38,7 +39,10 @@ export async function queryRows(
       default: isDefault,
       defaults,
       owners: [...(owners.get(match) ?? [])].sort(compareNatural),
-      changed: since === undefined ? undefined : await getOrCreate(described, since, () => describe(context, since)),
+      changed:
+        isRunning || since === undefined
+          ? undefined
+          : await getOrCreate(described, since, () => describe(context, since)),
     });
   }
   return rows;

@@ -1,6 +1,6 @@
 /** The whole result of a query. It is complete before its first page, so that limits and errors come first. */
 import type { FleetQuery } from "../../contract/api/queries/requests.ts";
-import type { DeviceNote } from "../../contract/api/queries/views.ts";
+import type { DeviceNote, DeviceRead } from "../../contract/api/queries/views.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { StateValue } from "../../services/compile/condition.ts";
 import { readsOf } from "../../services/documents/rules/rule-expression.ts";
@@ -14,7 +14,9 @@ import { eitherShape } from "../../analysis/query/value-shape.ts";
 import { type Where, readWhere } from "../../analysis/query/where.ts";
 import { deviceViews } from "../devices/device-views.ts";
 import { RequestError, badRequest } from "../request-error.ts";
-import { type Fleet, type FleetContext, fleetAt } from "./fleet-at.ts";
+import { type Fleet, fleetAt } from "./fleet-at.ts";
+import { deviceReads, runningFleet } from "./running-fleet.ts";
+import type { ServerContext } from "../server-context.ts";
 import { type Readers, readersOf, scanFleet } from "./scan-fleet.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
 
@@ -22,6 +24,7 @@ export interface QueryResult {
   readonly revision: number;
   readonly devices: number;
   readonly answered: number;
+  readonly reads: readonly DeviceRead[] | undefined;
   readonly removed: readonly string[];
   readonly rows: readonly Match[];
   readonly groups: readonly Group[] | undefined;
@@ -37,7 +40,7 @@ export interface RunOptions {
 }
 
 export async function runQuery(
-  context: FleetContext,
+  context: ServerContext,
   query: FleetQuery,
   { pinned, limits = QUERY_LIMITS }: RunOptions = {},
 ): Promise<QueryResult> {
@@ -51,7 +54,7 @@ export async function runQuery(
 }
 
 async function collect(
-  context: FleetContext,
+  context: ServerContext,
   query: FleetQuery,
   pinned: number | undefined,
   limits: QueryLimits,
@@ -63,7 +66,10 @@ async function collect(
   const subject = subjectOf(query);
   const where = query.where === undefined ? undefined : whereOf(query.where, limits);
   const isPast = query.revision !== undefined || query.at !== undefined;
-  const fleet = await fleetAt(context, query.selector, query, { pinned, isPast });
+  const fleet =
+    query.running === "true"
+      ? await runningFleet(context, query.selector, query)
+      : await fleetAt(context, query.selector, query, { pinned, isPast });
   const readers = readersOf(fleet, subject);
   refuseUnreadable(subject, readers);
   const shapes = [...readers.values()].flatMap((reader) => ("read" in reader ? [reader.shape] : []));
@@ -92,6 +98,7 @@ async function collect(
     revision: fleet.revision,
     devices: fleet.devices.length,
     answered,
+    reads: deviceReads(fleet),
     removed: fleet.devices.flatMap(({ record }) => (record.state === "removed" ? [record.name] : [])),
     rows: matches.rows,
     groups: isGrouped ? matches.groups() : undefined,
@@ -157,8 +164,9 @@ function refuseUnreadable(subject: Subject, readers: Readers): void {
 /** By device id. Only the latest drift check is stored, whatever revision is queried. */
 export async function driftNotes(
   store: GraphStore,
-  { devices, revision }: Fleet,
+  { devices, revision, isRunning }: Fleet,
 ): Promise<ReadonlyMap<string, string>> {
+  if (isRunning) return new Map();
   const present = devices.map(({ record }) => record).filter(({ state }) => state !== "removed");
   const notes = new Map<string, string>();
   for (const { id, sync } of await deviceViews(store, present)) {

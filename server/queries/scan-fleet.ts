@@ -1,4 +1,6 @@
 /** Reads one subject on many devices at a revision, without holding the event loop or a whole fleet in memory. */
+import { itemsOf } from "../../codec/items.ts";
+import { schemaPathOf } from "../../model/path.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { appendTo, getOrCreate } from "../../model/grouped.ts";
 import type { UnmanagedNode } from "../../model/unmanaged.ts";
@@ -39,6 +41,9 @@ export interface ScanOptions {
 
 export type Readers = ReadonlyMap<QueryModel, NodeReader | Unanswerable>;
 
+/** Readers take desired items. Answers about running configuration do not show these fields. */
+const NO_HISTORY = { setBy: { kind: "import" }, since: 0, retained: false } as const;
+
 const FIRST_BATCH = 8;
 const MAX_BATCH = 500;
 const ITEMS_A_BATCH = 100_000;
@@ -66,6 +71,13 @@ export async function* scanFleet(
     return getOrCreate(narrowed, reader, () => (mayMatch && reader.narrowed?.(mayMatch)) ?? reader);
   };
   const configs = "kind" in subject ? await configsAt(store, revision) : undefined;
+  if (fleet.isRunning) {
+    for (const device of devices) {
+      const providerConfig = configs?.get(device.record.providerConfigRef ?? "")?.spec;
+      yield await readRunning(device, readerOf(device), { providerConfig, afterPause });
+    }
+    return;
+  }
   const learned = new Map<NodeReader, SchemaPaths>();
   for (let start = 0, size = FIRST_BATCH; start < devices.length; ) {
     const batch = devices.slice(start, start + size);
@@ -97,6 +109,28 @@ export async function* scanFleet(
     const most = learned.size > known.size ? FIRST_BATCH : Math.min(MAX_BATCH, size * 8);
     size = Math.min(most, Math.ceil((batch.length * ITEMS_A_BATCH) / read));
   }
+}
+
+/** A version has no columns, so it is read whole. */
+async function readRunning(
+  device: FleetDevice,
+  reader: NodeReader | Gap,
+  {
+    providerConfig,
+    afterPause,
+  }: Pick<DeviceData, "providerConfig"> & { readonly afterPause: (() => void) | undefined },
+): Promise<DeviceAnswer> {
+  const unread = (gap: Gap): DeviceAnswer => ({ device, isRead: false, nodes: [], gaps: [gap] });
+  const data = await device.running?.load();
+  if (data === undefined) throw new RangeError(`no running configuration of ${device.record.name}`);
+  if (!("tree" in data)) return unread(data);
+  if (!("read" in reader)) return unread(reader);
+  const { schemaPaths } = reader;
+  const items = itemsOf(data.tree)
+    .filter(({ path }) => schemaPaths === "all" || schemaPaths.has(schemaPathOf(path)))
+    .map((item) => ({ item, ...NO_HISTORY }));
+  const answer = await inTurns(reader.read({ items, unmanaged: data.scope?.unmanaged, providerConfig }), afterPause);
+  return { device, isRead: true, ...answer, gaps: [...answer.gaps, ...data.gaps] };
 }
 
 type Items = Extract<DeviceData["items"], readonly unknown[]>;

@@ -25,6 +25,8 @@ import { hiddenParameters } from "../services/hidden-parameters.ts";
 import { type Fleet, fleetAt } from "./fleet-at.ts";
 import { ownersOf } from "./query-rows.ts";
 import { driftNotes } from "./run-query.ts";
+import { deviceReads, runningFleet } from "./running-fleet.ts";
+import { itemsOf } from "../../codec/items.ts";
 import { notImported } from "./scan-fleet.ts";
 import { type LineSearch, lineSearch } from "../../analysis/search/line-search.ts";
 
@@ -37,6 +39,14 @@ interface Searches {
   readonly lines: LineSearch | undefined;
 }
 
+interface Candidate {
+  readonly device: DeviceRecord;
+  /** Undefined if the device cannot be searched. */
+  readonly searches: Searches | undefined;
+  readonly items: readonly Item[];
+  readonly unread: readonly Gap[];
+}
+
 interface Run {
   readonly fleet: Fleet;
   readonly matcher: TextMatcher;
@@ -46,7 +56,7 @@ interface Run {
 
 export async function search(
   context: ServerContext,
-  { text, devices, limit }: SearchQuery,
+  { text, devices, limit, running }: SearchQuery,
   seconds: number = QUERY_LIMITS.seconds,
 ): Promise<SearchResult> {
   const deadline = performance.now() + seconds * 1000;
@@ -59,36 +69,39 @@ export async function search(
       remedy: "select fewer devices, or give a longer text",
     });
   };
-  const fleet = await fleetAt(context, devices, {}, { isPast: false });
+  const fleet =
+    running === "true" ? await runningFleet(context, devices) : await fleetAt(context, devices, {}, { isPast: false });
   const run = { fleet, matcher: textMatcher(text), limit, checkTime };
   const selected = devices === undefined ? undefined : new Set(fleet.devices.map(({ record }) => record.id));
   return {
     revision: fleet.revision,
     kind: run.matcher.kind,
     devices: fleet.devices.length,
-    answered: fleet.devices.filter(({ model }) => model !== undefined).length,
+    reads: deviceReads(fleet),
     ...(await searchDevices(context.store, run)),
-    ...(await searchServices(context, run, selected)),
+    ...(fleet.isRunning ? { totalParameters: 0, parameters: [] } : await searchServices(context, run, selected)),
   };
 }
 
 async function searchDevices(
   store: GraphStore,
   { fleet, matcher, limit, checkTime }: Run,
-): Promise<Pick<SearchResult, "total" | "rows" | "notes">> {
+): Promise<Pick<SearchResult, "answered" | "total" | "rows" | "notes">> {
   const { revision } = fleet;
   const closest = new Closest<FoundNode & { readonly device: DeviceRecord }>(limit);
   const drift = await driftNotes(store, fleet);
   const notes: DeviceNote[] = [];
-  for await (const { device, searches, items } of candidates(store, fleet, matcher)) {
+  let answered = 0;
+  const all = fleet.isRunning ? versions(fleet, matcher) : candidates(store, fleet, matcher);
+  for await (const { device, searches, items, unread } of all) {
     checkTime();
     if (searches === undefined) {
-      notes.push({ device: device.name, ...notImported(revision) });
+      notes.push(...unread.map((gap) => ({ device: device.name, ...gap })));
       continue;
     }
+    answered += 1;
     const { found, gaps } = await inTurns(foundIn(items, searches), checkTime);
     closest.add(found, (kept) => sortNaturally(kept, ({ path }) => path).map((each) => ({ ...each, device })));
-    const unread = scopeGaps(await deviceScope(store, device.id));
     for (const gap of [...gaps, ...unread]) notes.push({ device: device.name, ...gap });
     const message = drift.get(device.id);
     if (message !== undefined) notes.push({ device: device.name, reason: "drifted", message });
@@ -101,7 +114,7 @@ async function searchDevices(
     ...shown(each),
     owners: [...(owners.get(each) ?? [])].sort(compareNatural),
   }));
-  return { total: closest.total, rows, notes };
+  return { answered, total: closest.total, rows, notes };
 }
 
 function scopeGaps(report: ScopeReport | undefined): readonly Gap[] {
@@ -112,19 +125,34 @@ function scopeGaps(report: ScopeReport | undefined): readonly Gap[] {
   return [...unmanagedGaps(unmanaged), ...messages.map((message): Gap => ({ reason: "unmanaged", message }))];
 }
 
-/** Each device with the items that may match or cannot be read. One that is not imported has no `searches`. */
+function searchesOf(known: Map<QueryModel, Searches>, model: QueryModel, matcher: TextMatcher): Searches {
+  return getOrCreate(known, model, () => ({ nodes: nodeSearches(model, matcher), lines: lineSearch(model, matcher) }));
+}
+
+/** Each device with all items of its last version. */
+async function* versions({ devices }: Fleet, matcher: TextMatcher): AsyncGenerator<Candidate> {
+  const byModel = new Map<QueryModel, Searches>();
+  for (const { record: device, model, running } of devices) {
+    const data = await running?.load();
+    if (data === undefined) continue;
+    if ("tree" in data) {
+      const unread = [...scopeGaps(data.scope), ...data.gaps];
+      yield { device, searches: model && searchesOf(byModel, model, matcher), items: itemsOf(data.tree), unread };
+    } else yield { device, searches: undefined, items: [], unread: [data] };
+  }
+}
+
+/** Each device with the desired items that may match or cannot be read. */
 async function* candidates(
   store: GraphStore,
   { devices, revision }: Fleet,
   matcher: TextMatcher,
-): AsyncGenerator<{ device: DeviceRecord; searches: Searches | undefined; items: readonly Item[] }> {
+): AsyncGenerator<Candidate> {
   const byModel = new Map<QueryModel, Searches>();
   for (let start = 0; start < devices.length; start += DEVICES_A_READ) {
     const batch = devices.slice(start, start + DEVICES_A_READ).map(({ record, model }) => ({
       device: record,
-      searches:
-        model &&
-        getOrCreate(byModel, model, () => ({ nodes: nodeSearches(model, matcher), lines: lineSearch(model, matcher) })),
+      searches: model && searchesOf(byModel, model, matcher),
     }));
     const filters = batch.flatMap(({ device, searches }) =>
       searches === undefined
@@ -137,7 +165,10 @@ async function* candidates(
           ],
     );
     const items = await store.itemsWhere(new Map(filters), { revision });
-    for (const each of batch) yield { ...each, items: items.get(each.device.id) ?? [] };
+    for (const { device, searches } of batch) {
+      const unread = searches ? scopeGaps(await deviceScope(store, device.id)) : [notImported(revision)];
+      yield { device, searches, items: items.get(device.id) ?? [], unread };
+    }
   }
 }
 

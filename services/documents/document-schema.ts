@@ -232,6 +232,13 @@ export const complianceSchema = z
     shared: expression.describe("Like `uniqueBy`, for values that may repeat if every node that has them shares them."),
     severity: z.enum(["error", "warning"]).default("error").describe("A plan that adds an error is refused."),
     waivers: z.array(waiver).max(1000).optional(),
+    fix: z
+      .strictObject({
+        definition: name.describe("Name of the definition."),
+        parameters: z.record(z.string(), z.unknown()).optional(),
+      })
+      .optional()
+      .describe("`tenure compliance --fix` puts a service of this definition on each violating device."),
   })
   .meta({
     oneOf: [

@@ -21,7 +21,7 @@ import { type NodePlace, type YieldBase, type YieldContext, absentYield, nodeYie
 import type { Yield } from "../compile/yield.ts";
 import { MANUAL_EDIT } from "../desired-state.ts";
 import { parseDevicePath, parseEditedPath, storedNode } from "./device-path.ts";
-import type { CompiledEdit, Edit, LoadEdit, SetEdit } from "./edit.ts";
+import type { CompiledEdit, Edit, FixEdit, LoadEdit, SetEdit } from "./edit.ts";
 import { type EditTarget, fileYields } from "./file-yields.ts";
 import { deletedWith, withKeyTargets } from "./key-target-edits.ts";
 import { withNamedLines } from "../dialects/named-yields.ts";
@@ -29,6 +29,7 @@ import { withNamedLines } from "../dialects/named-yields.ts";
 export type EditDiagnosticCode = "edit-path" | "not-set";
 
 export function* compileEdit(given: Edit, target: EditTarget): Steps<Result<CompiledEdit>> {
+  if (given.kind === "fix") return yield* compileFix(given, target);
   const edit = given.kind === "set" ? withLastWord(given, target) : given;
   const context = { target, base: editBase(edit.kind === "load" ? edit.file.name : "PATH") };
   if (edit.kind === "load") return yield* compileLoad(edit, context);
@@ -48,6 +49,14 @@ export function* compileEdit(given: Edit, target: EditTarget): Steps<Result<Comp
     yields: [],
     clear: [formatInstancePath(deletedWith(target.schema, path))],
   }));
+}
+
+function* compileFix({ rule, devices, ...options }: FixEdit, target: EditTarget): Steps<Result<CompiledEdit>> {
+  const { text = "", remove = [] } = devices[target.desired.device] ?? {};
+  if (text === "") return ok({ yields: [], clear: remove, written: [] });
+  const file = { name: `fix of rule ${rule}`, text };
+  const loaded = yield* compileLoad({ ...options, kind: "load", file }, { target, base: editBase(file.name) });
+  return mapOk(loaded, (edit) => ({ ...edit, clear: [...edit.clear, ...remove] }));
 }
 
 /** A CLI line that states a default deletes its node. */

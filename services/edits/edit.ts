@@ -3,7 +3,7 @@ import type { CountedList } from "../../codec/cli/lists/typed-lists.ts";
 import type { RuleInsert } from "../documents/rule-fields.ts";
 import type { Yield } from "../compile/yield.ts";
 
-export type Edit = SetEdit | { readonly kind: "delete"; readonly path: string } | LoadEdit;
+export type Edit = SetEdit | { readonly kind: "delete"; readonly path: string } | LoadEdit | FixEdit;
 
 export interface SetEdit {
   readonly kind: "set";
@@ -22,6 +22,21 @@ export interface LoadEdit {
   readonly replace?: readonly string[] | undefined;
   /** The plan has no permission for CLI lines without a pattern. */
   readonly refusesUnmatched?: true;
+}
+
+/** The fix of a compliance rule with `lines`, which differs from device to device. */
+export interface FixEdit extends Pick<LoadEdit, "refusesUnmatched"> {
+  readonly kind: "fix";
+  readonly rule: string;
+  /** By device id. */
+  readonly devices: Readonly<Record<string, LineChanges>>;
+}
+
+export interface LineChanges {
+  /** CLI text to merge. */
+  readonly text: string;
+  /** The instance paths of lines to delete. Only the device may have them. */
+  readonly remove: readonly string[];
 }
 
 export interface CompiledEdit {

@@ -164,7 +164,7 @@ test("the command serves the tools on standard input and output", async () => {
   onTestFinished(() => own.close());
   await own.connect(new StdioClientTransport({ command: process.execPath, args, env: { TENURE_HOME: site.folder } }));
   const { tools } = await own.listTools();
-  expect(tools).toHaveLength(8);
+  expect(tools).toHaveLength(9);
   expect(tools.filter(({ annotations }) => !annotations.readOnlyHint)).toMatchObject([{ name: "propose" }]);
   const change = { kind: "put", documents: "{kind: pool, name: more, range: {from: 11, to: 19}}" };
   expect(await own.callTool({ name: "propose", arguments: { change, comment: "why" } })).toMatchObject({

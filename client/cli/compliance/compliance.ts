@@ -4,6 +4,8 @@ import { usageError } from "../../cli-error.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, atRevision, choice, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { printDocument } from "../output/terminal-text.ts";
+import { type RunningFlag, runningOption, runningQuery } from "../queries/running-option.ts";
+import { type FixFlags, fixFlags, planFix, refuseFixFlags } from "./fix.ts";
 import { reportText } from "./report-text.ts";
 import { driftLines, scopeLine, verdictLine } from "./wording.ts";
 
@@ -13,8 +15,9 @@ const DOCUMENTS = {
   html: async () => (await import("./report-html.ts")).reportHtml,
 };
 
-interface ComplianceOptions extends AtRevisionOptions {
+interface ComplianceOptions extends AtRevisionOptions, RunningFlag, FixFlags {
   readonly rule?: string;
+  readonly fix?: string;
   readonly as: "text" | keyof typeof DOCUMENTS;
 }
 
@@ -22,23 +25,34 @@ export function addCompliance(program: Command, cli: CliRun): void {
   addCommand<ComplianceOptions>(program, cli, {
     usage: "compliance [selector]",
     summary:
-      "Check desired state against the compliance rules. Exit code 3: a violation without a waiver. " +
+      "Check desired state or running configuration against the compliance rules, or plan a fix. Exit code 3: a violation without a waiver. " +
       "Otherwise 1: a result is unknown, or nothing was checked.",
     examples: [
       "tenure compliance",
       "tenure compliance role=leaf --rule ntp",
+      "tenure compliance --running",
+      "tenure compliance site=ams --fix syslog",
       "tenure compliance --at 2030-01-31T00:00Z --as html > audit.html",
     ],
     options: [
       option("--rule <name>", "check only this rule"),
+      runningOption(),
       ...atRevision(),
       choice("--as <form>", "text, CSV, JUnit XML or one HTML page", ["text", ...Object.keys(DOCUMENTS)]).default(
         "text",
       ),
+      option("--fix <rule>", "plan the correction of this rule's violations").conflicts(["rule", "revision", "at"]),
+      ...fixFlags(),
     ],
-    run: async ({ session, args: [selector], options: { rule, revision, at, as } }) => {
+    run: async ({ session, args: [selector], options }) => {
+      const { rule, revision, at, as, fix, running } = options;
+      if (fix !== undefined && as !== "text") throw usageError(`give either --fix or --as ${as}`);
+      if (fix !== undefined) return planFix(session, { rule: fix, selector, running }, options);
+      refuseFixFlags(options);
       if (session.form === "json" && as !== "text") throw usageError(`give either --json or --as ${as}`);
-      const report = await session.api.call("GET /v1/compliance", { query: { selector, rule, revision, at } });
+      const report = await session.api.call("GET /v1/compliance", {
+        query: { selector, rule, revision, at, ...runningQuery(options) },
+      });
       if (as === "text") session.result(report, () => reportText(report));
       else {
         printDocument(session.terminal, (await DOCUMENTS[as]())(report));

@@ -1,5 +1,5 @@
 /** One row for each violation, and one for each result without a violation. */
-import type { ComplianceReport, ViolationView } from "../../../contract/api/compliance/views.ts";
+import type { ComplianceReport, DeviceResultView, ViolationView } from "../../../contract/api/compliance/views.ts";
 import { csv } from "../output/csv.ts";
 import { omittedText, originText } from "./wording.ts";
 
@@ -8,28 +8,34 @@ const HEAD = [
   ...["introduced", "time", "plan", "author", "approvers", "origin", "waiver", "waiver_expires", "waiver_approvers"],
 ];
 
-export function reportCsv({ revision, rules, drifted, unverified = [] }: ComplianceReport): string {
+/** A report of running configuration has `read_at` in place of `drift`. */
+export function reportCsv({ revision, rules, drifted, unverified = [], reads }: ComplianceReport): string {
   const drift = new Map([
     ...unverified.map((name) => [name, "unknown"] as const),
     ...drifted.map((name) => [name, "yes"] as const),
   ]);
   const rows = rules.flatMap(({ rule, results }) =>
-    results.flatMap(({ device, result, reason = "", violations, omitted = 0 }) => {
-      const start = [String(revision), rule.name, rule.severity, device, drift.get(device) ?? "no", result, reason];
-      const ends = [...violations.map(violationCells), ...(omitted > 0 ? [["", "", omittedText(omitted)]] : [])];
+    results.flatMap((view) => {
+      const { device, result, reason = "", violations, omitted = 0, readAt = "" } = view;
+      const state = reads ? readAt : (drift.get(device) ?? "no");
+      const start = [String(revision), rule.name, rule.severity, device, state, result, reason];
+      const ends = [
+        ...violations.map((each) => violationCells(each, view)),
+        ...(omitted > 0 ? [["", "", omittedText(omitted)]] : []),
+      ];
       return (ends.length === 0 ? [[]] : ends).map((end) => [...start, ...end]);
     }),
   );
   return csv(
-    HEAD,
+    HEAD.map((name) => (reads && name === "drift" ? "read_at" : name)),
     rows.map((row) => HEAD.map((_, column) => row[column] ?? "")),
   );
 }
 
-function violationCells(violation: ViolationView): readonly string[] {
+function violationCells(violation: ViolationView, result: DeviceResultView): readonly string[] {
   const { path, text, message, owners, introduced, waiver } = violation;
   const { revision, time, plan, author, approvers } = introduced ?? {};
-  const origin = [revision?.toString(), time, plan, author, approvers?.join(", "), originText(violation)];
+  const origin = [revision?.toString(), time, plan, author, approvers?.join(", "), originText(violation, result)];
   return [
     path,
     text,

@@ -1,5 +1,10 @@
 /** One printable page without scripts or external resources. */
-import type { ComplianceReport, RuleView, ViolationView } from "../../../contract/api/compliance/views.ts";
+import type {
+  ComplianceReport,
+  DeviceResultView,
+  RuleView,
+  ViolationView,
+} from "../../../contract/api/compliance/views.ts";
 import { waiverEnd } from "../../../services/documents/rules/rule-types.ts";
 import { timeText } from "../output/value-text.ts";
 import { type Html, html } from "./html.ts";
@@ -44,7 +49,7 @@ ${HEAD}
 <main>
 <h1>Compliance report</h1>
 <p class="verdict">${words.verdictLine(report)}</p>
-<p>${words.scopeLine(report)} Desired state is the configuration that Tenure holds for each device.
+<p>${words.scopeLine(report)}${report.reads ? "" : " Desired state is the configuration that Tenure holds for each device."}
 Each result is that of one rule on one device. Waivers were checked for expiry at ${timeText(report.time)}.</p>
 ${doubts.map((line) => html`<p class="unknown">${line}</p>`)}
 ${table("Summary", ["Rule", "Severity", "Fail", "Unknown", "Pass", "Not applicable", "Waived violations"], report.rules.map(summaryRow))}
@@ -62,7 +67,7 @@ function summaryRow({ rule, counts }: RuleReport, index: number): Html {
 
 function ruleSection({ rule, results }: RuleReport, index: number, now: number): Html {
   const groups = words.resultGroups(results);
-  const violations = results.flatMap(({ device, violations: own }) => own.map((each) => violationRow(device, each)));
+  const violations = results.flatMap((result) => result.violations.map((each) => violationRow(result, each)));
   const waivers = rule.waivers.map(({ devices, path = "all", reason, expires, approvers }) =>
     row([
       devices.join("; "),
@@ -113,13 +118,13 @@ function resultRow({ device, result, reason, violations, omitted = 0 }: words.Re
   ]);
 }
 
-function violationRow(device: string, violation: ViolationView): Html {
+function violationRow(result: DeviceResultView, violation: ViolationView): Html {
   const { path, message, owners, waiver } = violation;
   const details = [
     html`<p><code>${path}</code></p><p>${message}</p>`,
     ...(waiver === undefined ? [] : [html`<p><em>${words.waiverText(waiver)}</em></p>`]),
   ];
-  return row([device, html`${details}`, words.originText(violation), owners.join(", ") || "none"]);
+  return row([result.device, html`${details}`, words.originText(violation, result), owners.join(", ") || "none"]);
 }
 
 function table(caption: string, head: readonly string[], rows: readonly Html[]): Html {

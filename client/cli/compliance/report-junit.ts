@@ -1,5 +1,6 @@
 /** One suite for each rule, and one case for each device. */
 import type { ComplianceReport, DeviceResultView, RuleView } from "../../../contract/api/compliance/views.ts";
+import { readAgesText } from "../../../plan/text/read-ages.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { type JunitCase, junitXml } from "../output/junit.ts";
 import { verdictLine, violationLines } from "./wording.ts";
@@ -19,7 +20,7 @@ export function reportJunit(report: ComplianceReport): string {
   const outcome = { kind: "error", type: "nothing-checked", message: verdictLine(report) } as const;
   const shown = cases.length > 0 ? cases : [{ suite: "compliance", name: "rules", outcome, lines: [] }];
   return junitXml("tenure compliance", shown, {
-    checked: "desired state",
+    checked: report.reads ? `running configuration, ${readAgesText(report.reads)}` : "desired state",
     revision: String(report.revision),
     drifted: report.drifted.join(" "),
   });

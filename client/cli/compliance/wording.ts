@@ -8,6 +8,7 @@ import type {
 } from "../../../contract/api/compliance/views.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+import { readAgesText } from "../../../plan/text/read-ages.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { timeText } from "../output/value-text.ts";
 import { approvalText, peopleText } from "../../../contract/attribution.ts";
@@ -15,6 +16,8 @@ import { approvalText, peopleText } from "../../../contract/attribution.ts";
 export const RESULT_WORDS = { pass: "pass", fail: "fail", "not-applicable": "not applicable", unknown: "unknown" };
 
 export const NO_DEVICE = "The rule selects none of the devices.";
+
+const CHECK_RUNNING = "To check the running configuration: tenure compliance --running";
 
 export function oneLine(text: string): string {
   return text
@@ -24,18 +27,22 @@ export function oneLine(text: string): string {
     .join(" ");
 }
 
-export function scopeLine({ revision, revisionTime, selector, devices }: ComplianceReport): string {
+export function scopeLine({ revision, revisionTime, selector, devices, reads }: ComplianceReport): string {
   const scope = [
     ...(devices === undefined ? [] : [` of ${counted(devices, "device")}`]),
     ...(selector === undefined ? [] : [` (${selector})`]),
   ];
+  if (reads !== undefined)
+    return `Running configuration${scope.join("")}, ${readAgesText(reads)}; rules of revision ${String(revision)}.`;
   const time = revisionTime === undefined ? "" : ` (${timeText(revisionTime)})`;
   return `Desired state${scope.join("")} at revision ${String(revision)}${time}. No device was read.`;
 }
 
 export function driftLines({ drifted, unverified = [] }: ComplianceReport): readonly string[] {
   return [
-    ...(drifted.length === 0 ? [] : [`Drifted, so the running configuration differs: ${deviceRanges(drifted)}`]),
+    ...(drifted.length === 0
+      ? []
+      : [`Drifted, so the running configuration differs: ${deviceRanges(drifted)}`, CHECK_RUNNING]),
     ...(unverified.length === 0 ? [] : [`No drift check of this desired state: ${deviceRanges(unverified)}`]),
   ];
 }
@@ -56,7 +63,11 @@ export function countsText({ pass, fail, notApplicable, unknown, waived }: Compl
   return [...results, ...(waived > 0 ? [`${counted(waived, "violation")} waived`] : [])].join(", ") || "no devices";
 }
 
-export function originText({ introduced, untraced }: ViolationView): string {
+export function originText(
+  { introduced, untraced }: ViolationView,
+  { version, readAt }: Pick<DeviceResultView, "version" | "readAt">,
+): string {
+  if (readAt !== undefined) return `in version ${String(version)}, last read ${timeText(readAt)}`;
   if (introduced === undefined) {
     if (untraced === undefined) return "origin unknown";
     return `present since revision ${String(untraced.since)} or earlier; ${UNTRACED[untraced.reason]}`;
@@ -89,11 +100,12 @@ export function waiverText({ reason, expires, approvers }: RuleView["waivers"][n
 }
 
 /** Each violation with its details, indented. */
-export function violationLines({ violations, omitted = 0 }: DeviceResultView): readonly string[] {
+export function violationLines(result: DeviceResultView): readonly string[] {
+  const { violations, omitted = 0 } = result;
   return [
     ...violations.flatMap((each) => [
       `${each.path}: ${each.message}`,
-      `  ${originText(each)}; ${ownersText(each)}`,
+      `  ${originText(each, result)}; ${ownersText(each)}`,
       ...(each.waiver === undefined ? [] : [`  ${waiverText(each.waiver)}`]),
     ]),
     ...(omitted > 0 ? [omittedText(omitted)] : []),

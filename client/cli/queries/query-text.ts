@@ -3,16 +3,20 @@ import { grouped } from "../../../model/grouped.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { csv } from "../output/csv.ts";
 import { table } from "../output/table.ts";
-import { instantText } from "../output/value-text.ts";
+import { NO_KNOWN_MATCH, hasUnread, searchedText } from "../../../plan/text/search-text.ts";
+import { instantText, timeText } from "../output/value-text.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { peopleText } from "../../../contract/attribution.ts";
 
-export function resultTable({ rows, groups, answered }: QueryPage): string {
-  const empty = answered === 0 ? "No device could answer." : "No matches.";
+export function resultTable({ rows, groups, answered, notes, reads }: QueryPage): string {
+  const none = hasUnread({ notes }) ? `${NO_KNOWN_MATCH}.` : "No matches.";
+  const empty = answered === 0 ? "No device could answer." : none;
+  const readAt = readTimes(reads);
+  const timeOf = (row: QueryRow): string => (reads ? timeText(readAt.get(row.device) ?? "") : changeText(row));
   if (groups === undefined)
     return table(
-      ["device", "path", "value", "owners", "last change"],
-      rows.map((row) => [row.device, row.path, markedValue(row), row.owners.join(", ") || "-", changeText(row)]),
+      ["device", "path", "value", "owners", reads ? "last read" : "last change"],
+      rows.map((row) => [row.device, row.path, markedValue(row), row.owners.join(", ") || "-", timeOf(row)]),
       empty,
     );
   const cells = groups.map(({ text, count, defaults, devices }) => [
@@ -23,16 +27,30 @@ export function resultTable({ rows, groups, answered }: QueryPage): string {
   return table(["value", "count", "devices"], cells, empty);
 }
 
-export function resultCsv({ rows, groups }: QueryPage): string {
+export function resultCsv({ rows, groups, reads }: QueryPage): string {
   if (groups !== undefined)
     return csv(
       ["value", "count", "defaults", "devices"],
       groups.map(({ text, count, defaults, devices }) => [text, String(count), String(defaults), devices.join(" ")]),
     );
+  const cells = ({ device, path, text, default: isDefault, owners }: QueryRow): string[] => [
+    device,
+    path,
+    text,
+    String(isDefault),
+    owners.join(" "),
+  ];
+  const head = ["device", "path", "value", "default", "owners"];
+  const readAt = readTimes(reads);
+  if (reads !== undefined)
+    return csv(
+      [...head, "read_at"],
+      rows.map((row) => [...cells(row), readAt.get(row.device) ?? ""]),
+    );
   return csv(
-    ["device", "path", "value", "default", "owners", "revision", "time", "actor", "requested_by", "approvers", "title"],
-    rows.map(({ device, path, text, default: isDefault, owners, changed }) => [
-      ...[device, path, text, String(isDefault), owners.join(" ")],
+    [...head, "revision", "time", "actor", "requested_by", "approvers", "title"],
+    rows.map(({ changed, ...row }) => [
+      ...cells(row),
       ...[changed?.revision ?? "", changed?.time ?? "", changed?.actor ?? ""].map(String),
       ...[changed?.requestedBy ?? "", changed?.approvers?.join(" ") ?? "", changed?.commit?.pullRequest?.title ?? ""],
     ]),
@@ -47,20 +65,16 @@ export function warningLines(notes: QueryPage["notes"]): string[] {
 }
 
 /** For standard error. */
-export function noteLines({
-  notes,
-  removed,
-  total,
-  groups,
-  answered,
-  devices,
-  revision,
-}: QueryPage): readonly string[] {
+export function noteLines(page: QueryPage): readonly string[] {
+  const { notes, removed, total, groups } = page;
   const lines = warningLines(notes);
   if (removed.length > 0) lines.push(`Note: ${deviceRanges(removed)}: no longer in the inventory`);
   const found = counted(total, groups === undefined ? "row" : "value");
-  const searched = `${answered === devices ? "" : `${String(answered)} of `}${counted(devices, "device")}`;
-  return [...lines, `${found}; searched ${searched} at revision ${String(revision)}.`];
+  return [...lines, `${found}; ${searchedText(page)}.`];
+}
+
+function readTimes(reads: QueryPage["reads"] = []): ReadonlyMap<string, string | undefined> {
+  return new Map(reads.map(({ device, readAt }) => [device, readAt]));
 }
 
 function markedValue({ text, default: isDefault, defaults }: QueryRow): string {

@@ -4,9 +4,11 @@ import { usageError } from "../../cli-error.ts";
 import { type AtRevisionOptions, type CliRun, addCommand, argument, atRevision, choice, option } from "../command.ts";
 import { joinPath } from "../path-arguments.ts";
 import { ExitCode } from "../exit-code.ts";
+import { type RunningFlag, runningOption, runningQuery } from "./running-option.ts";
+import { hasUnread } from "../../../plan/text/search-text.ts";
 import { noteLines, resultCsv, resultTable } from "./query-text.ts";
 
-interface QueryOptions extends AtRevisionOptions {
+interface QueryOptions extends AtRevisionOptions, RunningFlag {
   readonly kind?: string;
   readonly where?: string;
   readonly groupBy?: "value";
@@ -19,7 +21,7 @@ export function addQuery(program: Command, cli: CliRun): void {
   addCommand<QueryOptions>(program, cli, {
     usage: "query <selector> [path]",
     join: (args) => joinPath(args),
-    summary: "Find data nodes or resources in the desired configuration of many devices.",
+    summary: "Find data nodes or resources in the desired or running configuration of many devices.",
     examples: [
       "tenure query '*' /vlans/vlan --where 'value.id == 20'",
       "tenure query role=leaf /interfaces/interface/mtu --group-by value",
@@ -28,6 +30,7 @@ export function addQuery(program: Command, cli: CliRun): void {
     options: [
       option("--kind <kind>", "a resource kind such as BGPPeer, in place of a path"),
       option("--where <cel>", "keep the nodes for which this condition on value is true"),
+      runningOption(),
       ...atRevision(),
       choice("--group-by <field>", "count the nodes with each value", ["value"]),
       choice("--as <form>", "output format", ["table", "csv"]).default("table"),
@@ -37,7 +40,17 @@ export function addQuery(program: Command, cli: CliRun): void {
       const path = args[1];
       if ((path === undefined) === (kind === undefined)) throw usageError("give either a path or --kind");
       if (where?.trim() === "") throw usageError("--where is empty");
-      const query = { selector: argument(args, 0), path, kind, where, groupBy, revision, at, limit: PAGE_ROWS };
+      const query = {
+        selector: argument(args, 0),
+        path,
+        kind,
+        where,
+        groupBy,
+        revision,
+        at,
+        ...runningQuery(options),
+        limit: PAGE_ROWS,
+      };
       const { next, ...first } = await session.api.call("GET /v1/query", { query });
       const pages: QueryPage[] = [first];
       for (let cursor = next; cursor !== undefined; cursor = pages.at(-1)?.next)
@@ -49,7 +62,7 @@ export function addQuery(program: Command, cli: CliRun): void {
       };
       session.result(result, () => (options.as === "csv" ? resultCsv(result) : resultTable(result)));
       for (const line of noteLines(result)) session.remark(line);
-      return result.answered === 0 ? ExitCode.failed : ExitCode.ok;
+      return result.answered === 0 || hasUnread(result) ? ExitCode.failed : ExitCode.ok;
     },
   });
 }

@@ -1,14 +1,15 @@
 import type { Command } from "commander";
-import { matchRemark, searchSummary } from "../../../plan/text/search-text.ts";
+import { hasUnread, matchRemark, searchSummary } from "../../../plan/text/search-text.ts";
 import type { SearchResult } from "../../../contract/api/queries/views.ts";
 import { pathWords } from "../../../plan/review/path-words.ts";
 import { type CliRun, addCommand, argument, option } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import { table } from "../output/table.ts";
+import { type RunningFlag, runningOption, runningQuery } from "./running-option.ts";
 import { warningLines } from "./query-text.ts";
 
 export function addSearch(program: Command, cli: CliRun): void {
-  addCommand<{ readonly devices?: string; readonly limit: string }>(program, cli, {
+  addCommand<RunningFlag & { readonly devices?: string; readonly limit: string }>(program, cli, {
     usage: "search <text>",
     join: (args) => [args.join(" ")],
     summary: "Find a word, address or prefix in desired configuration and service parameters, except in secrets.",
@@ -16,16 +17,17 @@ export function addSearch(program: Command, cli: CliRun): void {
     options: [
       option("--devices <selector>", "only these devices and their services (default: all)"),
       option("--limit <n>", "show this many matches, at most 5000").default("100"),
+      runningOption(),
     ],
-    run: async ({ session, args, options: { devices, limit } }) => {
+    run: async ({ session, args, options: { devices, limit, ...flags } }) => {
       const result = await session.api.call("GET /v1/search", {
-        query: { text: argument(args, 0), devices, limit: Number(limit) },
+        query: { text: argument(args, 0), devices, limit: Number(limit), ...runningQuery(flags) },
       });
       session.result(result, () => resultText(result));
       for (const line of warningLines(result.notes)) session.remark(line);
       if (result.rows.length < result.total || result.parameters.length < result.totalParameters)
         session.remark("Only the closest matches are shown. Raise --limit, or select --devices.");
-      return result.answered === 0 ? ExitCode.failed : ExitCode.ok;
+      return result.answered === 0 || hasUnread(result) ? ExitCode.failed : ExitCode.ok;
     },
   });
 }

@@ -105,12 +105,19 @@ const edit = z.discriminatedUnion("kind", [
 export const editRequest = z.strictObject({ devices: z.array(text).min(1), edit, ...changeOptionsShape });
 export type EditRequest = Output<typeof editRequest>;
 
+/** The violations that the fix of a compliance rule corrects. */
+export const fixScopeShape = {
+  selector: text.optional().describe("A device name or a selector. The default is all devices."),
+  running: z.boolean().optional().describe("Correct the violations of the running configuration as last read."),
+};
+
 /** It has no field that records a change, names a commit, prunes or lifts a safeguard. */
 export const agentPlanRequest = z.strictObject({
   change: z.discriminatedUnion("kind", [
     z.strictObject({ kind: z.literal("put"), documents: text.describe("YAML, as in the files of a put.") }),
     z.strictObject({ kind: z.literal("remove"), service: text }),
     editRequest.pick({ devices: true, edit: true }).extend({ kind: z.literal("edit") }),
+    z.strictObject({ kind: z.literal("fix"), rule: text, ...fixScopeShape }),
   ]),
   comment: permissionsShape.comment,
   policy: changeOptionsShape.policy,

@@ -1,17 +1,32 @@
 import { z } from "zod";
+import { startedSubmission } from "../common.ts";
 import { revisionQuery } from "../history/requests.ts";
+import { runningFlag } from "../queries/requests.ts";
 import type { RouteTable } from "../route.ts";
+import { fixRequest } from "./requests.ts";
 import { complianceReport } from "./views.ts";
 
 export const complianceRoutes = {
   "GET /v1/compliance": {
     role: "viewer",
-    summary: "Check desired state against the compliance rules",
+    summary: "Check desired state or running configuration against the compliance rules",
     query: revisionQuery.extend({
       selector: z.string().min(1).optional().describe("A device name or a selector. The default is all devices."),
+      running: runningFlag,
       rule: z.string().min(1).optional(),
       detail: z.enum(["all", "counts"]).default("all").describe("`counts` leaves `results` empty."),
     }),
     reply: complianceReport,
+  },
+  "POST /v1/compliance/:rule/fix": {
+    role: "operator",
+    scope: "compiled",
+    summary: "Plan the correction of a rule's violations",
+    description:
+      "`warnings` names the violations and unknown results that the plan leaves. " +
+      "Status 409: `no-violation` if there is nothing to correct, `no-fix` if nothing can be corrected.",
+    body: fixRequest,
+    status: 202,
+    reply: startedSubmission,
   },
 } as const satisfies RouteTable;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { strings } from "../common.ts";
+import { deviceReads } from "../queries/views.ts";
 import type { Output } from "../schema.ts";
 
 const waiver = z.object({
@@ -46,6 +47,8 @@ export type ViolationView = Output<typeof violation>;
 
 const deviceResult = z.object({
   device: z.string(),
+  version: z.int().optional().describe("With `running`: the version that was checked."),
+  readAt: z.string().optional().describe("When the device was last seen with that version."),
   result: z.enum(["pass", "fail", "not-applicable", "unknown"]),
   reason: z.string().optional().describe("Why the result is `not-applicable` or `unknown`."),
   violations: z.array(violation),
@@ -73,6 +76,10 @@ export const ruleView = z
     uniqueBy: z.string().optional(),
     shared: z.string().optional(),
     waivers: z.array(waiver),
+    fix: z
+      .object({ definition: z.string().optional() })
+      .optional()
+      .describe("Present if a fix can be requested: from this definition, or else from `lines`."),
   })
   .meta({ id: "ComplianceRule" });
 export type RuleView = Output<typeof ruleView>;
@@ -85,6 +92,7 @@ export const complianceReport = z
     revisionTime: z.string().optional().describe("When the revision was made."),
     selector: z.string().optional(),
     devices: z.int().optional().describe("The number of selected devices."),
+    reads: deviceReads,
     totals: counts,
     rules: z.array(z.object({ rule: ruleView, counts, results: z.array(deviceResult) })),
     drifted: strings.describe("Devices whose running configuration differs from the desired one that was checked."),

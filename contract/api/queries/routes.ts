@@ -5,7 +5,7 @@ import { queryPage, searchResult } from "./views.ts";
 export const queryRoutes = {
   "GET /v1/query": {
     role: "viewer",
-    summary: "Find data nodes or resources in the desired configuration of many devices",
+    summary: "Find data nodes or resources in the desired or running configuration of many devices",
     query: fleetQuery,
     reply: queryPage,
   },

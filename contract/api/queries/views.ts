@@ -32,12 +32,24 @@ export const deviceNote = z
   .object({
     device: z.string(),
     reason: z
-      .enum(["not-imported", "unmanaged", "not-in-model", "not-evaluated", "drifted"])
+      .enum(["not-imported", "not-read", "unmanaged", "not-in-model", "not-evaluated", "drifted"])
       .describe("A `drifted` device has answered from desired state. For other reasons, rows may be missing."),
     message: z.string(),
   })
   .meta({ id: "QueryDeviceNote" });
 export type DeviceNote = Output<typeof deviceNote>;
+
+const deviceRead = z
+  .object({
+    device: z.string(),
+    version: z.int().optional().describe("Absent if the device was never read."),
+    readAt: z.string().optional().describe("When the device was last seen with this version."),
+    ageSeconds: z.int().optional(),
+  })
+  .meta({ id: "DeviceRead" });
+export type DeviceRead = Output<typeof deviceRead>;
+
+export const deviceReads = z.array(deviceRead).optional().describe("With `running`: the read of each selected device.");
 
 export const queryPage = z
   .object({
@@ -45,6 +57,7 @@ export const queryPage = z
     timeDoubt: z.string().optional().describe("Why `at` may have selected the wrong revision."),
     devices: z.int().describe("The number of selected devices."),
     answered: z.int().describe("The number of those that were searched. The others are in `notes`."),
+    reads: deviceReads,
     removed: strings.describe("Selected devices that are no longer in the inventory."),
     total: z.int().describe("The number of rows, or of groups, on all pages."),
     rows: z.array(queryRow).describe("Empty with `groupBy`."),
@@ -67,7 +80,7 @@ const found = {
 };
 
 export const searchResult = queryPage
-  .pick({ revision: true, devices: true, answered: true })
+  .pick({ revision: true, devices: true, answered: true, reads: true })
   .extend({
     kind: z.enum(["text", "address", "prefix"]).describe("How the text was read."),
     total: z.int().describe("The number of matching nodes, including those beyond the limit."),

@@ -1,6 +1,6 @@
 /** Reads `kind: compliance`. */
 import type { z } from "zod";
-import { type PositionedValue, positionAt } from "../../../codec/yaml/read-yaml.ts";
+import { type PositionedValue, jsonData, positionAt } from "../../../codec/yaml/read-yaml.ts";
 import { type Diagnostic, type Result, failure, ok, sourceError } from "../../../model/diagnostic.ts";
 import { formatLabels } from "../../../model/device-metadata.ts";
 import { KINDS } from "../../../resources/families.ts";
@@ -9,7 +9,7 @@ import type { DefinitionDocument } from "../document-types.ts";
 import { splitSelectors } from "../targets.ts";
 import { emptyDefinition, unknownKind } from "../../resources/resource-documents.ts";
 import { EXPRESSION_FIELDS, readExpression, readsOf } from "./rule-expression.ts";
-import { type ComplianceRule, RULE_PREFIX, type Waiver, waiverEnd } from "./rule-types.ts";
+import { type ComplianceRule, RULE_PREFIX, type RuleFix, type Waiver, waiverEnd } from "./rule-types.ts";
 import { secretStart } from "../../../codec/cli/secret-words.ts";
 
 type RuleData = z.output<typeof complianceSchema>;
@@ -34,6 +34,7 @@ export function ruleDefinition(value: PositionedValue, data: RuleData): Result<D
     ...(uniqueBy !== undefined && { uniqueBy }),
     ...(data.shared !== undefined && { shared: data.shared }),
     waivers: (data.waivers ?? []).map(waiverOf),
+    ...(data.fix !== undefined && { fix: (jsonData(value) as { readonly fix: RuleFix }).fix }),
     positionOf: (field) => positionAt(value, field),
   };
   const errors = [

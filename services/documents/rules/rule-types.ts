@@ -29,6 +29,13 @@ export function waiverEnd(expires: string): number {
   return Date.parse(expires) + (expires.includes("T") ? 0 : DAY_MS);
 }
 
+/** The service that corrects a violation. */
+export interface RuleFix {
+  readonly definition: string;
+  /** JSON data. */
+  readonly parameters?: unknown;
+}
+
 export interface ComplianceRule {
   readonly name: string;
   readonly description?: string;
@@ -47,6 +54,7 @@ export interface ComplianceRule {
   /** Values that may repeat among the nodes that all give them here. */
   readonly shared?: string;
   readonly waivers: readonly Waiver[];
+  readonly fix?: RuleFix;
   /** The location of a field in the document, such as `["waivers", 0, "path"]`. */
   readonly positionOf: (field: readonly (string | number)[]) => SourcePosition;
 }

@@ -69,6 +69,14 @@ test("an agent with an admin's token can call no writing route but its own", asy
 type Request = readonly [path: string, body?: object];
 
 const EDIT = { kind: "set", path: "/lab:system/hostname", value: "new" };
+const AUDITED_PORT = `kind: compliance
+name: audited
+devices: "*"
+path: /lab:ports/port[name='audited']/mtu
+required: true
+severity: warning
+fix: { definition: mtu, parameters: { port: audited, mtu: 9000 } }
+`;
 const onDevice =
   (action: string, body?: object) =>
   (site: string): Request => [`/v1/devices/${site}1/${action}`, body];
@@ -97,6 +105,7 @@ const AT_SITE: Readonly<Record<string, (site: string, lab: ScopedLab) => Request
   "DELETE /v1/drift-watches/:name": (site) => [`/v1/drift-watches/${site}`],
   "POST /v1/edits": naming("/v1/edits", { edit: EDIT, mode: "plan" }),
   "POST /v1/agent-plans": (site) => ["/v1/agent-plans", { change: { kind: "remove", service: site } }],
+  "POST /v1/compliance/:rule/fix": (site) => ["/v1/compliance/audited/fix", { selector: `site=${site}` }],
   "POST /v1/rollbacks": (site, { imported }) => naming("/v1/rollbacks", { to: imported, mode: "plan" })(site),
   "POST /v1/decommissions": naming("/v1/decommissions"),
   "POST /v1/plans": naming("/v1/plans", { direction: "enforce" }),
@@ -131,6 +140,7 @@ test("a scoped role works on its own site, on no other, and on no route without 
   const { routes } = await openRoutes();
   const lab = await openScopedLab();
   const { api } = lab;
+  await lab.services.record(AUDITED_PORT);
   const scoped = routes.filter(({ scope }) => scope !== undefined).map(({ name }) => name);
   expect(scoped.sort()).toEqual([...Object.keys(AT_SITE), "GET /v1/inbox"].sort());
   for (const role of ["operator", "approver"]) {

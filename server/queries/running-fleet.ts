@@ -1,0 +1,83 @@
+/** The devices that a selector names, each with the last version of its running configuration. Contacts no device. */
+import type { Gap, QueryModel } from "../../analysis/query/subject.ts";
+import type { RevisionQuery } from "../../contract/api/history/requests.ts";
+import type { DeviceRead } from "../../contract/api/queries/views.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import type { StoredVersion } from "../../graph/running/segment.ts";
+import { isLostDocument } from "../../graph/store-error.ts";
+import { SecretError } from "../../runtime/secrets/secrets.ts";
+import { modelOf } from "../compliance/rule-readers.ts";
+import { readScopeReport } from "../devices/import/device-scope.ts";
+import { UntranslatableError, moveBetween } from "../dialects/translate.ts";
+import { badRequest } from "../request-error.ts";
+import { versionTree } from "../running/version-tree.ts";
+import { lastReadOf, latestVersion } from "../running/versions.ts";
+import type { ServerContext } from "../server-context.ts";
+import { type Fleet, type FleetDevice, type RunningData, fleetAt } from "./fleet-at.ts";
+
+const NEVER_READ: Gap = { reason: "not-read", message: "never read, so its running configuration is unknown" };
+
+/** Rules, owners and provider configs are the present ones. Errors: those of `fleetAt`. */
+export async function runningFleet(
+  context: ServerContext,
+  selector: string | undefined,
+  { revision, at }: RevisionQuery = {},
+): Promise<Fleet> {
+  if ((revision ?? at) !== undefined)
+    throw badRequest("running configuration is searched as last read; give no revision or time");
+  const fleet = await fleetAt(context, selector, {}, { isPast: false });
+  const devices: FleetDevice[] = [];
+  for (const { record } of fleet.devices)
+    devices.push(await runningDevice(context, record).catch((error: unknown) => unread(record, damage(error))));
+  return { ...fleet, devices, isRunning: true };
+}
+
+/** Undefined for desired state. */
+export function deviceReads({ devices, isRunning }: Fleet): readonly DeviceRead[] | undefined {
+  return isRunning && devices.flatMap(({ running }) => running?.read ?? []);
+}
+
+async function runningDevice(context: ServerContext, record: DeviceRecord): Promise<FleetDevice> {
+  const { store } = context;
+  const version = await latestVersion(store, record.id);
+  if (version === undefined) return unread(record, NEVER_READ);
+  const readAt = await lastReadOf(store, version);
+  const ageSeconds = Math.max(0, Math.floor((store.clock.history().now - Date.parse(readAt)) / 1000));
+  const missed = store.running.reads.all.get(record.id)?.missed;
+  const gaps: readonly Gap[] =
+    missed === undefined ? [] : [{ reason: "not-read", message: `a later read was not recorded: ${missed.reason}` }];
+  return {
+    record,
+    model: await presentModel(context, record, version),
+    running: {
+      read: { device: record.name, version: version.version, readAt, ageSeconds },
+      stamp: JSON.stringify([version.content, version.moduleSet, version.scopeReport, gaps]),
+      load: () => loadVersion(context, version, gaps).catch(damage),
+    },
+  };
+}
+
+function unread(record: DeviceRecord, gap: Gap): FleetDevice {
+  return {
+    record,
+    model: undefined,
+    running: { read: { device: record.name }, stamp: "", load: () => Promise.resolve(gap) },
+  };
+}
+
+/** The model of the tree that `versionTree` gives. */
+async function presentModel(context: ServerContext, record: DeviceRecord, version: StoredVersion): Promise<QueryModel> {
+  const move = await moveBetween(context, version, record.moduleSet ?? version.moduleSet);
+  return modelOf(context, record, (move ?? version).moduleSet);
+}
+
+async function loadVersion(context: ServerContext, version: StoredVersion, gaps: readonly Gap[]): Promise<RunningData> {
+  const { tree } = await versionTree(context, version);
+  return { tree, scope: await readScopeReport(context.store, version.scopeReport), gaps };
+}
+
+/** One damaged version must not fail the answer for a whole fleet. */
+function damage(error: unknown): Gap {
+  if (!(isLostDocument(error) || error instanceof SecretError || error instanceof UntranslatableError)) throw error;
+  return { reason: "not-read", message: `its last version cannot be opened: ${(error as Error).message}` };
+}
