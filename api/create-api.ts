@@ -11,6 +11,7 @@ import { addCiRoutes } from "./ci/routes.ts";
 import { addDeviceRoutes } from "./devices/routes.ts";
 import { addHistoryRoutes } from "./history/routes.ts";
 import { addRunningRoutes } from "./running/routes.ts";
+import { addExportRoutes } from "./export/routes.ts";
 import { addImpactRoutes } from "./impact/routes.ts";
 import { addHostRoutes } from "./hosts/routes.ts";
 import { addConsoleRoutes } from "./http/console-routes.ts";
@@ -140,6 +141,7 @@ export function createApi(options: ApiOptions): FastifyInstance {
   addHistoryRoutes(app, context, logger);
   addRunningRoutes(app, context);
   addImpactRoutes(app, context);
+  addExportRoutes(app, context);
   addQueryRoutes(app, context);
   addConsoleRoutes(app);
   addHostRoutes(app, context);

@@ -88,6 +88,10 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
       load: async () => (await import("./devices/watch.ts")).addWatch,
     },
     {
+      words: { export: "Write running or planned configurations to files or Git" },
+      load: async () => (await import("./export/export.ts")).addExport,
+    },
+    {
       words: {
         resource: "Show the status of interfaces and BGP sessions",
         state: "Read operational data from a device",

@@ -8,6 +8,7 @@ import { deviceRoutes } from "./devices/routes.ts";
 import { historyRoutes } from "./history/routes.ts";
 import { hostRoutes } from "./hosts/routes.ts";
 import { identityRoutes } from "./identity/routes.ts";
+import { exportRoutes } from "./export/routes.ts";
 import { impactRoutes } from "./impact/routes.ts";
 import { planRoutes } from "./plans/routes.ts";
 import { poolRoutes } from "./pools/routes.ts";
@@ -32,6 +33,7 @@ type RouteTables = typeof systemRoutes &
   typeof historyRoutes &
   typeof runningRoutes &
   typeof impactRoutes &
+  typeof exportRoutes &
   typeof hostRoutes &
   typeof identityRoutes &
   typeof workerRoutes;
@@ -51,6 +53,7 @@ export const routes: RouteTables = {
   ...historyRoutes,
   ...runningRoutes,
   ...impactRoutes,
+  ...exportRoutes,
   ...hostRoutes,
   ...identityRoutes,
   ...workerRoutes,

@@ -21,12 +21,17 @@ export interface Clone {
   readonly git: (...args: string[]) => Promise<string>;
 }
 
-export function gitRunner({ terminal }: Session): (folder: string, args: readonly string[]) => Promise<string> {
+export function gitRunner({
+  terminal,
+}: Session): (folder: string, args: readonly string[], input?: string) => Promise<string> {
   const env = { PATH: process.env["PATH"], ...terminal.environment, GIT_LITERAL_PATHSPECS: "1" };
-  return async (folder, args) => {
+  return async (folder, args, input) => {
     try {
       const options = { env, maxBuffer: 2 ** 29 };
-      return (await promisify(execFile)("git", ["-C", folder, ...args], options)).stdout.replace(/\n$/u, "");
+      const run = promisify(execFile)("git", ["-C", folder, ...args], options);
+      // If Git ends early, its own message says why.
+      run.child.stdin?.on("error", () => undefined).end(input);
+      return (await run).stdout.replace(/\n$/u, "");
     } catch (error) {
       const { code, stderr = "" } = error as { code?: unknown; stderr?: string };
       throw gitError(

@@ -1,0 +1,72 @@
+/** The name and the text of a device's file, and writing it into a plain directory. */
+import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { grouped } from "../../../model/grouped.ts";
+import { visibleText } from "../../../model/visible-text.ts";
+import { errorMessage } from "../../../runtime/error-message.ts";
+import { CliError } from "../../cli-error.ts";
+
+export interface ExportReport {
+  readonly files: readonly string[];
+  readonly commits?: number;
+  /** Devices whose file is missing or may be outdated. */
+  readonly problems: readonly DeviceProblem[];
+}
+
+export interface DeviceProblem {
+  readonly device: string;
+  readonly reason: string;
+}
+
+interface FileContent {
+  readonly comment: string;
+  readonly guessesSecrets: boolean;
+  readonly text: string;
+  readonly omitted: readonly string[];
+}
+
+/** In the first line of each file. */
+const MARK = "exported by Tenure";
+
+/** It has no time or version, so that two files differ only where the configurations do. */
+export function fileText(title: string, { comment, guessesSecrets, text, omitted }: FileContent): string {
+  const header = [
+    `${title}, ${MARK}.`,
+    `Secrets are masked${guessesSecrets ? ", as far as their words show them" : ""}.`,
+    ...omitted.map((line) => `Omitted: ${line}`),
+  ];
+  return header.map((line) => `${comment} ${visibleText(line)}\n`).join("") + text;
+}
+
+/**
+ * Gives a device's file name. Some file systems ignore case, so of `SW1` and `sw1` the capitals are escaped:
+ * `%53%571.cfg` and `sw1.cfg`.
+ */
+export function fileNamer(names: readonly string[]): (name: string) => string {
+  const alike = grouped([...new Set(names)], (name) => name.toLowerCase());
+  const escaped = (character: string): string => Buffer.from(character).toString("hex").replaceAll(/../gu, "%$&");
+  return (name) => {
+    const isAmbiguous = (alike.get(name.toLowerCase())?.length ?? 0) > 1;
+    return `${name.replaceAll(isAmbiguous ? /^\.|[^a-z0-9_.-]/gu : /^\.|[^\w.-]/gu, escaped)}.cfg`;
+  };
+}
+
+/** Replaces only a file of an earlier export, and never leaves half a file. */
+export async function writeExported(folder: string, file: string, text: string): Promise<void> {
+  const path = join(folder, file);
+  const present = await readFile(path, "utf8").catch(() => undefined);
+  if (present?.split("\n", 1)[0]?.includes(MARK) === false)
+    throw exportError(`${path} was not written by an export`, "move it, or give another directory");
+  try {
+    await mkdir(folder, { recursive: true });
+    const draft = join(folder, `.${file}.tmp`);
+    await writeFile(draft, text);
+    await rename(draft, path);
+  } catch (error) {
+    throw exportError(`cannot write ${path}: ${errorMessage(error)}`);
+  }
+}
+
+export function exportError(message: string, remedy?: string): CliError {
+  return new CliError({ code: "export", message, remedy });
+}

@@ -1,0 +1,73 @@
+import type { Command } from "commander";
+import { groupBy } from "../../../model/grouped.ts";
+import { deviceRanges } from "../../../plan/review/device-ranges.ts";
+import { counted } from "../../../plan/text/value-text.ts";
+import { usageError } from "../../cli-error.ts";
+import { type CliRun, addCommand, argument, option, repeated } from "../command.ts";
+import { ExitCode } from "../exit-code.ts";
+import type { Session } from "../session.ts";
+import type { ExportReport } from "./export-files.ts";
+import { exportToGit } from "./export-git.ts";
+import { exportPlan } from "./export-plan.ts";
+import { type DeviceChoice, exportRunning } from "./export-running.ts";
+
+interface ExportOptions {
+  readonly running?: true;
+  readonly plan?: string;
+  readonly git?: true;
+  readonly devices?: string;
+  readonly acceptGuessedSecrets?: readonly string[];
+}
+
+export function addExport(program: Command, cli: CliRun): void {
+  addCommand<ExportOptions>(program, cli, {
+    usage: "export <dir>",
+    summary:
+      "Write one configuration file for each device, with masked secrets. No device is contacted. " +
+      "Exit code 1: a device was left out.",
+    examples: [
+      "tenure export backups --running --git",
+      "tenure export configs --running --devices site=ams",
+      "tenure export snapshot/configs --plan p-7k2m4xqa",
+    ],
+    options: [
+      option("--running", "the running configurations as last read").conflicts("plan"),
+      option("--git", "make a commit for each version that the repository in DIR lacks").conflicts("plan"),
+      option("--plan <plan>", "the configurations that are expected after this plan"),
+      option("--devices <selector>", "only these devices (default: all)"),
+      repeated("--accept-guessed-secrets <selector>", "also export these devices, whose profile may miss a secret"),
+    ],
+    run: async ({ session, args, options }) => {
+      const folder = argument(args, 0);
+      if (options.running === undefined && options.plan === undefined)
+        throw usageError("give --running or --plan PLAN");
+      const report = await exportTo(session, folder, options);
+      session.result({ directory: folder, ...report }, () => [summaryLine(folder, report)]);
+      for (const same of groupBy(report.problems, ({ reason }) => reason))
+        session.remark(`Warning: ${deviceRanges(same.map(({ device }) => device))}: ${same[0].reason}`);
+      return report.problems.length > 0 || report.files.length === 0 ? ExitCode.failed : ExitCode.ok;
+    },
+  });
+}
+
+async function exportTo(session: Session, folder: string, options: ExportOptions): Promise<ExportReport> {
+  const { plan, git, devices, acceptGuessedSecrets = [] } = options;
+  const choice: DeviceChoice = {
+    isSelected: devices === undefined ? () => true : await nameTest(session, [devices]),
+    isAccepted: await nameTest(session, acceptGuessedSecrets),
+  };
+  if (plan !== undefined) return exportPlan(session, folder, plan, choice);
+  return git === true ? exportToGit(session, folder, choice) : exportRunning(session, folder, choice);
+}
+
+async function nameTest({ api }: Session, selectors: readonly string[]): Promise<(name: string) => boolean> {
+  const names = new Set<string>();
+  for (const selector of selectors)
+    for (const { name } of await api.call("GET /v1/devices", { query: { selector } })) names.add(name);
+  return (name) => names.has(name);
+}
+
+function summaryLine(folder: string, { files, commits }: ExportReport): string {
+  const made = commits === undefined ? "" : `, ${counted(commits, "new commit")}`;
+  return `Exported ${counted(files.length, "device")} to ${folder}${made}.`;
+}

@@ -1,0 +1,59 @@
+/** What `tenure export` needs besides the texts of versions. */
+import { dialectOf } from "../../codec/cli/dialect.ts";
+import type { ExpectedText, ExportedDevice } from "../../contract/api/export/views.ts";
+import { treeOfContent } from "../../graph/documents/content-trees.ts";
+import { readObservation } from "../../graph/documents/typed-documents.ts";
+import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import { sortNaturally } from "../../model/natural-order.ts";
+import { guessesSecrets } from "../../plan/device/secrets/guessed-secrets.ts";
+import { readScopeReport } from "../devices/import/device-scope.ts";
+import { findPlan } from "../plans/find-plan.ts";
+import { readHeader, readSection } from "../plans/plan-document.ts";
+import { notFound } from "../request-error.ts";
+import { treeText } from "../running/version-text.ts";
+import { runningState } from "../running/versions.ts";
+import type { ServerContext } from "../server-context.ts";
+import { UnknownProfileError } from "../devices/behaviour/profile-of.ts";
+
+export async function exportedDevices(context: ServerContext): Promise<readonly ExportedDevice[]> {
+  const devices: ExportedDevice[] = [];
+  for (const record of sortNaturally(await context.store.everyDevice(), ({ name }) => name)) {
+    const { device, name, latest, readAt, missed } = await runningState(context.store, record);
+    const removed = record.state === "removed";
+    devices.push({ device, name, latest, readAt, missed, removed, ...(await fileFacts(context, record)) });
+  }
+  return devices;
+}
+
+/** Errors: 404 `unknown-plan`, 404 `unknown-device`. */
+export async function expectedText(context: ServerContext, plan: string, device: string): Promise<ExpectedText> {
+  const { store, read } = context;
+  const { sections } = await readHeader(store, (await findPlan(store, plan)).plan.digest);
+  const digest = new Map(Object.entries(sections)).get(device);
+  if (digest === undefined) throw notFound("unknown-device", `plan ${plan} has not read device ${device}`);
+  const section = await readSection(store, digest);
+  const tree = treeOfContent(await context.schemaOf(section.moduleSet), await read(section.expectedState));
+  const { scopeReport } = await readObservation(read, section.observation);
+  const { unmanaged = [] } = (await readScopeReport(store, scopeReport)) ?? {};
+  return {
+    ...treeText(tree, "text"),
+    omitted: unmanaged.map(({ path, reason }) => `${path} (${reason})`),
+    ...(await fileFacts(context, await context.device(section.device))),
+  };
+}
+
+async function fileFacts(
+  context: ServerContext,
+  record: DeviceRecord,
+): Promise<Pick<ExportedDevice, "comment" | "guessesSecrets">> {
+  const isCli = record.provider === "cli" && record.moduleSet !== undefined;
+  const dialect = isCli ? dialectOf(await context.schemaOf(record.moduleSet)) : undefined;
+  const comment = dialect?.ignore.some((each) => each.test("! text")) === true ? "!" : "#";
+  try {
+    return { comment, guessesSecrets: guessesSecrets(context.profileOf(record)) };
+  } catch (error) {
+    // The profile of a removed device may be gone.
+    if (error instanceof UnknownProfileError) return { comment, guessesSecrets: true };
+    throw error;
+  }
+}
