@@ -83,12 +83,12 @@ export class ClockWatch {
     await this.#log.record(() => ({ seen, jumps, accepted }));
   }
 
-  /** The record that is furthest ahead of the clock, unless the clock was accepted after it and not set back since. */
+  /** The record that is furthest ahead of the clock, unless the clock was accepted after it and is not repeating time. */
   ahead(): (ChainPosition & { readonly aheadMs: number }) | undefined {
     const { now, accepted, jumps } = this.history();
     const newSteps = jumps.filter(({ isMeasured, isAccepted }) => isMeasured === true && isAccepted !== true);
-    const wasSetBack = totalOf(newSteps) < -TOLERANCE_MS;
-    const ends = this.#options.journal.segmentEnds().filter(({ n }) => wasSetBack || n > accepted);
+    const isRepeating = totalOf(newSteps) < -TOLERANCE_MS && newSteps.some(({ from }) => from - now > TOLERANCE_MS);
+    const ends = this.#options.journal.segmentEnds().filter(({ n }) => isRepeating || n > accepted);
     const ahead = ends.map((end) => ({ ...end, aheadMs: Date.parse(end.time) - now }));
     return ahead.filter(({ aheadMs }) => aheadMs > TOLERANCE_MS).sort((a, b) => b.aheadMs - a.aheadMs)[0];
   }

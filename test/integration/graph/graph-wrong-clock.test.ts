@@ -185,3 +185,16 @@ test("accepting the clock does not hide a later jump back", async () => {
   await lab.store.clock.accept();
   expect(lab.store.clock.ahead()).toBeUndefined();
 });
+
+test("a later jump back reports accepted records only until the clock has made up for it", async () => {
+  const lab = await Lab.onDay100();
+  lab.error = 365;
+  await lab.write();
+  lab.error = 0;
+  await lab.write();
+  await lab.store.clock.accept();
+  lab.error = -1;
+  expect(lab.store.clock.ahead()).toBeDefined();
+  lab.day += 2;
+  expect(lab.store.clock.ahead()).toBeUndefined();
+});
