@@ -57,7 +57,9 @@ test.for(["all-or-nothing", "per-device"] as const)(
     const service = mtuService({ name: policy, definition: policy, mtu: 9000, targets: [policy] });
     const { plan, digest } = await site.put(service, { policy });
     await site.api.post(`/plans/${plan}/approve`, { digest, at: "+30m" });
-    expect((await site.waitForPlan(plan)).reason).toContain("correct the clock of the server or of Temporal");
+    const { reason, state } = await site.waitForPlan(plan);
+    expect(reason).toContain("correct the clock of the server or of Temporal");
+    expect(state).toBe(policy === "per-device" ? "stale" : "aborted");
     expect(mtuOn(device)).toBeUndefined();
   },
 );
