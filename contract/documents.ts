@@ -87,6 +87,8 @@ export interface ProposalDocument extends PutNotes {
   readonly kind: "put" | "remove" | "rollback" | "edit";
   /** Revision that a rollback returns to. */
   readonly to?: number | undefined;
+  /** The running version that an edit returns to. */
+  readonly restoredVersion?: number;
   readonly services: readonly { readonly name: string; readonly effect: "put" | "removed" }[];
   readonly definitions: readonly PlannedDefinition[];
   /** As in a plan's header. Absent: none, or the proposal of an earlier release. */

@@ -24,6 +24,9 @@ import { refusedUntil } from "../../server/refused-error.ts";
 import type { SectionBase } from "../../server/transactions/section-base.ts";
 import { type LastRead, LastReads, type StoredRead } from "./last-reads.ts";
 import { LoadedSections } from "./loaded-sections.ts";
+import type { Operation } from "../../plan/operation.ts";
+import { revealOperations } from "../../plan/render/reveal.ts";
+import { revealer } from "./reveal-secrets.ts";
 import { requireSafetySettings } from "./safety-settings.ts";
 import { treeOfContent } from "../../graph/documents/content-trees.ts";
 import { type Identify, hasIdentities, withIdentities } from "../../codec/cli/line-identity.ts";
@@ -188,6 +191,12 @@ export class DeviceDocuments {
   /** Replaces clear secrets by fingerprints and stores their ciphertexts. */
   seal(device: DeviceReference, profile: DeviceProfile, tree: DataTree): Promise<DataTree> {
     return sealTree(tree, { ...this.#sealing(device, profile), owner: this.#owner });
+  }
+
+  /** The operations with the clear text of their secrets. The result must not be stored or logged. */
+  async revealed(device: DeviceReference, operations: readonly Operation[]): Promise<readonly Operation[]> {
+    const { reveal } = await revealer(operations, { device: device.id, owner: this.#owner, secrets: this.#secrets });
+    return revealOperations(operations, { reveal });
   }
 
   /** The same fingerprints as `seal`; stores nothing. */

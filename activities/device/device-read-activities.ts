@@ -9,7 +9,8 @@ import type { DeviceKnowledge } from "../../graph/documents/device-knowledge.ts"
 import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
 import { type SessionServices, withDevice } from "./device-session.ts";
 import { readDeviceState } from "./health/read-device-state.ts";
-import { type SectionRequest, makeSection } from "./plan-section.ts";
+import { makeSection } from "./plan-section.ts";
+import type { SectionRequest } from "./section-request.ts";
 import type { PlannedSection } from "../../contract/planned-devices.ts";
 import type { OwnLogin } from "../../plan/section/own-login.ts";
 

@@ -1,26 +1,21 @@
 /** Loads the documents that planning one device needs, calls the planner and stores the plan section. */
-import type { PlanTarget } from "../../contract/activities/observation.ts";
 import type { ChecksDocument, OwnersDocument, ProposalDocument, WishDocument } from "../../contract/documents.ts";
-import type { DevicePlanDirection } from "../../contract/plan-state.ts";
-import type { PlanOptions } from "../../contract/workflows.ts";
 import { renderGoal } from "../../goal/device-goal.ts";
 import { type InstancePath, isInSubtree } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { type PlanSection, planSection, sectionDocument } from "../../plan/documents/plan-document.ts";
 import { isUndecided } from "../../plan/finding.ts";
-import type { ManagementAccess } from "../../plan/management-path.ts";
 import { instancesAt } from "../../plan/narrow.ts";
 import { type DevicePlan, planDevice } from "../../plan/section/plan-device.ts";
 import type { PlanningInput } from "../../plan/section/planning-input.ts";
 import { inTurns } from "../../runtime/in-turns.ts";
-import type { DeviceKnowledge } from "../../graph/documents/device-knowledge.ts";
 import { contentText, loadTree, storeEdited, treeOfContent } from "../../graph/documents/content-trees.ts";
 import { canonicalText, readFormat } from "../../graph/documents/typed-documents.ts";
 import { ownerLookup, withOwners } from "../../server/plans/planning/missing-owners.ts";
 import { RefusedError } from "../../server/refused-error.ts";
 import { diagnosticsOf, readPolicyDocument, refuseFindings } from "../../server/validation-policy.ts";
 import { changeReader } from "../../services/resources/read-change.ts";
-import type { DeviceDocuments, KeptObservation } from "./device-documents.ts";
+import type { DeviceDocuments } from "./device-documents.ts";
 import { sectionChecks } from "./health/section-checks.ts";
 import { attributions, causeOfAll, secretLiterals, servicesOf } from "./proposal-causes.ts";
 import { requireSafetySettings } from "./safety-settings.ts";
@@ -32,47 +27,28 @@ import { dialectOf } from "../../codec/cli/dialect.ts";
 import { type PlannedCommands, gapEffects, plannedCommands } from "../../plan/cli/planned-commands.ts";
 import { changedLines } from "../../plan/cli/changed-lines.ts";
 import { lostSecretWarnings, ownUndoWarnings, unaskedDeleteProblem } from "../../plan/cli/extra-lines.ts";
-import { inferredRisk } from "../../plan/cli/access/inferred-risk.ts";
 import { uncomputedEffects } from "../../plan/cli/roles/uncomputed-effects.ts";
 import { withDriftLines } from "../../plan/cli/drift-lines.ts";
 import {
   NO_RISK,
   type SessionRisk,
-  joinedRisks,
   sessionGapProblem,
   withSessionImpact,
 } from "../../plan/cli/access/session-guard.ts";
 import { forbiddenGapProblem } from "../../plan/cli/order/gaps.ts";
-import type { DeviceConnection } from "../../providers/capability.ts";
 import { refuseOtherNumbers } from "./counted-entries.ts";
 import { refuseGuardedChanges } from "./change-guards.ts";
 import { refuseAddressLoss } from "./address-loss.ts";
-import { readSessionRisk } from "./session-risk.ts";
+import { plannedRisk } from "./session-risk.ts";
+import { restorePlan } from "./restore-plan.ts";
+import type { SectionRequest } from "./section-request.ts";
 import { withOverrides } from "./device-session.ts";
 import { earlySection } from "../../plan/documents/early-format.ts";
 import { statedAbsences } from "../../plan/apply/cli/filled-blocks.ts";
 import { namedPath } from "../../codec/cli/reread/text-path.ts";
-import { type OwnLogin, lockOutEffects } from "../../plan/section/own-login.ts";
+import { lockOutEffects } from "../../plan/section/own-login.ts";
 import { type PlannedLogin, plannedSwitch } from "./planned-login.ts";
 import { restoreNotes } from "../../plan/device-test/restore-note.ts";
-
-export interface SectionRequest {
-  /** The section of a drift check is only displayed, so nothing in it is refused. */
-  readonly purpose: "plan" | "drift-check";
-  readonly target: PlanTarget;
-  readonly direction: DevicePlanDirection;
-  readonly options: PlanOptions;
-  /** Narrows a drift plan. */
-  readonly paths: readonly string[];
-  readonly decisionMs?: number;
-  readonly knowledge: DeviceKnowledge;
-  readonly access: ManagementAccess & OwnLogin;
-  readonly connection: DeviceConnection;
-  readonly observed: KeptObservation & { readonly tree: DataTree };
-  /** Undefined for a read-only device. */
-  readonly write: PlanSection["write"];
-  readonly documents: DeviceDocuments;
-}
 
 interface GuardedPlan extends DevicePlan {
   readonly risk: SessionRisk;
@@ -90,7 +66,8 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
   const { target, observed, documents } = request;
   const proposal = await proposalFor(request);
   const input = await planningInput(request, proposal);
-  const plan = await inTurns(planDevice(input));
+  const isRestore = input.restores !== undefined && input.leavesOut !== undefined;
+  const plan = isRestore ? await restorePlan(request, input) : await inTurns(planDevice(input));
   if (request.purpose === "plan") {
     if (plan.operations.length > 0) await requireSafetySettings("change", input.profile, observed.tree.schema);
     refuseUnsendable(request, plan);
@@ -121,15 +98,10 @@ export async function makeSection(request: SectionRequest): Promise<PlannedSecti
 }
 
 async function withSessionRisk(request: SectionRequest, plan: DevicePlan): Promise<GuardedPlan> {
-  const { purpose, connection, knowledge, observed } = request;
-  if (purpose !== "plan" || plan.operations.length === 0) return { ...plan, risk: NO_RISK };
-  const profile = withOverrides(knowledge.profile, request.target.device);
+  if (request.purpose !== "plan" || plan.operations.length === 0) return { ...plan, risk: NO_RISK };
   const commands = await deviceCommands(request, plan);
   const gaps = request.write?.sequence === undefined ? [] : commands?.planned.gaps;
-  const risk = joinedRisks(
-    await readSessionRisk(connection, profile, observed.tree, plan.expected),
-    inferredRisk(profile, request.access, observed.tree, plan.expected, gaps),
-  );
+  const risk = await plannedRisk(request, plan.expected, gaps);
   const effects = risk.message === undefined ? [] : [{ kind: "session", message: risk.message, operations: [] }];
   return {
     ...plan,
@@ -147,7 +119,8 @@ async function deviceCommands(
 ): Promise<DeviceCommands | undefined> {
   if (dialectOf(observed.tree.schema) === undefined) return undefined;
   const wish = await optional<WishDocument>(documents, target.wish, "tenure-wish/1");
-  const planned = plannedCommands(observed.tree, plan.expected, { written: wish?.written });
+  const writesSetup = target.restores === "replacement";
+  const planned = plannedCommands(observed.tree, plan.expected, { written: wish?.written, writesSetup });
   if (planned.kind === "error") {
     const shown = planned.diagnostics.slice(0, SHOWN_ERRORS).map(({ message }) => message);
     const more = planned.diagnostics.length - shown.length;
@@ -191,7 +164,8 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
   return {
     direction,
     includeDrift,
-    skipsUnwritable: request.purpose === "plan" && direction === "enforce",
+    restores: direction === "accept" ? undefined : target.restores,
+    leavesOut: leavesLinesOut(request) ? [] : undefined,
     paths: request.paths.map((path) => pathOf(path, goalBefore, observed.tree)),
     allowDeleteUnmanaged: options.allowDeleteUnmanaged ?? [],
     protocol: target.device.provider,
@@ -212,6 +186,12 @@ async function planningInput(request: SectionRequest, proposal: ProposalDocument
     attributions: known,
     cause: proposal && causeOfAll(proposal, known),
   };
+}
+
+/** A read-only device is refused as a whole. */
+function leavesLinesOut({ purpose, direction, target, observed, write }: SectionRequest): boolean {
+  if (purpose !== "plan" || dialectOf(observed.tree.schema) === undefined || write === undefined) return false;
+  return direction === "enforce" || (direction === "change" && target.restores !== undefined);
 }
 
 function refuseUnsendable(

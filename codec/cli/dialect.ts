@@ -152,3 +152,9 @@ function typeOf({ type, isOptional }: Slot): string {
       .join(" ")} }`;
   return type === "number" ? "type uint32;" : "type string;";
 }
+
+/** The command for a line with a secret, which the device may take in other words than it prints. */
+export function secretCommand({ secretCommands }: Dialect, text: string): string {
+  const rule = secretCommands.find(({ line }) => line.test(text));
+  return rule === undefined ? text : text.replace(rule.line, rule.send);
+}

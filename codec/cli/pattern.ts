@@ -72,6 +72,7 @@ export const PROPERTIES = {
   resends: "flag",
   resets: "flag",
   rule: "grammar",
+  setup: "flag",
   shared: "flag",
   switches: "flag",
   syntax: "grammar",

@@ -1,4 +1,5 @@
 /** Activities that read devices for imports, drift checks and plans. */
+import type { Restore } from "../../plan/cli/left-out/leave-out.ts";
 import type { DeviceReference } from "../device-reference.ts";
 import type { DevicePlanDirection } from "../plan-state.ts";
 import type { PlanOptions } from "../workflows.ts";
@@ -29,6 +30,8 @@ export interface PlanTarget {
   readonly checks?: string;
   /** Reference to the credentials that the device accepts after the change. */
   readonly nextCredentials?: string;
+  /** Set if the plan restores a whole configuration. */
+  readonly restores?: Restore;
 }
 
 export interface ObservationControl {

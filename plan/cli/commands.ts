@@ -18,7 +18,7 @@ import { collidingAddresses } from "./order/collisions.ts";
 import { detourNotes } from "./order/detours.ts";
 import { type Gap, replacementGap } from "./order/gaps.ts";
 import { hiddenStateWarnings, temporaryValueNotes } from "./order/precautions.ts";
-import { schedule } from "./order/schedule.ts";
+import { type Scheduled, type Stuck, schedule } from "./order/schedule.ts";
 import type { Obstacle, Script } from "./order/script.ts";
 import { type Command, runStep } from "./order/session.ts";
 import { settingStep } from "./order/steps.ts";
@@ -41,6 +41,8 @@ export interface Commands {
 export interface CommandOptions {
   /** The paths of lines in their author's order. */
   readonly written?: readonly string[] | undefined;
+  /** Allows read-only lines with `%setup`: for the plan of a replacement, and to derive the commands of a plan again. */
+  readonly writesSetup?: boolean | undefined;
 }
 
 export interface Undo {
@@ -57,16 +59,12 @@ export function commandsBetween(
   dialect: Dialect,
   before: DataTree,
   after: DataTree,
-  { written = [] }: CommandOptions = {},
+  { written = [], writesSetup = false }: CommandOptions = {},
 ): Result<Commands> {
-  const { script, stuck } = schedule({ dialect, before, after, written, refused: [] });
+  const { script, stuck } = schedule({ dialect, before, after, written, refused: [], writesSetup });
   const edits = lineEdits({ above: [], pattern: dialect.root, before: before.roots, after: after.roots });
-  const differing = differingMembers(after, edits);
-  if (differing.size > 0) return failure(Array.from(differing, diagnosticOf));
-  if (stuck.size > 0) {
-    const causes = [...stuck].filter(([, obstacle]) => "reason" in obstacle);
-    return failure((causes.length > 0 ? causes : [...stuck]).map(diagnosticOf));
-  }
+  const blocked = blockedEdits(differingMembers(after, edits), stuck);
+  if (blocked.length > 0) return failure(blocked.map(diagnosticOf));
   const changes = script.commands.flatMap((command) => command.changes);
   const refresh = refreshAfter(script);
   const lists = listNotes(script.task, edits);
@@ -97,7 +95,7 @@ export function undoCommands(
   target: DataTree,
   refused: readonly Command[] = [],
 ): Undo {
-  const { script, stuck } = schedule({ dialect, before: now, after: inLayoutOf(target, now), written: [], refused });
+  const { script, stuck } = scheduleUndo(dialect, now, target, refused);
   const left = Array.from(stuck, (each) => diagnosticOf(each).message);
   return {
     commands: [...joinedCommands(script.commands), ...refreshAfter(script).commands],
@@ -106,18 +104,37 @@ export function undoCommands(
   };
 }
 
+export function scheduleUndo(
+  dialect: Dialect,
+  now: DataTree,
+  target: DataTree,
+  refused: readonly Command[],
+): Scheduled {
+  return schedule({ dialect, before: now, after: inLayoutOf(target, now), written: [], refused, writesSetup: true });
+}
+
+/** The edits to report: those that only wait for others are left out, unless there is no other. */
+export function blockedEdits(differing: Stuck, stuck: Stuck): readonly (readonly [LineEdit, Obstacle])[] {
+  if (differing.size > 0) return [...differing];
+  const causes = [...stuck].filter(([, obstacle]) => "reason" in obstacle);
+  return causes.length > 0 ? causes : [...stuck];
+}
+
+export function reasonOf(obstacle: Obstacle): string {
+  return "reason" in obstacle ? obstacle.reason : "it is safe only after another change, which cannot be made";
+}
+
 /** Indented by mode. */
 export function commandLines(commands: readonly Command[], form: "text" | "shown" = "shown"): readonly string[] {
   return commands.flatMap((command) => (" ".repeat(command.depth) + command[form]).split("\n"));
 }
 
 function diagnosticOf([edit, obstacle]: readonly [LineEdit, Obstacle]): Diagnostic<CommandDiagnosticCode> {
-  const reason = "reason" in obstacle ? obstacle.reason : "it is safe only after another change, which cannot be made";
-  const message = `cannot ${edit.action === "remove" ? "remove" : "write"} ${quotedLine(edit)}: ${reason}`;
+  const message = `cannot ${edit.action === "remove" ? "remove" : "write"} ${quotedLine(edit)}: ${reasonOf(obstacle)}`;
   return { code: "cli-command", severity: "error", message, places: [{ kind: "instance", path: edit.id }] };
 }
 
-function isUnknown(change: LineChange): boolean {
+export function isUnknown(change: LineChange): boolean {
   const isAclEntry =
     change.above.at(-1)?.pattern.has.ordered !== undefined && /^(?:permit|deny|remark) /u.test(ownText(change));
   return change.pattern.name === UNMATCHED && !change.isDerived && !isAclEntry && !isListEntry(change);

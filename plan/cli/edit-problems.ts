@@ -2,7 +2,7 @@
 import type { Dialect } from "../../codec/cli/dialect.ts";
 import { isRuleList } from "../../codec/cli/lists/rule-list.ts";
 import { matchLine, wordsOf } from "../../codec/cli/match-line.ts";
-import { type Pattern, UNMATCHED, isBlock } from "../../codec/cli/pattern.ts";
+import { type Pattern, UNMATCHED, hasAnyRule, isBlock } from "../../codec/cli/pattern.ts";
 import {
   type Statement,
   bodyOf,
@@ -19,6 +19,7 @@ const COMMANDS =
   "abort bash clear commit configure copy debug default delete do do-exec end erase exit find format install list logout no output ping python-shell quit reload rename rollback run session show ssh start-shell tclsh telnet terminal traceroute write".split(
     " ",
   );
+export const READ_ONLY = "the profile marks it as read-only";
 const EXTEND = "add a pattern for it to the device's profile";
 
 /** A line editor acts on `?`, on control characters and on bytes above 127. */
@@ -28,14 +29,16 @@ export function characterProblem({ refused }: Pick<Dialect, "refused">, text: st
   return rule && `the device does not store a line that matches /${rule.source}/ as it is written`;
 }
 
-export function editProblem(dialect: Dialect, edit: LineEdit): string | undefined {
+export function editProblem(dialect: Dialect, edit: LineEdit, writesSetup = false): string | undefined {
   const chain = [...edit.above, edit];
   const unsendable = characterProblem(
     dialect,
     ownText(edit, edit.pattern.kind === "numbers" || edit.action === "remove" ? "" : undefined),
   );
   if (unsendable !== undefined) return unsendable;
-  if (chain.some(({ pattern }) => pattern.has.readonly !== undefined)) return "the profile marks it as read-only";
+  const isReadOnly = ({ pattern }: Statement): boolean =>
+    pattern.has.readonly !== undefined && !(writesSetup && hasAnyRule(pattern, "setup"));
+  if (chain.some(isReadOnly)) return READ_ONLY;
   const parents = [dialect.root, ...edit.above.map(({ pattern }) => pattern)];
   for (const [depth, statement] of chain.entries()) {
     const around = parents.slice(0, depth + 1);

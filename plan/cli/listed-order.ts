@@ -16,7 +16,7 @@ export function listedOrder(
   after: DataTree,
   listed: readonly string[],
 ): readonly string[] {
-  const usual = commandsBetween(dialect, before, after);
+  const usual = commandsBetween(dialect, before, after, { writesSetup: true });
   if (usual.kind === "ok" && firstDifference(listed, usual.value.commands) === undefined) return [];
   const paths = new Set<string>();
   let state = stateOf(before);

@@ -62,12 +62,12 @@ function inBestOrder(
   after: DataTree,
   options: CommandOptions,
 ): Result<Commands & CommandOptions> {
-  const usual = commandsBetween(dialect, before, after);
+  const usual = commandsBetween(dialect, before, after, { ...options, written: [] });
   const edits = lineEdits({ above: [], pattern: dialect.root, before: before.roots, after: after.roots });
   const changed = new Set(edits.map(({ id }) => id));
   const written = [...new Set(options.written)].filter((path) => changed.has(path));
   if (written.length < 2) return usual;
-  const authors = commandsBetween(dialect, before, after, { written });
+  const authors = commandsBetween(dialect, before, after, { ...options, written });
   if (authors.kind === "error") return usual;
   const textOf = ({ commands }: Commands): string => commandLines(commands).join("\n");
   const isUsualAsGood =

@@ -16,13 +16,13 @@ import { type EditConfig, renderEditConfig } from "./render-edit-config.ts";
 import { type GnmiSetRequest, type GnmiUpdate, renderGnmiSet } from "./render-gnmi-set.ts";
 import { renderYangPatch } from "./render-yang-patch.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
-import { commandLines, commandsBetween, undoCommands } from "../cli/commands.ts";
+import { type CommandOptions, commandLines, commandsBetween, undoCommands } from "../cli/commands.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
 
 export const PROTOCOL_FORMS = ["netconf", "restconf", "gnmi", "cli"] as const;
 export type ProtocolForm = (typeof PROTOCOL_FORMS)[number];
 
-export interface PlannedOperations {
+export interface PlannedOperations extends CommandOptions {
   /** The tree that the operations were planned for. */
   readonly observed: DataTree;
   readonly operations: readonly Operation[];
@@ -30,8 +30,6 @@ export interface PlannedOperations {
   readonly patchId: string;
   /** Name of the device, which gNMI has in the prefix. */
   readonly target?: string;
-  /** For a CLI device: the paths of lines in their author's order. */
-  readonly written?: readonly string[] | undefined;
 }
 
 export interface ProtocolText {

@@ -2,6 +2,7 @@
 import type { InstancePath } from "../../model/path.ts";
 import { type Children, type DataNode, hasChildren, segmentOf } from "../../model/tree.ts";
 import { type SealedValue, type Value, displayValue, plainValue } from "../../model/value.ts";
+import type { Operation } from "../operation.ts";
 
 export interface SecretOptions {
   /**
@@ -21,7 +22,13 @@ export function revealNode(node: DataNode, path: InstancePath, options: SecretOp
   return node;
 }
 
-function revealChildren(children: Children, path: InstancePath, options: SecretOptions): Children {
+export function revealOperations(operations: readonly Operation[], options: SecretOptions): readonly Operation[] {
+  return operations.map((each) =>
+    "after" in each ? ({ ...each, after: revealNode(each.after, each.path, options) } as Operation) : each,
+  );
+}
+
+export function revealChildren(children: Children, path: InstancePath, options: SecretOptions): Children {
   const revealed = new Map<string, DataNode>();
   for (const [key, child] of children) revealed.set(key, revealNode(child, [...path, segmentOf(child)], options));
   return revealed;

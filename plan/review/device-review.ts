@@ -128,6 +128,8 @@ function besideRisk(each: Note): Note {
 
 function effectNote({ kind, message }: SectionEffect): Note {
   if (kind === "policy" || kind === "unknown") return note(message);
+  // A restore must list all that it leaves out.
+  if (kind === "unwritable") return warning(`${message}.`);
   return warning(`${message}.`, EFFECT_TOPICS.get(kind) ?? `effects on ${kind} resources`);
 }
 

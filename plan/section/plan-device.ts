@@ -28,7 +28,7 @@ import type { PlanningInput } from "./planning-input.ts";
 import { readFindings, unmanagedDeletes, unmanagedExclusions, unmanagedWrites } from "./scope-checks.ts";
 import { unsentWrites } from "./unsent-writes.ts";
 import { type Planning, wantedOperations } from "./wanted-operations.ts";
-import { type Corrections, withoutUnwritable } from "../cli/unwritable-drift.ts";
+import { type Corrections, withoutUnwritable } from "../cli/left-out/leave-out.ts";
 
 export interface DevicePlan extends Comparison {
   /** The running configuration after the operations. */
@@ -49,7 +49,10 @@ export function* planDevice(input: PlanningInput): Steps<DevicePlan> {
   ensureValidated(observed.tree);
   yield;
   const { accepted, ...all } = wantedOperations(planning);
-  const wanted: Corrections = input.skipsUnwritable === true ? withoutUnwritable(observed.tree, all) : all;
+  const { restores, leavesOut: barred } = input;
+  const wanted: Corrections = barred
+    ? withoutUnwritable(observed.tree, all, { restores, roles: profile.roles, barred })
+    : all;
   yield;
   const first = order(planning, wanted.operations);
   const expected = applyOperations(observed.tree, first.operations);
@@ -103,13 +106,19 @@ function prepare(input: PlanningInput): Planning {
   const { observed, profile, device } = input;
   const scope = new DesiredScope(profile, observed.unmanaged ?? [], [input.goalBefore, input.goalAfter]);
   const goalBefore = managedPart({ input, scope }, input.goalBefore);
+  // A restore also overwrites the secrets that the device now shows in other words.
+  const secrets = input.restores === undefined ? [] : device.memory.secrets.map(({ path }) => path);
   return {
     input,
     scope,
     goalBefore,
     goalAfter: input.goalAfter === input.goalBefore ? goalBefore : managedPart({ input, scope }, input.goalAfter),
     whens: new WhenRules(observed.tree, withExemptions(input.policy, profile.quirks.exemptions)),
-    options: { defaultsMode: observed.basicMode, device, decided: input.paths.map(formatInstancePath) },
+    options: {
+      defaultsMode: observed.basicMode,
+      device,
+      decided: [...input.paths.map(formatInstancePath), ...secrets],
+    },
   };
 }
 

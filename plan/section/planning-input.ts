@@ -3,6 +3,8 @@ import type { InstancePath } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
 import type { ValidationPolicy } from "../../model/validation/policy.ts";
 import type { Attribution } from "../attribute.ts";
+import type { Barred } from "../cli/left-out/dependents.ts";
+import type { Restore } from "../cli/left-out/leave-out.ts";
 import type { ServerDefaultsMode } from "../compare/compare.ts";
 import type { DeviceProfile } from "../device/device-profile.ts";
 import type { KnownDevice } from "../device/device-words.ts";
@@ -15,8 +17,10 @@ import type { ReadChange } from "./effects.ts";
 export interface PlanningInput {
   readonly direction: "change" | "enforce" | "accept";
   readonly includeDrift: boolean;
-  /** Drift in CLI lines that cannot be sent is reported instead of planned. */
-  readonly skipsUnwritable?: boolean;
+  /** Set if the plan restores a whole configuration. */
+  readonly restores?: Restore | undefined;
+  /** If set, these CLI lines and those that cannot be sent are reported instead of planned. */
+  readonly leavesOut?: readonly Barred[] | undefined;
   /** Narrows a drift plan. Empty: the whole device. */
   readonly paths: readonly InstancePath[];
   /** Unmanaged nodes, or ancestors of them, that the plan may delete. */

@@ -187,10 +187,12 @@ dialect:
     - on: set
       line: '^vlan \d+( > |$)'
       ifBefore: vtp mode server
+      unlessAfter: vtp mode (transparent|off)
       warning: this switch is a VTP server, so the change spreads to every switch of its VTP domain
     - on: remove
       line: '^vlan \d+( > |$)'
       ifBefore: vtp mode server
+      unlessAfter: vtp mode (transparent|off)
       warning: this switch is a VTP server, so the change spreads to every switch of its VTP domain
     - on: set
       line: '^vlan \d+( > |$)'

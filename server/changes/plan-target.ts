@@ -9,6 +9,7 @@ import { isStoreError } from "../../graph/store-error.ts";
 import type { DesiredDevice, RevisionBody } from "../../services/desired-state.ts";
 import type { CurrentGoal } from "../devices/goal-notes.ts";
 import { keptDocument } from "../devices/goal-cache.ts";
+import { awaitsRestore } from "../devices/lifecycle/replacement.ts";
 import { seenRevision } from "../devices/record-condition.ts";
 import { ownersOf, servicesAfter } from "../plans/planning/missing-owners.ts";
 import { servicesOfDriftPlan, targetChecks } from "../plans/planning/target-checks.ts";
@@ -50,6 +51,7 @@ export async function planTarget(
       ...{ ...base, goalAfter: goalBefore, wish: undefined },
       ...(earlier === undefined || earlier.goal === goalBefore ? {} : { earlier }),
       ...(owners === undefined ? {} : { owners }),
+      ...(options && (await awaitsRestore(store, record.id)) && { restores: "replacement" as const }),
     };
   }
   const document = await sharedDocument<ProposalDocument>(context.read, proposal);
@@ -67,6 +69,9 @@ export async function planTarget(
     ...base,
     ...(owners && { owners: await store.documents.put(canonicalText(owners)) }),
     ...(await targetChecks(context, record, { services, ifWritten: [] }, options)),
+    ...(document.restoredVersion !== undefined && {
+      restores: (await awaitsRestore(store, record.id)) ? "replacement" : "version",
+    }),
     goalAfter,
     wish: entriesFor(document.wishes, [device])[0]?.wish,
   };

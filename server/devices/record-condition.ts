@@ -16,15 +16,24 @@ export const IMPORTED = "Imported";
 /** The device may be new hardware, and has not matched its desired configuration since. */
 export const REPLACED = "Replaced";
 
+/** The device was imported with `--keep-desired`, and has not matched its desired configuration since. */
+export const RESTORING = "Restoring";
+
 /** The newest revision that an import, a drift check or a verified write found complete on the device. */
 const SEEN = "Seen";
 
 /** For a read that shows the whole desired configuration of `revision`. It ends a replacement. */
 export async function recordMatch(store: GraphStore, device: string, revision: number): Promise<void> {
   const message = "the device matched its desired configuration";
-  if ((await store.condition({ kind: "device", id: device }, REPLACED))?.status === "true")
-    await recordCondition(store, { id: device, type: REPLACED, status: "false", reason: "Matched", message });
+  for (const type of [REPLACED, RESTORING]) {
+    if (await hasCondition(store, device, type))
+      await recordCondition(store, { id: device, type, status: "false", reason: "Matched", message });
+  }
   await recordSeen(store, device, revision);
+}
+
+export async function hasCondition(store: GraphStore, id: string, type: string): Promise<boolean> {
+  return (await store.condition({ kind: "device", id }, type))?.status === "true";
 }
 
 /** The recorded revision never decreases. */

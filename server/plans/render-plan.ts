@@ -35,6 +35,7 @@ export async function renderPlan(
         patchId: `${plan}/${name}`,
         target: name,
         written: section.cli?.written,
+        writesSetup: true,
       };
       const written = form === "undo" ? writeUndo(planned) : writeInProtocol(form, planned);
       return written.kind === "ok"

@@ -54,7 +54,7 @@ async function writeRun(attempt: DeviceAttempt, dialect: Dialect): Promise<Comma
   const { planned, expected, section } = attempt.base;
   const { commands: record, commit } = attempt.progress;
   const derived = getOrCreate(derivedCommands, attempt.base, () =>
-    commandsBetween(dialect, planned, expected, { written: section.cli?.written }),
+    commandsBetween(dialect, planned, expected, { written: section.cli?.written, writesSetup: true }),
   );
   const commands = derived.kind === "ok" ? derived.value.commands : [];
   const effects = commandEffects(commands, [planned, expected]);

@@ -18,6 +18,6 @@ async function newSessionRisk({ attempt, connection, writer }: WriteSession): Pr
   if (withSessionImpact(operations, risk).some(({ impact }, at) => impact !== operations[at]?.impact))
     return `${risk.message ?? ""}. This was not approved as a change to management access`;
   if (writer.sequence === undefined || section.effects?.some(({ kind }) => kind === "gap") !== true) return undefined;
-  const commands = plannedCommands(planned, expected, { written: section.cli?.written });
+  const commands = plannedCommands(planned, expected, { written: section.cli?.written, writesSetup: true });
   return commands.kind === "ok" ? sessionGapProblem(commands.value?.gaps ?? [], risk) : undefined;
 }

@@ -88,9 +88,13 @@ export function withSessionImpact(operations: readonly Operation[], { changed }:
 }
 
 /** No option allows such a gap: the commands that end it could not arrive. */
-export function sessionGapProblem(gaps: readonly Gap[], { carriers }: SessionRisk): string | undefined {
+export function sessionGaps(gaps: readonly Gap[], { carriers }: SessionRisk): readonly Gap[] {
   const ids = new Set(carriers.map(idOf));
-  const gap = gaps.find(({ paths }) => paths.some((path) => ids.has(formatInstancePath(path))));
+  return gaps.filter(({ paths }) => paths.some((path) => ids.has(formatInstancePath(path))));
+}
+
+export function sessionGapProblem(gaps: readonly Gap[], risk: SessionRisk): string | undefined {
+  const [gap] = sessionGaps(gaps, risk);
   if (gap === undefined) return undefined;
   return `the change would cut Tenure's session before it is complete: ${gap.message}. Split the plan: first move the session to another port, route or peer, then make this change, then move it back`;
 }

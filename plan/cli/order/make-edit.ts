@@ -22,7 +22,7 @@ export function isDone(state: CliState, edit: LineEdit): boolean {
 export function makeEdit(script: Script, edit: LineEdit, tolerance: Tolerance = []): Obstacle | undefined {
   if (isDone(script.state, edit)) return undefined;
   if (isListEntry(edit)) return lacksBlock(script.state, edit) ? { kind: "waits" } : writeList(script, edit, tolerance);
-  const problem = edit.problem ?? editProblem(script.task.dialect, edit);
+  const problem = edit.problem ?? editProblem(script.task.dialect, edit, script.task.writesSetup);
   if (problem !== undefined) return { kind: "impossible", reason: problem };
   if (lacksBlock(script.state, edit)) return { kind: "waits" };
   const start = script.commands.length;

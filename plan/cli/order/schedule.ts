@@ -31,7 +31,7 @@ export interface Scheduled {
   readonly stuck: Stuck;
 }
 
-type Stuck = ReadonlyMap<LineEdit, Obstacle>;
+export type Stuck = ReadonlyMap<LineEdit, Obstacle>;
 
 /** A line that keeps returning contradicts another one. */
 const MAX_WRITES = 6;

@@ -23,6 +23,8 @@ export interface Task {
   readonly written: readonly string[];
   /** Commands that must not be sent. */
   readonly refused: readonly Command[];
+  /** Read-only lines with `%setup` may be sent. */
+  readonly writesSetup: boolean;
 }
 
 /** `erasure`: a removal also deletes other lines that both configurations have. */

@@ -1,5 +1,5 @@
 /** The commands for one line, with the blocks that they are sent in. */
-import type { Dialect } from "../../../codec/cli/dialect.ts";
+import { type Dialect, secretCommand } from "../../../codec/cli/dialect.ts";
 import { numberLists, otherVlans } from "../../../codec/cli/number-set.ts";
 import { UNMATCHED, isBlock } from "../../../codec/cli/pattern.ts";
 import type { NodeCommand } from "../../../codec/cli/predict/node-commands.ts";
@@ -69,10 +69,8 @@ export function settingStep(dialect: Dialect, state: CliState, edit: LineEdit): 
   };
 }
 
-function commandText({ secretCommands }: Dialect, edit: LineEdit): string {
-  const text = lineText(edit);
-  const rule = hasSecret(edit) ? secretCommands.find(({ line }) => line.test(text)) : undefined;
-  return rule === undefined ? text : text.replace(rule.line, rule.send);
+function commandText(dialect: Dialect, edit: LineEdit): string {
+  return hasSecret(edit) ? secretCommand(dialect, lineText(edit)) : lineText(edit);
 }
 
 export function removalStep(state: CliState, line: PlacedLine): Step {

@@ -6,8 +6,7 @@ import { applyOperations } from "../../../plan/compare/apply-operations.ts";
 import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import type { ShellRules } from "../../../plan/device/profile/cli-rules.ts";
 import { replyTimeouts } from "../../../plan/device/profile/write-rules.ts";
-import type { Operation } from "../../../plan/operation.ts";
-import { revealNode } from "../../../plan/render/reveal.ts";
+import { revealOperations } from "../../../plan/render/reveal.ts";
 import { ProviderError, isProviderError } from "../../error.ts";
 import { deviceError } from "../../transport/device-error.ts";
 import { formatSeconds } from "../../transport/limits.ts";
@@ -58,13 +57,10 @@ function commandsOf(
   shell: Shell,
   { base: { tree }, operations, reveal, commands: listed, written, undo }: Change,
 ): readonly Command[] {
-  const revealed = operations.map((each) =>
-    "after" in each ? ({ ...each, after: revealNode(each.after, each.path, { reveal }) } as Operation) : each,
-  );
   const dialect = requireDialect(shell, tree.schema);
-  const target = applyOperations(tree, revealed);
+  const target = applyOperations(tree, revealOperations(operations, { reveal }));
   if (undo !== undefined) return allowedUndo(dialect, tree, target, undo);
-  const rendered = commandsBetween(dialect, tree, target, { written });
+  const rendered = commandsBetween(dialect, tree, target, { written, writesSetup: true });
   if (rendered.kind === "error")
     throw new ProviderError({ code: "UnsupportedField", message: rendered.diagnostics[0]?.message ?? "" });
   if (listed !== undefined) requireListed(listed, rendered.value.commands);

@@ -40,7 +40,13 @@ import { type UnsentLinks, withUnsentStatuses } from "../../../services/ownershi
 import { deviceChange } from "../../changes/unsent-nodes.ts";
 import type { AcceptedSection } from "../../../contract/planned-devices.ts";
 import { admit } from "../../plans/guards.ts";
-import { desiredItemsFor, isReplaced, recordUncompared, replacedRefusal } from "../lifecycle/replacement.ts";
+import {
+  desiredItemsFor,
+  isReplaced,
+  recordRestoring,
+  recordUncompared,
+  replacedRefusal,
+} from "../lifecycle/replacement.ts";
 import { fileOf } from "../../../services/instance-details.ts";
 import { readWholeContent } from "../../../codec/json/content-reader.ts";
 import { type FirstNodes, firstNodes } from "./first-nodes.ts";
@@ -163,6 +169,7 @@ async function importRead(
   if (mode === "record" && keeps) {
     if (!unchanged) await recordUncompared(context.store, device, "not compared since its modules changed");
     await recordImported(context.store, device);
+    await recordRestoring(context.store, device);
   } else if (mode === "record") {
     await learnFromRevision(context, body);
     await forgetGuessedOrders(context.store, device);

@@ -4,9 +4,10 @@ import type { GraphStore } from "../../../graph/store.ts";
 import type { Item } from "../../../model/item.ts";
 import { isWithin } from "../../../model/path.ts";
 import type { Schema } from "../../../model/schema.ts";
+import type { DataTree } from "../../../model/tree.ts";
 import type { DesiredDevice } from "../../../services/desired-state.ts";
 import { retypeItem } from "../../../services/ownership/retype.ts";
-import { REPLACED, recordCondition } from "../record-condition.ts";
+import { REPLACED, RESTORING, hasCondition, recordCondition } from "../record-condition.ts";
 import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { RefusedError } from "../../refused-error.ts";
 
@@ -40,8 +41,18 @@ export function recordUncompared(store: GraphStore, id: string, message: string)
   return recordCondition(store, { id, type: "InSync", status: "unknown", reason: "NotCompared", message });
 }
 
-export async function isReplaced(store: GraphStore, id: string): Promise<boolean> {
-  return (await store.condition({ kind: "device", id }, REPLACED))?.status === "true";
+export function isReplaced(store: GraphStore, id: string): Promise<boolean> {
+  return hasCondition(store, id, REPLACED);
+}
+
+/** A device that was wiped may have kept its identity. */
+export function recordRestoring(store: GraphStore, id: string): Promise<void> {
+  const message = "it was imported with --keep-desired, and has not matched its desired configuration since";
+  return recordCondition(store, { id, type: RESTORING, status: "true", reason: "KeptDesired", message });
+}
+
+export async function awaitsRestore(store: GraphStore, id: string): Promise<boolean> {
+  return (await isReplaced(store, id)) || hasCondition(store, id, RESTORING);
 }
 
 export function replacedRefusal(name: string): string {
@@ -50,13 +61,22 @@ export function replacedRefusal(name: string): string {
 
 /** The desired nodes in the form of another schema, without those that it does not allow. */
 export function desiredItemsFor(desired: DesiredDevice, schema: Schema): readonly Item[] {
-  const typed = [...desired.items.values()].map(({ item }) => retypeItem(item, schema));
+  const items = Array.from(desired.items.values(), ({ item }) => item);
+  return itemsOf(fittedTree(items, schema).tree);
+}
+
+/** `unfit` has the paths of the nodes that the schema does not allow. */
+export function fittedTree(
+  items: readonly Item[],
+  schema: Schema,
+): { readonly tree: DataTree; readonly unfit: readonly string[] } {
+  const typed = items.map((item) => retypeItem(item, schema));
   const unfit = new Set(typed.flatMap(({ item, fits }) => (fits ? [] : item.path)));
   const kept = treeFromItems(
     schema,
     typed.flatMap(({ item }) => (isWithin(item.path, unfit) ? [] : item)),
   );
-  if (kept.kind === "ok") return itemsOf(kept.value);
+  if (kept.kind === "ok") return { tree: kept.value, unfit: [...unfit] };
   const why = kept.diagnostics[0]?.message ?? "it is invalid";
   throw new RefusedError(`the desired configuration does not fit the new modules: ${why}`, kept.diagnostics);
 }

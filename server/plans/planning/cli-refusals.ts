@@ -18,11 +18,11 @@ const TESTED = "Tested";
 
 const PROVIDER = "cli";
 
-/** It holds for the commit class that was tested. */
+/** It holds for the commit class that was tested. A test with a rollback timer also covers a write without one. */
 export async function recordCliTest(store: GraphStore, section: string, { passed }: TestReport): Promise<void> {
   const { cli, device, write } = await storedSection(store, section);
   if (cli === undefined || write === undefined) return;
-  const message = `the latest device test ${passed ? "passed" : "failed"}`;
+  const message = `the latest device test ${passed ? "passed" : "failed"}, with commit class ${write.commitClass}`;
   await recordCondition(store, {
     id: device,
     type: TESTED,
@@ -78,17 +78,21 @@ function needsTest({ providerOptions }: DeviceRecord, { shell, options }: Device
 }
 
 /** Only a session shows the commit class, so in a preview a passed test of any class counts. */
-async function missingTest(
+export async function missingTest(
   store: GraphStore,
   { id, name }: DeviceRecord,
   commitClass: string | undefined,
 ): Promise<readonly Reason[]> {
   const tested = await store.condition({ kind: "device", id }, TESTED);
-  if (tested?.status === "true" && (commitClass === undefined || tested.reason === commitClass)) return [];
+  if (tested?.status === "true" && [undefined, "direct", tested.reason].includes(commitClass)) return [];
   const remedy = `tenure device test ${name}`;
   const failure = tested?.status === "false" ? ", and its latest test failed" : "";
+  const gap =
+    tested?.status === "true"
+      ? "it now has a rollback timer, which its latest test did not cover"
+      : `writing to this platform has not been run on a real device${failure}`;
   const message =
-    `${name}: writing to this platform has not been run on a real device${failure}. Run: ${remedy}. ` +
+    `${name}: ${gap}. Run: ${remedy}. ` +
     `To write without a test, an admin runs: tenure device set ${name} --provider-option writeUntested=true`;
   return [{ ...deviceReason("untested", name, message), remedy }];
 }

@@ -40,7 +40,7 @@ async function changedCommands({ store, read, schemaOf }: GoalContext, digest: s
   const section = await storedSection(store, digest);
   const { name, cli } = section;
   const { planned, expected } = await loadSectionBase(read, await schemaOf(section.moduleSet), section);
-  const derived = plannedCommands(planned, expected, { written: cli?.written });
+  const derived = plannedCommands(planned, expected, { written: cli?.written, writesSetup: true });
   const stale = (how: string): readonly Reason[] => [
     deviceReason("commands-changed", name, `the commands for ${name} changed with its profile or with Tenure: ${how}`),
   ];
