@@ -25,6 +25,7 @@ import { UNREADABLE } from "./decode-text.ts";
 import type { XmlDialect } from "./xml/xml-dialect.ts";
 import { DataFindings, type DataPlace, type Problem, namePlace } from "./data-findings.ts";
 import { type GivenName, unknownNode } from "./unknown-node.ts";
+import { nodesText } from "./unmanaged-content.ts";
 
 /**
  * How the answer treats defaults (RFC 6243), which decides the origin of its leafs. A leaf that is tagged as default
@@ -105,7 +106,8 @@ export class TreeAssembler {
       this.#log.unmanaged("unknown-node", { message, place: namePlace(this.root, root) });
     }
     const tree = { schema: this.#schema, roots: this.root.children };
-    return this.#findings.result(this.#options.scope === undefined ? tree : this.#log.finish(tree));
+    const hasState = this.#skippedState > 0;
+    return this.#findings.result(this.#options.scope === undefined ? tree : this.#log.finish(tree, { hasState }));
   }
 
   /** An error, or an unmanaged node where the scope tolerates the reason. The message must not quote a value. */
@@ -163,7 +165,28 @@ export class TreeAssembler {
       place = parent;
     }
     this.#log.unmanaged("invalid-value", { message, place });
+    this.#log.keep({ place }, text);
     return undefined;
+  }
+
+  /**
+   * For a node that is unknown or skipped: takes its text, if that is kept. `shown` is the name of an unknown node as
+   * findings write it.
+   */
+  keeperOf(
+    parent: OpenParent,
+    schema: DataSchemaNode | undefined,
+    shown: string,
+  ): ((text: string) => void) | undefined {
+    const isKept =
+      schema === undefined
+        ? this.tolerates("unknown-node")
+        : schema.config && this.#options.scope?.exclusionOf(schema)?.reason === "secret-key";
+    if (!isKept) return undefined;
+    const at = schema === undefined ? { place: parent, below: shown } : { place: namePlace(parent, schema) };
+    return (text) => {
+      this.#log.keep(at, text, schema === undefined);
+    };
   }
 
   /** Is the node left out unread? One that the scope excludes is recorded as unmanaged. */
@@ -193,7 +216,9 @@ export class TreeAssembler {
         mark,
         "deactivated",
       );
-    } else if (kind === "unknown") {
+    } else if (kind === "harmless") {
+      if (place.parent === this.root) this.#log.remark(name, value);
+    } else {
       const problem = { code: "attribute-ignored", message: `annotation ${name} is ignored`, place } as const;
       if (/\b(?:operation|insert|tags|delete|replace|rename)$/u.test(name)) this.#log.ignoredEdit(problem);
       if (this.#options.scope !== undefined) this.#log.warn(problem.code, problem);
@@ -251,6 +276,7 @@ export class TreeAssembler {
       this.add(parent, position === undefined ? entry : { ...entry, position }, mark);
       return entry;
     } else if (this.tolerates("invalid-value")) {
+      this.#log.keep({ place: open }, nodesText(children.values()));
       if (open.invalidKeys !== undefined) return undefined;
       open.invalidKeys = new Map();
       this.#log.unmanaged("invalid-value", { message: "the entry lacks a readable key", place: open });
@@ -337,6 +363,8 @@ export class TreeAssembler {
       parent.children.set(key, merged);
       for (const each of conflicts) this.#conflicting(this.placeOf(each.parent, each.node));
       if (conflicts.length === 0) this.#repeated(namePlace(parent, node.schema));
+      for (const each of conflicts)
+        this.#log.keep({ place: this.placeOf(each.parent, each.node) }, nodesText([each.node]));
     } else if (known !== undefined) {
       const first = this.#mayExplain() ? parent.marks?.[[...parent.children.keys()].indexOf(key)] : undefined;
       this.duplicate(this.placeOf(parent, node), node.schema, mark, first);

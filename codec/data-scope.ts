@@ -4,6 +4,7 @@ import type { DataSchemaNode } from "../model/schema.ts";
 import type { DataTree } from "../model/tree.ts";
 import { type ReadWarning, UnmanagedIndex, type UnmanagedNode, type UnmanagedReason } from "../model/unmanaged.ts";
 import { type Problem, instancePath } from "./data-findings.ts";
+import { type UnmanagedContent, type UnmanagedText, nodesText, prunedNodes } from "./unmanaged-content.ts";
 
 export interface ReadScope {
   /** Faults that make a node unmanaged. All others are errors. */
@@ -19,6 +20,10 @@ export interface ReadTree extends DataTree {
   readonly readWarnings?: readonly ReadWarning[];
   /** The path of the first node with an ignored annotation that asks for an edit, such as `operation`. */
   readonly ignoredEdit?: string;
+  /** Absent if no unmanaged node was read. */
+  readonly unmanagedContent?: UnmanagedContent;
+  /** The dropped annotations of top-level nodes, as `NAME=VALUE` lines. */
+  readonly remarks?: string;
 }
 
 type Located = Pick<Problem, "place" | "below" | "message">;
@@ -31,6 +36,17 @@ export class ScopeLog {
   #ignoredEdit: Located | undefined;
   readonly #unmanaged: (Located & { readonly reason: UnmanagedReason })[] = [];
   readonly #warnings = new Map<string, Located & { readonly code: string; count: number }>();
+  readonly #texts: (Pick<Located, "place" | "below"> & { readonly text: string; readonly mayBeState: boolean })[] = [];
+  #remarks = "";
+
+  /** Keeps the content of a node that the tree does not get. The schema does not say whether an unknown node is state. */
+  keep(at: Pick<Located, "place" | "below">, text: string, mayBeState = false): void {
+    this.#texts.push({ ...at, text, mayBeState });
+  }
+
+  remark(name: string, value: string): void {
+    this.#remarks += `${name}=${value}\n`;
+  }
 
   unmanaged(reason: UnmanagedReason, { place, below, message }: Located): void {
     this.count += 1;
@@ -51,11 +67,13 @@ export class ScopeLog {
   }
 
   /** Removes the unmanaged nodes from the tree and lists the outermost ones, sorted by path. */
-  finish(tree: DataTree): ReadTree {
+  finish(tree: DataTree, { hasState }: { readonly hasState: boolean }): ReadTree {
     const all = this.#unmanaged.map((each) => ({ ...located(each), reason: each.reason }));
     const index = new UnmanagedIndex(all);
     return {
       ...index.prune(tree),
+      ...(all.length > 0 && { unmanagedContent: this.#content(tree, all, hasState) }),
+      ...(this.#remarks !== "" && { remarks: this.#remarks }),
       ...(this.#ignoredEdit && { ignoredEdit: located(this.#ignoredEdit).path }),
       unmanaged: all.filter((node) => index.covering(node.path) === node).sort((a, b) => compareText(a.path, b.path)),
       readWarnings: [...this.#warnings.values()].map((each) => ({
@@ -65,6 +83,28 @@ export class ScopeLog {
       })),
     };
   }
+
+  /** In a reply with state, an unknown node outside a `config` container may be a counter, and is not kept. */
+  #content(tree: DataTree, all: readonly UnmanagedNode[], hasState: boolean): UnmanagedContent {
+    const texts: UnmanagedText[] = [];
+    for (const { text, mayBeState, ...at } of this.#texts) {
+      const { path } = located({ ...at, message: "" });
+      if (!hasState || !mayBeState || isInConfigContainer(path)) texts.push({ path, text });
+    }
+    const inactive = all.filter(({ reason }) => reason === "deactivated");
+    const faulty = new UnmanagedIndex(all.filter(({ reason }) => reason !== "deactivated"));
+    const sound = faulty.prune(tree, ({ path }, node) => texts.push({ path, text: nodesText([node]) }));
+    const deactivated = prunedNodes(sound, new UnmanagedIndex(inactive));
+    return {
+      ...(deactivated.roots.size > 0 && { deactivated }),
+      texts: texts.sort((a, b) => compareText(a.path, b.path)),
+    };
+  }
+}
+
+/** In the style of OpenConfig. */
+export function isInConfigContainer(path: string): boolean {
+  return /[/:]config(\/|$)/u.test(path);
 }
 
 function located({ place, below, message }: Located): { readonly path: string; readonly message: string } {

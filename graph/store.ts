@@ -37,6 +37,7 @@ import { ClockWatch } from "./clock/clock-watch.ts";
 import { type UptimeSource, machineUptime } from "./clock/machine-uptime.ts";
 import { SkippedChecks } from "./disk/skipped-checks.ts";
 import { RunningHistory } from "./running/running-history.ts";
+import { checkVersions, neededByVersions } from "./running/check-versions.ts";
 
 export interface StoreOptions extends UptimeSource {
   readonly dataFolder: string;
@@ -102,6 +103,8 @@ export interface GraphStore extends StoreReads, StoreWrites {
    * once. Errors: `no-space` where another graph like this one would find no room; `document-missing`, `document-damaged`, `snapshot-differs` before anything was dropped.
    */
   prune(request: PruneRequest): Promise<PruneReport>;
+  /** Deletes the running versions of a device that had been replaced before a time, in epoch milliseconds. */
+  expireVersions(device: string, before: number): Promise<void>;
   /** What `prune` would drop; changes nothing. */
   previewPrune(before: Date, plansSince?: string): Promise<PruneReport>;
   /**
@@ -194,8 +197,19 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     const superseded = await openSupersededLog(paths.access, files);
     closers.push(() => superseded.close());
     const deviceName = async (id: string): Promise<string> => (await reads.device(id))?.name ?? id;
-    const audit = new AuditLog({ folder: paths.access, files, clock, journal, deviceName, graph: availability });
+    const running = await RunningHistory.open(paths.running, files, documents);
+    const { versions } = running;
+    const audit = new AuditLog({
+      folder: paths.access,
+      files,
+      clock,
+      journal,
+      versions,
+      deviceName,
+      graph: availability,
+    });
     closers.push(() => audit.close());
+    closers.push(() => running.close());
     const space = new DiskSpace(paths, options.reserveBytes);
     const { writes, exclusive, writing, rebuild, record } = createWrites({
       journal,
@@ -210,8 +224,6 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
     });
     closers.push(() => exclusive(() => Promise.resolve()));
     const sealedDocuments = openSealedDocuments(paths.sealedDocuments, files);
-    const running = await RunningHistory.open(paths.running, files, documents);
-    closers.push(() => running.close());
     /** Whoever reads the whole journal or changes its files takes its turn. */
     const upkeep = createMutex();
     closers.push(() => upkeep.run(() => Promise.resolve()));
@@ -225,6 +237,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       writing,
       record,
       openTransactions: () => transactions.list(),
+      neededByVersions: () => neededByVersions(versions),
       isAnswered: async (key) => (await reads.answerTo("prune", key)) !== undefined,
     };
     return {
@@ -250,7 +263,17 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
       audit,
       running,
       announce: (api) => claim.announce(api),
-      check: () => upkeep.run(async () => [...(await checkStore(checking)), ...(await audit.check())]),
+      check: () =>
+        upkeep.run(async () => [
+          ...(await checkStore(checking)),
+          ...(await audit.check()),
+          ...(await checkVersions(versions, { documents, sealedDocuments })),
+        ]),
+      expireVersions: (device, before) =>
+        upkeep.run(async () => {
+          await audit.catchUp();
+          await versions.expire(device, before);
+        }),
       prune: (request) =>
         upkeep.run(async () => {
           space.requireToFinish("a prune", await files.size(join(paths.graph, "graph.lbug")));
@@ -265,6 +288,8 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
         upkeep.run(async () => {
           const shortage = space.shortage();
           if (shortage !== undefined && space.isSharedWith(folder)) throw shortage;
+          await running.settled();
+          await running.reads.save();
           return writeBackup(
             {
               journal,

@@ -1,6 +1,6 @@
 /** Unmanaged nodes: configuration that exists on a device but is not part of the data tree read from it. */
 import { formatSegment, listPathText, parentPathText } from "./path.ts";
-import { type Children, type DataTree, hasChildren, segmentOf } from "./tree.ts";
+import { type Children, type DataNode, type DataTree, hasChildren, segmentOf } from "./tree.ts";
 
 export const UNMANAGED_REASONS = [
   "unknown-node",
@@ -56,7 +56,7 @@ export class UnmanagedIndex {
   }
 
   /** The tree without its nodes at unmanaged paths. */
-  prune(tree: DataTree, onPruned: (node: UnmanagedNode) => void = () => undefined): DataTree {
+  prune(tree: DataTree, onPruned: (unmanaged: UnmanagedNode, node: DataNode) => void = () => undefined): DataTree {
     if (this.#at.size === 0) return tree;
     const kept = (children: Children, above: string): Children => {
       const result = new Map(children);
@@ -64,7 +64,7 @@ export class UnmanagedIndex {
         const path = `${above}/${formatSegment(segmentOf(node), node.schema.parent?.module)}`;
         const unmanaged = this.#at.get(path) ?? this.#at.get(enclosing(path));
         if (unmanaged !== undefined) {
-          onPruned(unmanaged);
+          onPruned(unmanaged, node);
           result.delete(key);
         } else if (hasChildren(node) && this.#below.has(path)) {
           const left = kept(node.children, path);

@@ -4,7 +4,7 @@ import { withoutStateEntries } from "../model/key-targets.ts";
 import { formatInstancePath, isInSubtree } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import type { Children } from "../model/tree.ts";
-import type { ReadTree } from "../codec/data-scope.ts";
+import { type ReadTree, isInConfigContainer } from "../codec/data-scope.ts";
 import { dataFromJson } from "../codec/json/data-from-json.ts";
 import type { JsonValue } from "../codec/json/json-value.ts";
 import { readJsonReply } from "../codec/json/reply-reader.ts";
@@ -17,7 +17,9 @@ import { ProviderError, ProviderErrorCode } from "./error.ts";
 import type { DeviceConnection } from "./capability.ts";
 import { parseOnce } from "./transport/reply-cache.ts";
 
-export interface ConfigRead extends ScopedRead {
+export interface ConfigRead extends ScopedRead, Pick<ReadTree, "unmanagedContent"> {
+  /** The text in which the patterns of a profile's `facts` are searched. It may hold secrets. */
+  readonly remarks?: string;
   /** Entity-tag of the datastore (RFC 8040, 3.4.1.2), if the protocol has one. */
   readonly entityTag?: string;
   /** The device named identities with their module in the keys of its paths (gNMI). */
@@ -89,8 +91,9 @@ export interface ReadContext extends Omit<ConfigRead, keyof ScopedRead> {
 /** Completes a read made with `deviceReadOptions`. Throws ProtocolError if the reader returned no tree. */
 export function configRead(read: Result<ReadTree>, { target, profile, ...facts }: ReadContext): ConfigRead {
   if (read.kind === "ok") {
-    const { schema, roots, unmanaged = [], readWarnings: warnings = [] } = read.value;
-    return { ...facts, tree: { schema, roots }, unmanaged, warnings };
+    const { schema, roots, unmanaged = [], readWarnings: warnings = [], unmanagedContent, remarks } = read.value;
+    const others = { ...(unmanagedContent && { unmanagedContent }), ...(remarks !== undefined && { remarks }) };
+    return { ...facts, tree: { schema, roots }, unmanaged, warnings, ...others };
   }
   const syntax = read.diagnostics.find(({ code }) => code === "json-syntax" || code === "xml-syntax");
   if (syntax !== undefined)
@@ -115,7 +118,7 @@ export function configRead(read: Result<ReadTree>, { target, profile, ...facts }
 
 /** For replies that may include state. An entry whose `config` is unreadable is configuration, and stays. */
 export function withoutState(read: ConfigRead): ConfigRead {
-  const unreadable = (read.unmanaged ?? []).filter(({ path }) => /[/:]config(\/|$)/u.test(path));
+  const unreadable = (read.unmanaged ?? []).filter(({ path }) => isInConfigContainer(path));
   const tree = withoutStateEntries(read.tree, (entry) =>
     unreadable.some(({ path }) => isInSubtree(path, formatInstancePath(entry))),
   );

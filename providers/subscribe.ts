@@ -6,7 +6,7 @@ export type ConfigEvent =
   /** The subscription is active: every later change is reported. */
   | { readonly kind: "subscribed" }
   /** A reason to read the device. The paths are in the protocol's notation; values are left out, as they may be secret. */
-  | { readonly kind: "changed"; readonly paths: readonly string[] };
+  | { readonly kind: "changed"; readonly paths: readonly string[]; readonly user?: string };
 
 export interface WatchConfig {
   /** Runs until the caller leaves the loop. Throws if the subscription ends, since changes would then go unnoticed. */

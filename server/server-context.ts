@@ -23,6 +23,7 @@ import type { GoalNotes } from "./devices/goal-notes.ts";
 import { GoalCache } from "./devices/goal-cache.ts";
 import { Caches } from "./caches.ts";
 import type { AcceptedPolicies } from "./policies/accepted-policies.ts";
+import { ReadMemory } from "./running/read-memory.ts";
 
 export interface ServerOptions {
   readonly store: GraphStore;
@@ -53,6 +54,7 @@ export interface ServerContext extends CompileContext, Pick<ServerOptions, "vali
   readonly credentials: CredentialGuard;
   /** By device id, the time of the last successful read. The journal records only a change of result. */
   readonly readTimes: Map<string, number>;
+  readonly readMemory: ReadMemory;
   readonly logDefect: (error: Error) => void;
   readonly read: (digest: string) => Promise<string>;
   readonly profileOf: (device: DeviceRecord) => DeviceProfile;
@@ -94,6 +96,7 @@ export function serverContext({
     goals,
     credentials: new CredentialGuard(),
     readTimes: new Map(),
+    readMemory: new ReadMemory(),
     read,
     schemaOf: (moduleSet) => schemas.get(moduleSet),
     profileOf: deviceProfile,

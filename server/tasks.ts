@@ -13,6 +13,8 @@ const TASKS = {
   "data-loss": { job: "check for lost data", everyMs: 2000, retryMs: [2000, 10_000] },
   credentials: { job: "save the state of credentials", retryMs: [2000, 60_000] },
   "read-times": { job: "save the times of device reads", everyMs: 120_000, retryMs: [60_000, 120_000] },
+  "last-reads": { job: "save the last reads of running history", everyMs: 30_000, retryMs: [30_000, 120_000] },
+  "expire-versions": { job: "delete expired running versions", everyMs: 3_600_000, retryMs: [60_000, 3_600_000] },
   "waiting-resources": { job: "plan waiting resources", everyMs: 2000, retryMs: [2000, 60_000] },
   compliance: { job: "check compliance", everyMs: 2000, restFactor: 4, retryMs: [60_000, 60_000] },
   "drift-checks": { job: "start drift checks", everyMs: 1000, retryMs: [2000, 10_000] },

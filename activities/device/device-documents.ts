@@ -28,8 +28,12 @@ import type { Operation } from "../../plan/operation.ts";
 import { revealOperations } from "../../plan/render/reveal.ts";
 import { revealer } from "./reveal-secrets.ts";
 import { requireSafetySettings } from "./safety-settings.ts";
-import { treeOfContent } from "../../graph/documents/content-trees.ts";
+import { contentText, treeOfContent } from "../../graph/documents/content-trees.ts";
 import { type Identify, hasIdentities, withIdentities } from "../../codec/cli/line-identity.ts";
+import type { KeptRead } from "../../contract/read-report.ts";
+import { encryptUnmanaged } from "../../server/running/unmanaged-texts.ts";
+import { ReadReports } from "./read-reports.ts";
+import { factsOfRead } from "./reported-facts.ts";
 
 /** A read of a device as it was kept. */
 export interface KeptObservation extends StoredRead {
@@ -40,6 +44,7 @@ export interface KeptObservation extends StoredRead {
 
 export class DeviceDocuments {
   readonly lastReads: LastReads;
+  readonly reports: ReadReports;
   readonly #owner: ServerClient;
   readonly #secrets: SecretBox;
   readonly #schemas: SchemaCache;
@@ -48,6 +53,7 @@ export class DeviceDocuments {
 
   constructor(owner: ServerClient, secrets: SecretBox) {
     this.lastReads = new LastReads(secrets);
+    this.reports = new ReadReports(owner);
     this.#owner = owner;
     this.#secrets = secrets;
     this.#schemas = new SchemaCache((digest) => owner.getDocument(digest));
@@ -111,25 +117,56 @@ export class DeviceDocuments {
     const { tree, scope } = await this.#keepParts(device, known.profile, read, preview);
     const { text, isExact } = writeContent(tree);
     const content = await this.put(text);
-    const observation = await this.#keepObservation(device, known, { read, content, scope });
-    if (!preview) this.lastReads.remember(device, known.knowledge, read, { observation, content, scope });
+    const stored = await this.#keepRead(device, known, { read, content, scope }, preview);
     // The tree of the document shares its entries and its validation with an equal goal.
     const treeOf = (): DataTree =>
       isExact ? treeOfContent(tree.schema, text, { digest: content, similar: tree }) : tree;
-    return { observation, content, treeOf, read, scope };
+    return { ...stored, treeOf, read };
   }
 
-  /** `keep` for a read that is known to have this stored content. Returns the digest of the observation. */
+  /** `keep` for a read that is known to have this stored content. */
   async keepStored(
     device: DeviceReference,
     known: DeviceKnowledge,
     read: ConfigRead,
     content: string,
-  ): Promise<string> {
+  ): Promise<StoredRead> {
     const { scope } = await this.#keepParts(device, known.profile, read, false);
-    const observation = await this.#keepObservation(device, known, { read, content, scope });
-    this.lastReads.remember(device, known.knowledge, read, { observation, content, scope });
-    return observation;
+    return this.#keepRead(device, known, { read, content, scope }, false);
+  }
+
+  /** A preview has more secrets than other reads, so it is neither remembered nor a version. */
+  async #keepRead(
+    device: DeviceReference,
+    known: DeviceKnowledge,
+    parts: Pick<KeptObservation, "read" | "content" | "scope">,
+    preview: boolean,
+  ): Promise<StoredRead> {
+    const { read, content, scope } = parts;
+    const observation = await this.#keepObservation(device, known, parts);
+    const kept = preview ? undefined : await this.#keepVersion(device, known.profile, parts).catch(() => undefined);
+    const stored = { observation, content, scope, kept };
+    this.lastReads.remember(device, known.knowledge, read, stored);
+    return stored;
+  }
+
+  /** Stores what a version has and an observation lacks. */
+  async #keepVersion(
+    device: DeviceReference,
+    profile: DeviceProfile,
+    { read, content, scope }: Pick<KeptObservation, "read" | "content" | "scope">,
+  ): Promise<KeptRead> {
+    const { deactivated, texts = [] } = read.unmanagedContent ?? {};
+    return {
+      moduleSet: device.moduleSet ?? "",
+      profile: profile.name,
+      keyId: this.#secrets.keyId,
+      content,
+      scopeReport: scope.scopeReport,
+      deactivated: deactivated && (await this.put(contentText(await this.seal(device, profile, deactivated)))),
+      unmanaged: await encryptUnmanaged(texts, { device: device.id, box: this.#secrets, owner: this.#owner }),
+      facts: factsOfRead(profile, read),
+    };
   }
 
   async #keepParts(

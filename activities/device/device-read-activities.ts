@@ -13,6 +13,8 @@ import { makeSection } from "./plan-section.ts";
 import type { SectionRequest } from "./section-request.ts";
 import type { PlannedSection } from "../../contract/planned-devices.ts";
 import type { OwnLogin } from "../../plan/section/own-login.ts";
+import type { ReadSource } from "../../contract/api/running/views.ts";
+import type { StoredRead } from "./last-reads.ts";
 
 export interface DeviceReadOptions extends SessionServices {
   readonly documents: DeviceDocuments;
@@ -46,6 +48,17 @@ export function createDeviceReadActivities(services: DeviceReadOptions): DeviceR
     );
   }
 
+  async function recorded<Read extends StoredRead>(
+    device: DeviceReference,
+    source: ReadSource,
+    read: () => Promise<Read>,
+  ): Promise<Read> {
+    const started = performance.now();
+    const stored = await read();
+    await documents.reports.send(device.id, stored, { source, started });
+    return stored;
+  }
+
   function section(
     { connection, knowledge, login }: ReadSession,
     wish: Pick<SectionRequest, "purpose" | "target" | "direction" | "options" | "paths" | "decisionMs"> & {
@@ -68,13 +81,17 @@ export function createDeviceReadActivities(services: DeviceReadOptions): DeviceR
   return {
     observeDevice: ({ device, preview }) =>
       withSession(device, async ({ connection, knowledge }) => {
-        const { observation, content } = await documents.observe(device, connection, knowledge, preview);
+        const observe = (): Promise<KeptObservation> => documents.observe(device, connection, knowledge, preview);
+        const { observation, content } = await (preview === true ? observe() : recorded(device, "import", observe));
         return { observation, content };
       }),
 
     planDevice: (wish) =>
       withSession(wish.target.device, async (session) => {
-        const observed = await documents.observe(wish.target.device, session.connection, session.knowledge);
+        const { device } = wish.target;
+        const observed = await recorded(device, "plan", () =>
+          documents.observe(device, session.connection, session.knowledge),
+        );
         return section(session, { ...wish, purpose: "plan", observed });
       }),
 
@@ -84,7 +101,9 @@ export function createDeviceReadActivities(services: DeviceReadOptions): DeviceR
       withSession(target.device, async (session) => {
         const subject = { device: target.device.id, revision: target.revision };
         const last = documents.lastReads.inSync(target);
-        const observed = await documents.observeChange(target.device, session.connection, session.knowledge, last);
+        const observed = await recorded(target.device, "drift-check", () =>
+          documents.observeChange(target.device, session.connection, session.knowledge, last),
+        );
         if (!("read" in observed))
           return { kind: "in-sync", ...subject, observation: observed.observation, ...observed.scope };
         const found = await section(session, { ...DRIFT_CHECK, target, observed });

@@ -9,6 +9,7 @@ import type { ScopeSummary } from "../../contract/workflows/observation.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { ConfigRead } from "../../providers/read.ts";
 import { cacheEntries } from "../../runtime/cache-budget.ts";
+import type { KeptRead } from "../../contract/read-report.ts";
 
 /** The documents that were stored for a read. */
 export interface StoredRead {
@@ -17,6 +18,8 @@ export interface StoredRead {
   /** Digest of its content. */
   readonly content: string;
   readonly scope: ScopeSummary;
+  /** For running history. Undefined if the unmanaged nodes could not be stored. */
+  readonly kept: KeptRead | undefined;
 }
 
 export interface LastRead extends StoredRead {
@@ -44,7 +47,7 @@ export class LastReads {
 
   /** `knowledge` is the digest of the profile that the device was read with. */
   remember(device: DeviceReference, knowledge: string, read: ConfigRead, stored: StoredRead): void {
-    if (read.reply?.roots !== read.tree.roots) return;
+    if (read.reply?.roots !== read.tree.roots || stored.kept === undefined) return;
     this.#entries.set(device.id, {
       ...stored,
       reply: read.reply.digest,

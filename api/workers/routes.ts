@@ -20,7 +20,7 @@ const OCTETS = "application/octet-stream";
 
 export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, options: WorkerOptions): void {
   const { store } = context;
-  const service = workerService(store, context.credentials);
+  const service = workerService(context);
   const watches = (): WatchService => requireWatches(options.watches);
   app.addContentTypeParser(OCTETS, { parseAs: "buffer", bodyLimit: MAX_CIPHERTEXT_BYTES }, (_request, body, done) => {
     done(null, body);
@@ -47,6 +47,7 @@ export function addWorkerRoutes(app: FastifyInstance, context: RequestContext, o
   route(app, "POST /internal/v1/devices/:device/lessons", async ({ params, body }) =>
     service.recordBehaviour((await findDevice(store, params.device)).id, body),
   );
+  route(app, "POST /internal/v1/reads", ({ body }) => service.recordRead(body));
   route(app, "PUT /internal/v1/ciphertexts/:keyId/:hmac", ({ params, request }) =>
     service.putCiphertext(params, request.body as Uint8Array),
   );

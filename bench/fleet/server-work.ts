@@ -22,7 +22,6 @@ import { MODULE_SET, MODULE_SET_DOCUMENTS, deviceRecord } from "../graph/network
 import { addDevice, openBenchStore } from "../graph/writes.ts";
 import { configuration } from "./models.ts";
 import { serviceDocument } from "./lab.ts";
-import { CredentialGuard } from "../../server/credentials/credential-guard.ts";
 
 const [folder = "", count, leafs, part] = process.argv.slice(2);
 const records = Array.from({ length: Number(count) }, (_, index) => deviceRecord(index + 1));
@@ -45,10 +44,7 @@ async function timed<T>(name: string, work: () => Promise<T>): Promise<T> {
 async function imports(): Promise<void> {
   for (const text of MODULE_SET_DOCUMENTS) await store.documents.put(text);
   for (let number = 1; number <= records.length; number += 1) await addDevice(store, number);
-  const documents = new DeviceDocuments(
-    inProcessClient(store, new CredentialGuard()),
-    await openSecretBox(join(folder, "keys")),
-  );
+  const documents = new DeviceDocuments(inProcessClient(context), await openSecretBox(join(folder, "keys")));
   const schema = await context.schemaOf(MODULE_SET);
   const importAll = (submission: string, mtu: number, expected: string): Promise<void> =>
     timed(submission, async () => {

@@ -161,6 +161,7 @@ function ownerOf(store: GraphStore): ServerClient {
     putDocuments: (contents) => store.documents.putAll(contents),
     fence: refuse,
     recordBehaviour: refuse,
+    recordRead: () => Promise.resolve(),
     announceSave: refuse,
     holdsLock: refuse,
     putCiphertext: refuse,

@@ -127,7 +127,7 @@ class JsonDataReader {
       }
       const schema = known?.schema ?? this.#schemaOf(cursor, parent, name);
       if (schema === undefined || (known === undefined && this.#assembler.skips(parent, schema))) {
-        cursor.value();
+        this.#leaveOut(cursor.value(), parent, schema, name);
         continue;
       }
       // A leaf that stands twice is found among the children.
@@ -143,6 +143,12 @@ class JsonDataReader {
       this.#member(cursor, known ?? members.add(name, schema, this.#isSecret?.(schema)), parent);
     }
     if (annotations !== undefined) this.#annotate(parent, annotations);
+  }
+
+  /** Members are sorted, because a device may send them in any order. */
+  #leaveOut(json: JsonValue, parent: OpenParent, schema: DataSchemaNode | undefined, name: string): void {
+    if (this.#assembler.isIgnored(parent, name)) return;
+    this.#assembler.keeperOf(parent, schema, name)?.(formatJson(json, { layout: "canonical" }));
   }
 
   #schemaOf(cursor: JsonCursor, parent: OpenParent, name: string): DataSchemaNode | undefined {

@@ -73,10 +73,10 @@ export interface OpenLeaf {
   refused: boolean;
 }
 
+/** An element that is taken whole: anydata, or an unmanaged node. */
 interface OpenOpaque {
-  readonly schema: AnydataSchema;
   readonly builder: XmlTreeBuilder;
-  readonly end: number;
+  readonly take: (element: XmlElement) => void;
 }
 
 /**
@@ -167,7 +167,8 @@ export class XmlDataReader implements XmlHandler {
       this.#passedOver = 1;
     } else if (!this.#openKeyword(start, end)) {
       const schema = this.#schemaOf(start);
-      if (schema === undefined && !this.#assembler.isIgnored(this.#parent, start.name)) {
+      const isIgnored = schema === undefined && this.#assembler.isIgnored(this.#parent, start.name);
+      if (schema === undefined && !isIgnored) {
         const { name, namespace } = start;
         const given = { name, qualifier: { kind: "namespace", uri: namespace } } as const;
         this.#assembler.unknown(this.#parent, this.#nameOf(start), given, end);
@@ -175,9 +176,27 @@ export class XmlDataReader implements XmlHandler {
       if (start.attributes.length > 0 && !this.#assembler.tolerates("invalid-value")) {
         this.#refuseEdit(start, { place: this.#parent, below: this.#nameOf(start) }, end);
       }
-      if (schema === undefined || this.#assembler.skips(this.#parent, schema)) this.#passedOver = 1;
+      if (isIgnored) this.#passedOver = 1;
+      else if (schema === undefined || this.#assembler.skips(this.#parent, schema)) this.#leaveOut(schema, start);
       else this.#openNode(schema, start, end);
     }
+  }
+
+  #leaveOut(schema: DataSchemaNode | undefined, start: XmlElementStart): void {
+    const keep = this.#assembler.keeperOf(this.#parent, schema, this.#nameOf(start));
+    if (keep === undefined) {
+      this.#passedOver = 1;
+      return;
+    }
+    this.#openOpaque(start, (element) => {
+      const text = formatOpaqueXml(element);
+      keep(text.kind === "ok" ? text.value : JSON.stringify(element));
+    });
+  }
+
+  #openOpaque(start: XmlElementStart, take: OpenOpaque["take"]): void {
+    this.#opaque = { builder: new XmlTreeBuilder(), take };
+    this.#opaque.builder.open(start);
   }
 
   text(value: string): void {
@@ -201,8 +220,11 @@ export class XmlDataReader implements XmlHandler {
     if (this.#passedOver > 0) {
       this.#passedOver -= 1;
     } else if (this.#opaque !== undefined) {
-      this.#opaque.builder.close();
-      if (this.#opaque.builder.root !== undefined) this.#closeOpaque(this.#opaque, this.#opaque.builder.root);
+      const { builder, take } = this.#opaque;
+      builder.close();
+      if (builder.root === undefined) return undefined;
+      this.#opaque = undefined;
+      take(builder.root);
     } else if (this.#leaf !== undefined) {
       this.#closeLeaf(this.#leaf);
     } else {
@@ -264,8 +286,9 @@ export class XmlDataReader implements XmlHandler {
       case "anydata":
       case "anyxml":
         this.#annotate(start, namePlace(this.#parent, schema), end);
-        this.#opaque = { schema, builder: new XmlTreeBuilder(), end };
-        this.#opaque.builder.open(start);
+        this.#openOpaque(start, (element) => {
+          this.#addOpaque(schema, element, end);
+        });
     }
   }
 
@@ -290,8 +313,7 @@ export class XmlDataReader implements XmlHandler {
     }
   }
 
-  #closeOpaque({ schema, end }: OpenOpaque, element: XmlElement): void {
-    this.#opaque = undefined;
+  #addOpaque(schema: AnydataSchema, element: XmlElement, end: number): void {
     const parent = this.#parent;
     if (schema.kind === "anydata" && element.children.some((child) => child.kind === "text" && !isBlank(child.value))) {
       // RFC 7950 section 7.10: what stands in an anydata is nodes; an anyxml may hold anything.

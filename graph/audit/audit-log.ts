@@ -1,6 +1,6 @@
 /**
- * The audit log holds API requests and a copy of the journal's decisions, and is never pruned. It catches up with the
- * journal before each use, so a crash loses no decision and a journal write never waits for it.
+ * The audit log holds API requests and a copy of the journal's decisions and of the running versions, and is never pruned.
+ * It catches up with both before each use, so a crash loses none of them and their writes never wait for it.
  */
 import type { AuditEntry, AuditEvent } from "../../contract/api/identity/views.ts";
 import type { CheckFinding } from "../check/finding.ts";
@@ -8,17 +8,20 @@ import type { FileOperations } from "../disk/files.ts";
 import type { Journal } from "../journal/journal.ts";
 import { createMutex } from "../mutex.ts";
 import type { GraphAvailability } from "../start/graph-availability.ts";
-import { isStoreError } from "../store-error.ts";
+import { isLostDocument, isStoreError } from "../store-error.ts";
 import { AuditSegments, SEGMENT_ENTRIES, segmentOf } from "./audit-segments.ts";
-import { DRIFT, IN_SYNC, journalEvent, syncResult, unplannedDevice } from "./journal-events.ts";
+import { DRIFT, IN_SYNC, journalEvent, syncResult, unplannedDevice, versionEntry } from "./journal-events.ts";
 import { type AuditFilter, SegmentSummary, matchesFilter } from "./segment-summary.ts";
 import { getOrCreate } from "../../model/grouped.ts";
+import type { VersionStore } from "../running/version-store.ts";
+import { versionView } from "../running/version-view.ts";
 
 interface AuditSources {
   readonly folder: string;
   readonly files: FileOperations;
   readonly clock: () => Date;
   readonly journal: Journal;
+  readonly versions?: Pick<VersionStore, "after">;
   readonly deviceName: (id: string) => Promise<string>;
   /** The source of device names. */
   readonly graph?: GraphAvailability;
@@ -34,6 +37,8 @@ export class AuditLog {
   readonly #summaries = new Map<number, SegmentSummary>();
   /** The last journal record that was considered. */
   #position = 0;
+  /** The sequence number of the last running version that has an entry. */
+  #lastVersion = 0;
   #isLoaded = false;
 
   constructor(sources: AuditSources) {
@@ -91,7 +96,8 @@ export class AuditLog {
       const end = journalEntries === "copy" ? this.#sources.journal.last.n : this.#position;
       const time = this.#sources.clock().toISOString();
       const copied = end > this.#position ? await this.#newJournalEntries() : [];
-      await this.#segments.append([...copied, ...events.map((event) => ({ time, ...event }))], this.#track);
+      const changes = await this.#newVersionEntries();
+      await this.#segments.append([...copied, ...changes, ...events.map((event) => ({ time, ...event }))], this.#track);
       this.#position = Math.max(this.#position, end);
     });
   }
@@ -100,10 +106,20 @@ export class AuditLog {
     const { id, time, record, device, action } = entry;
     getOrCreate(this.#summaries, segmentOf(id), () => new SegmentSummary(time)).add(entry);
     this.#position = record ?? this.#position;
+    if (entry.version !== undefined) this.#lastVersion = Number(entry.version.cursor);
     if (device === undefined) return;
     if (action === DRIFT) this.#drifted.add(device);
     else this.#drifted.delete(device);
   };
+
+  /** A damaged file of versions, which `admin check` reports, must not stop the audit log. */
+  async #newVersionEntries(): Promise<readonly Omit<AuditEntry, "id">[]> {
+    const versions = await this.#sources.versions?.after(this.#lastVersion, Infinity).catch((error: unknown) => {
+      if (isLostDocument(error)) return [];
+      throw error;
+    });
+    return (versions ?? []).map(versionView).map(versionEntry);
+  }
 
   async #newJournalEntries(): Promise<readonly Omit<AuditEntry, "id">[]> {
     const { journal, deviceName } = this.#sources;

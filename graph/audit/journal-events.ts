@@ -1,9 +1,11 @@
-/** The audit events that journal records stand for. */
-import type { AuditEvent } from "../../contract/api/identity/views.ts";
+/** The audit events that journal records and running versions stand for. */
+import type { AuditEntry, AuditEvent } from "../../contract/api/identity/views.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import type { PlanEntry } from "../journal/plan-record.ts";
 import type { JournalEntry } from "../journal/record.ts";
 import { sourceOf } from "../../contract/decision-source.ts";
+import type { RunningVersion } from "../../contract/api/running/views.ts";
+import { authorText, changeText } from "../../contract/version-labels.ts";
 
 export const DRIFT = "device.drift";
 export const IN_SYNC = "device.in-sync";
@@ -87,4 +89,11 @@ export function syncResult({
 }: JournalEntry): { readonly device: string; readonly hasDrift: boolean } | undefined {
   if (kind !== "condition" || body.type !== "InSync" || body.subject.kind !== "device") return undefined;
   return body.status === "unknown" ? undefined : { device: body.subject.id, hasDrift: body.status === "false" };
+}
+
+/** A user that the device names is not one of Tenure's, so it is no `actor`. */
+export function versionEntry(version: RunningVersion): Omit<AuditEntry, "id"> {
+  const { time, name: subject, author } = version;
+  const detail = `version ${String(version.version)}, ${changeText(version)}, author: ${authorText(author)}`;
+  return { time, action: "device.changed", result: "ok", subject, detail, version };
 }

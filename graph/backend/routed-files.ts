@@ -5,7 +5,7 @@ import type { StoredFiles } from "./postgres/stored-files.ts";
 
 /** Entries of the data directory. */
 const STORED =
-  /^(journal(\.incoming)?|documents|secrets|locks|running|sources|access(\.before-restore-[^/]+)?|(drift-watches|temporal-identity)\.json)(\/|$)/u;
+  /^(journal(\.incoming)?|documents|secrets|locks|sources|(access|running)(\.before-restore-[^/]+)?|(drift-watches|temporal-identity)\.json)(\/|$)/u;
 
 /** In the database while `tenure store move` is unfinished. */
 export const MOVE_MARK = "move";

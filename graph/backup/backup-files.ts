@@ -23,6 +23,8 @@ export interface BackupManifest {
   readonly secrets: FileList;
   /** The user directory and the audit log; absent if there are none. */
   readonly access?: readonly ListedFile[];
+  /** Running history; absent if there is none. */
+  readonly running?: readonly ListedFile[];
   /** By path in the data directory; absent if there are none. */
   readonly settings?: readonly ListedFile[];
 }
@@ -50,6 +52,7 @@ export function backupPaths(folder: string) {
     secrets: join(folder, "secrets"),
     settings: join(folder, "settings"),
     access: join(folder, "access"),
+    running: join(folder, "running"),
     secretList: join(folder, "secrets.txt"),
   };
 }

@@ -13,7 +13,7 @@ import { noticeLoss } from "../losses/loss-log.ts";
 import { StoreError } from "../store-error.ts";
 import { type BackupManifest, backupBroken, backupPaths, fileWriter } from "./backup-files.ts";
 import { type ProvenBackup, verifyBackup } from "./verify-backup.ts";
-import { readAccessFile } from "./access-files.ts";
+import { COPIED_FOLDERS, readFolderFile } from "./folder-files.ts";
 import { readSettingsFile } from "./settings-files.ts";
 
 export interface RestoreOptions {
@@ -88,9 +88,11 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
     if ((await files.size(target)) === undefined)
       await writer.write(target, await readSettingsFile(source.settings, file, files));
   }
-  await setAside(paths.access, files);
-  for (const file of backup.manifest.access ?? [])
-    await writer.write(join(paths.access, file.name), await readAccessFile(source.access, file, files));
+  for (const folder of COPIED_FOLDERS) {
+    await setAside(paths[folder], files);
+    for (const file of backup.manifest[folder] ?? [])
+      await writer.write(join(paths[folder], file.name), await readFolderFile(source, folder, file, files));
+  }
   const incoming = `${paths.journal}.incoming`;
   await files.remove(incoming);
   await files.makeFolder(incoming);
@@ -107,7 +109,7 @@ async function copyInto(paths: DataPaths, backup: ProvenBackup, files: FileOpera
   await files.syncFolder(paths.folder);
 }
 
-/** An audit log that outlived its journal does not match the restored one, but is still evidence. */
+/** An audit log or versions that outlived their journal do not match the restored one, but are still evidence. */
 async function setAside(folder: string, files: FileOperations): Promise<void> {
   if ((await files.list(folder)).length > 0) await files.rename(folder, `${folder}.before-restore-${randomUUID()}`);
 }

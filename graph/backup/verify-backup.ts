@@ -14,7 +14,7 @@ import {
   readIfThere,
   readList,
 } from "./backup-files.ts";
-import { readAccessFile } from "./access-files.ts";
+import { COPIED_FOLDERS, readFolderFile } from "./folder-files.ts";
 import { readSettingsFile } from "./settings-files.ts";
 
 const SECRET = /^[0-9a-zA-Z_-]{1,128}\/[0-9a-zA-Z_-]{1,128}$/;
@@ -43,7 +43,8 @@ export async function verifyBackup(folder: string, files: FileOperations): Promi
   const manifest = await readManifest(paths.manifest, files);
   await proveJournal(manifest, paths.journal, files);
   for (const file of manifest.settings ?? []) await readSettingsFile(paths.settings, file, files);
-  for (const file of manifest.access ?? []) await readAccessFile(paths.access, file, files);
+  for (const copied of COPIED_FOLDERS)
+    for (const file of manifest[copied] ?? []) await readFolderFile(paths, copied, file, files);
 
   const documents = await provenList(paths.documentList, manifest.documents, files);
   for (const [sha256, name] of documents) {

@@ -21,7 +21,7 @@ import {
   listText,
   manifestText,
 } from "./backup-files.ts";
-import { copyAccessFiles } from "./access-files.ts";
+import { copyFolder } from "./folder-files.ts";
 import { copySettings } from "./settings-files.ts";
 
 export interface BackupContext {
@@ -71,7 +71,8 @@ async function copyInto(context: BackupContext, root: string): Promise<BackupRep
   const paths = backupPaths(root);
   const writer = fileWriter(root, files);
   // First, so that the audit log is not ahead of the journal.
-  const access = await copyAccessFiles({ from: context.source.access, to: paths.access }, files, writer);
+  const access = await copyFolder("access", { from: context.source, to: paths }, files, writer);
+  const running = await copyFolder("running", { from: context.source, to: paths }, files, writer);
   const settings = await copySettings({ from: context.source, to: paths.settings }, files, writer);
   // A record is appended after the documents that it names, so these documents and younger ones are enough for it.
   const at = await context.exclusive(async () => ({
@@ -118,6 +119,7 @@ async function copyInto(context: BackupContext, root: string): Promise<BackupRep
     documents: documentList,
     secrets: secretList,
     ...(access.length === 0 ? {} : { access }),
+    ...(running.length === 0 ? {} : { running }),
     ...(settings.length === 0 ? {} : { settings }),
   };
   // All names are on the disk before the one that says that all is there.

@@ -19,6 +19,7 @@ export type CheckCode =
   | "row-extra"
   | "row-differs"
   | "audit-damaged"
+  | "version-damaged"
   | "document-missing"
   | "document-damaged";
 

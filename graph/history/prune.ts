@@ -67,6 +67,8 @@ export interface PruneContext {
   readonly writing: Mutex["run"];
   /** Appends a record and brings it into the graph. Needs: called inside `writing`. */
   readonly record: (entry: JournalEntry) => Promise<JournalRecord>;
+  /** Digests and fingerprints. Running versions have a retention of their own. */
+  readonly neededByVersions: () => AsyncIterable<string>;
   /** Recovery needs the documents that they name. */
   readonly openTransactions: () => readonly object[];
   /** Whether this key was answered. */
@@ -171,6 +173,7 @@ async function plan(
   const seen = journal.last.n;
   const retention = await openRetention(documents, sealedDocuments);
   for (const transaction of context.openTransactions()) retention.scan(JSON.stringify(transaction));
+  for await (const name of context.neededByVersions()) retention.need(name);
   const leftovers = async (): Promise<Leftovers> => {
     const unneeded = await retention.unneeded(than);
     const unneededNow = async (): Promise<Unneeded> => {

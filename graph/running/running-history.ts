@@ -10,6 +10,7 @@ export class RunningHistory {
   readonly reads: ReadLog;
   /** By device, the end of the recordings that have been queued. */
   readonly #queues = new Map<string, Promise<void>>();
+  #isClosed = false;
 
   static async open(folder: string, operations: FileOperations, documents: DocumentStore): Promise<RunningHistory> {
     const files = new RunningFiles(folder, operations);
@@ -23,6 +24,7 @@ export class RunningHistory {
 
   /** Runs `record` after the earlier recordings of the device. It must not throw. */
   enqueue(device: string, record: () => Promise<void>): void {
+    if (this.#isClosed) return;
     const end = (this.#queues.get(device) ?? Promise.resolve()).then(record).finally(() => {
       if (this.#queues.get(device) === end) this.#queues.delete(device);
     });
@@ -36,6 +38,7 @@ export class RunningHistory {
 
   /** The times of reads are not worth a failed stop. */
   async close(): Promise<void> {
+    this.#isClosed = true;
     await this.settled();
     await this.reads.save().catch(() => undefined);
   }

@@ -14,7 +14,12 @@ import type { Delta } from "./text-delta.ts";
 
 /** A configuration as it was read. */
 export interface StoredConfiguration {
+  readonly device: string;
+  /** Absent for a read that is not a version yet. */
+  readonly version?: number;
   readonly moduleSet: Digest;
+  /** The secrets key of its fingerprints. */
+  readonly keyId: string;
   /** Of the managed nodes, as in an observation. */
   readonly content: Digest;
   /** The ScopeDocument, which lists the unmanaged nodes. */
@@ -25,7 +30,7 @@ export interface StoredConfiguration {
   readonly unmanaged?: readonly SealedValue[] | undefined;
 }
 
-export interface StoredVersion extends Omit<RunningVersion, "cursor">, StoredConfiguration {
+export interface StoredVersion extends Omit<RunningVersion, "cursor">, Omit<StoredConfiguration, "version"> {
   /** Orders the versions of all devices. */
   readonly sequence: number;
 }
@@ -99,7 +104,7 @@ export class RunningFiles {
       return JSON.parse(gunzipSync(await this.#files.read(path)).toString()) as Content;
     } catch (error) {
       if (isBackendError(error)) throw error;
-      const message = `${path} is missing or corrupt; copy it from a backup`;
+      const message = `${path} is missing or corrupt; stop Tenure and copy it from a backup`;
       throw new StoreError("document-damaged", message, { file: name }, error);
     }
   }

@@ -10,6 +10,7 @@ import {
   type Head,
   type RunningFiles,
   type Segment,
+  type StoredConfiguration,
   type StoredVersion,
   type VersionIndex,
   deviceOfHead,
@@ -74,11 +75,14 @@ export class VersionStore {
   }
 
   /** The text of the content document. Errors: `document-missing`, `document-damaged`. */
-  content({ device, version }: Pick<StoredVersion, "device" | "version">): Promise<string> {
+  content({ device, version, content }: StoredConfiguration): Promise<string> {
+    if (version === undefined) return this.#documents.getText(content);
     return this.#inTurn(device, async () => {
       const index = await this.index(device);
-      const segment = index && (await this.#segment(device, index, segmentOf(version)));
-      return this.#contentIn(segment?.entries ?? [], version);
+      const { entries = [] } = (index && (await this.#segment(device, index, segmentOf(version)))) ?? {};
+      // It may have been restated since the caller found it.
+      const isKept = entries.some((each) => each.version === version && each.content === content);
+      return isKept ? this.#contentIn(entries, version) : this.#documents.getText(content);
     });
   }
 
@@ -102,8 +106,8 @@ export class VersionStore {
     return versions.sort(bySequence);
   }
 
-  /** Durable when it returns. `text` is the content, which must be stored as a document too. */
-  append(added: NewVersion, text: string): Promise<StoredVersion> {
+  /** Durable when it returns. The content must be stored as a document. */
+  append(added: NewVersion): Promise<StoredVersion> {
     const { device } = added;
     return this.#inTurn(device, async () => {
       const before = await this.index(device);
@@ -112,7 +116,7 @@ export class VersionStore {
       const isFull = entries.length > 0 && segmentOf(version) > segmentOf(version - 1);
       if (isFull) await this.#files.write(segmentName(device, segmentOf(version - 1)), { entries });
       const earlier = isFull ? [] : entries;
-      const delta = await this.#deltaFrom(earlier, text);
+      const delta = await this.#deltaFrom(earlier, added.content);
       // With the clock in it, a number is not used again after a backup is restored.
       const sequence = Math.max(this.#lastSequence + 1, Date.parse(added.time));
       const stored = { ...added, version, sequence };
@@ -126,12 +130,27 @@ export class VersionStore {
     });
   }
 
-  /** Deletes the versions that had been replaced before a time, in epoch milliseconds. Returns their number. */
-  expire(device: string, before: number): Promise<number> {
+  /** Stores the latest version as other modules give it. The configuration must be the same. */
+  restate(same: StoredConfiguration): Promise<void> {
+    const { device, moduleSet, keyId, content, scopeReport, deactivated, unmanaged } = same;
+    return this.#inTurn(device, async () => {
+      const { index, entries } = await this.#files.read<Head>(headName(device));
+      const earlier = entries.slice(0, -1);
+      const delta = await this.#deltaFrom(earlier, content);
+      const form = { moduleSet, keyId, content, scopeReport, deactivated, unmanaged, delta };
+      await this.#writeHead(device, {
+        index,
+        entries: [...earlier, ...entries.slice(-1).map((last) => ({ ...last, ...form }))],
+      });
+    });
+  }
+
+  /** Deletes the versions that had been replaced before a time, in epoch milliseconds. */
+  expire(device: string, before: number): Promise<void> {
     return this.#inTurn(device, async () => {
       const old = await this.index(device);
       const count = old === undefined ? 0 : countOlder(old, before) - 1;
-      if (old === undefined || count <= 0) return 0;
+      if (old === undefined || count <= 0) return;
       const index = { first: old.first + count, sequences: old.sequences.slice(count), times: old.times.slice(count) };
       const oldest = segmentOf(index.first);
       const entries = await this.#startingAt(index.first, await this.#segment(device, old, oldest));
@@ -142,7 +161,6 @@ export class VersionStore {
       if (!isHead) await this.#files.write(segmentName(device, oldest), { entries });
       for (let segment = segmentOf(old.first); segment < oldest; segment += 1)
         await this.#files.remove(segmentName(device, segment));
-      return count;
     });
   }
 
@@ -152,9 +170,10 @@ export class VersionStore {
   }
 
   /** Undefined if the whole text is better kept. */
-  async #deltaFrom(entries: readonly Entry[], text: string): Promise<Delta | undefined> {
+  async #deltaFrom(entries: readonly Entry[], content: string): Promise<Delta | undefined> {
     const last = entries.at(-1);
     if (last === undefined) return undefined;
+    const text = await this.#documents.getText(content);
     try {
       const delta = deltaOf(await this.#contentIn(entries, last.version), text);
       const isSmall = JSON.stringify(delta).length <= Math.min(MAX_DELTA.share * text.length, MAX_DELTA.characters);

@@ -5,6 +5,11 @@ provider: cli
 announces: ["Arista ", cEOSLab, vEOS]
 
 timeouts: { read: 180, commit: 120 }
+facts:
+  patterns:
+    - '^! device: \S+ \((?<model>[^,\n]+), EOS-(?<release>[^\s)]+)'
+    - '^Arista (?<model>[^\s,]+)'
+    - '^Software image version: (?<release>\S+)'
 secrets: [{ leaf: line/secret, returned: stable }, { extension: "tenure-cli:secret", returned: encoded-once }]
 userLeafs: ["/tenure-cli:username/name"]
 managementPaths: ["/tenure-cli:enable-password"]

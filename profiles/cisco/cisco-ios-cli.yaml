@@ -5,6 +5,13 @@ provider: cli
 announces: [Cisco IOS Software, Cisco IOS XE Software, Cisco Internetwork Operating System]
 
 timeouts: { read: 180, commit: 120 }
+facts:
+  patterns:
+    - '^! Last configuration change at (?<change>.+?)(?: by (?<user>\S+))?\s*$'
+    - '^Cisco IOS Software.*?, Version (?<release>[^\s,]+)'
+    - '^version (?<release>\d\S*)'
+    - '^(?:license udi pid|Model [Nn]umber\s*:) (?<model>\S+)'
+    - '^[Cc]isco (?<model>\S+) \(.*\) (?:processor|with)'
 secrets: [{ leaf: line/secret, returned: stable }, { extension: "tenure-cli:secret", returned: encoded-once }]
 userLeafs: ["/tenure-cli:username/name"]
 undeletable: ["/tenure-cli:crypto-pki-certificate-chain"]

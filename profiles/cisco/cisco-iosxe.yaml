@@ -14,6 +14,8 @@ save:
   namespace: "http://cisco.com/yang/cisco-ia"
   success: Save running-config successful
 timeouts: { read: 180, commit: 180 }
+facts:
+  config: { model: ["/Cisco-IOS-XE-native:native/license/udi/pid"], release: ["/Cisco-IOS-XE-native:native/version"] }
 errors:
   # Reported as invalid-value. After a write, the device may synchronise its datastore for two minutes.
   - { contains: Failed to acquire datastore lock, transient: true }

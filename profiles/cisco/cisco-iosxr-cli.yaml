@@ -5,6 +5,11 @@ provider: cli
 announces: [Cisco IOS XR Software]
 
 timeouts: { read: 180 }
+facts:
+  patterns:
+    - '^!! Last configuration change at (?<change>.+?)(?: by (?<user>\S+))?\s*$'
+    - '^(?:!! IOS XR Configuration(?: version =)?|Cisco IOS XR Software, Version) (?<release>\d[\w.]*)'
+    - '^cisco (?<model>.+?) \(.*\) processor'
 
 shell:
   setup: [terminal length 0, terminal width 511]

@@ -5,6 +5,10 @@ provider: cli
 announces: [Cisco Nexus Operating System]
 
 timeouts: { read: 180 }
+facts:
+  patterns:
+    - '^(?: +NXOS: | +system: +)?version (?<release>\d\S*)'
+    - '^ *cisco (?<model>Nexus.+?) [Cc]hassis'
 
 # NX-OS prints no last line, so each read is made twice.
 shell:

@@ -5,6 +5,8 @@ provider: cli
 announces: [FRRouting]
 
 timeouts: { request: 20, read: 60, commit: 30 }
+facts:
+  patterns: ['^(?:frr version|FRRouting) (?<release>\d\S*)']
 
 shell:
   enable: true

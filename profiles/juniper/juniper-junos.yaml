@@ -17,6 +17,9 @@ locks: [candidate]
 validation: validate
 save: by-commit
 timeouts: { read: 180, commit: 300 }
+facts:
+  patterns: ['^commit-user=(?<user>.+)', '^commit-seconds=(?<change>.+)']
+  config: { release: [/configuration/version] }
 advice:
   - text: Configure "rfc-compliant" and "yang-compliant" under "system services netconf".
 

@@ -11,6 +11,8 @@ locks: [candidate]
 validation: validate
 save: copy-config
 timeouts: { read: 180, commit: 180 }
+facts:
+  state: { model: [/platform/chassis/type], release: [/system/information/version] }
 
 userLeafs: ["/srl_nokia-system:system/srl_nokia-aaa:aaa/authentication/user/username"]
 routingInstances: ["/srl_nokia-network-instance:network-instance"]

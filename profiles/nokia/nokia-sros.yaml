@@ -11,6 +11,8 @@ locks: [candidate]
 validation: validate
 save: copy-config
 timeouts: { read: 180, commit: 180 }
+facts:
+  state: { model: ["/nokia-state:state/system/platform"], release: ["/nokia-state:state/system/version/version-number"] }
 advice:
   - text: Set "system management-interface configuration-mode model-driven", and allow "lock" in the user's NETCONF profile.
 

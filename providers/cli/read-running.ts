@@ -21,8 +21,8 @@ export function requireDialect({ target }: Shell, schema: Schema): Dialect {
 
 export async function readRunning(shell: Shell, rules: ShellRules, schema: Schema): Promise<RawRead> {
   const dialect = requireDialect(shell, schema);
-  const running = await readLines(shell, rules, dialect);
-  if (rules.end === undefined && textOf(running) !== textOf(await readLines(shell, rules, dialect)))
+  const { lines: running, output: remarks } = await readLines(shell, rules, dialect);
+  if (rules.end === undefined && textOf(running) !== textOf((await readLines(shell, rules, dialect)).lines))
     throw incomplete(
       shell,
       "two reads in a row differ",
@@ -31,13 +31,13 @@ export async function readRunning(shell: Shell, rules: ShellRules, schema: Schem
   requireDaemons(shell, dialect.daemons, await runningDaemons(shell, rules));
   const lines = await withExtraLines(shell, dialect, running);
   const digest = digestOfParts([textOf(lines)]);
-  return { digest, parse: () => withReplyDigest(configRead(shell, schema, lines), digest) };
+  return { digest, parse: () => withReplyDigest({ ...configRead(shell, schema, lines), remarks }, digest) };
 }
 
 /** A read in configuration mode, between two commands of a write. */
 export async function readInMode(shell: Shell, show: string, prompt: string, schema: Schema): Promise<ConfigRead> {
   const dialect = requireDialect(shell, schema);
-  const running = await readLines(shell, { ...shell.rules, show }, dialect, prompt);
+  const { lines: running } = await readLines(shell, { ...shell.rules, show }, dialect, prompt);
   return configRead(shell, schema, await withExtraLines(shell, dialect, running, prompt));
 }
 
@@ -55,7 +55,7 @@ async function readLines(
   { show = "", end, failures = [] }: ShellRules,
   dialect: Dialect,
   prompt = shell.prompt,
-): Promise<readonly Line[]> {
+): Promise<{ readonly lines: readonly Line[]; readonly output: string }> {
   const hasEnd = (text: string): boolean => end === undefined || text.trimEnd().endsWith(`\n${end}`);
   let split = located("reply", (): readonly Line[] => []);
   const output = await shell.run(show, {
@@ -70,7 +70,7 @@ async function readLines(
     throw incomplete(shell, `"${show}" printed: ${deviceText(failure.slice(0, secretStart(failure)))}`);
   if (!hasEnd(output)) throw incomplete(shell, `its last line is not "${end ?? ""}"`);
   if (end === undefined && lines.length < 2) throw incomplete(shell, `"${show}" printed no configuration`);
-  return lines;
+  return { lines, output };
 }
 
 /** A message of the device is a top-level line, or indented below one. */

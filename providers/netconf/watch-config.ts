@@ -44,8 +44,11 @@ export async function* watchConfig(session: NetconfSession, source: EventEmitter
 /** Elements are matched by name alone: a needless check costs less than a missed change. */
 export function configChange(notification: XmlElement): ConfigEvent | undefined {
   const [change] = named(notification, "netconf-config-change");
-  if (change !== undefined && !["startup", "candidate"].includes(texts(change, "datastore")[0] ?? "running"))
-    return { kind: "changed", paths: named(change, "edit").flatMap((edit) => texts(edit, "target")) };
+  if (change !== undefined && !["startup", "candidate"].includes(texts(change, "datastore")[0] ?? "running")) {
+    const [user = ""] = named(change, "changed-by").flatMap((by) => texts(by, "username"));
+    const paths = named(change, "edit").flatMap((edit) => texts(edit, "target"));
+    return { kind: "changed", paths, ...(user !== "" && { user }) };
+  }
   const events = named(notification, "netconf-confirmed-commit").flatMap((commit) => texts(commit, "confirm-event"));
   return events.includes("cancel") || events.includes("timeout") ? { kind: "changed", paths: [] } : undefined;
 }

@@ -14,6 +14,7 @@ import type { ApiAccess } from "./api-access.ts";
 import { ServerGroup } from "./server-group.ts";
 import type { LoginAttempt, LoginResult } from "../../contract/api/credentials/requests.ts";
 import type { LoginPermission } from "../../contract/api/credentials/views.ts";
+import type { ReadReport } from "../../contract/read-report.ts";
 
 type SealedName = Readonly<Record<"keyId" | "hmac", string>>;
 
@@ -37,6 +38,8 @@ export interface ServerClient {
   report(claim: Claim, facts: ReportedFacts): Promise<JobAnswer>;
   /** Records learned behaviour of a device, by id, for later plans. Durable when it returns. */
   recordBehaviour(device: string, learned: Lesson): Promise<void>;
+  /** Returns at once: the server records the read in the background. */
+  recordRead(report: ReadReport): Promise<void>;
   /** May this credential be sent now? Waits while other logins are testing it. */
   askLogin(attempt: LoginAttempt): Promise<LoginPermission>;
   reportLogin(attempt: LoginAttempt, result: LoginResult): Promise<void>;
@@ -149,6 +152,9 @@ export function serverClient(
     report: (claim, facts) => call("POST /internal/v1/reports", { body: { ...claim, facts } }),
     recordBehaviour: async (device, body) => {
       await text("POST /internal/v1/devices/:device/lessons", { params: { device }, body });
+    },
+    recordRead: async (body) => {
+      await text("POST /internal/v1/reads", { body });
     },
     askLogin: async (body) => (await call("POST /internal/v1/login-permits", { body })).permission,
     reportLogin: async (attempt, result) => {

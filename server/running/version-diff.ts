@@ -5,8 +5,10 @@ import type { StoredVersion } from "../../graph/running/segment.ts";
 import { unifiedDiff } from "../../plan/text/unified-diff.ts";
 import { desiredOf, treeOf } from "../history/desired-configuration.ts";
 import type { RequestContext } from "../request-context.ts";
-import { treeText, versionText } from "./version-text.ts";
+import { comparedText, treeText } from "./version-text.ts";
 import { findRecorded, findVersion, versionView } from "./versions.ts";
+import { versionContent } from "./version-content.ts";
+import { versionTree } from "./version-tree.ts";
 
 export async function diffVersions(
   context: RequestContext,
@@ -21,10 +23,8 @@ export async function diffVersions(
     query.from === undefined
       ? await store.running.versions.versions(device.id, to.version - 1, to.version - 1)
       : [await findVersion(store, device, { version: query.from })];
-  const textOf = async (version: StoredVersion): Promise<string> => {
-    const { text, omitted } = await versionText(context, version, query);
-    return text + omitted.map((line) => `# not shown: ${line}\n`).join("");
-  };
+  const textOf = async (version: StoredVersion): Promise<string> =>
+    comparedText(await versionContent(context, version), query.as);
   const before = from === undefined ? "" : await textOf(from);
   return { from: from && versionView(from), to: versionView(to), ...unifiedDiff(before, await textOf(to)) };
 }
@@ -32,6 +32,6 @@ export async function diffVersions(
 async function diffFromDesired(context: RequestContext, to: StoredVersion, as: TextForm): Promise<RunningDiff> {
   const revision = await context.store.currentRevision();
   const desired = treeText(await treeOf(context, await desiredOf(context, to.device, { revision })), as);
-  const running = await versionText(context, to, { as });
+  const running = treeText((await versionTree(context, to)).tree, as);
   return { revision, to: versionView(to), ...unifiedDiff(desired.text, running.text) };
 }

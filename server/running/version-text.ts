@@ -6,12 +6,11 @@ import type { RunningText } from "../../contract/api/running/views.ts";
 import type { StoredVersion } from "../../graph/running/segment.ts";
 import { isInSubtree } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
-import { readScopeReport } from "../devices/import/device-scope.ts";
 import { renderConfiguration, validPath } from "../history/desired-configuration.ts";
 import { pruneTree } from "../history/prune-tree.ts";
 import { badRequest, notFound } from "../request-error.ts";
 import type { ServerContext } from "../server-context.ts";
-import { versionTree } from "./version-tree.ts";
+import { type VersionContent, versionContent } from "./version-content.ts";
 import { findRecorded, findVersion, lastReadOf, runningState, versionView } from "./versions.ts";
 
 export type ShownText = Pick<RunningText, "format" | "text">;
@@ -38,9 +37,22 @@ export async function versionText(
   version: StoredVersion,
   { as, path }: Pick<RunningTextQuery, "as" | "path">,
 ): Promise<ShownText & Pick<RunningText, "omitted">> {
-  const { tree } = await versionTree(context, version);
-  const shown = path === undefined ? tree : subtree(tree, path);
-  return { ...treeText(shown, as), omitted: await omittedLines(context, version) };
+  const content = await versionContent(context, version);
+  const shown = path === undefined ? contentShown(content, as) : treeText(subtree(content.tree, path), as);
+  return { ...shown, omitted: content.omitted };
+}
+
+/** What a difference compares: the text, and a comment for each node that it omits. */
+export function comparedText(content: VersionContent, as: TextForm): string {
+  return contentShown(content, as).text + content.omitted.map((line) => `# unmanaged: ${line}\n`).join("");
+}
+
+/** Deactivated nodes follow as comments, in the forms that have lines. */
+function contentShown({ tree, deactivated }: VersionContent, as: TextForm): ShownText {
+  const shown = treeText(tree, as);
+  if (deactivated === undefined || as === "xml" || as === "json") return shown;
+  const comments = treeText(deactivated, as).text.replace(/^(?=.)/gmu, "# deactivated: ");
+  return { ...shown, text: shown.text + comments };
 }
 
 export function treeText(tree: DataTree, as: TextForm): ShownText {
@@ -55,9 +67,4 @@ function subtree(tree: DataTree, path: string): DataTree {
   const found = pruneTree(tree, validPath(parseShortPath(tree.schema, path, { hasData })).path);
   if (found === undefined) throw notFound("not-set", `this version has nothing at ${path}`);
   return found;
-}
-
-export async function omittedLines({ store }: ServerContext, version: StoredVersion): Promise<string[]> {
-  const report = await readScopeReport(store, version.scopeReport);
-  return (report?.unmanaged ?? []).map(({ path, reason }) => `${path} (${reason})`);
 }

@@ -1,50 +1,77 @@
 /** The data tree of a version, as the same read would give it today. */
 import { itemsOf, treeFromItems } from "../../codec/items.ts";
-import { cachedTree, treeOfContent } from "../../graph/documents/content-trees.ts";
+import { cachedTree, loadTree, treeOfContent } from "../../graph/documents/content-trees.ts";
 import { must } from "../../graph/documents/typed-documents.ts";
-import type { StoredVersion } from "../../graph/running/segment.ts";
+import type { StoredConfiguration } from "../../graph/running/segment.ts";
+import type { Item } from "../../model/item.ts";
 import type { DataTree } from "../../model/tree.ts";
+import { withoutReserved } from "../../plan/device/without-nodes.ts";
 import { openSecretBox } from "../../runtime/secrets/secrets.ts";
+import { guessedOrders } from "../../services/dialects/translate-device.ts";
 import { moveBetween, translateTree } from "../dialects/translate.ts";
 import { sealTree } from "../secrets/encrypt-tree.ts";
-import { rekeyedAt } from "../secrets/last-rotation.ts";
 import { Rekeyer } from "../secrets/rekeyer.ts";
 import type { ServerContext } from "../server-context.ts";
+import { isSecretLeaf } from "../../plan/device/device-profile.ts";
 
 export interface VersionTree {
   /** Secrets are fingerprints of the current key, as in an observation, and their ciphertexts are stored. */
   readonly tree: DataTree;
   /** The modules of `tree`: the present dialect of a CLI device, and otherwise those that the version was read with. */
   readonly moduleSet: string;
+  /** The dialect that it was read with did not record the order of some lines. */
+  readonly hasGuessedOrder: boolean;
 }
 
-export async function versionTree(context: ServerContext, version: StoredVersion): Promise<VersionTree> {
-  const record = await context.device(version.device);
-  const stored = await storedTree(context, version);
-  const move = await moveBetween(context, version, record.moduleSet ?? version.moduleSet);
-  const translated = move === undefined ? stored : (await translateTree(context, move, stored)).tree;
-  const { sealedDocuments, paths } = context.store;
-  const box = await openSecretBox(paths.secretKeys);
-  const isRotated = (await rekeyedAt(context.store, record.id)) !== undefined;
-  const rekeyed = isRotated ? await rekeyTree(new Rekeyer(box, sealedDocuments), record.id, translated) : translated;
-  // The profile may have got a secret rule since.
-  const tree = await sealTree(rekeyed, {
-    device: record.id,
-    isSecret: (node) => context.isSecret(record, node),
+export async function versionTree(context: ServerContext, version: StoredConfiguration): Promise<VersionTree> {
+  const { device, moduleSet, content: digest } = version;
+  const schema = await context.schemas.get(moduleSet);
+  const stored =
+    cachedTree(schema, digest) ??
+    treeOfContent(schema, await context.store.running.versions.content(version), { digest });
+  const move = await moveBetween(context, version, (await context.device(device)).moduleSet ?? moduleSet);
+  const translation = move && (await translateTree(context, move, stored));
+  return {
+    tree: await withPresentRules(context, version, translation?.tree ?? stored),
+    moduleSet: move?.moduleSet ?? moduleSet,
+    hasGuessedOrder: translation !== undefined && guessedOrders(translation).length > 0,
+  };
+}
+
+/** The deactivated nodes with their ancestors, if there are any. */
+export async function deactivatedTree(
+  context: ServerContext,
+  version: StoredConfiguration,
+): Promise<DataTree | undefined> {
+  if (version.deactivated === undefined) return undefined;
+  const schema = await context.schemas.get(version.moduleSet);
+  return withPresentRules(context, version, await loadTree(context.read, schema, version.deactivated));
+}
+
+/** The key may have been rotated since, and the profile may have got more secrets and reserved nodes. */
+async function withPresentRules(
+  context: ServerContext,
+  version: StoredConfiguration,
+  tree: DataTree,
+): Promise<DataTree> {
+  const { store } = context;
+  const { device } = version;
+  const profile = context.profileOf(await context.device(device));
+  const box = await openSecretBox(store.paths.secretKeys);
+  const isOldKey = version.keyId !== box.keyId;
+  const rekeyed = isOldKey ? await rekeyTree(new Rekeyer(box, store.sealedDocuments), device, tree) : tree;
+  return sealTree(withoutReserved(rekeyed, profile.quirks), {
+    device,
+    isSecret: (node) => isSecretLeaf(profile, node),
     box,
-    owner: { putCiphertext: (name, bytes) => sealedDocuments.put({ ...name, kind: "sealed", type: "string" }, bytes) },
+    owner: {
+      putCiphertext: (name, bytes) => store.sealedDocuments.put({ ...name, kind: "sealed", type: "string" }, bytes),
+    },
   });
-  return { tree, moduleSet: move?.moduleSet ?? version.moduleSet };
-}
-
-async function storedTree({ store, schemas }: ServerContext, version: StoredVersion): Promise<DataTree> {
-  const { moduleSet, content: digest } = version;
-  const schema = await schemas.get(moduleSet);
-  return cachedTree(schema, digest) ?? treeOfContent(schema, await store.running.versions.content(version), { digest });
 }
 
 async function rekeyTree(rekeyer: Rekeyer, device: string, tree: DataTree): Promise<DataTree> {
-  const items = [];
+  const items: Item[] = [];
   for (const item of itemsOf(tree)) items.push(await rekeyer.item(device, item));
   return must("a version", treeFromItems(tree.schema, items));
 }

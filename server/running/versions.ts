@@ -1,6 +1,6 @@
 /** Finds and lists the versions of running configurations. */
 import type { FeedQuery, VersionListQuery, VersionQuery } from "../../contract/api/running/requests.ts";
-import type { RunningState, RunningVersion, VersionFeed, VersionList } from "../../contract/api/running/views.ts";
+import type { RunningState, VersionFeed, VersionList } from "../../contract/api/running/views.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { type StoredVersion, type VersionIndex, lastVersion } from "../../graph/running/segment.ts";
 import { countOlder } from "../../graph/running/version-store.ts";
@@ -8,7 +8,13 @@ import type { GraphStore } from "../../graph/store.ts";
 import { findDevice } from "../devices/find-device.ts";
 import { readInstant } from "../history/revision-query.ts";
 import { RequestError, badRequest, notFound } from "../request-error.ts";
+import { versionView } from "../../graph/running/version-view.ts";
+import type { DiscoveryDocument } from "../../contract/module-documents.ts";
+import { readFormat } from "../../graph/documents/typed-documents.ts";
 
+export { versionView };
+
+type Platform = Pick<RunningState, "model" | "release">;
 type Named = Pick<DeviceRecord, "id" | "name">;
 
 /** As `findDevice`, but a removed device is found too, unless another one has its name. */
@@ -25,11 +31,37 @@ export async function latestVersion({ running }: GraphStore, device: string): Pr
   return running.versions.latest(device);
 }
 
-export async function runningState(store: GraphStore, { id, name }: Named): Promise<RunningState> {
+export async function runningState(
+  store: GraphStore,
+  device: Named & Pick<DeviceRecord, "discovery">,
+): Promise<RunningState> {
+  const { id, name } = device;
   const latest = await latestVersion(store, id);
-  const { missed, model = latest?.model, release = latest?.release } = store.running.reads.all.get(id) ?? {};
+  const last = store.running.reads.all.get(id);
   const read = latest && { latest: versionView(latest), readAt: await lastReadOf(store, latest) };
-  return { device: id, name, ...read, missed, model, release };
+  return {
+    device: id,
+    name,
+    ...read,
+    missed: last?.missed,
+    ...(await platformOf(store, device, last ?? latest ?? {})),
+  };
+}
+
+/** A read is more recent than the last contact, but may name a release less exactly: `17.9` for `17.9.4`. */
+export async function platformOf(
+  { documents }: GraphStore,
+  { discovery }: Pick<DeviceRecord, "discovery">,
+  read: Platform,
+): Promise<Platform> {
+  const contact: Platform =
+    discovery === undefined
+      ? {}
+      : await readFormat<DiscoveryDocument>((digest) => documents.getText(digest), discovery, "tenure-discovery/1");
+  const isRefined =
+    read.release === undefined ||
+    [".", "("].some((mark) => contact.release?.startsWith(`${read.release ?? ""}${mark}`));
+  return { model: read.model ?? contact.model, release: isRefined ? contact.release : read.release };
 }
 
 /** When the device was last seen with this version. */
@@ -82,11 +114,4 @@ export async function versionFeed({ running }: GraphStore, { after = "0", limit 
   const found = await running.versions.after(Number(after), limit + 1);
   const rows = found.slice(0, limit).map(versionView);
   return { rows, cursor: rows.at(-1)?.cursor ?? after, more: found.length > limit };
-}
-
-export function versionView(stored: StoredVersion): RunningVersion {
-  const { device, name, version, sequence, time, since, source, author, added, removed, missed } = stored;
-  const { profile, model, release } = stored;
-  const change = { time, since, source, author, added, removed, missed };
-  return { device, name, version, cursor: String(sequence), ...change, profile, model, release };
 }

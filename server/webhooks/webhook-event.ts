@@ -6,6 +6,7 @@ export function webhookEvent(entry: AuditEntry, publicUrl: string | undefined): 
   const { action, result, record, subject = "", time: timestamp } = entry;
   if (entry.violations !== undefined) return violationEvent(entry, entry.violations, publicUrl);
   if (entry.origin !== undefined) return originEvent(entry, entry.origin, publicUrl);
+  if (entry.version !== undefined) return changeEvent(entry, entry.version, publicUrl);
   if (record === undefined) return undefined;
   const event = (type: WebhookEvent["type"], sentence: string, data: WebhookEvent["data"]): WebhookEvent => {
     const url = publicUrl && `${publicUrl}/console/${type === "device.drift" ? "devices" : "plans"}/${subject}`;
@@ -28,6 +29,23 @@ export function webhookEvent(entry: AuditEntry, publicUrl: string | undefined): 
         ? event("plan.failed", `Plan ${subject} did not succeed: ${plan.state}.`, plan)
         : undefined;
   }
+}
+
+function changeEvent(
+  { detail = "", time: timestamp }: AuditEntry,
+  { name: device, version, since, author, added, removed }: NonNullable<AuditEntry["version"]>,
+  publicUrl: string | undefined,
+): WebhookEvent {
+  const url = publicUrl && `${publicUrl}/console/devices/${device}`;
+  const text = `Running configuration of ${device}: ${detail}.${url === undefined ? "" : ` ${url}`}`;
+  const who = {
+    authorKind: author.kind,
+    author: author.kind === "unknown" ? undefined : author.user,
+    plan: author.kind === "plan" ? author.plan : undefined,
+  };
+  const size = { added: added?.toString(), removed: removed?.toString() };
+  const data = { device, version: String(version), since, ...who, ...size, url };
+  return { type: "device.changed", timestamp, text, data };
 }
 
 function violationEvent(

@@ -8,6 +8,8 @@ import { errorAnswer } from "../request-error.ts";
 import { askFence, reportFacts } from "../transactions/fence.ts";
 import { recordSaveIntent } from "../transactions/save-state.ts";
 import type { CredentialGuard } from "../credentials/credential-guard.ts";
+import { recordRead } from "../running/record-read.ts";
+import type { ServerContext } from "../server-context.ts";
 
 /** A ciphertext is found by key and fingerprint, whatever its YANG type. */
 const SEALED = { kind: "sealed", type: "string" } as const;
@@ -25,11 +27,8 @@ export function loginService(credentials: CredentialGuard): LoginService {
 }
 
 /** `fail` translates every error. */
-export function workerService(
-  store: GraphStore,
-  credentials: CredentialGuard,
-  fail?: (error: unknown) => never,
-): ServerClient {
+export function workerService(context: ServerContext, fail?: (error: unknown) => never): ServerClient {
+  const { store, credentials } = context;
   const { documents, sealedDocuments, transactions } = store;
   /** The transaction journal may be older than the devices. */
   const unlessLost = async <T>(call: () => Promise<T>): Promise<T> => {
@@ -46,6 +45,10 @@ export function workerService(
     holdsLock: (lock) => unlessLost(() => holdsLock(store, lock)).catch(fail),
     report: (claim, facts) => reportFacts(store, claim, facts).catch(fail),
     recordBehaviour: (device, learned) => recordBehaviour(store, device, learned).catch(fail),
+    recordRead: (report) => {
+      recordRead(context, report);
+      return Promise.resolve();
+    },
     putCiphertext: (name, ciphertext) => sealedDocuments.put({ ...name, ...SEALED }, ciphertext).catch(fail),
     getCiphertext: (name) => sealedDocuments.get({ ...name, ...SEALED }).catch(fail),
   };
@@ -58,8 +61,8 @@ async function holdsLock(store: GraphStore, { device, token }: DeviceLock): Prom
 }
 
 /** Activities retry a failure of the store in the same way, whether or not it came over HTTP. */
-export function inProcessClient(store: GraphStore, credentials: CredentialGuard): ServerClient {
-  return workerService(store, credentials, (error) => {
+export function inProcessClient(context: ServerContext): ServerClient {
+  return workerService(context, (error) => {
     throw new ServerError(`the Tenure server failed: ${errorMessage(error)}`, errorAnswer(error)?.status, error);
   });
 }

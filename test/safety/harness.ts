@@ -176,7 +176,8 @@ export class Harness {
         createDeviceActivities({
           registry,
           secrets: this.#secrets,
-          owner: mortal(inProcessClient(store, context.credentials)),
+          // No transaction may depend on running history.
+          owner: mortal({ ...inProcessClient(context), recordRead: () => Promise.reject(new Error("not recorded")) }),
         }),
       ),
     };

@@ -331,5 +331,6 @@ function ownerOf(store: GraphStore): ServerClient {
     putCiphertext: () => Promise.resolve(),
     getCiphertext: nobody,
     recordBehaviour: nobody,
+    recordRead: () => Promise.resolve(),
   };
 }

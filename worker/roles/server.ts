@@ -52,6 +52,7 @@ import { logDefect } from "../../activities/to-application-failure.ts";
 import { startDialectUpdates } from "../../server/dialects/start-updates.ts";
 import { monitorDisk } from "../../server/disk/monitor-disk.ts";
 import { admitRead } from "../../server/disk/new-work.ts";
+import { startRunningUpkeep } from "../../server/running/running-upkeep.ts";
 
 export interface StartedServer {
   readonly api: string;
@@ -108,6 +109,7 @@ export async function startServer(
   closers.push(await watches.start());
   closers.push(await watchUnreadDevices(server, watches.registry, monitor));
   closers.push(await watchCredentials(server, monitor));
+  closers.push(startRunningUpkeep(server, config.runningHistory, monitor));
   const upkeep = await startUpkeep(context, server);
   const sources = startSources(context, server);
   await term?.releasePort();
@@ -134,7 +136,7 @@ export async function startServer(
     ready,
     api: served.address,
     scope,
-    inProcess: inProcessClient(graph.store, server.credentials),
+    inProcess: inProcessClient(server),
     createWorker: () => controlWorker(context, { graph, server, watches, upkeep, sources }),
   };
 }

@@ -21,6 +21,7 @@ import { authSchema } from "../../runtime/api/auth-settings.ts";
 import { durationSetting } from "../../runtime/setting-schemas.ts";
 import { readUserFile } from "../../runtime/user-file.ts";
 import { PLAIN_MESSAGES } from "../../model/field-messages.ts";
+import { runningHistorySchema } from "../../server/running/settings.ts";
 
 /** Every limit and time-out has a default here; an error about one names its setting. */
 const fileSchema = z.strictObject({
@@ -59,6 +60,7 @@ const fileSchema = z.strictObject({
   webhooks: webhooksSchema,
   repositories: repositoriesSchema,
   upkeep: upkeepSchema,
+  runningHistory: runningHistorySchema,
   sources: sourcesSchema,
   approval: z
     .strictObject({

@@ -16,6 +16,7 @@ import { type IdentifiedDevice, withIdentifiedDevice } from "./identify-device.t
 import { DownloadCache, downloadsDocument } from "./module-downloads.ts";
 import { probeReport } from "./probe-report.ts";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
+import { readPlatform } from "../reported-facts.ts";
 
 export interface ContactOptions extends SessionServices {
   readonly owner: ServerClient;
@@ -51,7 +52,11 @@ async function storeContact(
   const { device, connection, profile, announced } = identified;
   await refuseStoppedDaemons(documents, identified, set);
   const downloads = await storeTexts(options, set, request.previous?.downloads);
-  const discovery: DiscoveryDocument = { format: "tenure-discovery/1", ...discoveryReport(identified, set) };
+  const discovery: DiscoveryDocument = {
+    format: "tenure-discovery/1",
+    ...discoveryReport(identified, set),
+    ...(await readPlatform(connection, { profile, schema: set.schema }, identified.list.identity ?? [])),
+  };
   return {
     device: {
       ...device,

@@ -7,6 +7,7 @@ import { ProviderError, ProviderErrorCode } from "../../../providers/error.ts";
 import type { ConfigEvent } from "../../../providers/subscribe.ts";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { SUSPENDED_FIELD } from "../../../contract/suspension.ts";
+import { reportedText } from "../reported-facts.ts";
 
 export type Subscribe = (device: string, signal: AbortSignal) => AsyncIterable<ConfigEvent>;
 
@@ -45,10 +46,16 @@ export class DeviceSubscription {
     for (let failures = 0; !signal.aborted; failures++) {
       let since = Infinity;
       try {
-        for await (const { kind } of subscribe(device, signal)) {
-          if (kind === "subscribed") since = performance.now();
+        for await (const event of subscribe(device, signal)) {
+          const user = event.kind === "changed" ? event.user : undefined;
+          if (event.kind === "subscribed") since = performance.now();
           // A new subscription is an event too: the device may have changed while there was none.
-          this.#report = { device, state: "subscribed", lastEvent: randomUUID() };
+          this.#report = {
+            device,
+            state: "subscribed",
+            lastEvent: randomUUID(),
+            ...(user !== undefined && { changedBy: reportedText(user) }),
+          };
         }
         throw new Error("the subscription ended");
       } catch (error) {

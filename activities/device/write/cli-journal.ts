@@ -21,7 +21,7 @@ export function commandJournal(
   let reads: CommandRecord["reads"] = [];
   return async ({ accepted, sent, isRefused = false, read }) => {
     if (read !== undefined)
-      reads = [...reads, { after: sent, observation: await attempt.keep(attempt.snapshot(read)) }];
+      reads = [...reads, { after: sent, observation: (await attempt.store(attempt.snapshot(read))).observation }];
     await freshAnswer(() => save({ accepted, sent, isRefused, reads }));
   };
 }

@@ -13,7 +13,14 @@ import type {
 } from "../../../contract/transaction-record.ts";
 import type { DataTree } from "../../../model/tree.ts";
 import { heldSinceWrite } from "../../../plan/apply/judge-outcome.ts";
-import { type HeldState, type Live, heldState, rebased } from "../../../plan/apply/verify-change.ts";
+import {
+  type HeldState,
+  type Live,
+  changesSince,
+  heldState,
+  rebased,
+  verifyExpected,
+} from "../../../plan/apply/verify-change.ts";
 import type { Operation } from "../../../plan/operation.ts";
 import { type DeviceReport, isProviderError, messageWithAdvice } from "../../../providers/error.ts";
 import type { ConfigRead } from "../../../providers/read.ts";
@@ -30,6 +37,8 @@ import { freshAnswer } from "./fresh-answer.ts";
 import { liveTree, storedContent } from "./live-tree.ts";
 import { type Identify, withIdentities } from "../../../codec/cli/line-identity.ts";
 import type { ShellRecorder } from "../device-test/shell-recorder.ts";
+import type { StoredRead } from "../last-reads.ts";
+import type { ReadPurpose } from "../read-reports.ts";
 
 export interface WriteServices {
   readonly registry: ProviderRegistry;
@@ -51,6 +60,8 @@ export interface Snapshot extends Live {
   readonly read: ConfigRead;
   /** Paths of its unmanaged nodes. */
   readonly unmanaged: readonly string[];
+  /** When it was read, on the clock of `performance.now()`. */
+  readonly readAt: number;
 }
 
 /** The server refused: nothing was sent. */
@@ -218,6 +229,7 @@ export class DeviceAttempt {
       read,
       unmanaged: read.unmanaged?.map(({ path }) => path) ?? [],
       basicMode: read.basicMode,
+      readAt: performance.now(),
       tree,
     };
   }
@@ -228,12 +240,29 @@ export class DeviceAttempt {
     return heldSinceWrite(this.base, { live, written: await this.observed(this.#progress.written) });
   }
 
-  /** Stores a read; returns the digest of its observation. */
-  async keep({ read, tree }: Snapshot): Promise<string> {
+  /** Stores a read, and reports it for running history. Returns the digest of its observation. */
+  async keep(running: Snapshot): Promise<string> {
+    const stored = await this.store(running);
+    const purpose = { source: "apply", started: running.readAt, ...this.#authorOf(running) } as const;
+    await this.services.documents.reports.send(this.device.id, stored, purpose);
+    return stored.observation;
+  }
+
+  /** `keep` for a read between two commands of a write, which is no version. */
+  store({ read, tree }: Snapshot): Promise<StoredRead> {
     const { documents } = this.services;
     const content = storedContent(this.approved, tree);
     if (content !== undefined) return documents.keepStored(this.device, this.base, read, content);
-    return (await documents.keep(this.device, this.base, read)).observation;
+    return documents.keep(this.device, this.base, read);
+  }
+
+  /** The plan, if it has written and the device is in its expected state or back in the state before. */
+  #authorOf(running: Snapshot): Pick<ReadPurpose, "plan" | "undo"> {
+    const { base, job } = this;
+    if (this.#progress.state === "intended" || base.operations.length === 0) return {};
+    if (running.tree === base.planned) return { plan: job.plan, undo: true };
+    if (verifyExpected(base, running).mismatches.length === 0) return { plan: job.plan };
+    return changesSince(base, base.planned, running).length === 0 ? { plan: job.plan, undo: true } : {};
   }
 
   /** The tree of a stored observation. */

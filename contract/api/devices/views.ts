@@ -6,6 +6,7 @@ import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
 import { conditionLine, startedRun, strings } from "../common.ts";
 import { outcomeKind, testReport } from "../plans/views.ts";
 import { type Output, schemaOf } from "../schema.ts";
+import { platformShape } from "../running/views.ts";
 
 const optionalText = z.string().optional();
 const stringMap = z.record(z.string(), z.string());
@@ -159,6 +160,7 @@ export const discovery = z
     saved: z.boolean().describe("Whether a change survives a reboot."),
     /** What to enable on the device. */
     advice: strings,
+    ...platformShape,
   })
   .meta({ id: "Discovery" });
 

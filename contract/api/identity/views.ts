@@ -6,6 +6,7 @@ import type { Output } from "../schema.ts";
 import { CREDENTIAL_KINDS } from "../../decision-source.ts";
 import { commitLink } from "../ci/commits.ts";
 import { originSummary } from "../system/origins.ts";
+import { runningVersion } from "../running/views.ts";
 
 const roles = z.array(z.enum(ROLES).meta({ id: "Role" }));
 
@@ -113,6 +114,7 @@ export const auditEntry = z
     ...decisionSource,
     record: z.int().optional().describe("The journal record that the entry was copied from."),
     device: z.string().optional().describe("The device's id, in entries about drift."),
+    version: runningVersion.optional().describe("In `device.changed`: the new version of the running configuration."),
     origin: originSummary.optional().describe("In `origin.changed`: the new state of the origin in `subject`."),
     violations: z
       .object({ severity: z.string(), count: z.int(), devices: z.string(), revision: z.int() })

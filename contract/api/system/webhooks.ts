@@ -6,6 +6,7 @@ export const WEBHOOK_EVENTS = [
   "plan.applied",
   "plan.failed",
   "device.drift",
+  "device.changed",
   "compliance.violation",
   "origin.changed",
 ] as const;
@@ -19,6 +20,7 @@ export interface WebhookEvent {
   readonly text: string;
   readonly data: Readonly<
     Partial<Record<"plan" | "state" | "digest" | "author" | "device" | "url", string | undefined>> &
+      Partial<Record<"version" | "since" | "added" | "removed" | "authorKind", string | undefined>> &
       Partial<Record<"rule" | "severity" | "count" | "devices" | "revision", string | undefined>> &
       Partial<
         Record<

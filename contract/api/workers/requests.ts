@@ -5,6 +5,7 @@ import { type ReportedFacts, WRITE_KINDS, WRITE_STATES } from "../../transaction
 import { strings } from "../common.ts";
 import type { Output } from "../schema.ts";
 import { reasonFacts } from "../reasons.ts";
+import { readSource } from "../running/views.ts";
 
 export const claimRequest = z.strictObject({ transaction: z.string().min(1), device: z.string().min(1) });
 const claim = claimRequest.extend({ claim: z.string().min(1) });
@@ -105,6 +106,7 @@ const subscriptionReport = z.strictObject({
   device: z.string(),
   state: z.enum(SUBSCRIPTION_STATES),
   lastEvent: maybeText.describe("A new value for each notification and each new subscription."),
+  changedBy: maybeText.describe("The user that the last notification named."),
   error: maybeText,
 });
 export type SubscriptionReport = Output<typeof subscriptionReport>;
@@ -116,3 +118,32 @@ export const workerReport = z.strictObject({
   subscriptions: z.array(subscriptionReport),
 });
 export type WorkerReport = Output<typeof workerReport>;
+
+const sealed = z.strictObject({
+  kind: z.literal("sealed"),
+  type: z.literal("string"),
+  keyId: z.string(),
+  hmac: z.string(),
+});
+
+export const readReport = z.strictObject({
+  device: z.string().regex(/^[\w-]+$/u),
+  source: readSource,
+  plan: maybeText.describe("The plan whose expected state was read."),
+  undo: z.literal(true).optional().describe("It is the state before that plan, after an undo."),
+  ageMs: z.number().describe("Since the read began."),
+  lost: z.int().min(0).describe("The number of earlier reports that did not reach the server."),
+  kept: z
+    .strictObject({
+      moduleSet: z.string(),
+      profile: z.string(),
+      keyId: z.string(),
+      content: z.string(),
+      scopeReport: maybeText,
+      deactivated: maybeText,
+      unmanaged: z.array(sealed).optional(),
+      facts: z.strictObject({ model: maybeText, release: maybeText, user: maybeText, change: maybeText }),
+    })
+    .optional()
+    .describe("Absent if the unmanaged nodes could not be stored."),
+});

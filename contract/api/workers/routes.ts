@@ -4,7 +4,7 @@ import type { DeviceReference } from "../../device-reference.ts";
 import type { Claim, JobAnswer } from "../../transaction-record.ts";
 import { strings } from "../common.ts";
 import type { RouteTable } from "../route.ts";
-import { claimRequest, fenceRequest, learnedBehaviour, reportRequest, workerReport } from "./requests.ts";
+import { claimRequest, fenceRequest, learnedBehaviour, readReport, reportRequest, workerReport } from "./requests.ts";
 import { assignment, workerSettings } from "./views.ts";
 
 const deviceLock = z.strictObject({ device: z.string(), token: z.number() });
@@ -59,6 +59,7 @@ export const workerRoutes = {
     body: learnedBehaviour,
     status: 204,
   },
+  "POST /internal/v1/reads": { role, summary: "Report a read for running history", body: readReport, status: 204 },
   "PUT /internal/v1/ciphertexts/:keyId/:hmac": {
     role,
     summary: "Store an encrypted secret",

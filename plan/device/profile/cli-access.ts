@@ -2,7 +2,7 @@
 import { z } from "zod";
 import { isRegExp } from "../../../codec/cli/grammar/word-types.ts";
 
-const regExp = z.string().min(1).refine(isRegExp, "expected a regular expression");
+export const regExp = z.string().min(1).refine(isRegExp, "expected a regular expression");
 const patterns = z.array(regExp).min(1);
 const command = z.string().regex(/^[ -~]+$/, "expected one line of ASCII text");
 const lookup = z.strictObject({ ipv4: command, ipv6: command, patterns });

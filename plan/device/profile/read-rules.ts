@@ -1,5 +1,6 @@
 /** Profile fields that define the managed scope of a device and how its replies are read. */
 import { z } from "zod";
+import { factRules } from "./fact-rules.ts";
 
 const modulePatterns = z.array(z.string().regex(/^[A-Za-z0-9_.*-]+$/, "expected a module name; * matches any text"));
 
@@ -45,6 +46,7 @@ export const readRules = z.object({
     })
     .exactOptional()
     .describe("Departures from the XML encoding of RFC 7950."),
+  facts: factRules.exactOptional(),
 });
 
 export type ReadRules = Readonly<z.output<typeof readRules>>;

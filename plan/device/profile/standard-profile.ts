@@ -82,6 +82,11 @@ export function standardProfile(provider: string): DeviceProfile {
     announces: [],
     validation: "validate",
     startup: "none",
+    facts: {
+      state: {
+        release: ["/ietf-system:system-state/platform/os-release", "/openconfig-system:system/state/software-version"],
+      },
+    },
     managementPaths: [
       "/ietf-netconf-server:netconf-server/listen",
       "/ietf-restconf-server:restconf-server/listen",

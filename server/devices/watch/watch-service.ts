@@ -12,7 +12,7 @@ import { WatchRegistry } from "./watch-registry.ts";
 import { type WatchedDevice, devicesBeingChanged, watchedDevices } from "./watched-devices.ts";
 import { recordSkippedChecks } from "../../disk/skipped-checks.ts";
 
-interface WatchOptions extends Pick<RequestContext, "store" | "temporal" | "tasks" | "referenceOf"> {
+interface WatchOptions extends Pick<RequestContext, "store" | "temporal" | "tasks" | "referenceOf" | "readMemory"> {
   readonly schedules: WatchSchedules;
 }
 
@@ -69,9 +69,11 @@ export class WatchService {
     const wanted = await this.subscribable();
     const now = performance.now();
     const known = this.leases.reports(now);
-    for (const { device, lastEvent } of report.subscriptions) {
+    for (const { device, lastEvent, changedBy } of report.subscriptions) {
       const isNew = lastEvent !== undefined && lastEvent !== known.get(device)?.lastEvent;
-      if (isNew) this.#early.request(device, wanted.get(device)?.watch.debounceMs);
+      if (!isNew) continue;
+      this.#options.readMemory.noteEditor(device, changedBy);
+      this.#early.request(device, wanted.get(device)?.watch.debounceMs);
     }
     const sites = new Map([...wanted].map(([id, { record }]) => [id, record.site ?? ""]));
     const assigned = this.leases.renew(report, sites, now).flatMap((id) => wanted.get(id) ?? []);
