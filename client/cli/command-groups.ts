@@ -140,8 +140,8 @@ const GROUPS: Readonly<Record<string, readonly CommandGroup[]>> = {
   "Desired state": [
     {
       words: {
-        show: "Show a device's desired configuration",
-        history: "List revisions, or the versions of a data node",
+        show: "Show a device's desired or running configuration",
+        history: "List revisions, or the versions of a device or data node",
         blame: "Show the author, owners and dependants of each node",
         diff: "Compare two revisions",
       },

@@ -95,11 +95,11 @@ export function repeated(flags: string, description: string): Option {
 
 export const noWait = (): Option => new Option("--no-wait", "print the id and return without waiting");
 
-export const atRevision = (): readonly Option[] => [
+export const atRevision = (timed = "desired state"): readonly Option[] => [
   new Option("--revision <n>", "read desired state at this revision").argParser(revisionNumber).conflicts("at"),
   new Option(
     "--at <time>",
-    "read desired state at this time, with Z or an offset, e.g. 2030-01-31T14:00+02:00",
+    `read ${timed} at this time, with Z or an offset, e.g. 2030-01-31T14:00+02:00`,
   ).argParser(time),
 ];
 

@@ -10,6 +10,8 @@ import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { deviceView } from "./device-views.ts";
 import { findDevice } from "./find-device.ts";
 import { deviceScope } from "./import/device-scope.ts";
+import { isLostDocument } from "../../graph/store-error.ts";
+import { runningState } from "../running/versions.ts";
 
 export async function deviceDetail(store: GraphStore, idOrName: string): Promise<DeviceDetail> {
   const device = await findDevice(store, idOrName);
@@ -33,6 +35,10 @@ export async function deviceDetail(store: GraphStore, idOrName: string): Promise
     conditions: (await store.conditions({ kind: "device", id: device.id })).map(conditionLine),
     services: await servicesOf(store, device.id),
     openPlans: await plansOf(store, device),
+    running: await runningState(store, device).catch((error: unknown) => {
+      if (isLostDocument(error)) return undefined;
+      throw error;
+    }),
   };
 }
 

@@ -9,6 +9,7 @@ import { table } from "../output/table.ts";
 import { conditionsText, hostKeyText, syncText } from "../output/value-text.ts";
 import { formatLabels } from "../../../model/device-metadata.ts";
 import { linesText } from "../output/terminal-text.ts";
+import { missedText, readText } from "../output/running-text.ts";
 
 const SHOWN_SERVICES = 8;
 
@@ -33,6 +34,8 @@ export function deviceText(detail: DeviceDetail): string {
     ["labels", formatLabels(detail.labels)],
     ["variables", variablesText(detail)],
     ["provider config", detail.providerConfigRef ?? ""],
+    ["model", detail.running?.model],
+    ["release", detail.running?.release],
     ...connectionFacts(detail),
     ["site", detail.site],
     ["credentials", detail.credentials],
@@ -43,6 +46,7 @@ export function deviceText(detail: DeviceDetail): string {
     ...writeFacts(detail),
     ["state", detail.state],
     ["sync", syncText(detail.sync)],
+    ...runningFacts(detail),
     ["services", namesText(sortNaturally(detail.services, String), SHOWN_SERVICES) || "none"],
     ["open plans", detail.openPlans.join(", ") || "none"],
   ]);
@@ -52,6 +56,17 @@ export function deviceText(detail: DeviceDetail): string {
     linesText([...facts, ...warnings, ...discoveryLines(detail.discovery), ...scope]) +
     conditionsText(detail.conditions)
   );
+}
+
+function runningFacts({ name, running, conditions }: DeviceDetail): readonly Fact[] {
+  const { latest, readAt, missed } = running ?? {};
+  if (latest === undefined || readAt === undefined) return [];
+  const hadDrift = conditions.some(({ type, status }) => type === "InSync" && status === "false");
+  return [
+    ["running", readText(latest, readAt)],
+    ["unrecorded", missed && missedText(missed)],
+    ["drift", hadDrift ? `to see what differed, run: tenure history ${name} --from desired` : undefined],
+  ];
 }
 
 export function metadataTable(devices: readonly DeviceView[]): string {

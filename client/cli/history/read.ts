@@ -17,22 +17,27 @@ import { chainText } from "../../../services/nested/chain-text.ts";
 import { reviewText } from "../../../plan/review/review-text.ts";
 import { peopleText } from "../../../contract/attribution.ts";
 import { briefBlocks } from "../../../plan/review/brief/brief-review.ts";
+import { type VersionsOptions, runningOptions, showRunning, showVersions, versionsOptions } from "./running.ts";
 
 interface ShowOptions extends AtRevisionOptions {
+  readonly running?: true;
+  readonly version?: number;
   readonly as?: "tree" | "goal" | "xml" | "json";
 }
 
 /** A redacted secret, as `displayValue` writes it. */
 const FINGERPRINT = /[">]secret [^\s:]+:[0-9a-f]{12}["<]/;
+const REDACTED = "Secrets are redacted and shown as fingerprints. Do not load this output onto a device.";
 
 export function addRead(program: Command, cli: CliRun): void {
   addCommand<ShowOptions>(program, cli, {
     usage: "show <device> [path]",
     join: (args) => joinPath(args),
-    summary: "Show a device's desired configuration, or the subtree at a path.",
-    examples: ["tenure show r1", "tenure show r1 /ietf-interfaces:interfaces --as xml", "tenure show r1 --revision 7"],
+    summary: "Show a device's desired or running configuration, or the subtree at a path.",
+    examples: ["tenure show r1", "tenure show r1 /ietf-interfaces:interfaces --as xml", "tenure show r1 --revision 7", "tenure show r1 --running", "tenure show r1 --running --at 2030-01-31T12:00Z"],
     options: [
-      ...atRevision(),
+      ...atRevision("the configuration"),
+      ...runningOptions(),
       choice(
         "--as <form>",
         "indented tree, canonical goal file, XML or JSON (default: tree on a terminal, else goal)",
@@ -41,12 +46,17 @@ export function addRead(program: Command, cli: CliRun): void {
     ],
     run: async ({ session, args, options }) => {
       const device = argument(args, 0);
+      if (options.running) {
+        const { as = "text", version, at } = options;
+        if (as === "goal") throw usageError("a running configuration has no goal file; use --as json");
+        const { text } = await showRunning(session, device, { path: args[1], as, version, at });
+        if (FINGERPRINT.test(text)) session.remark(REDACTED);
+        return ExitCode.ok;
+      }
       const { as = session.terminal.outIsTerminal && session.form === "text" ? "tree" : "goal" } = options;
       const query = { path: args[1], as, revision: options.revision, at: options.at };
       const text = await session.api.text("GET /v1/devices/:device/config", { params: { device }, query });
-      if (as !== "goal" && FINGERPRINT.test(text)) {
-        session.remark("Secrets are redacted and shown as fingerprints. Do not load this output onto a device.");
-      }
+      if (as !== "goal" && FINGERPRINT.test(text)) session.remark(REDACTED);
       if (session.form === "json") {
         session.result(
           { device, form: as, content: as === "xml" || as === "tree" ? text : (JSON.parse(text) as unknown) },
@@ -61,14 +71,21 @@ export function addRead(program: Command, cli: CliRun): void {
     },
   });
 
-  addCommand(program, cli, {
+  addCommand<VersionsOptions>(program, cli, {
     usage: "history [device] [path]",
     join: (args) => joinPath(args),
-    summary: "List the versions of a data node, newest first. Without arguments, list recent revisions.",
-    examples: ["tenure history r1 \"/ietf-interfaces:interfaces/interface[name='eth0']/mtu\"", "tenure history"],
-    run: async ({ session, args }) => {
+    summary: "List the versions of a device's running configuration, or of a desired data node, newest first. Without arguments, list recent revisions.",
+    examples: ["tenure history r1 --patch", "tenure history r1 --from desired", "tenure history r1 \"/ietf-interfaces:interfaces/interface[name='eth0']/mtu\"", "tenure history"],
+    options: versionsOptions(),
+    run: async ({ session, args, options }) => {
       const [device, path] = args;
-      if (device === undefined) {
+      if (device !== undefined && path === undefined) {
+        await showVersions(session, device, options);
+        return ExitCode.ok;
+      }
+      if ((options.patch ?? options.limit ?? options.from ?? options.to) !== undefined)
+        throw usageError("--patch, --limit, --from and --to need a device, and no path");
+      if (device === undefined || path === undefined) {
         const revisions = await session.api.call("GET /v1/revisions");
         const rows = revisions.map((each) => [
           String(each.revision),
@@ -80,10 +97,6 @@ export function addRead(program: Command, cli: CliRun): void {
         session.result(revisions, () => table(["revision", "time", "actor", "cause", "devices"], rows, "no revisions"));
         return ExitCode.ok;
       }
-      if (path === undefined)
-        throw usageError(
-          `the history of a node needs DEVICE and PATH; for the last change of each node, run: tenure blame ${device}`,
-        );
       const lines = await session.api.call("GET /v1/devices/:device/history", { params: { device }, query: { path } });
       const rows = lines.map(historyRow);
       session.result(lines, () =>

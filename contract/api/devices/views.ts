@@ -6,7 +6,7 @@ import type { ScopeReport } from "../../../plan/device/scope/scope-report.ts";
 import { conditionLine, startedRun, strings } from "../common.ts";
 import { outcomeKind, testReport } from "../plans/views.ts";
 import { type Output, schemaOf } from "../schema.ts";
-import { platformShape } from "../running/views.ts";
+import { platformShape, runningState } from "../running/views.ts";
 
 const optionalText = z.string().optional();
 const stringMap = z.record(z.string(), z.string());
@@ -204,6 +204,7 @@ export const deviceDetail = deviceView
     conditions: z.array(conditionLine),
     services: strings,
     openPlans: strings,
+    running: runningState.optional().describe("Absent if the device's running history is damaged."),
     warnings: strings.optional().describe("Risks of every change to this device."),
   })
   .meta({ id: "DeviceDetail" });

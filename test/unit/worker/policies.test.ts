@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import type { AuditEvent } from "../../../contract/api/identity/views.ts";
-import { copyAccessFiles } from "../../../graph/backup/access-files.ts";
+import { copyFolder } from "../../../graph/backup/folder-files.ts";
 import { fileWriter } from "../../../graph/backup/backup-files.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import type { GraphStore } from "../../../graph/store.ts";
@@ -105,8 +105,8 @@ test("a standby keeps its id, unless the running leader has the same", async () 
 test("the first leader after a restore needs the policies of the backup", async () => {
   const [original, restored] = [await newStore(), await newStore()];
   await original.lead("a", "strict");
-  const { folder, access } = restored.store.paths;
-  await copyAccessFiles({ from: original.store.paths.access, to: access }, realFiles, fileWriter(folder, realFiles));
+  const to = restored.store.paths;
+  await copyFolder("access", { from: original.store.paths, to }, realFiles, fileWriter(to.folder, realFiles));
   expect((await restored.lead("b", "weak")).differing()).toEqual(["approval"]);
   expect((await restored.lead("c", "strict")).differing()).toEqual([]);
 });
