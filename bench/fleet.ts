@@ -21,6 +21,7 @@ import { inTurn } from "./measure.ts";
 import { deviceSizeFigures } from "./fleet/device-size.ts";
 import { soakFigures } from "./fleet/soak/soak.ts";
 import { ageFigures } from "./fleet/age.ts";
+import { runningFigures } from "./fleet/running.ts";
 
 const LARGE_LEAFS = 10_000;
 const SMALL_LEAFS = 100;
@@ -46,6 +47,7 @@ export const fleetBench: Bench = {
     scale: (options) => scaleFigures(shapeOf(options, 1000)),
     age: (options) => withFleet(shapeOf(options, 8, SMALL_LEAFS), (lab) => ageFigures(lab, options.runs)),
     memory: (options) => withFleet(shapeOf(options, 100, 500), memoryFigures),
+    running: (options) => runningFigures(shapeOf(options, 50), options.runs),
     soak: soakFigures,
   },
 };

@@ -15,18 +15,20 @@ export interface ChangeSize {
 
 /** Undefined if the configuration is the same. */
 export function changeBetween(before: VersionContent, after: VersionContent): ChangeSize | undefined {
-  const [old, next] = differingTrees(before.tree, after.tree);
-  const texts = [
-    comparedText({ ...before, tree: old }, "text"),
-    comparedText({ ...after, tree: next }, "text"),
-  ] as const;
-  // The earlier dialect did not record the order of some lines.
-  const isSame = before.hasGuessedOrder
-    ? isDeepStrictEqual(texts[0].split("\n").sort(), texts[1].split("\n").sort())
-    : isDeepStrictEqual(identityOf({ ...before, tree: old }), identityOf({ ...after, tree: next }));
+  const trees = differingTrees(before.tree, after.tree);
+  const [old, next] = [{ ...before, tree: trees[0] }, { ...after, tree: trees[1] }];
+  const texts = [comparedText(old, "text"), comparedText(next, "text")] as const;
+  const isSame =
+    dialectOf(after.tree.schema) === undefined
+      ? isDeepStrictEqual(identityOf(old), identityOf(next))
+      : haveSameLines(texts, before.hasGuessedOrder);
   if (isSame) return undefined;
   const { added, removed } = unifiedDiff(...texts);
   return { added, removed };
+}
+
+function haveSameLines([a, b]: readonly [string, string], inAnyOrder: boolean): boolean {
+  return inAnyOrder ? isDeepStrictEqual(a.split("\n").sort(), b.split("\n").sort()) : a === b;
 }
 
 function identityOf({ tree, deactivated, unmanaged }: VersionContent): unknown {

@@ -8,7 +8,7 @@ import type { RequestContext } from "../request-context.ts";
 import { comparedText, treeText } from "./version-text.ts";
 import { findRecorded, findVersion, versionView } from "./versions.ts";
 import { versionContent } from "./version-content.ts";
-import { versionTree } from "./version-tree.ts";
+import { inContentOrder, versionTree } from "./version-tree.ts";
 
 export async function diffVersions(
   context: RequestContext,
@@ -31,7 +31,8 @@ export async function diffVersions(
 
 async function diffFromDesired(context: RequestContext, to: StoredVersion, as: TextForm): Promise<RunningDiff> {
   const revision = await context.store.currentRevision();
-  const desired = treeText(await treeOf(context, await desiredOf(context, to.device, { revision })), as);
+  const tree = await treeOf(context, await desiredOf(context, to.device, { revision }));
+  const desired = treeText(inContentOrder(tree), as);
   const running = treeText((await versionTree(context, to)).tree, as);
   return { revision, to: versionView(to), ...unifiedDiff(desired.text, running.text) };
 }

@@ -1,6 +1,6 @@
 /** The data tree of a version, as the same read would give it today. */
 import { itemsOf, treeFromItems } from "../../codec/items.ts";
-import { cachedTree, loadTree, treeOfContent } from "../../graph/documents/content-trees.ts";
+import { cachedTree, contentText, loadTree, treeOfContent } from "../../graph/documents/content-trees.ts";
 import { must } from "../../graph/documents/typed-documents.ts";
 import type { StoredConfiguration } from "../../graph/running/segment.ts";
 import type { Item } from "../../model/item.ts";
@@ -73,5 +73,10 @@ async function withPresentRules(
 async function rekeyTree(rekeyer: Rekeyer, device: string, tree: DataTree): Promise<DataTree> {
   const items: Item[] = [];
   for (const item of itemsOf(tree)) items.push(await rekeyer.item(device, item));
-  return must("a version", treeFromItems(tree.schema, items));
+  return inContentOrder(must("a version", treeFromItems(tree.schema, items)));
+}
+
+/** Siblings in the order of a stored version, so that the texts of both compare line by line. */
+export function inContentOrder(tree: DataTree): DataTree {
+  return treeOfContent(tree.schema, contentText(tree));
 }

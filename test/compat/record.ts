@@ -155,9 +155,9 @@ async function recordFiles(tenure: Installation, release: string): Promise<void>
   packFixture(process.cwd(), archiveOf(release));
 }
 
-/** The times of a watch's rounds depend on when the fixture is opened. */
+/** The times of a watch's rounds and reads depend on when the fixture is opened. */
 function withoutRunTimes(key: string, value: unknown): unknown {
-  return key === "lastRun" || key === "nextRun" ? undefined : value;
+  return ["lastRun", "nextRun", "readAt"].includes(key) ? undefined : value;
 }
 
 async function recordInterface(tenure: Installation, release: string): Promise<void> {

@@ -74,6 +74,8 @@ export const STORED = [
   "show r2 --revision 2",
   "history",
   `history r1 ${MTU}`,
+  "history r1 --to 2",
+  "show r1 --version 1 --as xml",
   "blame r1",
   "diff 2 3",
   "service list",

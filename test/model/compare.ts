@@ -2,13 +2,14 @@
 import type { DeviceView } from "../../contract/api/devices/views.ts";
 import type { CheckView } from "../../contract/api/history/maintenance.ts";
 import type { PoolDetail } from "../../contract/api/pools/views.ts";
+import type { RunningText } from "../../contract/api/running/views.ts";
 import type { ServiceView } from "../../contract/api/services/views.ts";
 import { deviceRecords } from "../faults/invariants.ts";
 import { type Attempt, attemptOn, commandFaults, invariantFaults, serviceFaults, tableFaults } from "./laws.ts";
 import { nodesIn } from "./notation.ts";
 import { KINDS } from "./product.ts";
 import { CLI, DEVICES } from "./reference.ts";
-import { type Table, devicesOf, differing, taking } from "./tables.ts";
+import { type Table, deviceOf, devicesOf, differing, taking } from "./tables.ts";
 import { type Trial, expectNone } from "./trial.ts";
 
 /** `before` is the running configuration before the step's attempts to apply a plan. */
@@ -49,6 +50,17 @@ export async function compareDesired(trial: Trial): Promise<void> {
   expectNone(
     tableFaults("desired state", Object.assign({}, ...texts.map((each) => nodesIn(...each))), network.desired.nodes),
     serviceFaults(network, await api.get<ServiceView[]>("/services")),
+  );
+}
+
+/** After a read, the latest version is the running configuration, and differs from the one before. */
+export async function compareVersion({ network, product }: Trial, device: string): Promise<void> {
+  const { text, version, missed } = await product.api.get<RunningText>(`/devices/${device}/running/config`, { as: "xml" });
+  const running = Object.fromEntries(Object.entries(network.running).filter(([place]) => deviceOf(place) === device));
+  expectNone(
+    tableFaults("latest version", nodesIn(device, text), running),
+    version.added === 0 && version.removed === 0 && [`version ${version.version} of ${device} changes nothing`],
+    missed !== undefined && [`a read of ${device} was not recorded: ${missed.reason}`],
   );
 }
 

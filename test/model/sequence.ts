@@ -2,7 +2,7 @@
 import type { CheckDriftResult, ImportDevicesResult } from "../../contract/workflows/observation.ts";
 import { apply, cancel, gateOf, hold, lift, overlap } from "./applying.ts";
 import { pickedPlan } from "./asks.ts";
-import { compare, compareDesired } from "./compare.ts";
+import { compare, compareDesired, compareVersion } from "./compare.ts";
 import { applyOnLowDisk, refuseOnLowDisk } from "./low-disk.ts";
 import type { Plan } from "./plan.ts";
 import { LEAFS, valueAt } from "./notation.ts";
@@ -146,6 +146,7 @@ export class Sequence extends Trial {
     if (expected !== "failed") network.unchecked.delete(device);
     if (expected === "drift") network.checked.set(device, network.running);
     else network.checked.delete(device);
+    if (expected !== "failed") await compareVersion(this, device);
     await compare(this);
   }
 

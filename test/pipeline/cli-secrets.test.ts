@@ -122,6 +122,7 @@ test("a community keeps its path and its owner through a key rotation", async ()
   const identities = async () => (await site.goal("edge")).match(/"secret-id": ?"\w{16}"/gu);
   const before = await identities();
   expect(before).toHaveLength(3);
+  const { latest } = (await site.show("edge")).running;
   await site.worker().shutDown();
   const program = join(packageRoot, "dist", "worker", "rotate-secrets-key.js");
   execFileSync(process.execPath, [program, "operator1"], { env: { ...process.env, TENURE_HOME: site.folder } });
@@ -129,6 +130,7 @@ test("a community keeps its path and its owner through a key rotation", async ()
   await site.restart();
   expect(await cli.tenure("drift edge")).toMatchObject({ code: 0 });
   expect(await identities()).toEqual(before);
+  expect((await site.show("edge")).running.latest).toEqual(latest);
   expect(await put(RULES, { ...SECRETS, two: "hidden-3" })).toMatch(/^applied/u);
   expect(
     shown("snmp")

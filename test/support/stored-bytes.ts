@@ -5,7 +5,7 @@ import { gunzipSync } from "node:zlib";
 export function storedBytes(path: string): Buffer {
   try {
     const bytes = readFileSync(path);
-    const isDocument = /[/\\][0-9a-f]{62}$/u.test(path);
+    const isDocument = /[/\\](?:[0-9a-f]{62}|running[/\\][^/\\]+)$/u.test(path);
     return isDocument && bytes[0] === 0x1f && bytes[1] === 0x8b ? gunzipSync(bytes) : bytes;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return Buffer.alloc(0);

@@ -38,6 +38,12 @@ async function filled(): Promise<GraphStore> {
   await store.documents.putEncrypted("submitted");
   await store.users.record(() => ({ kind: "put-user", user: { name: "ann", roles: [] } }));
   await writeState(store, "netbox", emptyState("https://netbox.example"));
+  const moduleSet = await store.documents.put("modules");
+  for (const last of [1, 2]) {
+    const content = await store.documents.put(`${"0,".repeat(100)}${last}`);
+    const facts = { name: "r1", time: new Date(last).toISOString(), source: "import", author: { kind: "unknown" } };
+    await store.running.versions.append({ device: "d1", moduleSet, content, profile: "p", keyId: "k", ...facts });
+  }
   return store;
 }
 
@@ -45,7 +51,9 @@ async function contentOf(store: GraphStore): Promise<unknown> {
   const secrets: string[] = [];
   for await (const { name } of store.sealedDocuments.list()) secrets.push(name);
   const source = await readState(store, "netbox");
-  return [await tellsFrom(store, 1), await tellsOfPlan(store, "p-two"), store.users.table, secrets.sort(), source];
+  const { versions } = store.running;
+  const running = await Promise.all((await versions.after(0, 9)).map((each) => versions.content(each)));
+  return [await tellsFrom(store, 1), await tellsOfPlan(store, "p-two"), store.users.table, secrets.sort(), source, running];
 }
 
 function tenure(home: string, url: string, ...args: readonly string[]): Promise<{ out: string; err: string }> {

@@ -1,0 +1,117 @@
+/** What a version keeps of a read, and through which maintenance. No device or workflow runs. */
+import { readdirSync, statSync, utimesSync } from "node:fs";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { DeviceDocuments } from "../../../activities/device/device-documents.ts";
+import { dataFromXmlText } from "../../../codec/xml/data-from-xml-text.ts";
+import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
+import { realFiles } from "../../../graph/disk/files.ts";
+import { openStore } from "../../../graph/store.ts";
+import { deviceReadOptions } from "../../../plan/device/scope/managed-scope.ts";
+import { configFromJson, configRead } from "../../../providers/read.ts";
+import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
+import { unmanagedTexts } from "../../../server/running/unmanaged-texts.ts";
+import { diffVersions } from "../../../server/running/version-diff.ts";
+import { runningText } from "../../../server/running/version-text.ts";
+import { latestVersion, listVersions } from "../../../server/running/versions.ts";
+import { rotateKey } from "../../../server/secrets/rotate-key.ts";
+import { serverContext } from "../../../server/server-context.ts";
+import { inProcessClient } from "../../../server/workers/worker-service.ts";
+import { testFolder } from "../../support/graph-bodies.ts";
+import { DEVICE, PlanningLab } from "../../support/planning-lab.ts";
+import { reply, scopeModules, sys, tolerant } from "../../support/scope-model.ts";
+import { storedBytes } from "../../support/stored-bytes.ts";
+
+const secrets = [{ leaf: "user/password", returned: "opaque" }, ...tolerant.quirks.secrets];
+const READ = { target: "r1", datastore: "running", defaultsMode: "explicit", basicMode: "explicit" };
+
+const filesIn = (folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name)).filter((path) => statSync(path).isFile());
+
+async function open() {
+  const profile = { unknownNodes: "warn", quirks: { ...tolerant.quirks, secrets } };
+  const lab = await PlanningLab.open({ modules: scopeModules, profile }, reply(sys("<host>r1</host>")));
+  onTestFinished(() => lab.store.close());
+  const { store, registry } = lab;
+  const context = serverContext({ store, registry, approval: { author: "may-approve" } });
+  /** Returns the number of the latest version. */
+  const read = async (text, { owner = {}, ageMs = 0 } = {}) => {
+    const box = await openSecretBox(store.paths.secretKeys);
+    const documents = new DeviceDocuments({ ...inProcessClient(context), ...owner }, box);
+    const device = await context.referenceOf(await context.device(DEVICE));
+    const [known, schema] = [await documents.knowledgeOf(device), await documents.schemaOf(device)];
+    const options = { ...deviceReadOptions(known.profile, "explicit"), source: "reply" };
+    const facts = { ...READ, profile: known.profile };
+    const got = text.startsWith("{") ? configFromJson(schema, text, facts) : configRead(dataFromXmlText(schema, sys(text), options), facts);
+    const stored = await documents.keep(device, known, got);
+    await documents.reports.send(DEVICE, stored, { source: "drift-check", started: performance.now() - ageMs });
+    return (await latestVersion(store, DEVICE)).version;
+  };
+  return { store, registry, context, read };
+}
+
+const whole = ({ hash = "hidden-1", action = "drop", extra = "hidden-2", salt = "hidden-3", mtu = "hidden-4" } = {}) =>
+  `<user><name>u</name><hash>${hash}</hash><password>${salt}</password></user>
+  <user inactive="inactive"><name>old</name><hash>hidden-5</hash></user>
+  <rule inactive="inactive"><name>a</name><action>${action}</action></rule>
+  <community><name>hidden-6</name><access>ro</access></community><extra><word>${extra}</word></extra><mtu>${mtu}</mtu>`;
+
+test("a version keeps unmanaged and deactivated nodes, and neither shows nor stores a secret", async () => {
+  const { store, context, read } = await open();
+  const changes = [{}, { salt: "hidden-7" }, { action: "pass" }, { extra: "hidden-8" }, { mtu: "hidden-9" }, { hash: "hidden-0" }];
+  const numbers = [];
+  for (const at of changes.keys()) numbers.push(await read(whole(Object.assign({}, ...changes.slice(0, at + 1)))));
+  expect(numbers).toEqual([1, 1, 2, 3, 4, 5]);
+  const { rows } = await listVersions(store, "r1", { limit: 4 });
+  expect(rows).toMatchObject(Array(4).fill({ added: 1, removed: 1 }));
+  const { patch } = await diffVersions(context, "r1", { from: 1, to: 3, as: "text" });
+  expect(patch).toMatch(/^\+# deactivated: +action .?pass[^]*^\+# unmanaged: \/box:sys\/extra \(unknown-node, secret /mu);
+  const shown = await Promise.all(["text", "xml", "json"].map((as) => runningText(context, "r1", { as })));
+  expect(shown[1].omitted).toHaveLength(5);
+  const stored = [store.paths.documents, store.paths.sealedDocuments, store.paths.running].flatMap(filesIn).map(storedBytes);
+  expect(JSON.stringify([patch, shown]) + stored.join()).not.toContain("hidden-");
+  const texts = await unmanagedTexts(store, await openSecretBox(store.paths.secretKeys), await latestVersion(store, DEVICE));
+  expect(texts.map(({ text }) => /hidden-./u.exec(text)[0])).toEqual(["hidden-6", "hidden-8", "hidden-9"]);
+});
+
+test("the order of unknown JSON members makes no version, and a read that was overtaken makes none", async () => {
+  const { read } = await open();
+  const json = (extra) => `{"box:sys":{"host":"r1","extra":{${extra}}}}`;
+  expect([await read(json('"a":1,"b":2')), await read(json('"b":2,"a":1')), await read(json('"a":3'))]).toEqual([1, 1, 2]);
+  expect(await read("<host>earlier</host>", { ageMs: 3_600_000 })).toBe(2);
+});
+
+test("a read whose unmanaged nodes cannot be stored succeeds, and counts as missed", async () => {
+  const { store, read } = await open();
+  await read("<host>r1</host>");
+  await read("<host>r2</host><extra/>", { owner: { putCiphertext: () => Promise.reject(new Error("no space")) } });
+  expect(await listVersions(store, "r1", { limit: 9 })).toMatchObject({ total: 1, missed: { count: 1 } });
+});
+
+test("versions outlast a key rotation, which makes none, a prune and a restore", async () => {
+  const { store, registry, context, read } = await open();
+  for (const change of [{}, { hash: "hidden-0" }, { extra: "hidden-8" }]) await read(whole(change));
+  await rotateKey(store, "ann");
+  expect([await read(whole({ extra: "hidden-8" })), await read(whole({ action: "pass" }))]).toEqual([3, 4]);
+  const textsIn = (server) => Promise.all([1, 2, 3, 4].map((version) => runningText(server, "r1", { as: "text", version })));
+  const before = await textsIn(context);
+  expect((await diffVersions(context, "r1", { from: 1, to: 4, as: "text" })).added).toBe(1);
+  for (const path of [store.paths.documents, store.paths.sealedDocuments].flatMap(filesIn)) utimesSync(path, 0, 0);
+  expect((await store.prune({ before: new Date(), actor: "ann", key: "k" })).documents.count).toBeGreaterThan(0);
+  expect(await store.check()).toEqual([]);
+  const [from, dataFolder] = [testFolder(), testFolder()];
+  await store.backup(from);
+  await restoreBackup({ from, dataFolder, files: realFiles, clock: () => new Date() });
+  const restored = await openStore({ dataFolder });
+  onTestFinished(() => restored.close());
+  const paths = { ...restored.paths, secretKeys: store.paths.secretKeys };
+  expect(await textsIn(serverContext({ store: { ...restored, paths }, registry, approval: { author: "may-approve" } }))).toEqual(before);
+});
+
+test("the user of a notification is the author of the next read only", async () => {
+  const { store, context, read } = await open();
+  await read("<host>a</host>");
+  context.readMemory.noteEditor(DEVICE, "frank");
+  for (const host of ["b", "c"]) await read(`<host>${host}</host>`);
+  const { rows } = await listVersions(store, "r1", { limit: 2 });
+  expect(rows.map(({ author }) => author)).toEqual([{ kind: "unknown" }, { kind: "device", user: "frank" }]);
+});
