@@ -80,7 +80,12 @@ export async function yearFigures(store: GraphStore, shape: FleetShape, check: S
       atMost: 20,
       note: `${year} and ${one} bytes: the files of versions and the configurations that a prune keeps for them`,
     }),
-    comparedFigure({ name: `reading version ${LATE}, against version ${EARLY}`, ours: reads[1]!, peer: reads[0]!, atMost: 1.25 }),
+    comparedFigure({
+      name: `reading version ${LATE}, against version ${EARLY}`,
+      ours: reads[1]!,
+      peer: reads[0]!,
+      atMost: 1.25,
+    }),
     comparedFigure({
       name: `recording the unchanged reads of ${shape.devices} devices, against their drift check`,
       ours: { wall: wall * scale, cpu: cpu * scale },

@@ -97,10 +97,9 @@ export const noWait = (): Option => new Option("--no-wait", "print the id and re
 
 export const atRevision = (timed = "desired state"): readonly Option[] => [
   new Option("--revision <n>", "read desired state at this revision").argParser(revisionNumber).conflicts("at"),
-  new Option(
-    "--at <time>",
-    `read ${timed} at this time, with Z or an offset, e.g. 2030-01-31T14:00+02:00`,
-  ).argParser(time),
+  new Option("--at <time>", `read ${timed} at this time, with Z or an offset, e.g. 2030-01-31T14:00+02:00`).argParser(
+    time,
+  ),
 ];
 
 export interface AtRevisionOptions {

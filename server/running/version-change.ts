@@ -16,7 +16,10 @@ export interface ChangeSize {
 /** Undefined if the configuration is the same. */
 export function changeBetween(before: VersionContent, after: VersionContent): ChangeSize | undefined {
   const trees = differingTrees(before.tree, after.tree);
-  const [old, next] = [{ ...before, tree: trees[0] }, { ...after, tree: trees[1] }];
+  const [old, next] = [
+    { ...before, tree: trees[0] },
+    { ...after, tree: trees[1] },
+  ];
   const texts = [comparedText(old, "text"), comparedText(next, "text")] as const;
   const isSame =
     dialectOf(after.tree.schema) === undefined

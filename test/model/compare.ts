@@ -55,7 +55,9 @@ export async function compareDesired(trial: Trial): Promise<void> {
 
 /** After a read, the latest version is the running configuration, and differs from the one before. */
 export async function compareVersion({ network, product }: Trial, device: string): Promise<void> {
-  const { text, version, missed } = await product.api.get<RunningText>(`/devices/${device}/running/config`, { as: "xml" });
+  const { text, version, missed } = await product.api.get<RunningText>(`/devices/${device}/running/config`, {
+    as: "xml",
+  });
   const running = Object.fromEntries(Object.entries(network.running).filter(([place]) => deviceOf(place) === device));
   expectNone(
     tableFaults("latest version", nodesIn(device, text), running),

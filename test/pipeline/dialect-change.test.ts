@@ -100,14 +100,18 @@ beforeAll(async () => {
 });
 afterAll(() => site.stop());
 
-acrossChange("new patterns make no version, and the next edit makes one of its own size", "versions", async (shell) => async () => {
-  await site.drift(["versions"]);
-  expect(await site.api.get("/devices/versions/running/versions")).toMatchObject({ total: 1 });
-  edit(shell, "logging depth 3", "logging depth 4");
-  await site.drift(["versions"]);
-  const { latest } = await site.api.get("/devices/versions/running/versions");
-  expect(latest).toMatchObject({ version: 2, added: 1, removed: 1 });
-});
+acrossChange(
+  "new patterns make no version, and the next edit makes one of its own size",
+  "versions",
+  async (shell) => async () => {
+    await site.drift(["versions"]);
+    expect(await site.api.get("/devices/versions/running/versions")).toMatchObject({ total: 1 });
+    edit(shell, "logging depth 3", "logging depth 4");
+    await site.drift(["versions"]);
+    const { latest } = await site.api.get("/devices/versions/running/versions");
+    expect(latest).toMatchObject({ version: 2, added: 1, removed: 1 });
+  },
+);
 
 acrossChange("owners and blame hold, and the same files plan nothing", "owned", async (shell) => {
   const lines = "logging zone b rate 2\nlogging width 80\nrouter lab\n network blue";

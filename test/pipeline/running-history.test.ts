@@ -6,6 +6,7 @@ import { parseConfig } from "../../simulator/shell/config-lines.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { commandLine } from "../support/cli/lab.ts";
 import { LOGIN, interfaceXml, mtuPath, startSite } from "../support/pipeline-site.ts";
+import { startReceiver } from "../support/identity/webhook-receiver.ts";
 
 const CONFIG = `hostname edge
 snmp-server community first-word RO
@@ -15,10 +16,13 @@ vlan 10
 interface GigabitEthernet0/1
  description uplink
 `;
-let site, cli;
+let site, cli, receiver;
 
 beforeAll(async () => {
-  site = await startSite({ skipsPauses: true });
+  receiver = await startReceiver();
+  const webhooks = [{ ...receiver.settings, events: ["device.changed"] }];
+  site = await startSite({ skipsPauses: true, config: { webhooks } });
+  site.atEnd(() => receiver.stop());
   cli = commandLine(site);
 });
 afterAll(() => site.stop());
@@ -62,6 +66,8 @@ test("each read that differs is a version, and a plan is named only for its own 
   ]);
   const events = await site.api.get("/audit", { action: "device.changed", subject: "reads" });
   expect(events.map(({ version }) => version).reverse()).toEqual(versions);
+  const { data } = (await receiver.accepted(4)).find((event) => event.data.version === "4");
+  expect(data).toMatchObject({ device: "reads", authorKind: "plan", author: "operator1", plan: plan.plan, added: "1" });
   expect(await cli.ok("history reads --from 1 --to 3")).toMatch(/^\+ +mtu 1700$/mu);
   expect(await cli.ok(`show reads --running --at ${versions[1].time} --as xml`)).toContain("<mtu>1600</mtu>");
   expect(await cli.ok(`show reads ${mtuPath()} --version 3 --as json`)).toContain("1700");
@@ -122,7 +128,12 @@ test("the feed has each version once, in order, from any cursor", async () => {
   const first = await site.api.get("/running/versions", { after: start, limit: 2 });
   const rest = await site.api.get("/running/versions", { after: first.cursor });
   const names = ({ rows }) => rows.map(({ name, version }) => `${name} ${version}`);
-  expect([names(first), first.more, names(rest), rest.more]).toEqual([["feed2 2", "feed1 2"], true, ["feed2 3"], false]);
+  expect([names(first), first.more, names(rest), rest.more]).toEqual([
+    ["feed2 2", "feed1 2"],
+    true,
+    ["feed2 3"],
+    false,
+  ]);
   expect(await site.api.get("/running/versions", { after: rest.cursor })).toEqual({ ...rest, rows: [] });
 });
 
@@ -135,7 +146,11 @@ test("a version that cannot be written fails no plan, is reported, and is made b
   await writeFile(folder, "");
   expect(await site.apply(plan)).toMatchObject({ state: "applied" });
   const { running } = await site.show("missed");
-  expect(running).toMatchObject({ latest: { version: 1 }, readAt: before.readAt, missed: { count: expect.any(Number) } });
+  expect(running).toMatchObject({
+    latest: { version: 1 },
+    readAt: before.readAt,
+    missed: { count: expect.any(Number) },
+  });
   expect((await site.status()).alerts.map(({ code }) => code)).toContain("versions-missed");
   await rename(folder, `${folder}.file`);
   await rename(`${folder}.away`, folder);

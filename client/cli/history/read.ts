@@ -34,7 +34,13 @@ export function addRead(program: Command, cli: CliRun): void {
     usage: "show <device> [path]",
     join: (args) => joinPath(args),
     summary: "Show a device's desired or running configuration, or the subtree at a path.",
-    examples: ["tenure show r1", "tenure show r1 /ietf-interfaces:interfaces --as xml", "tenure show r1 --revision 7", "tenure show r1 --running", "tenure show r1 --running --at 2030-01-31T12:00Z"],
+    examples: [
+      "tenure show r1",
+      "tenure show r1 /ietf-interfaces:interfaces --as xml",
+      "tenure show r1 --revision 7",
+      "tenure show r1 --running",
+      "tenure show r1 --running --at 2030-01-31T12:00Z",
+    ],
     options: [
       ...atRevision("the configuration"),
       ...runningOptions(),
@@ -74,8 +80,14 @@ export function addRead(program: Command, cli: CliRun): void {
   addCommand<VersionsOptions>(program, cli, {
     usage: "history [device] [path]",
     join: (args) => joinPath(args),
-    summary: "List the versions of a device's running configuration, or of a desired data node, newest first. Without arguments, list recent revisions.",
-    examples: ["tenure history r1 --patch", "tenure history r1 --from desired", "tenure history r1 \"/ietf-interfaces:interfaces/interface[name='eth0']/mtu\"", "tenure history"],
+    summary:
+      "List the versions of a device's running configuration, or of a desired data node, newest first. Without arguments, list recent revisions.",
+    examples: [
+      "tenure history r1 --patch",
+      "tenure history r1 --from desired",
+      "tenure history r1 \"/ietf-interfaces:interfaces/interface[name='eth0']/mtu\"",
+      "tenure history",
+    ],
     options: versionsOptions(),
     run: async ({ session, args, options }) => {
       const [device, path] = args;

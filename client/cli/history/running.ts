@@ -23,7 +23,9 @@ const PAGE = 1000;
 const SHOWN_OMISSIONS = 10;
 
 export const runningOptions = (): readonly Option[] => [
-  option("--running", "show the running configuration as it was last read; the device may be down").conflicts("revision"),
+  option("--running", "show the running configuration as it was last read; the device may be down").conflicts(
+    "revision",
+  ),
   new Option("--version <n>", "show this version of the running configuration")
     .argParser(positive)
     .implies({ running: true })
@@ -69,9 +71,7 @@ export async function showVersions(session: Session, device: string, options: Ve
   const list = await listVersions(session, device, { to, limit });
   const rows: (RunningVersion & { readonly patch?: string })[] = [];
   for (const row of list.rows) rows.push(patch ? { ...row, patch: (await diffOf({ to: row.version })).patch } : row);
-  session.result({ ...list, rows }, () =>
-    patch && rows.length > 0 ? rows.flatMap(versionLines) : versionTable(list),
-  );
+  session.result({ ...list, rows }, () => (patch && rows.length > 0 ? rows.flatMap(versionLines) : versionTable(list)));
   for (const remark of listRemarks(list)) session.remark(remark);
 }
 

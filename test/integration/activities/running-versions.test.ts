@@ -25,7 +25,10 @@ import { storedBytes } from "../../support/stored-bytes.ts";
 const secrets = [{ leaf: "user/password", returned: "opaque" }, ...tolerant.quirks.secrets];
 const READ = { target: "r1", datastore: "running", defaultsMode: "explicit", basicMode: "explicit" };
 
-const filesIn = (folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name)).filter((path) => statSync(path).isFile());
+const filesIn = (folder) =>
+  readdirSync(folder, { recursive: true })
+    .map((name) => join(folder, name))
+    .filter((path) => statSync(path).isFile());
 
 async function open() {
   const profile = { unknownNodes: "warn", quirks: { ...tolerant.quirks, secrets } };
@@ -41,7 +44,9 @@ async function open() {
     const [known, schema] = [await documents.knowledgeOf(device), await documents.schemaOf(device)];
     const options = { ...deviceReadOptions(known.profile, "explicit"), source: "reply" };
     const facts = { ...READ, profile: known.profile };
-    const got = text.startsWith("{") ? configFromJson(schema, text, facts) : configRead(dataFromXmlText(schema, sys(text), options), facts);
+    const got = text.startsWith("{")
+      ? configFromJson(schema, text, facts)
+      : configRead(dataFromXmlText(schema, sys(text), options), facts);
     const stored = await documents.keep(device, known, got);
     await documents.reports.send(DEVICE, stored, { source: "drift-check", started: performance.now() - ageMs });
     return (await latestVersion(store, DEVICE)).version;
@@ -57,26 +62,43 @@ const whole = ({ hash = "hidden-1", action = "drop", extra = "hidden-2", salt = 
 
 test("a version keeps unmanaged and deactivated nodes, and neither shows nor stores a secret", async () => {
   const { store, context, read } = await open();
-  const changes = [{}, { salt: "hidden-7" }, { action: "pass" }, { extra: "hidden-8" }, { mtu: "hidden-9" }, { hash: "hidden-0" }];
+  const changes = [
+    {},
+    { salt: "hidden-7" },
+    { action: "pass" },
+    { extra: "hidden-8" },
+    { mtu: "hidden-9" },
+    { hash: "hidden-0" },
+  ];
   const numbers = [];
   for (const at of changes.keys()) numbers.push(await read(whole(Object.assign({}, ...changes.slice(0, at + 1)))));
   expect(numbers).toEqual([1, 1, 2, 3, 4, 5]);
   const { rows } = await listVersions(store, "r1", { limit: 4 });
   expect(rows).toMatchObject(Array(4).fill({ added: 1, removed: 1 }));
   const { patch } = await diffVersions(context, "r1", { from: 1, to: 3, as: "text" });
-  expect(patch).toMatch(/^\+# deactivated: +action .?pass[^]*^\+# unmanaged: \/box:sys\/extra \(unknown-node, secret /mu);
+  expect(patch).toMatch(
+    /^\+# deactivated: +action .?pass[^]*^\+# unmanaged: \/box:sys\/extra \(unknown-node, secret /mu,
+  );
   const shown = await Promise.all(["text", "xml", "json"].map((as) => runningText(context, "r1", { as })));
   expect(shown[1].omitted).toHaveLength(5);
-  const stored = [store.paths.documents, store.paths.sealedDocuments, store.paths.running].flatMap(filesIn).map(storedBytes);
+  const stored = [store.paths.documents, store.paths.sealedDocuments, store.paths.running]
+    .flatMap(filesIn)
+    .map(storedBytes);
   expect(JSON.stringify([patch, shown]) + stored.join()).not.toContain("hidden-");
-  const texts = await unmanagedTexts(store, await openSecretBox(store.paths.secretKeys), await latestVersion(store, DEVICE));
+  const texts = await unmanagedTexts(
+    store,
+    await openSecretBox(store.paths.secretKeys),
+    await latestVersion(store, DEVICE),
+  );
   expect(texts.map(({ text }) => /hidden-./u.exec(text)[0])).toEqual(["hidden-6", "hidden-8", "hidden-9"]);
 });
 
 test("the order of unknown JSON members makes no version, and a read that was overtaken makes none", async () => {
   const { read } = await open();
   const json = (extra) => `{"box:sys":{"host":"r1","extra":{${extra}}}}`;
-  expect([await read(json('"a":1,"b":2')), await read(json('"b":2,"a":1')), await read(json('"a":3'))]).toEqual([1, 1, 2]);
+  expect([await read(json('"a":1,"b":2')), await read(json('"b":2,"a":1')), await read(json('"a":3'))]).toEqual([
+    1, 1, 2,
+  ]);
   expect(await read("<host>earlier</host>", { ageMs: 3_600_000 })).toBe(2);
 });
 
@@ -92,7 +114,8 @@ test("versions outlast a key rotation, which makes none, a prune and a restore",
   for (const change of [{}, { hash: "hidden-0" }, { extra: "hidden-8" }]) await read(whole(change));
   await rotateKey(store, "ann");
   expect([await read(whole({ extra: "hidden-8" })), await read(whole({ action: "pass" }))]).toEqual([3, 4]);
-  const textsIn = (server) => Promise.all([1, 2, 3, 4].map((version) => runningText(server, "r1", { as: "text", version })));
+  const textsIn = (server) =>
+    Promise.all([1, 2, 3, 4].map((version) => runningText(server, "r1", { as: "text", version })));
   const before = await textsIn(context);
   expect((await diffVersions(context, "r1", { from: 1, to: 4, as: "text" })).added).toBe(1);
   for (const path of [store.paths.documents, store.paths.sealedDocuments].flatMap(filesIn)) utimesSync(path, 0, 0);
@@ -104,7 +127,9 @@ test("versions outlast a key rotation, which makes none, a prune and a restore",
   const restored = await openStore({ dataFolder });
   onTestFinished(() => restored.close());
   const paths = { ...restored.paths, secretKeys: store.paths.secretKeys };
-  expect(await textsIn(serverContext({ store: { ...restored, paths }, registry, approval: { author: "may-approve" } }))).toEqual(before);
+  expect(
+    await textsIn(serverContext({ store: { ...restored, paths }, registry, approval: { author: "may-approve" } })),
+  ).toEqual(before);
 });
 
 test("the user of a notification is the author of the next read only", async () => {

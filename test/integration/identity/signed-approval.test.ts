@@ -28,7 +28,8 @@ const service = (device: string, mtu: number) =>
 
 beforeAll(async () => {
   receiver = await startReceiver();
-  site = await startSite({ engine: "temporal", config: { webhooks: [receiver.settings] } });
+  const events = receiver.settings.events.filter((event) => event !== "device.changed");
+  site = await startSite({ engine: "temporal", config: { webhooks: [{ ...receiver.settings, events }] } });
   const connection = await Connection.connect({ address: site.temporal.address });
   site.atEnd(() => connection.close());
   temporal = new Client({ connection });

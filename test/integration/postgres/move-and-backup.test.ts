@@ -53,7 +53,14 @@ async function contentOf(store: GraphStore): Promise<unknown> {
   const source = await readState(store, "netbox");
   const { versions } = store.running;
   const running = await Promise.all((await versions.after(0, 9)).map((each) => versions.content(each)));
-  return [await tellsFrom(store, 1), await tellsOfPlan(store, "p-two"), store.users.table, secrets.sort(), source, running];
+  return [
+    await tellsFrom(store, 1),
+    await tellsOfPlan(store, "p-two"),
+    store.users.table,
+    secrets.sort(),
+    source,
+    running,
+  ];
 }
 
 function tenure(home: string, url: string, ...args: readonly string[]): Promise<{ out: string; err: string }> {

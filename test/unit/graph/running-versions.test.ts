@@ -17,14 +17,20 @@ const unsynced = {
   syncFolder: async () => undefined,
   openForWriting: async (path) => ({ ...(await realFiles.openForWriting(path)), sync: async () => undefined }),
 };
-const textOf = (day) => JSON.stringify(Array.from({ length: 140 }, (_, port) => ({ port, mtu: port < day ? 9000 : 1500 })));
+const textOf = (day) =>
+  JSON.stringify(Array.from({ length: 140 }, (_, port) => ({ port, mtu: port < day ? 9000 : 1500 })));
 
 async function open(folder = testFolder(), files = unsynced) {
   const documents = await openDocumentStore(join(folder, "documents"), unsynced);
   const versions = new VersionStore(new RunningFiles(join(folder, "running"), files), documents);
   const moduleSet = await documents.put("modules");
   const add = async (device, day) =>
-    versions.append({ device, moduleSet, content: await documents.put(textOf(day)), time: new Date(day * DAY).toISOString() });
+    versions.append({
+      device,
+      moduleSet,
+      content: await documents.put(textOf(day)),
+      time: new Date(day * DAY).toISOString(),
+    });
   return { folder, documents, versions, add };
 }
 

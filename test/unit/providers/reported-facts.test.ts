@@ -33,7 +33,10 @@ test.for([
 test("the last editor is found in top-level annotations, and the release in a leaf", () => {
   const facts = { ...factsOf("juniper/juniper-junos"), config: { release: ["/absent", "/sys/host"] } };
   const profile = { ...tolerant, ignoredAnnotations: ["commit-user"], facts };
-  const read = reply('<sys xmlns="urn:t:box" commit-user="erin"><host commit-user="x">23.2R2</host></sys>')(scopeSchema, profile);
+  const read = reply('<sys xmlns="urn:t:box" commit-user="erin"><host commit-user="x">23.2R2</host></sys>')(
+    scopeSchema,
+    profile,
+  );
   expect(factsOfRead(profile, { tree: read, remarks: read.remarks })).toEqual({ user: "erin", release: "23.2R2" });
 });
 
