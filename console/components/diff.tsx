@@ -24,8 +24,8 @@ export function Diff({ rows, above }: DiffProps): ReactNode {
 }
 
 /** For rows that are all loaded. */
-export function PagedDiff({ rows }: Pick<DiffProps, "rows">): ReactNode {
-  const [page, pager] = usePage(rows, DIFF_PAGE);
+export function PagedDiff({ rows, size = DIFF_PAGE }: Pick<DiffProps, "rows"> & { readonly size?: number }): ReactNode {
+  const [page, pager] = usePage(rows, size);
   if (rows.length === 0) return <p className="empty">No differences.</p>;
   return (
     <>

@@ -91,3 +91,21 @@ export function Options({ options, value }: OptionsProps): ReactNode {
     </option>
   ));
 }
+
+interface ChoiceProps extends OptionsProps {
+  readonly label: string;
+  readonly onChange: (value: string) => void;
+}
+
+/** A select that applies at once. */
+export function Choice({ label, options, value, onChange }: ChoiceProps): ReactNode {
+  const id = useId();
+  return (
+    <span className="row">
+      <label htmlFor={id}>{label}</label>
+      <select id={id} value={value} onChange={({ target }) => onChange(target.value)}>
+        <Options options={options} value={value} />
+      </select>
+    </span>
+  );
+}

@@ -6,7 +6,7 @@ export interface ReviewRow extends Omit<DiffLine, "kind"> {
 }
 
 /** Above the top level of a diff. */
-const HEADING_DEPTH = -1;
+export const HEADING_DEPTH = -1;
 
 export function reviewRows(blocks: readonly ReviewBlock[]): readonly ReviewRow[] {
   return blocks.flatMap(({ title, cause, lines, notes }): readonly ReviewRow[] => [
@@ -16,15 +16,20 @@ export function reviewRows(blocks: readonly ReviewBlock[]): readonly ReviewRow[]
   ]);
 }
 
-/** The block of the device with this name; otherwise the rows that contain the text, with their parents and children. */
+/** The block of the device with this name; otherwise the matching rows. */
 export function findRows(blocks: readonly ReviewBlock[], text: string): readonly ReviewRow[] {
   const named = blocks.filter(({ devices }) => devices.includes(text));
   if (named.length > 0) return reviewRows(named);
+  return matchingRows(reviewRows(blocks), text);
+}
+
+/** The rows that contain the text, with their parents and children. */
+export function matchingRows<Row extends Omit<ReviewRow, "kind">>(rows: readonly Row[], text: string): readonly Row[] {
   const wanted = text.toLowerCase();
-  const found: ReviewRow[] = [];
-  let parents: ReviewRow[] = [];
+  const found: Row[] = [];
+  let parents: Row[] = [];
   let matchDepth = Infinity;
-  for (const row of reviewRows(blocks)) {
+  for (const row of rows) {
     parents = parents.filter(({ depth }) => depth < row.depth);
     parents.push(row);
     if (row.depth <= matchDepth) {

@@ -6,6 +6,19 @@ export function counted(count: number, noun: string): string {
   return `${String(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
+const AGE_UNITS = [
+  ["day", 86_400],
+  ["hour", 3600],
+  ["minute", 60],
+] as const;
+
+/** `90 seconds`, `2 minutes`. A clock that is behind gives `0 seconds`. */
+export function ageText(milliseconds: number): string {
+  const seconds = Math.max(0, Math.floor(milliseconds / 1000));
+  const [unit, size] = AGE_UNITS.find(([, each]) => seconds >= 2 * each) ?? ["second", 1];
+  return counted(Math.floor(seconds / size), unit);
+}
+
 /** The dots touch the text, so that a cut `eth10` does not read as `eth1`. */
 export function clipped(text: string, width: number): string {
   return text.length <= width + 3 ? text : `${text.slice(0, width).replace(/[\ud800-\udbff]$/u, "")}...`;

@@ -14,7 +14,7 @@ import { peopleText } from "../../../contract/attribution.ts";
 
 interface TreeProps {
   readonly device: string;
-  readonly selected: string | undefined;
+  readonly selected: string;
   readonly onSelect: (path: string) => void;
 }
 
@@ -47,7 +47,7 @@ interface NodeProps {
 }
 
 function TreeNode({ node: { path, label, hasChildren, blame }, isOnly, tree }: NodeProps): ReactNode {
-  const [isOpen, setOpen] = useState(isOnly || isAtOrBelow(tree.selected ?? "", path));
+  const [isOpen, setOpen] = useState(isOnly || isAtOrBelow(tree.selected, path));
   const activate = (): void => {
     setOpen(!isOpen);
     if (blame !== undefined) tree.onSelect(path);

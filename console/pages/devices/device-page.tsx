@@ -1,13 +1,16 @@
 import type { ReactNode } from "react";
-import { useParams, useSearchParams } from "react-router";
+import { useParams } from "react-router";
 import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
 import { POLL, useRoute } from "../../api/queries.ts";
 import { Conditions, Facts } from "../../components/facts.tsx";
 import { Loaded, Notice } from "../../components/feedback.tsx";
 import { Links } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
-import { ConfigurationTree } from "./configuration-tree.tsx";
+import { useFilter } from "../../components/url-state.ts";
+import { MissedNotice } from "../running/recorded.tsx";
+import { RecordedDrift } from "../running/recorded-drift.tsx";
 import { DeviceStatus, labelsText } from "./device-status.tsx";
+import { ViewContent, ViewTabs, useView } from "./device-views.tsx";
 import { Differences } from "./differences.tsx";
 import { CheckButton, CheckFailures, DriftPlanButtons, useDriftCheck } from "./drift.tsx";
 import { NodeHistory } from "./node-history.tsx";
@@ -19,11 +22,12 @@ export function DevicePage(): ReactNode {
 }
 
 function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
-  const { name, sync } = device;
-  const [search, setSearch] = useSearchParams();
-  const selected = search.get("path") ?? undefined;
+  const { name, sync, running } = device;
+  const view = useView();
+  const [selected] = useFilter("path");
   const check = useDriftCheck();
   const checked = check.data?.outcomes[0];
+  const section = sync.kind === "drift" && checked?.kind === "drift" ? checked.section : undefined;
   return (
     <>
       <PageHeader title={name} status={<DeviceStatus device={device} />}>
@@ -31,29 +35,25 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
         <CheckButton check={check} devices={[device]} />
       </PageHeader>
       <CheckFailures check={check} />
-      {sync.kind === "drift" && checked?.kind !== "drift" && (
-        <Notice tone="warn" title="Drift" lines={[sync.message, "Check for drift to list the differences."]} />
-      )}
+      {running?.missed && <MissedNotice missed={running.missed} />}
       <Notice tone="warn" title="Warnings for every change" lines={device.warnings ?? []} />
       <div className="columns">
         <div className="stack">
-          {sync.kind === "drift" && checked?.kind === "drift" && (
-            <Differences device={device} section={checked.section} />
+          {section !== undefined && <Differences device={device} section={section} />}
+          <ViewTabs view={view} />
+          {sync.kind === "drift" && section === undefined && view === "running" && (
+            <RecordedDrift device={device} message={sync.message} />
           )}
-          <Card title="Desired configuration">
-            <ConfigurationTree
-              device={name}
-              selected={selected}
-              onSelect={(path) => setSearch({ path }, { replace: true })}
-            />
-          </Card>
+          <ViewContent device={device} view={view} />
           <Conditions conditions={device.conditions} />
         </div>
         <div className="stack sticky">
-          <NodeHistory device={name} path={selected} />
+          {view === "owners" && <NodeHistory device={name} path={selected} />}
           <Card title="Details">
             <Facts
               facts={{
+                Model: running?.model ?? "unknown",
+                "Software release": running?.release ?? "unknown",
                 Address: device.address,
                 Protocol: device.provider,
                 Profile: device.profile.name,

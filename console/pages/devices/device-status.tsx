@@ -24,3 +24,9 @@ export function labelsText({ labels }: DeviceView): string {
     .map((label) => label.join("="))
     .join(", ");
 }
+
+/** A revision that has the device's present desired configuration. */
+export function desiredRevision({ sync }: DeviceView): number | undefined {
+  if (sync.kind === "not-imported") return undefined;
+  return sync.kind === "unchecked" ? sync.desired : sync.revision;
+}

@@ -11,10 +11,10 @@ import { peopleText, shownReason } from "../../../contract/attribution.ts";
 
 interface HistoryProps {
   readonly device: string;
-  readonly path: string | undefined;
+  readonly path: string;
 }
 
-export function NodeHistory({ device, path = "" }: HistoryProps): ReactNode {
+export function NodeHistory({ device, path }: HistoryProps): ReactNode {
   const enabled = path !== "";
   const query = useRoute("GET /v1/devices/:device/history", { params: { device }, query: { path } }, { enabled });
   return (

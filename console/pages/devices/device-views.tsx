@@ -1,0 +1,60 @@
+/** The tabs of a device's page. None of them contacts the device. */
+import { type ReactNode, useEffect, useRef } from "react";
+import { Link, useSearchParams } from "react-router";
+import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
+import { Card } from "../../components/page-header.tsx";
+import { useFilter } from "../../components/url-state.ts";
+import { Comparison } from "../running/comparison.tsx";
+import { NeverRead, recordedOf } from "../running/recorded.tsx";
+import { RunningConfiguration } from "../running/running-configuration.tsx";
+import { Versions } from "../running/versions.tsx";
+import { ConfigurationTree } from "./configuration-tree.tsx";
+import { DesiredConfiguration } from "./desired-configuration.tsx";
+
+const VIEWS = ["running", "desired", "versions", "compare", "owners"] as const;
+type View = (typeof VIEWS)[number];
+
+const LABELS = { running: "Running", desired: "Desired", versions: "Versions", compare: "Compare", owners: "Owners" };
+const HISTORY_VIEWS = { running: RunningConfiguration, versions: Versions, compare: Comparison };
+
+/** A link to a node has only its `path`. */
+export function useView(): View {
+  const [search] = useSearchParams();
+  return VIEWS.find((view) => view === search.get("view")) ?? (search.has("path") ? "owners" : "running");
+}
+
+export function ViewTabs({ view }: { readonly view: View }): ReactNode {
+  const tab = useRef<HTMLAnchorElement>(null);
+  const previous = useRef(view);
+  // A link from one view to another disappears with the first. The keyboard continues at the new view's tab.
+  useEffect(() => {
+    if (previous.current !== view) tab.current?.focus();
+    previous.current = view;
+  }, [view]);
+  return (
+    <nav className="tabs" aria-label="Configuration">
+      {VIEWS.map((each) => (
+        <Link key={each} to={`?view=${each}`} {...(each === view && { ref: tab, "aria-current": "page" })}>
+          {LABELS[each]}
+        </Link>
+      ))}
+    </nav>
+  );
+}
+
+export function ViewContent({ device, view }: { readonly device: DeviceDetail; readonly view: View }): ReactNode {
+  if (view === "owners") return <Owners device={device.name} />;
+  if (view === "desired") return <DesiredConfiguration device={device} />;
+  const recorded = recordedOf(device);
+  const HistoryView = HISTORY_VIEWS[view];
+  return recorded === undefined ? <NeverRead device={device} /> : <HistoryView recorded={recorded} />;
+}
+
+function Owners({ device }: { readonly device: string }): ReactNode {
+  const [selected, select] = useFilter("path");
+  return (
+    <Card title="Desired configuration">
+      <ConfigurationTree device={device} selected={selected} onSelect={select} />
+    </Card>
+  );
+}
