@@ -8,7 +8,8 @@ import {
   useMutation,
   useQuery,
 } from "@tanstack/react-query";
-import { useNavigate } from "react-router";
+import { useState } from "react";
+import { useLocation, useNavigate } from "react-router";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import type { CallArguments, CallInput } from "../../contract/api/client.ts";
 import type { Endpoint, Reply } from "../../contract/api/routes.ts";
@@ -53,6 +54,14 @@ export function useNewPlan<Input>(
   const navigate = useNavigate();
   return useMutation({
     mutationFn: submit,
-    onSuccess: ({ submission }) => navigate(url`/submissions/${submission}`),
+    onSuccess: ({ submission, warnings = [] }) =>
+      navigate(url`/submissions/${submission}`, { state: warnings.map(({ message }) => message) }),
   });
+}
+
+/** The warnings about the request that led to this page. The plan does not hold them; the browser's history entry does. */
+export function useRequestWarnings(): readonly string[] {
+  // A link within the page starts a history entry without them.
+  const [state] = useState<unknown>(useLocation().state);
+  return Array.isArray(state) ? state.map(String) : [];
 }

@@ -1,7 +1,7 @@
 import type { ReactNode } from "react";
 import { Navigate, useParams } from "react-router";
 import type { SubmissionView } from "../../../contract/api/changes/views.ts";
-import { useRoute } from "../../api/queries.ts";
+import { useRequestWarnings, useRoute } from "../../api/queries.ts";
 import { ApiError, url } from "../../api/request.ts";
 import { Failure, Loaded, Notice } from "../../components/feedback.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
@@ -29,9 +29,10 @@ export function SubmissionPage(): ReactNode {
 }
 
 function Result({ view }: { readonly view: SubmissionView }): ReactNode {
+  const warnings = useRequestWarnings();
   switch (view.kind) {
     case "planned":
-      return <Navigate replace to={url`/plans/${view.plan.plan}`} />;
+      return <Navigate replace to={url`/plans/${view.plan.plan}`} state={warnings} />;
     case "compiled":
       return <Navigate replace to="/revisions" />;
     case "failed":

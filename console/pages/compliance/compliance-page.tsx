@@ -12,6 +12,7 @@ import { Name, Text } from "../../components/text.tsx";
 import { queryString, useUrlForm } from "../../components/url-state.ts";
 import { DriftNotice, RESULTS, ResultCounts, hasResult, scopeQuery } from "./results.tsx";
 
+const CONFIGURATIONS = { "": "Desired", true: "Running" };
 const OPTIONS = { "": "Any", ...Object.fromEntries(RESULTS.map((result) => [result, result.replace("-", " ")])) };
 
 function urgency({ rule, counts }: ComplianceReport["rules"][number]): number {
@@ -20,17 +21,19 @@ function urgency({ rule, counts }: ComplianceReport["rules"][number]): number {
 }
 
 export function CompliancePage(): ReactNode {
-  const { values, bind, submit } = useUrlForm(["selector", "at", "result"]);
+  const { values, bind, submit } = useUrlForm(["running", "selector", "at", "result"]);
   const query = useRoute("GET /v1/compliance", {
-    query: { ...scopeQuery(values.selector, values.at), detail: "counts" },
+    query: { ...scopeQuery(values), detail: "counts" },
   });
   const apply = (): void => {
     if (!submit()) void query.refetch();
   };
+  const subject = values.running === "true" ? "The last read of each device" : "Desired state";
   return (
     <>
-      <PageHeader title="Compliance" about="Desired state, checked against the rules." />
+      <PageHeader title="Compliance" about={`${subject}, checked against the rules.`} />
       <FilterForm label="Compliance filters" action="Check" onSubmit={apply}>
+        <FilterField label="Configuration" options={CONFIGURATIONS} {...bind("running", query.error)} />
         <FilterField label="Devices" placeholder="All devices" {...bind("selector", query.error)} />
         <FilterField label="Revision or time" placeholder="Newest" {...bind("at", query.error)} />
         <FilterField label="Result" options={OPTIONS} {...bind("result", query.error)} />

@@ -1,8 +1,9 @@
 /** What the list of rules and the page of a rule share. */
 import type { ReactNode } from "react";
+import type { CallInput } from "../../../contract/api/client.ts";
 import type { ComplianceCounts, ComplianceReport, DeviceResultView } from "../../../contract/api/compliance/views.ts";
 import { Links } from "../../components/links.tsx";
-import { orUndefined, revisionQuery } from "../../components/url-state.ts";
+import { type Fields, orUndefined, revisionQuery, useFilter } from "../../components/url-state.ts";
 
 const COUNTS = [
   { result: "fail", field: "fail", tone: "bad" },
@@ -37,11 +38,16 @@ export function ResultCounts({ counts }: { readonly counts: ComplianceCounts }):
   );
 }
 
-export function scopeQuery(
-  selector: string,
-  at: string,
-): ReturnType<typeof revisionQuery> & { readonly selector: string | undefined } {
-  return { selector: orUndefined(selector), ...revisionQuery(at) };
+type Scope = Fields<"selector" | "at" | "running">;
+
+/** What a report checks, from the URL. */
+export function useScope(): Scope {
+  const [[selector], [at], [running]] = [useFilter("selector"), useFilter("at"), useFilter("running")];
+  return { selector, at, running };
+}
+
+export function scopeQuery({ selector, at, running }: Scope): NonNullable<CallInput<"GET /v1/compliance">["query"]> {
+  return { selector: orUndefined(selector), ...revisionQuery(at), running: running === "true" ? running : undefined };
 }
 
 interface DriftNoticeProps {

@@ -11,41 +11,48 @@ import { Links } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Search, StateSelect, matches } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
-import { Code, Name, Path, Sentence } from "../../components/text.tsx";
-import { useFilter } from "../../components/url-state.ts";
-import { DriftNotice, RESULTS, ResultBadge, ResultCounts, scopeQuery } from "./results.tsx";
+import { Code, Name, Path, Sentence, Time } from "../../components/text.tsx";
+import { queryString, useFilter } from "../../components/url-state.ts";
+import { FixButton } from "./fix.tsx";
+import { DriftNotice, RESULTS, ResultBadge, ResultCounts, scopeQuery, useScope } from "./results.tsx";
 import { Violations } from "./violations.tsx";
 import { approvalText } from "../../../contract/attribution.ts";
 
 export function RulePage(): ReactNode {
   const { name = "" } = useParams();
-  const [[selector], [at]] = [useFilter("selector"), useFilter("at")];
-  const query = useRoute("GET /v1/compliance", { query: { ...scopeQuery(selector, at), rule: name } });
+  const scope = useScope();
+  const { selector, at, running } = scope;
+  const isRunning = running === "true";
+  const query = useRoute("GET /v1/compliance", { query: { ...scopeQuery(scope), rule: name } });
   const found = query.data?.rules[0];
   const about = query.data && (
     <>
-      Compliance at revision {query.data.revision}
+      {isRunning ? "Compliance of the last reads, with the rule" : "Compliance"} at revision {query.data.revision}
       {selector !== "" && (
         <>
-          {" "}
-          of <Code>{selector}</Code>
+          , for <Code>{selector}</Code>
         </>
       )}
-      . {selector + at !== "" && <Link to="?">Show all devices at the newest revision</Link>}
+      .{" "}
+      {selector + at !== "" && (
+        <Link to={{ search: queryString({ running }) }}>Show all devices at the newest revision</Link>
+      )}
     </>
   );
   return (
     <>
-      <PageHeader title={name} status={found && <ResultCounts counts={found.counts} />} about={about} />
+      <PageHeader title={name} status={found && <ResultCounts counts={found.counts} />} about={about}>
+        {found !== undefined && found.counts.fail > 0 && <FixButton rule={found.rule} />}
+      </PageHeader>
       <Loaded query={query}>
         {(report) =>
           found && (
             <>
               <DriftNotice report={report} results={found.results} />
               <Rule rule={found.rule} />
-              <Violations results={found.results} />
+              <Violations rule={found.rule} results={found.results} isRunning={isRunning} />
               <Waivers rule={found.rule} time={report.time} />
-              <Devices results={found.results} />
+              <Devices results={found.results} isRunning={isRunning} />
             </>
           )
         }
@@ -70,6 +77,7 @@ function Rule({ rule }: { readonly rule: RuleView }): ReactNode {
           Required: rule.required === true ? "a device without a match fails" : undefined,
           Unique: rule.unique ? <Code>{rule.uniqueBy ?? "value"}</Code> : undefined,
           Shared: rule.shared === undefined ? undefined : <Code>{rule.shared}</Code>,
+          Fix: rule.fix?.definition && <Links to="definitions" names={[rule.fix.definition]} />,
         }}
       />
     </Card>
@@ -103,7 +111,8 @@ function statesOf({ result, violations }: DeviceResultView): readonly string[] {
   return violations.some(({ waiver }) => waiver !== undefined) ? [result, "waived"] : [result];
 }
 
-function Devices({ results }: { readonly results: readonly DeviceResultView[] }): ReactNode {
+function Devices(props: { readonly results: readonly DeviceResultView[]; readonly isRunning: boolean }): ReactNode {
+  const { results, isRunning } = props;
   const [search, setSearch] = useFilter("q");
   const [result, setResult] = useFilter("result");
   const rank = (each: DeviceResultView): number => RESULTS.findIndex((state) => statesOf(each).includes(state));
@@ -133,6 +142,7 @@ function Devices({ results }: { readonly results: readonly DeviceResultView[] })
               ))}
             </span>
           ),
+          ...(isRunning && { "Last read": ({ readAt }: DeviceResultView) => <Time at={readAt} /> }),
           Details: ({ reason, violations, omitted = 0 }) => {
             const count = violations.length + omitted;
             const text = [count > 0 ? counted(count, "violation") : [], reason ?? []].flat().join("; ");

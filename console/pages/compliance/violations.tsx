@@ -1,18 +1,27 @@
 import type { ReactNode } from "react";
-import type { DeviceResultView, ViolationView } from "../../../contract/api/compliance/views.ts";
+import type { DeviceResultView, RuleView, ViolationView } from "../../../contract/api/compliance/views.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
+import { pathWords } from "../../../plan/review/path-words.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { Badge, Notice } from "../../components/feedback.tsx";
 import { Links, NodeLink, RevisionLink } from "../../components/links.tsx";
 import { Card } from "../../components/page-header.tsx";
 import { Search, matches } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
-import { Name, Sentence, Time } from "../../components/text.tsx";
+import { Name, Sentence, Text, Time } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { approvalText } from "../../../contract/attribution.ts";
 import { People } from "../../components/people.tsx";
+import { FixButton } from "./fix.tsx";
 
-export function Violations({ results }: { readonly results: readonly DeviceResultView[] }): ReactNode {
+interface ViolationsProps {
+  readonly rule: RuleView;
+  readonly results: readonly DeviceResultView[];
+  /** Such a violation may not be in desired state, so it has no node to link to and no revision. */
+  readonly isRunning: boolean;
+}
+
+export function Violations({ rule, results, isRunning }: ViolationsProps): ReactNode {
   const [search, setSearch] = useFilter("violation");
   const all = results.flatMap(({ device, violations }) => violations.map((each) => ({ ...each, device })));
   const omitted = results.reduce((sum, each) => sum + (each.omitted ?? 0), 0);
@@ -33,15 +42,21 @@ export function Violations({ results }: { readonly results: readonly DeviceResul
         key={search}
         rows={rows}
         size={20}
+        keyOf={({ device, path, message }) => `${device} ${path} ${message}`}
         empty="No violation matches the filter."
         columns={{
           Device: ({ device }) => <Links to="devices" names={[device]} />,
           Violation: ({ device, path, message, waiver }) => (
             <>
-              <NodeLink device={device} path={path} />
+              {isRunning ? (
+                <Text>{path.startsWith("/") ? pathWords(path) : path}</Text>
+              ) : (
+                <NodeLink device={device} path={path} />
+              )}
               <p>
                 <Sentence>{message}</Sentence>
               </p>
+              {waiver === undefined && <FixButton rule={rule} device={device} />}
               {waiver && (
                 <p className="muted">
                   <Badge state="waived" /> until <Name>{waiver.expires}</Name>:{" "}
@@ -51,7 +66,7 @@ export function Violations({ results }: { readonly results: readonly DeviceResul
             </>
           ),
           Owners: ({ owners }) => <Links to="services" names={owners} most={2} />,
-          Introduced: (violation) => <Introduced violation={violation} />,
+          ...(!isRunning && { Introduced: (violation: ViolationView) => <Introduced violation={violation} /> }),
         }}
       />
     </Card>

@@ -3,7 +3,7 @@ import { type ReactNode, useState } from "react";
 import { useParams } from "react-router";
 import type { PlanDetail } from "../../../contract/api/plans/views.ts";
 import { distinctReasons } from "../../../plan/review/redundant-status.ts";
-import { useRoute } from "../../api/queries.ts";
+import { useRequestWarnings, useRoute } from "../../api/queries.ts";
 import { DIFF_PAGE, Diff } from "../../components/diff.tsx";
 import { Badge, Failure, Loaded, Notice } from "../../components/feedback.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
@@ -63,6 +63,7 @@ function Plan({ plan }: { readonly plan: PlanDetail }): ReactNode {
         <PlanButtons plan={plan} actions={actions.data} />
       </Header>
       <Failure error={actions.error} />
+      <Notice tone="warn" title="Warnings about your request" lines={useRequestWarnings()} />
       <div className="columns plan">
         {review.data !== undefined && <Decision plan={plan} review={review.data} actions={actions.data} />}
         <div className="stack plan-changes">

@@ -1,11 +1,13 @@
 /** The console in Chromium, against a real server and simulated devices. */
-import { readFileSync } from "node:fs";
-import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { rawApi } from "../../support/raw-api.ts";
 import { axeViolations, launchChromium, missingChromium, openPage } from "../../support/console/browser.ts";
 import { pageProblems } from "../../support/console/page-check.ts";
 import { describePeer } from "../../support/peer-suite.ts";
 import { interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
+import { runningTests } from "./running-history.ts";
 
 let site, browser, page, approver;
 const problems = [];
@@ -159,6 +161,12 @@ describePeer("console", missingChromium, () => {
     await expectLiteral(card("Changes").locator(".create"));
     await site.apply(await site.plan(page.url().split("/").at(-1)));
     await page.goto("devices/border1");
+    await expectLiteral(card("Running configuration"));
+    await link("Desired").click();
+    await expectLiteral(card("Desired configuration"));
+    await page.getByLabel("Format").selectOption("XML");
+    await expectText(card("Desired configuration"), "<name>eth0</name>");
+    await link("Owners").click();
     await button("interface eth0").click();
     await expectLiteral(card("Desired configuration"));
   });
@@ -248,6 +256,23 @@ describePeer("console", missingChromium, () => {
     await expectText(card("Overridden nodes"), row);
     await expectAccessible("overview-overrides");
   });
+
+  test("the overview shows the server's alert about a suspended credential", async () => {
+    const account = { name: "rotated", password: "first word" };
+    const file = join(site.folder, "rotated.json");
+    writeFileSync(file, JSON.stringify({ username: account.name, password: account.password }), { mode: 0o600 });
+    const names = ["locked1", "locked2", "locked3"];
+    for (const name of names) {
+      const { port } = await site.start(name, { users: [account] });
+      await site.add({ name, address: `127.0.0.1:${port}`, credentials: `file:${file}` });
+    }
+    account.password = "second word";
+    await site.importOf(...names);
+    await page.goto("");
+    await expectText(page.getByRole("main"), /The server needs attention\s+credential file:.*rotated\.json/u);
+  });
+
+  describe("running history", () => runningTests(() => ({ site, page, apply })));
 
   // Last: the first user ends the unverified names that the other tests use.
   test("a viewer signs in with a token, gets no buttons, and is signed out by its revocation", async () => {
