@@ -288,8 +288,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
         upkeep.run(async () => {
           const shortage = space.shortage();
           if (shortage !== undefined && space.isSharedWith(folder)) throw shortage;
-          await running.settled();
-          await running.reads.save();
+          await running.flush();
           return writeBackup(
             {
               journal,

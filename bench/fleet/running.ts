@@ -23,7 +23,7 @@ import type { FleetShape } from "./devices.ts";
 import { withFleet } from "./lab.ts";
 import { configuration } from "./models.ts";
 
-const DEVICE = deviceRecord(1);
+const [DEVICE, YOUNG] = [deviceRecord(1), deviceRecord(2)];
 const DAYS = 365;
 /** Each is the last of its segment, and so the slowest to read. */
 const [EARLY, LATE] = [64, 320];
@@ -48,23 +48,23 @@ export async function runningFigures(shape: FleetShape, runs: number): Promise<r
 
 export async function yearFigures(store: GraphStore, shape: FleetShape, check: Sample): Promise<readonly Figure[]> {
   for (const text of MODULE_SET_DOCUMENTS) await store.documents.put(text);
-  await addDevice(store, 1);
+  for (const number of [1, 2]) await addDevice(store, number);
   const context = serverContext({ store, registry: createRegistry(), approval: { author: "may-approve" } });
   const documents = new DeviceDocuments(inProcessClient(context), await openSecretBox(store.paths.secretKeys));
-  const report = async (read: StoredRead): Promise<void> => {
-    await documents.reports.send(DEVICE.id, read, { source: "drift-check", started: performance.now() });
+  const report = async (read: StoredRead, { id } = DEVICE): Promise<void> => {
+    await documents.reports.send(id, read, { source: "drift-check", started: performance.now() });
     await store.running.settled();
   };
   let reply = configuration(DEVICE.name, shape.leafs);
   let read = await keep(context, documents, reply);
   await report(read);
   const one = await historyBytes(store);
-  const reads: Sample[] = [];
+  const firstReads = [read];
   for (let version = 2; version <= DAYS + 1; version += 1) {
     reply = withEdit(reply, version);
     read = await keep(context, documents, reply);
     await report(read);
-    if (version === EARLY || version === LATE) reads.push(await readTime(context));
+    if (version <= EARLY) firstReads.push(read);
   }
   if ((await store.running.versions.latest(DEVICE.id))?.version !== DAYS + 1) throw new Error("a version is missing");
   const stop = startClock();
@@ -72,6 +72,12 @@ export async function yearFigures(store: GraphStore, shape: FleetShape, check: S
   const { wall, cpu } = stop();
   const scale = shape.devices / REPORTS;
   const year = await historyBytes(store);
+  for (const each of firstReads) await report(each, YOUNG);
+  const [late, early]: [Sample[], Sample[]] = [[], []];
+  while (late.length < 40) {
+    late.push(await readTime(context, DEVICE.name, LATE));
+    early.push(await readTime(context, YOUNG.name, EARLY));
+  }
   return [
     boundedFigure({
       name: `space of a year of daily one-line edits, against one version of ${shape.leafs} leafs`,
@@ -81,9 +87,9 @@ export async function yearFigures(store: GraphStore, shape: FleetShape, check: S
       note: `${year} and ${one} bytes: the files of versions and the configurations that a prune keeps for them`,
     }),
     comparedFigure({
-      name: `reading version ${LATE}, against version ${EARLY}`,
-      ours: reads[1]!,
-      peer: reads[0]!,
+      name: `reading one of ${DAYS + 1} versions, against one of ${EARLY}`,
+      ours: warmOf(late),
+      peer: warmOf(early),
       atMost: 1.25,
     }),
     comparedFigure({
@@ -114,16 +120,12 @@ async function keep(context: ServerContext, documents: DeviceDocuments, reply: s
   return documents.keep(device, known, read);
 }
 
-/** Of the latest version as text, with no tree in a cache. */
-async function readTime(context: ServerContext): Promise<Sample> {
-  const samples: Sample[] = [];
-  while (samples.length < 20) {
-    forgetTrees();
-    const stop = startClock();
-    await runningText(context, DEVICE.name, { as: "text" });
-    samples.push(stop());
-  }
-  return warmOf(samples);
+/** As text, with no tree in a cache. */
+async function readTime(context: ServerContext, device: string, version: number): Promise<Sample> {
+  forgetTrees();
+  const stop = startClock();
+  await runningText(context, device, { as: "text", version });
+  return stop();
 }
 
 async function historyBytes({ running, documents, paths }: GraphStore): Promise<number> {

@@ -36,10 +36,14 @@ export class RunningHistory {
     await (device === undefined ? Promise.all(this.#queues.values()) : this.#queues.get(device));
   }
 
-  /** The times of reads are not worth a failed stop. */
-  async close(): Promise<void> {
-    this.#isClosed = true;
+  /** The times of reads are not worth a failed stop, or a failed backup of a full disk. */
+  async flush(): Promise<void> {
     await this.settled();
     await this.reads.save().catch(() => undefined);
+  }
+
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.flush();
   }
 }

@@ -7,9 +7,10 @@ import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import type { RunningVersion } from "../../contract/api/running/views.ts";
 import type { SealedValue } from "../../model/value.ts";
+import { readIfThere } from "../backup/backup-files.ts";
 import type { Digest } from "../canonical-json.ts";
 import { type FileOperations, replaceFile } from "../disk/files.ts";
-import { StoreError, isBackendError } from "../store-error.ts";
+import { StoreError } from "../store-error.ts";
 import type { Delta } from "./text-delta.ts";
 
 /** A configuration as it was read. */
@@ -100,10 +101,10 @@ export class RunningFiles {
   /** Error: `document-damaged`, also for a missing file. The checksum is that of gzip. */
   async read<Content>(name: string): Promise<Content> {
     const path = join(this.#folder, name);
+    const bytes = (await readIfThere(this.#files, path)) ?? new Uint8Array();
     try {
-      return JSON.parse(gunzipSync(await this.#files.read(path)).toString()) as Content;
+      return JSON.parse(gunzipSync(bytes).toString()) as Content;
     } catch (error) {
-      if (isBackendError(error)) throw error;
       const message = `${path} is missing or corrupt; stop Tenure and copy it from a backup`;
       throw new StoreError("document-damaged", message, { file: name }, error);
     }
