@@ -14,8 +14,6 @@ const ROOT = join(import.meta.dirname, "..", "..");
 const LONG = process.env["TENURE_TEST_LONG"] !== undefined;
 /** Only `--long` opens these. Other fixtures have the same formats and kinds of data. */
 const LONG_ONLY = LONG ? [] : ["17381fe", "99205e8", "567582f"];
-/** Without `--long`, their data is opened and read, but their plans are not applied. */
-const READ_ONLY = LONG ? [] : ["2753f6b", "98243a8"];
 /** Every step runs on this fixture, and `tenure up` opens it even without `--long`. */
 const RUNS_ALL_STEPS = "1b5755b";
 /** Its new plans name a built-in approval policy, so their replies differ from those on `RUNS_ALL_STEPS`. */
@@ -88,8 +86,7 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
     let results: UpgradeResults;
     beforeAll(async () => {
       const start = LONG || release === RUNS_ALL_STEPS ? startWithUp : startInProcess;
-      const later = (part: string): string[] => (READ_ONLY.includes(release) ? [] : steps(part));
-      const parts = { stored: steps("stored"), online: later("online"), offline: later("offline") };
+      const parts = { stored: steps("stored"), online: steps("online"), offline: steps("offline") };
       results = await runUpgrade(ROOT, release, parts, start);
     }, UPGRADE_MS);
 
@@ -99,8 +96,6 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
       const unread = JSON.stringify({ code, value }, (key, each) => (key === "sync" ? { kind: "unchecked" } : each));
       expect(results.restored[index]).toMatchObject(JSON.parse(unread));
     });
-
-    if (READ_ONLY.includes(release)) return;
 
     describe.each(["online", "offline", "restore"] as const)("%s", (part) => {
       test.each(recorded(part))("$step keeps its exit code and fields", (reply) => {
