@@ -1,5 +1,6 @@
 import type { FastifyInstance } from "fastify";
 import { submitEdit } from "../../server/changes/edit.ts";
+import { submitRestore } from "../../server/changes/restore-version.ts";
 import { submitRollback } from "../../server/changes/rollback.ts";
 import { waitForSubmission } from "../../server/changes/submission-state.ts";
 import type { RequestContext } from "../../server/request-context.ts";
@@ -11,6 +12,9 @@ import { callerOf } from "../identity/caller.ts";
 export function addChangeRoutes(app: FastifyInstance, context: RequestContext): void {
   route(app, "POST /v1/edits", ({ body, actor }) => submitEdit(context, body, actor));
   route(app, "POST /v1/rollbacks", ({ body, actor }) => submitRollback(context, body, actor));
+  route(app, "POST /v1/devices/:device/restore", ({ params, body, actor }) =>
+    submitRestore(context, params.device, body, actor),
+  );
   route(app, "POST /v1/decommissions", ({ body, actor }) => submitDecommission(context, body, actor));
   route(app, "POST /v1/agent-plans", ({ body, actor, request }) =>
     submitAgentPlan(context, body, actor, callerOf(request).agent),

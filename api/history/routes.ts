@@ -8,6 +8,8 @@ import { MaintenanceRuns } from "../../server/history/maintenance.ts";
 import { pageOf } from "../../server/page.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { readsLiterals } from "../../server/identity/scopes/literal-access.ts";
+import { exportSecrets } from "../../server/secrets/export-secrets.ts";
+import { auditBeforeReply } from "../identity/audit-requests.ts";
 import { callerOf } from "../identity/caller.ts";
 import { route } from "../http/route.ts";
 import { shownDocument } from "../../server/history/shown-document.ts";
@@ -21,6 +23,13 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
     if (query.as === "xml") reply.type("application/xml; charset=utf-8");
     if (query.as === "tree") reply.type("text/plain; charset=utf-8");
     return configurationText(context, params.device, query);
+  });
+  route(app, "POST /v1/devices/:device/secret-export", async ({ params, body, request }) => {
+    const exported = await exportSecrets(context, params.device, body);
+    const { name, version, revision } = exported;
+    const detail = version === undefined ? `desired state at revision ${revision}` : `running version ${version}`;
+    await auditBeforeReply(request, store.audit, { subject: name, detail });
+    return exported;
   });
   route(app, "GET /v1/devices/:device/blame", async ({ params, query, request }) => {
     const lines = await blame(context, params.device, query);

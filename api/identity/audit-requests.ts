@@ -28,6 +28,19 @@ const JOURNALLED: Readonly<Record<string, readonly number[]>> = {
 const MAX_TEXT = 500;
 const MAX_ANONYMOUS_PER_MINUTE = 20;
 
+const recorded = new WeakSet<FastifyRequest>();
+
+/** For a reply that must not leave without its entry. Throws if the log cannot be written. */
+export async function auditBeforeReply(
+  request: FastifyRequest,
+  audit: AuditLog,
+  parts: Partial<AuditEvent>,
+): Promise<void> {
+  request.audit = parts;
+  await audit.record(requestEvent(request, 200, undefined));
+  recorded.add(request);
+}
+
 export function auditRequests(app: FastifyInstance, audit: AuditLog, logger: Logger): void {
   const errors = new WeakMap<FastifyRequest, unknown>();
   // Callers without a credential must not be able to fill the disk.
@@ -39,7 +52,7 @@ export function auditRequests(app: FastifyInstance, audit: AuditLog, logger: Log
   });
 
   app.addHook("onSend", async (request, { statusCode }) => {
-    if (!isAudited(request, statusCode)) return;
+    if (recorded.has(request) || !isAudited(request, statusCode)) return;
     const event = requestEvent(request, statusCode, errors.get(request));
     if (JOURNALLED[event.action]?.includes(statusCode)) return;
     if (request.caller === undefined && request.audit?.actor === undefined) {

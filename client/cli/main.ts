@@ -41,8 +41,8 @@ export async function runCli(argv: readonly string[], raw: RawTerminal = process
         if (!json) terminal.err(text);
       },
     });
-  // Commander would take the `--version` of `show` and `definition show` for the program's own.
-  if (argv[argv[0] === "definition" ? 1 : 0] !== "show") program.version(packageVersion());
+  // Commander would take the `--version` of these commands for the program's own.
+  if (!/^(?:show|definition show|device restore) /u.test(`${argv.join(" ")} `)) program.version(packageVersion());
   const word = firstWord(argv);
   if (word === undefined && argv[0] !== COMPLETE && !argv.includes("--all"))
     addEverydaySummaries(program.addHelpText("after", SHORT_HELP_END));

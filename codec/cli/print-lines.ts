@@ -50,7 +50,7 @@ export function textWithBody(
   return `${text} ${delimiter}${body}${delimiter}`;
 }
 
-function withRanges(lines: readonly PrintedLine[]): readonly PrintedLine[] {
+export function withRanges(lines: readonly PrintedLine[]): readonly PrintedLine[] {
   if (lines.every(({ pattern }) => pattern.has.ranges === undefined)) return lines;
   const split = lines.map((line, at) => ({ line, at, ranged: joinable(line.pattern, line.text) }));
   return groupBy(split, ({ at, ranged }) => (ranged ? withList(ranged, "*") : String(at))).flatMap((alike) => {

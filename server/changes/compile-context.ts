@@ -39,7 +39,10 @@ export interface CompiledSubmission {
   readonly proposal: Proposal;
   readonly warnings?: readonly ProposalFinding[];
   /** What a put leaves out, undoes and adopts. */
-  readonly terms?: Pick<ProposalDocument, "unchanged" | "skippedDevices" | "adopted" | keyof PutNotes>;
+  readonly terms?: Pick<
+    ProposalDocument,
+    "unchanged" | "skippedDevices" | "adopted" | "restoredVersion" | keyof PutNotes
+  >;
 }
 
 export async function schemasFor(

@@ -1,6 +1,6 @@
-/** `set`, `delete` and `load`. The request is stored encrypted, because it may hold secrets, and compiled later. */
+/** Submits and compiles `set`, `delete` and `load`. */
 import type { EditDocument, ProposalFinding, ShownDocument } from "../../contract/documents.ts";
-import { type Result, failure, mapOk } from "../../model/diagnostic.ts";
+import { type Result, failure, mapOk, ok } from "../../model/diagnostic.ts";
 import { byDevice } from "../../services/compile/device-results.ts";
 import { type SecretKeeper, sealYields } from "../../services/compile/secret-values.ts";
 import { compileEdit, editProblem } from "../../services/edits/compile-edit.ts";
@@ -17,8 +17,8 @@ import type { ServerContext } from "../server-context.ts";
 import { secretKeepers } from "../services/service-secrets.ts";
 import type { EditRequest } from "../../contract/api/changes/requests.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
-import { canonicalJson } from "../../graph/canonical-json.ts";
-import type { GraphStore } from "../../graph/store.ts";
+import { compileRestore } from "./restore-version.ts";
+import { type StoredEdit, storeEdit } from "./stored-edit.ts";
 import { findDevices } from "../devices/find-device.ts";
 import { type ChangeContext, type ChangeRequest, startChange } from "./start-change.ts";
 import type { ProposalRequest } from "../../contract/activities/plan.ts";
@@ -44,21 +44,17 @@ export async function startEdit(
   return startChange(context, { kind: "edit", document }, request);
 }
 
-export async function storeEdit(store: GraphStore, devices: readonly string[], edit: Edit): Promise<string> {
-  const sealed = await store.documents.encrypt(JSON.stringify(edit));
-  return store.documents.put(canonicalJson({ format: "tenure-edit/1", devices, edit: sealed } satisfies EditDocument));
-}
-
 export async function compileStoredEdit(
   context: ServerContext,
   digest: string,
   { actor, agent }: Pick<ProposalRequest, "actor" | "agent">,
 ): Promise<CompiledSubmission> {
   const document = await readFormat<EditDocument>(context.read, digest, "tenure-edit/1");
-  const edit = JSON.parse(await context.store.documents.decrypt(document.edit)) as Edit;
+  const edit = JSON.parse(await context.store.documents.decrypt(document.edit)) as StoredEdit;
   const state = await stateFor(await desiredNow(context.store), document.devices, []);
   const keeperOf = secretKeepers({ ...context, agent });
   const results = [];
+  const notices: string[] = [];
   for (const id of document.devices) {
     await breathe();
     const record = await context.device(id);
@@ -71,7 +67,12 @@ export async function compileStoredEdit(
       isSecret: (node) => context.isSecret(record, node),
       acceptsLiteral: () => true,
     };
-    const compiled = await compileSealed(edit, target, keeperOf(id));
+    let compiled: Result<CompiledEdit>;
+    if (edit.kind === "restore") {
+      const restore = await compileRestore(context, record, edit.version, target);
+      notices.push(...restore.notices);
+      compiled = ok(restore.edit);
+    } else compiled = await compileSealed(edit, target, keeperOf(id));
     const shown = document.shown?.filter(({ device }) => device === id) ?? [];
     results.push({ id, device: record.name, result: corrected(compiled, shown, target) });
   }
@@ -80,6 +81,9 @@ export async function compileStoredEdit(
     state,
     proposal: orRefuse(await inTurns(proposeEdit(state, await schemasFor(context, state), edits, actor))),
     warnings: results.flatMap(({ id, device }) => loadWarnings(id, device, edits.get(id) ?? {})),
+    ...(edit.kind === "restore" && {
+      terms: { restoredVersion: edit.version, ...(notices.length > 0 && { notices }) },
+    }),
   };
 }
 

@@ -38,7 +38,7 @@ export async function compareStoredRead(
 /** Secrets become fingerprints and unmanaged nodes are left out, except deactivated ones, which are a difference. */
 export async function comparableGoal(
   context: ServerContext,
-  { device, scopeReport }: ObservationDocument,
+  { device, scopeReport }: Pick<ObservationDocument, "device" | "scopeReport">,
   profile: DeviceProfile,
   { goal, running }: { readonly goal: DataTree; readonly running: DataTree },
 ): Promise<DataTree> {

@@ -5,7 +5,7 @@ import { formatInstancePath } from "../../model/path.ts";
 import { chooseTestLeaf, leafRefusal } from "../../plan/device-test/test-leaf.ts";
 import { findManagementPath } from "../../plan/management-path.ts";
 import { parseDevicePath } from "../../services/edits/device-path.ts";
-import { storeEdit } from "../changes/edit.ts";
+import { storeEdit } from "../changes/stored-edit.ts";
 import { startChange } from "../changes/start-change.ts";
 import { desiredOf, treeOf } from "../history/desired-configuration.ts";
 import type { RequestContext } from "../request-context.ts";

@@ -47,6 +47,8 @@ export interface CompiledEdit {
   readonly skipped?: readonly string[];
   /** Set for CLI text, whose derived lines are already among the yields: the paths of its lines in their order. */
   readonly written?: readonly string[];
+  /** It states the whole configuration, so the device is planned even if desired state stays as it is. */
+  readonly isWhole?: true;
   readonly counted?: readonly CountedList[];
   /** Warnings about lines of CLI text. */
   readonly notes?: readonly string[];

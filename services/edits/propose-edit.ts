@@ -41,7 +41,7 @@ export function* proposeEdit(
     if (applied.kind === "error") return applied;
     explained.push(applied.value);
     const asserted = [...edit.yields.map(({ text }) => text), ...placedLists(edit.yields), ...edit.clear];
-    if (asserted.length + draft.touched().length > 0)
+    if (edit.isWhole === true || asserted.length + draft.touched().length > 0)
       requests.set(id, {
         asserted,
         clear: edit.clear,

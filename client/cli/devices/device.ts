@@ -14,6 +14,7 @@ import { type MetadataOptions, metadataOf, metadataOptions, metadataRemovalOptio
 import { formatLabels } from "../../../model/device-metadata.ts";
 import { isSelector } from "../../../model/device-selector.ts";
 import { CliError, usageError } from "../../cli-error.ts";
+import { addDeviceRestore } from "./restore.ts";
 import { addDeviceTest } from "./device-test.ts";
 import { addDeviceDecommission } from "./decommission.ts";
 
@@ -172,6 +173,7 @@ export function addDevice(program: Command, cli: CliRun): void {
 
   addDeviceRecovery(device, cli);
   addDeviceTest(device, cli);
+  addDeviceRestore(device, cli);
   addDeviceDecommission(device, cli);
 
   addCommand(device, cli, {

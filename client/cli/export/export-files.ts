@@ -1,5 +1,5 @@
 /** The name and the text of a device's file, and writing it into a plain directory. */
-import { mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { grouped } from "../../../model/grouped.ts";
 import { visibleText } from "../../../model/visible-text.ts";
@@ -51,16 +51,23 @@ export function fileNamer(names: readonly string[]): (name: string) => string {
   };
 }
 
-/** Replaces only a file of an earlier export, and never leaves half a file. */
+/** Replaces only a file of an earlier export. */
 export async function writeExported(folder: string, file: string, text: string): Promise<void> {
   const path = join(folder, file);
   const present = await readFile(path, "utf8").catch(() => undefined);
   if (present?.split("\n", 1)[0]?.includes(MARK) === false)
     throw exportError(`${path} was not written by an export`, "move it, or give another directory");
+  await writeWhole(folder, file, text);
+}
+
+/** Never leaves half a file. The draft is always a new file, so that it has the mode from its first byte. */
+export async function writeWhole(folder: string, file: string, text: string, mode = 0o666): Promise<void> {
+  const path = join(folder, file);
   try {
     await mkdir(folder, { recursive: true });
     const draft = join(folder, `.${file}.tmp`);
-    await writeFile(draft, text);
+    await rm(draft, { force: true });
+    await writeFile(draft, text, { flag: "wx", mode });
     await rename(draft, path);
   } catch (error) {
     throw exportError(`cannot write ${path}: ${errorMessage(error)}`);

@@ -10,11 +10,13 @@ import type { ExportReport } from "./export-files.ts";
 import { exportToGit } from "./export-git.ts";
 import { exportPlan } from "./export-plan.ts";
 import { type DeviceChoice, exportRunning } from "./export-running.ts";
+import { exportWithSecrets } from "./export-secrets.ts";
 
 interface ExportOptions {
   readonly running?: true;
   readonly plan?: string;
   readonly git?: true;
+  readonly secrets?: true;
   readonly devices?: string;
   readonly acceptGuessedSecrets?: readonly string[];
 }
@@ -23,7 +25,7 @@ export function addExport(program: Command, cli: CliRun): void {
   addCommand<ExportOptions>(program, cli, {
     usage: "export <dir>",
     summary:
-      "Write one configuration file for each device, with masked secrets. No device is contacted. " +
+      "Write one configuration file for each device, with masked secrets by default. No device is contacted. " +
       "Exit code 1: a device was left out.",
     examples: [
       "tenure export backups --running --git",
@@ -34,13 +36,17 @@ export function addExport(program: Command, cli: CliRun): void {
       option("--running", "the running configurations as last read").conflicts("plan"),
       option("--git", "make a commit for each version that the repository in DIR lacks").conflicts("plan"),
       option("--plan <plan>", "the configurations that are expected after this plan"),
+      option("--secrets", "loadable text with secrets, of desired state or with --running (admin; audited)").conflicts([
+        "git",
+        "plan",
+      ]),
       option("--devices <selector>", "only these devices (default: all)"),
       repeated("--accept-guessed-secrets <selector>", "also export these devices, whose profile may miss a secret"),
     ],
     run: async ({ session, args, options }) => {
       const folder = argument(args, 0);
-      if (options.running === undefined && options.plan === undefined)
-        throw usageError("give --running or --plan PLAN");
+      if (options.running === undefined && options.plan === undefined && options.secrets === undefined)
+        throw usageError("give --running or --plan PLAN, or --secrets for desired state");
       const report = await exportTo(session, folder, options);
       session.result({ directory: folder, ...report }, () => [summaryLine(folder, report)]);
       for (const same of groupBy(report.problems, ({ reason }) => reason))
@@ -56,6 +62,7 @@ async function exportTo(session: Session, folder: string, options: ExportOptions
     isSelected: devices === undefined ? () => true : await nameTest(session, [devices]),
     isAccepted: await nameTest(session, acceptGuessedSecrets),
   };
+  if (options.secrets) return exportWithSecrets(session, folder, options.running ? "running" : "desired", choice);
   if (plan !== undefined) return exportPlan(session, folder, plan, choice);
   return git === true ? exportToGit(session, folder, choice) : exportRunning(session, folder, choice);
 }

@@ -18,9 +18,11 @@ import { reviewText } from "../../../plan/review/review-text.ts";
 import { peopleText } from "../../../contract/attribution.ts";
 import { briefBlocks } from "../../../plan/review/brief/brief-review.ts";
 import { type VersionsOptions, runningOptions, showRunning, showVersions, versionsOptions } from "./running.ts";
+import { showSecrets } from "./show-secrets.ts";
 
 interface ShowOptions extends AtRevisionOptions {
   readonly running?: true;
+  readonly secrets?: true;
   readonly version?: number;
   readonly as?: "tree" | "goal" | "xml" | "json";
 }
@@ -44,6 +46,7 @@ export function addRead(program: Command, cli: CliRun): void {
     options: [
       ...atRevision("the configuration"),
       ...runningOptions(),
+      option("--secrets", "print the whole configuration as loadable text, with secrets (admin; audited)"),
       choice(
         "--as <form>",
         "indented tree, canonical goal file, XML or JSON (default: tree on a terminal, else goal)",
@@ -52,6 +55,7 @@ export function addRead(program: Command, cli: CliRun): void {
     ],
     run: async ({ session, args, options }) => {
       const device = argument(args, 0);
+      if (options.secrets) return showSecrets(session, args, options);
       if (options.running) {
         const { as = "text", version, at } = options;
         if (as === "goal") throw usageError("a running configuration has no goal file; use --as json");

@@ -69,6 +69,13 @@ export const rollbackRequest = z.strictObject({
 });
 export type RollbackRequest = Output<typeof rollbackRequest>;
 
+export const restoreRequest = z.strictObject({
+  version: z.number().int().min(1).describe("A version of the device's running configuration."),
+  mode: changeOptionsShape.mode,
+  ...permissionsShape,
+});
+export type RestoreRequest = Output<typeof restoreRequest>;
+
 export const decommissionRequest = z.strictObject({
   devices: z.array(text).min(1).describe("Names, ids or selectors."),
   title: permissionsShape.title,

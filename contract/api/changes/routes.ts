@@ -1,6 +1,6 @@
 import { startedSubmission, waitQuery } from "../common.ts";
 import type { RouteTable } from "../route.ts";
-import { agentPlanRequest, decommissionRequest, editRequest, rollbackRequest } from "./requests.ts";
+import { agentPlanRequest, decommissionRequest, editRequest, restoreRequest, rollbackRequest } from "./requests.ts";
 import { submissionView } from "./views.ts";
 
 export const changeRoutes = {
@@ -17,6 +17,14 @@ export const changeRoutes = {
     scope: "compiled",
     summary: "Plan a rollback to a revision",
     body: rollbackRequest,
+    status: 202,
+    reply: startedSubmission,
+  },
+  "POST /v1/devices/:device/restore": {
+    role: "operator",
+    scope: "device",
+    summary: "Plan a return to a version of a device's running configuration",
+    body: restoreRequest,
     status: 202,
     reply: startedSubmission,
   },

@@ -4,6 +4,7 @@ import type { RouteTable } from "../route.ts";
 import { diffView } from "./diff.ts";
 import { checkView, maintenanceRun } from "./maintenance.ts";
 import { configurationQuery, pruneRequest, revisionNumber, subtreeQuery } from "./requests.ts";
+import { secretExport, secretExportRequest } from "./secret-export.ts";
 import { blameLine, configurationNode, historyLine, revisionLine } from "./views.ts";
 
 export const historyRoutes = {
@@ -12,6 +13,13 @@ export const historyRoutes = {
     summary: "Get the desired configuration of a device",
     query: configurationQuery,
     media: ["application/json", "application/xml", "text/plain"],
+  },
+  "POST /v1/devices/:device/secret-export": {
+    role: "admin",
+    summary: "Export a device's configuration as loadable text, with its secrets",
+    description: "The reply is sent only after the audit log has recorded the export.",
+    body: secretExportRequest,
+    reply: secretExport,
   },
   "GET /v1/devices/:device/blame": {
     role: "viewer",

@@ -43,7 +43,7 @@ export function isDesired(desired: DesiredDevice | undefined, moduleSet: string,
  */
 export async function configurationToImport(
   context: ServerContext,
-  observation: ObservationDocument,
+  observation: Pick<ObservationDocument, "device" | "moduleSet" | "knowledge" | "basicMode" | "scopeReport">,
   shown: DataTree,
   unmanaged: readonly UnmanagedNode[],
 ): Promise<TakenConfiguration> {

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { SMALL_MODULES } from "../../../bench/plan/small-modules.ts";
 import type { CompiledProposal } from "../../../contract/activities/plan.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
-import { storeEdit } from "../../../server/changes/edit.ts";
+import { storeEdit } from "../../../server/changes/stored-edit.ts";
 import { checkApproval } from "../../../server/plans/decisions/approval-rules.ts";
 import { touchedServices } from "../../../server/plans/consent/touched-teams.ts";
 import { serverContext } from "../../../server/server-context.ts";

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import type { Submission } from "../../../contract/workflows.ts";
 import type { ApprovalRule } from "../../../plan/approval/approval-policy.ts";
 import { POLICY_CLASSES } from "../../../plan/operation.ts";
-import { storeEdit } from "../../../server/changes/edit.ts";
+import { storeEdit } from "../../../server/changes/stored-edit.ts";
 import { planRequirement } from "../../../server/plans/consent/plan-requirement.ts";
 import { type ServerContext, serverContext } from "../../../server/server-context.ts";
 import { createRegistry } from "../../../worker/providers.ts";

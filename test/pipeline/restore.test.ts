@@ -1,0 +1,129 @@
+/** Restores to blank replacements and from running versions, and the export with secrets. */
+import { mkdirSync, readFileSync, statSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { AuditLog } from "../../graph/audit/audit-log.ts";
+import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
+import { settingsOf } from "../support/cli/frr-goals.ts";
+import { commandLine, summary } from "../support/cli/lab.ts";
+import { UNKNOWN_COMMANDS, blankSwitch, oldSwitch } from "../support/cli/replacements.ts";
+import { LOGIN, TWO_PORTS, interfaceXml, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
+
+let site, cli;
+beforeAll(async () => {
+  site = await startSite({ skipsPauses: true });
+  cli = commandLine(site);
+});
+afterAll(() => site.stop());
+
+async function startSwitch(platform, config) {
+  const shell = await ShellSimulator.start({ platform, config, user: LOGIN, accepts: UNKNOWN_COMMANDS });
+  site.atEnd(() => shell.stop());
+  return shell;
+}
+
+/** Follows "Replace a device" up to its plan. `lacking` lists the old switch's lines that the new one does not have. */
+async function replaced(name, platform) {
+  const old = await startSwitch(platform, oldSwitch(platform));
+  const login = { username: LOGIN.name, password: LOGIN.password };
+  await cli.add(name, old.port, login, "--provider cli --provider-option writeUntested=true");
+  const blank = await startSwitch(platform, blankSwitch(platform));
+  await cli.ok(`device set ${name} --address 127.0.0.1:${blank.port} --host-key ${blank.fingerprint}`);
+  await cli.ok(`import ${name} --keep-desired`);
+  const lacking = () => {
+    const present = new Set(settingsOf(blank.device.fullText()));
+    return settingsOf(old.device.fullText()).filter((line) => !present.has(line));
+  };
+  return { blank, lacking };
+}
+
+/** Returns the plan's text. */
+async function enforce(name) {
+  const plan = await cli.plan(`plan create --device ${name} --direction enforce`);
+  const text = await cli.ok(`plan show ${plan.plan}`);
+  expect(summary(await site.apply(plan))).toMatch(/^applied/u);
+  expect(text).not.toContain("hidden");
+  expect((await site.show(name)).sync.kind).toBe("drift");
+  return text;
+}
+
+test("a blank IOS switch gets its ports and a rollback timer, and then its logins under that timer", async () => {
+  const { blank, lacking } = await replaced("ios", "ios");
+  const first = await enforce("ios");
+  expect(first).toMatch(/"aaa new-model".* are not corrected: management access/u);
+  expect(first).toContain('"vault mode strict" is not corrected: the undo is not known');
+  expect(lacking().join("\n")).not.toMatch(/archive|vtp|^vlan|community|banner|tacacs server|0\/[1-8]\b/mu);
+  expect(blank.log.join("\n")).not.toMatch(/^aaa|access-class/mu);
+
+  const second = await enforce("ios");
+  expect(second).toContain("commit class two-phase");
+  for (const line of ["crypto pki certificate chain CAMPUS-CA", "vault password", "snmp-server user nms"])
+    expect(second).toMatch(new RegExp(`"${line}.*" is not corrected`, "u"));
+  expect(lacking().filter((line) => !/^(?:crypto pki|vault password|snmp-server user)/u.test(line))).toEqual([]);
+});
+
+test.runIf(process.env["TENURE_TEST_LONG"])("a blank EOS switch is restored by one plan", async () => {
+  const { lacking } = await replaced("eos", "eos");
+  await enforce("eos");
+  expect(lacking()).toEqual(["vault password hidden-vault"]);
+  const again = await cli.tenure("plan create --device eos --direction enforce");
+  expect(again).toMatchObject({ code: 1, text: expect.stringContaining("none of the remaining lines can be written") });
+});
+
+test("an export has the secrets, names what it lacks, and is audited first", async () => {
+  const { out, text } = await cli.tenure("show ios --secrets");
+  for (const line of [
+    "snmp-server community hidden-read RO 10",
+    " key 7 0011223344556677",
+    "vault password hidden-vault",
+  ])
+    expect(out.split("\n")).toContain(line);
+  expect(out).not.toContain("snmp-server user");
+  expect(text).toContain("Not included: snmp-server user nms");
+  expect(await cli.ok("show ios --secrets --version 1")).toBe(out);
+  const entries = await cli.plan("audit --action device.secret-export");
+  expect(entries.map(({ subject, detail }) => `${subject}: ${detail}`)).toEqual([
+    "ios: desired state at revision 1",
+    "ios: running version 1",
+  ]);
+
+  const record = vi.spyOn(AuditLog.prototype, "record").mockRejectedValue(new Error("the disk is full"));
+  const unaudited = await cli.tenure("show ios --secrets").finally(() => record.mockRestore());
+  expect(unaudited.code).not.toBe(0);
+  expect(unaudited.text).not.toContain("hidden");
+});
+
+test("exported files are readable only by their owner, and never go to Git", async () => {
+  const folder = join(site.folder, "safe");
+  await cli.ok(`export ${folder} --secrets --devices ios`);
+  const file = join(folder, "ios.secrets.cfg");
+  expect(readFileSync(file, "utf8")).toContain("hidden-read");
+  expect(statSync(file).mode & 0o777).toBe(0o600);
+  expect((await cli.tenure(`export ${folder} --running --secrets --git`)).code).toBe(2);
+  mkdirSync(join(folder, ".git"));
+  expect((await cli.tenure(`export ${folder} --secrets`)).text).toContain("is a Git repository");
+});
+
+const SECRET = `<system xmlns="urn:tenure:demo:system"><management><shared-secret>hidden from readers</shared-secret></management></system>`;
+
+test("a version is an ordinary plan: it names the services that it overrides, goes stale and is reverted", async () => {
+  const [device] = await site.imported(["yang"], { initialConfigXml: SECRET + TWO_PORTS });
+  const first = mtuOn(device);
+  await cli.apply("service put @", mtuService({ name: "jumbo", definition: "mtu", mtu: 9000, targets: ["yang"] }));
+
+  const stale = await cli.plan("device restore yang --version 1");
+  expect(await cli.ok(`plan show ${stale.plan}`)).toMatch(/restore version 1 of yang[^]*jumbo/u);
+  device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+  expect((await site.apply(stale)).state).toBe("stale");
+
+  const plan = await cli.plan(`plan refresh ${stale.plan}`);
+  expect(summary(await site.apply(plan))).toMatch(/^applied/u);
+  expect(mtuOn(device)).toBe(first);
+  expect((await site.show("yang")).sync.kind).toBe("in-sync");
+  expect((await site.service("jumbo")).status.kind).toBe("inconsistent");
+
+  expect(await cli.apply(`plan revert ${plan.plan}`)).toMatch(/^applied/u);
+  expect(mtuOn(device)).toBe("9000");
+  expect((await cli.tenure("device restore yang --version 99")).text).toContain("yang has no version 99");
+  expect(await cli.ok("show yang --secrets")).toContain("<shared-secret>hidden from readers</shared-secret>");
+});
