@@ -158,6 +158,29 @@ test("results say what was not read, checked or shown", async () => {
   expect((await propose(change, { policy: "per-device" })).unknown.join()).toContain("were not read");
 });
 
+test("an agent reads versions, audits the last read, and proposes a fix that waits", async () => {
+  await site.imported(["b1"]);
+  const fix = { definition: "sized", parameters: { mtu: 9100 } };
+  const rule = { kind: "compliance", name: "big", devices: "b1", path: mtuPath(), condition: "value == 9100", fix };
+  const rules = [{ path: mtuPath(), value: "${params.mtu}" }];
+  const documents = [{ ...rule, required: true }, { kind: "definition", name: "sized", version: "1", rules }];
+  const put = await propose({ kind: "put", documents: documents.map((each) => JSON.stringify(each)).join("\n---\n") });
+  await site.apply(await site.plan(put.data.plan));
+  const report = await call("compliance", { devices: "b1", rule: "big", running: true });
+  expect(report.data).toMatchObject({ oldestRead: { device: "b1" }, rows: [{ result: "fail", version: 1 }] });
+  const { data } = await propose({ kind: "fix", rule: "big", running: true });
+  expect(data).toMatchObject({ state: "waiting", agent: "helper", devices: ["b1"] });
+  await site.apply(await site.plan(data.plan));
+
+  const read = async (show) => (await call("running", { device: "b1", show, limit: 200 })).data.rows;
+  expect(await read("versions")).toMatchObject([{ version: 2, author: { plan: data.plan } }, { version: 1 }]);
+  expect(await read("diff")).toContainEqual(expect.stringMatching(/^\+.*mtu 9100/u));
+  expect(await read("text")).toContainEqual(expect.stringContaining("mtu 9100"));
+  const found = await call("query", { devices: "b1", path: mtuPath(), running: true });
+  expect(found.data.rows).toMatchObject([{ value: 9100, owners: ["fix-big-b1"] }]);
+  expect((await call("search", { text: "9100", running: true })).data.total).toBe(1);
+});
+
 test("the command serves the tools on standard input and output", async () => {
   const own = new Client({ name: "test", version: "1" });
   const args = [join(import.meta.dirname, "../../bin/tenure"), "mcp"];
