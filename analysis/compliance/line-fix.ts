@@ -27,6 +27,8 @@ export interface FixInput {
   readonly desired: DataTree;
   /** The paths of the violations that have no waiver. */
   readonly paths: ReadonlySet<string>;
+  /** The paths of the waived violations of desired state. They stay when their block is put back. */
+  readonly waived: ReadonlySet<string>;
 }
 
 export interface LineFix extends LineChanges {
@@ -38,11 +40,12 @@ type Remedy = { readonly rows: readonly string[] } | { readonly remove: string }
 export function* lineFix(
   dialect: Dialect,
   subject: LinesSubject,
-  { checked, desired, paths }: FixInput,
+  { checked, desired, paths, waived }: FixInput,
 ): Steps<LineFix> {
   const rule = { text: typedText(subject.lines, dialect), isForbidden: subject.forbidden };
   const found = yield* lineVerdicts(dialect, rule, checked);
-  const wanted = checked === desired || subject.forbidden ? found : yield* lineVerdicts(dialect, rule, desired);
+  const inDesired = checked === desired || subject.forbidden ? found : yield* lineVerdicts(dialect, rule, desired);
+  const wanted = inDesired.filter(({ path }) => !waived.has(path));
   const rows: string[] = [];
   const remove = new Set<string>();
   const unfixed: LineFix["unfixed"][number][] = [];
@@ -82,7 +85,7 @@ function chainTo(node: DataNode, parent: Pattern, children: Children): readonly 
 /** The lines are merged into desired state, so its verdicts say where they go. */
 function addition(dialect: Dialect, violation: Verdict, wanted: readonly Verdict[]): Remedy {
   const own = counterparts(violation, wanted);
-  if (own.length === 0) return { reason: "only the device has its block; accept or revert that drift first" };
+  if (own.length === 0) return { reason: "its block has drifted; accept or revert that drift first" };
   const rows: string[] = [];
   for (const { above, rule, found } of own) {
     const lines = isLiteral(rule) ? [rule] : found.map(asLine);

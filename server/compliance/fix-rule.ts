@@ -95,14 +95,14 @@ async function deviceFixes(
   const { rule, results, fleet } = checked;
   const devices = new Map(fleet.devices.map((each) => [each.record.id, each]));
   const desired = scope.running === true ? await checkRule(context, { ...scope, running: false }) : checked;
-  const failsInDesired = new Set(desired.results.filter(({ result }) => result === "fail").map(({ id }) => id));
+  const desiredChecks = new Map(desired.results.map((each) => [each.id, each]));
   const fixes: DeviceFix[] = [];
   for (const check of results) {
     const device = devices.get(check.id);
     const named = { id: check.id, name: check.device };
     if (check.result === "unknown") fixes.push({ ...named, ...left(`the result is unknown: ${check.reason ?? ""}`) });
     if (check.result === "fail" && device !== undefined)
-      fixes.push({ ...named, ...(await remedyOf(context, rule, { device, check }, failsInDesired.has(check.id))) });
+      fixes.push({ ...named, ...(await remedyOf(context, rule, { device, check, inDesired: desiredChecks.get(check.id) })) });
   }
   return fixes;
 }
@@ -110,15 +110,17 @@ async function deviceFixes(
 interface Violator {
   readonly device: FleetDevice;
   readonly check: DeviceCheck;
+  /** The same as `check`, unless that is of a running configuration. */
+  readonly inDesired: DeviceCheck | undefined;
 }
 
 async function remedyOf(
   context: RequestContext,
   rule: StoredRule,
   violator: Violator,
-  failsInDesired: boolean,
 ): Promise<Remedy> {
   const { record, model } = violator.device;
+  const failsInDesired = violator.inDesired?.result === "fail";
   const shell = model?.profile?.shell;
   if (shell !== undefined && (shell.write ?? "none") === "none") return left("its profile only reads");
   if (rule.fix !== undefined && failsInDesired) return serviceRemedy(context, rule, violator);
@@ -130,7 +132,7 @@ async function remedyOf(
 async function lineRemedy(
   context: RequestContext,
   subject: Extract<StoredRule["subject"], { readonly lines: string }>,
-  { device: { record, running }, check }: Violator,
+  { device: { record, running }, check, inDesired }: Violator,
 ): Promise<Remedy> {
   const stored = await context.store.desiredDevice(record.id);
   if (stored === undefined) return left("it is not imported");
@@ -141,7 +143,9 @@ async function lineRemedy(
   if (dialect === undefined) return left("it has no CLI lines");
   const open = check.violations.filter(({ waiver }) => waiver === undefined);
   const paths = new Set(open.map(({ path }) => path));
-  const { unfixed, ...lines } = await inTurns(lineFix(dialect, subject, { checked: data.tree, desired, paths }));
+  const waived = new Set(waivedPaths(inDesired));
+  const input = { checked: data.tree, desired, paths, waived };
+  const { unfixed, ...lines } = await inTurns(lineFix(dialect, subject, input));
   const absent = open.filter(({ kind }) => kind === "missing").map(({ message }) => message);
   return {
     ...((lines.text !== "" || lines.remove.length > 0) && { lines }),
@@ -153,9 +157,9 @@ async function lineRemedy(
 async function serviceRemedy(
   { store }: RequestContext,
   { name: rule, fix }: StoredRule,
-  { device: { record }, check }: Violator,
+  { device: { record }, check, inDesired }: Violator,
 ): Promise<Remedy> {
-  if (check.violations.some(({ waiver }) => waiver !== undefined))
+  if ([check, inDesired].flatMap(waivedPaths).length > 0)
     return left("the rule's definition could also change its waived nodes");
   const name = serviceName(rule, record.name);
   const existing = await store.service(name);
@@ -176,6 +180,10 @@ function serviceName(rule: string, device: string): string {
   if (valid === name && name.length <= MAX_NAME) return name;
   const suffix = `-${digestOf(name).slice(-8)}`;
   return valid.slice(0, MAX_NAME - suffix.length) + suffix;
+}
+
+function waivedPaths(check: DeviceCheck | undefined): readonly string[] {
+  return (check?.violations ?? []).filter(({ waiver }) => waiver !== undefined).map(({ path }) => path);
 }
 
 function left(reason: string): Remedy {

@@ -4,6 +4,8 @@ import type { ExpectedText, ExportedDevice } from "../../contract/api/export/vie
 import { treeOfContent } from "../../graph/documents/content-trees.ts";
 import { readObservation } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
+import { isLostDocument } from "../../graph/store-error.ts";
+import { errorMessage } from "../../runtime/error-message.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
 import { guessesSecrets } from "../../plan/device/secrets/guessed-secrets.ts";
 import { readScopeReport } from "../devices/import/device-scope.ts";
@@ -18,11 +20,21 @@ import { UnknownProfileError } from "../devices/behaviour/profile-of.ts";
 export async function exportedDevices(context: ServerContext): Promise<readonly ExportedDevice[]> {
   const devices: ExportedDevice[] = [];
   for (const record of sortNaturally(await context.store.everyDevice(), ({ name }) => name)) {
-    const { device, name, latest, readAt, missed } = await runningState(context.store, record);
-    const removed = record.state === "removed";
-    devices.push({ device, name, latest, readAt, missed, removed, ...(await fileFacts(context, record)) });
+    const named = { device: record.id, name: record.name, removed: record.state === "removed" };
+    devices.push({ ...named, ...(await lastRead(context, record)), ...(await fileFacts(context, record)) });
   }
   return devices;
+}
+
+/** One damaged history must not stop the backups of a whole network. */
+async function lastRead({ store }: ServerContext, record: DeviceRecord): Promise<Partial<ExportedDevice>> {
+  try {
+    const { latest, readAt, missed } = await runningState(store, record);
+    return { latest, readAt, missed };
+  } catch (error) {
+    if (isLostDocument(error)) return { damage: errorMessage(error) };
+    throw error;
+  }
 }
 
 /** Errors: 404 `unknown-plan`, 404 `unknown-device`. */

@@ -25,9 +25,11 @@ export async function runningExport(
   { isSelected, isAccepted }: DeviceChoice,
 ): Promise<RunningExport> {
   const all = await session.api.call("GET /v1/running/devices");
-  const obstacle = ({ name, latest, guessesSecrets }: ExportedDevice): string | undefined => {
+  const obstacle = ({ name, latest, damage, removed, guessesSecrets }: ExportedDevice): string | undefined => {
+    if (damage !== undefined) return `not exported: ${damage}`;
     if (latest === undefined) return "not exported, because it was never read. Run: tenure import DEVICE";
-    return guessesSecrets && !isAccepted(name) ? GUESSED : undefined;
+    // The accepted name may have passed to another device.
+    return guessesSecrets && (removed || !isAccepted(name)) ? GUESSED : undefined;
   };
   const selected = all.filter(({ name }) => isSelected(name));
   const problems = selected.flatMap((each) => {

@@ -9,7 +9,7 @@ const fileShape = {
 
 export const exportedDevice = runningState
   .pick({ device: true, name: true, latest: true, readAt: true, missed: true })
-  .extend({ removed: z.boolean(), ...fileShape })
+  .extend({ removed: z.boolean(), damage: z.string().optional().describe("Why its versions cannot be listed."), ...fileShape })
   .meta({ id: "RunningDevice" });
 export type ExportedDevice = Output<typeof exportedDevice>;
 
