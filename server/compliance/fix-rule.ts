@@ -102,7 +102,10 @@ async function deviceFixes(
     const named = { id: check.id, name: check.device };
     if (check.result === "unknown") fixes.push({ ...named, ...left(`the result is unknown: ${check.reason ?? ""}`) });
     if (check.result === "fail" && device !== undefined)
-      fixes.push({ ...named, ...(await remedyOf(context, rule, { device, check, inDesired: desiredChecks.get(check.id) })) });
+      fixes.push({
+        ...named,
+        ...(await remedyOf(context, rule, { device, check, inDesired: desiredChecks.get(check.id) })),
+      });
   }
   return fixes;
 }
@@ -114,11 +117,7 @@ interface Violator {
   readonly inDesired: DeviceCheck | undefined;
 }
 
-async function remedyOf(
-  context: RequestContext,
-  rule: StoredRule,
-  violator: Violator,
-): Promise<Remedy> {
+async function remedyOf(context: RequestContext, rule: StoredRule, violator: Violator): Promise<Remedy> {
   const { record, model } = violator.device;
   const failsInDesired = violator.inDesired?.result === "fail";
   const shell = model?.profile?.shell;

@@ -30,10 +30,7 @@ const VLANS = "interface Vlan10\n no ip proxy-arp\ninterface Vlan20\n descriptio
 
 test("a fix writes the missing lines, and leaves waived blocks, compliant devices and other drift", async () => {
   const shell = await added("arp1", VLANS);
-  await added(
-    "arp2",
-    "interface Vlan10\n no ip proxy-arp\nbanner motd ^C\nKeep out\n^C\nvlan 999\n name parking",
-  );
+  await added("arp2", "interface Vlan10\n no ip proxy-arp\nbanner motd ^C\nKeep out\n^C\nvlan 999\n name parking");
   const waivers = [
     { devices: ["arp1"], path: "interface Vlan30 > no ip proxy-arp", reason: "old", expires: "2999-01-01" },
   ];
@@ -105,7 +102,9 @@ test("a lost line fails only the running configuration, and its fix puts back th
     "lost1",
     `logging host 192.0.2.14\nenable secret 9 $9$only-a-test\nntp server 192.0.2.5\n${acl}`,
   );
-  await putRule("lost", { lines: "logging host *\nenable secret *\nip access-list standard MGMT\n 10 permit 192.0.2.1" });
+  await putRule("lost", {
+    lines: "logging host *\nenable secret *\nip access-list standard MGMT\n 10 permit 192.0.2.1",
+  });
   for (const start of ["logging host", "enable secret", "ntp server", "10 permit"])
     loseLines(shell.device.running, start);
   await cli.tenure("drift lost1");

@@ -21,7 +21,8 @@ async function edit(line: string): Promise<void> {
 function repository(name: string) {
   const folder = join(site.folder, name);
   const identity = ["-c", "user.name=anna", "-c", "user.email=anna@example.net"];
-  const git = (...args: string[]) => execFileSync("git", ["-C", folder, ...identity, ...args], { encoding: "utf8" }).trim();
+  const git = (...args: string[]) =>
+    execFileSync("git", ["-C", folder, ...identity, ...args], { encoding: "utf8" }).trim();
   return {
     folder,
     git,
@@ -35,7 +36,9 @@ test("each version is one commit, also after an interruption before or during th
   expect(await run()).toMatchObject({ code: 0, text: expect.stringContaining("2 new commits") });
   const all = ["sw1: version 1, first read", "sw1: version 2, +1 -0"];
   expect(git("log", "-p")).not.toContain("hidden-word");
-  expect(readFileSync(join(folder, "sw1.cfg"), "utf8")).toMatch(/^! Running configuration of sw1.*\n! Secrets are masked/u);
+  expect(readFileSync(join(folder, "sw1.cfg"), "utf8")).toMatch(
+    /^! Running configuration of sw1.*\n! Secrets are masked/u,
+  );
 
   git("reset", "--hard", "HEAD~");
   expect((await run()).text).toContain("1 new commit");

@@ -163,7 +163,10 @@ test("an agent reads versions, audits the last read, and proposes a fix that wai
   const fix = { definition: "sized", parameters: { mtu: 9100 } };
   const rule = { kind: "compliance", name: "big", devices: "b1", path: mtuPath(), condition: "value == 9100", fix };
   const rules = [{ path: mtuPath(), value: "${params.mtu}" }];
-  const documents = [{ ...rule, required: true }, { kind: "definition", name: "sized", version: "1", rules }];
+  const documents = [
+    { ...rule, required: true },
+    { kind: "definition", name: "sized", version: "1", rules },
+  ];
   const put = await propose({ kind: "put", documents: documents.map((each) => JSON.stringify(each)).join("\n---\n") });
   await site.apply(await site.plan(put.data.plan));
   const report = await call("compliance", { devices: "b1", rule: "big", running: true });

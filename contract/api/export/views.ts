@@ -9,7 +9,11 @@ const fileShape = {
 
 export const exportedDevice = runningState
   .pick({ device: true, name: true, latest: true, readAt: true, missed: true })
-  .extend({ removed: z.boolean(), damage: z.string().optional().describe("Why its versions cannot be listed."), ...fileShape })
+  .extend({
+    removed: z.boolean(),
+    damage: z.string().optional().describe("Why its versions cannot be listed."),
+    ...fileShape,
+  })
   .meta({ id: "RunningDevice" });
 export type ExportedDevice = Output<typeof exportedDevice>;
 
