@@ -190,7 +190,7 @@ export class TreeAssembler {
   }
 
   /** Is the node left out unread? One that the scope excludes is recorded as unmanaged. */
-  skips(parent: OpenParent, schema: DataSchemaNode): boolean {
+  skips(parent: DataPlace | undefined, schema: DataSchemaNode): boolean {
     if (!schema.config) {
       if (this.#options.nodes === "all") return false;
       this.#skippedState += 1;

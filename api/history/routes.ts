@@ -21,7 +21,7 @@ export function addHistoryRoutes(app: FastifyInstance, context: RequestContext, 
 
   route(app, "GET /v1/devices/:device/config", ({ params, query, reply }) => {
     if (query.as === "xml") reply.type("application/xml; charset=utf-8");
-    if (query.as === "tree") reply.type("text/plain; charset=utf-8");
+    if (query.as === "tree" || query.as === "cli") reply.type("text/plain; charset=utf-8");
     return configurationText(context, params.device, query);
   });
   route(app, "POST /v1/devices/:device/secret-export", async ({ params, body, request }) => {

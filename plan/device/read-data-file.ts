@@ -15,6 +15,8 @@ import { deviceReadOptions, managedRoots } from "./scope/managed-scope.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { CliTextError, located, splitLines } from "../../codec/cli/split-lines.ts";
 import { treeOfLines } from "../../codec/cli/read-lines.ts";
+import { readSetText } from "../../codec/set-text/read-set-text.ts";
+import { setSyntaxOf } from "../../codec/set-text/syntax.ts";
 
 interface TextFile {
   readonly name: string;
@@ -43,11 +45,17 @@ export function readDataOrGoal(schema: Schema, file: TextFile, options: FileRead
  * - XML: one top-level node, or several one after another as `yanglint` writes them, or what NETCONF and RESTCONF put
  *   around data.
  * - JSON: RFC 7951, also in the envelope of RESTCONF or NSO; the output of `gnmic get`; a vendor's own form.
+ * - CLI: the lines of a CLI device, or the text of Junos or SR Linux.
  * An empty configuration is `<data/>` or `<config/>` of NETCONF, or `{}`, never an empty file.
  * Errors: those of the readers, each with its place in the file.
  */
 export function readData(schema: Schema, file: TextFile, options: FileReading): Result<ReadTree> {
-  if (options.format === "cli") return readCliText(schema, file, options.isVerbatim);
+  if (options.format === "cli") {
+    const syntax = setSyntaxOf(schema);
+    return syntax
+      ? readSetText(syntax, file.text, readingOf(file, options))
+      : readCliText(schema, file, options.isVerbatim);
+  }
   const text = withoutTerminalLines(file.text);
   const reading = readingOf(file, options);
   if (options.format === "xml") {
@@ -79,7 +87,8 @@ export function isCliText(text: string): boolean {
 function readCliText(schema: Schema, { name, text }: TextFile, isVerbatim: boolean | undefined): Result<ReadTree> {
   return located(name, () => {
     const dialect = dialectOf(schema);
-    if (dialect === undefined) throw new CliTextError({ number: 1 }, "CLI text needs --profile with a CLI profile");
+    if (dialect === undefined)
+      throw new CliTextError({ number: 1 }, "CLI text needs a CLI profile, or the modules of Junos or SR Linux");
     if (text.trim() === "") throw new CliTextError({ number: 1 }, "the file is empty");
     return treeOfLines(schema, dialect, splitLines(text, dialect), isVerbatim);
   });
@@ -113,7 +122,7 @@ const DEACTIVATED_ONLY: ReadScope = {
   isSecret: () => false,
 };
 
-function readingOf(
+export function readingOf(
   { name }: TextFile,
   { nodes, defaultsMode = "report-all-tagged", profile, role, encoding }: FileReading,
 ): Reading {

@@ -18,6 +18,8 @@ import { renderYangPatch } from "./render-yang-patch.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { type CommandOptions, commandLines, commandsBetween, undoCommands } from "../cli/commands.ts";
 import { applyOperations } from "../compare/apply-operations.ts";
+import { changeLines } from "../../codec/set-text/print-set-text.ts";
+import { setSyntaxOf } from "../../codec/set-text/syntax.ts";
 
 export const PROTOCOL_FORMS = ["netconf", "restconf", "gnmi", "cli"] as const;
 export type ProtocolForm = (typeof PROTOCOL_FORMS)[number];
@@ -50,7 +52,7 @@ export function writeInProtocol(form: ProtocolForm, planned: PlannedOperations):
     }
     case "cli": {
       const dialect = dialectOf(observed.schema);
-      if (dialect === undefined) return notCli();
+      if (dialect === undefined) return writeSetLines(observed, applyOperations(observed, operations));
       return mapOk(
         commandsBetween(dialect, observed, applyOperations(observed, operations), planned),
         ({ commands }) => ({
@@ -72,17 +74,21 @@ export function writeInProtocol(form: ProtocolForm, planned: PlannedOperations):
   }
 }
 
-/** The commands that would undo the whole change on a CLI device. Its gaps and what it leaves are comments. */
+/** The commands that would undo the whole change. On a CLI device, its gaps and what it leaves are comments. */
 export function writeUndo({ observed, operations }: PlannedOperations): Result<ProtocolText> {
   const dialect = dialectOf(observed.schema);
-  if (dialect === undefined) return notCli();
+  if (dialect === undefined) return writeSetLines(applyOperations(observed, operations), observed);
   const { commands, gaps, left } = undoCommands(dialect, applyOperations(observed, operations), observed);
   const comments = [...gaps.map(({ message }) => `! gap: ${message}`), ...left.map((message) => `! ${message}`)];
   return ok({ requests: [...commandLines(commands), ...comments].map((line) => `${line}\n`), wholeLists: [] });
 }
 
-function notCli(): Result<ProtocolText> {
-  return failure([{ code: "cli-command", severity: "error", message: "this is not a CLI device", places: [] }]);
+function writeSetLines(before: DataTree, after: DataTree): Result<ProtocolText> {
+  const syntax = setSyntaxOf(before.schema);
+  if (syntax !== undefined)
+    return ok({ requests: changeLines(syntax, before.roots, after.roots).map((line) => `${line}\n`), wholeLists: [] });
+  const message = "this is not a CLI device, and its modules are not those of Junos or SR Linux";
+  return failure([{ code: "cli-command", severity: "error", message, places: [] }]);
 }
 
 function writeEdits(schema: Schema, edits: readonly EditConfig[]): Result<ProtocolText> {

@@ -1,11 +1,34 @@
-/** A whole configuration as the indented tree that plans use. */
+/** A whole configuration in its vendor's text, or as the indented tree that plans use. */
 import { type InstancePath, formatInstancePath } from "../../model/path.ts";
+import type { Schema } from "../../model/schema.ts";
 import { type Children, type DataTree, hasChildren, isUserOrdered, segmentOf } from "../../model/tree.ts";
 import { visibleText } from "../../model/visible-text.ts";
 import { nodeToJson } from "../documents/node-json.ts";
 import { type Change, nestedDiff } from "./nested-diff.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { configText } from "../../codec/cli/print-lines.ts";
+import { setLines } from "../../codec/set-text/print-set-text.ts";
+import { setSyntaxOf } from "../../codec/set-text/syntax.ts";
+
+export function hasVendorText(schema: Schema): boolean {
+  return (dialectOf(schema) ?? setSyntaxOf(schema)) !== undefined;
+}
+
+/**
+ * The lines of a CLI device, or the `set` lines of Junos or SR Linux. Undefined for other modules. Redacted secrets are
+ * fingerprints. Control characters are not escaped, so that the text can be loaded again.
+ */
+export function vendorText({ schema, roots }: DataTree): string | undefined {
+  const dialect = dialectOf(schema);
+  if (dialect !== undefined) return configText(dialect, roots);
+  const syntax = setSyntaxOf(schema);
+  return (
+    syntax &&
+    setLines(syntax, roots)
+      .map((line) => `${line}\n`)
+      .join("")
+  );
+}
 
 export function configurationTree({ schema, roots }: DataTree): string {
   const dialect = dialectOf(schema);

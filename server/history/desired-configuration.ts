@@ -8,6 +8,7 @@ import { renderGoal } from "../../goal/device-goal.ts";
 import { must } from "../../graph/documents/typed-documents.ts";
 import type { Result } from "../../model/diagnostic.ts";
 import type { DataTree } from "../../model/tree.ts";
+import { visibleBlock } from "../../model/visible-text.ts";
 import { revealNode } from "../../plan/render/reveal.ts";
 import type { DesiredDevice } from "../../services/desired-state.ts";
 import { parseDevicePath } from "../../services/edits/device-path.ts";
@@ -17,7 +18,7 @@ import { RequestError, badRequest, conflict, notFound } from "../request-error.t
 import { pruneTree } from "./prune-tree.ts";
 import { revisionOf } from "./revision-query.ts";
 import { configXml } from "./xml-text.ts";
-import { configurationTree } from "../../plan/review/configuration-text.ts";
+import { configurationTree, vendorText } from "../../plan/review/configuration-text.ts";
 
 export async function desiredOf(
   { store }: RequestContext,
@@ -68,6 +69,11 @@ export function renderConfiguration(tree: DataTree, form: ConfigurationQuery["as
       return renderGoal(tree);
     case "tree":
       return configurationTree(tree);
+    case "cli": {
+      const text = vendorText(tree);
+      if (text !== undefined) return visibleBlock(text);
+      throw badRequest("this device has no command-line form; use --as tree");
+    }
     case "json":
       return formatJson(encoded(dataToJson(withFingerprints(tree), { defaults: "omit", order: "canonical" })), {
         layout: "indented",

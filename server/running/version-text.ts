@@ -1,14 +1,14 @@
 /** A version as text, with secrets as fingerprints. */
-import { dialectOf } from "../../codec/cli/dialect.ts";
 import { parseShortPath } from "../../codec/path/short-path.ts";
 import type { RunningTextQuery, TextForm } from "../../contract/api/running/requests.ts";
 import type { RunningText } from "../../contract/api/running/views.ts";
 import type { StoredVersion } from "../../graph/running/segment.ts";
 import { isInSubtree } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
+import { hasVendorText } from "../../plan/review/configuration-text.ts";
 import { renderConfiguration, validPath } from "../history/desired-configuration.ts";
 import { pruneTree } from "../history/prune-tree.ts";
-import { badRequest, notFound } from "../request-error.ts";
+import { notFound } from "../request-error.ts";
 import type { ServerContext } from "../server-context.ts";
 import { type VersionContent, versionContent } from "./version-content.ts";
 import { findRecorded, findVersion, lastReadOf, runningState, versionView } from "./versions.ts";
@@ -56,10 +56,8 @@ function contentShown({ tree, deactivated }: VersionContent, as: TextForm): Show
 }
 
 export function treeText(tree: DataTree, as: TextForm): ShownText {
-  const hasCli = dialectOf(tree.schema) !== undefined;
-  if (as === "cli" && !hasCli) throw badRequest("this device has no command-line form; use --as tree");
-  const format = as === "text" ? (hasCli ? "cli" : "tree") : as;
-  return { format, text: renderConfiguration(tree, format === "cli" ? "tree" : format) };
+  const format = as === "text" ? (hasVendorText(tree.schema) ? "cli" : "tree") : as;
+  return { format, text: renderConfiguration(tree, format) };
 }
 
 function subtree(tree: DataTree, path: string): DataTree {

@@ -16,7 +16,7 @@ export interface SetEdit {
 
 export interface LoadEdit {
   readonly kind: "load";
-  /** XML, JSON or YAML, from the top of the configuration. */
+  /** XML, JSON, YAML or CLI text, from the top of the configuration. */
   readonly file: { readonly name: string; readonly text: string };
   /** Subtrees in which everything that the file lacks is deleted. */
   readonly replace?: readonly string[] | undefined;

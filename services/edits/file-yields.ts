@@ -10,7 +10,7 @@ import { parseInstancePath } from "../../model/paths/parse-path.ts";
 import type { Steps } from "../../model/steps.ts";
 import { displayValue } from "../../model/value.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
-import { isCliText, readDataOrGoal } from "../../plan/device/read-data-file.ts";
+import { type FileReading, isCliText, readDataOrGoal } from "../../plan/device/read-data-file.ts";
 import { withoutVolatile } from "../../plan/device/without-nodes.ts";
 import { type YieldBase, bareYield, inListedOrder, memberYields } from "../compile/node-yields.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
@@ -22,6 +22,10 @@ import { parseDevicePath } from "./device-path.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { loadedLines } from "../lines/loaded-lines.ts";
 import type { Identify } from "../../codec/cli/line-identity.ts";
+import type { ReadTree } from "../../codec/data-scope.ts";
+import { setSyntaxFor } from "../../codec/set-text/detect.ts";
+import type { SetSyntax } from "../../codec/set-text/syntax.ts";
+import { deletedPaths, lineNote, runSetText, statedYields } from "./set-text-yields.ts";
 
 export interface EditTarget extends CompileTarget {
   readonly desired: DesiredDevice;
@@ -57,6 +61,8 @@ function* readFile(
     const unknownLines = refusesUnmatched && target.profile.shell?.write === "terminal" ? "all" : "none";
     return yield* loadedLines(dialect, { file, base, replaced: replace, unknownLines }, target);
   }
+  const syntax = isYaml ? undefined : setSyntaxFor(target.schema, file.text);
+  if (syntax !== undefined) return setTextYields(syntax, { kind: "load", file, replace }, base, target);
   if (!isYaml && (looksLikeXml(file.text) || /^\s*[{[]/u.test(withoutTerminalLines(file.text))))
     return treeYields(file, base, target);
   return mapOk(yamlYields(file, base, target), (yields) => ({ yields }));
@@ -86,15 +92,36 @@ function withModule(member: PositionedEntry, { schema, desired }: EditTarget): P
   return parsed?.kind === "ok" ? { ...member, key: parsed.value.schema?.id ?? member.key } : member;
 }
 
+function strictReading(format: FileReading["format"], { profile }: EditTarget): FileReading {
+  return { format, nodes: "config", profile: { ...profile, unknownNodes: "error", invalidValues: "error" } };
+}
+
 function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget): Result<FileYields> {
-  const profile = { ...target.profile, unknownNodes: "error", invalidValues: "error" } as const;
-  const tree = readDataOrGoal(target.schema, file, {
-    format: looksLikeXml(file.text) ? "xml" : "json",
-    nodes: "config",
-    profile,
-  });
+  const tree = readDataOrGoal(target.schema, file, strictReading(looksLikeXml(file.text) ? "xml" : "json", target));
   if (tree.kind === "error") return tree;
-  const { unmanaged = [], ignoredEdit } = tree.value;
+  return mapOk(loadableItems(tree.value, base, target), ({ items, skipped }) => ({
+    yields: items.filter(isConfigured).map((item) => itemYield(item, base, target)),
+    skipped,
+  }));
+}
+
+function setTextYields(syntax: SetSyntax, load: LoadEdit, base: YieldBase, target: EditTarget): Result<FileYields> {
+  const tree = runSetText(syntax, load, target.desired, strictReading("cli", target));
+  if (tree.kind === "error") return tree;
+  return mapOk(loadableItems(tree.value, base, target), ({ items, skipped }) => ({
+    yields: statedYields(tree.value, items, target.desired, (item) => itemYield(item, base, target)),
+    clear: deletedPaths(tree.value),
+    notes: tree.warnings.map(lineNote),
+    skipped,
+  }));
+}
+
+function loadableItems(
+  tree: ReadTree,
+  base: YieldBase,
+  { profile }: EditTarget,
+): Result<{ readonly items: readonly Item[]; readonly skipped: readonly string[] }> {
+  const { unmanaged = [], ignoredEdit } = tree;
   // Ignoring `operation="delete"`, or the `delete="delete"` of Junos, would create the node.
   if (ignoredEdit !== undefined)
     return failure([
@@ -112,8 +139,8 @@ function treeYields(file: LoadEdit["file"], base: YieldBase, target: EditTarget)
       ),
     );
   const skipped: string[] = [];
-  const items = itemsOf(withoutVolatile(tree.value, profile.quirks, (path) => skipped.push(formatInstancePath(path))));
-  return ok({ yields: items.filter(isConfigured).map((item) => itemYield(item, base, target)), skipped });
+  const items = itemsOf(withoutVolatile(tree, profile.quirks, (path) => skipped.push(formatInstancePath(path))));
+  return ok({ items, skipped });
 }
 
 export function itemYield(item: Item, base: YieldBase, target: EditTarget): Yield {

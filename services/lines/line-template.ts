@@ -10,7 +10,15 @@ import { type Scope, type Template, fill } from "../compile/expression.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { PositionedValue } from "../../codec/yaml/positioned-value.ts";
 import { type TypedText, typedText } from "../../codec/cli/typed/typed-text.ts";
+import type { YieldContext } from "../compile/node-yields.ts";
+import type { Rule } from "../documents/document-types.ts";
 import { secretReferenceOf } from "../compile/secret-reference.ts";
+
+export interface LinesRound extends YieldContext {
+  readonly rule: Pick<Rule, "absent" | "exclusive">;
+  readonly scope: Scope;
+  readonly budget: CompileBudget;
+}
 
 export interface FilledWord extends Word {
   /** A parameter that is a map, which only a secret reference can be. */
@@ -32,9 +40,30 @@ export interface FilledText {
 }
 
 /** Private-use characters around the index of an expression. */
-const PLACEHOLDER = /\uE000(\d+)\uE001/u;
+export const PLACEHOLDER = /\uE000(\d+)\uE001/u;
 
 const layouts = new WeakMap<Template, WeakMap<Dialect, Result<TypedText>>>();
+
+export function withPlaceholders({ parts }: Template): string {
+  return parts.map((part, at) => (typeof part === "string" ? part : `\uE000${String(at)}\uE001`)).join("");
+}
+
+/** The template of a piece of the text with placeholders. */
+export function templateOfPiece({ parts }: Template, piece: string, position: SourcePosition): Template {
+  return {
+    text: piece,
+    position,
+    parts: piece
+      .split(PLACEHOLDER)
+      .map((each, at) => (at % 2 === 0 ? each : (parts[Number(each)] ?? "")))
+      .filter(Boolean),
+  };
+}
+
+/** A block scalar begins on the line after its key. */
+export function linesBeforeText({ text, position }: Template): number {
+  return position.line - Number(!text.includes("\n"));
+}
 
 export function filledLines(
   template: Template,
@@ -42,26 +71,16 @@ export function filledLines(
   scope: Scope,
   budget: CompileBudget,
 ): Result<FilledText> {
-  const { parts, position: start } = template;
-  const linesBefore = start.line - Number(!template.text.includes("\n"));
+  const { position: start } = template;
+  const linesBefore = linesBeforeText(template);
   const layout = getOrCreate(
     getOrCreate(layouts, template, () => new WeakMap()),
     dialect,
-    () => {
-      const text = parts.map((part, at) => (typeof part === "string" ? part : `\uE000${String(at)}\uE001`)).join("");
-      return located(start.source, () => typedText(text, dialect), linesBefore);
-    },
+    () => located(start.source, () => typedText(withPlaceholders(template), dialect), linesBefore),
   );
   const fillLine = ({ text, body, children, number }: Line): Result<FilledLine> => {
     const position = { source: start.source, line: linesBefore + number, column: 1 };
-    const part = (piece: string): Template => ({
-      text: piece,
-      position,
-      parts: piece
-        .split(PLACEHOLDER)
-        .map((each, at) => (at % 2 === 0 ? each : (parts[Number(each)] ?? "")))
-        .filter(Boolean),
-    });
+    const part = (piece: string): Template => templateOfPiece(template, piece, position);
     const words = allOk(
       wordsOf(text).map((word) => filledWord(word, stringTemplate(part(word.text))(scope, budget), position)),
     );

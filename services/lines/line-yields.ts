@@ -4,28 +4,23 @@ import { type Match, matchLine } from "../../codec/cli/match-line.ts";
 import { UNMATCHED, isIdentified } from "../../codec/cli/pattern.ts";
 import { type Context, contextIn, nodeOf } from "../../codec/cli/read-lines.ts";
 import { type Result, allOk, failure, mapOk, ok } from "../../model/diagnostic.ts";
-import { type InstancePath, listPath } from "../../model/path.ts";
+import type { InstancePath } from "../../model/path.ts";
 import { type DataNode, isUserOrdered, segmentOf, walkNode } from "../../model/tree.ts";
-import type { CompileBudget } from "../compile/compile-budget.ts";
-import type { Scope, Template } from "../compile/expression.ts";
+import type { Template } from "../compile/expression.ts";
 import { type YieldContext, bareYield, inListedOrder } from "../compile/node-yields.ts";
 import { ruleProblem } from "../compile/rule-problem.ts";
 import type { Yield } from "../compile/yield.ts";
-import type { Rule } from "../documents/document-types.ts";
-import { type FilledLine, filledLines } from "./line-template.ts";
+import { type FilledLine, type LinesRound, filledLines } from "./line-template.ts";
 import { absencePath } from "../dialects/text-paths.ts";
 import { schemaAlong } from "../../plan/schema-along.ts";
 import { presentState } from "./present-lines.ts";
 import { spelledLines } from "./spelled-lines.ts";
 import { secretWords } from "./line-secrets.ts";
+import { setSyntaxOf } from "../../codec/set-text/syntax.ts";
+import { claimedList } from "./claimed-list.ts";
+import { setLineYields } from "./set-line-yields.ts";
 
 type Yields = Result<readonly Yield[]>;
-
-export interface LinesRound extends YieldContext {
-  readonly rule: Pick<Rule, "absent" | "exclusive">;
-  readonly scope: Scope;
-  readonly budget: CompileBudget;
-}
 
 interface Place extends Context {
   readonly path: InstancePath;
@@ -37,12 +32,14 @@ interface Placed extends Place {
 
 export function linesYields(template: Template, round: LinesRound): Yields {
   const { schema, device, desired } = round.target;
+  const syntax = setSyntaxOf(schema);
+  if (syntax !== undefined) return setLineYields(syntax, template, round);
   const dialect = dialectOf(schema);
   if (dialect === undefined)
     return failure([
       ruleProblem(
         "rule-path",
-        `lines need the provider cli, which ${device} does not use`,
+        `lines need a CLI device, or the modules of Junos or SR Linux; ${device} has neither`,
         template.position,
         "a when condition that leaves it out",
       ),
@@ -170,16 +167,6 @@ function absentSecret(made: Yield, line: FilledLine, step: Match["step"]): Resul
 function claim(chain: readonly Placed[], base: YieldContext["base"]): Yields {
   const nodes = chain.flatMap(({ path, node }) => [...walkNode(path, node)]);
   const entry = nodes.filter(({ node }) => node.kind === "entry" || node.kind === "leaf-list-entry").at(-1);
-  if (entry !== undefined && (entry.node.schema.name !== UNMATCHED || isUserOrdered(entry.node.schema)))
-    return ok([
-      { ...bareYield({ path: listPath(entry.path), schema: entry.node.schema }, base), absent: true, exclusive: {} },
-    ]);
-  return failure([
-    ruleProblem(
-      "rule-exclusive",
-      "exclusive needs lines that are entries of a list",
-      base.writer,
-      "this line in a rule of its own",
-    ),
-  ]);
+  const isList = entry !== undefined && (entry.node.schema.name !== UNMATCHED || isUserOrdered(entry.node.schema));
+  return claimedList(isList ? { path: entry.path, schema: entry.node.schema } : undefined, base);
 }

@@ -24,7 +24,7 @@ interface ShowOptions extends AtRevisionOptions {
   readonly running?: true;
   readonly secrets?: true;
   readonly version?: number;
-  readonly as?: "tree" | "goal" | "xml" | "json";
+  readonly as?: "tree" | "cli" | "goal" | "xml" | "json";
 }
 
 /** A redacted secret, as `displayValue` writes it. */
@@ -49,8 +49,8 @@ export function addRead(program: Command, cli: CliRun): void {
       option("--secrets", "print the whole configuration as loadable text, with secrets (admin; audited)"),
       choice(
         "--as <form>",
-        "indented tree, canonical goal file, XML or JSON (default: tree on a terminal, else goal)",
-        ["tree", "goal", "xml", "json"],
+        "indented tree, the vendor's CLI text, canonical goal file, XML or JSON (default: tree on a terminal, else goal)",
+        ["tree", "cli", "goal", "xml", "json"],
       ),
     ],
     run: async ({ session, args, options }) => {
@@ -69,7 +69,7 @@ export function addRead(program: Command, cli: CliRun): void {
       if (as !== "goal" && FINGERPRINT.test(text)) session.remark(REDACTED);
       if (session.form === "json") {
         session.result(
-          { device, form: as, content: as === "xml" || as === "tree" ? text : (JSON.parse(text) as unknown) },
+          { device, form: as, content: as === "goal" || as === "json" ? (JSON.parse(text) as unknown) : text },
           () => text,
         );
       } else {

@@ -27,6 +27,7 @@ import { featuresIn, loadSchema } from "./schema.ts";
 import { printDocument } from "../output/terminal-text.ts";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { configText } from "../../../codec/cli/print-lines.ts";
+import { vendorText } from "../../../plan/review/configuration-text.ts";
 
 interface ConvertOptions extends SchemaOptions, ProfileOptions {
   readonly from?: DataFormat;
@@ -44,6 +45,7 @@ export function addConvert(program: Command, cli: CliRun): void {
       "tenure convert --yang ./models --from xml --to json running.xml",
       "tenure convert --yang ./models --from json --to xml --envelope config - < change.json",
       "tenure convert --yang ./models --from xml --to goal get-config-reply.xml",
+      "tenure convert --yang ./junos --to cli juniper.conf",
       "tenure convert --profile cisco-ios-cli --to json running.cfg",
     ],
     options: [
@@ -105,8 +107,12 @@ function written(tree: DataTree, options: ConvertOptions, name: string): string 
       return renderGoal(tree);
     case "cli": {
       const dialect = dialectOf(tree.schema);
-      if (dialect === undefined) throw usageError("--to cli needs --profile with a CLI profile, and no --yang");
-      return `${configText(dialect, tree.roots, (inFileOrder) => inFileOrder)}end\n`;
+      if (dialect !== undefined) return `${configText(dialect, tree.roots, (inFileOrder) => inFileOrder)}end\n`;
+      const text = vendorText(tree);
+      if (text !== undefined) return text;
+      throw usageError(
+        "--to cli needs --profile with a CLI profile and no --yang, or the modules of Junos or SR Linux",
+      );
     }
     case "json":
       return layOutJson(needed(dataToJson(tree, { defaults: "tag" }), `${name} has no JSON form`));

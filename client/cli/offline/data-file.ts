@@ -10,6 +10,7 @@ import { withProfileHints } from "./device-profile.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import type { TextFile } from "../../text-file.ts";
 import { dialectOf } from "../../../codec/cli/dialect.ts";
+import { setSyntaxFor } from "../../../codec/set-text/detect.ts";
 import type { TypedReading, TypedTree } from "./typed-file.ts";
 
 export const DATA_FORMATS = ["xml", "json", "cli"] as const;
@@ -18,6 +19,7 @@ export type DataFormat = (typeof DATA_FORMATS)[number];
 /** By the first character, which settles it for both; by the name of an empty file. */
 export function formatOfFile({ name, text }: TextFile, schema?: Schema): DataFormat {
   if (schema !== undefined && dialectOf(schema) !== undefined && isCliText(text)) return "cli";
+  if (schema !== undefined && !/\.(?:xml|json)$/u.test(name) && setSyntaxFor(schema, text)) return "cli";
   const first = /[^ \t\r\n]/.exec(withoutTerminalLines(text))?.[0];
   if (looksLikeXml(text)) return "xml";
   if (first === "{" || first === "[") return "json";

@@ -38,7 +38,10 @@ export interface SavedDevice {
 
 export function savedOptions(): readonly Option[] {
   return [
-    option("--from <files...>", "XML or JSON, one file for each device; NAME=FILE names the device"),
+    option(
+      "--from <files...>",
+      "XML, JSON, or Junos or SR Linux text, one file for each device; NAME=FILE names the device",
+    ),
     yangOption().makeOptionMandatory(false),
     profileOption("default: that of the modules' vendor"),
     moduleOption(),
@@ -66,7 +69,9 @@ export async function* readSavedDevices(session: Session, options: SavedOptions)
       const loaded = await loadSchema(session, { ...options, yang }, features);
       return [loaded, chosen ?? (await vendorProfile(loaded)) ?? standardProfile("netconf")] as const;
     });
-    const tree = await fitting(readData(schema, file, { format: formatOfFile(file), nodes: "config", profile }), file);
+    const read = readData(schema, file, { format: formatOfFile(file, schema), nodes: "config", profile });
+    const tree = await fitting(read, file);
+    if (read.kind === "ok") reportWarnings(session, read.warnings);
     const diagnostics = scopeWarnings(tree);
     if (tree.roots.size === 0 && diagnostics.length > 0) {
       const message = `nothing in ${file.name} fits the modules in ${yang} and the profile ${profile.name}`;

@@ -12,7 +12,9 @@ export type RevisionQuery = Output<typeof revisionQuery>;
 export const subtreeQuery = revisionQuery.extend({ path: z.string().optional() });
 export type SubtreeQuery = Output<typeof subtreeQuery>;
 
-export const configurationQuery = subtreeQuery.extend({ as: z.enum(["goal", "xml", "json", "tree"]).default("goal") });
+export const configurationQuery = subtreeQuery.extend({
+  as: z.enum(["goal", "xml", "json", "tree", "cli"]).default("goal"),
+});
 export type ConfigurationQuery = Output<typeof configurationQuery>;
 
 export const pruneRequest = z.strictObject({

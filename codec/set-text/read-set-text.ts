@@ -1,0 +1,196 @@
+/** The text of Junos or SR Linux to a data tree. */
+import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
+import { getOrCreate } from "../../model/grouped.ts";
+import { type Children, NO_CHILDREN } from "../../model/tree.ts";
+import type { UnmanagedReason } from "../../model/unmanaged.ts";
+import { valuesEqual } from "../../model/value.ts";
+import { instancePath } from "../data-findings.ts";
+import { type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
+import type { ReadTree } from "../data-scope.ts";
+import { TextLines } from "../text-lines.ts";
+import { type Command, commandsOf } from "./commands.ts";
+import { Draft } from "./draft.ts";
+import { type Misfit, type Step, pathTextOf, stepsTo } from "./match-words.ts";
+import { SetTextError, statementsOf, withLineFeeds } from "./statements.ts";
+import type { SetSyntax } from "./syntax.ts";
+
+export type SetTextDiagnosticCode = "set-text" | "statement-ignored";
+
+export interface SetTextOptions extends ReadDataOptions {
+  readonly source: string;
+  /** The configuration that the text changes. Default: none. */
+  readonly start?: Children;
+}
+
+export interface SetTextTree extends ReadTree {
+  /** The nodes that the text sets, moves or deletes, in its order. */
+  readonly changes: readonly { readonly verb: "set" | "insert" | "delete"; readonly step: Step }[];
+}
+
+const MAX_WARNINGS = 100;
+const MAX_LINES_SHOWN = 10;
+
+/**
+ * Runs the statements in their order. One that does not fit the modules sets nothing: it is an error, or an unmanaged node
+ * if the scope tolerates that. Both name its line. A mistake in quotes or braces is always an error.
+ */
+export function readSetText(syntax: SetSyntax, given: string, options: SetTextOptions): Result<SetTextTree> {
+  const lines = new TextLines(withLineFeeds(given), options.source);
+  const reading = new Reading(syntax, lines, options);
+  try {
+    for (const command of commandsOf(syntax, statementsOf(syntax.vendor, lines.text))) reading.run(command);
+    return reading.result();
+  } catch (error) {
+    if (!(error instanceof SetTextError)) throw error;
+    return failure([textDiagnostic(error, lines)]);
+  }
+}
+
+export function textDiagnostic(
+  { message, offset, remedy }: SetTextError,
+  lines: Pick<TextLines, "positionOf">,
+): Diagnostic {
+  const places = [{ kind: "source", position: lines.positionOf(offset) }] as const;
+  return {
+    code: "set-text" satisfies SetTextDiagnosticCode,
+    severity: "error",
+    message,
+    places,
+    ...(remedy !== undefined && { remedy }),
+  };
+}
+
+class Reading {
+  readonly #lines: TextLines;
+  readonly #assembler: TreeAssembler;
+  readonly #draft: Draft;
+  readonly #changes: SetTextTree["changes"][number][] = [];
+  /** By offset, so that a block with an unknown head is reported once. */
+  readonly #misfits = new Map<number, Misfit>();
+  readonly #deactivated = new Map<string, Misfit>();
+  /** Where each leaf was set last. */
+  readonly #setAt = new WeakMap<object, number>();
+  readonly #warnings: Diagnostic[] = [];
+  #isEmpty = true;
+
+  constructor(syntax: SetSyntax, lines: TextLines, options: SetTextOptions) {
+    this.#lines = lines;
+    this.#assembler = new TreeAssembler(syntax.schema, options, (offset) => lines.positionOf(offset));
+    this.#draft = new Draft(options.start ?? NO_CHILDREN);
+  }
+
+  run(command: Command): void {
+    this.#isEmpty = false;
+    // A path inside an excluded list may hold a secret, so not even a mistake in it is reported.
+    if (stepsTo(command.step).some(({ parent, schema }) => this.#assembler.skips(parent, schema))) return;
+    if (command.verb === "misfit") {
+      this.#misfits.set(command.offset, command);
+      return;
+    }
+    const { verb, step, offset } = command;
+    switch (verb) {
+      case "set":
+        return this.#set(step, offset);
+      case "delete":
+      case "replace":
+        return this.#delete(step, verb === "delete" ? offset : undefined);
+      case "insert":
+        if (!this.#draft.move(step, command.where, command.anchor))
+          throw new SetTextError(
+            offset,
+            "insert needs two different entries that exist",
+            "set the entry before you insert it",
+          );
+        this.#changes.push({ verb, step });
+        return;
+      case "deactivate":
+        this.#deactivated.set(pathTextOf(step), {
+          code: "deactivated-node",
+          message: "deactivated",
+          place: step,
+          step,
+          offset,
+          remedy: "activate or delete the node; desired configuration cannot contain deactivated nodes",
+        });
+        return;
+      case "activate":
+        if (this.#deactivated.delete(pathTextOf(step))) return;
+        throw new SetTextError(
+          offset,
+          "activate needs a node that this text deactivates",
+          "activate the node on the device",
+        );
+      case "protect":
+        return this.#warn(offset, "protect is ignored");
+    }
+  }
+
+  result(): Result<SetTextTree> {
+    if (this.#isEmpty) throw new SetTextError(0, "the text has no configuration statement");
+    this.#report([...this.#misfits.values(), ...this.#deactivated.values()].sort((a, b) => a.offset - b.offset));
+    for (const [key, node] of this.#draft.roots()) this.#assembler.root.children.set(key, node);
+    const read = this.#assembler.result();
+    return read.kind === "ok"
+      ? ok({ ...read.value, changes: this.#changes }, [...read.warnings, ...this.#warnings])
+      : read;
+  }
+
+  #set(step: Step, offset: number): void {
+    const { node } = step;
+    if (node?.kind !== "leaf") this.#draft.set(step);
+    else {
+      const known = this.#draft.find(step);
+      const earlier =
+        known?.kind === "leaf" && !valuesEqual(known.value, node.value) ? this.#setAt.get(known) : undefined;
+      if (earlier !== undefined) this.#warn(earlier, `line ${this.#lineOf(offset)} sets ${node.schema.name} again`);
+      const leaf = { ...node, origin: this.#assembler.originOf(node.schema, node.value, "none") };
+      this.#setAt.set(leaf, offset);
+      this.#draft.set({ ...step, node: leaf });
+    }
+    this.#changes.push({ verb: "set", step });
+  }
+
+  /** `offset` is given if the node is expected to exist. */
+  #delete(step: Step, offset: number | undefined): void {
+    const isFound = this.#draft.delete(step);
+    if (!isFound && offset !== undefined) this.#warn(offset, "nothing to delete: statement not found");
+    this.#changes.push({ verb: "delete", step });
+  }
+
+  /** An unmanaged node has no position, so its message lists the lines. */
+  #report(misfits: readonly Misfit[]): void {
+    const tolerated = new Map<string, Misfit[]>();
+    for (const misfit of misfits) {
+      if (!this.#assembler.tolerates(reasonOf(misfit))) this.#assembler.error(misfit, misfit.offset, reasonOf(misfit));
+      else getOrCreate(tolerated, instancePath(misfit.place, misfit.below), () => []).push(misfit);
+    }
+    for (const [first, ...more] of tolerated.values()) {
+      if (first === undefined) continue;
+      const shown = [first, ...more.slice(0, MAX_LINES_SHOWN - 1)].map(({ offset }) => this.#lineOf(offset));
+      const rest = more.length < MAX_LINES_SHOWN ? "" : ` and ${String(more.length + 1 - MAX_LINES_SHOWN)} more`;
+      const message = `${first.message} (line${more.length === 0 ? "" : "s"} ${shown.join(", ")}${rest})`;
+      this.#assembler.error({ ...first, message }, first.offset, reasonOf(first));
+    }
+  }
+
+  #warn(offset: number, text: string): void {
+    if (this.#warnings.length > MAX_WARNINGS) return;
+    const message = this.#warnings.length < MAX_WARNINGS ? text : "more statements have no effect";
+    const places = [{ kind: "source", position: this.#lines.positionOf(offset) }] as const;
+    this.#warnings.push({
+      code: "statement-ignored" satisfies SetTextDiagnosticCode,
+      severity: "warning",
+      message,
+      places,
+    });
+  }
+
+  #lineOf(offset: number): string {
+    return String(this.#lines.positionOf(offset).line);
+  }
+}
+
+function reasonOf({ code }: Misfit): UnmanagedReason {
+  if (code === "deactivated-node") return "deactivated";
+  return code === "unknown-node" ? code : "invalid-value";
+}
