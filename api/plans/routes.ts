@@ -10,7 +10,7 @@ import { countPlans, listPlans } from "../../server/plans/list-plans.ts";
 import { planDetail, prepareLargePlans } from "../../server/plans/plan-detail.ts";
 import { progressOf } from "../../server/plans/plan-progress.ts";
 import { planListOrders, reviewPage } from "../../server/plans/plan-review.ts";
-import { plannedObservation, renderPlan } from "../../server/plans/render-plan.ts";
+import { plannedObservation, renderDrift, renderPlan } from "../../server/plans/render-plan.ts";
 import { startDriftPlan } from "../../server/plans/start-plan.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { route } from "../http/route.ts";
@@ -41,6 +41,7 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext): vo
   route(app, "GET /v1/plans/:plan/list-orders", ({ params }) => planListOrders(context, params.plan));
   route(app, "GET /v1/plans/:plan/review", ({ params, query }) => reviewPage(context, params.plan, query));
   route(app, "GET /v1/plans/:plan/as/:form", ({ params }) => renderPlan(context, params.plan, params.form));
+  route(app, "GET /v1/devices/:device/drift/:digest/commands", ({ params }) => renderDrift(context, params.device, params.digest));
   route(app, "GET /v1/plans/:plan/observations/:device", ({ params }) =>
     plannedObservation(store, params.plan, params.device),
   );

@@ -221,6 +221,10 @@ export const SIGNS: ReadonlyMap<string, string> = new Map([
 /** The local names of a node and of its parent and grandparent, outermost first. */
 export type Names = readonly string[];
 
+export function isJunosRoot(id: string): boolean {
+  return /^(?:junos(?:-\w+)?-conf-root|configuration):configuration$/u.test(id);
+}
+
 function suffixes(names: Names): readonly string[] {
   return names.slice(-3).map((_, at, last) => last.slice(at).join("/"));
 }
@@ -266,4 +270,14 @@ export function junosKeyWords(
     const keyword = keyKeyword(list, name);
     return keyword === undefined ? word(value) : [keyword, word(value)];
   });
+}
+
+/** A list entry with its keyword, if it has one. */
+export function junosEntryWords(
+  names: Names,
+  keys: Parameters<typeof junosKeyWords>[1],
+  word: (value: string) => string,
+): readonly string[] {
+  const list = names.at(-1) ?? "";
+  return [...(isOmitted(names, false) ? [] : [renamedKeyword(names) ?? list]), ...junosKeyWords(list, keys, word)];
 }

@@ -9,7 +9,7 @@ import {
   ancestorsOf,
   childSchemas,
 } from "../../model/schema.ts";
-import { followerName, isOmitted, renamedKeyword } from "./junos-keywords.ts";
+import { followerName, isJunosRoot, isOmitted, renamedKeyword } from "./junos-keywords.ts";
 
 export type Vendor = "junos" | "srlinux";
 
@@ -24,7 +24,6 @@ export interface Keywords {
   readonly followers: ReadonlyMap<DataSchemaNode, LeafSchema>;
 }
 
-const JUNOS_ROOT = /^(?:junos(?:-\w+)?-conf-root|configuration):configuration$/u;
 /** The tools modules repeat the top-level names for another datastore. */
 const SRLINUX_MODULE = /^srl_nokia-(?!tools-)/u;
 
@@ -34,10 +33,6 @@ const syntaxes = new WeakMap<Schema, SetSyntax | undefined>();
 export function setSyntaxOf(schema: Schema): SetSyntax | undefined {
   if (!syntaxes.has(schema)) syntaxes.set(schema, detected(schema));
   return syntaxes.get(schema);
-}
-
-export function isJunosRoot(id: string): boolean {
-  return JUNOS_ROOT.test(id);
 }
 
 function detected(schema: Schema): SetSyntax | undefined {

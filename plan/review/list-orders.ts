@@ -31,14 +31,14 @@ export type ListOrders = Readonly<Record<string, ListOrder>>;
 /** By module set. */
 export type PlanListOrders = Readonly<Record<string, ListOrders>>;
 
-/** The lists of which the section shows several entries, and the CLI lines that its notes name. */
+/** The lists of which the section shows several entries or a nested one, and the CLI lines that its notes name. */
 export function listsToOrder(section: PlanSection): ReadonlySet<string> {
   const { operations, findings } = section;
   const lists = new Set(notedLines(section));
   const firstEntries = new Map<string, string>();
   const visit = (path: string, value: PlainJson | undefined): void => {
     if (Array.isArray(value)) {
-      if (value.length > 1) lists.add(path);
+      if (value.length > 1 || isContent(value[0] as PlainJson | undefined)) lists.add(path);
       for (const entry of value as readonly PlainJson[]) visit(path, entry);
     } else if (isContent(value))
       for (const [name, member] of Object.entries(value))

@@ -5,11 +5,13 @@ import type { PlainJson, PlainJsonObject } from "../documents/plain-json.ts";
 import { isContent, isMultiLine, valueText } from "../text/value-text.ts";
 import { groupBy } from "../../model/grouped.ts";
 import type { ListOrders } from "./list-orders.ts";
-import { siblingNames, stepWords } from "./path-words.ts";
+import { keyWord, siblingNames, stepWords } from "./path-words.ts";
 import type { ChangeKind, DiffLine } from "./review.ts";
 import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
 import { lineDiff } from "../text/line-diff.ts";
 import { cliDiff } from "./cli-diff.ts";
+import { isJunosRoot, junosEntryWords } from "../../codec/set-text/junos-keywords.ts";
+import { localName } from "../../model/path.ts";
 
 export interface Change extends OperationLine, Pick<DiffLine, "remark" | "risk"> {
   /** Its list may be user-ordered, so the entries stay in the order of their changes. */
@@ -94,9 +96,8 @@ function inDisplayOrder(nodes: readonly DiffNode[], parent: Place): readonly Dif
 function sortedEntries(entries: readonly PlainJson[], { path, orders }: Place): readonly PlainJson[] {
   const order = orders[path];
   if (order?.orderedBy !== "system") return entries;
-  const text = (value: PlainJson | undefined): string => (typeof value === "string" ? value : valueText(value));
   return sortNaturally(entries, (entry) =>
-    isContent(entry) ? order.keys.map((key) => text(entry[key])).join("\0") : text(entry),
+    isContent(entry) ? order.keys.map((key) => keyText(entry[key])).join("\0") : keyText(entry),
   );
 }
 
@@ -105,15 +106,22 @@ function* childLines({ children }: DiffNode, depth: number, parent: Place): Iter
   const shorten = siblingNames([...children.values()].map(({ step }) => step.name));
   for (const node of inDisplayOrder([...children.values()], parent)) {
     const place = placeOf(parent, node.step.name);
-    const label = stepWords(node.step, shorten);
+    const label = labelOf(node.step, place, shorten);
     if (node.changes.length === 0) yield { kind: "context", depth, text: label };
     for (const change of node.changes) {
       const [first, ...rest] = changeLines(change, { label, step: node.step, depth }, place);
-      if (first !== undefined) yield { ...first, remark: remarkOf(change), risk: change.risk };
+      if (first !== undefined) yield { ...first, remark: remarkOf(change, place), risk: change.risk };
       yield* rest;
     }
     yield* childLines(node, depth + 1, place);
   }
+}
+
+/** Junos has its own words for an entry with several keys, such as `route-filter 10.0.0.0/8 upto /24`. */
+function labelOf(step: Pick<Step, "name" | "keys">, { path }: Place, shorten?: (name: string) => string): string {
+  const names = path.split("/").slice(1);
+  if (step.keys.length < 2 || !isJunosRoot(names[0] ?? "")) return stepWords(step, shorten);
+  return junosEntryWords(names.map(localName), step.keys, keyWord).join(" ");
 }
 
 function changeLines(
@@ -127,8 +135,23 @@ function changeLines(
   const keys = new Set(step.keys.map(([name]) => name));
   // A leaf-list entry's value is in its label, like a list entry's keys.
   if (value === undefined || keys.has(".")) return [{ ...at, text: label }];
-  if (!isContent(value)) return valueLines(label, value, at, place);
-  return valueLines(label, Object.fromEntries(Object.entries(value).filter(([name]) => !keys.has(name))), at, place);
+  return valueLines(label, isContent(value) ? withoutKeys(value, keys) : value, at, place);
+}
+
+function withoutKeys(entry: PlainJsonObject, keys: ReadonlySet<string>): PlainJsonObject {
+  return Object.fromEntries(Object.entries(entry).filter(([name]) => !keys.has(name)));
+}
+
+/** An entry inside a value is named by its keys, like one in a path. */
+function entryLines(name: string, entry: PlainJson, at: Position, place: Place): readonly DiffLine[] {
+  const names = place.orders[place.path]?.keys ?? [];
+  if (!isContent(entry) || !names.every((key) => key in entry)) return valueLines(name, entry, at, place);
+  const keys = names.map((key) => [key, keyText(entry[key])] as const);
+  return valueLines(labelOf({ name, keys }, place, () => name), withoutKeys(entry, new Set(names)), at, place);
+}
+
+function keyText(value: PlainJson | undefined): string {
+  return typeof value === "string" ? value : valueText(value);
 }
 
 function updateLines(label: string, { before, after }: Change, at: Position): readonly DiffLine[] {
@@ -159,13 +182,13 @@ function valueLines(label: string, value: PlainJson, at: Position, place: Place)
   // RFC 7951 writes a leaf of type empty as [null].
   if (value === null) return [head];
   if (Array.isArray(value))
-    return sortedEntries(value as readonly PlainJson[], place).flatMap((entry) => valueLines(label, entry, at, place));
+    return sortedEntries(value as readonly PlainJson[], place).flatMap((entry) => entryLines(label, entry, at, place));
   if (isContent(value)) return [head, ...memberLines(value, below, place)];
   if (isMultiLine(value)) return [head, ...stringDiff("", value, below.depth).map((line) => ({ ...line, ...below }))];
   return [{ ...at, text: `${label} ${valueText(value)}` }];
 }
 
-/** Leafs first: among them are the keys of a nested entry. */
+/** Leafs first: without the modules, as in a plan file, the keys of a nested entry are among them. */
 function memberLines(content: PlainJsonObject, at: Position, place: Place): readonly DiffLine[] {
   const shorten = siblingNames(Object.keys(content));
   return Object.entries(content)
@@ -174,16 +197,16 @@ function memberLines(content: PlainJsonObject, at: Position, place: Place): read
     .flat();
 }
 
-function remarkOf({ op, insert, default: fallback, remark }: Change): string | undefined {
+function remarkOf({ op, insert, default: fallback, remark }: Change, place: Place): string | undefined {
   const remarks = [
-    ...(insert === undefined ? [] : [positionText(insert)]),
+    ...(insert === undefined ? [] : [positionText(insert, place)]),
     ...(fallback === undefined ? [] : [`${op === "create" ? "was" : "reverts to"} default ${valueText(fallback)}`]),
     ...(remark === undefined ? [] : [remark]),
   ];
   return remarks.length === 0 ? undefined : remarks.join("; ");
 }
 
-function positionText(insert: InsertJson): string {
+function positionText(insert: InsertJson, place: Place): string {
   if (insert.where === "first" || insert.where === "last") return insert.where;
-  return `${insert.where} ${stepWords(stepOf(pathSegments(insert.anchor).at(-1) ?? ""))}`;
+  return `${insert.where} ${labelOf(stepOf(pathSegments(insert.anchor).at(-1) ?? ""), place)}`;
 }

@@ -17,6 +17,13 @@ export interface PlanDisplay {
   readonly next: readonly string[];
   /** The command that shows what a limit leaves out. Default: `tenure plan show`. */
   readonly showAll?: string;
+  /** The changes as `set` and `delete` lines. They are shown only if nothing has to be left out for them. */
+  readonly setLines?: readonly DeviceLines[] | undefined;
+}
+
+export interface DeviceLines {
+  readonly title: string;
+  readonly lines: readonly string[];
 }
 
 /** The shortest form always fits in this many characters. */
@@ -54,6 +61,8 @@ export function planMarkdown(display: PlanDisplay, maxLength = Infinity): readon
     fits(warnings.flatMap(({ text, details }) => [text, ...details]).map((text) => text.trim()));
   if (mayFit(review.foldedWarnings)) {
     const whole = paragraphs([reviewMarkdown(display), markdownCode("text", next)]);
+    const withLines = paragraphs([whole, ...(display.setLines ?? []).flatMap(setLinesMarkdown)]);
+    if (fits(withLines)) return withLines;
     if (fits(whole)) return whole;
   }
   const extent =
@@ -178,6 +187,10 @@ function blockMarkdown(block: ReviewBlock): readonly (readonly string[])[] {
     ),
     bullets(block.notes),
   ];
+}
+
+function setLinesMarkdown({ title, lines }: DeviceLines): readonly (readonly string[])[] {
+  return [[`### ${markdownText(title)}: as set and delete lines`], markdownCode("text", lines)];
 }
 
 function warningsMarkdown(warnings: readonly FoldedWarning[]): readonly string[] {

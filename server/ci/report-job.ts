@@ -21,6 +21,7 @@ import { type PlanFacts, outcomeReport, refusalReport } from "./report-text.ts";
 import { staleSummary } from "../plans/staleness/stale-summary.ts";
 import { heldChangesOf } from "../plans/holds/held-changes.ts";
 import { approvedHold } from "../plans/holds/holds.ts";
+import { plannedSetLines } from "../plans/render-plan.ts";
 
 /** With `polls`, an open pull request is read again. */
 export async function reportJob(context: CiContext, job: CiJob, polls: boolean): Promise<void> {
@@ -66,7 +67,8 @@ async function reportOutcome(
     : facts.state === PlanState.applied || facts.superseded !== undefined;
   const isDone = (isOver && !isOpen(view)) || undefined;
   if (reported.details === job.reported?.details) return (isDone ?? job.reportError) ? { isDone } : undefined;
-  const planned = { review: await reviewOf(context, facts.digest), limit: forge.commentLimit };
+  const setLines = await plannedSetLines(context, facts.digest);
+  const planned = { review: await reviewOf(context, facts.digest), limit: forge.commentLimit, setLines };
   const { text, statuses } = outcomeReport(job, facts, planned);
   const keepsComment =
     later.some(({ commit }) => commit.id !== job.commit.id) || (await onlyMerges(context, job, view));

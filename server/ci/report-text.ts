@@ -56,6 +56,7 @@ interface Planned {
   /** The change digest. */
   readonly digest: string;
   readonly limit: number;
+  readonly setLines?: PlanDisplay["setLines"];
 }
 
 export interface Cautions {
@@ -77,7 +78,7 @@ export function changesText(changes: readonly string[]): readonly string[] {
   return changes.length === 0 ? [] : [`Changed since the last plan: ${changes.join("; ")}.`];
 }
 
-export function previewReport(job: CiJob, { review, digest, limit }: Planned, facts: PreviewFacts): Report {
+export function previewReport(job: CiJob, { review, digest, limit, setLines }: Planned, facts: PreviewFacts): Report {
   const { waitsFor, outdated, blockers, moves, verdict, isAmbiguous } = facts;
   const [showAll, digestLabel] = [`tenure ci show ${job.id}`, "Change digest"];
   const brief = briefReview(review, showAll);
@@ -107,6 +108,7 @@ export function previewReport(job: CiJob, { review, digest, limit }: Planned, fa
         : "Nothing is applied yet. After the merge, a review counts as an approval if the change digest is still the same.",
     ],
     next: [],
+    setLines,
   };
   const text = planMarkdown(display, limit).join("\n");
   const pending = waits.length === 0 ? undefined : ({ state: "pending", description: waits.join(" ") } as const);
@@ -134,7 +136,7 @@ export interface PlanFacts
   readonly earlier: readonly Pick<PlanSummary, "plan" | "state">[];
 }
 
-export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit }: Omit<Planned, "digest">): Report {
+export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit, setLines }: Omit<Planned, "digest">): Report {
   const { plan, digest, state, waitsFor, revision, approvers, earlier, superseded, blockers } = facts;
   const wait = waitsFor === undefined ? "" : `${state === PlanState.waiting ? "" : ", waiting"} for ${waitsFor}`;
   const brief = briefReview(review, `tenure plan show ${plan} --full`);
@@ -164,6 +166,7 @@ export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit }: O
     review: { ...brief, terms },
     outcomes: [...ending.reasons.map((reason) => `Reason: ${reason}`), ...outcomes],
     next: [`tenure plan show ${plan}`],
+    setLines,
   };
   return {
     statuses: [

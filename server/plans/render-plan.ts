@@ -10,14 +10,24 @@ import type { RequestContext } from "../request-context.ts";
 import { badRequest, notFound } from "../request-error.ts";
 import { findPlan } from "./find-plan.ts";
 import { readHeader, readSection } from "./plan-document.ts";
+import { setSyntaxOf } from "../../codec/set-text/syntax.ts";
+import { groupBy } from "../../model/grouped.ts";
+import { deviceRanges } from "../../plan/review/device-ranges.ts";
+import type { DeviceLines } from "../../plan/review/plan-markdown.ts";
+import { breathe } from "../../runtime/in-turns.ts";
+import { findDevice } from "../devices/find-device.ts";
+import { parseSectionDocument } from "../../plan/documents/read-document.ts";
 
 const FORMS = [...PROTOCOL_FORMS, "undo"] as const;
 
-export async function renderPlan(
-  { store, schemas }: RequestContext,
-  plan: string,
-  protocol: string,
-): Promise<readonly DeviceRequests[]> {
+type Form = (typeof FORMS)[number];
+type Sources = Pick<RequestContext, "store" | "schemas">;
+
+/** Each one costs reading a whole configuration. */
+const MAX_DEVICES_WITH_LINES = 100;
+
+export async function renderPlan(context: RequestContext, plan: string, protocol: string): Promise<readonly DeviceRequests[]> {
+  const { store } = context;
   const view = await findPlan(store, plan);
   const form = FORMS.find((each) => each === protocol);
   if (form === undefined)
@@ -26,23 +36,52 @@ export async function renderPlan(
   if (scope.kind === "host")
     throw badRequest(`plan ${plan} exports a goal file for host ${scope.host} and has no protocol request`);
   return Promise.all(
-    Object.entries(sections).map(async ([name, digest]) => {
-      const section = await readSection(store, digest);
-      const schema = await schemas.get(section.moduleSet);
-      const planned = {
-        observed: treeOfContent(schema, await observedContent(store, section)),
-        operations: must("plan section", operationsFromDocuments(schema, section.operations)),
-        patchId: `${plan}/${name}`,
-        target: name,
-        written: section.cli?.written,
-        writesSetup: true,
-      };
-      const written = form === "undo" ? writeUndo(planned) : writeInProtocol(form, planned);
-      return written.kind === "ok"
-        ? { name, ...written.value, problems: [] }
-        : { name, requests: [], wholeLists: [], problems: written.diagnostics };
-    }),
+    Object.values(sections).map(async (digest) =>
+      renderSection(context, await readSection(store, digest), form, plan),
+    ),
   );
+}
+
+/** The commands that would correct the drift that a check found. */
+export async function renderDrift(context: RequestContext, device: string, digest: string): Promise<DeviceRequests> {
+  const { id, name } = await findDevice(context.store, device);
+  const section = parseSectionDocument(await context.store.documents.getText(digest), { expected: digest, actual: digest });
+  if (section.kind === "error" || section.value.device !== id)
+    throw notFound("unknown-document", `${digest} is not the section of a drift check of ${name}`);
+  return renderSection(context, section.value, "cli", "drift");
+}
+
+/** The `set` and `delete` lines of a plan's Junos and SR Linux devices. Devices with the same lines share them. */
+export async function plannedSetLines(context: Sources, header: string): Promise<readonly DeviceLines[]> {
+  const sections = Object.values((await readHeader(context.store, header)).sections);
+  const devices: DeviceRequests[] = [];
+  for (const digest of sections.length > MAX_DEVICES_WITH_LINES ? [] : sections) {
+    const section = await readSection(context.store, digest);
+    if (section.operations.length > 0 && setSyntaxOf(await context.schemas.get(section.moduleSet)) !== undefined)
+      devices.push(await renderSection(context, section, "cli", header));
+    await breathe();
+  }
+  return groupBy(devices, ({ requests }) => requests.join("")).map((alike) => ({
+    title: deviceRanges(alike.map(({ name }) => name)),
+    lines: alike[0].requests.map((line) => line.slice(0, -1)),
+  }));
+}
+
+async function renderSection({ store, schemas }: Sources, section: PlanSection, form: Form, plan: string): Promise<DeviceRequests> {
+  const { name } = section;
+  const schema = await schemas.get(section.moduleSet);
+  const planned = {
+    observed: treeOfContent(schema, await observedContent(store, section)),
+    operations: must("plan section", operationsFromDocuments(schema, section.operations)),
+    patchId: `${plan}/${name}`,
+    target: name,
+    written: section.cli?.written,
+    writesSetup: true,
+  };
+  const written = form === "undo" ? writeUndo(planned) : writeInProtocol(form, planned);
+  return written.kind === "ok"
+    ? { name, ...written.value, problems: [] }
+    : { name, requests: [], wholeLists: [], problems: written.diagnostics };
 }
 
 export async function plannedObservation(store: GraphStore, plan: string, device: string): Promise<string> {

@@ -13,7 +13,7 @@ import { importReportLines } from "./import-text.ts";
 import { fetchDetails, scopeDetails, unmanagedSuffix, withScope } from "./scope-details.ts";
 import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
-import { type CliRun, addCommand, deviceSelection, noWait, option } from "../command.ts";
+import { type CliRun, addCommand, choice, deviceSelection, noWait, option } from "../command.ts";
 import { waitForRun } from "../wait.ts";
 import { nestedDiff } from "../../../plan/review/nested-diff.ts";
 import { findingNote } from "../../../plan/review/notes.ts";
@@ -73,16 +73,21 @@ export function addObserve(program: Command, cli: CliRun): void {
     },
   });
 
-  addCommand<SelectionOptions>(program, cli, {
+  addCommand<SelectionOptions & { readonly as?: "tree" | "cli" }>(program, cli, {
     usage: "drift [names...]",
     summary: "Read devices and compare them with desired state. Exit code 3 when one differs.",
     examples: ["tenure drift r1", "tenure drift role=leaf,site=ams", "tenure drift --all --json"],
-    options: [option("--all", "all devices"), noWait()],
+    options: [
+      option("--all", "all devices"),
+      choice("--as <form>", "the corrections as an indented tree (default), or as all their CLI commands", ["tree", "cli"]),
+      noWait(),
+    ],
     run: async ({ session, args, options }) => {
       const { run } = await session.api.call("POST /v1/drift-checks", { body: deviceSelection(args, options.all) });
       if (!options.wait) return started(session, run);
       const { outcomes } = await waitForRun(session, "drift", run, "reading and comparing");
-      const named = await withNames(session, outcomes);
+      const found = await withNames(session, outcomes);
+      const named = options.as === "cli" ? await withCommands(session, found) : found;
       const details = await Promise.all(
         sortNaturally(named, ({ name }) => name).map((each) => driftDetails(session, each)),
       );
@@ -120,17 +125,33 @@ async function outdatedHint(session: Session, devices: ReadonlySet<string>): Pro
 
 const SHOWN_OPERATIONS = 20;
 
+type NamedDrift = DriftOutcome & { readonly name: string; readonly commands?: readonly string[] };
+
+/** A device without a command-line form gets none, and so keeps its tree. */
+async function withCommands<T extends NamedDrift>(session: Session, outcomes: readonly T[]): Promise<readonly T[]> {
+  const all: T[] = [];
+  for (const outcome of outcomes) {
+    const { requests = [], problems = [] } =
+      outcome.kind === "drift"
+        ? await session.api.call("GET /v1/devices/:device/drift/:digest/commands", { params: { device: outcome.device, digest: outcome.section } })
+        : {};
+    for (const problem of problems) session.remark(`${outcome.name}: shown as a tree: ${problem.message}`);
+    all.push(requests.length === 0 ? outcome : { ...outcome, commands: requests.map((line) => line.slice(0, -1)) });
+  }
+  return all;
+}
+
 /** The changes that would correct the drift, and the next commands. */
 async function driftDetails(
   session: Session,
-  outcome: DriftOutcome & { readonly name: string },
+  outcome: NamedDrift,
 ): Promise<readonly TextLine[]> {
   if (outcome.kind !== "drift") return [];
   const section = await fetchDetails<PlanSection>(session, outcome.section);
   const operations = section?.operations ?? [];
   const shown = new Set(sortNaturally(operations, ({ path }) => path).slice(0, SHOWN_OPERATIONS));
-  const lines = diffText(nestedDiff(operations.filter((operation) => shown.has(operation))));
-  const more = operations.length - SHOWN_OPERATIONS;
+  const lines = outcome.commands ?? diffText(nestedDiff(operations.filter((operation) => shown.has(operation))));
+  const more = outcome.commands ? 0 : operations.length - SHOWN_OPERATIONS;
   return [
     ...(lines.length === 0 ? [] : [`${outcome.name}: changes that would restore the desired configuration`, ...lines]),
     ...(more > 0 ? [`  and ${more} more`] : []),

@@ -28,7 +28,7 @@ export function printRequests(
     devices
       .map(
         ({ name, requests }) =>
-          (form === "netconf" ? `<!-- ${name} -->\n` : form === "cli" ? `! ${name}\n` : "") + requests.join(""),
+          heading(form, name, requests) + requests.join(""),
       )
       .join(""),
   );
@@ -39,6 +39,12 @@ export function printRequests(
     if (problems.length === 0 && requests.length === 0) session.remark(`${name}: nothing would be sent`);
   }
   return devices.some(({ problems }) => problems.length > 0) ? ExitCode.failed : ExitCode.ok;
+}
+
+/** A comment with the device's name. Among `set` lines it starts with `#`. */
+function heading(form: ProtocolForm, name: string, [first = ""]: readonly string[]): string {
+  if (form === "netconf") return `<!-- ${name} -->\n`;
+  return form === "cli" ? `${/^(?:set|delete|insert) /u.test(first) ? "#" : "!"} ${name}\n` : "";
 }
 
 export function wholeListLines({ wholeLists }: Pick<ProtocolText, "wholeLists">): readonly string[] {

@@ -90,8 +90,14 @@ export const planRoutes = {
   "GET /v1/plans/:plan/as/:form": {
     role: "viewer",
     summary: "Render a plan as NETCONF, RESTCONF or gNMI requests",
-    description: "`form` is `netconf`, `restconf`, `gnmi`, `cli`, or `undo` for the predicted undo on CLI devices.",
+    description: "`form` is `netconf`, `restconf`, `gnmi`, `cli`, or `undo` for the commands of the predicted undo.",
     reply: z.array(deviceRequests),
+  },
+  "GET /v1/devices/:device/drift/:digest/commands": {
+    role: "viewer",
+    summary: "Get the CLI commands that would correct a device's drift",
+    description: "`digest` is the `section` of the outcome of a drift check.",
+    reply: deviceRequests,
   },
   "GET /v1/plans/:plan/observations/:device": {
     role: "viewer",

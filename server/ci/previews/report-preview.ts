@@ -20,6 +20,7 @@ import { sharedDocument } from "../../../graph/documents/shared-documents.ts";
 import { noteWarnings } from "../../../plan/review/header-notes.ts";
 import { withWarnings } from "../../../plan/review/fold-warnings.ts";
 import { reasonMessages } from "../../../plan/review/reason.ts";
+import { plannedSetLines } from "../../plans/render-plan.ts";
 
 type Changes = Promise<Partial<CiJob> | undefined>;
 
@@ -64,9 +65,10 @@ async function update(context: CiContext, job: CiJob, polls: boolean): Changes {
   const { digest, headerDigest } = draft;
   const isBeforeMerge = context.settings.apply === "before-merge";
   const notes = await omittedNotes(context, draft);
+  const setLines = await plannedSetLines(context, headerDigest);
   const { text, statuses } = previewReport(
     job,
-    { review: withWarnings(await reviewOf(context, headerDigest), notes), digest, limit: forge.commentLimit },
+    { review: withWarnings(await reviewOf(context, headerDigest), notes), digest, limit: forge.commentLimit, setLines },
     {
       ...cautions,
       verdict,
