@@ -3,6 +3,8 @@ import type { Absence, ParentSchemaNode, Schema, SetAsideModule } from "./schema
 
 export type { Absence, SetAsideModule };
 
+export const FEATURE_REMEDY = "select the features of the device with --features or --capabilities";
+
 /** XML names a node by namespace, JSON by module. With neither, the node is in the module of its parent. */
 export interface NodeName {
   readonly name: string;
@@ -24,4 +26,10 @@ export function whyAbsent(schema: Schema, parent: ParentSchemaNode | undefined, 
     module === undefined ? namespace !== undefined && each.namespace === namespace : each.name === module,
   );
   return unusable && { kind: "set-aside", reason: `module ${unusable.name} is set aside: ${unusable.reason}` };
+}
+
+/** For a name without a module, as vendors' own forms have it: the node may be one that another module adds. */
+export function whyAbsentByName(schema: Schema, parent: ParentSchemaNode | undefined, name: string): Absence | undefined {
+  const removed = schema.absent?.get(parent?.schemaPath ?? "") ?? [];
+  return whyAbsent(schema, parent, { name }) ?? [...removed].find(([id]) => id.endsWith(`:${name}`))?.[1];
 }

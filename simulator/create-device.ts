@@ -27,7 +27,7 @@ export interface DeviceSettings {
   readonly modules: readonly YangSource[];
   /** Names of the implemented modules. Default: all. */
   readonly implement?: readonly string[];
-  /** Enabled features by module. A module that is not named has all its features. */
+  /** Enabled features by module. A module that is not named has all its features that the family has. */
   readonly features?: Readonly<Record<string, readonly string[]>>;
   /** The modules compiled with `compileOptions`, for callers that cache large sets. */
   readonly schema?: Schema;
@@ -94,8 +94,10 @@ export function compileModules(settings: DeviceSettings): Schema {
   );
 }
 
-function featureSelection({ features = {} }: DeviceSettings): FeatureSelection {
-  return { allExcept: new Map(Object.entries(features).map(([module, names]) => [module, new Set(names)])) };
+function featureSelection({ features = {}, family }: DeviceSettings): FeatureSelection {
+  const allExcept = new Map(Object.entries(features).map(([module, names]) => [module, new Set(names)]));
+  const absent = family && families[family].absentFeatures;
+  return { allExcept, ...(absent && { absent }) };
 }
 
 function offerOf({ family, offer: overrides, withDefaults: basicMode }: DeviceSettings): DeviceOffer {

@@ -4,7 +4,7 @@
  *     interfaces ge-0/0/0 unit 0 vlan-id 5 family mpls
  *     -> configuration/interfaces/interface[ge-0/0/0]/unit[0]/vlan-id = 5, and .../unit[0]/family/mpls
  */
-import { whyAbsent } from "../../model/absence.ts";
+import { whyAbsentByName } from "../../model/absence.ts";
 import { nearNames } from "../../model/near-names.ts";
 import { type InstancePath, type PathSegment, formatInstancePath } from "../../model/path.ts";
 import {
@@ -257,7 +257,7 @@ class Matcher {
   #unknownKeyword(name: string): readonly [string, Step | undefined, Partial<Problem>] {
     const { schema } = this.#syntax;
     const parent = this.#parentSchema;
-    const absence = whyAbsent(schema, parent, { name });
+    const absence = whyAbsentByName(schema, parent, name);
     const isState = [...childSchemas(schema, parent).values()].some((each) => each.name === name && !each.config);
     const why = absence?.reason ?? (isState ? "it is state, not configuration" : "not in the device's YANG modules");
     const near = nearNames(name, this.#syntax.keywordsIn(parent).byWord.keys());

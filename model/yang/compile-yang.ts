@@ -129,6 +129,7 @@ function compileLinked(
   const before = report.errorCount;
   for (const { statement, scope } of found.types) types.resolve(statement, scope);
   const identities = resolveIdentities(modules, features, report);
+  for (const unit of modules.flatMap(({ units }) => units)) features.ignoreMustsOfOtherPlatforms(unit);
   const expander = new TreeExpander(features, scopes, report, { maxNodes: options.maxNodes ?? DEFAULT_MAX_NODES });
   const implemented = modules.filter((module) => module.implemented);
   const drafts = new Map<string, DraftNode>();

@@ -6,6 +6,18 @@ announces: ["urn:nokia.com:srlinux:", "urn:srl_nokia/", module=srl_nokia-]
 
 managedModules: [srl_nokia-*]
 ignoredNodes: [_preamble]
+# An ordinary switch. These features belong to special platforms and modes, and remove nodes or tighten limits.
+absentFeatures:
+  srl_nokia-features:
+    - bgp-multipath-maximum-paths-limit-128
+    - fpcx
+    - ixr-dnx
+    - platform-7215-a1
+    - platform-7220-d1
+    - platform-imgmt
+    - platform-vsrl
+    - system-fips-mode
+    - trident4
 
 locks: [candidate]
 validation: validate

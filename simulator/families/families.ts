@@ -28,6 +28,8 @@ export interface Family {
   readonly quirks: readonly Quirk[];
   /** `must` expressions of the vendor's modules that hold only in the device's own XPath dialect. They are not enforced. */
   readonly dialectMusts?: RegExp;
+  /** By module: the features that are off unless the device's settings list the module's features. */
+  readonly absentFeatures?: Readonly<Record<string, readonly string[]>>;
 }
 
 const prolog = '<?xml version="1.0" encoding="UTF-8"?>\n';
@@ -149,6 +151,10 @@ export const families: Readonly<Record<FamilyName, Family>> = {
     quirks: ["candidate-checked-late", "one-lock-at-a-time"],
   },
   "nokia-srlinux": {
+    // A switch such as the 7220 IXR-D3.
+    absentFeatures: {
+      "srl_nokia-features": ["bgp-multipath-maximum-paths-limit-128", "fpcx", "ixr-dnx", "platform-7215-a1", "platform-7220-d1", "platform-imgmt", "platform-vsrl", "system-fips-mode", "trident4"],
+    },
     // Identities are compared without their prefix, an absent leaf is unequal to any value, and a false leaf is false.
     dialectMusts:
       /afi-safi-name='|type != ['"]|unnumbered\/admin-state != |current\(\) and|= ?(?:true|false)\(\)|false\(\) = |encapsulate-header != |and \.\.\/lacp\)/u,

@@ -33,13 +33,6 @@ export function advertised(hello: readonly string[]): Required<Pick<DeviceSettin
   };
 }
 
-/** The recording has no feature list. Its configuration fits the modules if all but two platform features are enabled. */
-export function srlinuxFeatures(modules: DeviceSettings["modules"]): string[] {
-  const text = modules.find(({ name }) => name === "srl_nokia-features.yang")?.text ?? "";
-  const all = [...text.matchAll(/^ *feature ([\w.-]+) *[;{]/gmu)].map(([, name = ""]) => name);
-  return all.filter((name) => name !== "fpcx" && name !== "platform-imgmt");
-}
-
 /** A get-config reply, or the `<configuration>` in the output of the Junos command line. */
 export function readConfiguration(path: string): string {
   const text = readFileSync(vendorPath(path), "utf8");

@@ -8,7 +8,7 @@ import { compileOptions } from "../../simulator/create-device.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { sshOptions } from "../support/families/main-job.ts";
 import type { World, WorldDevice } from "../support/pipeline-world.ts";
-import { advertised, readHello, srlinuxFeatures, vendorDirectory, vendorPath } from "./recordings.ts";
+import { advertised, readHello, vendorDirectory, vendorPath } from "./recordings.ts";
 import type { VendorDevice } from "./vendor-devices.ts";
 
 export async function simulatedDevice(vendor: VendorDevice, initialConfigXml: string): Promise<WorldDevice> {
@@ -25,18 +25,17 @@ export async function simulatedDevice(vendor: VendorDevice, initialConfigXml: st
     modules,
     hello,
     initialConfigXml,
-    features: { "srl_nokia-features": srlinuxFeatures(modules) },
     ...selection,
     ...vendor.simulator,
   };
   const key = createHash("sha256")
-    .update(JSON.stringify([modules, selection, device.features]))
+    .update(JSON.stringify([modules, selection, device.features, device.family]))
     .digest("hex");
   const compiled = await schemaLoader.load(key, () => ({ sources: modules, options: compileOptions(device) }));
   if (compiled.kind === "error") throw new Error(compiled.diagnostics.map(({ message }) => message).join("\n"));
   const schema = compiled.value;
   // gNMI does not advertise features; SR Linux lists its own as state data.
-  const state = { "/system/features": srlinuxFeatures(modules) };
+  const state = { "/system/features": [...(schema.modules.get("srl_nokia-features")?.features ?? [])] };
   const gnmi = device.gnmi && { gnmi: { ...device.gnmi, state } };
   return { ...device, schema, ...gnmi };
 }

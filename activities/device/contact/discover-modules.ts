@@ -1,6 +1,6 @@
 /** Decides between the recorded module set of a device and a new one. */
 import type { ContactRequest } from "../../../contract/activities/inventory.ts";
-import type { DiscoveryDocument } from "../../../contract/module-documents.ts";
+import type { DiscoveryDocument, ModuleSetDocument } from "../../../contract/module-documents.ts";
 import { canFetchModule } from "../../../providers/capability.ts";
 import { type ReadDocument, readFormat } from "../../../graph/documents/typed-documents.ts";
 import { announcementDigest } from "../device-documents.ts";
@@ -37,8 +37,21 @@ export async function discoverModules(
     refresh: request.previous?.change === "refresh",
   });
   const folder = await readModuleFolder(read, request.modules);
-  const set = await buildModuleSet({ advertised: list.modules, fetch, folder, selection: request.selection ?? {} });
+  const absentFeatures = await absentFeaturesOf(read, identified);
+  const { selection = {} } = request;
+  const set = await buildModuleSet({ advertised: list.modules, fetch, folder, selection, absentFeatures });
   return { ...set, release, downloaded: shared };
+}
+
+/** A feature that is recorded as on stays on, so that the profile's assumption removes no node from a known device. */
+async function absentFeaturesOf(
+  read: ReadDocument,
+  { device: { moduleSet }, profile: { absentFeatures } }: IdentifiedDevice,
+): Promise<ReadonlyMap<string, readonly string[]>> {
+  if (absentFeatures === undefined) return new Map();
+  const recorded = moduleSet === undefined ? [] : (await readFormat<ModuleSetDocument>(read, moduleSet, "tenure-module-set/1")).modules;
+  const isOn = (module: string, feature: string): boolean => recorded.some(({ name, features }) => name === module && features.includes(feature));
+  return new Map(Object.entries(absentFeatures).map(([module, names]) => [module, names.filter((name) => !isOn(module, name))]));
 }
 
 /**

@@ -14,6 +14,8 @@ export interface ModuleSources {
   readonly fetch: FetchModule["fetchModule"];
   readonly folder: readonly FolderFile[];
   readonly selection: ModuleSelection;
+  /** By module: the features that are off if neither the device nor the user names the module's features. */
+  readonly absentFeatures?: ReadonlyMap<string, readonly string[]>;
   /** Modules to take from the folder because the device's text is faulty. */
   readonly faulty?: ReadonlySet<string>;
 }
@@ -67,7 +69,7 @@ export async function resolveModules(sources: ModuleSources): Promise<ResolvedMo
     for (const dependency of outline?.dependencies ?? []) await add({ ...dependency, role: "import" });
   checkSelection(found, named, selection);
   const modules = new Map<string, ResolvedModule>();
-  for (const module of found.filter(isNeeded).map((each) => resolved(each, found, selection)))
+  for (const module of found.filter(isNeeded).map((each) => resolved(each, found, sources)))
     if (!modules.has(moduleLabel(module))) modules.set(moduleLabel(module), module);
   const sortKey = ({ name, revision = "" }: ModuleName): string => name + revision;
   return {
@@ -126,10 +128,10 @@ async function findText(wanted: AdvertisedModule, { fetch, folder, selection, fa
   return file === undefined ? of("none") : of("folder", await file.load());
 }
 
-function resolved(module: Found, all: readonly Found[], selection: ModuleSelection): ResolvedModule {
+function resolved(module: Found, all: readonly Found[], sources: ModuleSources): ResolvedModule {
   const { wanted, outline, text, source } = module;
   const role = outline?.belongsTo === undefined ? wanted.role : "submodule";
-  const features = role === "implement" ? featuresOf(wanted, all, selection) : [];
+  const features = role === "implement" ? featuresOf(wanted, all, sources) : [];
   const { name, revision } = outline ?? wanted;
   return { name, revision, role, features: [...new Set(features)].sort(), text, source };
 }
@@ -137,11 +139,12 @@ function resolved(module: Found, all: readonly Found[], selection: ModuleSelecti
 function featuresOf(
   { name, features }: AdvertisedModule,
   all: readonly Found[],
-  selection: ModuleSelection,
+  { selection, absentFeatures }: ModuleSources,
 ): readonly string[] {
   const advertised = partsOf(name, all).flatMap(({ wanted }) => wanted.features ?? []);
   if (advertised.length > 0) return advertised;
-  return new Map(Object.entries(selection.features ?? {})).get(name) ?? features ?? definedFeatures(name, all);
+  const named = new Map(Object.entries(selection.features ?? {})).get(name) ?? features;
+  return named ?? definedFeatures(name, all).filter((each) => absentFeatures?.get(name)?.includes(each) !== true);
 }
 
 function partsOf(module: string, all: readonly Found[]): readonly Found[] {

@@ -11,6 +11,7 @@ import { profileCatalog } from "../../../plan/device/profile/profile-catalog.ts"
 import { builtInCatalog } from "../../../runtime/built-in-profiles.ts";
 import { type TextFile, readFileBytes, readTextFile, textOf } from "../../text-file.ts";
 import { loadProfile } from "./profile-file.ts";
+import { FEATURE_REMEDY } from "../../../model/absence.ts";
 
 export interface ProfileOptions {
   readonly profile?: string;
@@ -35,6 +36,7 @@ export function scopeWarnings({ unmanaged = [], readWarnings = [] }: ReadTree): 
     severity: "warning",
     message,
     places: [{ kind: "instance", path }],
+    ...(message.includes("removed by if-feature") && { remedy: FEATURE_REMEDY }),
   });
   return [
     ...unmanaged.map(({ path, message }) => warning("unmanaged", path, `left out: ${message}`)),

@@ -36,6 +36,13 @@ export async function vendorProfile({ modules }: Schema): Promise<DeviceProfile 
   return only === undefined || other !== undefined ? undefined : loadProfile(only.name);
 }
 
+/** Those of all built-in profiles, since each names its own vendor's modules. The chosen profile overrides them. */
+export async function absentFeatures(chosen: string | undefined): Promise<DeviceProfile["absentFeatures"]> {
+  catalog ??= await builtInCatalog(profileCatalog);
+  const profiles = [...catalog.vendors.map(({ profile }) => profile), ...(chosen === undefined ? [] : [await loadProfile(chosen)])];
+  return Object.fromEntries(profiles.flatMap((profile) => Object.entries(profile.absentFeatures ?? {})));
+}
+
 /** The fields that one profile file sets. Throws `invalid-profile` with the location of every invalid field. */
 export async function loadProfileFile(nameOrFile: string): Promise<ProfileFile> {
   const builtIn = new Map((await readBuiltInProfiles()).map((file) => [basename(file.name, ".yaml"), file]));

@@ -22,7 +22,8 @@ import { reportWarnings } from "./findings.ts";
 import { readAdvertisedSet } from "./schema-capabilities.ts";
 import type { ModuleOptions, SchemaOptions } from "./schema-options.ts";
 import { counted } from "../../../plan/text/value-text.ts";
-import { loadProfile } from "./profile-file.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
+import { absentFeatures, loadProfile } from "./profile-file.ts";
 import { CLI_MODULE } from "../../../codec/cli/pattern.ts";
 import { dialectModule } from "../../../codec/cli/dialect.ts";
 
@@ -49,6 +50,7 @@ export async function loadYang(
   given: ModuleOptions,
   mode: "strict" | "tolerant",
   saved: SavedFeatures = [],
+  absent: DeviceProfile["absentFeatures"] = {},
 ): Promise<LoadedYang> {
   const limit = maxSchemaNodes();
   if (limit.kind === "error") throw usageError(limit.diagnostics.map(formatDiagnostic).join("\n"));
@@ -66,7 +68,7 @@ export async function loadYang(
     sources,
     options: {
       implement: implement.length === 0 ? "all" : implement,
-      features: { allExcept },
+      features: { allExcept, absent },
       maxNodes: limit.value,
       tolerant: mode === "tolerant",
     },
@@ -86,7 +88,7 @@ export function moduleSelector(text: string): ModuleSelector {
  */
 export async function loadSchema(session: Session, options: SchemaOptions, saved?: SavedFeatures): Promise<Schema> {
   if (options.yang === undefined) return dialectSchema(options.profile);
-  const job = await loadYang(options.yang, options, "tolerant", saved);
+  const job = await loadYang(options.yang, options, "tolerant", saved, await absentFeatures(options.profile));
   const loaded = await schemaLoader.load(cacheKey(job), () => job);
   if (loaded.kind === "error") throw invalidYang(options.yang, loaded.diagnostics);
   const { value: schema, warnings } = loaded;

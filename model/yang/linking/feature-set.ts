@@ -1,14 +1,16 @@
 /** Which features hold, and `if-feature` over them (RFC 7950 sections 7.20.1, 7.20.2). */
-import { type Definition, type LinkedModule, type Scope, findDefinition } from "./linked-module.ts";
-import { type YangStatement, argumentOf, findChildren } from "../statement.ts";
+import { type Definition, type LinkedModule, type Scope, type SourceUnit, findDefinition, lookUpDefinition } from "./linked-module.ts";
+import { type YangStatement, argumentOf, findChildren, splitName } from "../statement.ts";
 import type { YangReport } from "../yang-report.ts";
 
-/** Supported features by module name; a module that is not named supports none, or with `allExcept` all. */
-export type FeatureSelection = FeaturesByModule | { readonly allExcept: FeaturesByModule } | "all";
+/** Supported features by module name. A module that is not named supports none, or with `allExcept` all but those in `absent`. */
+export type FeatureSelection =
+  | FeaturesByModule
+  | { readonly allExcept: FeaturesByModule; readonly absent?: Readonly<Record<string, readonly string[]>> }
+  | "all";
 
 type FeaturesByModule = ReadonlyMap<string, ReadonlySet<string>>;
 
-const TOKEN = /\s*([()]|[^\s()]+)/y;
 const MAX_PARENTHESES = 50;
 /** Features that depend on features, more than any in use; evaluation recurses along them. */
 const MAX_CHAIN = 100;
@@ -37,6 +39,26 @@ export class FeatureSet {
       if (!this.#evaluate(condition, scope)) unmet ??= condition;
     }
     return unmet;
+  }
+
+  /** Nokia limits a `must` to some platforms with an extension that is written like `if-feature`. */
+  ignoreMustsOfOtherPlatforms(unit: SourceUnit): void {
+    const prefix = [...unit.prefixNames].find(([, module]) => module === "srl_nokia-extensions")?.[0];
+    const open = prefix === undefined ? [] : [unit.parsed.statement];
+    for (const statement of open) {
+      for (const child of statement.children) open.push(child);
+      const conditions = statement.keyword === "must" ? findChildren(statement, `${prefix ?? ""}:if-feature`) : [];
+      if (!conditions.every((condition) => this.#extensionHolds(condition, unit))) unit.ignored.add(statement);
+    }
+  }
+
+  /** A compiler need not understand an extension, so a mistake in it is not reported, and counts as holding. */
+  #extensionHolds(condition: YangStatement, { scope }: SourceUnit): boolean {
+    const expression = new FeatureExpression(tokensOf(condition.argument ?? ""), (name) => {
+      const definition = lookUpDefinition("feature", splitName(name), scope);
+      return definition === undefined || this.#holds(definition);
+    });
+    return expression.value() ?? true;
   }
 
   /** Names of the module's features that hold, sorted. */
@@ -75,9 +97,7 @@ export class FeatureSet {
 
   #evaluate(condition: YangStatement, scope: Scope): boolean {
     const text = argumentOf(condition);
-    const tokens: string[] = [];
-    TOKEN.lastIndex = 0;
-    for (let match = TOKEN.exec(text); match !== null; match = TOKEN.exec(text)) tokens.push(match[1] ?? "");
+    const tokens = tokensOf(text);
     const parser = new FeatureExpression(tokens, (name) => {
       const definition = findDefinition("feature", name, scope, condition, this.#report);
       return definition === undefined || this.#holds(definition);
@@ -96,10 +116,15 @@ export class FeatureSet {
   }
 }
 
+function tokensOf(expression: string): readonly string[] {
+  return expression.match(/[()]|[^\s()]+/gu) ?? [];
+}
+
 function isSelected(selection: FeatureSelection, module: string, feature: string): boolean {
   if (selection === "all") return true;
-  if ("allExcept" in selection) return selection.allExcept.get(module)?.has(feature) ?? true;
-  return selection.get(module)?.has(feature) ?? false;
+  if (!("allExcept" in selection)) return selection.get(module)?.has(feature) ?? false;
+  const { allExcept, absent = {} } = selection;
+  return allExcept.get(module)?.has(feature) ?? !(Object.hasOwn(absent, module) && absent[module]?.includes(feature) === true);
 }
 
 /** if-feature-expr of RFC 7950 section 14: `not` binds closest, then `and`, then `or`. */

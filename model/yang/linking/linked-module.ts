@@ -16,7 +16,7 @@ export class SourceUnit {
   /** prefix -> module name, for expressions that are evaluated later. */
   readonly prefixNames: ReadonlyMap<string, string>;
   readonly scope: Scope;
-  /** The `must`, `when` and `pattern` statements that cannot be evaluated and are left out of the schema. */
+  /** The `must`, `when` and `pattern` statements that are left out of the schema: they cannot be evaluated, or are for another platform. */
   readonly ignored = new Set<YangStatement>();
 
   constructor(parsed: YangModule, module: LinkedModule, prefixes: ReadonlyMap<string, LinkedModule>) {

@@ -3,6 +3,7 @@ import { formatPlace } from "../../diagnostic.ts";
 import type { Absence } from "../../schema.ts";
 import type { DraftNode } from "./draft-node.ts";
 import { type YangStatement, argumentOf } from "../statement.ts";
+import { FEATURE_REMEDY } from "../../absence.ts";
 
 export class AbsentNodes {
   /** As `Schema.absent`. */
@@ -34,7 +35,7 @@ function absenceOf({ removedBy, keyword, statement }: DraftNode): Absence {
   return {
     kind: "feature",
     reason: `removed by if-feature "${argumentOf(removedBy).replace(/\s+/g, " ")}" (${locationOf(removedBy)})`,
-    remedy: "select the features of the device with --features or --capabilities",
+    remedy: FEATURE_REMEDY,
   };
 }
 

@@ -7,6 +7,10 @@ export const discoveryRules = z.object({
     .enum(["auto", "modules-state", "none"])
     .exactOptional()
     .describe("The NETCONF YANG library to read. Default: auto, which tries yang-library and then modules-state."),
+  absentFeatures: z
+    .record(z.string(), z.array(z.string()))
+    .exactOptional()
+    .describe("By module: the YANG features that are off where a device or file does not name its features."),
   advice: z
     .array(
       z.strictObject({

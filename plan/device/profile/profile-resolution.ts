@@ -69,6 +69,7 @@ function baseOf(file: ProfileFile, known: Known, chain: readonly ProfileFile[]):
 }
 
 const MODEL_FIELDS = new Set([
+  "absentFeatures",
   "managementPaths",
   "routingInstances",
   "userLeafs",

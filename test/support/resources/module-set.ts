@@ -7,7 +7,7 @@ import { join } from "node:path";
 import type { Schema } from "../../../model/schema.ts";
 import { schemaLoader } from "../../../runtime/schema/schema-loader.ts";
 import { readModules } from "../../../simulator/simulator-config.ts";
-import { srlinuxFeatures } from "../../vendors/recordings.ts";
+import { absentFeatures } from "../../../client/cli/offline/profile-file.ts";
 import { valueOf } from "../results.ts";
 
 export interface ModuleSet {
@@ -41,9 +41,9 @@ async function readSet({ paths, implement }: ModuleSet): Promise<Record<"sources
 export async function compileSet(set: ModuleSet): Promise<Schema> {
   const { sources, implemented } = await readSet(set);
   const implement = implemented.map((each) => ({ name: moduleName(each) }));
-  const features = { allExcept: new Map([["srl_nokia-features", new Set(srlinuxFeatures(sources))]]) };
+  const features = { allExcept: new Map(), absent: await absentFeatures(undefined) };
   const key = createHash("sha256")
-    .update(JSON.stringify([sources, implement]))
+    .update(JSON.stringify([sources, implement, features.absent]))
     .digest("hex");
   return valueOf(await schemaLoader.load(key, () => ({ sources, options: { implement, features } })));
 }
@@ -55,7 +55,8 @@ export async function yanglintErrors(set: ModuleSet, xml: string, type: "config"
   try {
     for (const { name, text } of [...sources, { name: "data.xml", text: xml }])
       writeFileSync(join(cwd, name), name.startsWith("openconfig") ? withoutAnchors(text) : text);
-    const features = srlinuxFeatures(sources);
+    const hasFeatures = sources.some(({ name }) => name === "srl_nokia-features.yang");
+    const features = hasFeatures ? (await compileSet(set)).modules.get("srl_nokia-features")!.features : [];
     // Features must be enabled before a module that uses them is loaded.
     implemented.sort((a, b) => Number(b.name.includes("features")) - Number(a.name.includes("features")));
     const enabled = implemented

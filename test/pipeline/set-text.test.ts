@@ -1,0 +1,123 @@
+/** The text of Junos and SR Linux, through the command line. */
+import { afterAll, expect, test } from "vitest";
+import { planMarkdown } from "../../plan/review/plan-markdown.ts";
+import { plannedSetLines } from "../../server/plans/render-plan.ts";
+import { readModules } from "../../simulator/simulator-config.ts";
+import { commandLine, linesService } from "../support/cli/lab.ts";
+import { startSite } from "../support/pipeline-site.ts";
+import { ciSet } from "../support/resources/ci-sets.ts";
+
+const site = await startSite();
+afterAll(() => site.stop());
+const cli = commandLine(site);
+const P = "policy-options policy-statement p";
+const START = `set interfaces ge-0/0/1 mtu 9000
+set ${P} term a then accept
+set ${P} term z then reject
+set snmp contact noc
+`;
+
+async function device(name: string, vendor: "junos" | "srlinux", text: string) {
+  const [folder] = ciSet(vendor).paths;
+  const initialConfigXml = await cli.ok(`convert --yang ${folder} --to xml --envelope data @`, text);
+  const family = vendor === "junos" ? "juniper-junos" : "nokia-srlinux";
+  const [simulator] = await site.imported([name], { modules: await readModules([folder]), initialConfigXml, family });
+  const running = () => cli.ok(`convert --yang ${folder} --to cli @`, simulator.configXml("running"));
+  return { simulator, running };
+}
+
+test("a ticket is planned, shown and applied as its lines say, and its undo can be loaded", async () => {
+  const { running } = await device("j1", "junos", START);
+  const change = `delete snmp contact
+set policy-options route-filter-list own 192.0.2.0/24 orlonger
+set ${P} term n from route-filter 10.0.0.0/8 upto /24
+insert ${P} term n after term a
+`;
+  const plan = await cli.plan("load j1 @", `[edit]\r\n${change.replace("after term a", "before term z")}delete snmp location\n`);
+  expect(await cli.ok(`plan show ${plan.plan} --as cli`)).toBe(`# j1\n${change}`);
+  const review = await cli.ok(`plan show ${plan.plan}`);
+  expect(review).toMatch(/\+ +192\.0\.2\.0\/24 orlonger\n/u);
+  expect(review).toMatch(/\+ +route-filter 10\.0\.0\.0\/8 upto \/24\n/u);
+  expect(review).toContain("line 6: nothing to delete");
+  const undo = await cli.ok(`plan show ${plan.plan} --as undo`);
+
+  await site.apply(plan);
+  expect((await running()).match(/(?<=term )\w/gu)).toEqual(["a", "n", "z"]);
+  expect(await cli.ok("show j1 --as cli")).toBe(await running());
+  await cli.apply("load j1 @", undo);
+  expect(await running()).toBe(START);
+});
+
+test("set lines do not reorder the entries that they name, but --replace does", async () => {
+  const { running } = await device("j2", "junos", START);
+  const terms = `set ${P} term z then reject\nset ${P} term a then accept\n`;
+  await cli.apply("load j2 @", `${terms}set ${P} term y\nset ${P} term b\n`);
+  expect((await running()).match(/(?<=term )\w/gu)).toEqual(["a", "z", "y", "b"]);
+  await cli.apply("load j2 @ --replace /configuration/policy-options", terms);
+  expect(await running()).toBe(`set interfaces ge-0/0/1 mtu 9000\n${terms}set snmp contact noc\n`);
+
+  const refused = await cli.tenure("load j2 @", "set snmp contact x\nset snmp contcat y\ndeactivate snmp");
+  expect(refused.code).toBe(1);
+  expect(refused.text).toMatch(/cfg:2:10.*unknown keyword contcat.*did you mean contact.*deactivated \(line 3\)|unknown keyword contcat/su);
+});
+
+test("drift and pull requests show the lines, without secrets", async () => {
+  const { simulator } = await device("j3", "junos", START);
+  simulator.edit(`<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root">
+    <snmp xmlns="http://yang.juniper.net/junos-qfx/conf/snmp"><contact>lab 2</contact><location>x</location></snmp></configuration>`);
+  const drift = await cli.tenure("drift j3 --as cli");
+  expect(drift.code).toBe(3);
+  expect(drift.out).toContain("\ndelete snmp location\nset snmp contact noc\n");
+
+  const plan = await cli.plan("load j3 @", "system { root-authentication { encrypted-password $6$s3cret; } }");
+  const setLines = await plannedSetLines(site.context, plan.digest);
+  expect(setLines).toEqual([
+    { title: "j3", lines: [expect.stringMatching(/^set system root-authentication encrypted-password "secret \S+"$/u)] },
+  ]);
+  const { review } = await site.api.get(`/plans/${plan.plan}/review`);
+  const display = { ...plan, title: "t", review, outcomes: [], next: [], setLines };
+  expect(planMarkdown(display).join("\n")).toContain(`\`\`\`text\n${setLines[0].lines[0]}\n\`\`\``);
+});
+
+test("a service writes set lines with parameters, keeps their order, and removes only its own", async () => {
+  const { running } = await device("j4", "junos", START);
+  const lines = `interfaces { \${params.port} { description "to \${params.peer}"; } }
+set policy-options community c members [ \${params.members} ]
+set policy-options policy-statement q term z then accept
+set policy-options policy-statement q term a then reject`;
+  await cli.apply("service put @", linesService("edge", "j4", [{ lines }], { port: "ge-0/0/1", peer: "r2; }", members: ["1:2", "1:1"] }));
+  expect((await running()).split("\n").filter((line) => !START.includes(line))).toEqual([
+    'set interfaces ge-0/0/1 description "to r2; }"',
+    "set policy-options community c members 1:2",
+    "set policy-options community c members 1:1",
+    "set policy-options policy-statement q term z then accept",
+    "set policy-options policy-statement q term a then reject",
+  ]);
+  await cli.apply("service remove edge");
+  expect(await running()).toBe(START);
+
+  const secret = linesService("root", "j4", [{ lines: "set system root-authentication encrypted-password x" }]);
+  expect((await cli.tenure("service put @", secret)).text).toContain("a literal is refused");
+  const rules = [{ lines: "set system name-server 192.0.2.1", exclusive: true }, { lines: "delete snmp contact" }];
+  await cli.apply("load j4 @", "set system name-server 192.0.2.9");
+  await cli.apply("service put @", linesService("dns", "j4", rules));
+  expect(await running()).toBe(START.replace("snmp contact noc", "system name-server 192.0.2.1"));
+});
+
+test("SR Linux takes nested text, and its plan's lines give the same configuration", async () => {
+  const start = "set / routing-policy policy p statement 1\nset / routing-policy policy p statement 2\n";
+  const { running } = await device("s1", "srlinux", start);
+  const ticket = "delete / routing-policy policy p statement 1\nrouting-policy { policy p {\n statement 1 { action { policy-result accept } }\n} }\n";
+  const plan = await cli.plan("load s1 @", ticket);
+  const lines = await cli.ok(`plan show ${plan.plan} --as cli`);
+  await site.apply(plan);
+  const wanted = "set / routing-policy policy p statement 2\nset / routing-policy policy p statement 1 action policy-result accept\n";
+  expect(await running()).toBe(wanted);
+  expect(await cli.ok(`convert --yang ${ciSet("srlinux").paths[0]} --to cli @`, start + lines)).toBe(wanted);
+});
+
+test("discover reads a backup, and names the line that it leaves out", async () => {
+  const run = await cli.tenure(`discover --yang ${ciSet("junos").paths[0]} --from r1=@`, `${START}set chassis typo 1\n`);
+  expect(run.text).toContain("unknown keyword typo: not in the device's YANG modules (line 5)");
+  expect(run.out).toMatch(/^RoutingPolicy +1 /mu);
+});
