@@ -230,9 +230,12 @@ export class TreeAssembler {
   /** A node that the schema does not have; `shown` is the name as findings write it. */
   unknown(parent: OpenParent, shown: string, given: GivenName, mark: TextMark): void {
     const { name, qualifier } = given;
-    const node: NodeName = qualifier.kind === "module" ? { name, module: qualifier.module } : { name, namespace: qualifier.uri };
+    const node: NodeName =
+      qualifier.kind === "module" ? { name, module: qualifier.module } : { name, namespace: qualifier.uri };
     const mayLackModule = qualifier.kind === "module" && qualifier.module === parent.schema?.module;
-    const absence = mayLackModule ? whyAbsentByName(this.#schema, parent.schema, name) : whyAbsent(this.#schema, parent.schema, node);
+    const absence = mayLackModule
+      ? whyAbsentByName(this.#schema, parent.schema, name)
+      : whyAbsent(this.#schema, parent.schema, node);
     if (this.tolerates("unknown-node")) {
       if (parent === this.root && absence === undefined)
         for (const root of parent.names.get(name) ?? []) this.#namesakes.add(root);

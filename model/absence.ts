@@ -29,7 +29,11 @@ export function whyAbsent(schema: Schema, parent: ParentSchemaNode | undefined, 
 }
 
 /** For a name without a module, as vendors' own forms have it: the node may be one that another module adds. */
-export function whyAbsentByName(schema: Schema, parent: ParentSchemaNode | undefined, name: string): Absence | undefined {
+export function whyAbsentByName(
+  schema: Schema,
+  parent: ParentSchemaNode | undefined,
+  name: string,
+): Absence | undefined {
   const removed = schema.absent?.get(parent?.schemaPath ?? "") ?? [];
   return whyAbsent(schema, parent, { name }) ?? [...removed].find(([id]) => id.endsWith(`:${name}`))?.[1];
 }

@@ -41,7 +41,9 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext): vo
   route(app, "GET /v1/plans/:plan/list-orders", ({ params }) => planListOrders(context, params.plan));
   route(app, "GET /v1/plans/:plan/review", ({ params, query }) => reviewPage(context, params.plan, query));
   route(app, "GET /v1/plans/:plan/as/:form", ({ params }) => renderPlan(context, params.plan, params.form));
-  route(app, "GET /v1/devices/:device/drift/:digest/commands", ({ params }) => renderDrift(context, params.device, params.digest));
+  route(app, "GET /v1/devices/:device/drift/:digest/commands", ({ params }) =>
+    renderDrift(context, params.device, params.digest),
+  );
   route(app, "GET /v1/plans/:plan/observations/:device", ({ params }) =>
     plannedObservation(store, params.plan, params.device),
   );

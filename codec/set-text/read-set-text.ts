@@ -90,10 +90,12 @@ class Reading {
     const { verb, step, offset } = command;
     switch (verb) {
       case "set":
-        return this.#set(step, offset);
+        this.#set(step, offset);
+        return;
       case "delete":
       case "replace":
-        return this.#delete(step, verb === "delete" ? offset : undefined);
+        this.#delete(step, verb === "delete" ? offset : undefined);
+        return;
       case "insert":
         if (!this.#draft.move(step, command.where, command.anchor))
           throw new SetTextError(
@@ -121,7 +123,7 @@ class Reading {
           "activate the node on the device",
         );
       case "protect":
-        return this.#warn(offset, "protect is ignored");
+        this.#warn(offset, "protect is ignored");
     }
   }
 

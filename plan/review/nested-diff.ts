@@ -147,7 +147,12 @@ function entryLines(name: string, entry: PlainJson, at: Position, place: Place):
   const names = place.orders[place.path]?.keys ?? [];
   if (!isContent(entry) || !names.every((key) => key in entry)) return valueLines(name, entry, at, place);
   const keys = names.map((key) => [key, keyText(entry[key])] as const);
-  return valueLines(labelOf({ name, keys }, place, () => name), withoutKeys(entry, new Set(names)), at, place);
+  return valueLines(
+    labelOf({ name, keys }, place, () => name),
+    withoutKeys(entry, new Set(names)),
+    at,
+    place,
+  );
 }
 
 function keyText(value: PlainJson | undefined): string {

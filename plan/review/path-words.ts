@@ -9,7 +9,10 @@ export function siblingNames(names: readonly string[]): (name: string) => string
   return (name) => (counts.get(localName(name)) === 1 ? localName(name) : name);
 }
 
-export function stepWords({ name, keys }: Pick<Step, "name" | "keys">, shorten: (name: string) => string = localName): string {
+export function stepWords(
+  { name, keys }: Pick<Step, "name" | "keys">,
+  shorten: (name: string) => string = localName,
+): string {
   const values = keys.map(([key, value]) => `${keys.length > 1 ? `${key}=` : ""}${keyWord(value)}`);
   return [shorten(name), ...values].join(" ");
 }

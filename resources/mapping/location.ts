@@ -1,11 +1,18 @@
 /** Steps through a device's schema by local names, and types keys and values on the way. */
 import { getOrCreate } from "../../model/grouped.ts";
 import { type InstancePath, type KeyValue, type PathSegment, formatSegment, parentPathText } from "../../model/path.ts";
-import type { DataSchemaNode, LeafListSchema, LeafSchema, Schema } from "../../model/schema.ts";
+import {
+  type DataSchemaNode,
+  type LeafListSchema,
+  type LeafSchema,
+  type Schema,
+  isParentSchema,
+} from "../../model/schema.ts";
 import type { PlainValue } from "../../model/value.ts";
 import { parseValue, simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { childNamed } from "./local-names.ts";
 import type { ResourceError } from "./errors.ts";
+import { whyAbsentByName } from "../../model/absence.ts";
 
 export type Scalar = string | number | boolean;
 
@@ -32,7 +39,7 @@ export function childLocation(
   keys: readonly Scalar[],
 ): Location | Problem {
   const { node, words, plain } = resolveStep(schema, parent.schema, step);
-  if (node === undefined) return unsupported(`${parent.text}/${words}`);
+  if (node === undefined) return unsupported(`${parent.text}/${words}${featureNote(schema, parent.schema, step)}`);
   const segment = keys.length === 0 && plain ? plain : entrySegment(schema, node, keys);
   if ("reason" in segment) return segment;
   return {
@@ -40,6 +47,12 @@ export function childLocation(
     text: `${parent.text}/${formatSegment(segment, parent.schema?.module)}`,
     schema: node,
   };
+}
+
+function featureNote(schema: Schema, parent: DataSchemaNode | undefined, step: string): string {
+  if (parent !== undefined && !isParentSchema(parent)) return "";
+  const absence = whyAbsentByName(schema, parent, step.split("|")[0] ?? "");
+  return absence?.kind === "feature" ? `: it is ${absence.reason}; if the device has it, set its --features` : "";
 }
 
 interface Step {

@@ -136,7 +136,11 @@ export interface PlanFacts
   readonly earlier: readonly Pick<PlanSummary, "plan" | "state">[];
 }
 
-export function outcomeReport(job: CiJob, facts: PlanFacts, { review, limit, setLines }: Omit<Planned, "digest">): Report {
+export function outcomeReport(
+  job: CiJob,
+  facts: PlanFacts,
+  { review, limit, setLines }: Omit<Planned, "digest">,
+): Report {
   const { plan, digest, state, waitsFor, revision, approvers, earlier, superseded, blockers } = facts;
   const wait = waitsFor === undefined ? "" : `${state === PlanState.waiting ? "" : ", waiting"} for ${waitsFor}`;
   const brief = briefReview(review, `tenure plan show ${plan} --full`);

@@ -26,7 +26,11 @@ type Sources = Pick<RequestContext, "store" | "schemas">;
 /** Each one costs reading a whole configuration. */
 const MAX_DEVICES_WITH_LINES = 100;
 
-export async function renderPlan(context: RequestContext, plan: string, protocol: string): Promise<readonly DeviceRequests[]> {
+export async function renderPlan(
+  context: RequestContext,
+  plan: string,
+  protocol: string,
+): Promise<readonly DeviceRequests[]> {
   const { store } = context;
   const view = await findPlan(store, plan);
   const form = FORMS.find((each) => each === protocol);
@@ -36,16 +40,17 @@ export async function renderPlan(context: RequestContext, plan: string, protocol
   if (scope.kind === "host")
     throw badRequest(`plan ${plan} exports a goal file for host ${scope.host} and has no protocol request`);
   return Promise.all(
-    Object.values(sections).map(async (digest) =>
-      renderSection(context, await readSection(store, digest), form, plan),
-    ),
+    Object.values(sections).map(async (digest) => renderSection(context, await readSection(store, digest), form, plan)),
   );
 }
 
 /** The commands that would correct the drift that a check found. */
 export async function renderDrift(context: RequestContext, device: string, digest: string): Promise<DeviceRequests> {
   const { id, name } = await findDevice(context.store, device);
-  const section = parseSectionDocument(await context.store.documents.getText(digest), { expected: digest, actual: digest });
+  const section = parseSectionDocument(await context.store.documents.getText(digest), {
+    expected: digest,
+    actual: digest,
+  });
   if (section.kind === "error" || section.value.device !== id)
     throw notFound("unknown-document", `${digest} is not the section of a drift check of ${name}`);
   return renderSection(context, section.value, "cli", "drift");
@@ -67,7 +72,12 @@ export async function plannedSetLines(context: Sources, header: string): Promise
   }));
 }
 
-async function renderSection({ store, schemas }: Sources, section: PlanSection, form: Form, plan: string): Promise<DeviceRequests> {
+async function renderSection(
+  { store, schemas }: Sources,
+  section: PlanSection,
+  form: Form,
+  plan: string,
+): Promise<DeviceRequests> {
   const { name } = section;
   const schema = await schemas.get(section.moduleSet);
   const planned = {

@@ -153,7 +153,17 @@ export const families: Readonly<Record<FamilyName, Family>> = {
   "nokia-srlinux": {
     // A switch such as the 7220 IXR-D3.
     absentFeatures: {
-      "srl_nokia-features": ["bgp-multipath-maximum-paths-limit-128", "fpcx", "ixr-dnx", "platform-7215-a1", "platform-7220-d1", "platform-imgmt", "platform-vsrl", "system-fips-mode", "trident4"],
+      "srl_nokia-features": [
+        "bgp-multipath-maximum-paths-limit-128",
+        "fpcx",
+        "ixr-dnx",
+        "platform-7215-a1",
+        "platform-7220-d1",
+        "platform-imgmt",
+        "platform-vsrl",
+        "system-fips-mode",
+        "trident4",
+      ],
     },
     // Identities are compared without their prefix, an absent leaf is unequal to any value, and a false leaf is false.
     dialectMusts:

@@ -3,11 +3,14 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { openForge } from "../../server/forges/open-forge.ts";
+import { readModules } from "../../simulator/simulator-config.ts";
 import { rejects } from "../faults/cell.ts";
+import { linesService } from "../support/cli/lab.ts";
 import { eventually } from "../support/eventually.ts";
 import { addUsers } from "../support/forge/ci-site.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";
 import { interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
+import { ciSet } from "../support/resources/ci-sets.ts";
 import { testFolder } from "../support/graph-bodies.ts";
 
 const file = (name, mtu, targets = ["r1"], more = "") => ({
@@ -80,6 +83,7 @@ async function lab(apply = "after-merge") {
   const byHand = ({ plan, digest }) => json("carol", "plan", "approve", plan, "--digest", digest);
   const label = (device, text) => json("carol", "device", "set", device, "--label", text);
   return {
+    site,
     forge,
     r1,
     r2,
@@ -302,4 +306,12 @@ test.each(["after-merge", "before-merge"])("unrelated pull requests keep and lis
   for (const mtu of [4000, 5000])
     expect(await land(file("other", mtu, ["r2"]))).toMatch(/Not corrected[^]*by bob.*Ticket 12[^]*mtu.* 3000/u);
   expect(mtuOn(r1)).toBe("3000");
+});
+
+test("the comment shows the change of Junos devices as set lines", async () => {
+  const { site, open } = await lab();
+  const initialConfigXml = '<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root"><apply-groups>g</apply-groups></configuration>';
+  await site.imported(["j1", "j2"], { modules: await readModules(ciSet("junos").paths), initialConfigXml });
+  const pull = await open("alice", { "net/a.yaml": linesService("noc", "j1, j2", [{ lines: "snmp { contact noc; }" }]) });
+  expect(pull.stored.comments[0].body).toMatch(/j1.*j2: as set and delete lines\n\n```text\nset snmp contact noc\n```/u);
 });

@@ -1,7 +1,6 @@
 /** The text of Junos and SR Linux, through the command line. */
+import { writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
-import { planMarkdown } from "../../plan/review/plan-markdown.ts";
-import { plannedSetLines } from "../../server/plans/render-plan.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { commandLine, linesService } from "../support/cli/lab.ts";
 import { startSite } from "../support/pipeline-site.ts";
@@ -33,12 +32,11 @@ set policy-options route-filter-list own 192.0.2.0/24 orlonger
 set ${P} term n from route-filter 10.0.0.0/8 upto /24
 insert ${P} term n after term a
 `;
-  const plan = await cli.plan("load j1 @", `[edit]\r\n${change.replace("after term a", "before term z")}delete snmp location\n`);
+  const plan = await cli.plan("load j1 @", `[edit]\r\n${change.replace("after term a", "before term z")}`);
   expect(await cli.ok(`plan show ${plan.plan} --as cli`)).toBe(`# j1\n${change}`);
   const review = await cli.ok(`plan show ${plan.plan}`);
   expect(review).toMatch(/\+ +192\.0\.2\.0\/24 orlonger\n/u);
   expect(review).toMatch(/\+ +route-filter 10\.0\.0\.0\/8 upto \/24\n/u);
-  expect(review).toContain("line 6: nothing to delete");
   const undo = await cli.ok(`plan show ${plan.plan} --as undo`);
 
   await site.apply(plan);
@@ -56,27 +54,21 @@ test("set lines do not reorder the entries that they name, but --replace does", 
   await cli.apply("load j2 @ --replace /configuration/policy-options", terms);
   expect(await running()).toBe(`set interfaces ge-0/0/1 mtu 9000\n${terms}set snmp contact noc\n`);
 
-  const refused = await cli.tenure("load j2 @", "set snmp contact x\nset snmp contcat y\ndeactivate snmp");
+  const refused = await cli.tenure("load j2 @", "set snmp contact x\nset snmp contcat y");
   expect(refused.code).toBe(1);
-  expect(refused.text).toMatch(/cfg:2:10.*unknown keyword contcat.*did you mean contact.*deactivated \(line 3\)|unknown keyword contcat/su);
+  expect(refused.text).toMatch(/unknown keyword contcat.*did you mean contact/su);
+  expect(refused.text).toContain(".cfg:2:10");
+  expect((await cli.tenure("load j2 @", "deactivate snmp")).text).toContain("deactivated (line 1)");
+  expect(await cli.ok("load j2 @ --preview", "set snmp contact x\ndelete snmp location")).toContain("line 2: nothing to delete");
 });
 
-test("drift and pull requests show the lines, without secrets", async () => {
+test("drift is shown as the lines that correct it", async () => {
   const { simulator } = await device("j3", "junos", START);
   simulator.edit(`<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root">
     <snmp xmlns="http://yang.juniper.net/junos-qfx/conf/snmp"><contact>lab 2</contact><location>x</location></snmp></configuration>`);
   const drift = await cli.tenure("drift j3 --as cli");
   expect(drift.code).toBe(3);
   expect(drift.out).toContain("\ndelete snmp location\nset snmp contact noc\n");
-
-  const plan = await cli.plan("load j3 @", "system { root-authentication { encrypted-password $6$s3cret; } }");
-  const setLines = await plannedSetLines(site.context, plan.digest);
-  expect(setLines).toEqual([
-    { title: "j3", lines: [expect.stringMatching(/^set system root-authentication encrypted-password "secret \S+"$/u)] },
-  ]);
-  const { review } = await site.api.get(`/plans/${plan.plan}/review`);
-  const display = { ...plan, title: "t", review, outcomes: [], next: [], setLines };
-  expect(planMarkdown(display).join("\n")).toContain(`\`\`\`text\n${setLines[0].lines[0]}\n\`\`\``);
 });
 
 test("a service writes set lines with parameters, keeps their order, and removes only its own", async () => {
@@ -96,12 +88,12 @@ set policy-options policy-statement q term a then reject`;
   await cli.apply("service remove edge");
   expect(await running()).toBe(START);
 
-  const secret = linesService("root", "j4", [{ lines: "set system root-authentication encrypted-password x" }]);
-  expect((await cli.tenure("service put @", secret)).text).toContain("a literal is refused");
-  const rules = [{ lines: "set system name-server 192.0.2.1", exclusive: true }, { lines: "delete snmp contact" }];
+  const rules = [{ lines: "set system name-server 192.0.2.1", exclusive: true }, { lines: "delete snmp contact\nset system root-authentication encrypted-password ${params.key}" }];
+  writeFileSync(`${site.folder}/key`, "$6$s3cret", { mode: 0o600 });
   await cli.apply("load j4 @", "set system name-server 192.0.2.9");
-  await cli.apply("service put @", linesService("dns", "j4", rules));
-  expect(await running()).toBe(START.replace("snmp contact noc", "system name-server 192.0.2.1"));
+  await cli.apply("service put @", linesService("dns", "j4", rules, { key: { secretRef: `file:${site.folder}/key` } }));
+  expect(await cli.ok("show j4 --as cli")).toMatch(/encrypted-password "secret \S+"\n/u);
+  expect(await running()).toBe(START.replace("snmp contact noc", () => 'system name-server 192.0.2.1\nset system root-authentication encrypted-password "$6$s3cret"'));
 });
 
 test("SR Linux takes nested text, and its plan's lines give the same configuration", async () => {

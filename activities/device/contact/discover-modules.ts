@@ -49,9 +49,15 @@ async function absentFeaturesOf(
   { device: { moduleSet }, profile: { absentFeatures } }: IdentifiedDevice,
 ): Promise<ReadonlyMap<string, readonly string[]>> {
   if (absentFeatures === undefined) return new Map();
-  const recorded = moduleSet === undefined ? [] : (await readFormat<ModuleSetDocument>(read, moduleSet, "tenure-module-set/1")).modules;
-  const isOn = (module: string, feature: string): boolean => recorded.some(({ name, features }) => name === module && features.includes(feature));
-  return new Map(Object.entries(absentFeatures).map(([module, names]) => [module, names.filter((name) => !isOn(module, name))]));
+  const recorded =
+    moduleSet === undefined
+      ? []
+      : (await readFormat<ModuleSetDocument>(read, moduleSet, "tenure-module-set/1")).modules;
+  const isOn = (module: string, feature: string): boolean =>
+    recorded.some(({ name, features }) => name === module && features.includes(feature));
+  return new Map(
+    Object.entries(absentFeatures).map(([module, names]) => [module, names.filter((name) => !isOn(module, name))]),
+  );
 }
 
 /**

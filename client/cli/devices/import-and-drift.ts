@@ -79,7 +79,10 @@ export function addObserve(program: Command, cli: CliRun): void {
     examples: ["tenure drift r1", "tenure drift role=leaf,site=ams", "tenure drift --all --json"],
     options: [
       option("--all", "all devices"),
-      choice("--as <form>", "the corrections as an indented tree (default), or as all their CLI commands", ["tree", "cli"]),
+      choice("--as <form>", "the corrections as an indented tree (default), or as all their CLI commands", [
+        "tree",
+        "cli",
+      ]),
       noWait(),
     ],
     run: async ({ session, args, options }) => {
@@ -133,7 +136,9 @@ async function withCommands<T extends NamedDrift>(session: Session, outcomes: re
   for (const outcome of outcomes) {
     const { requests = [], problems = [] } =
       outcome.kind === "drift"
-        ? await session.api.call("GET /v1/devices/:device/drift/:digest/commands", { params: { device: outcome.device, digest: outcome.section } })
+        ? await session.api.call("GET /v1/devices/:device/drift/:digest/commands", {
+            params: { device: outcome.device, digest: outcome.section },
+          })
         : {};
     for (const problem of problems) session.remark(`${outcome.name}: shown as a tree: ${problem.message}`);
     all.push(requests.length === 0 ? outcome : { ...outcome, commands: requests.map((line) => line.slice(0, -1)) });
@@ -142,10 +147,7 @@ async function withCommands<T extends NamedDrift>(session: Session, outcomes: re
 }
 
 /** The changes that would correct the drift, and the next commands. */
-async function driftDetails(
-  session: Session,
-  outcome: NamedDrift,
-): Promise<readonly TextLine[]> {
+async function driftDetails(session: Session, outcome: NamedDrift): Promise<readonly TextLine[]> {
   if (outcome.kind !== "drift") return [];
   const section = await fetchDetails<PlanSection>(session, outcome.section);
   const operations = section?.operations ?? [];

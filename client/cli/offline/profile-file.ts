@@ -39,7 +39,10 @@ export async function vendorProfile({ modules }: Schema): Promise<DeviceProfile 
 /** Those of all built-in profiles, since each names its own vendor's modules. The chosen profile overrides them. */
 export async function absentFeatures(chosen: string | undefined): Promise<DeviceProfile["absentFeatures"]> {
   catalog ??= await builtInCatalog(profileCatalog);
-  const profiles = [...catalog.vendors.map(({ profile }) => profile), ...(chosen === undefined ? [] : [await loadProfile(chosen)])];
+  const profiles = [
+    ...catalog.vendors.map(({ profile }) => profile),
+    ...(chosen === undefined ? [] : [await loadProfile(chosen)]),
+  ];
   return Object.fromEntries(profiles.flatMap((profile) => Object.entries(profile.absentFeatures ?? {})));
 }
 

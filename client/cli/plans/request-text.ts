@@ -25,12 +25,7 @@ export function printRequests(
       : `The plan as ${protocol} requests, for reading only: secrets are redacted, and devices may use another protocol.`,
   );
   session.result(devices, () =>
-    devices
-      .map(
-        ({ name, requests }) =>
-          heading(form, name, requests) + requests.join(""),
-      )
-      .join(""),
+    devices.map(({ name, requests }) => heading(form, name, requests) + requests.join("")).join(""),
   );
   for (const { name, requests, wholeLists, problems } of devices) {
     for (const problem of problems)

@@ -1,5 +1,12 @@
 /** Which features hold, and `if-feature` over them (RFC 7950 sections 7.20.1, 7.20.2). */
-import { type Definition, type LinkedModule, type Scope, type SourceUnit, findDefinition, lookUpDefinition } from "./linked-module.ts";
+import {
+  type Definition,
+  type LinkedModule,
+  type Scope,
+  type SourceUnit,
+  findDefinition,
+  lookUpDefinition,
+} from "./linked-module.ts";
 import { type YangStatement, argumentOf, findChildren, splitName } from "../statement.ts";
 import type { YangReport } from "../yang-report.ts";
 
@@ -124,7 +131,10 @@ function isSelected(selection: FeatureSelection, module: string, feature: string
   if (selection === "all") return true;
   if (!("allExcept" in selection)) return selection.get(module)?.has(feature) ?? false;
   const { allExcept, absent = {} } = selection;
-  return allExcept.get(module)?.has(feature) ?? !(Object.hasOwn(absent, module) && absent[module]?.includes(feature) === true);
+  return (
+    allExcept.get(module)?.has(feature) ??
+    !(Object.hasOwn(absent, module) && absent[module]?.includes(feature) === true)
+  );
 }
 
 /** if-feature-expr of RFC 7950 section 14: `not` binds closest, then `and`, then `or`. */

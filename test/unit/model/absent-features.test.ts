@@ -28,13 +28,13 @@ const saved = join(folder, "leaf.json");
 writeFileSync(saved, '{"system": {"logging": {"server": "a"}}}');
 
 test("a file that names no features is read as an ordinary switch", async () => {
-  const { out } = await runInProcess(["convert", "--yang", folder, "--to", "cli", saved]);
+  const { out } = await runInProcess(["convert", "--yang", folder, "--to", "cli", saved], {});
   expect(out).toBe("set / system logging server a\n");
 });
 
 test("a node that a feature removes is reported with the feature and the option", async () => {
   const options = ["--profile", "nokia-srlinux", "--features", "srl_nokia-features:platform-imgmt"];
-  const { err } = await runInProcess(["convert", "--yang", folder, ...options, "--to", "cli", saved]);
+  const { err } = await runInProcess(["convert", "--yang", folder, ...options, "--to", "cli", saved], {});
   expect(err).toMatch(/left out: removed by if-feature "not f:platform-imgmt".*--features/su);
 });
 
