@@ -2,7 +2,7 @@
  * What the readers of data trees share, whatever the encoding: options, and the rules by which nodes that arrive one
  * after another become the children of their parents.
  */
-import { type NodeName, whyAbsent, whyAbsentByName } from "../model/absence.ts";
+import { whyAbsent, whyAbsentByName } from "../model/absence.ts";
 import type { Result, SourcePosition } from "../model/diagnostic.ts";
 import {
   type AnydataSchema,
@@ -230,12 +230,11 @@ export class TreeAssembler {
   /** A node that the schema does not have; `shown` is the name as findings write it. */
   unknown(parent: OpenParent, shown: string, given: GivenName, mark: TextMark): void {
     const { name, qualifier } = given;
-    const node: NodeName =
-      qualifier.kind === "module" ? { name, module: qualifier.module } : { name, namespace: qualifier.uri };
-    const mayLackModule = qualifier.kind === "module" && qualifier.module === parent.schema?.module;
-    const absence = mayLackModule
-      ? whyAbsentByName(this.#schema, parent.schema, name)
-      : whyAbsent(this.#schema, parent.schema, node);
+    const scope = qualifier.kind === "module" ? { module: qualifier.module } : { namespace: qualifier.uri };
+    const absence =
+      qualifier.kind === "module" && qualifier.module === undefined
+        ? whyAbsentByName(this.#schema, parent.schema, name)
+        : whyAbsent(this.#schema, parent.schema, { name, ...scope });
     if (this.tolerates("unknown-node")) {
       if (parent === this.root && absence === undefined)
         for (const root of parent.names.get(name) ?? []) this.#namesakes.add(root);

@@ -37,7 +37,7 @@ const OMITTED: Readonly<Record<string, string>> = {
   "addr-prefix": "nptv6-prefix prefix",
   "addr-prefix-name": "nptv6-prefix-name prefix-name",
   address:
-    "backup-router inet6-backup-router ccc destination-address source-address if-route-exists address-family/inet multicast-client next-hop next-ip next-ip6 protector-pe server server-group/server-group transport-address",
+    "backup-router inet6-backup-router ccc destination-address source-address if-route-exists address-family/inet local-gateway multicast-client next-hop next-ip next-ip6 protector-pe server server-group/server-group transport-address",
   "anchoring-device-name": "secondary",
   "as-number": "autonomous-system local-as",
   aspath: "as-path-expand",
@@ -72,7 +72,7 @@ const OMITTED: Readonly<Record<string, string>> = {
   "fc-name": "forwarding-class",
   file: "debug-log",
   "file-name": "persistent-storage",
-  filename: "capture-file traceoptions/file",
+  filename: "capture-file statistics/file traceoptions/file",
   filter: "notify-filter",
   "filter-name": "ingress-queuing-filter input iq-policing-filter output",
   group: "interface-group",
@@ -188,6 +188,7 @@ const RENAMED: Readonly<Record<string, string>> = {
   "member-range/end-range": "to",
   "security/policies/policy": "from-zone",
   "setup-priority": "priority",
+  "snmp/system-name": "name",
   "compute-profile/setup-priority": "bandwidth-reservation-priority",
   "input-priority-map/ieee-802.1p": "ieee802.1p",
 };
