@@ -310,8 +310,13 @@ test.each(["after-merge", "before-merge"])("unrelated pull requests keep and lis
 
 test("the comment shows the change of Junos devices as set lines", async () => {
   const { site, open } = await lab();
-  const initialConfigXml = '<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root"><apply-groups>g</apply-groups></configuration>';
+  const initialConfigXml =
+    '<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root"><apply-groups>g</apply-groups></configuration>';
   await site.imported(["j1", "j2"], { modules: await readModules(ciSet("junos").paths), initialConfigXml });
-  const pull = await open("alice", { "net/a.yaml": linesService("noc", "j1, j2", [{ lines: "snmp { contact noc; }" }]) });
-  expect(pull.stored.comments[0].body).toMatch(/j1.*j2: as set and delete lines\n\n```text\nset snmp contact noc\n```/u);
+  const pull = await open("alice", {
+    "net/a.yaml": linesService("noc", "j1, j2", [{ lines: "snmp { contact noc; }" }]),
+  });
+  expect(pull.stored.comments[0].body).toMatch(
+    /j1.*j2: as set and delete lines\n\n```text\nset snmp contact noc\n```/u,
+  );
 });

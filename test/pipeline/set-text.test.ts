@@ -59,7 +59,9 @@ test("set lines do not reorder the entries that they name, but --replace does", 
   expect(refused.text).toMatch(/unknown keyword contcat.*did you mean contact/su);
   expect(refused.text).toContain(".cfg:2:10");
   expect((await cli.tenure("load j2 @", "deactivate snmp")).text).toContain("deactivated (line 1)");
-  expect(await cli.ok("load j2 @ --preview", "set snmp contact x\ndelete snmp location")).toContain("line 2: nothing to delete");
+  expect(await cli.ok("load j2 @ --preview", "set snmp contact x\ndelete snmp location")).toContain(
+    "line 2: nothing to delete",
+  );
 });
 
 test("drift is shown as the lines that correct it", async () => {
@@ -77,7 +79,10 @@ test("a service writes set lines with parameters, keeps their order, and removes
 set policy-options community c members [ \${params.members} ]
 set policy-options policy-statement q term z then accept
 set policy-options policy-statement q term a then reject`;
-  await cli.apply("service put @", linesService("edge", "j4", [{ lines }], { port: "ge-0/0/1", peer: "r2; }", members: ["1:2", "1:1"] }));
+  await cli.apply(
+    "service put @",
+    linesService("edge", "j4", [{ lines }], { port: "ge-0/0/1", peer: "r2; }", members: ["1:2", "1:1"] }),
+  );
   expect((await running()).split("\n").filter((line) => !START.includes(line))).toEqual([
     'set interfaces ge-0/0/1 description "to r2; }"',
     "set policy-options community c members 1:2",
@@ -88,28 +93,41 @@ set policy-options policy-statement q term a then reject`;
   await cli.apply("service remove edge");
   expect(await running()).toBe(START);
 
-  const rules = [{ lines: "set system name-server 192.0.2.1", exclusive: true }, { lines: "delete snmp contact\nset system root-authentication encrypted-password ${params.key}" }];
+  const rules = [
+    { lines: "set system name-server 192.0.2.1", exclusive: true },
+    { lines: "delete snmp contact\nset system root-authentication encrypted-password ${params.key}" },
+  ];
   writeFileSync(`${site.folder}/key`, "$6$s3cret", { mode: 0o600 });
   await cli.apply("load j4 @", "set system name-server 192.0.2.9");
   await cli.apply("service put @", linesService("dns", "j4", rules, { key: { secretRef: `file:${site.folder}/key` } }));
   expect(await cli.ok("show j4 --as cli")).toMatch(/encrypted-password "secret \S+"\n/u);
-  expect(await running()).toBe(START.replace("snmp contact noc", () => 'system name-server 192.0.2.1\nset system root-authentication encrypted-password "$6$s3cret"'));
+  expect(await running()).toBe(
+    START.replace(
+      "snmp contact noc",
+      () => 'system name-server 192.0.2.1\nset system root-authentication encrypted-password "$6$s3cret"',
+    ),
+  );
 });
 
 test("SR Linux takes nested text, and its plan's lines give the same configuration", async () => {
   const start = "set / routing-policy policy p statement 1\nset / routing-policy policy p statement 2\n";
   const { running } = await device("s1", "srlinux", start);
-  const ticket = "delete / routing-policy policy p statement 1\nrouting-policy { policy p {\n statement 1 { action { policy-result accept } }\n} }\n";
+  const ticket =
+    "delete / routing-policy policy p statement 1\nrouting-policy { policy p {\n statement 1 { action { policy-result accept } }\n} }\n";
   const plan = await cli.plan("load s1 @", ticket);
   const lines = await cli.ok(`plan show ${plan.plan} --as cli`);
   await site.apply(plan);
-  const wanted = "set / routing-policy policy p statement 2\nset / routing-policy policy p statement 1 action policy-result accept\n";
+  const wanted =
+    "set / routing-policy policy p statement 2\nset / routing-policy policy p statement 1 action policy-result accept\n";
   expect(await running()).toBe(wanted);
   expect(await cli.ok(`convert --yang ${ciSet("srlinux").paths[0]} --to cli @`, start + lines)).toBe(wanted);
 });
 
 test("discover reads a backup, and names the line that it leaves out", async () => {
-  const run = await cli.tenure(`discover --yang ${ciSet("junos").paths[0]} --from r1=@`, `${START}set chassis typo 1\n`);
+  const run = await cli.tenure(
+    `discover --yang ${ciSet("junos").paths[0]} --from r1=@`,
+    `${START}set chassis typo 1\n`,
+  );
   expect(run.text).toContain("unknown keyword typo: not in the device's YANG modules (line 5)");
   expect(run.out).toMatch(/^RoutingPolicy +1 /mu);
 });

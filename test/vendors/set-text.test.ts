@@ -21,19 +21,33 @@ function bestScore(syntaxes: readonly SetSyntax[], text: string): readonly Score
   }
 }
 
-test.skipIf(directory === "").each(["junos", "srlinux"])("set text of %s loses no statement", { timeout: 1_800_000 }, async (vendor) => {
-  const syntaxes: SetSyntax[] = [];
-  for (const name of readdirSync(join(directory, "modules")).filter((each) => each.startsWith(vendor))) {
-    const schema = await compileSet({ paths: [join(directory, "modules", name)], implement: /conf-|^srl_nokia-(?!tools)/u });
-    syntaxes.push(setSyntaxOf(schema)!);
-  }
-  const files = readdirSync(join(directory, "all", vendor));
-  const scored = files.flatMap((file) =>
-    bestScore(syntaxes, readFileSync(join(directory, "all", vendor, file), "utf8")).map((each) => ({ ...each, file })),
-  );
-  const refused = scored.flatMap((each) => (each.verdict === "refused" ? `${each.file}: ${each.statement}: ${each.detail}` : []));
-  const counts = groupBy(scored, ({ verdict }) => verdict).map((group) => `${group.length} ${group[0].verdict}`);
-  console.log([...refused, `${vendor}: ${files.length} files, ${scored.length} statements: ${counts.join(", ")}`].join("\n"));
-  expect(scored.length).toBeGreaterThan(0);
-  expect(scored.filter(({ verdict }) => verdict === "lost")).toEqual([]);
-});
+test.skipIf(directory === "").each(["junos", "srlinux"])(
+  "set text of %s loses no statement",
+  { timeout: 1_800_000 },
+  async (vendor) => {
+    const syntaxes: SetSyntax[] = [];
+    for (const name of readdirSync(join(directory, "modules")).filter((each) => each.startsWith(vendor))) {
+      const schema = await compileSet({
+        paths: [join(directory, "modules", name)],
+        implement: /conf-|^srl_nokia-(?!tools)/u,
+      });
+      syntaxes.push(setSyntaxOf(schema)!);
+    }
+    const files = readdirSync(join(directory, "all", vendor));
+    const scored = files.flatMap((file) =>
+      bestScore(syntaxes, readFileSync(join(directory, "all", vendor, file), "utf8")).map((each) => ({
+        ...each,
+        file,
+      })),
+    );
+    const refused = scored.flatMap((each) =>
+      each.verdict === "refused" ? `${each.file}: ${each.statement}: ${each.detail}` : [],
+    );
+    const counts = groupBy(scored, ({ verdict }) => verdict).map((group) => `${group.length} ${group[0].verdict}`);
+    console.log(
+      [...refused, `${vendor}: ${files.length} files, ${scored.length} statements: ${counts.join(", ")}`].join("\n"),
+    );
+    expect(scored.length).toBeGreaterThan(0);
+    expect(scored.filter(({ verdict }) => verdict === "lost")).toEqual([]);
+  },
+);

@@ -59,7 +59,11 @@ export function addEdit(program: Command, cli: CliRun): void {
   addCommand<ChangeFlags & { readonly replace?: readonly string[] }>(program, cli, {
     usage: "load <device> <file>",
     summary: "Plan merging an XML, JSON, YAML or CLI text file into the configuration. DEVICE is a name or a selector.",
-    examples: ["tenure load r1 ports.xml", "tenure load mx1 ticket.set", "tenure load role=leaf vlans.yaml --replace /vlans"],
+    examples: [
+      "tenure load r1 ports.xml",
+      "tenure load mx1 ticket.set",
+      "tenure load role=leaf vlans.yaml --replace /vlans",
+    ],
     options: [
       repeated("--replace <path>", "below this path, also delete what the file lacks; repeatable"),
       ...changeFlags(),
