@@ -17,7 +17,7 @@ const file = (name, mtu, targets = ["r1"], more = "") => ({
   [`net/${name}.yaml`]: mtuService({ name, definition: `${name}-mtu`, mtu, targets }) + more,
 });
 
-async function lab(apply = "after-merge") {
+async function lab(apply = "after-merge", devices = {}) {
   const forge = await startMockForge("github");
   const policy = join(testFolder(), "policy.yaml");
   writeFileSync(policy, "kind: approval-policy\nname: p\ngroups: {voice: [carol]}\nrules: [{owners: 1}]");
@@ -26,7 +26,7 @@ async function lab(apply = "after-merge") {
   });
   site.atEnd(() => forge.close());
   onTestFinished(() => site.stop());
-  const [r1, r2] = await site.imported(["r1", "r2"]);
+  const [r1, r2] = await site.imported(["r1", "r2"], devices);
   const both = ["operator", "approver"];
   const { call, json } = await addUsers(site, { ci: ["operator"], alice: both, bob: both, carol: [...both, "admin"] });
   const main = { files: {}, commits: [await openForge(forge.settings).branchHead("main")] };
@@ -83,7 +83,6 @@ async function lab(apply = "after-merge") {
   const byHand = ({ plan, digest }) => json("carol", "plan", "approve", plan, "--digest", digest);
   const label = (device, text) => json("carol", "device", "set", device, "--label", text);
   return {
-    site,
     forge,
     r1,
     r2,
@@ -309,14 +308,13 @@ test.each(["after-merge", "before-merge"])("unrelated pull requests keep and lis
 });
 
 test("the comment shows the change of Junos devices as set lines", async () => {
-  const { site, open } = await lab();
   const initialConfigXml =
     '<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root"><apply-groups>g</apply-groups></configuration>';
-  await site.imported(["j1", "j2"], { modules: await readModules(ciSet("junos").paths), initialConfigXml });
+  const { open } = await lab("after-merge", { modules: await readModules(ciSet("junos").paths), initialConfigXml });
   const pull = await open("alice", {
-    "net/a.yaml": linesService("noc", "j1, j2", [{ lines: "snmp { contact noc; }" }]),
+    "net/a.yaml": linesService("noc", "r1, r2", [{ lines: "snmp { contact noc; }" }]),
   });
   expect(pull.stored.comments[0].body).toMatch(
-    /j1.*j2: as set and delete lines\n\n```text\nset snmp contact noc\n```/u,
+    /r1.*r2: as set and delete lines\n\n```text\nset snmp contact noc\n```/u,
   );
 });
