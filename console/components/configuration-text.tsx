@@ -2,14 +2,15 @@
 import { type ReactNode, useMemo } from "react";
 import type { DeviceView } from "../../contract/api/devices/views.ts";
 import { visibleBlock } from "../../model/visible-text.ts";
-import { linesOf, matchingLines } from "../../plan/review/text-rows.ts";
+import { matchingLines } from "../../plan/review/text-rows.ts";
+import { linesOf } from "../../plan/text/unified-diff.ts";
 import { Choice } from "./filter-form.tsx";
 import { Search, shownOf } from "./search.tsx";
 import { useFilter } from "./url-state.ts";
 
 const FORMATS = { text: "Text", xml: "XML", json: "JSON" };
 const EXTENSIONS = { text: "txt", xml: "xml", json: "json" };
-type Format = keyof typeof FORMATS;
+export type Format = keyof typeof FORMATS;
 
 /** The format in the URL, and its select. A CLI device has only its lines. */
 export function useFormat({ provider }: DeviceView): readonly [Format, ReactNode] {

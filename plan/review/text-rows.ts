@@ -1,12 +1,9 @@
 /** Configuration text and unified diffs as outlines, so that they can be searched and cut into pages like a review. */
+import { linesOf } from "../text/unified-diff.ts";
 import { HEADING_DEPTH, type ReviewRow, matchingRows } from "./review-rows.ts";
 
 const HUNK_HEADER = /^@@ -\S+ \+(\d+)\S* @@ ?(.*)$/su;
 const KINDS: Readonly<Record<string, ReviewRow["kind"]>> = { "+": "create", "-": "delete" };
-
-export function linesOf(text: string): readonly string[] {
-  return text === "" ? [] : text.replace(/\n$/u, "").split("\n");
-}
 
 /** The lines that contain the text, with the blocks around them and the lines indented below them. */
 export function matchingLines(lines: readonly string[], text: string): readonly string[] {

@@ -56,6 +56,6 @@ function count(lines: readonly MarkedLine[], mark: MarkedLine["mark"]): number {
   return lines.filter((each) => each.mark === mark).length;
 }
 
-function linesOf(text: string): string[] {
+export function linesOf(text: string): string[] {
   return text === "" ? [] : text.replace(/\n$/u, "").split("\n");
 }

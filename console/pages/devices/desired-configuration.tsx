@@ -1,8 +1,9 @@
 import { useQuery } from "@tanstack/react-query";
 import type { ReactNode } from "react";
 import type { DeviceDetail } from "../../../contract/api/devices/views.ts";
-import { api } from "../../api/request.ts";
-import { ConfigurationText, useFormat } from "../../components/configuration-text.tsx";
+import type { ConfigurationQuery } from "../../../contract/api/history/requests.ts";
+import { ApiError, api } from "../../api/request.ts";
+import { ConfigurationText, type Format, useFormat } from "../../components/configuration-text.tsx";
 import { Loaded } from "../../components/feedback.tsx";
 import { RevisionLink } from "../../components/links.tsx";
 import { Card } from "../../components/page-header.tsx";
@@ -11,10 +12,9 @@ import { desiredRevision } from "./device-status.tsx";
 export function DesiredConfiguration({ device }: { readonly device: DeviceDetail }): ReactNode {
   const [as, formatChoice] = useFormat(device);
   const revision = desiredRevision(device);
-  const input = { params: { device: device.id }, query: { as: as === "text" ? "tree" : as, revision } } as const;
   const query = useQuery({
-    queryKey: ["desired configuration", input],
-    queryFn: () => api.text("GET /v1/devices/:device/config", input),
+    queryKey: ["desired configuration", device.id, revision, as],
+    queryFn: () => desiredText(device.id, revision, as),
     refetchOnWindowFocus: false,
   });
   return (
@@ -31,4 +31,15 @@ export function DesiredConfiguration({ device }: { readonly device: DeviceDetail
       </Loaded>
     </Card>
   );
+}
+
+/** As for a version, `text` is the vendor's own if the device has one. Otherwise the server refuses `cli`. */
+async function desiredText(device: string, revision: number | undefined, format: Format): Promise<string> {
+  const read = (as: ConfigurationQuery["as"]): Promise<string> =>
+    api.text("GET /v1/devices/:device/config", { params: { device }, query: { as, revision } });
+  if (format !== "text") return read(format);
+  return read("cli").catch((error: unknown) => {
+    if (error instanceof ApiError && error.status === 400) return read("tree");
+    throw error;
+  });
 }

@@ -72,6 +72,8 @@ export function runningTests(world) {
     await expectChanges("Comparison", [markup], ["description a"]);
     await expectLayout("device-compare");
 
+    await link("Desired").click();
+    await expectText(card("Desired configuration"), "vlan 10\n name users\n");
     await link("Running").click();
     await field("Version").selectOption("1");
     await expectText(card("Running configuration"), /The device has changed since[^]*name users/u);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { linesOf, matchingLines, patchRows } from "../../../../plan/review/text-rows.ts";
-import { unifiedDiff } from "../../../../plan/text/unified-diff.ts";
+import { matchingLines, patchRows } from "../../../../plan/review/text-rows.ts";
+import { linesOf, unifiedDiff } from "../../../../plan/text/unified-diff.ts";
 
 const BGP = "router bgp 65000\n bgp log-neighbor-changes\n address-family ipv4\n  network 10.0.0.0\nntp server a\n";
 
