@@ -3,15 +3,22 @@ import { getOrCreate } from "../../model/grouped.ts";
 import type { Schema, SchemaModule } from "../../model/schema.ts";
 import type { ExtraRead } from "./extra-reads.ts";
 import { type HiddenStateRule, type HiddenStateSource, readHiddenStateRule } from "./hidden-state.ts";
-import { BODY, CLI_MODULE, NUMBER, type Pattern, type Slot } from "./pattern.ts";
+import { BODY, CLI_MODULE, NUMBER, OPAQUE, type Pattern, type Slot } from "./pattern.ts";
 import type { PolicySource } from "./policy-source.ts";
 import { readPatterns } from "./read-patterns.ts";
+import { type SecretSource, readSecretRules } from "./secret-rules.ts";
 import type { Layout } from "./split-lines.ts";
 
-export interface DialectSource {
+export interface DialectSource extends SecretSource {
   readonly patterns?: readonly string[];
   readonly ignore?: readonly string[];
-  readonly blocks?: readonly { readonly start: string; readonly end?: string }[];
+  readonly keep?: readonly string[];
+  readonly blocks?: readonly { readonly start: string; readonly end?: string; readonly until?: string }[];
+  readonly brackets?: readonly { readonly start: string; readonly end: string }[];
+  readonly sections?: string;
+  readonly separator?: string;
+  readonly continuation?: string;
+  readonly depth?: number;
   readonly refused?: readonly string[];
   readonly secretCommands?: readonly { readonly line: string; readonly send: string }[];
   readonly indent?: number;
@@ -48,15 +55,13 @@ export interface Dialect extends Layout {
 
 /** Throws CliTextError for an invalid pattern. */
 export function readDialect(source: DialectSource): Dialect {
-  const { patterns = [], ignore = [], blocks = [], refused = [], indent = 1, ordered = false, daemons = [] } = source;
-  const regExp = (text: string): RegExp => new RegExp(text, "u");
-  const root = cachedPatterns(patterns, ordered, source.negation);
+  const { refused = [], indent = 1, daemons = [] } = source;
+  const root = cachedPatterns(source);
   return {
+    ...readLayout(source),
     root,
     negation: root.negation,
     reset: source.reset,
-    ignore: ignore.map(regExp),
-    blocks: blocks.map(({ start, end }) => ({ start: regExp(start), end })),
     refused: refused.map(regExp),
     secretCommands: (source.secretCommands ?? []).map(({ line, send }) => ({ line: regExp(line), send })),
     indent: " ".repeat(indent),
@@ -69,14 +74,34 @@ export function readDialect(source: DialectSource): Dialect {
   };
 }
 
-const KEPT_PATTERNS = 16;
+function readLayout(source: DialectSource): Layout {
+  const { ignore = [], keep = [], blocks = [], brackets = [], sections, separator, continuation } = source;
+  return {
+    ignore: ignore.map(regExp),
+    keep: keep.map(regExp),
+    blocks: blocks.map(({ start, end, until }) => ({ start: regExp(start), end, until })),
+    brackets: brackets.map(({ start, end }) => ({ start: regExp(start), end })),
+    sections: sections === undefined ? undefined : regExp(sections),
+    separator,
+    continuation,
+    secrets: readSecretRules(source),
+  };
+}
+
+function regExp(text: string): RegExp {
+  return new RegExp(text, "u");
+}
+
+const KEPT_PATTERNS = 32;
 const parsed = new Map<string, Pattern>();
 
 /** A profile and the modules of its devices have the same patterns, and a large dialect is costly to parse. */
-function cachedPatterns(texts: readonly string[], isOrdered: boolean, negation: string | undefined): Pattern {
+function cachedPatterns(source: DialectSource): Pattern {
+  const { patterns = [], ordered = false, negation = "no", depth, broadSecrets, secretLines, opaqueSecrets } = source;
+  const settings = JSON.stringify([ordered, negation, depth, broadSecrets, secretLines, opaqueSecrets]);
   if (parsed.size > KEPT_PATTERNS) parsed.clear();
-  return getOrCreate(parsed, [isOrdered, negation, ...texts].join("\0"), () =>
-    readPatterns(texts, isOrdered, negation),
+  return getOrCreate(parsed, [settings, ...patterns].join("\0"), () =>
+    readPatterns(patterns, ordered, { negation, depth, secrets: readSecretRules(source) }),
   );
 }
 
@@ -105,6 +130,8 @@ export function dialectModule(source: DialectSource): string {
     ...nestedKeys(source.hiddenState).sort(),
     ...nestedKeys(source.reads).sort(),
     ...nestedKeys(source.secretCommands).sort(),
+    ...nestedKeys(source.secretLines).sort(),
+    "until",
   ];
   const json = JSON.stringify(source, keys).replaceAll("'", "\\u0027");
   return [
@@ -123,7 +150,7 @@ function nestedKeys(value: unknown): string[] {
   return Object.entries(value).flatMap(([key, member]) => [key, ...nestedKeys(member)]);
 }
 
-function statement({ name, kind, keys, value, has, isOrdered, children }: Pattern): string {
+function statement({ name, kind, keys, value, has, isOrdered, children, secrets }: Pattern): string {
   if (kind === "numbers") return `container ${name} { presence line; leaf-list ${NUMBER} { type uint16; } }`;
   if (kind === "leaf")
     return `leaf ${name} { ${value ? typeOf(value) : `type ${has.toggle === undefined ? "empty" : "boolean"};`} }`;
@@ -133,6 +160,7 @@ function statement({ name, kind, keys, value, has, isOrdered, children }: Patter
     isOrdered ? "ordered-by user;" : [],
     keys.map((key) => `leaf ${key.name} { ${typeOf(key)} }`),
     value ? `leaf ${value.name} { ${typeOf(value)} mandatory ${String(value.isOptional !== true)}; }` : [],
+    secrets === undefined || secrets.opaque.length === 0 ? [] : `leaf ${OPAQUE} { type string; cli:secret; }`,
     has.text === undefined ? [] : `leaf ${BODY} { type string; }`,
     Array.from(children.values(), (child) => `\n${statement(child)}`),
     "}",

@@ -3,6 +3,7 @@ import { getOrCreate, grouped } from "../../model/grouped.ts";
 import { matchGrammar } from "./grammar/match-grammar.ts";
 import { readNumbers } from "./number-set.ts";
 import { type Pattern, type Slot, type Token, UNMATCHED, hasOptionalClause, isBlock, isInnerText } from "./pattern.ts";
+import { hiddenStart } from "./secret-rules.ts";
 import { hasSecretWord, secretStart } from "./secret-words.ts";
 import { type Word, joinWords } from "./words.ts";
 
@@ -29,6 +30,8 @@ export interface MatchOptions {
   readonly absence: "none" | "declared" | "any";
   readonly hasChildren?: boolean;
   readonly hasBody?: boolean;
+  /** The lines of the enclosing blocks, outermost first. They may show that a line has a secret. */
+  readonly above?: readonly string[];
   /** The top-level lines of the configuration. Some change a default. */
   readonly globals?: ReadonlySet<string>;
   /** Accepts keywords as a device does: abbreviated, and in any case. */
@@ -80,15 +83,19 @@ function bestMatch(parent: Pattern, words: readonly Word[], options: MatchOption
     const inner = group && matchLine(pattern, isNegated ? [no, ...rest] : rest, options);
     if (group !== undefined && inner !== undefined) return { ...inner, groups: [group, ...inner.groups] };
   }
-  const step = unmatchedStep(parent, words, options.hasChildren === true);
+  const step = unmatchedStep(parent, words, options);
   return step && { groups: [], step, isAbsent: false, words };
 }
 
-export function unmatchedStep(parent: Pattern, words: readonly Word[], hasChildren: boolean): Step | undefined {
+export function unmatchedStep(
+  parent: Pattern,
+  words: readonly Word[],
+  { hasChildren = false, above = [] }: Pick<MatchOptions, "hasChildren" | "above">,
+): Step | undefined {
   const pattern = parent.children.get(UNMATCHED);
   const text = joinWords(words);
   // In a key chain, this is the number of a key.
-  const start = hasChildren && /^key \d+$/u.test(text) ? undefined : hiddenFrom(parent, words);
+  const start = hasChildren && /^key \d+$/u.test(text) ? undefined : hiddenFrom(parent, words, above);
   return (
     pattern && {
       pattern,
@@ -99,7 +106,7 @@ export function unmatchedStep(parent: Pattern, words: readonly Word[], hasChildr
 }
 
 /** The offset of the secret in a line without a pattern. A line that starts as a `secret-word` pattern has one too. */
-function hiddenFrom(parent: Pattern, words: readonly Word[]): number | undefined {
+function hiddenFrom(parent: Pattern, words: readonly Word[], above: readonly string[]): number | undefined {
   const options = { absence: "none" } as const;
   const starts = candidates(parent, words, options).flatMap((pattern) => {
     const { value, tokens } = pattern;
@@ -108,7 +115,7 @@ function hiddenFrom(parent: Pattern, words: readonly Word[]): number | undefined
     const fits = at < words.length && stepOf(pattern, words.slice(0, at), options, tokens.slice(0, at)) !== undefined;
     return fits ? joinWords(words).length - joinWords(words.slice(at)).length : [];
   });
-  const guessed = secretStart(joinWords(words));
+  const guessed = hiddenStart(parent.children.get(UNMATCHED)?.secrets, joinWords(words), above);
   return starts.length === 0 ? guessed : Math.min(...starts, guessed ?? Infinity);
 }
 

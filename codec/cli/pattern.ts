@@ -2,6 +2,7 @@
 import type { Term } from "./grammar/term.ts";
 import type { Selector } from "./patterns/selector.ts";
 import type { Template } from "./patterns/template.ts";
+import type { SecretRules } from "./secret-rules.ts";
 
 /** These take one word. */
 export const WORD_TYPES: Readonly<Record<string, RegExp>> = {
@@ -144,6 +145,8 @@ export interface Pattern {
   readonly spellings: readonly Spelling[];
   /** The dialect's negation word. */
   readonly negation: string;
+  /** Only of the list of unmatched lines. */
+  readonly secrets?: SecretRules | undefined;
   /** Its place among its siblings, which is the order of writing. */
   readonly rank: number;
   /** Set if it is declared before `@fallback`. A fallback takes no line from a pattern that is declared after that. */
@@ -158,6 +161,8 @@ export const CLI_MODULE = "tenure-cli";
 export const UNMATCHED = "line";
 /** The leaf of a text block. */
 export const BODY = "body";
+/** Takes the place of an unmatched line's secret, if that differs in each read. */
+export const OPAQUE = "opaque-secret";
 /** The leaf-list of a number set. */
 export const NUMBER = "id";
 /** The key that stands for the secret of a line with `%identifies`. */

@@ -42,6 +42,7 @@ export function textWithBody(
   delimiters: readonly string[] = ["^C", "#", "@", "~"],
 ): string {
   if (body === undefined) return text;
+  if (blocks.some(({ start, until }) => until !== undefined && start.test(text))) return text + body;
   const isDelimited = blocks.some(({ start, end }) => end === undefined && start.test(`${text} ^C`));
   const last = blocks.find(({ start, end }) => end !== undefined && (start.test(text) || start.test(` ${text}`)))?.end;
   if (last !== undefined && !(isDelimited && (body.startsWith("\n") || !body.endsWith("\n"))))
@@ -61,14 +62,22 @@ export function withRanges(lines: readonly PrintedLine[]): readonly PrintedLine[
   });
 }
 
+/** Empty if indentation alone ends it. A secret may hide the words that start a bracket. */
+function endOfBlock({ brackets = [] }: Dialect, { pattern, text }: PrintedLine, hasLines: boolean): string {
+  const bracket = brackets.find(({ start }) => start.test(text)) ?? (hasLines ? brackets.at(-1) : undefined);
+  return String(pattern.has.exit ?? bracket?.end ?? "");
+}
+
 /** With an `order`, the lines of a range are not joined. */
 export function configText(dialect: Dialect, roots: Children, order?: Order): string {
+  const { separator = "!" } = dialect;
   const block = (parent: Pattern, children: Children, indent: string): string =>
     (order === undefined ? withRanges(linesIn(parent, children)) : linesIn(parent, children, "", order))
       .map((line) => {
         const below = block(line.pattern, childrenIn(line.node), indent + dialect.indent);
-        const exit = line.pattern.has.exit === undefined ? "" : `${indent}${String(line.pattern.has.exit)}\n`;
-        return `${indent}${withBody(dialect, line)}\n${below}${exit}${indent === "" && below !== "" ? "!\n" : ""}`;
+        const ends = [endOfBlock(dialect, line, below !== ""), indent === "" && below !== "" ? separator : ""];
+        const last = ends.map((each) => each && `${indent}${each}\n`).join("");
+        return `${indent}${withBody(dialect, line)}\n${below}${last}`;
       })
       .join("");
   return block(dialect.root, roots, "");

@@ -11,14 +11,17 @@ import {
   BODY,
   CLI_MODULE,
   NUMBER,
+  OPAQUE,
   type Pattern,
   UNMATCHED,
   idOf,
   isIdentified,
   needsChild,
   repeatedKey,
+  withoutCount,
 } from "./pattern.ts";
 import { withoutRanges } from "./ranges.ts";
+import { isOpaque } from "./secret-rules.ts";
 import { CliTextError, type Line } from "./split-lines.ts";
 import { type Statement, bodyOf, keysIn, ownText, statementsIn } from "./statements.ts";
 import { parseValue } from "../../model/values/canonical-value.ts";
@@ -77,24 +80,29 @@ export function literalChains(
   return trace.chains;
 }
 
-function addLines(place: Place, lines: readonly Line[]): void {
+function addLines(place: Place, lines: readonly Line[], above: readonly string[] = []): void {
   const absence = place.isVerbatim ? "none" : "declared";
   for (const line of place.isVerbatim ? lines : singleLines(place.pattern, lines)) {
     const options = {
       absence,
+      above,
       globals: place.globals,
       hasChildren: line.children.length > 0,
       hasBody: line.body !== undefined,
     } as const;
     const match = matchLine(place.pattern, wordsOf(line.text), options);
     if (match === undefined && place.trace !== undefined) continue;
-    if (match === undefined) throw new CliTextError(line, "the line is nested too deeply; add a pattern for its block");
+    if (match === undefined)
+      throw new CliTextError(
+        line,
+        "the line is nested too deeply; add a pattern for its block, or raise dialect.depth",
+      );
     if (match.isAbsent) continue;
     const inner = match.groups.reduce((at, group) => inside(at, group.pattern, merged(at, nodeOf(at, group))), place);
     const step = freeStep(inner, match, line);
     const node = merged(inner, nodeOf(inner, step, line.body));
     inner.trace?.chains.set(line, [...inner.trace.above, { pattern: step.pattern, node }]);
-    if (line.children.length > 0) addLines(inside(inner, step.pattern, node), line.children);
+    if (line.children.length > 0) addLines(inside(inner, step.pattern, node), line.children, [...above, line.text]);
     if (!place.isVerbatim && needsChild(step.pattern) && childrenIn(node).size === 0) inner.nodes.delete(nodeKey(node));
   }
 }
@@ -118,7 +126,7 @@ function freeStep(place: Place, { step, words }: Match, line: Line): Step {
     );
   };
   if (fits(step)) return step;
-  let other = step.pattern.name === UNMATCHED ? step : (unmatchedStep(place.pattern, words, false) ?? step);
+  let other = step.pattern.name === UNMATCHED ? step : (unmatchedStep(place.pattern, words, {}) ?? step);
   if (other !== step && step.pattern.value?.type === "secret") {
     const at = step.pattern.tokens.indexOf(step.pattern.value);
     other = { ...other, keys: [joinWords(words.slice(0, at))], value: joinWords(words.slice(at)) || undefined };
@@ -168,7 +176,7 @@ export function nodeOf(context: Context, step: Step, body?: string): DataNode {
   const children = childrenOf(
     pattern.kind === "numbers"
       ? (readNumbers(value?.replace(/^add /u, "") ?? "") ?? []).flatMap((each) => leaf(NUMBER, String(each)))
-      : [...leaf(pattern.value?.name, value), ...leaf(BODY, body)],
+      : [...leaf(valueLeaf(step), value), ...leaf(BODY, body)],
   );
   if (own.kind === "container") return { kind: "container", schema: own, children };
   return {
@@ -177,6 +185,11 @@ export function nodeOf(context: Context, step: Step, body?: string): DataNode {
     keys: own.keys.map((key, at) => valueOf(schema, key, keys[at] ?? "")),
     children,
   };
+}
+
+function valueLeaf({ pattern: { secrets, value: slot }, keys: [text = ""], value = "" }: Step): string | undefined {
+  if (secrets === undefined || value === "") return slot?.name;
+  return isOpaque(secrets, `${withoutCount(text)} ${value}`.trimStart()) ? OPAQUE : slot?.name;
 }
 
 /** A step from a path has its identity already. */

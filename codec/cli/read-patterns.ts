@@ -4,7 +4,7 @@ import { readGrammar } from "./grammar/read-grammar.ts";
 import { NotationError } from "./grammar/term.ts";
 import { BUILT_IN_TYPES } from "./grammar/word-types.ts";
 import { BODY, type Pattern, type Rule, type Spelling, type Token, UNMATCHED, isInnerText } from "./pattern.ts";
-import { type Draft, finished, shapeProblem, slotsOf } from "./patterns/draft.ts";
+import { type Draft, type Traits, finished, shapeProblem, slotsOf } from "./patterns/draft.ts";
 import { markFallbacks } from "./patterns/fallbacks.ts";
 import { type Fragments, type PatternLine, withFragments } from "./patterns/fragments.ts";
 import { type Declared, readCondition, readRules, selectorOf } from "./patterns/rule.ts";
@@ -26,7 +26,11 @@ interface Section {
 const IDENTIFIER = /^[a-z_][\w.-]*$/iu;
 
 /** A later pattern extends the earlier one of its name. Throws CliTextError. */
-export function readPatterns(texts: readonly string[], isOrdered: boolean, negation = "no"): Pattern {
+export function readPatterns(
+  texts: readonly string[],
+  isOrdered: boolean,
+  traits: Traits = { negation: "no" },
+): Pattern {
   const has: Draft["has"] = { block: true, ...(isOrdered && { ordered: true }) };
   const root: Draft = { tokens: [], has, ownRules: [], spellings: [], children: new Map() };
   const declared: Declared = { types: new Map(BUILT_IN_TYPES), selectors: new Map() };
@@ -35,7 +39,7 @@ export function readPatterns(texts: readonly string[], isOrdered: boolean, negat
     const lines = splitLines(text, { ignore: [/^\s*#/u], blocks: [] });
     addLines(root, withFragments(lines, fragments), [], declared);
   }
-  return finished("", root, negation);
+  return finished("", root, traits);
 }
 
 function addLines(parent: Draft, lines: readonly PatternLine[], outer: readonly Draft[], declared: Declared): void {

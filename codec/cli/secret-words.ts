@@ -19,6 +19,10 @@ const INTRODUCERS = [
 const HARMLESS =
   /^(?:description|remark|!!|(?:sequence )?\d+ remark|key chain|ntp (?:server|peer|trusted-key)|(?:no )?password (?:encryption |strength|minimum|policy)|ip ssh (?:server|client) algorithm)/u;
 
+export function isHarmless(line: string): boolean {
+  return HARMLESS.test(line);
+}
+
 /** Whether a word is a secret by its form, whatever precedes it. */
 export function hasSecretWord(text: string): boolean {
   return SECRET_WORD.test(text) || FINGERPRINT.test(text);
@@ -29,7 +33,7 @@ export function secretStart(line: string): number | undefined {
   const shown = FINGERPRINT.exec(line);
   if (shown !== null) return shown.index;
   // Only text with a secret has several rows.
-  const matches = [SECRET_WORD, /(?=\n)/u, ...(HARMLESS.test(line) ? [] : INTRODUCERS)].map((each) => each.exec(line));
+  const matches = [SECRET_WORD, /(?=\n)/u, ...(isHarmless(line) ? [] : INTRODUCERS)].map((each) => each.exec(line));
   const starts = matches.flatMap((match) => (match === null ? [] : match.index + match[0].length));
   return starts.length === 0 ? undefined : Math.min(...starts);
 }

@@ -1,6 +1,8 @@
 /** Configuration text as nested lines. Text blocks are taken out before indentation counts. */
 import { type Result, failure, ok, sourceError } from "../../model/diagnostic.ts";
-import { secretStart } from "./secret-words.ts";
+import { type Nesting, Outline } from "./outline.ts";
+import { type SecretRules, hiddenStart } from "./secret-rules.ts";
+import { hasSecretWord, secretStart } from "./secret-words.ts";
 
 export interface Line {
   readonly text: string;
@@ -15,12 +17,19 @@ export interface TextBlock {
   readonly start: RegExp;
   /** Its last line. Undefined: the character after the match of `start` is a delimiter. */
   readonly end?: string | undefined;
+  /** Instead, an expression for its last row, in which `$1` is the first group of `start`. The rows are kept as they are. */
+  readonly until?: string | undefined;
 }
 
-export interface Layout {
+export interface Layout extends Nesting {
   /** Tested on a line with its indentation. */
   readonly ignore: readonly RegExp[];
+  /** Exceptions to `ignore`. */
+  readonly keep?: readonly RegExp[];
   readonly blocks: readonly TextBlock[];
+  /** At the end of a row, it joins the next row to the line. */
+  readonly continuation?: string | undefined;
+  readonly secrets?: SecretRules;
 }
 
 export class CliTextError extends Error {
@@ -47,28 +56,33 @@ export function located<T>(source: string, work: () => T, linesBefore = 0): Resu
   }
 }
 
-const MAX_DEPTH = 32;
+export const MAX_DEPTH = 32;
 const PRIVATE_KEY = /-----BEGIN [A-Z ]*PRIVATE KEY-----/u;
+/** Its words introduce no secret. */
+const PUBLIC_TEXT = /^(?:\S*banner|header) |-----BEGIN CERTIFICATE/u;
 
-/** Throws CliTextError for a text block that does not end. */
-export function splitLines(text: string, { ignore, blocks }: Layout): readonly Line[] {
+/** Throws CliTextError for a block that does not end. */
+export function splitLines(text: string, layout: Layout): readonly Line[] {
   const rows = printable(text).split("\n");
-  const top: Line[] = [];
-  const open: { readonly indent: number; readonly children: Line[] }[] = [];
+  const outline = new Outline(layout);
   for (let at = 0; at < rows.length; at += 1) {
     const row = rows[at]?.trimEnd() ?? "";
-    if (row === "" || ignore.some((each) => each.test(row))) continue;
-    const indent = row.search(/\S/u);
-    while ((open.at(-1)?.indent ?? -1) >= indent) open.pop();
-    const block = blocks.find(({ start }) => start.test(open.length === 0 ? row.trimStart() : row));
-    const content = block === undefined ? plainAt(rows, at) : blockAt(rows, at, block);
-    const line = { text: content.text, body: content.body, number: at + 1, children: [] };
-    (open.at(-1)?.children ?? top).push(line);
-    if (block === undefined) open.push({ indent, children: line.children });
-    if (open.length > MAX_DEPTH) throw new CliTextError(line, "the line is nested too deeply");
+    if (row === "" || outline.close(row) || isIgnoredRow(layout, row)) continue;
+    outline.moveTo(row);
+    const block = layout.blocks.find(({ start }) => start.test(outline.depth === 0 ? row.trimStart() : row));
+    const content = block === undefined ? plainAt(rows, at, layout) : blockAt(rows, at, block);
+    const shown = block?.until === undefined ? content : joinedIfSecret(content, layout, outline.above);
+    const line = { text: shown.text, body: shown.body, number: at + 1 };
+    outline.add(row, line, block !== undefined);
+    if (outline.depth > MAX_DEPTH) throw new CliTextError(line, "the line is nested too deeply");
     at = content.last;
   }
-  return top;
+  if (outline.unclosed === undefined) return outline.top;
+  throw new CliTextError(outline.unclosed, "a block starts here and does not end; the text may be truncated");
+}
+
+export function isIgnoredRow({ ignore, keep = [] }: Layout, row: string): boolean {
+  return ignore.some((each) => each.test(row)) && !keep.some((each) => each.test(row));
 }
 
 /** Control characters appear in caret notation, as IOS shows the delimiter of a banner. */
@@ -83,8 +97,9 @@ function printable(text: string): string {
 type Content = Pick<Line, "text" | "body"> & { readonly last: number };
 
 /** The rows of a private key are one line, so that all of them count as its secret. */
-function plainAt(rows: readonly string[], at: number): Content {
+function plainAt(rows: readonly string[], at: number, { continuation }: Layout): Content {
   const row = rows[at] ?? "";
+  if (continuation !== undefined && row.endsWith(continuation)) return continuedAt(rows, at, continuation);
   if (!PRIVATE_KEY.test(row)) return { text: row.trim(), last: at };
   const last = endOf(rows, at, at, (each) => each.includes("-----END"));
   return {
@@ -96,7 +111,33 @@ function plainAt(rows: readonly string[], at: number): Content {
   };
 }
 
-function blockAt(rows: readonly string[], at: number, { start, end }: TextBlock): Content {
+function continuedAt(rows: readonly string[], at: number, mark: string): Content {
+  const last = endOf(rows, at, at, (each) => each !== "" && !each.endsWith(mark));
+  const parts = rows.slice(at, last).map((each) => each.slice(0, -mark.length));
+  const text = [...parts, rows[last] ?? ""].map((each) => each.trimStart()).join("");
+  return { text: text.trimEnd(), last };
+}
+
+/** The body is all that follows the first row's last word. */
+function verbatimAt(rows: readonly string[], at: number, start: RegExp, until: string): Content {
+  const row = rows[at]?.trimStart() ?? "";
+  const text = row.trimEnd();
+  const group = (start.exec(text)?.[1] ?? "").replace(/[$()*+./?[\\\]^{|}]/gu, "\\$&");
+  const end = new RegExp(until.split("$1").join(group), "u");
+  const last = endOf(rows, at, at + 1, (each) => end.test(each));
+  return { text, body: [row.slice(text.length), ...rows.slice(at + 1, last + 1)].join("\n").trimEnd(), last };
+}
+
+/** A body is readable. With a secret in any row, all rows are one line, whose end is encrypted. */
+function joinedIfSecret(content: Content, { secrets }: Layout, above: readonly string[]): Content {
+  const { text, body = "", last } = content;
+  const hasSecret = (row: string): boolean => hiddenStart(secrets, row.trim(), above) !== undefined;
+  const isSecret = hasSecret(text) || body.split("\n").some(PUBLIC_TEXT.test(text) ? hasSecretWord : hasSecret);
+  return isSecret ? { text: text + body, last } : content;
+}
+
+function blockAt(rows: readonly string[], at: number, { start, end, until }: TextBlock): Content {
+  if (until !== undefined) return verbatimAt(rows, at, start, until);
   const row = rows[at]?.trimStart() ?? "";
   if (end !== undefined) {
     const last = endOf(rows, at, at + 1, (each) => each.trim() === end);

@@ -3,7 +3,7 @@ import { sortNaturally } from "../../model/natural-order.ts";
 import { type Children, type DataNode, childrenIn, nodeKey } from "../../model/tree.ts";
 import { type Value, displayValue } from "../../model/value.ts";
 import { numbersText } from "./number-set.ts";
-import { BODY, type Pattern, type Token, UNMATCHED, hasOptionalClause, idOf, withoutCount } from "./pattern.ts";
+import { BODY, OPAQUE, type Pattern, type Token, UNMATCHED, hasOptionalClause, idOf, withoutCount } from "./pattern.ts";
 
 export interface Statement {
   readonly pattern: Pattern;
@@ -33,7 +33,8 @@ export function inPatternOrder(statements: readonly Statement[]): readonly State
 }
 
 export function valueIn({ pattern, node }: Statement): Value | undefined {
-  const leaf = node.kind === "leaf" ? node : childrenIn(node).get(idOf(pattern.value?.name ?? ""));
+  const named = (name = ""): DataNode | undefined => childrenIn(node).get(idOf(name));
+  const leaf = node.kind === "leaf" ? node : (named(pattern.value?.name) ?? (pattern.secrets && named(OPAQUE)));
   return leaf?.kind === "leaf" ? leaf.value : undefined;
 }
 

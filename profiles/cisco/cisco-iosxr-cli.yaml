@@ -19,6 +19,7 @@ shell:
     patterns: ['^(?<name>\S+) is .*, line protocol is (?:administratively )?(?<state>\w+)']
 
 dialect:
+  broadSecrets: false
   ordered: false
   ignore: ['^\s*!', '^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) \w{3} +\d+ [\d:.]+ \S+$']
   blocks:

@@ -18,6 +18,7 @@ shell:
     patterns: ['^(?<name>\S+) is (?:up, line protocol is )?(?<state>up|down)']
 
 dialect:
+  broadSecrets: false
   ordered: false
   indent: 2
   ignore: ['^\s*!']

@@ -15,7 +15,7 @@ import type {
   ReadOutput,
   TraceSession,
 } from "../capability.ts";
-import { EnableRefusedError, ProviderError } from "../error.ts";
+import { ProviderError } from "../error.ts";
 import type { ReadState } from "../read-state.ts";
 import { type ReadConfig, digestOfParts, readsOf } from "../read.ts";
 import type { ProviderRegistry } from "../registry.ts";
@@ -25,10 +25,13 @@ import { loginGreeting } from "./access/login-greeting.ts";
 import { portsIn } from "./access/route-output.ts";
 import type { Ends } from "./access/session-ends.ts";
 import { traceSession } from "./access/trace-session.ts";
+import { EXEC_PROMPT, execTerminal } from "./exec-terminal.ts";
+import { identityRows } from "./identity.ts";
+import { awaitLogin, prepare } from "./login.ts";
 import { groupsIn } from "./output-groups.ts";
 import { readRunning, runningDaemons } from "./read-running.ts";
 import { readStatus } from "./read-status.ts";
-import { Shell, matchesAny, rowsOf } from "./shell.ts";
+import { Shell, matchesAny, refusedSetup } from "./shell.ts";
 import { cliWriter, mechanismOf } from "./write/cli-writer.ts";
 
 const ipAddress = z.union([z.ipv4(), z.ipv6()], "expected an IP address");
@@ -76,15 +79,19 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
       signal,
       deadline,
       timeouts: replyTimeouts(profile),
-      rules,
+      rules: rules.terminal === false ? { ...rules, prompt: `^${EXEC_PROMPT}$` } : rules,
       maxMessageBytes: request.maxMessageBytes,
       onExchange: request.onExchange,
       skippedReads: z.string().safeParse(profile.options?.["skipReads"]).data?.split(","),
     };
-    const shell = new Shell(await connection.openShell(), options);
-    const login = await shell.send(undefined, { until: shell.isPrompt });
+    const shell = new Shell(
+      rules.terminal === false ? execTerminal(connection.exec) : await connection.openShell(),
+      options,
+    );
+    const loginMessage = await awaitLogin(shell);
     await prepare(shell, request);
     const mechanism = await mechanismOf(shell, rules);
+    const warnings = [...refusedSetup(shell), ...(mechanism?.warning === undefined ? [] : [mechanism.warning])];
     return {
       target,
       address,
@@ -95,8 +102,8 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
       listModules: async () => ({
         modules: [{ name: CLI_MODULE, role: "implement" }],
         release: JSON.stringify(profile.options?.["disabledDaemons"]),
-        ...(mechanism?.warning !== undefined && { warnings: [mechanism.warning] }),
-        identity: rules.version === undefined ? [] : rowsOf(await shell.run(rules.version)),
+        ...(warnings.length > 0 && { warnings }),
+        identity: await identityRows(shell, profile.name === cliProvider.profiles[0].name),
       }),
       fetchModule: async ({ name }) =>
         name === CLI_MODULE ? dialectModule({ ...dialect, daemons: await runningDaemons(shell, rules) }) : undefined,
@@ -109,7 +116,7 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
         traceSession({
           rules: access,
           run: (command) => shell.run(command, { timeout: "read" }),
-          loginMessage: login.output,
+          loginMessage,
           pause: (ms) => setTimeout(ms),
           greeting: () =>
             loginGreeting(connection.openShell, {
@@ -139,34 +146,4 @@ function dialectDigest(dialect: DialectSource): string {
 function statedEnds({ profile }: ConnectRequest): Ends {
   const stated = (name: string): string | undefined => ipAddress.safeParse(profile.options?.[name]).data;
   return { source: stated("managementSource"), address: stated("managementAddress") };
-}
-
-/** A login banner may imitate a prompt, so only one that follows the echo of a command counts. */
-export async function prepare(
-  shell: Shell,
-  { profile: { shell: rules = {} }, credentials }: ConnectRequest,
-): Promise<void> {
-  for (const command of rules.setup ?? []) await shell.runAndLearn(command);
-  if (shell.prompt.endsWith(">") && (rules.enable ?? credentials.enable !== undefined))
-    await enable(shell, credentials);
-}
-
-async function enable(shell: Shell, { enable: password, enableGate }: ConnectRequest["credentials"]): Promise<void> {
-  // A log message may follow on the same line.
-  const asks = (line: string): boolean => /password:$|^password: .*%\w+-\d-\w+:/iu.test(line);
-  const until = (line: string): boolean => asks(line) || shell.isPrompt(line);
-  // An abandoned password prompt may count as a failure too.
-  await enableGate?.enter();
-  await shell.runAndLearn("enable", { until });
-  if (asks(shell.prompt) && password !== undefined && !/\p{Cc}/u.test(password))
-    await shell.runAndLearn(password, { until, echo: "", shown: "enable", secrets: [password] });
-  if (shell.prompt.endsWith("#")) {
-    enableGate?.accepted();
-    return;
-  }
-  throw new EnableRefusedError({
-    code: "AuthenticationFailed",
-    message: `${shell.target} ${password === undefined ? "needs an enable password" : "refused the enable password"}`,
-    remedy: "set enable in the credentials, or PREFIX_ENABLE for env:PREFIX",
-  });
 }

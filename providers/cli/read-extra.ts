@@ -6,7 +6,7 @@ import { type Line, splitLines } from "../../codec/cli/split-lines.ts";
 import { ProviderError } from "../error.ts";
 import { deviceText } from "../transport/device-text.ts";
 import { type Groups, groupsIn, recordsOf, refusalIn, valuesOf } from "./output-groups.ts";
-import { type Shell, rowsOf } from "./shell.ts";
+import { type Shell, rowsOf, samePrompt } from "./shell.ts";
 import { filled, sessionCommands } from "./write/session-commands.ts";
 
 const GROUP = /\{(\w+)\}/gu;
@@ -49,7 +49,7 @@ async function readRows(shell: Shell, read: ExtraRead, prompt: string): Promise<
   const rows: string[] = [];
   for (const rule of read.commands) {
     const command = prompt === shell.prompt ? rule.command : filled(exec, { command: rule.command });
-    const output = await shell.run(command, { timeout: "read", until: (line) => line === prompt });
+    const output = await shell.run(command, { timeout: "read", until: (line) => samePrompt(line, prompt) });
     const refusal = refusalIn(output);
     const isDenied = /uthorization (?:failed|denied)/u.test(output);
     if (!isDenied && hasMatch(read.unsupported, rowsOf(output))) return [];

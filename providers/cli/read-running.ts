@@ -2,7 +2,7 @@
 import { type Dialect, dialectOf } from "../../codec/cli/dialect.ts";
 import { treeOfLines } from "../../codec/cli/read-lines.ts";
 import { type Line, located, splitLines } from "../../codec/cli/split-lines.ts";
-import { secretStart } from "../../codec/cli/secret-words.ts";
+import { hiddenStart, isOpaque } from "../../codec/cli/secret-rules.ts";
 import { type Result, formatDiagnostic } from "../../model/diagnostic.ts";
 import type { Schema } from "../../model/schema.ts";
 import type { ShellRules } from "../../plan/device/profile/cli-rules.ts";
@@ -10,7 +10,7 @@ import { ProviderError } from "../error.ts";
 import { type ConfigRead, type RawRead, digestOfParts, withReplyDigest } from "../read.ts";
 import { deviceText } from "../transport/device-text.ts";
 import { withExtraLines } from "./read-extra.ts";
-import { type Shell, matchesAny, rowsOf } from "./shell.ts";
+import { type Shell, matchesAny, refusedSetup, rowsOf, samePrompt } from "./shell.ts";
 
 export function requireDialect({ target }: Shell, schema: Schema): Dialect {
   const dialect = dialectOf(schema);
@@ -22,7 +22,8 @@ export function requireDialect({ target }: Shell, schema: Schema): Dialect {
 export async function readRunning(shell: Shell, rules: ShellRules, schema: Schema): Promise<RawRead> {
   const dialect = requireDialect(shell, schema);
   const { lines: running, output: remarks } = await readLines(shell, rules, dialect);
-  if (rules.end === undefined && textOf(running) !== textOf((await readLines(shell, rules, dialect)).lines))
+  const readAgain = async (): Promise<string> => textOf(dialect, (await readLines(shell, rules, dialect)).lines);
+  if (rules.end === undefined && textOf(dialect, running) !== (await readAgain()))
     throw incomplete(
       shell,
       "two reads in a row differ",
@@ -30,7 +31,7 @@ export async function readRunning(shell: Shell, rules: ShellRules, schema: Schem
     );
   requireDaemons(shell, dialect.daemons, await runningDaemons(shell, rules));
   const lines = await withExtraLines(shell, dialect, running);
-  const digest = digestOfParts([textOf(lines)]);
+  const digest = digestOfParts([textOf(dialect, lines)]);
   return { digest, parse: () => withReplyDigest({ ...configRead(shell, schema, lines), remarks }, digest) };
 }
 
@@ -46,13 +47,21 @@ function configRead(shell: Shell, schema: Schema, lines: readonly Line[]): Confi
   return { datastore: "running", defaultsMode: "explicit", basicMode: "explicit", tree: parsed(shell, tree) };
 }
 
-function textOf(lines: readonly Line[]): string {
-  return lines.map(({ text, body = "", children }) => `${text}\0${body}\0${textOf(children)}\x01`).join("");
+/** Without the secrets that differ in each read. */
+function textOf(dialect: Dialect, lines: readonly Line[]): string {
+  const steady = (text: string): string => (isOpaque(dialect.secrets, text) ? withoutSecret(dialect, text) : text);
+  return lines
+    .map(({ text, body = "", children }) => `${steady(text)}\0${body}\0${textOf(dialect, children)}\x01`)
+    .join("");
+}
+
+function withoutSecret({ secrets }: Dialect, text: string): string {
+  return text.slice(0, hiddenStart(secrets, text));
 }
 
 async function readLines(
   shell: Shell,
-  { show = "", end, failures = [] }: ShellRules,
+  { show = "", header, end, failures = [] }: ShellRules,
   dialect: Dialect,
   prompt = shell.prompt,
 ): Promise<{ readonly lines: readonly Line[]; readonly output: string }> {
@@ -60,17 +69,29 @@ async function readLines(
   let split = located("reply", (): readonly Line[] => []);
   const output = await shell.run(show, {
     timeout: "read",
-    until: (line) => line === prompt,
+    until: (line) => samePrompt(line, prompt),
     isWhole: (text) => (split = located("reply", () => splitLines(text, dialect))).kind === "ok" && hasEnd(text),
   });
   const lines = parsed(shell, split);
   const tests = failures.map((each) => new RegExp(each, "u"));
-  const failure = firstFailure(lines, tests);
+  const failure = firstFailure(lines, tests) ?? (end === undefined ? shortRefusal(output) : undefined);
   if (failure !== undefined)
-    throw incomplete(shell, `"${show}" printed: ${deviceText(failure.slice(0, secretStart(failure)))}`);
+    throw incomplete(shell, `"${show}" printed: ${deviceText(withoutSecret(dialect, failure))}`);
+  if (header !== undefined && !new RegExp(header, "mu").test(output))
+    throw incomplete(shell, `"${show}" printed no row that matches shell.header (${header})`);
   if (!hasEnd(output)) throw incomplete(shell, `its last line is not "${end ?? ""}"`);
   if (end === undefined && lines.length < 2) throw incomplete(shell, `"${show}" printed no configuration`);
   return { lines, output };
+}
+
+const REFUSAL_WORDS =
+  /\b(?:denied|permission|not (?:allowed|permitted|authori[sz]ed)|unauthori[sz]ed|insufficient|unrecogni[sz]ed|unknown|invalid|error|fail(?:ed|ure)?)\b/iu;
+const MAX_REFUSAL_ROWS = 4;
+
+/** No profile knows the words of every refusal, but a configuration is longer than one. */
+function shortRefusal(output: string): string | undefined {
+  const rows = rowsOf(output);
+  return rows.length > MAX_REFUSAL_ROWS ? undefined : rows.find((row) => REFUSAL_WORDS.test(row));
 }
 
 /** A message of the device is a top-level line, or indented below one. */
@@ -120,13 +141,13 @@ function requireDaemons(shell: Shell, recorded: readonly string[], running: read
 }
 
 function incomplete(
-  { target }: Shell,
+  shell: Shell,
   why: string,
   remedy = "repeat the command; check the user's rights and the device's profile",
 ): ProviderError {
   return new ProviderError({
     code: "ProtocolError",
-    message: `the configuration of ${target} was not read whole: ${why}`,
+    message: [`the configuration of ${shell.target} was not read whole: ${why}`, ...refusedSetup(shell)].join("; "),
     remedy,
   });
 }

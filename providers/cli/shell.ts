@@ -1,6 +1,7 @@
 /** One command at a time on a terminal: send it, skip to its echo, and collect the output up to the prompt. */
 import type { Duplex } from "node:stream";
-import { stripVTControlCharacters } from "node:util";
+import { broadSecretStart } from "../../codec/cli/broad-secrets.ts";
+import { secretStart } from "../../codec/cli/secret-words.ts";
 import type { ReplyTimeouts } from "../../plan/device/profile/write-rules.ts";
 import type { ShellRules } from "../../plan/device/profile/cli-rules.ts";
 import { ProviderError } from "../error.ts";
@@ -13,6 +14,7 @@ import {
   remainingMs,
 } from "../transport/limits.ts";
 import { type Exchange, type ExchangeListener, REDACTED } from "../../plan/device-test/transcript.ts";
+import { ReceivedText, lastRow } from "./received-text.ts";
 
 export interface Reply {
   readonly output: string;
@@ -30,6 +32,8 @@ export interface Expectation {
   readonly echo?: string;
   /** Gets the last line, and the text before it. Default: the exact prompt. */
   readonly until?: (line: string, before: string) => boolean;
+  /** A last line that ends the reply if nothing follows it for a moment. */
+  readonly untilSilent?: (line: string) => boolean;
   /** False if the prompt may be a part of the output, as in a banner. The reply then ends only after a silence. */
   readonly isWhole?: (output: string) => boolean;
 }
@@ -44,10 +48,13 @@ export interface ShellOptions extends SessionLimits {
   readonly onExchange?: ExchangeListener | undefined;
 }
 
-const TAIL = 600;
+/** As `shown`, it names the wait for the first prompt. */
+export const LOGIN = "the login";
 const SILENCE_MS = 2000;
-const PAGER = /^\W*more\b.{0,12}--\W*$/iu;
+const MOMENT_MS = 500;
 const QUESTION = /[?:]$|\?\s*[[(].*[\])]$|\[confirm\]$|\by(?:es)?\/no?\b|\bpress .*(?:key|enter|return)/iu;
+/** A row that may wait for input, unlike a line of configuration. */
+const WAITING = /[#>$%:?\]-]$|\b(?:more|press|continue)\b/iu;
 const MAX_ANSWERS = 100;
 /** A supervisor's number, as in `r1(s1)#`, is no mode. */
 const MODE = String.raw`\((?!s\d\))([^()]+)\)#$`;
@@ -60,10 +67,13 @@ export class Shell {
   roundTripMs = Infinity;
   /** The prompt outside configuration mode. */
   prompt = "";
+  /** By command, the device's reply. */
+  readonly refusedSetup = new Map<string, string>();
   readonly #stream: Duplex;
   readonly #options: ShellOptions;
-  #received = "";
-  #tail = "";
+  #received = new ReceivedText();
+  /** A prompt that the profile does not describe, without its last character. */
+  #learnedStem: string | undefined;
   #lastPrompt = "";
   #failure: ProviderError | undefined;
   #notify: (() => void) | undefined;
@@ -76,8 +86,7 @@ export class Shell {
     this.#options = options;
     const limit = options.maxMessageBytes ?? MAX_REPLY_BYTES;
     stream.setEncoding("utf8").on("data", (text: string) => {
-      this.#received += text;
-      this.#tail = (this.#tail + text).slice(-TAIL);
+      this.#received.add(text);
       if (this.#received.length > limit) this.#fail(configTooLarge(this.target, limit));
       this.#notify?.();
     });
@@ -88,7 +97,18 @@ export class Shell {
   }
 
   readonly isPrompt = (line: string): boolean =>
-    matchesAny([this.rules.prompt ?? "#$"], line) && !(line.endsWith("]") && QUESTION.test(line));
+    (matchesAny([this.rules.prompt ?? "#$"], line) || this.#isLearned(line)) &&
+    !(line.endsWith("]") && QUESTION.test(line));
+
+  /** It also stands for the same prompt at another privilege level. */
+  learnPrompt(line: string): void {
+    this.#learnedStem = line.slice(0, -1);
+  }
+
+  #isLearned(line: string): boolean {
+    const stem = this.#learnedStem;
+    return stem !== undefined && /[#>$%]$/u.test(line) && samePrompt(line, stem + line.slice(-1));
+  }
 
   /** Empty if the prompt names none. */
   modeOf(prompt: string): string {
@@ -113,7 +133,7 @@ export class Shell {
 
   /** Answers the questions that the profile lists. Without a command, it only waits. After any error, the session is over. */
   async send(command: string | undefined, expectation: Expectation): Promise<Reply> {
-    const { shown = command ?? "", until = (line: string) => line === this.prompt } = expectation;
+    const { shown = command ?? "", until = (line: string) => samePrompt(line, this.prompt) } = expectation;
     if (!mayAsk(command, expectation)) return this.#exchange(command, expectation);
     const answerTo = (line: string): string | undefined =>
       this.rules.questions?.find(({ asks, after = "" }) => matchesAny([asks], line) && matchesAny([after], shown))
@@ -139,12 +159,12 @@ export class Shell {
     const started = performance.now();
     const isOpen = this.#failure === undefined;
     if (command !== undefined && isOpen) {
-      this.#received = this.#tail = "";
+      this.#received = new ReceivedText();
       this.#stream.write(`${command}\n`);
     }
     const timer = setTimeout(() => {
-      const lastLine = timeout === "read" ? "" : this.#lastRow(expectation);
-      this.#fail(timedOut(this.target, { command: shown, timeout, limitMs, lastLine }));
+      const lastLine = this.#lastRow(expectation);
+      this.#fail(timedOut(this, { after: describe(shown), timeout, limitMs, lastLine }));
     }, limitMs);
     try {
       const reply = await this.#awaitReply(command, expectation);
@@ -154,7 +174,7 @@ export class Shell {
       return reply;
     } catch (error) {
       // After an earlier failure, the text belongs to another command, perhaps a read or a secret.
-      if (isOpen) this.#record({ command, output: plain(this.#tail).replace(/^.*\n?/u, "") }, expectation);
+      if (isOpen) this.#record({ command, output: this.#received.tail.replace(/^.*\n?/u, "") }, expectation);
       throw error;
     } finally {
       clearTimeout(timer);
@@ -162,23 +182,29 @@ export class Shell {
   }
 
   /** Without the login banner. A device may repeat any part of a secret, so the reply to one is left out too. */
-  #record({ command, output, prompt }: Exchange, { secrets = [], timeout }: Expectation): void {
+  #record({ command, output, prompt }: Exchange, { secrets = [], timeout, shown }: Expectation): void {
     const hasSecret = secrets.length > 0;
     this.#options.onExchange?.({
       command: hasSecret ? REDACTED : command,
-      output: hasSecret || command === undefined ? "" : output,
+      output: hasSecret || shown === LOGIN ? "" : output,
       prompt: prompt && hasSecret ? deviceText(prompt, secrets) : prompt,
       isRead: timeout === "read",
     });
   }
 
   async #awaitReply(command: string | undefined, expectation: Expectation): Promise<Reply> {
-    const { echo = command ?? "", isWhole, until } = expectation;
+    const { echo = command ?? "", isWhole, until, untilSilent } = expectation;
     for (;;) {
       if (this.#failure !== undefined) throw this.#failure;
+      if (this.#received.turnPage()) this.#stream.write(" ");
       const reply = this.#reply(echo, until) ?? (mayAsk(command, expectation) ? this.#gluedReply(echo) : undefined);
       if (reply !== undefined) {
         if (isWhole?.(reply.output) !== false || !(await this.#more(SILENCE_MS))) return reply;
+        continue;
+      }
+      const likely = untilSilent && this.#reply(echo, untilSilent);
+      if (likely !== undefined) {
+        if (!(await this.#more(MOMENT_MS))) return likely;
         continue;
       }
       const isAsking = mayAsk(command, expectation) && this.#reply(echo, (line) => QUESTION.test(line)) !== undefined;
@@ -197,7 +223,7 @@ export class Shell {
   /** Any key might mean yes, so the session is closed instead. */
   #leaveUnanswered(expectation: Expectation): ProviderError {
     const question = this.#lastRow(expectation);
-    const message = `${this.target} asked "${question}" after "${expectation.shown ?? ""}", and Tenure did not answer. To answer it, add it to shell.questions in the profile`;
+    const message = `${this.target} asked "${question}" after ${describe(expectation.shown)}, and Tenure did not answer. To answer it, add it to shell.${expectation.shown === LOGIN ? "loginQuestions" : "questions"} in the profile`;
     this.#fail(new ProviderError({ code: "Unreachable", message }));
     return new ProviderError({
       code: "DeviceRejected",
@@ -206,25 +232,22 @@ export class Shell {
     });
   }
 
-  /** Not the first row: an echo that was cut short may hold a part of a secret. */
-  #lastRow({ secrets }: Expectation): string {
-    const afterFirst = plain(this.#tail).replace(/^.*/u, "");
-    return deviceText(rowsOf(afterFirst).at(-1) ?? "", secrets);
+  /** Not the first row if it is an echo, which may hold a part of a secret. Nor a line of a configuration. */
+  #lastRow({ secrets, shown, timeout }: Expectation): string {
+    const { tail } = this.#received;
+    const row = rowsOf(shown === LOGIN ? tail : tail.replace(/^.*/u, "")).at(-1) ?? "";
+    if (timeout !== "read") return deviceText(row, secrets);
+    const maybeSecret = secretStart(row) !== undefined || broadSecretStart(row, []) !== undefined;
+    return WAITING.test(row) && !maybeSecret ? deviceText(row) : "";
   }
 
-  #reply(echo: string, until: Expectation["until"] = (line) => line === this.prompt): Reply | undefined {
-    const tail = plain(this.#tail);
-    const prompt = tail.slice(tail.lastIndexOf("\n") + 1).trim();
-    if (PAGER.test(prompt)) {
-      const remedy = "put the command that turns paging off in shell.setup of the profile";
-      throw new ProviderError({ code: "ProtocolError", message: `${this.target} pages its output`, remedy });
-    }
+  #reply(echo: string, until: Expectation["until"] = (line) => samePrompt(line, this.prompt)): Reply | undefined {
+    const { tail } = this.#received;
+    const prompt = lastRow(tail).trim();
     if (!until(prompt, tail)) return undefined;
-    const text = plain(this.#received);
-    const start = echo === "" ? 0 : text.indexOf(`${echo}\n`);
-    return start < 0
-      ? undefined
-      : { output: text.slice(start + echo.length, text.lastIndexOf("\n") + 1).replace(/^\n/u, ""), prompt };
+    const { text } = this.#received;
+    const start = outputStart(text, echo);
+    return start === undefined ? undefined : { output: text.slice(start, text.lastIndexOf("\n") + 1), prompt };
   }
 
   #more(limitMs?: number): Promise<boolean> {
@@ -245,8 +268,29 @@ export class Shell {
   }
 }
 
-function plain(text: string): string {
-  return stripVTControlCharacters(text).replace(/[\r\0]/gu, "");
+/** After the row that ends with the echo. Some terminals add a space to it. */
+function outputStart(text: string, echo: string): number | undefined {
+  if (echo === "") return text.startsWith("\n") ? 1 : 0;
+  for (const row of [`${echo}\n`, `${echo} \n`]) {
+    const at = text.indexOf(row);
+    if (at >= 0) return at + row.length;
+  }
+  return undefined;
+}
+
+/** A prompt may mark unsaved changes and count the commands: `* sw1.12 #`. */
+export function samePrompt(a: string, b: string): boolean {
+  const steady = (prompt: string): string => prompt.replace(/^\* ?|\.\d+(?= [#>]$)/gu, "");
+  return a === b || (a !== "" && steady(a) === steady(b));
+}
+
+function describe(shown = ""): string {
+  return shown === LOGIN ? LOGIN : `"${shown}"`;
+}
+
+/** One sentence for each, for a warning or an error. */
+export function refusedSetup({ refusedSetup: refused }: Shell): readonly string[] {
+  return Array.from(refused, ([command, reply]) => `the setup command "${command}" was refused: ${reply}`);
 }
 
 /** A login banner or a configuration can have any text. */
@@ -255,18 +299,21 @@ function mayAsk(command: string | undefined, { timeout }: Expectation): boolean 
 }
 
 interface Wait {
-  readonly command: string | undefined;
+  readonly after: string;
   readonly timeout: string;
   readonly limitMs: number;
   readonly lastLine: string;
 }
 
-function timedOut(target: string, { command, timeout, limitMs, lastLine }: Wait): ProviderError {
-  const after = command === undefined ? "the login" : `"${command}"`;
-  const received = lastLine === "" ? "" : `; its last line was "${lastLine}"`;
+function timedOut(shell: Shell, { after, timeout, limitMs, lastLine }: Wait): ProviderError {
+  const facts = [
+    `${shell.target} showed no prompt within ${formatSeconds(limitMs)} after ${after}`,
+    ...(lastLine === "" ? [] : [`its last line was "${lastLine}"`]),
+    ...refusedSetup(shell),
+  ];
   return new ProviderError({
     code: "Unreachable",
-    message: `${target} showed no prompt within ${formatSeconds(limitMs)} after ${after}${received}`,
+    message: facts.join("; "),
     details: [{ fieldPath: `timeouts.${timeout}`, description: "exceeded" }],
     remedy: `raise timeouts.${timeout}, or correct shell.prompt in the profile`,
   });

@@ -24,6 +24,8 @@ export interface SshConnection {
   readonly openSubsystem: (name: string, options?: { readonly timeoutMs?: number }) => Promise<Duplex>;
   /** Opens a shell on a terminal that is too wide to wrap a line. */
   readonly openShell: () => Promise<Duplex>;
+  /** Runs one command without a terminal. */
+  readonly exec: (command: string) => Promise<Duplex>;
   /** Why the connection ended, once it did; for the message of whoever notices first. Never rejects. */
   readonly ended: Promise<ProviderError>;
   /** Says good-bye and waits until the socket is closed. Safe to call again. */
@@ -53,8 +55,9 @@ export async function connectSsh(options: SshConnectOptions): Promise<SshConnect
     ended,
     destroy,
     openSubsystem: (name, { timeoutMs = defaultSubsystemTimeoutMs } = {}) =>
-      openChannel(client, ended, hop.target, name, timeoutMs),
-    openShell: () => openChannel(client, ended, hop.target, undefined, defaultSubsystemTimeoutMs),
+      openChannel(client, ended, hop.target, { name }, timeoutMs),
+    openShell: () => openChannel(client, ended, hop.target, {}, defaultSubsystemTimeoutMs),
+    exec: (command) => openChannel(client, ended, hop.target, { command }, defaultSubsystemTimeoutMs),
     close: async () => {
       client.end();
       const timer = setTimeout(destroy, closeTimeoutMs);
@@ -79,12 +82,12 @@ async function logInThrough(hop: Hop, options: HandshakeOptions): Promise<Login 
   }
 }
 
-/** Without the name of a subsystem, a shell. */
+/** Without the name of a subsystem or a command, a shell. */
 async function openChannel(
   client: Client,
   ended: Promise<ProviderError>,
   target: string,
-  name: string | undefined,
+  { name, command }: { readonly name?: string; readonly command?: string },
   timeoutMs: number,
 ): Promise<Duplex> {
   const what = name === undefined ? "a shell" : `the subsystem "${name}"`;
@@ -109,7 +112,8 @@ async function openChannel(
         }),
       );
     };
-    if (name === undefined) client.shell({ term: "dumb", cols: 2000, rows: 2000 }, done);
+    if (command !== undefined) client.exec(command, done);
+    else if (name === undefined) client.shell({ term: "dumb", cols: 2000, rows: 2000 }, done);
     else client.subsys(name, done);
   });
   const lost = ended.then((error) => {

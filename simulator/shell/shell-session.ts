@@ -15,6 +15,7 @@ import { SYSTEM_COMMANDS } from "./show/system.ts";
 
 const COMMANDS = [...SYSTEM_COMMANDS, ...IOS_ROLLBACK, ...EOS_SESSIONS, ...SWITCHING_COMMANDS, ...FORWARDING_COMMANDS];
 const PRIVILEGED = /^(?:configure|write|copy|clear|vtp|show (?:\w+-config|archive|configuration|snmp|vtp password))/u;
+export const MORE = " --More-- ";
 const INVALID: Mistake = { mistake: "invalid", reached: 0 };
 
 export class ShellSession {
@@ -37,6 +38,11 @@ export class ShellSession {
 
   get echoes(): boolean {
     return this.#question?.isPassword !== true;
+  }
+
+  /** A pager takes a single key. */
+  get isPaging(): boolean {
+    return this.#question?.text.endsWith(MORE) === true;
   }
 
   /** Empty while a question or a banner waits for input. */
@@ -146,7 +152,7 @@ export class ShellSession {
     const page = rows.splice(0, this.#pageLength);
     if (rows.length === 0) return output;
     return {
-      text: `${page.join("\n")}\n --More-- `,
+      text: `${page.join("\n")}\n${MORE}`,
       answer: (key) => (key.trim() === "" ? this.#paged(rows.join("\n")) : ""),
     };
   }

@@ -4,7 +4,7 @@ import type { SessionWire } from "../protocols/netconf/netconf-session.ts";
 import { SshServer, generateHostKey } from "../protocols/netconf/ssh-server.ts";
 import type { Platform } from "./releases.ts";
 import { type DeviceOptions, ShellDevice } from "./shell-device.ts";
-import { ShellSession } from "./shell-session.ts";
+import { MORE, ShellSession } from "./shell-session.ts";
 
 export interface ShellOptions extends DeviceOptions {
   readonly platform: Platform;
@@ -22,6 +22,8 @@ export type LineFault = (line: string, run: () => string) => string | undefined;
 
 /** No prompt follows a pager or a question. */
 const WAITS = /(?:--More-- |\[confirm\]|\][?:] )$/u;
+
+const ERASE_MORE = ["\b", " ", "\b"].map((each) => each.repeat(MORE.length)).join("");
 
 export class ShellSimulator {
   readonly device: ShellDevice;
@@ -84,10 +86,17 @@ export class ShellSimulator {
     const print = (text: string): void => {
       wire.write(Buffer.from(text.replaceAll("\n", "\r\n")));
     };
+    const withPrompt = (output: string): string =>
+      WAITS.test(output) ? output : `${output}${output && "\n"}${session.prompt}`;
     let typed = "";
     print(`\n${session.prompt}`);
     return (bytes) => {
-      const rows = (typed + Buffer.from(bytes).toString()).split(/\r\n?|\n/u);
+      const text = Buffer.from(bytes).toString();
+      if (session.isPaging && text === " ") {
+        print(ERASE_MORE + withPrompt(session.run(text)));
+        return;
+      }
+      const rows = (typed + text).split(/\r\n?|\n/u);
       let echoed = typed.length;
       typed = rows.pop() ?? "";
       for (const line of rows) {
@@ -101,7 +110,7 @@ export class ShellSimulator {
           wire.end();
           return;
         }
-        print(`${echo.slice(echoed)}\n${WAITS.test(output) ? output : `${output}${output && "\n"}${session.prompt}`}`);
+        print(`${echo.slice(echoed)}\n${withPrompt(output)}`);
         echoed = 0;
       }
       if (session.echoes && typed.length > echoed) print(typed.slice(echoed));

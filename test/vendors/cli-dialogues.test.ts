@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { loadProfile } from "../../client/cli/offline/profile-file.ts";
-import { prepare } from "../../providers/cli/cli-provider.ts";
+import { prepare } from "../../providers/cli/login.ts";
 import { cliWriter, mechanismOf } from "../../providers/cli/write/cli-writer.ts";
 import { scriptedShell } from "../support/cli/scripted-shell.ts";
 import { replayRecording } from "../support/cli/replay-recording.ts";

@@ -3,7 +3,9 @@ import type { DeviceReference } from "../../../contract/device-reference.ts";
 import type { Discovery } from "../../../contract/module-documents.ts";
 import { setAsideModules } from "../../../model/absence.ts";
 import { formatPlace } from "../../../model/diagnostic.ts";
+import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { isSavingEnabled } from "../../../plan/device/profile/write-rules.ts";
+import { guessedSecretsText, guessesSecrets } from "../../../plan/device/secrets/guessed-secrets.ts";
 import { writeTraits } from "../../../providers/write.ts";
 import type { IdentifiedDevice } from "./identify-device.ts";
 import type { ModuleSet } from "./module-sets.ts";
@@ -35,9 +37,13 @@ export function discoveryReport(identified: IdentifiedDevice, set: ModuleSet | u
       .map(({ places, message }) => [...places.slice(0, 1).map(formatPlace), message].join(": ")),
     saveMethod,
     saved: saveMethod === "by-commit" || (saveMethod !== "none" && isSavingEnabled(device.save, profile)),
-    advice: (profile.advice ?? [])
+    advice: [...(profile.advice ?? []), ...secretsAdvice(profile)]
       .filter(({ unlessAdvertised: text }) => text === undefined || !advertised.some((line) => line.includes(text)))
       .filter(({ commitClass }) => commitClass === undefined || commitClass === foundCommitClass(identified))
       .map(({ text }) => text),
   };
+}
+
+function secretsAdvice(profile: DeviceProfile): NonNullable<DeviceProfile["advice"]> {
+  return guessesSecrets(profile) ? [{ text: guessedSecretsText(profile.name).join(" ") }] : [];
 }

@@ -9,7 +9,7 @@ import { findingPaths, isUndecided } from "../../../plan/finding.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { ImportReport } from "../../../services/ownership/import-report.ts";
 import { ExitCode } from "../exit-code.ts";
-import { importReportLines } from "./import-text.ts";
+import { guessedSecretsLines, importReportLines } from "./import-text.ts";
 import { fetchDetails, scopeDetails, unmanagedSuffix, withScope } from "./scope-details.ts";
 import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
@@ -67,6 +67,7 @@ export function addObserve(program: Command, cli: CliRun): void {
           outcomeTable(named.map((each) => importRow(each, body.mode))),
           details.flat(),
           scopeDetails(named, "import"),
+          guessedSecretsLines(named),
         ]),
       );
       return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;

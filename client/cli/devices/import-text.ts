@@ -1,4 +1,8 @@
 /** An import report in the form of a plan's review. */
+import type { ImportOutcome } from "../../../contract/workflows/observation.ts";
+import { grouped } from "../../../model/grouped.ts";
+import { guessedSecretsText } from "../../../plan/device/secrets/guessed-secrets.ts";
+import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { valueToJson } from "../../../plan/documents/node-json.ts";
 import { requiresText, statusNote } from "../../../plan/review/header-review.ts";
 import { itemChange } from "../../../plan/review/item-change.ts";
@@ -35,6 +39,21 @@ export function importReportLines(
     ...part(`${name}: unmet service requirements`, unmet.map(unmetNote)),
     ...part(`${name}: services`, report.services.map(statusNote)),
   ];
+}
+
+/** One warning for the devices of each profile. */
+export function guessedSecretsLines(
+  outcomes: readonly (ImportOutcome & { readonly name: string })[],
+): readonly string[] {
+  const byProfile = grouped(outcomes, (each) => (each.kind === "imported" ? (each.secretsGuessedBy ?? "") : ""));
+  return [...byProfile].flatMap(([profile, devices]) => {
+    if (profile === "") return [];
+    const [warning = "", ...steps] = guessedSecretsText(profile);
+    return [
+      `Warning: ${deviceRanges(devices.map(({ name }) => name))}: ${warning}`,
+      ...steps.map((step) => `  ${step}`),
+    ];
+  });
 }
 
 function part(title: string, entries: readonly (Change | string)[], total = entries.length): readonly TextLine[] {

@@ -107,7 +107,9 @@ function written(tree: DataTree, options: ConvertOptions, name: string): string 
       return renderGoal(tree);
     case "cli": {
       const dialect = dialectOf(tree.schema);
-      if (dialect !== undefined) return `${configText(dialect, tree.roots, (inFileOrder) => inFileOrder)}end\n`;
+      // Only platforms that separate blocks with `!` end with `end`.
+      const end = dialect?.separator === undefined ? "end\n" : "";
+      if (dialect !== undefined) return configText(dialect, tree.roots, (inFileOrder) => inFileOrder) + end;
       const text = vendorText(tree);
       if (text !== undefined) return text;
       throw usageError(

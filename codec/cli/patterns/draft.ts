@@ -18,7 +18,13 @@ export interface Draft extends Pick<Pattern, "tokens" | "has" | "ownRules" | "pr
   readonly spellings: Spelling[];
 }
 
-/** YANG has no recursion, so unmatched lines nest only this deep. */
+/** What a dialect says about all its patterns. */
+export interface Traits extends Pick<Pattern, "negation" | "secrets"> {
+  /** Of unmatched lines. */
+  readonly depth?: number | undefined;
+}
+
+/** YANG has no recursion, so unmatched lines nest only to a fixed depth. */
 const UNMATCHED_DEPTH = 8;
 
 export function shapeProblem(draft: Draft): string | undefined {
@@ -54,7 +60,7 @@ function kindOf(draft: Draft): Pattern["kind"] {
   return slots[0]?.type === "numbers" ? "numbers" : "leaf";
 }
 
-export function finished(name: string, draft: Draft, negation: string, above: readonly Pattern[] = []): Pattern {
+export function finished(name: string, draft: Draft, traits: Traits, above: readonly Pattern[] = []): Pattern {
   const slots = slotsOf(draft.tokens);
   const children = new Map<string, Pattern>();
   let rules: readonly Rule[] | undefined;
@@ -67,7 +73,7 @@ export function finished(name: string, draft: Draft, negation: string, above: re
     has: draft.has,
     ownRules: draft.ownRules,
     spellings: draft.spellings,
-    negation,
+    negation: traits.negation,
     rank: above.at(-1)?.children.size ?? 0,
     precedence: draft.precedence,
     isOrdered: draft.has.priority !== undefined,
@@ -79,9 +85,9 @@ export function finished(name: string, draft: Draft, negation: string, above: re
   };
   if (!isParent(draft)) return pattern;
   const inside = [...above, pattern];
-  for (const [key, child] of draft.children) children.set(key, finished(key, child, negation, inside));
+  for (const [key, child] of draft.children) children.set(key, finished(key, child, traits, inside));
   const isOrdered = draft.has.ordered !== undefined;
-  children.set(UNMATCHED, { ...unmatched(UNMATCHED_DEPTH, negation), isOrdered, rank: children.size });
+  children.set(UNMATCHED, { ...unmatched(traits.depth ?? UNMATCHED_DEPTH, traits), isOrdered, rank: children.size });
   return pattern;
 }
 
@@ -90,7 +96,7 @@ const IDENTITY_SLOT: Slot = { ...TEXT, name: IDENTITY };
 const SECRET: Slot = { ...TEXT, role: "value", name: "secret", type: "secret", isOptional: true };
 
 /** In an unknown block the order may have a meaning, so it is kept. */
-function unmatched(depth: number, negation: string): Pattern {
+function unmatched(depth: number, traits: Traits): Pattern {
   return {
     name: UNMATCHED,
     kind: "list",
@@ -101,9 +107,10 @@ function unmatched(depth: number, negation: string): Pattern {
     ownRules: [],
     rules: [],
     spellings: [],
-    negation,
+    negation: traits.negation,
+    secrets: traits.secrets,
     rank: 0,
     isOrdered: true,
-    children: new Map(depth === 1 ? [] : [[UNMATCHED, unmatched(depth - 1, negation)]]),
+    children: new Map(depth === 1 ? [] : [[UNMATCHED, unmatched(depth - 1, traits)]]),
   };
 }

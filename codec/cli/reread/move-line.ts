@@ -45,17 +45,17 @@ export function moveLine(path: InstancePath, context: MoveContext): LineMove {
   const chain = linesAlong(path, context);
   let targets: readonly MovedLine[] | undefined;
   let groups: PlacedLine[] = [];
-  let depth = 0;
+  let above: readonly string[] = [];
   for (const line of chain) {
     const isLast = line === chain.at(-1);
     if (line.pattern.has.inline !== undefined && !isLast) {
       groups.push(line);
       continue;
     }
-    const whole = { groups, line, depth, hasChildren: !isLast || context.hasLinesBelow(line.pathText) };
+    const whole = { groups, line, above, hasChildren: !isLast || context.hasLinesBelow(line.pathText) };
     targets = (targets?.map(blockBelow) ?? [topOf(context.to)]).flatMap((block) => moveInto(block, whole, context));
+    above = [...above, wholeText([...groups, line])];
     groups = [];
-    depth += 1;
   }
   return { source: chain.at(-1), rest: path.slice(chain.length), targets: targets ?? [] };
 }
@@ -87,19 +87,20 @@ export function valuePath({ kind, value }: Pattern, line: string): string {
 interface WholeLine {
   readonly groups: readonly PlacedLine[];
   readonly line: PlacedLine;
-  readonly depth: number;
+  /** The lines of the blocks around it. */
+  readonly above: readonly string[];
   readonly hasChildren: boolean;
 }
 
 function moveInto(block: Position, whole: WholeLine, context: MoveContext): readonly MovedLine[] {
-  const { groups, line, depth } = whole;
+  const { groups, line, above } = whole;
   const namesake = isPrintable(line) ? undefined : byName(block, [...groups, line]);
   if (namesake !== undefined) return [namesake];
   const text = wholeText([...groups, line]);
-  if (line.pattern.has.inline !== undefined || isIgnored(context.to.dialect, text, depth)) return [];
+  if (line.pattern.has.inline !== undefined || isIgnored(context.to.dialect, text, above.length)) return [];
   const hasChildren = whole.hasChildren && !indentsSettings(block.pattern, text);
   const hasBody = bodyOf(line.node) !== undefined;
-  const options = { absence: "declared", globals: context.globals, hasChildren, hasBody } as const;
+  const options = { absence: "declared", globals: context.globals, hasChildren, hasBody, above } as const;
   return withoutRanges(block.pattern, { text, number: 0, children: [] }).flatMap((each) => {
     const match = matchLine(block.pattern, wordsOf(each.text), options);
     return match === undefined ? [] : placeMatch(block, match, whole, context);
@@ -125,10 +126,15 @@ function byName(block: Position, lines: readonly PlacedLine[]): MovedLine | unde
 }
 
 /** The reader keeps a line as unmatched if its node has another value, and counts repeated lines. */
-function placeMatch(block: Position, match: Match, { line, hasChildren }: WholeLine, context: MoveContext): MovedLine {
+function placeMatch(
+  block: Position,
+  match: Match,
+  { line, hasChildren, above }: WholeLine,
+  context: MoveContext,
+): MovedLine {
   const parent = match.groups.reduce<Position>((at, group) => placeStep(at, group), block);
   const body = bodyOf(line.node);
-  const step = unmatchedStep(parent.pattern, match.words, hasChildren);
+  const step = unmatchedStep(parent.pattern, match.words, { hasChildren, above });
   const [key = ""] = line.step.keys;
   const count = key.slice(withoutCount(key).length);
   const unmatched = step && placeStep(parent, { ...step, keys: [`${step.keys[0] ?? ""}${count}`] }, body);

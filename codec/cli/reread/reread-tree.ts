@@ -5,7 +5,7 @@ import type { Dialect } from "../dialect.ts";
 import type { Pattern } from "../pattern.ts";
 import { linesIn } from "../print-lines.ts";
 import { treeOfLines } from "../read-lines.ts";
-import type { Line } from "../split-lines.ts";
+import { type Line, isIgnoredRow } from "../split-lines.ts";
 import { bodyOf } from "../statements.ts";
 import { type Identify, withIdentities } from "../line-identity.ts";
 
@@ -29,7 +29,6 @@ export function rereadTree(roots: Children, from: Dialect, to: CliModel): DataTr
   return withIdentities(treeOfLines(to.schema, to.dialect, block(from.root, roots, 0)), to.identify);
 }
 
-export function isIgnored({ ignore, indent }: Dialect, text: string, depth: number): boolean {
-  const row = indent.repeat(depth) + text;
-  return ignore.some((each) => each.test(row));
+export function isIgnored(dialect: Dialect, text: string, depth: number): boolean {
+  return isIgnoredRow(dialect, dialect.indent.repeat(depth) + text);
 }

@@ -63,6 +63,7 @@ function withoutCapture(text: string): string {
 /** Throws CliTextError. */
 export function typedText(text: string, dialect: Dialect): TypedText {
   const rows = withoutCapture(text.replace(/^\uFEFF/u, "")).split(/\r{0,2}\n|\r/u);
+  if (hasOwnLayout(dialect)) return printedText(rows, dialect);
   const kept = [...rows];
   const dropped: number[] = [];
   const topRows = new Set(rows.flatMap((row, at) => (TOP_PROMPT.test(row) ? at + 1 : [])));
@@ -99,6 +100,18 @@ export function typedText(text: string, dialect: Dialect): TypedText {
   refuseRemnants(lines);
   if (!looksPrinted) refuseControls(lines, rows);
   return { lines, gaps, dropped, topRows, isIndented, looksPrinted };
+}
+
+/** Such a platform is only read, and `exit` or `end` is a part of its configuration. */
+function hasOwnLayout({ brackets = [], keep = [], separator }: Dialect): boolean {
+  return brackets.length + keep.length > 0 || separator !== undefined;
+}
+
+/** A text that ends none of its blocks, such as a compliance rule, is nested by its indentation. */
+function printedText(rows: readonly string[], dialect: Dialect): TypedText {
+  const hasEnds = rows.some((row) => dialect.brackets?.some(({ end }) => row.trim() === end) === true);
+  const lines = splitLines(rows.join("\n"), hasEnds ? dialect : { ...dialect, brackets: [] });
+  return { lines, gaps: new Map(), dropped: [], topRows: new Set(), isIndented: true, looksPrinted: true };
 }
 
 function isSessionCommand(command: string, isFirst: boolean): boolean {

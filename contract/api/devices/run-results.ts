@@ -34,6 +34,10 @@ const importOutcome = z.discriminatedUnion("kind", [
     affectedServices: strings,
     evidence: z.int().describe("Nodes that a service requires and the device lacks or contradicts."),
     report: z.string().describe("The digest of the document that lists all changes."),
+    secretsGuessedBy: z
+      .string()
+      .exactOptional()
+      .describe("In a first import: the profile, if it only guesses which lines have secrets."),
   }),
   outcome("unchanged", "UnchangedDevice", { items: z.int() }),
   failedRead,

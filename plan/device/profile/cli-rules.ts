@@ -1,9 +1,9 @@
 /** Profile fields of the CLI provider: the syntax of the configuration, and the commands of a session. */
 import { z } from "zod";
 import { type DialectSource, readDialect } from "../../../codec/cli/dialect.ts";
-import { type Pattern, idOf, needsChild } from "../../../codec/cli/pattern.ts";
+import { OPAQUE, type Pattern, idOf, needsChild } from "../../../codec/cli/pattern.ts";
 import { isRegExp } from "../../../codec/cli/grammar/word-types.ts";
-import { CliTextError } from "../../../codec/cli/split-lines.ts";
+import { CliTextError, MAX_DEPTH } from "../../../codec/cli/split-lines.ts";
 import type { DeviceQuirks } from "../device-quirks.ts";
 import { cliAccess } from "./cli-access.ts";
 import { cliExtraReads } from "./cli-extra-reads.ts";
@@ -16,6 +16,12 @@ const regExp = z.string().min(1).refine(isRegExp, "expected a regular expression
 const regExps = z.array(regExp).exactOptional();
 const command = z.string().regex(/^[ -~]+$/, "expected one line of ASCII text");
 const statusRule = z.strictObject({ command, patterns: z.array(regExp).min(1) }).exactOptional();
+
+const secretLine = z.union([
+  regExp.transform((line) => ({ line })),
+  z.strictObject({ line: regExp, within: regExp.exactOptional().describe("Only below a line that matches it.") }),
+]);
+const question = { asks: regExp, answer: z.string().regex(/^\w*$/) };
 
 const patterns = z.union([z.string().transform((text) => [text]), z.array(z.string())]);
 
@@ -41,10 +47,38 @@ export const cliRules = z.object({
     .strictObject({
       patterns: patterns.exactOptional().describe("Line patterns, nested by indentation."),
       ignore: regExps.describe("Lines that are not configuration."),
+      keep: regExps.describe("Lines that are configuration although ignore matches them."),
       blocks: z
-        .array(z.strictObject({ start: regExp, end: command.exactOptional() }))
+        .array(z.strictObject({ start: regExp, end: command.exactOptional(), until: regExp.exactOptional() }))
         .exactOptional()
-        .describe("Text blocks. Without end, a delimiter follows the start."),
+        .describe(
+          "Text blocks, up to the row end or a row that matches until. Otherwise a delimiter follows the start.",
+        ),
+      brackets: z
+        .array(z.strictObject({ start: regExp, end: command }))
+        .exactOptional()
+        .describe("Blocks that end with a line of their own. Indentation then has no meaning."),
+      sections: regExp.exactOptional().describe("Lines that start a block whose lines are not indented."),
+      separator: z
+        .string()
+        .regex(/^[!-~]*$/, "expected one word, or none")
+        .exactOptional()
+        .describe("A row that ends all blocks. It is printed after each top-level block in place of !."),
+      continuation: command.exactOptional().describe("At the end of a row, it joins the next row to the line."),
+      depth: z.int().min(1).max(MAX_DEPTH).exactOptional().describe("Levels of lines without a pattern. Default: 8."),
+      broadSecrets: z
+        .boolean()
+        .exactOptional()
+        .describe(
+          "Hide whatever may be a secret in a line without a pattern. A profile that writes does not inherit it.",
+        ),
+      secretLines: z
+        .array(secretLine)
+        .exactOptional()
+        .describe("Lines without a pattern that are secret from the first group on, or else from the second word."),
+      opaqueSecrets: regExps.describe(
+        "Lines without a pattern whose secret differs in each read, and is not compared.",
+      ),
       refused: regExps.describe("Text that no command may contain."),
       secretCommands: z
         .array(z.strictObject({ line: regExp, send: command }))
@@ -78,10 +112,15 @@ export const cliRules = z.object({
       prompt: regExp.exactOptional().describe("Any prompt, as a whole line."),
       mode: regExp.exactOptional().describe("Its first group is the mode in a prompt."),
       commands: sessionCommands.exactOptional().describe("The fixed commands of a write."),
+      terminal: z
+        .boolean()
+        .exactOptional()
+        .describe("False: run each command in an SSH exec channel. Only for reading."),
       enable: z.boolean().exactOptional().describe("Send enable at a prompt that ends with >."),
-      setup: z.array(command).min(1).exactOptional().describe("Commands that turn paging off."),
+      setup: z.array(command).exactOptional().describe("Commands that turn paging off."),
       version: command.exactOptional().describe("The command whose output announces is matched against."),
       show: command.exactOptional().describe("Prints the running configuration."),
+      header: regExp.exactOptional().describe("A row that every configuration has, and no refusal."),
       end: command.exactOptional().describe("Its last line. Without one, two reads must be equal."),
       failures: regExps.describe("Lines that make a read fail."),
       daemons: command.exactOptional().describe("Lists the daemons that contribute to the configuration."),
@@ -108,9 +147,10 @@ export const cliRules = z.object({
         .exactOptional()
         .describe("The device adds lines of its own to a new block. Default: true."),
       questions: z
-        .array(z.strictObject({ asks: regExp, after: regExp.exactOptional(), answer: z.string().regex(/^\w*$/) }))
+        .array(z.strictObject({ ...question, after: regExp.exactOptional() }))
         .exactOptional()
         .describe("Questions that commands ask. With after, only a command that matches it gets the answer."),
+      loginQuestions: z.array(z.strictObject(question)).exactOptional().describe("Questions before the first prompt."),
       save: z.strictObject({ command, success: regExp }).exactOptional().describe("Saves the configuration."),
       interfaces: statusRule.describe("Prints the status of interfaces."),
       bgp: statusRule.describe("Prints the status of BGP sessions."),
@@ -124,6 +164,10 @@ export const cliRules = z.object({
 export type CliRules = Readonly<z.output<typeof cliRules>>;
 export type ShellRules = NonNullable<CliRules["shell"]>;
 
+export function isWritable(shell: ShellRules | undefined): boolean {
+  return (shell?.write ?? "none") !== "none";
+}
+
 /** Lists extend those of the base, except `setup` and `blocks`. */
 export function extendedCliRules(base: CliRules, own: CliRules): CliRules {
   const merged = <Fields extends Record<string, unknown>>(a: Fields | undefined, b: Fields): Fields => {
@@ -136,8 +180,11 @@ export function extendedCliRules(base: CliRules, own: CliRules): CliRules {
     return { ...a, ...b, ...Object.fromEntries(lists) };
   };
   const commands = own.shell?.commands && { commands: merged(base.shell?.commands, own.shell.commands) };
+  // A line with a guessed secret cannot be written.
+  const guesses = own.dialect?.broadSecrets ?? (isWritable(own.shell) ? false : base.dialect?.broadSecrets);
+  const { broadSecrets: _, ...dialect } = merged(base.dialect, own.dialect ?? {});
   return {
-    ...(own.dialect && { dialect: merged(base.dialect, own.dialect) }),
+    ...((own.dialect ?? base.dialect) && { dialect: { ...dialect, ...(guesses === true && { broadSecrets: true }) } }),
     ...(own.roles && { roles: merged(base.roles, own.roles) }),
     ...(own.shell && { shell: { ...merged(base.shell, own.shell), ...commands } }),
   };
@@ -153,6 +200,8 @@ export function patternProblem(dialect: DialectSource): string | undefined {
   }
 }
 
+const OPAQUE_RULE = { leaf: idOf(OPAQUE), returned: "opaque" } as const;
+
 /** Adds what the patterns say about the device's behaviour. */
 export function withPatternQuirks(quirks: DeviceQuirks, dialect: DialectSource | undefined): DeviceQuirks {
   if (dialect === undefined) return quirks;
@@ -167,6 +216,7 @@ export function withPatternQuirks(quirks: DeviceQuirks, dialect: DialectSource |
   ];
   return {
     ...quirks,
+    secrets: [...(dialect.opaqueSecrets === undefined ? [] : [OPAQUE_RULE]), ...quirks.secrets],
     prunedWhenEmpty: plus(quirks.prunedWhenEmpty, needsChild),
     sessionReset: plus(quirks.sessionReset, ({ has }) => has.resets !== undefined),
     undeletable: plus(quirks.undeletable, ({ has, kind }) => kind === "leaf" && has.permanent !== undefined),

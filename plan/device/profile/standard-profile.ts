@@ -53,6 +53,7 @@ const GENERIC_CLI: Partial<DeviceProfile> = {
   quirks: { ...noQuirks, secrets: [{ extension: "tenure-cli:secret", returned: "stable" }] },
   dialect: {
     ordered: true,
+    broadSecrets: true,
     ignore: [
       String.raw`^\s*(?:!(?!! \w)|exit(?:-[a-z-]+)?$)|^!|^end$`,
       String.raw`^(?:Building configuration|Current configuration|ntp clock-period |[\w./:-]+[#>] ?(?:sh.*)?$)`,
@@ -62,6 +63,10 @@ const GENERIC_CLI: Partial<DeviceProfile> = {
   shell: {
     prompt: String.raw`^[\w<[]\S{0,200}[>#\]]$`,
     setup: ["terminal length 0"],
+    loginQuestions: [
+      { asks: "^Press any key to continue$", answer: "" },
+      { asks: String.raw`\bChange now\? ?\[Y/N\]:$`, answer: "N" },
+    ],
     version: "show version",
     show: "show running-config",
     errors: [
@@ -71,6 +76,7 @@ const GENERIC_CLI: Partial<DeviceProfile> = {
     failures: [
       String.raw`^(?:%|Error:|ERROR:|[Ss]yntax error|[Uu]nknown command|Invalid input|Command authorization failed)`,
       String.raw`^\S+: \S+: (?:command )?not found|^\S.{0,60}: %[A-Z\d_]+-\d-[A-Z\d_]+:`,
+      String.raw`^(?:Permission denied|Unrecognized command|Invalid syntax|Command fail\.|command parse error|Unknown action)`,
     ],
   },
 };

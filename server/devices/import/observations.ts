@@ -4,6 +4,7 @@ import type { GraphActivities } from "../../../contract/activities.ts";
 import type { ObservationDocument, WishDocument } from "../../../contract/documents.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import type { ImportOutcome, ScopeSummary } from "../../../contract/workflows/observation.ts";
+import { guessesSecrets } from "../../../plan/device/secrets/guessed-secrets.ts";
 import { readScopeReport, recordScope } from "./device-scope.ts";
 import { redactChanges } from "./redact-changes.ts";
 import { canonicalJson } from "../../../graph/canonical-json.ts";
@@ -183,8 +184,10 @@ async function importRead(
   const changes = redactChanges(report.changes, schema, (node) => context.isSecret(record, node));
   const stored = new Map((await context.store.services()).map((each) => [each.name, each]));
   const services = report.services.map((each) => ({ ...each, ...fileOf(stored.get(each.service)) }));
+  const profile = context.profileOf(record);
   return {
     kind: "imported",
+    ...(before.items.size === 0 && guessesSecrets(profile) && { secretsGuessedBy: profile.name }),
     device,
     revision,
     items: count,

@@ -4,7 +4,7 @@ import { dialectOf } from "../../../codec/cli/dialect.ts";
 import { predict } from "../../../codec/cli/predict/predict.ts";
 import { stateOf, treeOf } from "../../../codec/cli/predict/state.ts";
 import { REDACTED } from "../../../plan/device-test/transcript.ts";
-import { prepare } from "../../../providers/cli/cli-provider.ts";
+import { prepare } from "../../../providers/cli/login.ts";
 import { cliWriter, mechanismOf } from "../../../providers/cli/write/cli-writer.ts";
 import { sendCommand } from "../../../providers/cli/write/send-command.ts";
 import { sessionCommands } from "../../../providers/cli/write/session-commands.ts";
@@ -47,6 +47,8 @@ class Replay {
     this.#exchanges = exchanges;
     this.#at = 0;
     this.#shell = scriptedShell(profile, (line) => this.#answer(line));
+    // Earlier releases sent the setup first.
+    if (exchanges[0]?.command === "enable") this.#shell.prompt = "sw>";
     await prepare(this.#shell, { profile, credentials: { enable: REDACTED } });
     this.#mechanism = await mechanismOf(this.#shell, profile.shell);
     while (this.#at < exchanges.length) await this.#step(exchanges[this.#at]);

@@ -112,3 +112,12 @@ test.for([
   const rule = { kind: "compliance", name: "r", devices: "*", lines: `router bgp *\n neighbor * password ${word}` };
   expect(readServiceDocuments("r.json", JSON.stringify(rule)).kind).toBe(kind);
 });
+
+test.for([
+  ["config system admin\n edit *\n  set vdom root", "pass", "fail"],
+  ["config system admin\nedit *\nset vdom other\nnext\nend", "fail", "pass"],
+  ["config system admin\n edit *\n  set password ENC a", "unknown", "unknown"],
+])("a rule may leave out the ends of its blocks: %j", async ([lines, ...expected]) => {
+  const config = "config system admin\n edit a\n  set vdom root\n  set password ENC b\n next\nend";
+  expect(results(await cliModel("fortinet-fortios-cli"), config, lines)).toEqual(expected);
+});

@@ -1,0 +1,21 @@
+kind: device-profile
+name: hpe-comware-cli
+description: HPE and H3C Comware over the CLI, read-only
+provider: cli
+announces: [Comware Software, Comware Platform Software]
+
+timeouts: { read: 180 }
+
+shell:
+  prompt: '^(?:\w+)?<[^<>]{1,100}>$'
+  enable: false
+  setup: [screen-length disable]
+  version: display version
+  show: display current-configuration
+  end: return
+
+dialect:
+  # Global lines are indented too, so only this row shows that a block has ended.
+  separator: "#"
+  ignore: ['^\s*#$']
+  blocks: [{ start: '^\s*header (?:incoming|legal|login|motd|shell) (\S)(?!.*\1)', until: '$1\s*$' }]

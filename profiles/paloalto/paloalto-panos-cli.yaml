@@ -1,0 +1,27 @@
+kind: device-profile
+name: paloalto-panos-cli
+description: Palo Alto PAN-OS over the CLI, read-only
+provider: cli
+announces: ["sw-version: "]
+
+timeouts: { read: 300 }
+advice:
+  - text: show config running lacks the policies and templates that Panorama pushes; back up Panorama too
+
+shell:
+  prompt: '^[\w.@:()\\-]+>$'
+  enable: false
+  setup: [set cli scripting-mode on, set cli pager off]
+  version: show system info
+  show: show config running
+  header: '^config \{$'
+  end: "}"
+  failures: ['^Server error']
+
+dialect:
+  indent: 2
+  depth: 24
+  separator: ""
+  brackets: [{ start: '\{$', end: "}" }]
+  # A value whose row ends neither the statement nor the start of a block.
+  blocks: [{ start: '^\s*\S+ (["''])(?!.*\1(?:;| \{)$)(?!.*\1 .*[;{]$)', until: '$1;\s*$' }]

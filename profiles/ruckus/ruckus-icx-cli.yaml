@@ -1,0 +1,16 @@
+kind: device-profile
+name: ruckus-icx-cli
+description: Ruckus ICX (FastIron) over the CLI, read-only
+provider: cli
+announces: ["HW: Stackable ICX", "HW: ICX"]
+
+timeouts: { read: 180 }
+
+shell:
+  enable: true
+  setup: [skip-page-display]
+  end: end
+
+dialect:
+  keep: ['^\s*exit']
+  blocks: [{ start: '^banner (?:(?:motd|exec|exec_mode|incoming) )?(\^C|[^\w\s])(?!.*\1)', until: '$1' }]
