@@ -35,6 +35,7 @@ export function deviceOf(host: Host, defaults: Omit<InventoryDevice, "name">): I
     ...definedOf({
       address,
       cliAddress,
+      cliProfile: host.cli?.profile,
       credentials,
       profile,
       site,

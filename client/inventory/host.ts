@@ -23,8 +23,8 @@ export interface Host {
   readonly source: string;
   readonly name: string;
   readonly settings: Readonly<Partial<Record<Setting, string | undefined>>>;
-  /** The inventory reaches it over the CLI, at this port. */
-  readonly cli?: { readonly port: string | undefined } | undefined;
+  /** The inventory reaches it over the CLI, at this port. The profile is for a new device. */
+  readonly cli?: { readonly port: string | undefined; readonly profile?: string | undefined } | undefined;
   readonly labels: Labels;
   readonly variables: Variables;
   /** Never quotes a value, which could be a password in the wrong column. */

@@ -10,15 +10,16 @@ import { readYamlInventory } from "./ansible/yaml.ts";
 import { csvHosts } from "./csv.ts";
 import { type Host, invalidInventory } from "./host.ts";
 import { isNornir, nornirHosts } from "./nornir.ts";
+import { isRouterDb, routerDbHosts } from "./router-db.ts";
 import { InventoryFilter, type Skip } from "../../model/inventory/secret-filter.ts";
 import { foreignYaml } from "./variables.ts";
 
-export const FORMATS = ["csv", "ansible", "nornir"] as const;
+export const FORMATS = ["csv", "ansible", "nornir", "routerdb"] as const;
 export type Format = (typeof FORMATS)[number];
 
 export interface InventoryReading {
   readonly format?: Format | undefined;
-  /** For CSV: the meaning of some headers, by `headerKey`. */
+  /** The meaning of some CSV headers, by `headerKey`, or of some fields of a router.db, by number. */
   readonly columns?: ReadonlyMap<string, string>;
   /** Labels and variables to import although they look like secrets, as `skipped` names them. */
   readonly notSecret?: readonly string[] | undefined;
@@ -50,8 +51,11 @@ async function readHosts(
   filter: InventoryFilter,
 ): Promise<Omit<Inventory, "skipped">> {
   const isFolder = statSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+  if (isFolder && format === "routerdb") throw invalidInventory(path, "is a directory", "name the router.db in it");
   const files = await Promise.all((isFolder ? await inventoryFiles(path) : [path]).map(readSource));
   const main = isFolder ? files.find(({ name }) => /^hosts\.ya?ml$/u.test(basename(name))) : files[0];
+  if (main !== undefined && (format === undefined ? isRouterDb(main) : format === "routerdb"))
+    return { format: "routerdb", hosts: routerDbHosts(main, columns, filter) };
   if (main !== undefined && (format ?? syntaxOf(main)) === "csv")
     return { format: "csv", ...csvHosts(main, columns, filter) };
   const documents = new Map(files.filter((file) => syntaxOf(file) === "yaml").map((file) => [file, foreignYaml(file)]));

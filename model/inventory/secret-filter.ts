@@ -5,7 +5,7 @@ import { type Vars, definedOf, isList, mapOf, scalarText, textsOf } from "./vari
 
 /** Records the name of a column, variable or file that is not imported. */
 export type Skip = (
-  reason: "secret" | "template" | "unknown column" | "invalid name" | "invalid label value" | "control node",
+  reason: "secret" | "template" | "unknown column" | "invalid name" | "invalid label value" | "control node" | "not up",
   name: string,
 ) => void;
 

@@ -155,6 +155,7 @@ export const inventoryDevice = settings
     cliAddress: text
       .optional()
       .describe("Replaces `address` for the provider cli, and makes that the default of a new device."),
+    cliProfile: text.optional().describe("With `cliAddress`: the default profile of a new device."),
     ...metadataShape,
   });
 export type InventoryDevice = Input<typeof inventoryDevice>;

@@ -46,13 +46,13 @@ export interface PlannedRow {
 
 /** Throws RequestError. */
 export async function planRow(context: RowContext, given: unknown): Promise<PlannedRow> {
-  const { name, labels, variables, providerConfigRef, cliAddress, ...all } = withCanonicalTls(
+  const { name, labels, variables, providerConfigRef, cliAddress, cliProfile, ...all } = withCanonicalTls(
     readInput(inventoryDevice, given, "body"),
   );
   refuseIdAsName(name);
   const found = await context.store.device(name);
   const record = found?.state === "removed" ? undefined : found;
-  const settings = forTransport(withCli(all, cliAddress, record), record);
+  const settings = forTransport(withCli(all, { address: cliAddress, profile: cliProfile }, record), record);
   const connection = await (record === undefined ? added(context, name, settings) : updated(context, record, settings));
   await claim(context, connection.contact);
   const metadata =
@@ -64,17 +64,19 @@ export async function planRow(context: RowContext, given: unknown): Promise<Plan
   return { row: { action, changes, contact: contact?.device.id }, record, metadata, contact };
 }
 
-/** An inventory's CLI connection never moves a device away from its provider. */
+/** An inventory's CLI connection never moves a device away from its provider or profile. */
 function withCli(
   settings: SetDeviceRequest,
-  address: string | undefined,
+  { address, profile }: Pick<SetDeviceRequest, "address" | "profile">,
   record: DeviceRecord | undefined,
 ): SetDeviceRequest {
   const provider =
     settings.provider ??
     record?.provider ??
     (/^(?:|frr|.*\bcli\b.*)$/u.test(settings.profile ?? "") ? "cli" : undefined);
-  return address !== undefined && provider === "cli" ? { ...settings, provider, address } : settings;
+  if (address === undefined || provider !== "cli") return settings;
+  const takesProfile = profile !== undefined && record === undefined && settings.profile === undefined;
+  return { ...settings, provider, address, ...(takesProfile && { profile }) };
 }
 
 async function added(context: RowContext, name: string, settings: SetDeviceRequest): Promise<Connection> {
@@ -83,7 +85,8 @@ async function added(context: RowContext, name: string, settings: SetDeviceReque
   if (credentials === undefined)
     throw badRequest("a new device needs a credentials reference, such as --credentials env:NET");
   const contact = { ...(await newDeviceRequest(context, name, settings)), modules: context.moduleFolder };
-  return { contact, changes: [`address ${address}`, `credentials ${credentials}`] };
+  const profile = settings.profile === undefined ? [] : [`profile ${settings.profile}`];
+  return { contact, changes: [`address ${address}`, `credentials ${credentials}`, ...profile] };
 }
 
 async function updated(context: RowContext, record: DeviceRecord, settings: SetDeviceRequest): Promise<Connection> {

@@ -32,19 +32,25 @@ interface LoadOptions extends SettingOptions, MetadataOptions {
 type HostEntry = { readonly host: Host } & (Entry | { readonly row: InventoryRow });
 
 export function addInventory(program: Command, cli: CliRun): void {
-  const inventory = program.command("inventory").description("Add and update devices from CSV, Ansible or Nornir");
+  const inventory = program
+    .command("inventory")
+    .description("Add and update devices from CSV, Ansible, Nornir or a router.db");
   addCommand<LoadOptions>(inventory, cli, {
     usage: "load <path>",
     summary:
-      "Add and update the devices of a CSV, Ansible or Nornir inventory. Its values override the options; its passwords are not used.",
+      "Add and update the devices of a CSV, Ansible or Nornir inventory, or of the router.db of Oxidized or RANCID. Its values override the options; its passwords are not used.",
     examples: [
       "tenure inventory load devices.csv --credentials env:NET --preview",
       "tenure inventory load inventory/ --select group/switches=true --credentials env:NET --accept-new-host-key",
+      "tenure inventory load router.db --credentials env:NET --accept-new-host-key",
     ],
     options: [
       option("--preview", "show the changes and errors; contact no device"),
       choice("--format <format>", "default: detected", FORMATS),
-      repeated("--column <header=meaning>", `meaning of a CSV column: ${COLUMN_FORMS}`),
+      repeated(
+        "--column <header=meaning>",
+        `meaning of a CSV column, or of a numbered field of a router.db: ${COLUMN_FORMS}`,
+      ),
       option("--select <selector>", "only devices whose name or labels in the inventory match"),
       repeated("--skip-var <name>", "do not import this variable; * is a wildcard"),
       repeated("--not-secret <name>", "import this variable or label although it looks like a secret"),
@@ -66,7 +72,7 @@ async function load({ session, args, options }: CommandCall<LoadOptions>): Promi
   const { modules, ...settings } = await settingsOf(options);
   const all = entriesOf(chosen(hosts, options), { ...settings, ...(await metadataOf(options)) });
   const entries = all.filter((each) => "device" in each);
-  const replace = options.replace === true ? "all" : format === "csv" ? undefined : "groups";
+  const replace = options.replace === true ? "all" : ["ansible", "nornir"].includes(format) ? "groups" : undefined;
   const body: InventoryRequest = { preview: true, replace, modules, devices: entries.map(({ device }) => device) };
   const { rows, moduleFolder } = await session.api.call("POST /v1/inventory", { body });
   for (const [index, entry] of entries.entries()) entry.row = rows[index] ?? entry.row;

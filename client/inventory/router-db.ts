@@ -1,0 +1,130 @@
+/**
+ * The `router.db` of Oxidized and RANCID. It has no header, and any field may be a password, so only fields that are
+ * recognised by their value, or named with `--column`, are used:
+ *
+ *     core1.example.net;cisco;up;a comment
+ *     sw1:procurve:backup:s3cret
+ *     fw1:192.0.2.1:fortios:backup:s3cret:enable-word
+ */
+import { isIP, isIPv6 } from "node:net";
+import { basename } from "node:path";
+import type { InventoryFilter } from "../../model/inventory/secret-filter.ts";
+import { definedOf, scalarText } from "../../model/inventory/variables.ts";
+import type { TextFile } from "../text-file.ts";
+import { type Column, columnOf } from "./csv-columns.ts";
+import { type Host, invalidInventory } from "./host.ts";
+import { type RouterModel, routerModel } from "./router-models.ts";
+
+interface Row {
+  readonly source: string;
+  readonly fields: readonly string[];
+  readonly address: string | undefined;
+  readonly port: string | undefined;
+  readonly model: RouterModel | undefined;
+  /** The fields after the model. RANCID's first is the state. */
+  readonly rest: readonly string[];
+}
+
+const STATE = /^(?:up|down)$/iu;
+/** With or without a port. A malformed IPv4 address is reported later. */
+const ADDRESS = /^(?:\d+(?:\.\d+){3}(?:\/\d+)?|\[[\da-f:.]+\])(?::\d+)?$/iu;
+const HOST_NAME = /^[\w-]+(?:\.[\w-]+)+(?::\d+)?$/u;
+
+/** By its name, or by a known model in its first row. */
+export function isRouterDb(file: TextFile): boolean {
+  if (/\.(?:[ct]sv|ini|ya?ml|json)$/iu.test(file.name)) return false;
+  if (/router\.db|\.db$/iu.test(basename(file.name))) return true;
+  const [first] = rowsOf(file);
+  return first?.model !== undefined && !/^\s*[^#\s]\S*:(?:\s|$)/mu.test(file.text);
+}
+
+/** `mapped` has the meanings of further fields, by their number from 1. */
+export function routerDbHosts(
+  file: TextFile,
+  mapped: ReadonlyMap<string, string>,
+  filter: InventoryFilter,
+): readonly Host[] {
+  const columns = numberedColumns(file, mapped);
+  const rows = rowsOf(file);
+  const hasStates = rows.filter(({ rest: [state = ""] }) => STATE.test(state)).length * 2 > rows.length;
+  return rows.flatMap((row) => {
+    if (row.fields.length < 2) return malformedRow(row);
+    const state = row.rest[0]?.toLowerCase();
+    // RANCID collects a device only in the state `up`.
+    if (state === "down" || (hasStates && state !== "up")) {
+      filter.skip("not up", row.fields[0] ?? "");
+      return [];
+    }
+    const firstUnused = row.fields.length - row.rest.length;
+    const hasUnused = row.rest.some((field, at) => field !== "" && !columns.has(firstUnused + at));
+    if (hasUnused && state !== "up") filter.skip("secret", "the fields after the model");
+    return hostOf(row, columns, filter);
+  });
+}
+
+function numberedColumns({ name }: TextFile, mapped: ReadonlyMap<string, string>): ReadonlyMap<number, Column> {
+  const entries = Array.from(mapped, ([key, meaning]) => {
+    if (/^[1-9]\d*$/u.test(key)) return [Number(key) - 1, columnOf(meaning)] as const;
+    throw invalidInventory(name, "a router.db has no header", "number the field from 1, as in --column 3=label.site");
+  });
+  return new Map(entries);
+}
+
+function rowsOf({ name, text }: TextFile): readonly Row[] {
+  return text.split(/\r\n?|\n/u).flatMap((line, at) => {
+    const fields = fieldsOf(line.replace(/[\u200B\uFEFF]/gu, "").replace(/(?:^|\s)#.*/u, ""));
+    return fields.every((field) => field === "") ? [] : rowOf(`${name}:${String(at + 1)}`, fields);
+  });
+}
+
+/** A password may contain the other separator, so the first one counts. */
+function fieldsOf(line: string): readonly string[] {
+  const [head = ""] = line.split(";");
+  const hasSemicolons = !head.includes(":") || isIPv6(head.trim());
+  const fields = line.split(hasSemicolons ? ";" : /:(?![\da-f:.]*\](?::|$))/iu);
+  return fields.map((field) => field.trim().replace(/^"(.*)"$/u, "$1"));
+}
+
+/** The model follows the name, or an address and its port, or one other field. */
+function rowOf(source: string, fields: readonly string[]): Row {
+  const [, second = "", third = ""] = fields;
+  const isBeforeModel = routerModel(second) === undefined && routerModel(third) !== undefined;
+  const address = isAddress(second) || (isBeforeModel && HOST_NAME.test(second)) ? second : undefined;
+  const port = address !== undefined && /^\d{1,5}$/u.test(third) ? third : undefined;
+  const modelAt = 1 + Number(address !== undefined || isBeforeModel) + Number(port !== undefined);
+  const model = routerModel(fields[modelAt]);
+  if (modelAt === 1 && isAddress(third)) return { source, fields, address: third, port, model, rest: fields.slice(3) };
+  return { source, fields, address, port, model, rest: fields.slice(modelAt + 1) };
+}
+
+function isAddress(field: string): boolean {
+  return isIP(field) !== 0 || ADDRESS.test(field);
+}
+
+/** Without its text, which may be the end of a password. */
+function malformedRow({ source }: Row): Host {
+  const problem = "expected NAME:MODEL, NAME:ADDRESS:MODEL or NAME;TYPE;STATE";
+  return { source, name: "", settings: {}, labels: {}, variables: {}, problem };
+}
+
+function hostOf(row: Row, columns: ReadonlyMap<number, Column>, filter: InventoryFilter): Host {
+  const { source, fields, model } = row;
+  const valuesOf = (kind: Column["kind"]): Readonly<Record<string, string>> => {
+    const named = [...columns].filter(([at, column]) => column.kind === kind && (fields[at] ?? "") !== "");
+    return Object.fromEntries(named.map(([at, { name }]) => [name, fields[at] ?? ""]));
+  };
+  const { name = fields[0] ?? "", ...given } = valuesOf("field");
+  const settings = { address: row.address ?? fields[0], port: row.port, ...given };
+  const labels = Object.entries(filter.clean(valuesOf("label"), {})).map(
+    ([key, value]) => [key, scalarText(value)] as const,
+  );
+  return {
+    source,
+    name,
+    settings,
+    cli: model?.hasYang === true ? undefined : { port: undefined, profile: model?.profile },
+    labels: definedOf({ platform: model?.platform, ...Object.fromEntries(labels) }),
+    variables: filter.clean(valuesOf("var"), {}),
+    warning: model === undefined ? "unknown model; the profile is chosen by the device's version" : undefined,
+  };
+}

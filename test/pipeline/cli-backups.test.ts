@@ -1,0 +1,108 @@
+/** Devices that are only read: from a router.db to drift checks, and a profile that comes to hide more. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { SshServer, generateHostKey } from "../../simulator/protocols/netconf/ssh-server.ts";
+import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
+import { commandLine } from "../support/cli/lab.ts";
+import { mockTerminal } from "../support/cli/mock-terminal.ts";
+import { LOGIN, startSite } from "../support/pipeline-site.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "tenure-backups-"));
+const login = { username: LOGIN.name, password: LOGIN.password, enable: "second" };
+const hostKey = generateHostKey();
+let site, cli;
+
+function file(name, text) {
+  writeFileSync(join(folder, name), text, { mode: 0o600 });
+  return join(folder, name);
+}
+
+const guessing = (broadSecrets) =>
+  file("own.json", JSON.stringify({ kind: "device-profile", name: "own", provider: "cli", dialect: { broadSecrets } }));
+
+async function serve(device) {
+  const server = new SshServer({
+    port: 0,
+    hostKey,
+    passwordMethod: "password",
+    serves: "shell",
+    logins: { users: [LOGIN], attempt: ({ user }) => ({ kind: "accepted", user }) },
+    onSession(wire) {
+      const receive = mockTerminal(device, (text) => wire.write(Buffer.from(text)));
+      return { receive: (bytes) => receive(Buffer.from(bytes).toString()), transportClosed: () => undefined };
+    },
+  });
+  await server.listen();
+  site.atEnd(() => server.close());
+  return server.port;
+}
+
+beforeAll(async () => {
+  site = await startSite({ skipsPauses: true, config: { profiles: [guessing(false)] } });
+  site.atEnd(() => rmSync(folder, { recursive: true }));
+  cli = commandLine(site);
+});
+afterAll(() => site.stop());
+
+/** It encrypts its key again for each read. */
+function firewall() {
+  const state = { reads: 0, community: "hidden-a", policies: [1, 2] };
+  const config = () => `#config-version=A\n#conf_file_ver=${(state.reads += 1)}
+config system snmp community\n    edit 1\n        set name "${state.community}"\n    next\nend
+config user radius\n    edit "a"\n        set secret ENC hidden-${state.reads}\n    next\nend
+config firewall policy\n${state.policies.map((id) => `    edit ${id}\n        set action accept\n    next\n`).join("")}end`;
+  const replies = { show: config, "get system status": () => "Version: FortiGate-60F v7.4", "": () => "" };
+  const pager = { rows: 5, prompt: "--More-- ", erase: "\r         \r" };
+  return { state, prompt: "fw $ ", pager, reply: (line) => replies[line]?.() ?? "Unknown action 0" };
+}
+
+test("a firewall from a router.db is backed up, and only real changes are drift", async () => {
+  const device = firewall();
+  const inventory = file("router.db", `fw:127.0.0.1:${await serve(device)}:fortios:a:hidden-b\nold:ios:down\n`);
+  const load = `inventory load ${inventory} --credentials file:${file("login", JSON.stringify(login))} --accept-new-host-key`;
+  expect(await cli.ok(load)).toMatch(/profile fortinet-fortios-cli[^]*\(not up\): old[^]*1 added/u);
+  expect(await cli.ok(load)).toContain("1 unchanged");
+  expect(await cli.ok("import fw")).toContain("Warning: fw: secrets are guessed by profile fortinet-fortios-cli");
+  const shown = await cli.ok("show fw --as tree");
+  expect(shown).toContain("    edit 2\n        set action accept\n    next\nend\n");
+  expect(shown + (await site.goal("fw"))).not.toContain("hidden-");
+  expect(await cli.ok("drift fw")).toContain("in sync");
+  expect(await cli.ok("import fw")).toMatch(/unchanged +\d+ nodes\n$/u);
+  for (const change of [{ community: "hidden-c" }, { policies: [2, 1] }]) {
+    Object.assign(device.state, change);
+    expect(await cli.tenure("drift fw")).toMatchObject({ code: 3, text: expect.not.stringContaining("hidden-") });
+    expect(await cli.ok("import fw")).not.toContain("guessed");
+  }
+  expect(await cli.ok("drift fw")).toContain("in sync");
+});
+
+test("a platform without show version is recognised", async () => {
+  await cli.add("found", await serve(firewall()), login);
+  expect(await cli.ok("device show found")).toContain("fortinet-fortios-cli");
+});
+
+test("an IOS account that may not set up its terminal is read through the pager", async () => {
+  const config = Array.from({ length: 60 }, (_, at) => `interface Loopback${at}\n description l${at}\n`).join("");
+  const shell = await ShellSimulator.start({ platform: "ios", config, user: LOGIN, enable: "second" });
+  site.atEnd(() => shell.stop());
+  await cli.add("paged", shell.port, login, "--profile cisco-ios-cli");
+  expect(shell.log.slice(0, 3)).toEqual(["enable", "", "terminal length 0"]);
+  shell.fault = (line, run) => (line.startsWith("terminal") ? "Command authorization failed." : run());
+  expect(await cli.ok("drift paged")).toContain("in sync");
+  expect(await cli.ok("device set paged")).toContain('setup command "terminal length 0" was refused');
+});
+
+test("a profile that comes to hide more encrypts the stored lines, without drift", async () => {
+  const config = `config system snmp community\n edit 1\n  set name hidden-a\nwpa-hexkey hidden-b\nwpa-hexkey hidden-c
+wpa-hexkey\nradius auth-pwd hidden-d key hidden-e\nmgmt-user a root hidden-f\n role b\npassword\thidden-g`;
+  const port = await serve({ prompt: "sw#", reply: (line) => (line === "show running-config" ? config : "") });
+  await cli.add("old", port, login, "--profile own");
+  expect(await site.goal("old")).toContain("hidden-a");
+  guessing(true);
+  await site.worker().shutDown();
+  await site.restart();
+  expect(await cli.ok("drift old")).toContain("in sync");
+  expect(await site.goal("old")).not.toContain("hidden-");
+});
