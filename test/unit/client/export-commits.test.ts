@@ -26,7 +26,11 @@ test("a user name from a device forges neither a trailer nor an author", async (
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const repository = await ExportRepository.open({ terminal: { environment: { GIT_DIR: "elsewhere" } } }, folder);
   await repository.append([new ExportLog([]).versionCommit(written(1, 7, "a <b@c>\n\nTenure-Cursor: 99"))]);
-  expect(new ExportLog(await repository.trailers()).positions.get("d-1")).toEqual({ version: 1, cursor: 7, file: "r1.cfg" });
+  expect(new ExportLog(await repository.trailers()).positions.get("d-1")).toEqual({
+    version: 1,
+    cursor: 7,
+    file: "r1.cfg",
+  });
   expect(execFileSync("git", ["-C", folder, "log", "--format=%an|%ae|%at"], { encoding: "utf8" })).toBe(
     `a ?b@c???Tenure-Cursor: 99||${Date.parse(TIME) / 1000}\n`,
   );
@@ -38,7 +42,12 @@ test("file names stay in their directory, and apart where case is ignored", () =
 });
 
 test("a file says what it omits, in comments", () => {
-  const text = fileText("r1", { comment: "#", guessesSecrets: false, text: "set a\n", omitted: ["/x[k='a\nb'] (unknown)"] });
+  const text = fileText("r1", {
+    comment: "#",
+    guessesSecrets: false,
+    text: "set a\n",
+    omitted: ["/x[k='a\nb'] (unknown)"],
+  });
   expect(text.split("\n").filter((line) => !line.startsWith("#"))).toEqual(["set a", ""]);
   expect(text).toContain("# Omitted: /x");
 });
