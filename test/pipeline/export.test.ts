@@ -89,6 +89,7 @@ test("a plan's files have the expected configuration, without secrets", async ()
   const text = readFileSync(join(folder, "sw1.cfg"), "utf8");
   for (const line of ["logging host 192.0.2.14", "ntp server 192.0.2.1"]) expect(text).toContain(line);
   expect(text).not.toContain("-word");
+  await cli.ok(`plan withdraw ${plan}`);
 });
 
 test("guessed secrets wait for acceptance, an unread device is reported, and files follow the inventory", async () => {
