@@ -8,6 +8,7 @@ import { isLostDocument } from "../../graph/store-error.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { secretsBelow } from "../../plan/device/secrets/written-secrets.ts";
 import { revealChildren } from "../../plan/render/reveal.ts";
+import { vendorText } from "../../plan/review/configuration-text.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { SecretError, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { deviceScope, readScopeReport } from "../devices/import/device-scope.ts";
@@ -76,7 +77,10 @@ async function revealedTree({ store }: RequestContext, device: string, tree: Dat
 
 function textOf(tree: DataTree): Pick<SecretExport, "format" | "text" | "omitted"> {
   const dialect = dialectOf(tree.schema);
-  if (dialect === undefined) return { format: "xml", text: renderConfiguration(tree, "xml"), omitted: [] };
+  if (dialect === undefined) {
+    const text = vendorText(tree);
+    return { format: text === undefined ? "xml" : "cli", text: text ?? renderConfiguration(tree, "xml"), omitted: [] };
+  }
   const incomplete = [...extraLines(dialect, tree)].filter(
     ([, line]) => hasSecret(line) && NOT_SHOWN.test(ownText(line)),
   );
