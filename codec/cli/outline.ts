@@ -1,5 +1,13 @@
 /** The blocks that are open at a row of configuration text. */
-import type { Line } from "./split-lines.ts";
+
+export interface Line {
+  readonly text: string;
+  /** From 1. */
+  readonly number: number;
+  /** The text of a banner or policy. */
+  readonly body?: string | undefined;
+  readonly children: readonly Line[];
+}
 
 /** A block that ends with a line of its own, whatever the indentation. */
 export interface Bracket {

@@ -1,17 +1,10 @@
 /** Configuration text as nested lines. Text blocks are taken out before indentation counts. */
 import { type Result, failure, ok, sourceError } from "../../model/diagnostic.ts";
-import { type Nesting, Outline } from "./outline.ts";
+import { type Line, type Nesting, Outline } from "./outline.ts";
 import { type SecretRules, hiddenStart } from "./secret-rules.ts";
 import { hasSecretWord, secretStart } from "./secret-words.ts";
 
-export interface Line {
-  readonly text: string;
-  /** From 1. */
-  readonly number: number;
-  /** The text of a banner or policy. */
-  readonly body?: string | undefined;
-  readonly children: readonly Line[];
-}
+export type { Line };
 
 export interface TextBlock {
   readonly start: RegExp;
