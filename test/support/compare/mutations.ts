@@ -9,6 +9,7 @@ export const MUTATED_FILES = [
   "plan/compare/schema-defaults.ts",
   "plan/compare/special-lists.ts",
   "plan/compare/user-order.ts",
+  "model/longest-increasing.ts",
 ] as const;
 
 export interface Mutation {
@@ -257,7 +258,7 @@ export const mutations: readonly Mutation[] = [
     harm: "one rule that moves makes all others move: traffic passes an unfinished filter",
   },
   {
-    file: "plan/compare/user-order.ts",
+    file: "model/longest-increasing.ts",
     source: "const length = countBefore(ends, (end) => end < value);",
     instead: "const length = countBefore(ends, (end) => end > value);",
     harm: "entries are left in an order that is not the desired one",
