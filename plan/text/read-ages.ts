@@ -1,30 +1,19 @@
 /** How old the reads are that an answer about running configuration rests on. */
-import { counted } from "./value-text.ts";
+import { ageText } from "./value-text.ts";
 
 export interface AgedRead {
   readonly device: string;
   readonly ageSeconds?: number | undefined;
 }
 
-const UNITS = [
-  { unit: "day", seconds: 86_400 },
-  { unit: "hour", seconds: 3600 },
-  { unit: "minute", seconds: 60 },
-] as const;
-
 /** Such as `oldest read 3 hours ago on r2`. */
 export function readAgesText(reads: readonly AgedRead[]): string {
   const oldest = oldestRead(reads);
   if (oldest?.ageSeconds === undefined) return "never read";
-  const age = `${ageText(oldest.ageSeconds)} ago`;
+  const age = `${ageText(oldest.ageSeconds * 1000)} ago`;
   return reads.length === 1 ? `last read ${age}` : `oldest read ${age} on ${oldest.device}`;
 }
 
 export function oldestRead<Read extends AgedRead>(reads: readonly Read[]): Read | undefined {
   return [...reads].sort((a, b) => (b.ageSeconds ?? -1) - (a.ageSeconds ?? -1))[0];
-}
-
-function ageText(age: number): string {
-  const { unit, seconds } = UNITS.find((each) => age >= 2 * each.seconds) ?? { unit: "second", seconds: 1 };
-  return counted(Math.floor(age / seconds), unit);
 }
