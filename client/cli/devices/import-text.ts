@@ -1,7 +1,7 @@
 /** An import report in the form of a plan's review. */
 import type { ImportOutcome } from "../../../contract/workflows/observation.ts";
 import { grouped } from "../../../model/grouped.ts";
-import { guessedSecretsText } from "../../../plan/device/secrets/guessed-secrets.ts";
+import { guessedSecretsText } from "../../../plan/text/guessed-secrets-text.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 import { valueToJson } from "../../../plan/documents/node-json.ts";
 import { requiresText, statusNote } from "../../../plan/review/header-review.ts";
