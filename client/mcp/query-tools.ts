@@ -6,7 +6,7 @@ import type { ImpactView } from "../../contract/api/impact/views.ts";
 import type { DeviceNote, DeviceRead } from "../../contract/api/queries/views.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
-import { oldestRead } from "../../plan/text/read-ages.ts";
+import { failedDevices, oldestRead } from "../../plan/text/read-ages.ts";
 import { usageError } from "../cli-error.ts";
 import { addTool, limit, name, paged, paging, path, selector, text } from "./tool.ts";
 
@@ -23,7 +23,7 @@ export function addQueryTools(server: McpServer, api: ApiClient): void {
     run: async (input) => {
       const { notes, reads, ...found } = await api.call("GET /v1/search", { query: asQuery(input) });
       return {
-        data: { ...found, oldestRead: reads && oldestRead(reads), notes: groupedNotes(notes) },
+        data: { ...found, ...readFacts(reads), notes: groupedNotes(notes) },
         totals: { rows: found.total, parameters: found.totalParameters },
         unknown: gaps(notes, reads),
       };
@@ -49,7 +49,7 @@ export function addQueryTools(server: McpServer, api: ApiClient): void {
         query: { ...asQuery(query), selector: devices },
       });
       return {
-        data: { ...page, oldestRead: reads && oldestRead(reads), notes: groupedNotes(notes) },
+        data: { ...page, ...readFacts(reads), notes: groupedNotes(notes) },
         totals: { [page.groups === undefined ? "rows" : "groups"]: page.total },
         next,
         unknown: gaps(notes, reads),
@@ -93,7 +93,7 @@ export function addQueryTools(server: McpServer, api: ApiClient): void {
 
   addTool(server, "compliance", {
     description:
-      "Check desired state against the compliance rules. The rows are the failed, unknown and waived results.",
+      "Check desired state or running configuration against the compliance rules. The rows are the failed, unknown and waived results.",
     input: z.strictObject({ devices: selector.optional(), rule: text.optional(), running, ...paging }),
     run: async ({ devices, rule: only, running: isRunning, ...page }) => {
       const query = asQuery({ selector: devices, rule: only, running: isRunning });
@@ -106,11 +106,11 @@ export function addQueryTools(server: McpServer, api: ApiClient): void {
       return {
         ...paged(rows, page, {
           ...report,
-          oldestRead: reads && oldestRead(reads),
+          ...readFacts(reads),
           rules: rules.map(({ rule, counts }) => ({ ...rule, counts })),
         }),
         unknown: [
-          reads ? LAST_READS : NOT_LIVE,
+          ...sourceNotes(reads),
           report.totals.pass + report.totals.fail === 0 && "No rule was evaluated on any device.",
           report.totals.unknown > 0 && "Some results are unknown. They are not passes.",
           report.drifted.length + (report.unverified?.length ?? 0) > 0 &&
@@ -147,9 +147,19 @@ function asQuery<Input extends { readonly running?: boolean | undefined }>({
   return { ...query, running: isRunning === true ? "true" : undefined };
 }
 
+function readFacts(reads: readonly DeviceRead[] | undefined): object {
+  if (reads === undefined) return {};
+  return { oldestRead: oldestRead(reads), readFailed: deviceRanges(failedDevices(reads)) || undefined };
+}
+
+function sourceNotes(reads: readonly DeviceRead[] | undefined): readonly (string | false)[] {
+  if (reads === undefined) return [NOT_LIVE];
+  return [LAST_READS, failedDevices(reads).length > 0 && "A later read failed on the devices in data.readFailed."];
+}
+
 function gaps(notes: readonly DeviceNote[], reads: readonly DeviceRead[] | undefined): readonly (string | false)[] {
   return [
-    reads ? LAST_READS : NOT_LIVE,
+    ...sourceNotes(reads),
     notes.some(({ reason }) => reason !== "drifted") && "Rows may be missing for some devices; see data.notes.",
     notes.some(({ reason }) => reason === "drifted") && "Some devices differ from desired state; see data.notes.",
   ];

@@ -5,6 +5,7 @@ import type { ApiClient } from "../../contract/api/client.ts";
 import { type Answer, addTool, name, paged, paging, path } from "./tool.ts";
 
 const LAST_READ = "This is running configuration as it was read then. The device may have changed since.";
+const MISSED = "A later read was not recorded; see data.missed.";
 
 const version = z.int().min(1);
 
@@ -42,7 +43,7 @@ async function readRunning(api: ApiClient, request: z.infer<typeof input>): Prom
           state.latest === undefined
             ? "The device was never read, so its running configuration is unknown."
             : LAST_READ,
-          state.missed !== undefined && "A later read was not recorded; see data.missed.",
+          state.missed !== undefined && MISSED,
         ],
       };
     }
@@ -51,7 +52,11 @@ async function readRunning(api: ApiClient, request: z.infer<typeof input>): Prom
       const { text, ...facts } = await api.call("GET /v1/devices/:device/running/config", { params, query });
       return {
         ...paged(linesOf(text), page, facts),
-        unknown: [LAST_READ, facts.omitted.length > 0 && "The text lacks the nodes in data.omitted."],
+        unknown: [
+          LAST_READ,
+          facts.missed !== undefined && MISSED,
+          facts.omitted.length > 0 && "The text lacks the nodes in data.omitted.",
+        ],
       };
     }
     case "diff": {

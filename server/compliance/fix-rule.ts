@@ -49,7 +49,7 @@ export async function submitFix(
   const checked = await checkRule(context, scope);
   const { rule } = checked;
   const fixes = forOnePlan(await deviceFixes(context, scope, checked));
-  if (fixes.length === 0) throw nothingToFix(checked);
+  if (fixes.length === 0) throw await nothingToFix(context, scope, checked);
   const warnings = unfixedWarnings(fixes);
   const change = { ...request.change, title: request.change.title ?? `Fix compliance rule ${rule.name}` };
   const started = await start(context, rule, fixes, { ...request, change });
@@ -58,9 +58,20 @@ export async function submitFix(
   throw new RequestError(409, { code: "no-fix", message, diagnostics: warnings });
 }
 
-function nothingToFix({ rule, results }: RuleResults): RequestError {
+/** The violation that the user has seen may be in the configuration that was not checked. */
+async function nothingToFix(context: RequestContext, scope: FixScope, checked: RuleResults): Promise<RequestError> {
+  const { rule, results } = checked;
   if (results.length === 0) return conflict("no-fix", `rule ${rule.name} selects none of these devices`);
-  return conflict("no-violation", `no device violates rule ${rule.name} without a waiver`);
+  const isRunning = scope.running === true;
+  const source = isRunning ? "the running configuration" : "desired state";
+  const message = `${source} does not violate rule ${rule.name} without a waiver`;
+  const other = await checkRule(context, { ...scope, running: !isRunning });
+  const failing = deviceRanges(other.results.filter(({ result }) => result === "fail").map(({ device }) => device));
+  if (failing === "") return conflict("no-violation", message);
+  const hint = isRunning
+    ? `the desired state of ${failing} does; repeat the fix without --running`
+    : `the running configuration of ${failing} does; repeat the fix with --running`;
+  return conflict("no-violation", `${message}, but ${hint}`);
 }
 
 /** Undefined if no device has a remedy. */

@@ -1,4 +1,5 @@
 /** The devices that a selector names at a revision, each with the model that it had then. */
+import type { ExtraRead } from "../../codec/cli/extra-reads.ts";
 import type { RevisionQuery } from "../../contract/api/history/requests.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { ModuleSetVersion } from "../../graph/reads/column-reads.ts";
@@ -39,6 +40,8 @@ export interface RunningData {
   readonly scope: ScopeReport | undefined;
   /** Why it may be outdated. */
   readonly gaps: readonly Gap[];
+  /** The separate reads whose lines the tree lacks. */
+  readonly skipped: readonly ExtraRead[];
 }
 
 export interface Fleet {

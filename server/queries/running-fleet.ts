@@ -1,18 +1,23 @@
 /** The devices that a selector names, each with the last version of its running configuration. Contacts no device. */
 import type { Gap, QueryModel } from "../../analysis/query/subject.ts";
+import { neededReads } from "../../analysis/query/unread-lines.ts";
 import type { RevisionQuery } from "../../contract/api/history/requests.ts";
 import type { DeviceRead } from "../../contract/api/queries/views.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import type { StoredVersion } from "../../graph/running/segment.ts";
+import type { GraphStore } from "../../graph/store.ts";
 import { isLostDocument } from "../../graph/store-error.ts";
 import { SecretError } from "../../runtime/secrets/secrets.ts";
 import { modelOf } from "../compliance/rule-readers.ts";
 import { readScopeReport } from "../devices/import/device-scope.ts";
+import { REPLACED } from "../devices/record-condition.ts";
+import { skippedReads } from "../devices/skipped-reads.ts";
 import { UntranslatableError, moveBetween } from "../dialects/translate.ts";
 import { badRequest } from "../request-error.ts";
 import { versionTree } from "../running/version-tree.ts";
 import { lastReadOf, latestVersion } from "../running/versions.ts";
 import type { ServerContext } from "../server-context.ts";
+import { quarantineOf } from "../transactions/quarantine.ts";
 import { type Fleet, type FleetDevice, type RunningData, fleetAt } from "./fleet-at.ts";
 
 const NEVER_READ: Gap = { reason: "not-read", message: "never read, so its running configuration is unknown" };
@@ -43,18 +48,33 @@ async function runningDevice(context: ServerContext, record: DeviceRecord): Prom
   if (version === undefined) return unread(record, NEVER_READ);
   const readAt = await lastReadOf(store, version);
   const ageSeconds = Math.max(0, Math.floor((store.clock.history().now - Date.parse(readAt)) / 1000));
-  const missed = store.running.reads.all.get(record.id)?.missed;
-  const gaps: readonly Gap[] =
-    missed === undefined ? [] : [{ reason: "not-read", message: `a later read was not recorded: ${missed.reason}` }];
+  const gaps = (await doubts(store, record.id, readAt)).map((message): Gap => ({ reason: "not-read", message }));
+  const reach = await store.condition({ kind: "device", id: record.id }, "Reachable");
+  const readError = reach?.status === "false" ? reach.message : undefined;
+  const model = await presentModel(context, record, version);
+  const skipped = skippedReads(record, context.profileOf(record), model.schema);
+  const { content, moduleSet, scopeReport } = version;
   return {
     record,
-    model: await presentModel(context, record, version),
+    model,
     running: {
-      read: { device: record.name, version: version.version, readAt, ageSeconds },
-      stamp: JSON.stringify([version.content, version.moduleSet, version.scopeReport, gaps]),
-      load: () => loadVersion(context, version, gaps).catch(damage),
+      read: { device: record.name, version: version.version, readAt, ageSeconds, readError },
+      stamp: JSON.stringify([content, moduleSet, record.moduleSet, scopeReport, gaps, skipped.map(({ name }) => name)]),
+      load: () => loadVersion(context, version, { gaps, skipped }).catch(damage),
     },
   };
+}
+
+/** The reasons to believe that the device no longer runs what was read. Age alone is none. */
+async function doubts(store: GraphStore, id: string, readAt: string): Promise<readonly string[]> {
+  const found: string[] = [];
+  const missed = store.running.reads.all.get(id)?.missed;
+  if (missed !== undefined) found.push(`a later read was not recorded: ${missed.reason}`);
+  const replaced = await store.condition({ kind: "device", id }, REPLACED);
+  if (replaced?.status === "true" && replaced.time > readAt) found.push("it may be new hardware, which was never read");
+  // Even a later read may show a pending confirmed commit, which then rolls back.
+  if ((await quarantineOf(store, id)) !== undefined) found.push("a plan's change of it is unresolved");
+  return found;
 }
 
 function unread(record: DeviceRecord, gap: Gap): FleetDevice {
@@ -71,9 +91,14 @@ async function presentModel(context: ServerContext, record: DeviceRecord, versio
   return modelOf(context, record, (move ?? version).moduleSet);
 }
 
-async function loadVersion(context: ServerContext, version: StoredVersion, gaps: readonly Gap[]): Promise<RunningData> {
+async function loadVersion(
+  context: ServerContext,
+  version: StoredVersion,
+  { gaps, skipped }: Pick<RunningData, "gaps" | "skipped">,
+): Promise<RunningData> {
   const { tree } = await versionTree(context, version);
-  return { tree, scope: await readScopeReport(context.store, version.scopeReport), gaps };
+  const scope = await readScopeReport(context.store, version.scopeReport);
+  return { tree, scope, gaps, skipped: neededReads(skipped, tree) };
 }
 
 /** One damaged version must not fail the answer for a whole fleet. */

@@ -20,6 +20,7 @@ import type {
   Unanswerable,
   LinesSubject,
 } from "../../analysis/query/subject.ts";
+import { unreadLineGaps } from "../../analysis/query/unread-lines.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
 import type { Fleet, FleetDevice } from "./fleet-at.ts";
@@ -74,7 +75,7 @@ export async function* scanFleet(
   if (fleet.isRunning) {
     for (const device of devices) {
       const providerConfig = configs?.get(device.record.providerConfigRef ?? "")?.spec;
-      yield await readRunning(device, readerOf(device), { providerConfig, afterPause });
+      yield await readRunning(device, readerOf(device), { subject, providerConfig, afterPause });
     }
     return;
   }
@@ -111,14 +112,16 @@ export async function* scanFleet(
   }
 }
 
+interface RunningScan extends Pick<DeviceData, "providerConfig"> {
+  readonly subject: Subject | LinesSubject;
+  readonly afterPause: (() => void) | undefined;
+}
+
 /** A version has no columns, so it is read whole. */
 async function readRunning(
   device: FleetDevice,
   reader: NodeReader | Gap,
-  {
-    providerConfig,
-    afterPause,
-  }: Pick<DeviceData, "providerConfig"> & { readonly afterPause: (() => void) | undefined },
+  { subject, providerConfig, afterPause }: RunningScan,
 ): Promise<DeviceAnswer> {
   const unread = (gap: Gap): DeviceAnswer => ({ device, isRead: false, nodes: [], gaps: [gap] });
   const data = await device.running?.load();
@@ -130,7 +133,8 @@ async function readRunning(
     .filter(({ path }) => schemaPaths === "all" || schemaPaths.has(schemaPathOf(path)))
     .map((item) => ({ item, ...NO_HISTORY }));
   const answer = await inTurns(reader.read({ items, unmanaged: data.scope?.unmanaged, providerConfig }), afterPause);
-  return { device, isRead: true, ...answer, gaps: [...answer.gaps, ...data.gaps] };
+  const skipped = unreadLineGaps(data.skipped, subject, answer.dependsOn ?? schemaPaths);
+  return { device, isRead: true, ...answer, gaps: [...answer.gaps, ...data.gaps, ...skipped] };
 }
 
 type Items = Extract<DeviceData["items"], readonly unknown[]>;

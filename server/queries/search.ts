@@ -1,6 +1,7 @@
 /** `GET /v1/search`. It counts every match and keeps the closest. */
 import { QUERY_LIMITS } from "../../analysis/query/limits.ts";
 import { type Gap, type QueryModel, unmanagedGaps } from "../../analysis/query/subject.ts";
+import { unreadLineGaps } from "../../analysis/query/unread-lines.ts";
 import { type Found, type FoundNode, type NodeSearch, nodeSearches } from "../../analysis/search/node-search.ts";
 import { type FoundParameter, searchParameters } from "../../analysis/search/parameter-search.ts";
 import { type TextMatcher, textMatcher } from "../../analysis/search/text-matcher.ts";
@@ -136,7 +137,7 @@ async function* versions({ devices }: Fleet, matcher: TextMatcher): AsyncGenerat
     const data = await running?.load();
     if (data === undefined) continue;
     if ("tree" in data) {
-      const unread = [...scopeGaps(data.scope), ...data.gaps];
+      const unread = [...scopeGaps(data.scope), ...data.gaps, ...unreadLineGaps(data.skipped, undefined, "all")];
       yield { device, searches: model && searchesOf(byModel, model, matcher), items: itemsOf(data.tree), unread };
     } else yield { device, searches: undefined, items: [], unread: [data] };
   }

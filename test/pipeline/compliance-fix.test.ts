@@ -3,9 +3,9 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { sortedConfig } from "../support/cli/lab.ts";
 import { gainLine, loseLines, switchSite } from "../support/cli/switch-site.ts";
 
-let site, cli, added, neverRead;
+let site, cli, start, added, neverRead;
 beforeAll(async () => {
-  ({ site, cli, added, neverRead } = await switchSite());
+  ({ site, cli, start, added, neverRead } = await switchSite());
 });
 afterAll(() => site.stop());
 
@@ -114,6 +114,7 @@ test("a lost line fails only the running configuration, and its fix puts back th
   expect(report.text).toMatch(
     /^Running configuration[^]*logging host \*: the required line is missing\n +in version 2/u,
   );
+  expect(await cli.ok("compliance --fix lost")).toContain("of lost1 does; repeat the fix with --running");
   const goal = await site.goal("lost1");
   const fix = () => cli.apply("compliance --fix lost --running --allow-management-path");
   expect(await changesOf(shell, fix)).toEqual([
@@ -159,4 +160,35 @@ test("search and query answer from the last read with its age, and a device that
     expect(text).not.toMatch(/No match|Compliant/u);
   }
   expect((await cli.tenure("compliance --fix seen --running")).code).toBe(1);
+});
+
+test("a failed read is named, and new hardware that was never read is unknown", async () => {
+  const shell = await added("gone1", "ntp server 192.0.2.5");
+  await putRule("gone", { lines: "ntp server *" });
+  await shell.stop();
+  await cli.tenure("drift gone1");
+  expect(await cli.ok("compliance --rule gone --running")).toContain("an earlier one was checked: gone1");
+  expect(await cli.ok("search ntp --running --devices gone1")).toContain("a later read failed on gone1");
+
+  const { port } = await start("hostname blank");
+  await cli.ok(`device set gone1 --address 127.0.0.1:${port} --accept-new-host-key`);
+  expect(await cli.tenure("compliance --rule gone --running")).toMatchObject({
+    code: 1,
+    text: expect.stringMatching(/unknown +gone1: it may be new hardware/u),
+  });
+  await cli.tenure("drift gone1");
+  expect((await cli.tenure("compliance --rule gone --running")).code).toBe(3);
+});
+
+test("a rule about lines whose read is skipped is unknown", async () => {
+  await added("skip1", "snmp-server location a", "--provider-option skipReads=snmp-users");
+  for (const [fields, code] of [
+    [{ lines: "snmp-server user *", forbidden: true }, 1],
+    [{ path: "/snmp-server-user-v3", condition: "false" }, 1],
+    [{ lines: "snmp-server location *" }, 0],
+    [{ path: "/hostname", required: true }, 0],
+  ]) {
+    await putRule("skip", fields);
+    expect(await cli.tenure("compliance --rule skip --running")).toMatchObject({ code });
+  }
 });

@@ -5,6 +5,7 @@ import type {
   RuleView,
   ViolationView,
 } from "../../../contract/api/compliance/views.ts";
+import type { DeviceRead } from "../../../contract/api/queries/views.ts";
 import { waiverEnd } from "../../../services/documents/rules/rule-types.ts";
 import { timeText } from "../output/value-text.ts";
 import { type Html, html } from "./html.ts";
@@ -29,7 +30,7 @@ td p { margin: 0; }
 dl { display: grid; grid-template-columns: max-content 1fr; gap: .1rem 1rem; }
 dt { font-weight: 600; }
 dd { margin: 0; }
-code { font: 12.5px ui-monospace, monospace; }
+code { font: 12.5px ui-monospace, monospace; white-space: pre-wrap; }
 .verdict { font-size: 1.2rem; font-weight: 600; }
 .fail { color: #a40e26; font-weight: 600; }
 .unknown { color: #7a4b00; font-weight: 600; }
@@ -43,7 +44,7 @@ export function reportHtml(report: ComplianceReport): string {
 <html lang="en">
 <head>
 ${HEAD}
-<title>Compliance report, revision ${report.revision}</title>
+<title>Compliance report, ${report.reads ? "running configuration" : `revision ${String(report.revision)}`}</title>
 </head>
 <body>
 <main>
@@ -54,6 +55,7 @@ Each result is that of one rule on one device. Waivers were checked for expiry a
 ${doubts.map((line) => html`<p class="unknown">${line}</p>`)}
 ${table("Summary", ["Rule", "Severity", "Fail", "Unknown", "Pass", "Not applicable", "Waived violations"], report.rules.map(summaryRow))}
 ${report.rules.map((each, index) => ruleSection(each, index, Date.parse(report.time)))}
+${table("Reads", ["Device", "Version", "Last read", "Error of a later read"], (report.reads ?? []).map(readRow))}
 </main>
 </body>
 </html>
@@ -63,6 +65,10 @@ ${report.rules.map((each, index) => ruleSection(each, index, Date.parse(report.t
 function summaryRow({ rule, counts }: RuleReport, index: number): Html {
   const numbers = [counts.fail, counts.unknown, counts.pass, counts.notApplicable, counts.waived];
   return row([html`<a href="#rule-${index}">${rule.name}</a>`, rule.severity, ...numbers]);
+}
+
+function readRow({ device, version, readAt, readError = "" }: DeviceRead): Html {
+  return row([device, version ?? "", readAt === undefined ? "never" : timeText(readAt), readError]);
 }
 
 function ruleSection({ rule, results }: RuleReport, index: number, now: number): Html {
@@ -80,7 +86,7 @@ function ruleSection({ rule, results }: RuleReport, index: number, now: number):
   return html`<section>
 <h2 id="rule-${index}">${rule.name}</h2>
 ${rule.description === undefined ? [] : html`<p>${words.oneLine(rule.description)}</p>`}
-<dl>${ruleFields(rule)}</dl>
+<dl>${ruleFields(rule)}${ruleLines(rule)}</dl>
 ${results.length === 0 ? html`<p>${words.NO_DEVICE}</p>` : table("Results", ["Result", "Devices", "Remark"], groups.map(resultRow))}
 ${table("Violations", ["Device", "Violation", "Origin", "Service"], violations)}
 ${table("Waivers in the rule", ["Devices", "Path", "Reason", "Expires", "Approval"], waivers)}
@@ -103,6 +109,13 @@ function ruleFields(rule: RuleView): readonly Html[] {
   return Object.entries(fields).flatMap(([name, value]) =>
     value === undefined ? [] : [html`<dt>${name}</dt><dd><code>${words.oneLine(value)}</code></dd>`],
   );
+}
+
+function ruleLines({ lines, forbidden }: RuleView): Html {
+  if (lines === undefined) return html``;
+  const rows = lines.trimEnd().split("\n");
+  const title = forbidden === true ? "Forbidden lines" : "Required lines";
+  return html`<dt>${title}</dt><dd>${rows.map((each) => html`<div><code>${each}</code></div>`)}</dd>`;
 }
 
 function resultRow({ device, result, reason, violations, omitted = 0 }: words.ResultGroup): Html {

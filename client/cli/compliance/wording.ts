@@ -8,7 +8,7 @@ import type {
 } from "../../../contract/api/compliance/views.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
-import { readAgesText } from "../../../plan/text/read-ages.ts";
+import { failedDevices, readAgesText } from "../../../plan/text/read-ages.ts";
 import { counted } from "../../../plan/text/value-text.ts";
 import { timeText } from "../output/value-text.ts";
 import { approvalText, peopleText } from "../../../contract/attribution.ts";
@@ -38,8 +38,10 @@ export function scopeLine({ revision, revisionTime, selector, devices, reads }: 
   return `Desired state${scope.join("")} at revision ${String(revision)}${time}. No device was read.`;
 }
 
-export function driftLines({ drifted, unverified = [] }: ComplianceReport): readonly string[] {
+export function driftLines({ drifted, unverified = [], reads = [] }: ComplianceReport): readonly string[] {
+  const failed = failedDevices(reads);
   return [
+    ...(failed.length === 0 ? [] : [`The last read failed, so an earlier one was checked: ${deviceRanges(failed)}`]),
     ...(drifted.length === 0
       ? []
       : [`Drifted, so the running configuration differs: ${deviceRanges(drifted)}`, CHECK_RUNNING]),

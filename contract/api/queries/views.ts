@@ -45,6 +45,7 @@ const deviceRead = z
     version: z.int().optional().describe("Absent if the device was never read."),
     readAt: z.string().optional().describe("When the device was last seen with this version."),
     ageSeconds: z.int().optional(),
+    readError: z.string().optional().describe("Why a later read failed."),
   })
   .meta({ id: "DeviceRead" });
 export type DeviceRead = Output<typeof deviceRead>;

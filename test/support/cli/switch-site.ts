@@ -24,7 +24,7 @@ export async function switchSite() {
     const options = "--provider cli --credentials file:@ --accept-new-host-key";
     await cli.ok(`device add ${name} --address 127.0.0.1:${port} ${options}`, JSON.stringify(login));
   };
-  return { site, cli, added, neverRead };
+  return { site, cli, start, added, neverRead };
 }
 
 /** Deletes the lines that start with these words, at any depth. */

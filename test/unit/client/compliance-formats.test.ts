@@ -101,3 +101,28 @@ test("CSV has a row for each violation and each other result, and no formula", (
     "
   `);
 });
+
+test("each form of a report on running configuration gives the reads, and the page has the rule's lines", () => {
+  const readAt = "2030-01-30T00:00:00.000Z";
+  const desired = reportWith("X");
+  const [{ rule, counts, results }] = desired.rules;
+  const report: ComplianceReport = {
+    ...desired,
+    drifted: [],
+    reads: [{ device: "r2", version: 3, readAt, ageSeconds: 86_400, readError: "<timeout>" }, { device: "r5" }],
+    rules: [
+      {
+        rule: { ...rule, lines: "line vty *\n transport input telnet", forbidden: true },
+        counts,
+        results: results.map((each) => (each.device === "r5" ? each : { ...each, version: 3, readAt })),
+      },
+    ],
+  };
+  const page = reportHtml(report);
+  expect(page).toMatch(/Forbidden lines.*line vty \*.* transport input telnet/u);
+  expect(page).toContain("<td>r2</td><td>3</td><td>2030-01-30 00:00:00Z</td><td>&#60;timeout&#62;</td>");
+  expect(page).toContain("<td>r5</td><td></td><td>never</td>");
+  expect(page + reportJunit(report)).not.toMatch(/desired state/iu);
+  expect(reportJunit(report)).toMatch(/value="running configuration, oldest read .* a later read failed on r2"/u);
+  expect(reportCsv(report)).toMatch(/^revision,rule,severity,device,read_at,[^]*r2,2030\S+,pass[^]*r5,,unknown/u);
+});
