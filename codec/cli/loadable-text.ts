@@ -2,7 +2,7 @@
 import { type Children, childrenIn } from "../../model/tree.ts";
 import { type Dialect, secretCommand } from "./dialect.ts";
 import { type Pattern, UNMATCHED, hasAnyRule, isBlock } from "./pattern.ts";
-import { type PrintedLine, linesIn, withBody, withRanges } from "./print-lines.ts";
+import { type PrintedLine, closingRows, linesIn, withBody, withRanges } from "./print-lines.ts";
 import { hasSecret } from "./statements.ts";
 
 /** A device prints `^C` for one control character. Pasted, the `C` would become a part of the text. */
@@ -16,7 +16,9 @@ export function loadableText(dialect: Dialect, roots: Children): string {
         const inner = indent + dialect.indent;
         const below = block(line.pattern, childrenIn(line.node), inner);
         const negated = initialLines(line).map((each) => `${inner}${each}\n`);
-        const exit = opensMode(line) ? `${indent}${String(line.pattern.has.exit ?? "exit")}\n` : "";
+        const exit = opensMode(line)
+          ? `${indent}${String(line.pattern.has.exit ?? "exit")}\n`
+          : closingRows(dialect, line, indent, below !== "");
         return `${indent}${withBody(dialect, { ...line, text }, DELIMITERS)}\n${below}${negated.join("")}${exit}`;
       })
       .join("");

@@ -68,16 +68,20 @@ function endOfBlock({ brackets = [] }: Dialect, { pattern, text }: PrintedLine, 
   return String(pattern.has.exit ?? bracket?.end ?? "");
 }
 
+/** The rows that follow a line and its block. */
+export function closingRows(dialect: Dialect, line: PrintedLine, indent: string, hasLines: boolean): string {
+  const { separator = "!" } = dialect;
+  const ends = [endOfBlock(dialect, line, hasLines), indent === "" && hasLines ? separator : ""];
+  return ends.map((each) => each && `${indent}${each}\n`).join("");
+}
+
 /** With an `order`, the lines of a range are not joined. */
 export function configText(dialect: Dialect, roots: Children, order?: Order): string {
-  const { separator = "!" } = dialect;
   const block = (parent: Pattern, children: Children, indent: string): string =>
     (order === undefined ? withRanges(linesIn(parent, children)) : linesIn(parent, children, "", order))
       .map((line) => {
         const below = block(line.pattern, childrenIn(line.node), indent + dialect.indent);
-        const ends = [endOfBlock(dialect, line, below !== ""), indent === "" && below !== "" ? separator : ""];
-        const last = ends.map((each) => each && `${indent}${each}\n`).join("");
-        return `${indent}${withBody(dialect, line)}\n${below}${last}`;
+        return `${indent}${withBody(dialect, line)}\n${below}${closingRows(dialect, line, indent, below !== "")}`;
       })
       .join("");
   return block(dialect.root, roots, "");

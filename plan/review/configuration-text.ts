@@ -14,6 +14,11 @@ export function hasVendorText(schema: Schema): boolean {
   return (dialectOf(schema) ?? setSyntaxOf(schema)) !== undefined;
 }
 
+/** The mark that starts a comment in the vendor's text. */
+export function commentMark(schema: Schema): string {
+  return dialectOf(schema)?.ignore.some((each) => each.test("! text")) === true ? "!" : "#";
+}
+
 /**
  * The lines of a CLI device, or the `set` lines of Junos or SR Linux. Undefined for other modules. Redacted secrets are
  * fingerprints. Control characters are not escaped, so that the text can be loaded again.

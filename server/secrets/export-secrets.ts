@@ -1,91 +1,95 @@
 /** A device's configuration as loadable text, with its secrets in clear text. The caller must audit it. */
-import { dialectOf } from "../../codec/cli/dialect.ts";
-import { extraLines } from "../../codec/cli/extra-reads.ts";
-import { loadableText } from "../../codec/cli/loadable-text.ts";
-import { hasSecret, ownText } from "../../codec/cli/statements.ts";
 import type { SecretExport, SecretExportRequest } from "../../contract/api/history/secret-export.ts";
+import type { StoredVersion } from "../../graph/running/segment.ts";
 import { isLostDocument } from "../../graph/store-error.ts";
 import type { DataTree } from "../../model/tree.ts";
+import type { UnmanagedNode } from "../../model/unmanaged.ts";
 import { secretsBelow } from "../../plan/device/secrets/written-secrets.ts";
 import { revealChildren } from "../../plan/render/reveal.ts";
-import { vendorText } from "../../plan/review/configuration-text.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { SecretError, openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { deviceScope, readScopeReport } from "../devices/import/device-scope.ts";
-import { desiredOf, renderConfiguration, treeOf } from "../history/desired-configuration.ts";
+import { desiredOf, treeOf } from "../history/desired-configuration.ts";
 import { revisionOf } from "../history/revision-query.ts";
 import type { RequestContext } from "../request-context.ts";
 import { badRequest, conflict } from "../request-error.ts";
-import { versionTree } from "../running/version-tree.ts";
+import { unmanagedTexts } from "../running/unmanaged-texts.ts";
+import { deactivatedTree, versionTree } from "../running/version-tree.ts";
 import { findRecorded, findVersion } from "../running/versions.ts";
-import type { ScopeReport } from "../../plan/device/scope/scope-report.ts";
-
-interface Source extends Pick<SecretExport, "device" | "name" | "revision" | "version"> {
-  readonly tree: DataTree;
-  readonly scope: ScopeReport | undefined;
-}
-
-/** In a line that a separate command reads, it stands for a password that the device never shows. */
-const NOT_SHOWN = / \?(?: |$)/u;
+import { type ClearConfiguration, secretText } from "./secret-text.ts";
+import { withSecretKeys } from "./secret-keys.ts";
 
 export async function exportSecrets(
   context: RequestContext,
   idOrName: string,
   request: SecretExportRequest,
 ): Promise<SecretExport> {
-  const read = request.source === "running" ? runningSource : desiredSource;
-  const { tree, scope, ...source } = await read(context, idOrName, request);
-  const revealed = await revealedTree(context, source.device, tree).catch((error: unknown) => {
-    if (!(error instanceof SecretError || isLostDocument(error))) throw error;
-    const message = `cannot decrypt a secret of ${source.name}: ${errorMessage(error)}`;
-    throw conflict("secret-unreadable", message, "check the secrets key: tenure admin check");
+  const exportOf = request.source === "running" ? exportRunning : exportDesired;
+  return exportOf(context, idOrName, request).catch((error: unknown) => {
+    if (!(error instanceof SecretError)) throw error;
+    throw unreadableSecret(error);
   });
-  const { format, text, omitted } = textOf(revealed);
-  const unmanaged = (scope?.unmanaged ?? []).map(({ path, reason }) => `${path} (${reason})`);
-  return { ...source, format, text, omitted: [...omitted, ...unmanaged] };
 }
 
-async function desiredSource(context: RequestContext, idOrName: string, request: SecretExportRequest): Promise<Source> {
+async function exportDesired(
+  context: RequestContext,
+  idOrName: string,
+  request: SecretExportRequest,
+): Promise<SecretExport> {
   if (request.version !== undefined) throw badRequest("the desired configuration has revisions, not versions");
   const { store } = context;
   const revision = await revisionOf(store, request);
   const isNow = request.revision === undefined && request.at === undefined;
   const desired = await desiredOf(context, idOrName, isNow ? {} : { revision });
   const { device, name } = desired;
-  return { device, name, revision, tree: await treeOf(context, desired), scope: await deviceScope(store, device) };
+  const tree = await revealedTree(context, device, await treeOf(context, desired));
+  const { unmanaged = [] } = (await deviceScope(store, device)) ?? {};
+  return { device, name, revision, ...secretText({ tree, unmanaged, texts: [] }) };
 }
 
-async function runningSource(context: RequestContext, idOrName: string, request: SecretExportRequest): Promise<Source> {
+async function exportRunning(
+  context: RequestContext,
+  idOrName: string,
+  request: SecretExportRequest,
+): Promise<SecretExport> {
   if (request.revision !== undefined) throw badRequest("the running configuration has versions, not revisions");
+  const device = await findRecorded(context.store, idOrName);
+  const found = await findVersion(context.store, device, request);
+  const text = secretText(await clearVersion(context, found));
+  return { device: device.id, name: device.name, version: found.version, ...text };
+}
+
+async function clearVersion(context: RequestContext, version: StoredVersion): Promise<ClearConfiguration> {
   const { store } = context;
-  const device = await findRecorded(store, idOrName);
-  const found = await findVersion(store, device, request);
-  const { tree } = await versionTree(context, found);
-  const scope = await readScopeReport(store, found.scopeReport);
-  return { device: device.id, name: device.name, version: found.version, tree, scope };
+  const { device } = version;
+  const profile = context.profileOf(await context.device(device));
+  const texts = await unmanagedTexts(store, await openSecretBox(store.paths.secretKeys), version);
+  let tree = await revealedTree(context, device, (await versionTree(context, version)).tree);
+  const unmanaged: UnmanagedNode[] = [];
+  for (const node of (await readScopeReport(store, version.scopeReport))?.unmanaged ?? []) {
+    const whole = node.reason === "secret-key" ? withSecretKeys(tree, profile, node.path, texts) : undefined;
+    if (whole === undefined) unmanaged.push(node);
+    tree = whole ?? tree;
+  }
+  const deactivated = await deactivatedTree(context, version);
+  return { tree, unmanaged, texts, deactivated: deactivated && (await revealedTree(context, device, deactivated)) };
 }
 
 async function revealedTree({ store }: RequestContext, device: string, tree: DataTree): Promise<DataTree> {
   const box = await openSecretBox(store.paths.secretKeys);
   const clear = new Map<string, string>();
   for (const root of tree.roots.values()) {
-    for (const { sealed, path } of secretsBelow(root, []))
-      clear.set(sealed.hmac, box.unseal(sealed, { device, path }, await store.sealedDocuments.get(sealed)));
+    for (const { sealed, path } of secretsBelow(root, [])) {
+      const ciphertext = await store.sealedDocuments.get(sealed).catch((error: unknown) => {
+        throw isLostDocument(error) ? unreadableSecret(error) : error;
+      });
+      clear.set(sealed.hmac, box.unseal(sealed, { device, path }, ciphertext));
+    }
   }
   return { ...tree, roots: revealChildren(tree.roots, [], { reveal: ({ hmac }) => clear.get(hmac) ?? "" }) };
 }
 
-function textOf(tree: DataTree): Pick<SecretExport, "format" | "text" | "omitted"> {
-  const dialect = dialectOf(tree.schema);
-  if (dialect === undefined) {
-    const text = vendorText(tree);
-    return { format: text === undefined ? "xml" : "cli", text: text ?? renderConfiguration(tree, "xml"), omitted: [] };
-  }
-  const incomplete = [...extraLines(dialect, tree)].filter(
-    ([, line]) => hasSecret(line) && NOT_SHOWN.test(ownText(line)),
-  );
-  const roots = new Map(tree.roots);
-  for (const [key] of incomplete) roots.delete(key);
-  const omitted = incomplete.map(([, { text }]) => `${text} (the device does not show its passwords)`);
-  return { format: "cli", text: loadableText(dialect, roots), omitted };
+function unreadableSecret(error: unknown): Error {
+  const message = `cannot decrypt a secret: ${errorMessage(error)}`;
+  return conflict("secret-unreadable", message, "check the secrets key: tenure admin check");
 }

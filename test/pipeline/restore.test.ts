@@ -78,7 +78,8 @@ test("an export has the secrets, names what it lacks, and is audited first", asy
     "vault password hidden-vault",
   ])
     expect(out.split("\n")).toContain(line);
-  expect(out).not.toContain("snmp-server user");
+  expect(out).not.toMatch(/^snmp-server user|\?/mu);
+  expect(out).toContain("! Not included: snmp-server user nms");
   expect(text).toContain("Not included: snmp-server user nms");
   expect(await cli.ok("show ios --secrets --version 1")).toBe(out);
   const entries = await cli.plan("audit --action device.secret-export");

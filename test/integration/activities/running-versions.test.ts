@@ -8,18 +8,21 @@ import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
 import { deviceReadOptions } from "../../../plan/device/scope/managed-scope.ts";
+import { configurationTree } from "../../../plan/review/configuration-text.ts";
 import { configFromJson, configRead } from "../../../providers/read.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { unmanagedTexts } from "../../../server/running/unmanaged-texts.ts";
 import { diffVersions } from "../../../server/running/version-diff.ts";
 import { runningText } from "../../../server/running/version-text.ts";
 import { latestVersion, listVersions } from "../../../server/running/versions.ts";
+import { exportSecrets } from "../../../server/secrets/export-secrets.ts";
 import { rotateKey } from "../../../server/secrets/rotate-key.ts";
 import { serverContext } from "../../../server/server-context.ts";
 import { inProcessClient } from "../../../server/workers/worker-service.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { DEVICE, PlanningLab } from "../../support/planning-lab.ts";
-import { reply, scopeModules, sys, tolerant } from "../../support/scope-model.ts";
+import { valueOf } from "../../support/results.ts";
+import { reply, scopeModules, scopeSchema, sys, tolerant } from "../../support/scope-model.ts";
 import { storedBytes } from "../../support/stored-bytes.ts";
 
 const secrets = [{ leaf: "user/password", returned: "opaque" }, ...tolerant.quirks.secrets];
@@ -59,6 +62,21 @@ const whole = ({ hash = "hidden-1", action = "drop", extra = "hidden-2", salt = 
   <user inactive="inactive"><name>old</name><hash>hidden-5</hash></user>
   <rule inactive="inactive"><name>a</name><action>${action}</action></rule>
   <community><name>hidden-6</name><access>ro</access></community><extra><word>${extra}</word></extra><mtu>${mtu}</mtu>`;
+
+test("an export with secrets has the lists with a secret key, and the other unmanaged nodes as comments", async () => {
+  const { context, read } = await open();
+  const json = { "box:sys": { community: [{ name: "hidden-6", access: "ro" }], extra: { word: "a-->b" } } };
+  for (const given of [whole({ extra: "a--&gt;b" }), JSON.stringify(json)]) {
+    await read(given);
+    const { text, omitted } = await exportSecrets(context, "r1", { source: "running" });
+    const strict = { unknown: "error", nodes: "config", defaultsMode: "explicit", source: "export" };
+    const tree = configurationTree(valueOf(dataFromXmlText(scopeSchema, text, strict)));
+    expect(tree).toContain("hidden-6");
+    expect(tree).not.toMatch(/hidden-5|drop/u);
+    expect(text).toMatch(/<!-- unmanaged: \/box:sys\/extra: .*a-&#45;/u);
+    expect(omitted.join()).not.toContain("community");
+  }
+});
 
 test("a version keeps unmanaged and deactivated nodes, and neither shows nor stores a secret", async () => {
   const { store, context, read } = await open();

@@ -31,3 +31,11 @@ test("a password is sent with the algorithm that IOS does not print", async () =
   const text = loadableText(dialectOf(schema), read("enable secret 8 sha256 clear").roots);
   expect(text).toBe("enable algorithm-type sha256 secret clear\n");
 });
+
+test.each([
+  ["fortinet-fortios-cli", "config a\n    edit 1\n        set b c\n    next\nend\n"],
+  ["huawei-vrp-cli", "interface Vlanif1\n description a\n#\n"],
+])("the blocks of %s are closed", async (profile, text) => {
+  const { schema, read } = await cliModel(profile);
+  expect(loadableText(dialectOf(schema), read(text).roots)).toContain(text);
+});
