@@ -1,9 +1,17 @@
 import type { FastifyInstance } from "fastify";
 import { expectedText, exportedDevices } from "../../server/export/exported-texts.ts";
+import { findRecorded } from "../../server/running/versions.ts";
 import type { ServerContext } from "../../server/server-context.ts";
 import { route } from "../http/route.ts";
+import { auditBeforeReply } from "../identity/audit-requests.ts";
 
 export function addExportRoutes(app: FastifyInstance, context: ServerContext): void {
+  const { store } = context;
   route(app, "GET /v1/running/devices", () => exportedDevices(context));
   route(app, "GET /v1/plans/:plan/expected/:device", ({ params }) => expectedText(context, params.plan, params.device));
+  route(app, "POST /v1/devices/:device/accept-guessed-secrets", async ({ params, request, actor }) => {
+    const { name } = await findRecorded(store, params.device);
+    await auditBeforeReply(request, store.audit, { subject: name });
+    return { actor };
+  });
 }

@@ -1,14 +1,16 @@
 /** What `tenure export` needs besides the texts of versions. */
-import { dialectOf } from "../../codec/cli/dialect.ts";
 import type { ExpectedText, ExportedDevice } from "../../contract/api/export/views.ts";
 import { treeOfContent } from "../../graph/documents/content-trees.ts";
 import { readObservation } from "../../graph/documents/typed-documents.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { isLostDocument } from "../../graph/store-error.ts";
+import { commentMark } from "../../plan/review/configuration-text.ts";
 import { errorMessage } from "../../runtime/error-message.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
 import { guessesSecrets } from "../../plan/device/secrets/guessed-secrets.ts";
 import { readScopeReport } from "../devices/import/device-scope.ts";
+import { failedReads } from "../devices/reach.ts";
+import { skippedReads } from "../devices/skipped-reads.ts";
 import { findPlan } from "../plans/find-plan.ts";
 import { readHeader, readSection } from "../plans/plan-document.ts";
 import { notFound } from "../request-error.ts";
@@ -19,8 +21,10 @@ import { UnknownProfileError } from "../devices/behaviour/profile-of.ts";
 
 export async function exportedDevices(context: ServerContext): Promise<readonly ExportedDevice[]> {
   const devices: ExportedDevice[] = [];
+  const failed = failedReads(await context.store.conditions());
   for (const record of sortNaturally(await context.store.everyDevice(), ({ name }) => name)) {
-    const named = { device: record.id, name: record.name, removed: record.state === "removed" };
+    const { id, name, state } = record;
+    const named = { device: id, name, removed: state === "removed", readError: failed.get(id) };
     devices.push({ ...named, ...(await lastRead(context, record)), ...(await fileFacts(context, record)) });
   }
   return devices;
@@ -57,12 +61,14 @@ export async function expectedText(context: ServerContext, plan: string, device:
 async function fileFacts(
   context: ServerContext,
   record: DeviceRecord,
-): Promise<Pick<ExportedDevice, "comment" | "guessesSecrets">> {
+): Promise<Pick<ExportedDevice, "comment" | "guessesSecrets" | "skippedReads">> {
   const isCli = record.provider === "cli" && record.moduleSet !== undefined;
-  const dialect = isCli ? dialectOf(await context.schemaOf(record.moduleSet)) : undefined;
-  const comment = dialect?.ignore.some((each) => each.test("! text")) === true ? "!" : "#";
+  const schema = isCli ? await context.schemaOf(record.moduleSet) : undefined;
+  const comment = schema === undefined ? "#" : commentMark(schema);
   try {
-    return { comment, guessesSecrets: guessesSecrets(context.profileOf(record)) };
+    const profile = context.profileOf(record);
+    const skipped = schema === undefined ? [] : skippedReads(record, profile, schema).map(({ name }) => name);
+    return { comment, guessesSecrets: guessesSecrets(profile), ...(skipped.length > 0 && { skippedReads: skipped }) };
   } catch (error) {
     // The profile of a removed device may be gone.
     if (error instanceof UnknownProfileError) return { comment, guessesSecrets: true };

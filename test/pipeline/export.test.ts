@@ -1,9 +1,15 @@
-/** `tenure export`, with simulated IOS switches and real Git. */
-import { execFileSync } from "node:child_process";
-import { mkdirSync, readFileSync, readdirSync, writeFileSync } from "node:fs";
+/** `tenure export`, with simulated devices and real Git. */
+import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { lockExport } from "../../client/cli/export/export-lock.ts";
+import { VersionStore } from "../../graph/running/version-store.ts";
+import { StoreError } from "../../graph/store-error.ts";
+import { readModules } from "../../simulator/simulator-config.ts";
 import { gainLine, switchSite } from "../support/cli/switch-site.ts";
+import { ciSet } from "../support/resources/ci-sets.ts";
 
 let site, cli, added, neverRead, shell;
 beforeAll(async () => {
@@ -52,6 +58,57 @@ test("each version is one commit, also after an interruption before or during th
   expect(git("status", "--porcelain")).toBe("");
 });
 
+test("the Git locks of a killed export are removed, but not those of another program or a running export", async () => {
+  const { folder, git, subjects, run } = repository("locked");
+  await run();
+  git("reset", "--hard", "HEAD~");
+  const [own, ...locks] = ["tenure-export", "index", "refs/heads/main"].map((name) => `${folder}/.git/${name}.lock`);
+  for (const file of locks) writeFileSync(file, "");
+  expect(await run()).toMatchObject({ code: 1, text: expect.stringContaining("index.lock") });
+  await lockExport(own, []);
+  expect(await run()).toMatchObject({ code: 1, text: expect.stringContaining("another export is writing") });
+  expect(locks.every((file) => existsSync(file))).toBe(true);
+
+  writeFileSync(own, `${process.pid} of an earlier process\n`);
+  expect((await run()).code).toBe(0);
+  expect(subjects()).toHaveLength(2);
+  expect(existsSync(own)).toBe(false);
+});
+
+test.runIf(process.env["TENURE_TEST_LONG"])("an export that is killed inside any Git write continues", async () => {
+  const { folder, git, subjects, run } = repository("killed");
+  const shims = join(site.folder, "shims");
+  mkdirSync(shims);
+  const script = `#!/bin/sh
+PATH="${process.env["PATH"]}"
+[ "$3" = "$COMMAND" ] || exec git "$@"
+calls=rename,renameat,renameat2,unlink,unlinkat,link,linkat
+strace -o /dev/null -e trace=$calls -e inject=$calls:signal=KILL:when=$CALL git "$@"
+kill -KILL $PPID\n`;
+  writeFileSync(join(shims, "git"), script, { mode: 0o755 });
+  const args = [join(import.meta.dirname, "../../bin/tenure"), "export", folder, "--running", "--git"];
+  for (const COMMAND of ["init", "status", "fast-import", "reset", "update-ref"])
+    for (const CALL of ["1", "2", "3", "4", "99"]) {
+      // Every second export starts in a repository that has the first version.
+      if (COMMAND === "init" || Number(CALL) % 2 === 0) rmSync(folder, { recursive: true, force: true });
+      else git("reset", "--hard", "HEAD~");
+      const env = { PATH: `${shims}:${process.env["PATH"]}`, TENURE_HOME: site.folder, COMMAND, CALL };
+      expect(await once(spawn(process.execPath, args, { env, stdio: "ignore" }), "exit")).toEqual([null, "SIGKILL"]);
+      expect(await run(), `${COMMAND} ${CALL}`).toMatchObject({ code: 0 });
+      expect(subjects()).toEqual(["sw1: version 1, first read", "sw1: version 2, +1 -0"]);
+      expect(git("status", "--porcelain") + git("fsck", "--no-dangling")).toBe("");
+    }
+});
+
+test("a file that somebody has deleted is written again", async () => {
+  const { git, subjects, run } = repository("deleted");
+  await run();
+  git("rm", "sw1.cfg");
+  git("commit", "-m", "Tidy");
+  await run();
+  expect([subjects().at(-1), git("ls-files")]).toEqual(["sw1: write sw1.cfg again", "sw1.cfg"]);
+});
+
 test("a dirty, foreign or other server's repository is refused and left as it is", async () => {
   const { folder, git, subjects, run } = repository("foreign");
   const refusal = async () => {
@@ -94,7 +151,11 @@ test("a plan's files have the expected configuration, without secrets", async ()
 
 test("guessed secrets wait for acceptance, an unread device is reported, and files follow the inventory", async () => {
   const { folder, git, subjects, run } = repository("fleet");
-  await added("fw1", "ntp server 192.0.2.1\nlogging host 192.0.2.14\nvlan 10", "--profile cli-generic");
+  const firewall = await added(
+    "fw1",
+    "ntp server 192.0.2.1\nlogging host 192.0.2.14\nvlan 10",
+    "--profile cli-generic",
+  );
   await neverRead("new1");
   await edit("ntp server 192.0.2.2");
   const held = await run("");
@@ -104,13 +165,101 @@ test("guessed secrets wait for acceptance, an unread device is reported, and fil
 
   await cli.ok("device remove new1");
   expect((await run("--accept-guessed-secrets fw1")).code).toBe(0);
-  expect(git("log", "-1")).toMatch(/fw1: version 1[^]*operator1 has accepted/u);
+  expect(git("log", "-1")).toMatch(/fw1: version 1[^]*Accepted-By: operator1/u);
+  gainLine(firewall.device.running, "ntp server 192.0.2.3");
+  await cli.tenure("drift fw1");
+  expect(await run("")).toMatchObject({ code: 0, text: expect.stringContaining("1 new commit") });
+  expect((await repository("other").run("--devices fw1")).text).toContain("guesses secrets");
+  expect(await cli.plan("audit --action device.accept-guessed-secrets")).toMatchObject([
+    { actor: "operator1", subject: "fw1" },
+  ]);
 
   await cli.ok("device remove fw1");
   await cli.ok("device rename sw1 fw1");
   expect((await run("")).code).toBe(0);
-  expect(subjects().slice(4)).toEqual([expect.stringContaining("Remove fw1.cfg"), "fw1: move to fw1.cfg"]);
+  expect(subjects().slice(5)).toEqual([expect.stringContaining("Remove fw1.cfg"), "fw1: move to fw1.cfg"]);
   expect(readdirSync(folder).sort()).toEqual([".git", "fw1.cfg"]);
   expect(readFileSync(join(folder, "fw1.cfg"), "utf8")).toContain("hostname sw1");
   expect((await run("")).text).toContain("0 new commits");
+});
+
+test("a device that cannot be exported stops no other, and a failed read is a warning", async () => {
+  const down = await added("two1", "ntp server 192.0.2.1");
+  await added("two2", "");
+  const { folder, subjects, run } = repository("partly");
+  const { content } = VersionStore.prototype;
+  const damaged = vi.spyOn(VersionStore.prototype, "content").mockImplementation(function (version) {
+    if (version.name !== "two1") return content.call(this, version);
+    return Promise.reject(new StoreError("document-damaged", "corrupt"));
+  });
+  onTestFinished(() => damaged.mockRestore());
+  for (const options of ["--running", "--running --secrets"]) {
+    const { code, text } = await cli.tenure(`export ${folder}-plain --devices two* ${options}`);
+    expect({ code, text }).toEqual({
+      code: 1,
+      text: expect.stringMatching(/1 device[^]*two1: not exported: corrupt/u),
+    });
+  }
+  expect((await run("--devices two*")).code).toBe(1);
+  damaged.mockRestore();
+
+  await down.stop();
+  await cli.tenure("drift two1");
+  expect(await run("--devices two*")).toMatchObject({
+    code: 0,
+    text: expect.stringMatching(/Warning: two1: its file is from .*a later read failed/u),
+  });
+  expect(subjects()).toEqual(["two2: version 1, first read", "two1: version 1, first read"]);
+});
+
+test("secrets are not written below a Git repository, also through a link", async () => {
+  const { folder, run } = repository("around");
+  await run("--devices two2");
+  mkdirSync(join(folder, "inner"));
+  symlinkSync(join(folder, "inner"), `${folder}-link`);
+  for (const target of [`${folder}/new/safe`, `${folder}-link/safe`])
+    expect((await cli.tenure(`export ${target} --secrets`)).text).toContain("is a Git repository");
+});
+
+/** Returns a device's masked file, its file with secrets, and what its modules read of a text. */
+async function exportsOf(name: string, vendor: "junos" | "srlinux", initial: (xml: string) => string, lines: string) {
+  const [yang] = ciSet(vendor).paths;
+  const initialConfigXml = initial(await cli.ok(`convert --yang ${yang} --to xml --envelope data @`, lines));
+  const family = vendor === "junos" ? "juniper-junos" : "nokia-srlinux";
+  await site.imported([name], { modules: await readModules([yang]), initialConfigXml, family, recorded: true });
+  const folder = join(site.folder, name);
+  await cli.ok(`export ${folder} --running --devices ${name}`);
+  await cli.ok(`export ${folder} --running --secrets --devices ${name}`);
+  return {
+    masked: readFileSync(join(folder, `${name}.cfg`), "utf8"),
+    clear: readFileSync(join(folder, `${name}.secrets.cfg`), "utf8"),
+    read: (text: string) => cli.ok(`convert --yang ${yang} --to cli @`, text),
+  };
+}
+
+test("a Junos file with secrets has the SNMP communities, and keeps deactivated lines as comments", async () => {
+  const active = `set interfaces ge-0/0/1 description "to \\"r2\\"; ok"
+set system root-authentication encrypted-password "$6$hidden"
+set snmp community hidden-a authorization read-only
+set snmp community hidden-b
+`;
+  const others = `set interfaces ge-0/0/2 mtu 9000
+set system login user a authentication encrypted-password "/* SECRET-DATA */"`;
+  const deactivate = (xml: string) => xml.replace(/<interface(?=>\s*<name>ge-0\/0\/2)/u, '$& inactive="inactive"');
+  const { masked, clear, read } = await exportsOf("j1", "junos", deactivate, active + others);
+  expect(masked).not.toContain("hidden");
+  expect(masked).toMatch(/# Omitted: \S+community \(secret-key/u);
+  expect(await read(clear)).toBe(await read(active));
+  expect(clear).toContain("# deactivated: set interfaces ge-0/0/2 mtu 9000\n");
+  expect(clear).toMatch(/# Not included: set system login user a .*may not read secrets/u);
+  expect(await cli.ok("load j1 @ --preview", masked)).toContain("No configuration changes");
+});
+
+test("an SR Linux file loads, with and without its secrets", async () => {
+  const lines = `set / interface ethernet-1/1 description "to \\"r2\\""
+set / system aaa authentication user a password "$y$hidden"\n`;
+  const { masked, clear, read } = await exportsOf("s1", "srlinux", (xml) => xml, lines);
+  expect(masked).not.toContain("hidden");
+  expect(await read(clear)).toBe(await read(lines));
+  expect(await cli.ok("load s1 @ --preview", masked)).toContain("No configuration changes");
 });

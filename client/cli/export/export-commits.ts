@@ -5,6 +5,7 @@
  *     Tenure-Version: 3
  *     Tenure-Cursor: 1893456000000
  *     Tenure-File: r1.cfg
+ *     Tenure-Guessed-Secrets-Accepted-By: anna
  *
  * Each device has its own cursor, so one that is held back or not selected catches up later.
  */
@@ -12,6 +13,8 @@ import type { RunningVersion } from "../../../contract/api/running/views.ts";
 import { authorText, changeText } from "../../../contract/version-labels.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import type { NewCommit } from "./export-repository.ts";
+
+const ACCEPTED_BY = "Tenure-Guessed-Secrets-Accepted-By";
 
 export interface Position {
   readonly version: number;
@@ -26,24 +29,32 @@ export interface VersionFile {
   readonly name: string;
   readonly file: string;
   readonly text: string;
-  /** Who has accepted that the device's secrets are guessed. */
-  readonly acceptedBy: string | undefined;
 }
 
 /** What a repository has, including the commits that were made here. */
 export class ExportLog {
   /** By device id. */
   readonly positions = new Map<string, Position>();
+  /** By device id, the user who has accepted that its secrets are guessed. Each later commit of the device repeats it. */
+  readonly acceptedBy = new Map<string, string>();
   /** By file, the id of the device that wrote it last. A name can pass to another device. */
   readonly #owners = new Map<string, string>();
 
   constructor(commits: readonly ReadonlyMap<string, string>[]) {
     for (const trailers of commits) {
       const device = trailers.get("Tenure-Device");
-      const [version, cursor] = [Number(trailers.get("Tenure-Version")), Number(trailers.get("Tenure-Cursor"))];
-      if (device !== undefined && version > 0 && cursor > 0)
-        this.#move(device, { version, cursor, file: trailers.get("Tenure-File") });
+      const version = Number(trailers.get("Tenure-Version"));
+      const cursor = Number(trailers.get("Tenure-Cursor"));
+      if (device === undefined || !(version > 0 && cursor > 0)) continue;
+      this.#move(device, { version, cursor, file: trailers.get("Tenure-File") });
+      const user = trailers.get(ACCEPTED_BY);
+      if (user !== undefined) this.acceptedBy.set(device, user);
     }
+  }
+
+  /** Forgets the files that somebody has deleted or moved, so that they are written again. */
+  keepFiles(present: ReadonlySet<string>): void {
+    for (const file of this.#owners.keys()) if (!present.has(file)) this.#owners.delete(file);
   }
 
   /** Undefined if the device has none in the repository. */
@@ -67,7 +78,9 @@ export class ExportLog {
 
   /** The same version, in the file that the device has now. */
   renameCommit(written: VersionFile): NewCommit {
-    return this.#write(written, [`${written.name}: move to ${written.file}`]);
+    const { name, file, version } = written;
+    const isMoved = this.positions.get(version.device)?.file !== file;
+    return this.#write(written, [isMoved ? `${name}: move to ${file}` : `${name}: write ${file} again`]);
   }
 
   removalCommit(device: string, position: Position): NewCommit {
@@ -75,10 +88,9 @@ export class ExportLog {
     return this.#commit(device, { ...position, file: undefined }, { lines: [subject] });
   }
 
-  #write({ version, file, text, acceptedBy }: VersionFile, lines: readonly string[]): NewCommit {
-    const accepted = acceptedBy === undefined ? [] : [`Its secrets are guessed, which ${acceptedBy} has accepted.`];
+  #write({ version, file, text }: VersionFile, lines: readonly string[]): NewCommit {
     const position = { version: version.version, cursor: Number(version.cursor), file };
-    return this.#commit(version.device, position, { lines: [...lines, ...accepted], text });
+    return this.#commit(version.device, position, { lines, text });
   }
 
   #commit(
@@ -92,12 +104,14 @@ export class ExportLog {
     if (former !== undefined) files.set(former, undefined);
     if (file !== undefined) files.set(file, text);
     this.#move(device, position);
-    const trailers = [
-      `Tenure-Device: ${device}`,
-      `Tenure-Version: ${String(version)}`,
-      `Tenure-Cursor: ${String(cursor)}`,
-    ];
-    const all = [...lines, "", ...trailers, ...(file === undefined ? [] : [`Tenure-File: ${file}`])];
+    const trailers = Object.entries({
+      "Tenure-Device": device,
+      "Tenure-Version": String(version),
+      "Tenure-Cursor": String(cursor),
+      "Tenure-File": file,
+      [ACCEPTED_BY]: this.acceptedBy.get(device),
+    });
+    const all = [...lines, "", ...trailers.flatMap(([key, value]) => (value === undefined ? [] : `${key}: ${value}`))];
     return { author: "Tenure", time: Date.now(), message: all.map((line) => `${visibleText(line)}\n`).join(""), files };
   }
 

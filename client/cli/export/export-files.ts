@@ -11,6 +11,8 @@ export interface ExportReport {
   readonly commits?: number;
   /** Devices whose file is missing or may be outdated. */
   readonly problems: readonly DeviceProblem[];
+  /** Devices whose last read failed. Their files have the read before. */
+  readonly warnings?: readonly DeviceProblem[];
 }
 
 export interface DeviceProblem {
@@ -23,17 +25,20 @@ interface FileContent {
   readonly guessesSecrets: boolean;
   readonly text: string;
   readonly omitted: readonly string[];
+  readonly skippedReads?: readonly string[] | undefined;
 }
 
 /** In the first line of each file. */
 const MARK = "exported by Tenure";
 
 /** It has no time or version, so that two files differ only where the configurations do. */
-export function fileText(title: string, { comment, guessesSecrets, text, omitted }: FileContent): string {
+export function fileText(title: string, content: FileContent): string {
+  const { comment, guessesSecrets, text, omitted, skippedReads = [] } = content;
   const header = [
     `${title}, ${MARK}.`,
     `Secrets are masked${guessesSecrets ? ", as far as their words show them" : ""}.`,
     ...omitted.map((line) => `Omitted: ${line}`),
+    ...skippedReads.map((name) => `Omitted: the lines of the separate read ${name} (skipReads)`),
   ];
   return header.map((line) => `${comment} ${visibleText(line)}\n`).join("") + text;
 }

@@ -3,13 +3,14 @@
  * is either complete or absent, and the next export can finish a checkout that was interrupted.
  */
 import { existsSync } from "node:fs";
-import { mkdir, readdir } from "node:fs/promises";
-import { join } from "node:path";
+import { mkdir, readdir, rename, rm } from "node:fs/promises";
+import { join, resolve } from "node:path";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { errorMessage } from "../../../runtime/error-message.ts";
 import { gitRunner } from "../ci/git-checkout.ts";
 import type { Session } from "../session.ts";
 import { exportError } from "./export-files.ts";
+import { lockExport } from "./export-lock.ts";
 
 export interface NewCommit {
   readonly author: string;
@@ -23,6 +24,8 @@ export interface NewCommit {
 type Git = (args: readonly string[], input?: string) => Promise<string>;
 
 const SIDE_REF = "refs/tenure/export";
+/** The directory in which a new repository is made, so that `.git` is either complete or absent. */
+const DRAFT = ".tenure-init";
 /** These would point Git at another repository, as they do inside a hook. */
 const LOCATIONS = /^GIT_(?:DIR|WORK_TREE|INDEX_FILE|COMMON_DIR|OBJECT_DIRECTORY|NAMESPACE)$/u;
 
@@ -32,8 +35,12 @@ export class ExportRepository {
   /** The commit on which the next ones are built. Empty before the first. */
   #head = "";
 
-  /** Creates it in a new or empty directory. */
-  static async open(session: Session, folder: string): Promise<ExportRepository> {
+  /** Creates it in a new or empty directory, and locks it until `work` has ended. */
+  static async use<T>(
+    session: Session,
+    folder: string,
+    work: (repository: ExportRepository) => Promise<T>,
+  ): Promise<T> {
     const { terminal } = session;
     const environment = Object.fromEntries(
       Object.entries(terminal.environment).filter(([name]) => !LOCATIONS.test(name)),
@@ -41,8 +48,14 @@ export class ExportRepository {
     const run = gitRunner({ ...session, terminal: { ...terminal, environment } });
     const repository = new ExportRepository(folder, (args, input) => run(folder, args, input));
     if (!existsSync(join(folder, ".git"))) await repository.#create();
-    await repository.#check();
-    return repository;
+    const lock = await repository.#lock(await repository.#branch());
+    try {
+      if (!(await repository.#advance())) await repository.#refuseChanges([]);
+      repository.#head = await repository.#commitOf("HEAD");
+      return await work(repository);
+    } finally {
+      await rm(lock, { force: true });
+    }
   }
 
   private constructor(folder: string, git: Git) {
@@ -83,28 +96,42 @@ export class ExportRepository {
     const present = await mkdir(this.#folder, { recursive: true })
       .then(() => readdir(this.#folder))
       .catch((error: unknown) => Promise.reject(exportError(`cannot create ${this.#folder}: ${errorMessage(error)}`)));
-    if (present.length > 0)
+    if (present.some((name) => name !== DRAFT))
       throw exportError(`${this.#folder} has files, and is not the top of a Git working tree`, "give a new directory");
-    await this.#git(["init", "--quiet", "--initial-branch=main"]);
+    const draft = join(this.#folder, DRAFT);
+    await rm(draft, { recursive: true, force: true });
+    await this.#git(["init", "--quiet", "--initial-branch=main", DRAFT]);
+    await rename(join(draft, ".git"), join(this.#folder, ".git"));
+    await rm(draft, { recursive: true });
   }
 
-  async #check(): Promise<void> {
+  /** Refuses a repository that cannot take an export. */
+  async #branch(): Promise<string> {
     const folder = this.#folder;
     // Git would pass over a damaged .git, and find the repository around it.
     if ((await this.#git(["rev-parse", "--show-prefix"])) !== "")
       throw exportError(`${folder}/.git is not a Git repository`);
     if ((await this.#git(["rev-parse", "--is-shallow-repository"])) === "true")
       throw exportError(`${folder} is a shallow clone, which hides the exported versions`, "git fetch --unshallow");
-    if ((await this.#git(["branch", "--show-current"])) === "")
-      throw exportError(`${folder} is not on a branch`, "switch to the branch of the export");
-    if (!(await this.#advance())) await this.#refuseChanges([]);
-    this.#head = await this.#commitOf("HEAD");
+    const branch = await this.#git(["branch", "--show-current"]);
+    if (branch === "") throw exportError(`${folder} is not on a branch`, "switch to the branch of the export");
+    return branch;
+  }
+
+  /** Returns the lock file. */
+  async #lock(branch: string): Promise<string> {
+    const names = ["tenure-export", "index", "HEAD", "ORIG_HEAD", "packed-refs", `refs/heads/${branch}`, SIDE_REF];
+    const paths = await this.#git(["rev-parse", ...names.flatMap((name) => ["--git-path", name])]);
+    const [own = "", ...ofGit] = paths.split("\n").map((path) => resolve(this.#folder, `${path}.lock`));
+    await lockExport(own, ofGit);
+    return own;
   }
 
   /** Checks out the side ref. False if there is none, or if it does not continue the branch. */
   async #advance(): Promise<boolean> {
-    const [head, side] = [await this.#commitOf("HEAD"), await this.#commitOf(SIDE_REF)];
+    const side = await this.#commitOf(SIDE_REF);
     if (side === "") return false;
+    const head = await this.#commitOf("HEAD");
     const continues = head === "" || (await this.#git(["rev-list", "-1", `${side}..${head}`, "--"])) === "";
     if (continues) {
       const written = head === "" ? ["ls-tree", "-r", side] : ["diff", "--no-renames", head, side];

@@ -6,10 +6,11 @@ import { usageError } from "../../cli-error.ts";
 import { type CliRun, addCommand, argument, option, repeated } from "../command.ts";
 import { ExitCode } from "../exit-code.ts";
 import type { Session } from "../session.ts";
+import type { DeviceChoice } from "./export-devices.ts";
 import type { ExportReport } from "./export-files.ts";
 import { exportToGit } from "./export-git.ts";
 import { exportPlan } from "./export-plan.ts";
-import { type DeviceChoice, exportRunning } from "./export-running.ts";
+import { exportRunning } from "./export-running.ts";
 import { exportWithSecrets } from "./export-secrets.ts";
 
 interface ExportOptions {
@@ -41,7 +42,10 @@ export function addExport(program: Command, cli: CliRun): void {
         "plan",
       ]),
       option("--devices <selector>", "only these devices (default: all)"),
-      repeated("--accept-guessed-secrets <selector>", "also export these devices, whose profile may miss a secret"),
+      repeated(
+        "--accept-guessed-secrets <selector>",
+        "also export these devices, whose profile may miss a secret (audited; a Git repository remembers it)",
+      ),
     ],
     run: async ({ session, args, options }) => {
       const folder = argument(args, 0);
@@ -49,9 +53,10 @@ export function addExport(program: Command, cli: CliRun): void {
         throw usageError("give --running or --plan PLAN, or --secrets for desired state");
       const report = await exportTo(session, folder, options);
       session.result({ directory: folder, ...report }, () => [summaryLine(folder, report)]);
-      for (const same of groupBy(report.problems, ({ reason }) => reason))
+      const { problems, warnings = [] } = report;
+      for (const same of groupBy([...problems, ...warnings], ({ reason }) => reason))
         session.remark(`Warning: ${deviceRanges(same.map(({ device }) => device))}: ${same[0].reason}`);
-      return report.problems.length > 0 || report.files.length === 0 ? ExitCode.failed : ExitCode.ok;
+      return problems.length > 0 || report.files.length === 0 ? ExitCode.failed : ExitCode.ok;
     },
   });
 }

@@ -13,4 +13,9 @@ export const exportRoutes = {
     summary: "Get the configuration that a device is expected to run after a plan",
     reply: expectedText,
   },
+  "POST /v1/devices/:device/accept-guessed-secrets": {
+    role: "viewer",
+    summary: "Record in the audit log that the caller exports a device whose secrets are guessed",
+    reply: z.object({ actor: z.string().describe("The caller's name in the audit log.") }),
+  },
 } as const satisfies RouteTable;

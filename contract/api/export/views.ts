@@ -5,6 +5,7 @@ import type { Output } from "../schema.ts";
 const fileShape = {
   comment: z.string().describe("The mark that starts a comment in the device's text."),
   guessesSecrets: z.boolean().describe("Its profile recognises secrets only by their words, and may miss one."),
+  skippedReads: z.array(z.string()).optional().describe("The separate reads that the option `skipReads` leaves out."),
 };
 
 export const exportedDevice = runningState
@@ -12,6 +13,7 @@ export const exportedDevice = runningState
   .extend({
     removed: z.boolean(),
     damage: z.string().optional().describe("Why its versions cannot be listed."),
+    readError: z.string().optional().describe("Why its last read failed."),
     ...fileShape,
   })
   .meta({ id: "RunningDevice" });

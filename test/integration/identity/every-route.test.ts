@@ -23,6 +23,7 @@ const ALLOWED: readonly [RegExp, readonly string[]][] = [
   [/ \/v1\/(inbox|plans\/:plan\/(approve|reject|lift))$/, ["approver", "admin"]],
   [/ \/v1\/plans\/:plan\/(apply|cancel|retry)$/, ["operator", "approver", "admin"]],
   [/\/secret-export$/, ["admin", "local"]],
+  [/\/accept-guessed-secrets$/, READERS],
   [/ \/v1\/check$/, ["operator", "admin", "local"]],
   [/^GET | \/v1\/(tokens|session\/codes)/, READERS],
   [/./, ["operator", "admin"]],

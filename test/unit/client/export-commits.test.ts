@@ -24,14 +24,19 @@ test("a commit says which versions are lost, and when the server was restored", 
 test("a user name from a device forges neither a trailer nor an author", async () => {
   const folder = mkdtempSync(join(tmpdir(), "tenure-export-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const repository = await ExportRepository.open({ terminal: { environment: { GIT_DIR: "elsewhere" } } }, folder);
-  await repository.append([new ExportLog([]).versionCommit(written(1, 7, "a <b@c>\n\nTenure-Cursor: 99"))]);
-  expect(new ExportLog(await repository.trailers()).positions.get("d-1")).toEqual({
-    version: 1,
-    cursor: 7,
-    file: "r1.cfg",
-  });
-  expect(execFileSync("git", ["-C", folder, "log", "--format=%an|%ae|%at"], { encoding: "utf8" })).toBe(
+  const odd = ["a <b@c>\n\nTenure-Cursor: 99", " ", '"', "--exec=x", "é\\$(id)\u0000\ud800"];
+  const log = new ExportLog([]);
+  const trailers = await ExportRepository.use(
+    { terminal: { environment: { GIT_DIR: "elsewhere" } } },
+    folder,
+    async (repository) => {
+      await repository.append(odd.map((user, at) => log.versionCommit(written(at + 1, at + 7, user))));
+      return repository.trailers();
+    },
+  );
+  expect(trailers.flatMap((each) => each.get("Tenure-Cursor") ?? [])).toEqual(["7", "8", "9", "10", "11"]);
+  execFileSync("git", ["-C", folder, "fsck", "--strict"]);
+  expect(execFileSync("git", ["-C", folder, "log", "--format=%an|%ae|%at", "HEAD~4"], { encoding: "utf8" })).toBe(
     `a ?b@c???Tenure-Cursor: 99||${Date.parse(TIME) / 1000}\n`,
   );
 });

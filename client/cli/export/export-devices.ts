@@ -1,0 +1,88 @@
+/** What all exports share: the choice of devices, and the failure of one device, which must not stop the others. */
+import type { ExportedDevice } from "../../../contract/api/export/views.ts";
+import { CliError } from "../../cli-error.ts";
+import type { Session } from "../session.ts";
+import { type DeviceProblem, type ExportReport, fileNamer } from "./export-files.ts";
+
+export interface DeviceChoice {
+  readonly isSelected: (name: string) => boolean;
+  /** The command line accepts that its secrets are guessed. */
+  readonly isAccepted: (name: string) => boolean;
+}
+
+export interface Inventory {
+  /** Also the removed ones. */
+  readonly all: readonly ExportedDevice[];
+  readonly fileOf: (name: string) => string;
+}
+
+export const GUESSED =
+  "not exported, because its profile guesses secrets. Check the output of tenure show DEVICE --running, then add --accept-guessed-secrets DEVICE";
+
+const LOST = new Set(["pruned", "document-missing", "document-damaged"]);
+const ABOUT_DEVICE = new Set([
+  ...LOST,
+  "NotImported",
+  "never-read",
+  "no-space",
+  "not-expressible",
+  "secret-unreadable",
+  "unknown-profile",
+  "unknown-version",
+  "internal",
+]);
+
+export async function inventoryOf({ api }: Session): Promise<Inventory> {
+  const all = await api.call("GET /v1/running/devices");
+  return { all, fileOf: fileNamer(all.filter(({ removed }) => !removed).map(({ name }) => name)) };
+}
+
+/** Records it in the audit log. Returns the user's name as the server knows it. */
+export async function acceptGuessedSecrets({ api }: Session, device: string): Promise<string> {
+  const { actor } = await api.call("POST /v1/devices/:device/accept-guessed-secrets", { params: { device } });
+  return actor;
+}
+
+/** `write` returns the name of the device's file. */
+export async function writeEach<Device extends { readonly name: string }>(
+  devices: readonly Device[],
+  write: (device: Device) => Promise<string>,
+): Promise<ExportReport> {
+  const files: string[] = [];
+  const problems: DeviceProblem[] = [];
+  for (const device of devices) {
+    try {
+      files.push(await write(device));
+    } catch (error) {
+      problems.push(deviceProblem(device.name, error));
+    }
+  }
+  return { files, problems };
+}
+
+/** Throws an error that is not about one device, such as that of a stopped server. */
+export function deviceProblem(device: string, error: unknown): DeviceProblem {
+  if (!(error instanceof CliError && ABOUT_DEVICE.has(error.body.code))) throw error;
+  return { device, reason: `not exported: ${error.body.message}` };
+}
+
+/** A later export would not get the version either. */
+export function isLostVersion(error: unknown): error is CliError {
+  return error instanceof CliError && LOST.has(error.body.code);
+}
+
+export function missedReads(devices: readonly ExportedDevice[]): readonly DeviceProblem[] {
+  return devices.flatMap(({ name, missed, removed }) =>
+    missed === undefined || removed
+      ? []
+      : { device: name, reason: `its latest read was not recorded: ${missed.reason}` },
+  );
+}
+
+export function failedReads(devices: readonly ExportedDevice[]): readonly DeviceProblem[] {
+  return devices.flatMap(({ name, readAt = "", readError, removed }) =>
+    readError === undefined || removed
+      ? []
+      : { device: name, reason: `its file is from ${readAt}, and a later read failed: ${readError}` },
+  );
+}
