@@ -1,16 +1,33 @@
 /** Turns statements into commands with full paths. Follows blocks, `edit`, and the banners and prompts of a pasted session. */
-import { type Match, type Misfit, type Step, matchWords, stepsTo } from "./match-words.ts";
-import { Ranges } from "./ranges.ts";
-import { MAX_WORDS, SetTextError, type Statement, type Word, isBare, tooManyWords } from "./statements.ts";
+import { type Match, type Misfit, type OnAbbreviation, type Step, matchWords, stepsTo } from "./match-words.ts";
+import { Ranges, withBraceRanges } from "./ranges.ts";
+import {
+  ACCESS_DENIED,
+  MAX_WORDS,
+  SetTextError,
+  type Statement,
+  type Word,
+  isBare,
+  tooManyWords,
+} from "./statements.ts";
 import type { SetSyntax } from "./syntax.ts";
 import { namePlace } from "../data-findings.ts";
 
 type Words = readonly Word[];
-type Verb = "set" | "delete" | "deactivate" | "activate" | "protect";
+type Verb = "set" | "delete" | "deactivate" | "activate" | "protect" | "unprotect";
 
 /** A `replace` is the part of a statement that removes the old content. A `set` follows it. */
 export type Command =
-  | { readonly verb: Verb | "replace"; readonly step: Step; readonly offset: number }
+  | {
+      readonly verb: Verb | "replace";
+      readonly step: Step;
+      readonly offset: number;
+      /** The leaf that a `delete` names by its value alone, as in `delete ... local-as 65000`. `step` is its parent. */
+      readonly value?: Step | undefined;
+      /** A `set` that only opens a block. */
+      readonly isHead?: boolean;
+    }
+  | { readonly verb: "annotate"; readonly step?: undefined; readonly offset: number }
   | {
       readonly verb: "insert";
       readonly step: Step;
@@ -21,7 +38,7 @@ export type Command =
   | ({ readonly verb: "misfit" } & Misfit);
 type Side = "before" | "after";
 
-const VERBS: readonly Verb[] = ["set", "delete", "deactivate", "activate", "protect"];
+const VERBS: readonly Verb[] = ["set", "delete", "deactivate", "activate", "protect", "unprotect"];
 const TAGS: ReadonlyMap<string, Verb | "replace"> = new Map([
   ["inactive:", "deactivate"],
   ["active:", "activate"],
@@ -29,13 +46,17 @@ const TAGS: ReadonlyMap<string, Verb | "replace"> = new Map([
   ["replace:", "replace"],
   ["protect:", "protect"],
 ]);
-/** Commands that change no configuration, or only its comments. */
+/** Commands that change no configuration. */
 const IGNORED =
-  /^(?:cli|edit|(?:configure|edit) (?:private|exclusive)|configure|enter candidate.*|commit(?: .*)?|annotate .*|save startup|load (?:set|merge|replace) terminal(?: relative)?)$/su;
-const REFUSED = /^(?:rename|copy|replace|wildcard|rollback|discard|load|unprotect|run|tools|source)$/u;
+  /^(?:cli|edit|(?:configure|edit) (?:private|exclusive)|configure|enter candidate.*|commit(?: .*)?|save startup|load (?:set|merge|replace) terminal(?: relative)?)$/su;
+const REFUSED = /^(?:rename|copy|replace|wildcard|rollback|discard|load|run|tools|source)$/u;
 
-export function* commandsOf(syntax: SetSyntax, statements: Iterable<Statement>): Iterable<Command> {
-  const session = new Session(syntax);
+export function* commandsOf(
+  syntax: SetSyntax,
+  statements: Iterable<Statement>,
+  onAbbreviation?: OnAbbreviation,
+): Iterable<Command> {
+  const session = new Session(syntax, onAbbreviation);
   let held: Statement | undefined;
   // In Junos a tag, or the head of a block, may stand alone on its line.
   for (const statement of statements) {
@@ -65,6 +86,7 @@ interface Block {
 class Session {
   readonly #syntax: SetSyntax;
   readonly #isJunos: boolean;
+  readonly #match: (words: Words) => Match;
   readonly #ranges = new Ranges();
   readonly #blocks: Block[] = [];
   /** The present position last, and before it those that `exit` returns to. */
@@ -72,7 +94,8 @@ class Session {
   /** Where the output of the last `show` begins. */
   #shown: Words | undefined;
 
-  constructor(syntax: SetSyntax) {
+  constructor(syntax: SetSyntax, onAbbreviation: OnAbbreviation | undefined) {
+    this.#match = (words) => matchWords(syntax, words, onAbbreviation);
     this.#syntax = syntax;
     this.#isJunos = syntax.vendor === "junos";
   }
@@ -115,7 +138,10 @@ class Session {
     if (name === "insert") return this.#insert(this.#path(rest, from), statement.offset);
     if (name === "top" && rest.length > 0 && from === undefined)
       return this.#command({ ...statement, words: rest }, []);
+    if (name === "wildcard" && /^range (?:set|delete|deactivate) /u.test(textOf(rest)))
+      return this.#command({ ...statement, words: rest.slice(1).map(withBraceRanges) }, from);
     if (statement.end === ";") return undefined;
+    if (name === "annotate") return [{ verb: name, offset: statement.offset }];
     if (IGNORED.test(textOf(statement.words)) || this.#moves(name, rest, from)) return [];
     if (REFUSED.test(name))
       throw new SetTextError(statement.offset, `${name} is not supported`, "write set and delete lines");
@@ -135,7 +161,7 @@ class Session {
 
   /** Junos has no level between a unit and `family inet`. */
   #up(levels: number): void {
-    const match = matchWords(this.#syntax, this.#position);
+    const match = this.#match(this.#position);
     if ("misfit" in match) throw new SetTextError(match.misfit.offset, match.misfit.message);
     const steps = stepsTo(match.ends[0]).filter(
       ({ schema }, at, all) => schema.name !== "family" || at === all.length - 1,
@@ -165,7 +191,7 @@ class Session {
   }
 
   #matches(path: Words): readonly Match[] {
-    return (this.#isJunos ? [path] : this.#ranges.expand(path)).map((words) => matchWords(this.#syntax, words));
+    return this.#ranges.expand(path).map(this.#match);
   }
 
   #apply(verb: Verb, path: Words, offset: number): readonly Command[] {
@@ -173,11 +199,14 @@ class Session {
     return this.#matches(path).flatMap((match): readonly Command[] => {
       if ("misfit" in match) return [{ verb: "misfit", ...match.misfit }];
       if (verb === "set") return this.#set(match.ends, offset);
-      return match.ends.map((step) => ({ verb, step: this.#holderOf(step), offset }));
+      return match.ends.map((end) => {
+        const step = this.#holderOf(end);
+        return { verb, step, offset, value: step === end ? undefined : end };
+      });
     });
   }
 
-  /** `delete ... local-as 65000` deletes `local-as`, of which the number is a leaf. */
+  /** `deactivate ... local-as 65000` means `local-as`, of which the number is a leaf. */
   #holderOf(step: Step): Step {
     const { schema, parent } = step;
     const isValue = schema.kind === "leaf" && this.#syntax.keywordsIn(schema.parent).omitted === schema;
@@ -185,12 +214,12 @@ class Session {
   }
 
   /** In SR Linux, the values of a leaf-list replace those that it had. */
-  #set(ends: readonly Step[], offset: number): readonly Command[] {
+  #set(ends: readonly Step[], offset: number, isHead = false): readonly Command[] {
     const bare = ends.find(({ node }) => node === undefined);
-    if (bare !== undefined) return [missingValue(bare, offset)];
+    if (bare !== undefined) return [missingValue(this.#syntax.nameOf(bare.schema), bare, offset)];
     return ends.flatMap((step, at): readonly Command[] => {
       const replaces = !this.#isJunos && step.schema.kind === "leaf-list" && ends[at - 1]?.schema !== step.schema;
-      const set = { verb: "set", step, offset } as const;
+      const set = { verb: "set", step, offset, isHead } as const;
       return replaces ? [{ verb: "replace", step: wholeList(step), offset }, set] : [set];
     });
   }
@@ -198,7 +227,9 @@ class Session {
   /** `insert POLICY term b before term a`. The anchor may lack its keyword. */
   #insert(path: Words, offset: number): readonly Command[] {
     const at = path.map((word) => isBare(word, "before") || isBare(word, "after")).lastIndexOf(true);
-    const moved = matchWords(this.#syntax, at < 0 ? [] : path.slice(0, at));
+    // SR Linux's `diff flat` prints such lines. They add to a leaf-list.
+    if (at < 0 && !this.#isJunos) return this.#apply("set", path, offset).filter(({ verb }) => verb !== "replace");
+    const moved = this.#match(at < 0 ? [] : path.slice(0, at));
     if ("misfit" in moved) return [{ verb: "misfit", ...moved.misfit }];
     const [step, other] = moved.ends;
     if (step?.node === undefined || other !== undefined || step.segment.kind === "node")
@@ -206,7 +237,7 @@ class Session {
     const start = step.parent?.end ?? 0;
     const hasKeyword = this.#syntax.keywordsIn(step.schema.parent).omitted !== step.schema;
     const keys = path.slice(at + 1 + Number(hasKeyword && isBare(path[at + 1], path[start]?.text ?? "")));
-    const found = matchWords(this.#syntax, [...path.slice(0, start + Number(hasKeyword)), ...keys]);
+    const found = this.#match([...path.slice(0, start + Number(hasKeyword)), ...keys]);
     if ("misfit" in found) return [{ verb: "misfit", ...found.misfit }];
     const [anchor, more] = found.ends;
     if (anchor?.node?.schema !== step.schema || more !== undefined)
@@ -218,7 +249,9 @@ class Session {
   #configuration({ words, end, offset }: Statement): readonly Command[] {
     const count = words.findIndex((word) => !isTags([word]));
     if (count < 0) throw new SetTextError(offset, "expected a statement");
-    if (this.#isJunos && end === "line" && !words.at(-1)?.text.startsWith("/*"))
+    if (isBare(words[0], "+") || isBare(words[0], "-"))
+      throw new SetTextError(offset, "a difference with + and - is not supported", "write set and delete lines");
+    if (this.#isJunos && end === "line" && !this.#mayLackSemicolon(words))
       throw new SetTextError(offset, "expected a set or delete line, or a statement that ends with ; or {");
     const tags = words.slice(0, count).flatMap(({ text }) => TAGS.get(text) ?? []);
     const path = this.#path(words.slice(count));
@@ -235,8 +268,14 @@ class Session {
       const marks = tags.flatMap((verb) => tagged.map((step) => ({ verb, step, offset })));
       // The head of a block may be a list without keys, as in `name-server { 192.0.2.1; }`.
       const set = end === "{" ? match.ends.filter(({ node }) => node !== undefined) : match.ends;
-      return isDeleted ? marks : [...marks, ...this.#set(set, offset)];
+      return isDeleted ? marks : [...marks, ...this.#set(set, offset, end === "{")];
     });
+  }
+
+  /** People leave it out inside a block. Other lines without one, such as a pager's, are no statements. */
+  #mayLackSemicolon(words: Words): boolean {
+    const startsWithKeyword = /^[a-z][a-z\d-]*$/u.test(words[0]?.text ?? "");
+    return (this.#blocks.length > 0 && startsWithKeyword) || words.at(-1)?.text === ACCESS_DENIED;
   }
 
   #enter(path: Words): void {
@@ -270,13 +309,13 @@ function wholeList(step: Step): Step {
   return { ...step, node: undefined, segment: { kind: "node", module, name } };
 }
 
-function missingValue(step: Step, offset: number): Command {
+function missingValue(name: string, step: Step, offset: number): Command {
   const { schema, parent } = step;
   if (schema.kind === "list")
     return {
       verb: "misfit",
       code: "missing-key",
-      message: `${schema.name} needs its key`,
+      message: `${name} needs its key`,
       place: parent,
       below: `${schema.name}[?]`,
       step,
@@ -285,7 +324,7 @@ function missingValue(step: Step, offset: number): Command {
   return {
     verb: "misfit",
     code: "value-syntax",
-    message: `${schema.name} needs a value`,
+    message: `${name} needs a value`,
     place: namePlace(parent, schema),
     step,
     offset,

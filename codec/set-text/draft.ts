@@ -49,9 +49,10 @@ export class Draft {
 
   /** False unless both entries exist. */
   move(step: Step, where: "before" | "after", anchor: Step): boolean {
-    const [node, other] = [this.find(step), this.find(anchor)];
-    const [key, anchorKey] = [segmentKey(step.segment), segmentKey(anchor.segment)];
-    if (node === undefined || other === undefined || key === anchorKey) return false;
+    const node = this.find(step);
+    const key = segmentKey(step.segment);
+    const anchorKey = segmentKey(anchor.segment);
+    if (node === undefined || this.find(anchor) === undefined || key === anchorKey) return false;
     const siblings = this.#open(step.parent);
     const order = this.#visit(siblings, step).filter(([each]) => each !== key);
     order.splice(order.findIndex(([each]) => each === anchorKey) + Number(where === "after"), 0, [key, node]);

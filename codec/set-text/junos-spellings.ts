@@ -12,9 +12,26 @@ export function storedSpelling(leaf: LeafSchema | LeafListSchema, text: string):
   const type = localName(leaf.type.typedefs[0] ?? "");
   if (type === "areaid") return dottedArea(text);
   if (PREFIX_TYPE.test(type)) return fullPrefix(text);
+  if (isPolicyExpression(leaf, text)) return (text.match(/&&|\|\||[\w.:-]+|\S/gu) ?? []).join(" ");
   const list = leaf.kind === "leaf" && leaf.isKey ? leaf.parent : undefined;
   const isLogical = LOGICAL_INTERFACES.test(`${list?.parent?.name ?? ""}/${list?.name ?? ""}`);
   return isLogical && PHYSICAL_INTERFACE.test(text) ? `${text}.0` : text;
+}
+
+/** Such as `( a && ! b )`. In quotes, Junos would take it for the name of a policy. */
+export function isPolicyExpression(leaf: LeafSchema | LeafListSchema, text: string): boolean {
+  const isOneGroup = /^\([\w.:!&|() -]{1,1000}\)$/u.test(text) && closedLength(text) === text.length;
+  return isOneGroup && localName(leaf.type.typedefs[0] ?? "") === "policy-algebra";
+}
+
+/** The length of the text up to the parenthesis that closes its first one, or 0. */
+export function closedLength(text: string): number {
+  let depth = 0;
+  for (const { 0: parenthesis, index } of text.matchAll(/[()]/gu)) {
+    depth += parenthesis === "(" ? 1 : -1;
+    if (depth === 0) return index + 1;
+  }
+  return 0;
 }
 
 function dottedArea(text: string): string {

@@ -5,7 +5,7 @@
  *     -> configuration/interfaces/interface[ge-0/0/0]/unit[0]/vlan-id = 5, and .../unit[0]/family/mpls
  */
 import { whyAbsentByName } from "../../model/absence.ts";
-import { nearNames } from "../../model/near-names.ts";
+import { ARGUMENT_KEY, KEYWORDS_WITH_ARGUMENT, KEYWORD_KEY } from "../../model/keyword-keys.ts";
 import { type InstancePath, type PathSegment, formatInstancePath } from "../../model/path.ts";
 import {
   type DataSchemaNode,
@@ -20,7 +20,8 @@ import { type DataNode, NO_CHILDREN, segmentOf } from "../../model/tree.ts";
 import { type Value, plainValue } from "../../model/value.ts";
 import { describeType, simpleTypesOf } from "../../model/values/canonical-value.ts";
 import { type DataPlace, type Problem, namePlace } from "../data-findings.ts";
-import { ARGUMENT_KEY, KEYWORDS_WITH_ARGUMENT, KEYWORD_KEY, SIGNS, keyKeyword } from "./junos-keywords.ts";
+import { SIGNS, keyKeyword } from "./junos-keywords.ts";
+import { completionOf, keywordRemedy } from "./near-keywords.ts";
 import { interfaceAndUnit } from "./junos-spellings.ts";
 import { ACCESS_DENIED, type Word, isBare } from "./statements.ts";
 import type { SetSyntax } from "./syntax.ts";
@@ -48,8 +49,12 @@ export interface Misfit extends Problem {
 /** The innermost nodes of a statement, in its order. */
 export type Match = { readonly ends: readonly Step[] } | { readonly misfit: Misfit };
 
-export function matchWords(syntax: SetSyntax, words: readonly Word[]): Match {
-  return new Matcher(syntax, words).match();
+/** Is told of each word that is read as a longer keyword. */
+export type OnAbbreviation = (word: Word, keyword: string) => void;
+
+/** Keywords may be abbreviated only with `onAbbreviation`. */
+export function matchWords(syntax: SetSyntax, words: readonly Word[], onAbbreviation?: OnAbbreviation): Match {
+  return new Matcher(syntax, words, onAbbreviation).match();
 }
 
 /** Outermost first. */
@@ -67,9 +72,13 @@ export function pathTextOf(step: Step): string {
   return formatInstancePath(pathOf(step));
 }
 
+/** Junos allows a wildcard or variable of a group in the place of most numbers. */
+const GROUP_PATTERN = "a string that matches <.*>|$.*, or ";
+
 class Matcher {
   readonly #syntax: SetSyntax;
   readonly #words: Word[];
+  readonly #onAbbreviation: OnAbbreviation | undefined;
   readonly #ends: Step[] = [];
   /** Words that a short form was expanded by. */
   #added = 0;
@@ -77,14 +86,15 @@ class Matcher {
   #parent: Step | undefined;
   #misfit: Misfit | undefined;
 
-  constructor(syntax: SetSyntax, words: readonly Word[]) {
+  constructor(syntax: SetSyntax, words: readonly Word[], onAbbreviation: OnAbbreviation | undefined) {
+    this.#onAbbreviation = onAbbreviation;
     this.#syntax = syntax;
     this.#words = [...words];
   }
 
   match(): Match {
     for (let word = this.#words[0]; word !== undefined; word = this.#words[this.#next]) {
-      const child = this.#child(word);
+      const child = this.#child(word) ?? this.#abbreviated(word);
       if (child === undefined) this.#unknown(word);
       else this.#enter(child, word);
       if (this.#misfit !== undefined) return { misfit: this.#misfit };
@@ -108,6 +118,17 @@ class Matcher {
     const named = mayBeKeyword ? (byWord.get(word.text) ?? (hasValue ? this.#leaveFor(word) : undefined)) : undefined;
     if (named !== undefined) this.#next += 1;
     return named ?? (hasValue ? undefined : omitted);
+  }
+
+  /** Never after a value, where the word may be the rest of that: `description to dis`. */
+  #abbreviated(word: Word): DataSchemaNode | undefined {
+    if (this.#onAbbreviation === undefined || word.form !== "bare" || this.#ends.length > 0) return undefined;
+    const { byWord } = this.#syntax.keywordsIn(this.#parentSchema);
+    const keyword = completionOf(word.text, [...byWord.keys()]);
+    if (keyword === undefined) return undefined;
+    this.#onAbbreviation(word, keyword);
+    this.#next += 1;
+    return byWord.get(keyword);
   }
 
   /** A container with a value acts as a leaf, so its siblings may follow: `then metric 10 accept`. */
@@ -166,7 +187,7 @@ class Matcher {
   #keyWord(list: ListSchema, key: LeafSchema, previous: Word | undefined): Word | undefined {
     const isJunos = this.#syntax.vendor === "junos";
     if (isJunos && key.name === ARGUMENT_KEY && previous && !KEYWORDS_WITH_ARGUMENT.includes(previous.text))
-      return { ...previous, text: "" };
+      return { ...previous, text: previous.form === "pattern" ? "*" : "" };
     const keyword = isJunos ? keyKeyword(list.name, key.name) : previous && key.name;
     const isNamed = keyword === undefined || isBare(this.#words[this.#next], keyword);
     if (keyword !== undefined && isNamed) this.#next += 1;
@@ -174,7 +195,7 @@ class Matcher {
     if (word === undefined || word.form === "reference" || (!isJunos && isBare(word, "*"))) {
       const what = key.name === KEYWORD_KEY ? describeType(key.type) : `its key ${keyword ?? key.name}`;
       const below = `${list.name}[${key.name}='?']`;
-      this.#refuse(word ?? this.#words[this.#next - 1], `${list.name} needs ${what}`, this.#parent, {
+      this.#refuse(word ?? this.#words[this.#next - 1], `${this.#syntax.nameOf(list)} needs ${what}`, this.#parent, {
         code: "missing-key",
         below,
       });
@@ -195,7 +216,8 @@ class Matcher {
     const value = given === undefined ? bare : this.#value(schema, given, namePlace(this.#parent, schema));
     this.#ends.push(this.#step(schema, value && { kind: "leaf", schema, value, origin: "set" }));
     const { followers, byWord } = this.#syntax.keywordsIn(schema.parent);
-    const [follower, next] = [followers.get(schema), this.#words[this.#next]];
+    const follower = followers.get(schema);
+    const next = this.#words[this.#next];
     if (follower !== undefined && next !== undefined && !(next.form === "bare" && byWord.has(next.text)))
       this.#leaf(follower);
   }
@@ -214,12 +236,13 @@ class Matcher {
   }
 
   #value(schema: LeafSchema | LeafListSchema, word: Word, place: DataPlace): Value | undefined {
-    if (word.form === "reference") return plainValue("string", word.text);
+    if (word.form === "reference" || word.form === "pattern") return plainValue("string", word.text);
     const read =
       word.items === undefined && word.text !== ACCESS_DENIED ? readValue(this.#syntax, schema, word.text) : undefined;
     if (read?.kind === "ok") return read.value;
     const expected = read === undefined ? "one value" : (read.diagnostics[0]?.expected ?? describeType(schema.type));
-    this.#refuse(word, `invalid value of ${schema.name}; expected ${expected}`, place);
+    const name = this.#syntax.nameOf(schema);
+    this.#refuse(word, `invalid value of ${name}; expected ${expected.replace(GROUP_PATTERN, "")}`, place);
     return undefined;
   }
 
@@ -243,7 +266,7 @@ class Matcher {
     else if (last?.end === this.#next - this.#added && !isEmptyLeaf(last.schema))
       this.#refuse(
         word,
-        `unexpected word after the value of ${last.schema.name}`,
+        `unexpected word after the value of ${this.#syntax.nameOf(last.schema)}`,
         namePlace(last.parent, last.schema),
         {
           remedy: "quote a value that has spaces",
@@ -260,8 +283,7 @@ class Matcher {
     const absence = whyAbsentByName(schema, parent, name);
     const isState = [...childSchemas(schema, parent).values()].some((each) => each.name === name && !each.config);
     const why = absence?.reason ?? (isState ? "it is state, not configuration" : "not in the device's YANG modules");
-    const near = nearNames(name, this.#syntax.keywordsIn(parent).byWord.keys());
-    const remedy = absence?.remedy ?? (near.length === 0 ? undefined : `did you mean ${near.join(" or ")}?`);
+    const remedy = absence?.remedy ?? keywordRemedy(name, [...this.#syntax.keywordsIn(parent).byWord.keys()]);
     return [`unknown keyword ${name}: ${why}`, this.#parent, { code: "unknown-node", below: name, remedy }];
   }
 

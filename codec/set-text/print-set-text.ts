@@ -6,6 +6,7 @@ import type { DataSchemaNode, LeafListSchema, LeafSchema, ParentSchemaNode } fro
 import { type Children, type DataNode, NO_CHILDREN, hasChildren, isUserOrdered, nodeKey } from "../../model/tree.ts";
 import { type Value, sameText } from "../../model/value.ts";
 import { junosKeyWords } from "./junos-keywords.ts";
+import { isPolicyExpression } from "./junos-spellings.ts";
 import type { SetSyntax } from "./syntax.ts";
 import { asWord, quoted, valueText } from "./values.ts";
 
@@ -19,6 +20,13 @@ export function changeLines(syntax: SetSyntax, before: Children, after: Children
   const printer = new Printer(syntax);
   printer.children({ schema: undefined, words: syntax.vendor === "junos" ? "" : " /" }, before, after);
   return [...printer.deletes, ...printer.lines];
+}
+
+/** The keyword of a node and its keys or value, each after a space. */
+export function nodeWords(syntax: SetSyntax, schema: DataSchemaNode, node: DataNode | undefined): string {
+  const given = node === undefined ? "" : argumentsOf(syntax, node);
+  const isBracketed = syntax.vendor === "srlinux" && node?.kind === "leaf-list-entry";
+  return keywordOf(syntax, schema) + (isBracketed ? ` [${given} ]` : given);
 }
 
 interface Place {
@@ -39,11 +47,13 @@ class Printer {
   }
 
   children(place: Place, before: Children, after: Children): void {
-    const [old, next] = [bySchema(before), bySchema(after)];
+    const old = bySchema(before);
+    const next = bySchema(after);
     const { wordOf, followers } = this.#syntax.keywordsIn(place.schema);
     const printed = new Set<DataSchemaNode>();
     for (const schema of wordOf.keys()) {
-      const [was, now] = [old.get(schema) ?? [], next.get(schema) ?? []];
+      const was = old.get(schema) ?? [];
+      const now = next.get(schema) ?? [];
       if (was.length + now.length === 0 || printed.has(schema)) continue;
       const follower = followers.get(schema);
       if (follower !== undefined && now.length > 0) {
@@ -61,25 +71,26 @@ class Printer {
     if (areSame(before, after)) return;
     for (const { schema } of before)
       if (!after.some((each) => each.schema === schema))
-        this.deletes.push(`delete${place.words}${this.#keyword(schema)}`);
+        this.deletes.push(`delete${place.words}${keywordOf(this.#syntax, schema)}`);
     const [first] = after;
     if (first !== undefined)
       this.lines.push(
-        `set${place.words}${this.#keyword(first.schema)}${after.map((each) => this.#arguments(each)).join("")}`,
+        `set${place.words}${keywordOf(this.#syntax, first.schema)}${after.map((each) => argumentsOf(this.#syntax, each)).join("")}`,
       );
   }
 
   /** The `delete` makes the result the same whether `set` replaces the values or adds to them. */
   #bracketed(place: Place, schema: LeafListSchema, before: Nodes, after: Nodes): void {
     if (areSame(before, after)) return;
-    const words = place.words + this.#keyword(schema);
+    const words = place.words + keywordOf(this.#syntax, schema);
     if (!areSame(before, after.slice(0, before.length))) this.deletes.push(`delete${words}`);
-    if (after.length > 0) this.lines.push(`set${words} [${after.map((each) => this.#arguments(each)).join("")} ]`);
+    if (after.length > 0)
+      this.lines.push(`set${words} [${after.map((each) => argumentsOf(this.#syntax, each)).join("")} ]`);
   }
 
   #instances(place: Place, schema: DataSchemaNode, before: Nodes, after: Nodes): void {
-    const keyword = this.#keyword(schema);
-    const wordsOf = (node: DataNode): string => keyword + this.#arguments(node);
+    const keyword = keywordOf(this.#syntax, schema);
+    const wordsOf = (node: DataNode): string => keyword + argumentsOf(this.#syntax, node);
     const old = new Map(before.map((node) => [nodeKey(node), node]));
     const misplaced = isUserOrdered(schema)
       ? misplacedEntries([...old.keys()], after.map(nodeKey), this.#syntax.vendor === "junos")
@@ -136,29 +147,32 @@ class Printer {
       node !== undefined && hasChildren(node) && omitted?.kind === "leaf" && isStated(node.children.get(omitted.id));
     return has(before) && !has(after);
   }
+}
 
-  #keyword(schema: DataSchemaNode): string {
-    const word = this.#syntax.keywordsIn(schema.parent).wordOf.get(schema);
-    return word === undefined ? "" : ` ${word}`;
-  }
+function keywordOf(syntax: SetSyntax, schema: DataSchemaNode): string {
+  const word = syntax.keywordsIn(schema.parent).wordOf.get(schema);
+  return word === undefined ? "" : ` ${word}`;
+}
 
-  /** The keys or the value of a node, each after a space. */
-  #arguments(node: DataNode): string {
-    const { vendor } = this.#syntax;
-    const { byWord, omitted } = this.#syntax.keywordsIn(node.schema.parent);
-    const word = (text: string): string =>
-      omitted === node.schema && byWord.has(text) ? quoted(vendor, text) : asWord(vendor, text);
-    const text = (leaf: LeafSchema | LeafListSchema, value: Value | undefined): string =>
-      value ? valueText(this.#syntax, leaf, value) : "";
-    if ("value" in node) return node.value.type === "empty" ? "" : ` ${word(text(node.schema, node.value))}`;
-    if (node.kind !== "entry") return "";
-    const keys = node.schema.keys.map((key, at) => [key.name, text(key, node.keys[at])] as const);
-    const words =
-      vendor === "junos"
-        ? junosKeyWords(node.schema.name, keys, word)
-        : keys.flatMap(([name, value], at) => (at === 0 ? word(value) : [name, word(value)]));
-    return ` ${words.join(" ")}`;
+/** The keys or the value of a node, each after a space. */
+function argumentsOf(syntax: SetSyntax, node: DataNode): string {
+  const { vendor } = syntax;
+  const { byWord, omitted } = syntax.keywordsIn(node.schema.parent);
+  const word = (text: string): string =>
+    omitted === node.schema && byWord.has(text) ? quoted(vendor, text) : asWord(vendor, text);
+  const text = (leaf: LeafSchema | LeafListSchema, value: Value | undefined): string =>
+    value ? valueText(syntax, leaf, value) : "";
+  if ("value" in node && node.value.type !== "empty") {
+    const value = text(node.schema, node.value);
+    return ` ${isPolicyExpression(node.schema, value) ? value : word(value)}`;
   }
+  if (node.kind !== "entry") return "";
+  const keys = node.schema.keys.map((key, at) => [key.name, text(key, node.keys[at])] as const);
+  const words =
+    vendor === "junos"
+      ? junosKeyWords(node.schema.name, keys, word)
+      : keys.flatMap(([name, value], at) => (at === 0 ? word(value) : [name, word(value)]));
+  return ` ${words.join(" ")}`;
 }
 
 /**

@@ -1,10 +1,19 @@
-/** The ranges of SR Linux: `ethernet-1/{1..3,7}` stands for four words, and its statement for four statements. */
+/** Ranges: `ethernet-1/{1..3,7}` stands for four words, and its statement for four statements. */
 import { SetTextError, type Word } from "./statements.ts";
 
 /** Of all statements of one text. */
 export const MAX_EXPANSIONS = 100_000;
 
 const RANGE = /\{([^{}]+)\}/u;
+
+/** The ranges of Junos's `wildcard range`, such as `ge-0/0/[1-3,7]`, in the form of SR Linux. */
+export function withBraceRanges(word: Word): Word {
+  if (word.form !== "bare") return word;
+  return {
+    ...word,
+    text: word.text.replace(/\[([\d,-]+)\]/gu, (_, list: string) => `{${list.replaceAll("-", "..")}}`),
+  };
+}
 
 export class Ranges {
   #left = MAX_EXPANSIONS;
@@ -30,7 +39,7 @@ export class Ranges {
       const [, from, to] = /^(\d{1,9})\.\.(\d{1,9})$/u.exec(part) ?? [];
       const length = from === undefined ? 1 : Number(to) - Number(from) + 1;
       if (length < 1 || (from === undefined && (part === "" || part.includes(".."))))
-        throw new SetTextError(offset, "invalid range", "write {1..4} or {1,3}");
+        throw new SetTextError(offset, "invalid range", "write {1..4,7} for SR Linux, or [1-4,7] for Junos");
       this.#left -= length;
       if (this.#left < 0)
         throw new SetTextError(offset, `the ranges give more than ${String(MAX_EXPANSIONS)} statements`);

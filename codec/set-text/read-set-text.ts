@@ -1,7 +1,7 @@
 /** The text of Junos or SR Linux to a data tree. */
 import { type Diagnostic, type Result, failure, ok } from "../../model/diagnostic.ts";
 import { getOrCreate } from "../../model/grouped.ts";
-import { type Children, NO_CHILDREN } from "../../model/tree.ts";
+import { type Children, NO_CHILDREN, childrenIn } from "../../model/tree.ts";
 import type { UnmanagedReason } from "../../model/unmanaged.ts";
 import { valuesEqual } from "../../model/value.ts";
 import { instancePath } from "../data-findings.ts";
@@ -11,7 +11,7 @@ import { TextLines } from "../text-lines.ts";
 import { type Command, commandsOf } from "./commands.ts";
 import { Draft } from "./draft.ts";
 import { type Misfit, type Step, pathTextOf, stepsTo } from "./match-words.ts";
-import { SetTextError, statementsOf, withLineFeeds } from "./statements.ts";
+import { SetTextError, type Word, statementsOf, withLineFeeds } from "./statements.ts";
 import type { SetSyntax } from "./syntax.ts";
 
 export type SetTextDiagnosticCode = "set-text" | "statement-ignored";
@@ -20,6 +20,8 @@ export interface SetTextOptions extends ReadDataOptions {
   readonly source: string;
   /** The configuration that the text changes. Default: none. */
   readonly start?: Children;
+  /** A person wrote the text, so its keywords may be abbreviated. In a backup, such a word is a keyword that the modules lack. */
+  readonly isTyped?: boolean;
 }
 
 export interface SetTextTree extends ReadTree {
@@ -37,8 +39,10 @@ const MAX_LINES_SHOWN = 10;
 export function readSetText(syntax: SetSyntax, given: string, options: SetTextOptions): Result<SetTextTree> {
   const lines = new TextLines(withLineFeeds(given), options.source);
   const reading = new Reading(syntax, lines, options);
+  const onAbbreviation = options.isTyped === true ? reading.abbreviated.bind(reading) : undefined;
   try {
-    for (const command of commandsOf(syntax, statementsOf(syntax.vendor, lines.text))) reading.run(command);
+    const statements = statementsOf(syntax.vendor, lines.text);
+    for (const command of commandsOf(syntax, statements, onAbbreviation)) reading.run(command);
     return reading.result();
   } catch (error) {
     if (!(error instanceof SetTextError)) throw error;
@@ -70,6 +74,7 @@ class Reading {
   readonly #deactivated = new Map<string, Misfit>();
   /** Where each leaf was set last. */
   readonly #setAt = new WeakMap<object, number>();
+  readonly #abbreviations = new Set<string>();
   readonly #warnings: Diagnostic[] = [];
   #isEmpty = true;
 
@@ -77,6 +82,12 @@ class Reading {
     this.#lines = lines;
     this.#assembler = new TreeAssembler(syntax.schema, options, (offset) => lines.positionOf(offset));
     this.#draft = new Draft(options.start ?? NO_CHILDREN);
+  }
+
+  abbreviated({ text, offset }: Word, keyword: string): void {
+    const message = `${text} is read as ${keyword}`;
+    if (!this.#abbreviations.has(message)) this.#warn(offset, message);
+    this.#abbreviations.add(message);
   }
 
   run(command: Command): void {
@@ -93,8 +104,10 @@ class Reading {
         this.#set(step, offset);
         return;
       case "delete":
+        this.#delete(this.#deleted(step, command.value), offset);
+        return;
       case "replace":
-        this.#delete(step, verb === "delete" ? offset : undefined);
+        this.#delete(step, undefined);
         return;
       case "insert":
         if (!this.#draft.move(step, command.where, command.anchor))
@@ -122,8 +135,10 @@ class Reading {
           "activate needs a node that this text deactivates",
           "activate the node on the device",
         );
+      case "annotate":
       case "protect":
-        this.#warn(offset, "protect is ignored");
+      case "unprotect":
+        this.#warn(offset, `${verb} is ignored`);
     }
   }
 
@@ -152,6 +167,12 @@ class Reading {
     this.#changes.push({ verb: "set", step });
   }
 
+  /** `delete ... vrf-target target:1:1` undoes the same `set` line, so it leaves `vrf-target auto`. */
+  #deleted(step: Step, value: Step | undefined): Step {
+    const siblings = [...childrenIn(this.#draft.find(step)).values()];
+    return value !== undefined && siblings.some(({ schema }) => schema !== value.schema) ? value : step;
+  }
+
   /** `offset` is given if the node is expected to exist. */
   #delete(step: Step, offset: number | undefined): void {
     const isFound = this.#draft.delete(step);
@@ -177,7 +198,7 @@ class Reading {
 
   #warn(offset: number, text: string): void {
     if (this.#warnings.length > MAX_WARNINGS) return;
-    const message = this.#warnings.length < MAX_WARNINGS ? text : "more statements have no effect";
+    const message = this.#warnings.length < MAX_WARNINGS ? text : "more warnings are not shown";
     const places = [{ kind: "source", position: this.#lines.positionOf(offset) }] as const;
     this.#warnings.push({
       code: "statement-ignored" satisfies SetTextDiagnosticCode,

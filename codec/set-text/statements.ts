@@ -1,5 +1,6 @@
 /** Splits the text of Junos or SR Linux into statements and words. Knows no schema. */
 import type { Vendor } from "./syntax.ts";
+import { closedLength } from "./junos-spellings.ts";
 import { unescaped } from "./values.ts";
 
 export const MAX_CHARACTERS = 32 * 1024 * 1024;
@@ -9,8 +10,11 @@ export const MAX_WORDS = 128;
 export interface Word {
   readonly text: string;
   readonly offset: number;
-  /** A `quoted` word is never a keyword. A `parameter` is one only where no value can stand. A `reference` stands for a secret. */
-  readonly form: "bare" | "quoted" | "parameter" | "reference";
+  /**
+   * A `quoted` word is never a keyword. A `parameter` is one only where no value can stand. A `reference` stands for a secret,
+   * and a `pattern` for all values that its `*` matches.
+   */
+  readonly form: "bare" | "quoted" | "parameter" | "reference" | "pattern";
   /** The values of a list in brackets. */
   readonly items?: readonly Word[];
 }
@@ -60,6 +64,9 @@ const WORD: Readonly<Record<Vendor | "item", RegExp>> = {
   srlinux: /(?:[^\s{}"[]{1,1000}|\{[\w/-]{1,100}(?:\.\.|,)[\w/.,-]{1,1000}\}){1,100}/uy,
   item: /[^\s{};"\]]+/uy,
 };
+
+/** A policy expression of Junos is one value: `export ( a && ! b )`. */
+const EXPRESSION = /\([\w.:!&|() \t-]{1,1000}\)(?=[\s;\]]|$)/uy;
 
 export function statementsOf(vendor: Vendor, text: string): Iterable<Statement> {
   if (text.length > MAX_CHARACTERS) throw new SetTextError(0, "the text is longer than 32 MiB");
@@ -137,7 +144,8 @@ class Scanner {
   #next(): string | undefined {
     for (;;) {
       this.#take(BLANKS);
-      const [text, at] = [this.#text, this.#at];
+      const text = this.#text;
+      const at = this.#at;
       if (text[at] === "#" || text.startsWith("!!!", at) || (text[at] === "!" && at === this.#lineStart)) {
         this.#at = this.#lineEnd();
       } else if (text.startsWith("/*", at) && !text.startsWith(ACCESS_DENIED, at)) {
@@ -178,14 +186,25 @@ class Scanner {
     const char = this.#text[offset] ?? "";
     if (char === '"' || (char === "'" && this.#vendor === "srlinux")) return this.#quoted(char);
     if (/[“”„‘’]/u.test(char)) throw new SetTextError(offset, "typographic quote", 'write "');
-    const text = this.#take(pattern);
+    const text = (char === "(" && this.#vendor === "junos" ? this.#expression() : undefined) ?? this.#take(pattern);
     if (text !== undefined && this.#text[this.#at] === '"')
       throw new SetTextError(this.#at, "quote inside a word", "check the quotes of this line and those before it");
     return text === undefined ? undefined : { text, offset, form: "bare" };
   }
 
+  /** Up to the parenthesis that closes the first, since a list may hold several expressions. */
+  #expression(): string | undefined {
+    const start = this.#at;
+    const text = this.#take(EXPRESSION) ?? "";
+    const length = closedLength(text);
+    const isWord = length > 0 && /^\s?$/u.test(text.charAt(length));
+    this.#at = isWord ? start + length : start;
+    return isWord ? text.slice(0, length) : undefined;
+  }
+
   #quoted(quote: string): Word {
-    const [text, offset] = [this.#text, this.#at];
+    const text = this.#text;
+    const offset = this.#at;
     let end = offset + 1;
     while (end < text.length && text[end] !== quote) end += text[end] === "\\" ? 2 : 1;
     if (end >= text.length || /[^\s;{}\],]/u.test(text[end + 1] ?? " "))

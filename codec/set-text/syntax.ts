@@ -59,6 +59,12 @@ export class SetSyntax {
     return getOrCreate(this.#keywords, parent, () => this.#index(parent));
   }
 
+  /** For messages: the last keyword that the text has for the node, such as `route-filter` for one of its keys. */
+  nameOf(node: DataSchemaNode): string {
+    const word = this.keywordsIn(node.parent).wordOf.get(node);
+    return word ?? (node.parent === undefined ? node.name : this.nameOf(node.parent));
+  }
+
   /** A node whose name is taken, or a top-level node of another model, is written `module:name`. */
   #index(parent: ParentSchemaNode | undefined): Keywords {
     const children = [...childSchemas(this.schema, parent).values()].filter(
@@ -67,8 +73,9 @@ export class SetSyntax {
     const path = parent === undefined ? [] : [...ancestorsOf(parent), parent];
     const isJunos = this.top !== undefined && path[0] === this.top;
     const namesOf = ({ name }: DataSchemaNode): readonly string[] => [...path.slice(-2).map((each) => each.name), name];
+    const siblings = children.map(({ name }) => name);
     const omitted = isJunos
-      ? children.find((child) => takesWord(child) && isOmitted(namesOf(child), child.kind === "leaf"))
+      ? children.find((child) => takesWord(child) && isOmitted(namesOf(child), child.kind === "leaf", siblings))
       : this.top && children.find((child) => child === this.top);
     const byWord = new Map<string, DataSchemaNode>();
     const wordOf = new Map<DataSchemaNode, string | undefined>();

@@ -23,7 +23,7 @@ export function runSetText(
   const items = [...desired.items.values()].map(({ item }) => item).filter((item) => !isReplaced(item));
   const start = treeFromItems(syntax.schema, items);
   if (start.kind === "error") return start;
-  return readSetText(syntax, file.text, { ...readingOf(file, reading), start: start.value.roots });
+  return readSetText(syntax, file.text, { ...readingOf(file, reading), start: start.value.roots, isTyped: true });
 }
 
 /** Of the items after the text: those that it sets, and all entries of the lists whose order it changes. */

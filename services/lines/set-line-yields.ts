@@ -56,12 +56,13 @@ class SetLines {
   }
 
   yields(commands: readonly Command[]): Yields {
-    const above = commands.flatMap((each) => (each.verb === "misfit" ? [] : stepsTo(each.step.parent)));
+    const above = commands.flatMap((each) => (each.verb === "misfit" ? [] : stepsTo(each.step?.parent)));
     const places = new Set(above.map(pathTextOf));
     const all = commands.map((command): Yields => {
       const position = this.#positionOf(command.offset);
       if (command.verb === "misfit")
         return failure([ruleProblem("rule-path", command.message, position, command.remedy)]);
+      if (command.verb === "annotate") return ok([]);
       // SR Linux's `set` of a leaf-list; other owners keep their values.
       if (command.verb === "replace" && command.step.schema.kind === "leaf-list") return ok([]);
       const { verb, step } = command;

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { changeLines, setLines } from "../../../codec/set-text/print-set-text.ts";
 import { readValue } from "../../../codec/set-text/values.ts";
 import type { SetSyntax } from "../../../codec/set-text/syntax.ts";
-import { ARGUMENT_KEY, KEYWORDS_WITH_ARGUMENT } from "../../../codec/set-text/junos-keywords.ts";
+import { ARGUMENT_KEY, KEYWORDS_WITH_ARGUMENT } from "../../../model/keyword-keys.ts";
 import { renderGoal } from "../../../goal/device-goal.ts";
 import type { DataSchemaNode, LeafListSchema, LeafSchema, ParentSchemaNode } from "../../../model/schema.ts";
 import { type Children, type DataNode, childrenOf } from "../../../model/tree.ts";

@@ -69,6 +69,12 @@ test("the values of a leaf-list replace the earlier ones", () => {
   expect(lines(`set / system dns server-list [ 192.0.2.9 192.0.2.1 ]\n${FLAT[5]}`)).toEqual([FLAT[5]]);
 });
 
+test("the insert lines of diff flat set a leaf, and add to a leaf-list", () => {
+  const servers = "/ system dns server-list";
+  const text = `${FLAT[1].replace("set", "insert")}\nset ${servers} [ 192.0.2.2 ]\ninsert ${servers} [ 192.0.2.1 ]`;
+  expect(lines(text)).toEqual([FLAT[1], FLAT[5]]);
+});
+
 test.each([
   ["set / routing-policy prefix-set own prefix 192.0.2.0/24 exact", "1: prefix needs its key mask-length-range"],
   ["set / network-instance * type ip-vrf", "1: network-instance needs its key name"],
