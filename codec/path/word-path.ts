@@ -1,7 +1,8 @@
 /** Reads paths as plans show them: `interfaces interface eth0 mtu`. Only the schema tells names from key values. */
+import { ARGUMENT_KEY, KEYWORDS_WITH_ARGUMENT, KEYWORD_KEY } from "../../model/keyword-keys.ts";
 import { type PathResult, pathOk, syntaxProblem } from "../../model/paths/path-diagnostic.ts";
 import { type SpelledKey, type SpelledSegment, scanName, wildcard } from "../../model/paths/spelled-path.ts";
-import { type DataSchemaNode, type Schema, childSchemas, isParentSchema } from "../../model/schema.ts";
+import { type DataSchemaNode, type ListSchema, type Schema, childSchemas, isParentSchema } from "../../model/schema.ts";
 
 /** One way to read a text. */
 export type Spelling = PathResult<readonly SpelledSegment[]>;
@@ -12,6 +13,12 @@ interface Word {
   /** Of `key=value`. */
   readonly key: string | undefined;
   readonly value: string;
+}
+
+interface Keys {
+  readonly predicate: SpelledSegment["predicate"];
+  /** The number of their words. */
+  readonly used: number;
 }
 
 const WORD = /\s*((?:([A-Za-z_][\w.-]*)=)?(?:("(?:[^"\\]|\\.)*")|([^\s"'=[\]]+)))(?=\s|$)/uy;
@@ -42,8 +49,7 @@ export function wordSpellings(schema: Schema, text: string, whole: "take" | "pat
     if (nodes.length === 0) return [pathOk([...above, bare])];
     return nodes.flatMap((node) => {
       const segment = { ...bare, qualifier: node.module };
-      const predicate = predicateOf(node, words, index + 1);
-      const used = predicate === undefined ? 0 : predicate.kind === "keys" ? predicate.keys.length : 1;
+      const { predicate, used } = predicateOf(node, words.slice(index + 1)) ?? { used: 0 };
       const keyed = read(node, index + 1 + used, [...above, { ...segment, predicate }]);
       return used > 0 && whole === "pattern" ? [...keyed, ...read(node, index + 1, [...above, segment])] : keyed;
     });
@@ -59,18 +65,40 @@ function expectedBelow(parent: DataSchemaNode | undefined, segment: SpelledSegme
 }
 
 /** Only several keys have names. A shell turns the single key `"name=a"` into `name=a`, which must not mean `a`. */
-function predicateOf(node: DataSchemaNode, words: readonly Word[], index: number): SpelledSegment["predicate"] {
-  const first = words[index];
+function predicateOf(node: DataSchemaNode, words: readonly Word[]): Keys | undefined {
+  const [first] = words;
   if (first === undefined || (node.kind !== "list" && node.kind !== "leaf-list")) return undefined;
   const count = node.kind === "list" ? node.keys.length : 1;
-  if (first.key === undefined) return count === 1 ? { kind: "positional", at: first.at, values: [first] } : undefined;
-  if (count === 1) return undefined;
+  if (count === 1)
+    return first.key === undefined
+      ? { predicate: { kind: "positional", at: first.at, values: [first] }, used: 1 }
+      : undefined;
+  if (first.key === undefined) return node.kind === "list" ? keywordKeys(node, words) : undefined;
   const keys: SpelledKey[] = [];
-  for (const { at, key, value } of words.slice(index)) {
+  for (const { at, key, value } of words) {
     if (key === undefined) break;
     keys.push({ at, qualifier: undefined, name: key, value });
   }
-  return { kind: "keys", keys };
+  return { predicate: { kind: "keys", keys }, used: keys.length };
+}
+
+/** The keys of a Junos entry with a keyword have no names: `10.0.0.0/8 upto /24`, or `10.0.0.0/8 exact`. */
+function keywordKeys(list: ListSchema, words: readonly Word[]): Keys | undefined {
+  if (!list.keys.some(({ name }) => name === KEYWORD_KEY)) return undefined;
+  const keys: SpelledKey[] = [];
+  let used = 0;
+  for (const { name } of list.keys) {
+    const previous = keys.at(-1);
+    if (name === ARGUMENT_KEY && previous !== undefined && !KEYWORDS_WITH_ARGUMENT.includes(previous.value)) {
+      keys.push({ ...previous, name, value: "" });
+      continue;
+    }
+    const word = words[used];
+    if (word === undefined || word.key !== undefined) return undefined;
+    keys.push({ at: word.at, qualifier: undefined, name, value: word.value });
+    used += 1;
+  }
+  return { predicate: { kind: "keys", keys }, used };
 }
 
 function scanWords(text: string): PathResult<readonly Word[]> {

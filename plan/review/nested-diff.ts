@@ -11,6 +11,7 @@ import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts"
 import { lineDiff } from "../text/line-diff.ts";
 import { cliDiff } from "./cli-diff.ts";
 import { isJunosRoot, junosEntryWords } from "../../codec/set-text/junos-keywords.ts";
+import { ARGUMENT_KEY, KEYWORD_KEY } from "../../model/keyword-keys.ts";
 import { localName } from "../../model/path.ts";
 
 export interface Change extends OperationLine, Pick<DiffLine, "remark" | "risk"> {
@@ -195,11 +196,18 @@ function valueLines(label: string, value: PlainJson, at: Position, place: Place)
 
 /** Leafs first: without the modules, as in a plan file, the keys of a nested entry are among them. */
 function memberLines(content: PlainJsonObject, at: Position, place: Place): readonly DiffLine[] {
-  const shorten = siblingNames(Object.keys(content));
-  return Object.entries(content)
+  const members = withKeywordMember(content);
+  const shorten = siblingNames(Object.keys(members));
+  return Object.entries(members)
     .map(([name, value]) => valueLines(shorten(name), value, at, placeOf(place, name)))
     .sort((a, b) => Number(a.length > 1) - Number(b.length > 1))
     .flat();
+}
+
+/** The keyword of a Junos entry and its argument are one line: `upto /24`. */
+function withKeywordMember(content: PlainJsonObject): PlainJsonObject {
+  const { [KEYWORD_KEY]: keyword, [ARGUMENT_KEY]: argument = "", ...others } = content;
+  return typeof keyword === "string" ? { ...others, [keyword]: argument === "" ? null : argument } : content;
 }
 
 function remarkOf({ op, insert, default: fallback, remark }: Change, place: Place): string | undefined {

@@ -1,4 +1,5 @@
 /** Instance paths as a device's command line would show them: `interfaces interface eth0 mtu`. */
+import { writtenKeys } from "../../model/keyword-keys.ts";
 import { localName } from "../../model/path.ts";
 import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
 
@@ -13,8 +14,16 @@ export function stepWords(
   { name, keys }: Pick<Step, "name" | "keys">,
   shorten: (name: string) => string = localName,
 ): string {
-  const values = keys.map(([key, value]) => `${keys.length > 1 ? `${key}=` : ""}${keyWord(value)}`);
-  return [shorten(name), ...values].join(" ");
+  return [shorten(name), ...keyWords(keys)].join(" ");
+}
+
+/** Several keys have their names, except those of a Junos entry with a keyword: `10.0.0.0/8 upto /24`. */
+export function keyWords(
+  keys: Step["keys"],
+  word: (value: string, key: string) => string = keyWord,
+): readonly string[] {
+  const unnamed = keys.length > 1 ? writtenKeys(keys) : keys;
+  return unnamed?.map(([key, value]) => word(value, key)) ?? keys.map(([key, value]) => `${key}=${word(value, key)}`);
 }
 
 export function pathWords(path: string): string {

@@ -5,6 +5,7 @@ import { type DataSchemaNode, type Schema, isParentSchema } from "../../model/sc
 import type { NativeSpec, NativeValue } from "../kinds/native.ts";
 import type { Scalar } from "./location.ts";
 import { childNamed } from "./local-names.ts";
+import { ARGUMENT_KEY, KEYWORD_KEY } from "../../model/keyword-keys.ts";
 import { formatSegment } from "../../model/path.ts";
 import { isUserOrdered } from "../../model/tree.ts";
 import { scanPath } from "../../model/paths/spelled-path.ts";
@@ -67,7 +68,9 @@ function isList(value: NativeValue): value is readonly NativeValue[] {
   return Array.isArray(value);
 }
 
-function membersOf(value: NativeValue): ReadonlyMap<string, NativeValue> | undefined {
+type Members = ReadonlyMap<string, NativeValue>;
+
+function membersOf(value: NativeValue): Members | undefined {
   return typeof value === "object" && !isList(value) ? new Map(Object.entries(value)) : undefined;
 }
 
@@ -109,7 +112,8 @@ function collectMember(
   else {
     const seen = new Set<string>();
     for (const [index, item] of (isList(value) ? value : [value]).entries()) {
-      const [members, place] = [membersOf(item) ?? new Map<string, NativeValue>(), `${field}.${String(index)}`];
+      const members = withKeywordKeys(parent.at(name), membersOf(item) ?? new Map());
+      const place = `${field}.${String(index)}`;
       // Junos has keys that are mostly empty.
       const keys = names
         .map((key, at) => members.get(key) ?? (at > 0 ? "" : {}))
@@ -123,6 +127,17 @@ function collectMember(
       seen.add(entry.text);
     }
   }
+}
+
+/** A Junos entry has its keyword as a member, as in the device's XML: `upto: /24`, or `exact: true`. */
+function withKeywordKeys({ schema }: ConfigNode, members: Members): Members {
+  const type = schema?.kind === "list" ? schema.keys.find(({ name }) => name === KEYWORD_KEY)?.type : undefined;
+  if (type?.kind !== "enumeration" || members.has(KEYWORD_KEY)) return members;
+  const given = [...members].find(([name, value]) => value !== false && type.enums.some((each) => each.name === name));
+  if (given === undefined) return members;
+  const [keyword, argument] = given;
+  const others = [...members].filter(([name]) => name !== keyword);
+  return new Map([...others, [KEYWORD_KEY, keyword], [ARGUMENT_KEY, argument === true ? "" : argument]]);
 }
 
 export interface NativeReading {
@@ -189,9 +204,12 @@ function valueOf(node: ConfigNode, reading: NativeReading): NativeValue | undefi
 }
 
 function entryOf(entry: ConfigNode, reading: NativeReading): NativeValue {
-  const keys = keyNames(entry).map((name, at) => [name, scalar(entry.keys[at] ?? "")] as const);
-  return Object.fromEntries([
-    ...keys.filter(([, key], at) => at === 0 || key !== ""),
-    ...(membersOf(valueOf(entry, reading) ?? {}) ?? []),
-  ]);
+  const names = keyNames(entry);
+  const argument = entry.keys[names.indexOf(ARGUMENT_KEY)] ?? "";
+  const keys = names.flatMap((name, at): (readonly [string, NativeValue])[] => {
+    const key = entry.keys[at] ?? "";
+    if (name === KEYWORD_KEY) return [[key, argument === "" || argument]];
+    return name === ARGUMENT_KEY || (at > 0 && key === "") ? [] : [[name, scalar(key)]];
+  });
+  return Object.fromEntries([...keys, ...(membersOf(valueOf(entry, reading) ?? {}) ?? [])]);
 }

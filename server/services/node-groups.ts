@@ -5,7 +5,7 @@ import { digestOf } from "../../graph/canonical-json.ts";
 import { grouped } from "../../model/grouped.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
 import { localName } from "../../model/path.ts";
-import { keyWord, pathWords } from "../../plan/review/path-words.ts";
+import { keyWord, keyWords, pathWords } from "../../plan/review/path-words.ts";
 import { notFound } from "../request-error.ts";
 import { type Step, pathSegments, stepOf } from "../../model/paths/path-text.ts";
 
@@ -64,9 +64,9 @@ function labelOf(paths: readonly string[]): string {
   const all = paths.map(stepsOf);
   const words = (all[0] ?? []).flatMap(({ name, keys }, step) => [
     localName(name),
-    ...keys.map(([key, value], index) => {
-      const isCommon = all.every((each) => each[step]?.keys[index]?.[1] === value);
-      return `${keys.length > 1 ? `${key}=` : ""}${isCommon ? keyWord(value) : "*"}`;
+    ...keyWords(keys, (value, key) => {
+      const isCommon = all.every((each) => each[step]?.keys.some((other) => other[0] === key && other[1] === value));
+      return isCommon ? keyWord(value) : "*";
     }),
   ]);
   return words.join(" ");

@@ -3,6 +3,9 @@ import { setSyntaxFor } from "../../../../codec/set-text/detect.ts";
 import { changeLines, setLines } from "../../../../codec/set-text/print-set-text.ts";
 import { setSyntaxOf } from "../../../../codec/set-text/syntax.ts";
 import { itemsOf } from "../../../../codec/items.ts";
+import { pathMeanings } from "../../../../codec/path/short-path.ts";
+import { formatInstancePath } from "../../../../model/path.ts";
+import { pathWords } from "../../../../plan/review/path-words.ts";
 import { UNMANAGED_REASONS } from "../../../../model/unmanaged.ts";
 import { compileYang } from "../../../../model/yang/compile-yang.ts";
 import { readData } from "../../../../plan/device/read-data-file.ts";
@@ -105,6 +108,7 @@ describe("reading", () => {
 
   test.each([
     "[edit interfaces ge-0/0/1]\nset mtu 9000",
+    "interfaces { ge-0/0/1 {\n  mtu 9000\n} }",
     "edit interfaces ge-0/0/1 unit 0 family inet\nup 2\nset mtu 9000",
     "edit system\ntop edit interfaces\nedit ge-0/0/2\nexit\nset ge-0/0/1 mtu 9000",
     "anna@r1> show configuration interfaces ge-0/0/1\nmtu 9000;",
@@ -113,6 +117,7 @@ describe("reading", () => {
     "set interfaces ge-0/0/1 mtu 9000\nset interfaces ge-0/0/2 disable\ndelete interfaces ge-0/0/2",
     "interfaces { ge-0/0/1 { disable; } }\ninterfaces {\nreplace:\nge-0/0/1 { mtu 9000; } }",
     "set interfaces ge-0/0/1 mtu 9000\ndeactivate interfaces ge-0/0/1\nactivate interfaces ge-0/0/1",
+    "wildcard range set interfaces ge-0/0/[1-3,7] mtu 9000\nwildcard range delete interfaces ge-0/0/[2-7]",
   ])("follows %j", (text) => {
     expect(lines(text)).toEqual(["set interfaces ge-0/0/1 mtu 9000"]);
   });
@@ -135,16 +140,46 @@ describe("reading", () => {
   });
 
   test("a statement without effect is a warning", () => {
-    expect(findings("set snmp contact a\nset snmp contact b\ndelete snmp location")).toEqual([
+    expect(findings('set snmp contact a\nset snmp contact b\ndelete snmp location\nannotate snmp "x"')).toEqual([
       "1: line 2 sets contact again",
       "3: nothing to delete: statement not found",
+      "4: annotate is ignored",
     ]);
+  });
+
+  test("only typed text may abbreviate keywords", () => {
+    const text = "set int ge-0/0/1 desc a\nset int ge-0/0/2 desc b";
+    const typed = read(text, { isTyped: true });
+    expect(setLines(syntax, valueOf(typed).roots)).toEqual(
+      lines(text.replace(/int(.*)desc/gu, "interfaces$1description")),
+    );
+    expect(typed.warnings.map(({ message }) => message)).toEqual([
+      "int is read as interfaces",
+      "desc is read as description",
+    ]);
+    expect(read(text).diagnostics[0].remedy).toBe("did you mean interfaces?");
+  });
+
+  test.each(["interfaces ae0 d", "interfaces ae0 description to dis", "interfaces ae0 native 5"])(
+    "%s is no abbreviation",
+    (words) => expect(read(`set ${words}`, { isTyped: true }).kind).toBe("error"),
+  );
+
+  test("deleting a value leaves its siblings", () => {
+    const target = "routing-instances blue vrf-target";
+    const change = `set ${target} target:1:1\ndelete ${target} target:1:1\nset snmp contact a`;
+    expect(lines(`set ${target} export x\n${change}`)).toEqual([`set ${target} export x`, "set snmp contact a"]);
+    expect(lines(change)).toEqual(["set routing-instances blue", "set snmp contact a"]);
   });
 });
 
 test("short forms are read as Junos stores them, and some keywords are not the modules' names", () => {
   const text = `module junos-conf-root { namespace r; prefix r; typedef areaid { type string; } typedef ipprefix { type string; }
+    typedef policy-algebra { type string; }
     container configuration {
+      leaf-list export { type policy-algebra; ordered-by user; }
+      list pool { key name; leaf name { type string; }
+        container port { container range { leaf low { type uint16; } leaf high { type uint16; } } } }
       container interfaces { list interface { key name; leaf name { type string; } list unit { key name; leaf name { type string; } } } }
       list route { key name; leaf name { type ipprefix; } }
       list area { key name; leaf name { type areaid; } list interface { key name; leaf name { type string; } } }
@@ -153,8 +188,15 @@ test("short forms are read as Junos stores them, and some keywords are not the m
         leaf from-zone-name { type string; } leaf to-zone-name { type string; } } } } } }`;
   const schema = valueOf(compileYang([{ name: "root", text }], { implement: "all", features: "all" }));
   const given = `set interfaces ae0.5\nset route 0/0\nset route 192.0.2.1\nset area 258 interface lo0\nset mpls priority 7 0
-    set security policies from-zone a to-zone b`;
+    set security policies from-zone a to-zone b\nset export ( a && b )\nexport [ (!a||(b&&c)) d ( e ) ];
+    set pool p port range low 1024 high 2048`;
   expect(textTools(setSyntaxOf(schema)!).lines(given)).toEqual([
+    "set export ( a && b )",
+    "set export ( ! a || ( b && c ) )",
+    "set export d",
+    "set export ( e )",
+    "set pool p port range low 1024",
+    "set pool p port range high 2048",
     "set interfaces ae0 unit 5",
     "set route 0.0.0.0/0",
     "set route 192.0.2.1/32",
@@ -180,7 +222,7 @@ deactivate interfaces ge-0/0/2`;
       "2: unknown keyword mtuu: not in the device's YANG modules",
       "3: unexpected word after the value of encrypted-password",
       "4: description needs a value",
-      expect.stringMatching(/^5: rf_list needs one of exact/u),
+      expect.stringMatching(/^5: route-filter-list needs one of exact/u),
       "6: unknown keyword mtuu: not in the device's YANG modules",
       "8: deactivated",
     ]);
@@ -224,6 +266,8 @@ deactivate interfaces ge-0/0/2`;
       ["set snmp contact “noc”", "1: typographic quote"],
       ["set apply-groups [ a\nb", "1: the list has no closing ]"],
       ["set snmp contact a\n---(more)---", "2: expected a set or delete line, or a statement that ends with ; or {"],
+      ["[edit system]\n-  host-name a;", "2: a difference with + and - is not supported"],
+      ["interfaces {\n---(more)---\n}", "2: expected a set or delete line, or a statement that ends with ; or {"],
       ["rename interfaces ae0 to ae1", "1: rename is not supported"],
       ["activate interfaces ae0", "1: activate needs a node that this text deactivates"],
       ["insert apply-groups a before b", "1: insert needs two different entries that exist"],
@@ -235,6 +279,14 @@ deactivate interfaces ge-0/0/2`;
     expect(findings(text)).toEqual([message]);
     expect(read(text, TOLERANT).kind).toBe("error");
   });
+});
+
+test.each(["10.0.0.0/8 exact", "10.0.0.0/8 upto /24"])("a path names the entry %s as Junos does", (keys) => {
+  const words = `policy-options policy-statement p from route-filter ${keys}`;
+  const { path } = itemsOf(valueOf(read(`set ${words}`))).findLast(({ kind }) => kind !== "order");
+  expect(pathWords(path)).toBe(`configuration ${words}`);
+  const [meaning] = valueOf(pathMeanings(syntax.schema, pathWords(path), {}));
+  expect(formatInstancePath(meaning.path)).toBe(path);
 });
 
 describe("a change", () => {
