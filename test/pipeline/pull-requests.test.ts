@@ -3,18 +3,21 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { openForge } from "../../server/forges/open-forge.ts";
+import { readModules } from "../../simulator/simulator-config.ts";
 import { rejects } from "../faults/cell.ts";
+import { linesService } from "../support/cli/lab.ts";
 import { eventually } from "../support/eventually.ts";
 import { addUsers } from "../support/forge/ci-site.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";
 import { interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../support/pipeline-site.ts";
+import { ciSet } from "../support/resources/ci-sets.ts";
 import { testFolder } from "../support/graph-bodies.ts";
 
 const file = (name, mtu, targets = ["r1"], more = "") => ({
   [`net/${name}.yaml`]: mtuService({ name, definition: `${name}-mtu`, mtu, targets }) + more,
 });
 
-async function lab(apply = "after-merge") {
+async function lab(apply = "after-merge", devices = {}) {
   const forge = await startMockForge("github");
   const policy = join(testFolder(), "policy.yaml");
   writeFileSync(policy, "kind: approval-policy\nname: p\ngroups: {voice: [carol]}\nrules: [{owners: 1}]");
@@ -23,7 +26,7 @@ async function lab(apply = "after-merge") {
   });
   site.atEnd(() => forge.close());
   onTestFinished(() => site.stop());
-  const [r1, r2] = await site.imported(["r1", "r2"]);
+  const [r1, r2] = await site.imported(["r1", "r2"], devices);
   const both = ["operator", "approver"];
   const { call, json } = await addUsers(site, { ci: ["operator"], alice: both, bob: both, carol: [...both, "admin"] });
   const main = { files: {}, commits: [await openForge(forge.settings).branchHead("main")] };
@@ -302,4 +305,16 @@ test.each(["after-merge", "before-merge"])("unrelated pull requests keep and lis
   for (const mtu of [4000, 5000])
     expect(await land(file("other", mtu, ["r2"]))).toMatch(/Not corrected[^]*by bob.*Ticket 12[^]*mtu.* 3000/u);
   expect(mtuOn(r1)).toBe("3000");
+});
+
+test("the comment shows the change of Junos devices as set lines", async () => {
+  const initialConfigXml =
+    '<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root"><apply-groups>g</apply-groups></configuration>';
+  const { open } = await lab("after-merge", { modules: await readModules(ciSet("junos").paths), initialConfigXml });
+  const pull = await open("alice", {
+    "net/a.yaml": linesService("noc", "r1, r2", [{ lines: "snmp { contact noc; }" }]),
+  });
+  expect(pull.stored.comments[0].body).toMatch(
+    /r1.*r2: as set and delete lines\n\n```text\nset snmp contact noc\n```/u,
+  );
 });
