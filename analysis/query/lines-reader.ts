@@ -54,7 +54,8 @@ export interface Verdict {
 
 export function linesReader(subject: LinesSubject, { schema }: QueryModel): NodeReader | Unanswerable {
   const dialect = dialectOf(schema);
-  if (dialect === undefined) return { reason: "not-in-model", message: "lines need a device with the provider cli" };
+  if (dialect === undefined)
+    return { reason: "not-in-model", message: "lines need a CLI device, or the modules of Junos or SR Linux" };
   const lines = located("lines", () => typedText(subject.lines, dialect));
   if (lines.kind === "error") return { reason: "not-evaluated", message: lines.diagnostics[0]?.message ?? "" };
   if (lines.value.lines.length === 0) return { reason: "not-evaluated", message: "the rule has only comments" };

@@ -1,6 +1,9 @@
 /** `POST /v1/compliance/:rule/fix`: an ordinary edit or put for the devices that violate a rule. */
 import { lineFix } from "../../analysis/compliance/line-fix.ts";
+import { setLineFix } from "../../analysis/compliance/set-line-fix.ts";
+import { hiddenTest } from "../../analysis/query/query-model.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
+import { setSyntaxOf } from "../../codec/set-text/syntax.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
@@ -142,20 +145,24 @@ async function remedyOf(context: RequestContext, rule: StoredRule, violator: Vio
 async function lineRemedy(
   context: RequestContext,
   subject: Extract<StoredRule["subject"], { readonly lines: string }>,
-  { device: { record, running }, check, inDesired }: Violator,
+  { device: { record, model, running }, check, inDesired }: Violator,
 ): Promise<Remedy> {
   const stored = await context.store.desiredDevice(record.id);
   if (stored === undefined) return left("it is not imported");
   const desired = await context.goals.tree(stored);
   const data = (await running?.load()) ?? { tree: desired };
   if (!("tree" in data)) return left(data.message);
-  const dialect = dialectOf(desired.schema);
-  if (dialect === undefined) return left("it has no CLI lines");
   const open = check.violations.filter(({ waiver }) => waiver === undefined);
   const paths = new Set(open.map(({ path }) => path));
   const waived = new Set(waivedPaths(inDesired));
   const input = { checked: data.tree, desired, paths, waived };
-  const { unfixed, ...lines } = await inTurns(lineFix(dialect, subject, input));
+  const dialect = dialectOf(desired.schema);
+  const syntax = setSyntaxOf(desired.schema);
+  const fix = syntax
+    ? setLineFix(syntax, subject, input, hiddenTest(model ?? desired))
+    : dialect && lineFix(dialect, subject, input);
+  if (fix === undefined) return left("it has no CLI lines");
+  const { unfixed, ...lines } = await inTurns(fix);
   const absent = open.filter(({ kind }) => kind === "missing").map(({ message }) => message);
   return {
     ...((lines.text !== "" || lines.remove.length > 0) && { lines }),

@@ -46,7 +46,9 @@ const rule = z.strictObject({
     .max(SERVICE_LIMITS.textLength)
     .optional()
     .describe("Path of the data node. `${..}` is allowed only in quoted key values; `$$` is one dollar sign."),
-  lines: lines.describe("For CLI devices, in place of path and value: configuration lines, indented as on the device."),
+  lines: lines.describe(
+    "For CLI devices, Junos and SR Linux, in place of path and value: configuration lines as on the device.",
+  ),
   value: value
     .optional()
     .describe(
@@ -220,7 +222,9 @@ export const complianceSchema = z
       .meta({ enum: [...KINDS.keys()] })
       .optional()
       .describe("A resource kind, in place of `path`."),
-    lines: lines.describe("For CLI devices, in place of `path`: lines that must be there. `*` matches any text."),
+    lines: lines.describe(
+      "For CLI devices, Junos and SR Linux, in place of `path`: lines that must be there. `*` matches any text.",
+    ),
     forbidden: z.boolean().optional().describe("None of the lines may be there."),
     where: expression.describe("A CEL condition on `value`. The rule ignores nodes for which it is false."),
     condition: expression.describe("A CEL condition on `value` that each node must satisfy."),

@@ -1,5 +1,5 @@
 /** The text of Junos and SR Linux, through the command line. */
-import { writeFileSync } from "node:fs";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { afterAll, expect, test } from "vitest";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { commandLine, linesService } from "../support/cli/lab.ts";
@@ -121,6 +121,50 @@ test("SR Linux takes nested text, and its plan's lines give the same configurati
     "set / routing-policy policy p statement 2\nset / routing-policy policy p statement 1 action policy-result accept\n";
   expect(await running()).toBe(wanted);
   expect(await cli.ok(`convert --yang ${ciSet("srlinux").paths[0]} --to cli @`, start + lines)).toBe(wanted);
+});
+
+test("a rule's set lines are judged and fixed, in desired state and on the device", async () => {
+  const { simulator, running } = await device("j5", "junos", `${START}set interfaces ge-0/0/2 disable\n`);
+  const lines = "set interfaces ge-* mtu 9000\ndelete snmp contact\ndelete snmp location";
+  await cli.ok("service put @ --record", `kind: compliance\nname: base\ndevices: j5\nlines: ${JSON.stringify(lines)}`);
+  expect((await cli.tenure("compliance --rule base")).text).toContain("set interfaces ge-0/0/2 mtu 9000");
+  await cli.apply("compliance --fix base");
+  const fixed = await running();
+  expect(fixed.split("\n").filter((line) => /mtu|snmp/u.test(line))).toEqual([
+    "set interfaces ge-0/0/1 mtu 9000",
+    "set interfaces ge-0/0/2 mtu 9000",
+  ]);
+
+  simulator.edit(`<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root">
+    <interfaces xmlns="http://yang.juniper.net/junos-qfx/conf/interfaces"><interface><name>ge-0/0/1</name><mtu>1500</mtu></interface></interfaces>
+    <snmp xmlns="http://yang.juniper.net/junos-qfx/conf/snmp"><location>x</location></snmp></configuration>`);
+  await cli.tenure("drift j5");
+  await cli.ok("compliance --rule base");
+  await cli.apply("compliance --fix base --running");
+  expect(await running()).toBe(fixed);
+});
+
+test("a Native document names the keyword of an entry as Junos does", async () => {
+  const filters = `set ${P} term n from route-filter 10.0.0.0/8 upto /24
+set ${P} term n from route-filter 192.0.2.0/24 exact
+set ${P} term n then community add blue
+`;
+  const community = "set policy-options community blue members 1:1\n";
+  const { running } = await device("j6", "junos", community + START);
+  const term =
+    `{ name: n, from: { route-filter: [{ address: 10.0.0.0/8, upto: /24 }, { address: 192.0.2.0/24, exact: true }] },
+    then: { community: { add: true, community-name: blue } } }`.replace("\n", "");
+  const subtree = `{ path: "/configuration/policy-options/policy-statement[name=p]", value: { term: ${term} } }`;
+  await cli.apply("service put @", `kind: Native\nname: n\ntargets: [j6]\nspec: { subtrees: [${subtree}] }`);
+  expect(await running()).toContain(filters);
+  // No RoutingPolicy expresses `through`.
+  const backup = `${await running()}set ${P} term n from route-filter 0.0.0.0/0 through 0.0.0.0/32\n`;
+  const out = `${site.folder}/found`;
+  await cli.ok(`discover --yang ${ciSet("junos").paths[0]} --from r1=@ --out ${out}`, backup);
+  const files = readdirSync(out, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".yaml"));
+  expect(files.map((name) => readFileSync(`${out}/${name}`, "utf8")).join("")).toMatch(
+    /upto: "?\/24[^]*exact: true[^]*add: true/u,
+  );
 });
 
 test("discover reads a backup, and names the line that it leaves out", async () => {

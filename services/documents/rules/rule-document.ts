@@ -57,12 +57,22 @@ function waiverOf({ devices, path, reason, expires }: NonNullable<RuleData["waiv
   return { devices: deviceList(devices), ...(path !== undefined && { path }), reason, expires, until };
 }
 
+/** Lines of Junos and SR Linux that name a password policy, a login method or the number of a key. */
+const SET_LINE_WITHOUT_SECRET =
+  /^(?:set|delete) (?:\/ ?)?system (?:(?:login|aaa authentication) password |authentication-order |ntp (?:server|peer|trusted-key) )/u;
+
+function hasLiteralSecret(row: string): boolean {
+  if (/\*$|^key \d+$/u.test(row) || SET_LINE_WITHOUT_SECRET.test(row)) return false;
+  const start = secretStart(row);
+  return start !== undefined && !(/^(?:set|delete) /u.test(row) && row.startsWith("* ", start));
+}
+
 function linesErrors(data: RuleData, { positionOf }: ComplianceRule): readonly Diagnostic[] {
   const rows = (data.lines ?? "")
     .replace(/^banner .*/msu, "")
     .split("\n")
     .map((row) => row.trim());
-  const secret = rows.findIndex((row) => !/\*$|^key \d+$/u.test(row) && secretStart(row) !== undefined);
+  const secret = rows.findIndex(hasLiteralSecret);
   if (secret >= 0)
     return [
       sourceError(
