@@ -1,15 +1,7 @@
 /** Turns statements into commands with full paths. Follows blocks, `edit`, and the banners and prompts of a pasted session. */
 import { type Match, type Misfit, type OnAbbreviation, type Step, matchWords, stepsTo } from "./match-words.ts";
 import { Ranges, withBraceRanges } from "./ranges.ts";
-import {
-  ACCESS_DENIED,
-  MAX_WORDS,
-  SetTextError,
-  type Statement,
-  type Word,
-  isBare,
-  tooManyWords,
-} from "./statements.ts";
+import { MAX_WORDS, SetTextError, type Statement, type Word, isBare, isWithheld, tooManyWords } from "./statements.ts";
 import type { SetSyntax } from "./syntax.ts";
 import { namePlace } from "../data-findings.ts";
 
@@ -275,7 +267,7 @@ class Session {
   /** People leave it out inside a block. Other lines without one, such as a pager's, are no statements. */
   #mayLackSemicolon(words: Words): boolean {
     const startsWithKeyword = /^[a-z][a-z\d-]*$/u.test(words[0]?.text ?? "");
-    return (this.#blocks.length > 0 && startsWithKeyword) || words.at(-1)?.text === ACCESS_DENIED;
+    return (this.#blocks.length > 0 && startsWithKeyword) || isWithheld(words.at(-1));
   }
 
   #enter(path: Words): void {

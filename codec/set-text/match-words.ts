@@ -23,7 +23,7 @@ import { type DataPlace, type Problem, namePlace } from "../data-findings.ts";
 import { SIGNS, keyKeyword } from "./junos-keywords.ts";
 import { completionOf, keywordRemedy } from "./near-keywords.ts";
 import { interfaceAndUnit } from "./junos-spellings.ts";
-import { ACCESS_DENIED, type Word, isBare } from "./statements.ts";
+import { type Word, isBare, isWithheld } from "./statements.ts";
 import type { SetSyntax } from "./syntax.ts";
 import { readValue } from "./values.ts";
 
@@ -110,7 +110,7 @@ class Matcher {
 
   /** Takes the word if it is a keyword. */
   #child(word: Word): DataSchemaNode | undefined {
-    if (word.text === ACCESS_DENIED) return undefined;
+    if (isWithheld(word)) return undefined;
     const { byWord, omitted } = this.#syntax.keywordsIn(this.#parentSchema);
     const hasValue = this.#ends.some(({ schema }) => schema === omitted);
     const isValuePlace = omitted !== undefined && omitted.kind !== "container" && !hasValue;
@@ -237,8 +237,11 @@ class Matcher {
 
   #value(schema: LeafSchema | LeafListSchema, word: Word, place: DataPlace): Value | undefined {
     if (word.form === "reference" || word.form === "pattern") return plainValue("string", word.text);
-    const read =
-      word.items === undefined && word.text !== ACCESS_DENIED ? readValue(this.#syntax, schema, word.text) : undefined;
+    if (isWithheld(word)) {
+      this.#refuse(word, "the device hid this value from the user", place);
+      return undefined;
+    }
+    const read = word.items === undefined ? readValue(this.#syntax, schema, word.text) : undefined;
     if (read?.kind === "ok") return read.value;
     const expected = read === undefined ? "one value" : (read.diagnostics[0]?.expected ?? describeType(schema.type));
     const name = this.#syntax.nameOf(schema);
@@ -262,7 +265,7 @@ class Matcher {
   /** The word after a value is not quoted, since it may be the rest of a secret. */
   #unknown(word: Word): void {
     const last = this.#ends.at(-1);
-    if (word.text === ACCESS_DENIED) this.#refuse(word, "the device hid this block from the user", this.#parent);
+    if (isWithheld(word)) this.#refuse(word, "the device hid this block from the user", this.#parent);
     else if (last?.end === this.#next - this.#added && !isEmptyLeaf(last.schema))
       this.#refuse(
         word,

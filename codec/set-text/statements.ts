@@ -39,8 +39,12 @@ export class SetTextError extends Error {
   }
 }
 
-/** Junos prints this comment instead of a block that the user may not read. */
-export const ACCESS_DENIED = "/* ACCESS-DENIED */";
+/** Junos prints these comments instead of a block or a secret that the user may not read. */
+const WITHHELD = ["/* ACCESS-DENIED */", "/* SECRET-DATA */"];
+
+export function isWithheld(word: Word | undefined): boolean {
+  return word?.form === "bare" && WITHHELD.includes(word.text);
+}
 
 const PROMPT = /[*!]*(?:[AB]:[\w.@-]{1,100}#|[\w.-]{1,100}@[\w.:-]{1,100}[#>])/uy;
 const BANNER = /(?:\{\w+(?::\w+)?\} ?)?\[edit(?=[ \]])|--\{[^{}\n]{0,200}\}--\[/uy;
@@ -148,7 +152,7 @@ class Scanner {
       const at = this.#at;
       if (text[at] === "#" || text.startsWith("!!!", at) || (text[at] === "!" && at === this.#lineStart)) {
         this.#at = this.#lineEnd();
-      } else if (text.startsWith("/*", at) && !text.startsWith(ACCESS_DENIED, at)) {
+      } else if (text.startsWith("/*", at) && this.#withheld() === undefined) {
         const end = text.indexOf("*/", at + 2);
         if (end < 0) throw new SetTextError(at, "the comment is not closed");
         this.#at = end + 2;
@@ -159,9 +163,14 @@ class Scanner {
   #word(): Word | undefined {
     const offset = this.#at;
     if (this.#text[offset] === "[") return { text: "[", offset, form: "bare", items: this.#items() };
-    if (!this.#text.startsWith(ACCESS_DENIED, offset)) return this.#value(WORD[this.#vendor]);
-    this.#at += ACCESS_DENIED.length;
-    return { text: ACCESS_DENIED, offset, form: "bare" };
+    const text = this.#withheld();
+    if (text === undefined) return this.#value(WORD[this.#vendor]);
+    this.#at += text.length;
+    return { text, offset, form: "bare" };
+  }
+
+  #withheld(): string | undefined {
+    return WITHHELD.find((each) => this.#text.startsWith(each, this.#at));
   }
 
   #items(): readonly Word[] {

@@ -254,6 +254,12 @@ deactivate interfaces ge-0/0/2`;
     ]);
   });
 
+  test("a hidden secret is unknown", () => {
+    expect(
+      unmanaged(`system { root-authentication { encrypted-password /* SECRET-DATA */; ## SECRET-DATA\n} }`),
+    ).toEqual(["system/root-authentication/encrypted-password: the device hid this value from the user (line 1)"]);
+  });
+
   test("a secret key is in no report", () => {
     expect(unmanaged("set snmp community s3cret typo")).toEqual(["snmp/community: secret"]);
   });
