@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { type TestProjectInlineConfiguration, defineConfig } from "vitest/config";
 import { builtImports } from "./test/support/built-imports.ts";
 import { PATIENCE_MS } from "./test/support/eventually.ts";
+import { CPU_TUNING } from "./test/support/v8-flags.ts";
 
 /** Set by `scripts/test.mjs`, which builds first. A direct `npx vitest` imports the sources. */
 const built = process.env["TENURE_TEST_BUILT"] !== undefined;
@@ -60,8 +61,6 @@ const HEAP_TUNING = [
   "--max-semi-space-size=64",
   "--initial-old-space-size=512",
   "--no-flush-bytecode",
-  "--max-inlined-bytecode-size=100",
-  "--max-inlined-bytecode-size-cumulative=150",
 ];
 
 function project(
@@ -77,7 +76,7 @@ export default defineConfig({
   plugins: built ? [builtImports(import.meta.dirname)] : [],
   test: {
     pool: "forks",
-    execArgv: HEAP_TUNING,
+    execArgv: [...HEAP_TUNING, ...CPU_TUNING],
     reporters: ["default", "./test/support/counts-reporter.ts"],
     env: {
       // Tests never use the SSH settings or the cache of whoever runs them.

@@ -10,6 +10,7 @@ A crash of pyang is an answer as well: {"crash": its last line}. Only the folder
 modules that pyang brings along, so that both compilers read the same texts.
 """
 
+import gc
 import io
 import json
 import optparse
@@ -112,6 +113,8 @@ def trees(path, files):
 def main():
     # Deep trees are walked by recursion.
     sys.setrecursionlimit(20000)
+    # A request builds a large graph of statements, which frequent collections would traverse again and again.
+    gc.set_threshold(500_000)
     for line in sys.stdin:
         request = json.loads(line)
         try:

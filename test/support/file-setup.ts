@@ -1,4 +1,5 @@
 /** Runs before each test file. */
+import module from "node:module";
 import fc from "fast-check";
 import { afterAll, afterEach, vi } from "vitest";
 import { takeCpuSeconds } from "./file-costs.ts";
@@ -17,6 +18,8 @@ function reportHangs(): void {
 afterEach(reportHangs);
 // The first hook to be registered runs last.
 afterAll(({}, file) => {
+  // Node saves its compile cache at exit, but vitest ends this process with a signal. Node 20 has no such cache.
+  module.flushCompileCache?.();
   Object.assign(file.meta, { cpuSeconds: takeCpuSeconds() });
   vi.unstubAllEnvs().restoreAllMocks();
   stopWatching();

@@ -1,6 +1,7 @@
 import { type ChildProcess, fork } from "node:child_process";
 import type { AppendedFile, CrashPoint, FromWorker, ToWorker } from "./pipeline-messages.ts";
 import { builtProgram } from "./built-program.ts";
+import { CPU_TUNING } from "./v8-flags.ts";
 import type { Role } from "../../worker/run-worker.ts";
 
 /** One life of the worker process. */
@@ -35,7 +36,7 @@ export async function startWorkerProcess(options: {
     program,
     ["--folder", options.folder, "--temporal", options.temporal, "--role", options.role ?? "all"],
     {
-      execArgv: [],
+      execArgv: [...CPU_TUNING],
       stdio: ["ignore", "ignore", "pipe", "ipc"],
       env: { ...process.env, TENURE_LOG: "warn", ...options.env },
     },
