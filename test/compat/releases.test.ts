@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, test } from "vitest";
 import { RELEASES } from "./fixture.ts";
 import { Installation } from "./installation.ts";
-import { startInProcess } from "./start-in-process.ts";
+import { startInProcess, startOnEngine } from "./start-in-process.ts";
 import { REPEATED_READS, type StepResult, WITHOUT_OLD_DATA } from "./steps.ts";
 import { commandLines, fieldsOf, missingFrom, routeLines } from "./surface.ts";
 import { type UpgradeResults, runUpgrade, startWithUp } from "./upgrade.ts";
@@ -18,6 +18,8 @@ const LONG_ONLY = LONG ? [] : ["17381fe", "99205e8", "567582f"];
 const RUNS_ALL_STEPS = "1b5755b";
 /** Its new plans name a built-in approval policy, so their replies differ from those on `RUNS_ALL_STEPS`. */
 const WITHOUT_POLICY_FILE = "392d1c4";
+/** The in-process engine cannot describe a Schedule, so it does not run this read of a backup. */
+const NEEDS_TEMPORAL = "watch status";
 /** An upgrade runs over a hundred commands. */
 const UPGRADE_MS = 5 * PATIENCE_MS;
 
@@ -83,18 +85,22 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
   if (LONG_ONLY.includes(release)) return;
 
   describe("after an upgrade", () => {
+    const usesUp = LONG || release === RUNS_ALL_STEPS;
+    const restored = steps("stored").filter((step) => usesUp || step !== NEEDS_TEMPORAL);
     let results: UpgradeResults;
     beforeAll(async () => {
-      const start = LONG || release === RUNS_ALL_STEPS ? startWithUp : startInProcess;
-      const parts = { stored: steps("stored"), online: steps("online"), offline: steps("offline") };
-      results = await runUpgrade(ROOT, release, parts, start);
+      const parts = { stored: steps("stored"), online: steps("online"), offline: steps("offline"), restored };
+      const servers = usesUp ? [startWithUp] : [startInProcess, startOnEngine];
+      results = await runUpgrade(ROOT, release, parts, ...servers);
     }, UPGRADE_MS);
 
-    test.each(recorded("stored"))("$step reads the same from data directory and backup", ({ index, code, value }) => {
+    test.each(recorded("stored"))("$step reads the same from data directory and backup", (reply) => {
+      const { index, step, code, value } = reply;
       expect(results.stored[index]).toMatchObject({ code, value });
+      if (!restored.includes(step)) return;
       // After a restore, no device has been read.
       const unread = JSON.stringify({ code, value }, (key, each) => (key === "sync" ? { kind: "unchecked" } : each));
-      expect(results.restored[index]).toMatchObject(JSON.parse(unread));
+      expect(results.restored[restored.indexOf(step)]).toMatchObject(JSON.parse(unread));
     });
 
     describe.each(["online", "offline", "restore"] as const)("%s", (part) => {
@@ -124,9 +130,10 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
             definition: { name: "DNS" },
             status: { kind: "consistent" },
           });
-          expect(valueOf(part, "watch status")).toMatchObject({ watches: [{ name: "spines", state: "active" }] });
           expect(valueOf(part, "user list")).toMatchObject([{ name: "reviewer", roles: ["approver"] }]);
         }
+        for (const part of usesUp ? [results.stored, results.restored] : [results.stored])
+          expect(valueOf(part, "watch status")).toMatchObject({ watches: [{ name: "spines", state: "active" }] });
       });
 
       test("the waiting plan keeps its rollout and its health check, and is applied", () => {

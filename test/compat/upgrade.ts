@@ -6,14 +6,17 @@ import { archiveOf, redirectTo, startDevices, unpackFixture, writeSecretKey } fr
 import { Installation } from "./installation.ts";
 import { type StepResult, runSteps } from "./steps.ts";
 
-type Steps = Readonly<Record<"stored" | "online" | "offline", readonly string[]>>;
+interface Steps extends Readonly<Record<"stored" | "online" | "offline", readonly string[]>> {
+  /** The reads of the restored backup. Default: `stored`. */
+  readonly restored?: readonly string[];
+}
 
 /** The result stops the server. */
 export type StartServer = (tenure: Installation, env: NodeJS.ProcessEnv) => Promise<() => Promise<void>>;
 
 export const startWithUp: StartServer = (tenure, env) => tenure.up(env);
 
-export interface UpgradeResults extends Readonly<Record<keyof Steps | "restored", readonly StepResult[]>> {
+export interface UpgradeResults extends Readonly<Record<keyof Steps, readonly StepResult[]>> {
   readonly restore: readonly StepResult[];
   /** The running configuration of each device at the end. */
   readonly running: readonly string[];
@@ -25,6 +28,7 @@ export async function runUpgrade(
   release: string,
   steps: Steps,
   start: StartServer = startWithUp,
+  startRestored: StartServer = start,
 ): Promise<UpgradeResults> {
   const before = process.cwd();
   const folder = unpackFixture(archiveOf(release));
@@ -38,7 +42,7 @@ export async function runUpgrade(
     const fromBackup = new Installation(checkout, join(folder, "restored"));
     const restore = await runSteps(fromBackup, ["restore backup"]);
     writeSecretKey(join(folder, "restored"));
-    const restored = await runWithServer(fromBackup, devices, steps.stored, start);
+    const restored = await runWithServer(fromBackup, devices, steps.restored ?? steps.stored, startRestored);
     return { stored, online, offline, restore, restored, running: devices.map((each) => each.configXml("running")) };
   } finally {
     process.chdir(before);
