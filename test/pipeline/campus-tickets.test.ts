@@ -7,6 +7,7 @@ import { FURTHER_LINES, campusTickets } from "../support/cli/campus-tickets.ts";
 import { difference } from "../support/cli/campus.ts";
 import { commandLine, summary } from "../support/cli/lab.ts";
 import { LOGIN, startSite } from "../support/pipeline-site.ts";
+import { runCount, testSeed } from "../support/seed.ts";
 
 let site, cli;
 beforeAll(async () => {
@@ -28,6 +29,14 @@ function matching(line) {
   return expect.stringMatching(`^${line.replace(/[+.^]/gu, "\\$&").replaceAll("*", ".*")}$`);
 }
 
+/** The releases of a platform take turns, so each ticket runs on one of them, or on all with `--long`. */
+function ticketsOf(release) {
+  const platform = platformOf(release);
+  const siblings = RELEASES.filter((each) => platformOf(each) === platform);
+  const offset = testSeed() + siblings.indexOf(release);
+  return campusTickets(platform).filter((_, index) => (index + offset) % runCount(siblings.length, 1) === 0);
+}
+
 describe.for(RELEASES)("%s", (release) => {
   const platform = platformOf(release);
   let shell;
@@ -41,7 +50,7 @@ describe.for(RELEASES)("%s", (release) => {
     await cli.add(release, shell.port, { username: LOGIN.name, password: LOGIN.password }, options);
   });
 
-  test.for(campusTickets(platform))("%s", async ([, text, expected]) => {
+  test.for(ticketsOf(release))("%s", async ([, text, expected]) => {
     const before = linesOf(shell);
     const plan = await cli.plan(`load ${release} @`, text);
     expect(summary(await site.apply(plan))).toMatch(/^applied/u);

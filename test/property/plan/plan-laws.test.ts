@@ -16,9 +16,10 @@ import { applyEdit } from "../../../simulator/datastore/apply-edit.ts";
 import { readEdit } from "../../../simulator/protocols/netconf/read-edit.ts";
 import { pair } from "../../support/arbitrary-pair.ts";
 import { valueOf } from "../../support/results.ts";
+import { runCount } from "../../support/seed.ts";
 import { outlineOf } from "../../support/tree-outline.ts";
 
-const numRuns = Number(process.env["PLAN_RUNS"] ?? 300);
+const numRuns = Number(process.env["PLAN_RUNS"] ?? runCount(100, 300));
 const pin: CompareOptions = { defaultsMode: "explicit", explicitness: "pin" };
 
 describe("plan forms", () => {

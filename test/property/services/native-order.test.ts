@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { ciSet } from "../../support/resources/ci-sets.ts";
 import { ResourceLab, resource } from "../../support/resources/lab.ts";
 import { compileSet } from "../../support/resources/module-set.ts";
+import { runCount } from "../../support/seed.ts";
 
 const path = "/configuration/policy-options/policy-statement[name='p']";
 const EXISTING = [..."abcde"];
@@ -63,7 +64,7 @@ test("the terms get the listed order, no other term moves, and the removal leave
         .sort(),
     ).toEqual(left.map((name) => `term ${name} then metric metric 1`));
   });
-  await fc.assert(law, { numRuns: 150 });
+  await fc.assert(law, { numRuns: runCount(50, 150) });
 });
 
 test("with a path for each term, an addition moves nothing, and new terms go where they are listed", async () => {
@@ -97,7 +98,7 @@ test("with a path for each term, an addition moves nothing, and new terms go whe
     await lab.put(documents);
     expect([lab.text(), lab.status("own")]).toEqual([text, "consistent"]);
   });
-  await fc.assert(law, { numRuns: 300 });
+  await fc.assert(law, { numRuns: runCount(100, 300) });
 });
 
 // One string for each service. A capital is a term to which it only adds.

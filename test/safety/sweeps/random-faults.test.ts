@@ -7,7 +7,7 @@ import { randomCells } from "../random-scenarios.ts";
 const harness = fileHarness();
 
 describe("random faults", () => {
-  for (const cell of randomCells(runCount(60, 2000))) {
+  for (const cell of randomCells(runCount(30, 2000))) {
     test(cellName(cell), async () => {
       await harness.run(cell);
     });

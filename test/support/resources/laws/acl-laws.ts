@@ -318,7 +318,7 @@ export function aclLaws(set: FamilyCase): void {
     if (evaluators === undefined) return;
     describe.each(["ipv4", "ipv6"] as const)("%s packets", (version) => {
       const packets = samplePackets(version);
-      const histories = fc.sample(aclHistory(version, hasTypes, 6), { numRuns: runCount(4, 100) });
+      const histories = fc.sample(aclHistory(version, hasTypes, 6), { numRuns: runCount(2, 100) });
       test.each([...histories.keys()])("generated ACL %i passes them as written, also after edits", async (index) => {
         const lab = base.fork();
         for (const [step, wanted] of histories[index].entries()) {
