@@ -21,6 +21,8 @@ interface Row {
   readonly address: string | undefined;
   readonly port: string | undefined;
   readonly model: RouterModel | undefined;
+  /** The second field may be a group, a port or a host name. */
+  readonly skipsSecond: boolean;
   /** The fields after the model. RANCID's first is the state. */
   readonly rest: readonly string[];
 }
@@ -93,8 +95,9 @@ function rowOf(source: string, fields: readonly string[]): Row {
   const port = address !== undefined && /^\d{1,5}$/u.test(third) ? third : undefined;
   const modelAt = 1 + Number(address !== undefined || isBeforeModel) + Number(port !== undefined);
   const model = routerModel(fields[modelAt]);
-  if (modelAt === 1 && isAddress(third)) return { source, fields, address: third, port, model, rest: fields.slice(3) };
-  return { source, fields, address, port, model, rest: fields.slice(modelAt + 1) };
+  const skipsSecond = isBeforeModel && address === undefined && second !== "";
+  const row = { source, fields, address, port, model, skipsSecond, rest: fields.slice(modelAt + 1) };
+  return modelAt === 1 && isAddress(third) ? { ...row, address: third, rest: fields.slice(3) } : row;
 }
 
 function isAddress(field: string): boolean {
@@ -125,6 +128,12 @@ function hostOf(row: Row, columns: ReadonlyMap<number, Column>, filter: Inventor
     cli: model?.hasYang === true ? undefined : { port: undefined, profile: model?.profile },
     labels: definedOf({ platform: model?.platform, ...Object.fromEntries(labels) }),
     variables: filter.clean(valuesOf("var"), {}),
-    warning: model === undefined ? "unknown model; the profile is chosen by the device's version" : undefined,
+    warning: warningOf(row, columns),
   };
+}
+
+function warningOf({ model, skipsSecond }: Row, columns: ReadonlyMap<number, Column>): string | undefined {
+  if (model === undefined) return "unknown model; the profile is chosen by the device's version";
+  if (!skipsSecond || columns.has(1)) return undefined;
+  return "field 2 is not used; name it with --column 2=address, 2=port or 2=label.group";
 }

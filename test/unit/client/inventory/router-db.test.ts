@@ -36,6 +36,15 @@ test.for([
   expect((await load(`# a comment\r\n\r\n${row}\r\n`)).rows).toEqual([expected]);
 });
 
+test("a field before the model that is not used is named by its number", async () => {
+  const { hosts } = await load("a:2222:ios\nb::ios\nc:192.0.2.1:ios");
+  expect(hosts.map(({ warning }) => warning)).toEqual([
+    expect.stringContaining("field 2 is not used"),
+    undefined,
+    undefined,
+  ]);
+});
+
 test("only devices that are up are loaded, and the others are named", async () => {
   const { rows, skipped } = await load("a;arista;UP\nb;cisco;down;since May\nc;cisco;ticketed\n");
   expect(rows).toEqual(["a a arista-eos-cli"]);
