@@ -1,6 +1,7 @@
 /** A dialect is stored in the YANG module that is generated from it, so a schema is enough to read and write lines. */
 import { getOrCreate } from "../../model/grouped.ts";
 import type { Schema, SchemaModule } from "../../model/schema.ts";
+import { GUESS_EDITION } from "./broad-secrets.ts";
 import type { ExtraRead } from "./extra-reads.ts";
 import { type HiddenStateRule, type HiddenStateSource, readHiddenStateRule } from "./hidden-state.ts";
 import { BODY, CLI_MODULE, NUMBER, OPAQUE, type Pattern, type Slot } from "./pattern.ts";
@@ -136,6 +137,7 @@ export function dialectModule(source: DialectSource): string {
   const json = JSON.stringify(source, keys).replaceAll("'", "\\u0027");
   return [
     `module ${CLI_MODULE} { yang-version 1.1; namespace "urn:tenure:cli"; prefix cli;`,
+    ...(source.broadSecrets === true ? [`reference "guess ${String(GUESS_EDITION)}";`] : []),
     "extension secret; extension dialect { argument json; }",
     `cli:dialect '${json}';`,
     ...ADDRESS_TYPES.map((name) => `typedef ${name} { type string; }`),

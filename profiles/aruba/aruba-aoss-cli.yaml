@@ -10,6 +10,10 @@ advice:
 
 shell:
   prompt: '^\w[\w .()/-]{0,100}[#>]$'
+  loginQuestions:
+    # It is placed with the cursor, so it may follow the banner without a line break.
+    - { asks: '.Press any key to continue$', answer: "" }
+    - { asks: 'Enter switch number to connect to or <CR>:$', answer: "" }
   enable: true
   setup: [no page]
   header: '^; \S+ Configuration Editor'

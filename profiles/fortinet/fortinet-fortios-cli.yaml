@@ -20,7 +20,7 @@ dialect:
   indent: 4
   depth: 16
   separator: ""
-  ignore: ['^#conf_file_ver=']
+  ignore: ['^#conf_file_ver=', '^\s*set last-login ', '^\s*set comments "Error \(No order found for account ID \d+\) on ']
   brackets:
     - { start: '^config ', end: end }
     - { start: '^edit ', end: next }
@@ -29,5 +29,9 @@ dialect:
     - start: '^\s*set (?:[^"\\]|\\.)*(?:"(?:[^"\\]|\\.)*"(?:[^"\\]|\\.)*)*"(?:[^"\\]|\\.)*$'
       until: '^(?:[^"\\]|\\.)*"(?:[^"\\]|\\.)*(?:"(?:[^"\\]|\\.)*"(?:[^"\\]|\\.)*)*$'
   # The address of a webhook contains its token.
-  secretLines: [{ line: '^set (?:uri|headers) (.)', within: '^config system automation-action$' }]
-  opaqueSecrets: ['^set \S+ (?:\d+ )?"?ENC ', '^set \S+ "-----BEGIN (?:ENCRYPTED|OPENSSH|RSA) PRIVATE', '^#private-encryption-key=']
+  secretLines: [{ line: '^set (?:uri|headers|value|http-body) (.)', within: '^config system automation-action$' }]
+  opaqueSecrets:
+    # An administrator's hash does not change. It is a prefix and Base64, so no encrypted value has its length.
+    - '^set \S+ (?:\d+ )?"?ENC (?!(?:AK1|SH2|PB2)(?:[\w+/=]{4})+$)'
+    - '^set \S+ "-----BEGIN (?:ENCRYPTED|OPENSSH|RSA) PRIVATE'
+    - '^#private-encryption-key='

@@ -8,11 +8,14 @@ timeouts: { read: 180 }
 
 shell:
   prompt: '^(?:\w+)?<[^<>]{1,100}>$'
+  loginQuestions: [{ asks: '^Press Y or ENTER to continue, N to exit\.$', answer: "Y" }]
   enable: false
   setup: [screen-length disable]
   version: display version
   show: display current-configuration
   end: return
+  # Traps and debugging output on the terminal.
+  failures: ['^[#*][A-Z][a-z]{2} +\d+ \d\d:\d\d:\d\d']
 
 dialect:
   # Global lines are indented too, so only this row shows that a block has ended.

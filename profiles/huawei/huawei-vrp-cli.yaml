@@ -13,6 +13,8 @@ shell:
   version: display version
   show: display current-configuration
   end: return
+  # Logs and traps on the terminal.
+  failures: ['^#?[A-Z][a-z]{2} +\d+ \d{4} \d\d:\d\d:\d\d.* \S+/\d/\w']
 
 dialect:
   # Some releases indent global lines, so only this row shows that a block has ended.

@@ -23,5 +23,7 @@ dialect:
   depth: 24
   separator: ""
   brackets: [{ start: '\{$', end: "}" }]
+  # An HTTP server profile sends its token as a header or parameter.
+  secretLines: [{ line: '^value (.)', within: '^(?:headers|params) \{$' }]
   # A value whose row ends neither the statement nor the start of a block.
   blocks: [{ start: '^\s*\S+ (["''])(?!.*\1(?:;| \{)$)(?!.*\1 .*[;{]$)', until: '$1;\s*$' }]

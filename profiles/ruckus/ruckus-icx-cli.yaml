@@ -7,6 +7,8 @@ announces: ["HW: Stackable ICX", "HW: ICX"]
 timeouts: { read: 180 }
 
 shell:
+  # The default name has a space: SSH@ICX7150-24P Switch>
+  prompt: '^\w[\w @.()/-]{0,100}[#>]$'
   enable: true
   setup: [skip-page-display]
   end: end

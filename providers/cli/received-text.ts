@@ -19,8 +19,12 @@ const PAGER = new RegExp(`^(?:${PAGERS.join("|")})$`, "iu");
 const ERASE = String.raw`[\b]|\r(?!\n)|\x1b\[[\d;?]*[A-La-lr]`;
 /** The rest of the pager's prompt, if that came late, and its erasure. */
 const ERASURE = new RegExp(String.raw`^([^\n]*?)(?!\r+\n)(?:${ERASE})(?:(?: |\x1b\[\d*m)*(?:${ERASE}))*`, "u");
+/** A packet ended within an escape sequence, whose rest would look like text. */
+const OPEN_ESCAPE = new RegExp(String.raw`\x1b\[[\d;?]*$`, "u");
 /** ProCurve starts a row with NEL, or by scrolling. */
 const NEXT_ROW = new RegExp(String.raw`\x1bE|\x1b\[1M\x1b\[[\d;]*H\x1b\[1L`, "gu");
+/** At the right margin, VRP prints a space and moves the cursor back. */
+const MARGIN = " \x1b[1D";
 
 export class ReceivedText {
   /** The pages before the present one, as plain text. */
@@ -52,7 +56,7 @@ export class ReceivedText {
   /** True if a pager waits for a key. Its prompt is then removed. */
   turnPage(): boolean {
     const row = lastRow(this.tail);
-    if (!PAGER.test(row.trim())) return false;
+    if (!PAGER.test(row.trim()) || OPEN_ESCAPE.test(this.#tail)) return false;
     const page = plain(this.#withoutErasure());
     this.#earlier += page.slice(0, page.lastIndexOf("\n") + 1);
     this.#page = this.#tail = "";
@@ -75,5 +79,6 @@ export function lastRow(text: string): string {
 }
 
 function plain(text: string): string {
-  return stripVTControlCharacters(text.replace(NEXT_ROW, "\n")).replace(/[\r\0]/gu, "");
+  const rows = text.replace(NEXT_ROW, "\n").replaceAll(MARGIN, "");
+  return stripVTControlCharacters(rows).replace(/[\r\0]/gu, "");
 }

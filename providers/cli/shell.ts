@@ -243,7 +243,8 @@ export class Shell {
 
   #reply(echo: string, until: Expectation["until"] = (line) => samePrompt(line, this.prompt)): Reply | undefined {
     const { tail } = this.#received;
-    const prompt = lastRow(tail).trim();
+    // Comware may ring the bell after its prompt.
+    const prompt = lastRow(tail).replaceAll("\x07", "").trim();
     if (!until(prompt, tail)) return undefined;
     const { text } = this.#received;
     const start = outputStart(text, echo);

@@ -19,8 +19,8 @@ function file(name, text) {
   return join(folder, name);
 }
 
-const guessing = (broadSecrets) =>
-  file("own.json", JSON.stringify({ kind: "device-profile", name: "own", provider: "cli", dialect: { broadSecrets } }));
+const ownProfile = (dialect) =>
+  file("own.json", JSON.stringify({ kind: "device-profile", name: "own", provider: "cli", dialect }));
 
 async function serve(device) {
   const server = new SshServer({
@@ -40,7 +40,8 @@ async function serve(device) {
 }
 
 beforeAll(async () => {
-  site = await startSite({ skipsPauses: true, config: { profiles: [guessing(false)] } });
+  const profiles = [ownProfile({ broadSecrets: false, opaqueSecrets: ["^password ENC"] })];
+  site = await startSite({ skipsPauses: true, config: { profiles } });
   site.atEnd(() => rmSync(folder, { recursive: true }));
   cli = commandLine(site);
 });
@@ -48,10 +49,11 @@ afterAll(() => site.stop());
 
 /** It encrypts its key again for each read. */
 function firewall() {
-  const state = { reads: 0, community: "hidden-a", policies: [1, 2] };
+  const state = { reads: 0, community: "hidden-a", hash: "SH2aaaa", policies: [1, 2] };
   const config = () => `#config-version=A\n#conf_file_ver=${(state.reads += 1)}
 config system snmp community\n    edit 1\n        set name "${state.community}"\n    next\nend
-config user radius\n    edit "a"\n        set secret ENC hidden-${state.reads}\n    next\nend
+config user radius\n    edit "a"\n        set secret ENC SH2${String(state.reads).padStart(5, "0")}\n    next\nend
+config system admin\n    edit "a"\n        set password ENC ${state.hash}\n    next\nend
 config firewall policy\n${state.policies.map((id) => `    edit ${id}\n        set action accept\n    next\n`).join("")}end`;
   const replies = { show: config, "get system status": () => "Version: FortiGate-60F v7.4", "": () => "" };
   const pager = { rows: 5, prompt: "--More-- ", erase: "\r         \r" };
@@ -67,10 +69,10 @@ test("a firewall from a router.db is backed up, and only real changes are drift"
   expect(await cli.ok("import fw")).toContain("Warning: fw: secrets are guessed by profile fortinet-fortios-cli");
   const shown = await cli.ok("show fw --as tree");
   expect(shown).toContain("    edit 2\n        set action accept\n    next\nend\n");
-  expect(shown + (await site.goal("fw"))).not.toContain("hidden-");
+  expect(shown + (await site.goal("fw"))).not.toMatch(/hidden-|SH2/u);
   expect(await cli.ok("drift fw")).toContain("in sync");
   expect(await cli.ok("import fw")).toMatch(/unchanged +\d+ nodes\n$/u);
-  for (const change of [{ community: "hidden-c" }, { policies: [2, 1] }]) {
+  for (const change of [{ community: "hidden-c" }, { hash: "SH2bbbb" }, { policies: [2, 1] }]) {
     Object.assign(device.state, change);
     expect(await cli.tenure("drift fw")).toMatchObject({ code: 3, text: expect.not.stringContaining("hidden-") });
     expect(await cli.ok("import fw")).not.toContain("guessed");
@@ -96,13 +98,15 @@ test("an IOS account that may not set up its terminal is read through the pager"
 
 test("a profile that comes to hide more encrypts the stored lines, without drift", async () => {
   const config = `config system snmp community\n edit 1\n  set name hidden-a\nwpa-hexkey hidden-b\nwpa-hexkey hidden-c
-wpa-hexkey\nradius auth-pwd hidden-d key hidden-e\nmgmt-user a root hidden-f\n role b\npassword\thidden-g`;
+wpa-hexkey\nradius auth-pwd hidden-d key hidden-e\nmgmt-user a root hidden-f\n role b\npassword\thidden-g
+user a\n password ENC SH2hidden-h\nuser b\n password ENC hidden-i`;
   const port = await serve({ prompt: "sw#", reply: (line) => (line === "show running-config" ? config : "") });
   await cli.add("old", port, login, "--profile own");
   expect(await site.goal("old")).toContain("hidden-a");
-  guessing(true);
+  ownProfile({ broadSecrets: true, opaqueSecrets: ["^password ENC (?!SH2)"] });
   await site.worker().shutDown();
   await site.restart();
   expect(await cli.ok("drift old")).toContain("in sync");
   expect(await site.goal("old")).not.toContain("hidden-");
+  expect(await site.api.get("/devices/old/running/versions")).toMatchObject({ total: 1 });
 });

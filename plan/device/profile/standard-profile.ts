@@ -71,7 +71,7 @@ const GENERIC_CLI: Partial<DeviceProfile> = {
     show: "show running-config",
     errors: [
       String.raw`^(?:% ?)?(?:Invalid (?:input|command)|(?:Unknown|Unrecognized|Incomplete|Ambiguous) command|[Ss]yntax error)`,
-      String.raw`^(?:% ?)?(?:Error:|ERROR:|Command rejected|Failed to commit)|^.{0,20}uthorization (?:failed|denied)`,
+      String.raw`^(?:% ?)?(?:Error(?:\[\d+\])?:|ERROR:|Command rejected|Failed to commit)|^.{0,20}uthorization (?:failed|denied)`,
     ],
     failures: [
       String.raw`^(?:%|Error:|ERROR:|[Ss]yntax error|[Uu]nknown command|Invalid input|Command authorization failed)`,

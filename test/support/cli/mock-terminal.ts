@@ -1,5 +1,7 @@
 /** A terminal with fixed replies, for the logins and pagers of platforms that the simulator lacks. */
 import { Duplex } from "node:stream";
+import { setImmediate } from "node:timers/promises";
+import { vi } from "vitest";
 import { Shell } from "../../../providers/cli/shell.ts";
 
 /**
@@ -29,7 +31,10 @@ export function mockTerminal({ greeting = "", prompt, reply, pager }, print) {
   };
 }
 
-/** The text arrives in packets of `packetSize` characters. `typed` has all that the device received. */
+/**
+ * The text arrives in packets of `packetSize` characters. `typed` has all that the device received.
+ * `settled(work)` gives the result, or the error's message. It needs fake timers, and lets time pass only while the device is silent.
+ */
 export function mockShell(rules, device, packetSize = Infinity) {
   const typed = [];
   const packets = [];
@@ -41,15 +46,19 @@ export function mockShell(rules, device, packetSize = Infinity) {
       done();
     },
   });
-  const deliver = () => {
-    stream.push(packets.shift());
-    if (packets.length > 0) setTimeout(deliver, 1);
+  const settled = async (work) => {
+    let outcome;
+    void work.catch((error) => error.message).then((result) => (outcome = { result }));
+    for (await setImmediate(); outcome === undefined; await setImmediate()) {
+      if (packets.length > 0) stream.push(packets.shift());
+      else vi.advanceTimersToNextTimer();
+    }
+    return outcome.result;
   };
   const receive = mockTerminal(device, (text) => {
-    if (packets.length === 0 && text !== "") setTimeout(deliver, 1);
     for (let at = 0; at < text.length; at += packetSize) packets.push(text.slice(at, at + packetSize));
   });
   const timeouts = { requestMs: 60_000, readMs: 60_000, commitMs: 60_000 };
   const { signal } = new AbortController();
-  return { typed, shell: new Shell(stream, { target: "r1", rules, timeouts, signal, deadline: Infinity }) };
+  return { typed, settled, shell: new Shell(stream, { target: "r1", rules, timeouts, signal, deadline: Infinity }) };
 }

@@ -18,15 +18,8 @@ const reply = (line) => ({ "show running-config": CONFIG, "terminal length 0": "
 beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] }));
 afterEach(() => void vi.useRealTimers());
 
-/** Returns the result, or the error's message. */
-async function settled(work) {
-  const result = work.catch((error) => error.message);
-  await vi.runAllTimersAsync();
-  return result;
-}
-
 async function read(device, { model = generic, rules = {}, credentials = {}, packetSize } = {}) {
-  const { shell, typed } = mockShell(
+  const { shell, typed, settled } = mockShell(
     { ...model.profile.shell, ...rules },
     { prompt: "r1#", reply, ...device },
     packetSize,
@@ -67,6 +60,38 @@ test("only a listed question of the login is answered", async () => {
   expect(listed).toMatchObject({ text: CONFIG, typed: expect.stringMatching(/^\nterminal/u) });
   const other = await read({ greeting: { asks: "Erase the flash? [yes]" } });
   expect(other).toMatchObject({ typed: "", text: expect.stringContaining('last line was "Erase the flash? [yes]"') });
+});
+
+const ENDED = "#\nvlan 1\n name a\n#\nreturn\n";
+const ending = (output) => (line) => (line.startsWith("display current") ? output : "");
+
+test.for([
+  ["aruba-aoss-cli", "Keep out\x1b[24;1HPress any key to continue\x1b[1;1H\x1b[?25h", "\nno page"],
+  ["aruba-aoss-cli", "Enter switch number to connect to or <CR>: ", "\nno page"],
+  ["hpe-comware-cli", "Press Y or ENTER to continue, N to exit.", "Y\nscreen-length"],
+])("%s passes %j", async ([name, asks, start]) => {
+  const model = await cliModel(name);
+  const prompt = name.startsWith("hpe") ? "\0<r1>\x07" : "\x1b[24;1H\x1b[2Kr1# \x1b[24;1H\x1b[?25h";
+  const config = `; J1A Configuration Editor\n${ENDED}`;
+  const device = { greeting: { asks }, prompt, reply: (line) => (/^(?:show|display) /u.test(line) ? config : "") };
+  const { text, typed } = await read(device, { model, packetSize: 7 });
+  expect(text).toContain("name a");
+  expect(typed.slice(0, start.length)).toBe(start);
+});
+
+test("the right margin of VRP leaves no space in a line", async () => {
+  const model = await cliModel("huawei-vrp-cli");
+  const { text } = await read({ prompt: "<r1>", reply: ending(ENDED.replace("name", "na \x1b[1Dme")) }, { model });
+  expect(text).toContain(" name a\n");
+});
+
+test.for([
+  ["huawei-vrp-cli", "Jan  3 2030 10:00:00+01:00 r1 %%01IFNET/4/IF_STATE(l)[0]:Interface a is down."],
+  ["huawei-vrp-cli", "Jan 31 2030 10:00:00 r1 DS/4/DATASYNC_CFGCHANGE:OID 1.3.6 has changed."],
+  ["hpe-comware-cli", "#Jan  3 10:00:00:123 2030 r1 IFNET/4/INTERFACE UPDOWN:"],
+])("%s does not take %j for configuration", async ([name, message]) => {
+  const device = { prompt: "<r1>", reply: ending(ENDED.replace("#\nreturn", `${message}\n$&`)) };
+  expect((await read(device, { model: await cliModel(name) })).text).toContain("was not read whole");
 });
 
 /** At level 0, it takes only `enable`. */
@@ -126,6 +151,12 @@ test.for(PAGERS)("the pager %j leaves nothing, wherever pages and packets end", 
     expect((await read({ pager: { rows, prompt, erase } }, { packetSize })).text).toBe(CONFIG);
 });
 
+test("a packet may end within the escape sequence after a pager", async () => {
+  const pager = { rows: 1, prompt: "--More--\x1b[27m", erase: "\r\x1b[K" };
+  const packetSize = "hostname a\r\n--More--\x1b[2".length;
+  expect((await read({ pager }, { packetSize })).text).toBe(CONFIG);
+});
+
 test("an account that may not turn the pager off is read, and the refusal is named", async () => {
   const denied = (line) => (line.startsWith("terminal") ? "Command authorization failed." : reply(line));
   const refusal = 'the setup command "terminal length 0" was refused: Command authorization failed.';
@@ -166,9 +197,10 @@ test("FortiOS is read although its secrets differ each time, but not without its
 test("an unknown device is asked for its version in the words of other platforms", async () => {
   const device = {
     prompt: "fw #",
-    reply: (line) => (line === "get system status" ? "Version: X" : "Unknown action 0"),
+    reply: (line) =>
+      ({ "get system status": "Version: X", "display version": "  ^\nError[1]: No." })[line] ?? "Unknown action 0",
   };
-  const { shell, typed } = mockShell(generic.profile.shell, device);
+  const { shell, typed, settled } = mockShell(generic.profile.shell, device);
   await settled(awaitLogin(shell));
   expect(await settled(identityRows(shell, false))).toEqual([]);
   expect(await settled(identityRows(shell, true))).toEqual(["Version: X"]);

@@ -41,6 +41,30 @@ test.for([
   "odd HIDDENaaaabbbbccccddddeeeeffff0011==",
   "snmp-agent target-host trap address udp-domain 192.0.2.1 params securityname HIDDEN",
   "/snmp set trap-community=HIDDEN",
+  "authentication-type simple-text HIDDEN",
+  "ip vrrp auth-type simple-text-auth HIDDEN",
+  "ip vrrp-extended auth-type md5-auth HIDDEN",
+  "mac-authentication password-override HIDDEN",
+  "sa authentication-hex inbound esp HIDDEN",
+  "admpw HIDDEN",
+  "odd PRE-SHARE HIDDEN",
+  'set activation-code "HIDDEN"',
+  "ntp server 192.0.2.1 key HIDDEN",
+  'communityString "HIDDEN"',
+  "rocommunity HIDDEN",
+  'snmp\n community "1"\n  name "HIDDEN"',
+  'configure snmp\n add target-params "a" snmpv2c snmpv2c "HIDDEN"',
+  "syscon address 192.0.2.1 HIDDEN",
+  "trap2sink 192.0.2.1 HIDDEN",
+  "create snmp host 192.0.2.1 v2c HIDDEN",
+  "<password>HIDDEN</password>",
+  '"key": "HIDDEN",',
+  'add wpa-key=" HIDDEN"',
+  'add header="Authorization: Bearer HIDDEN"',
+  'set resource "https://feeds.example.net/a/long/path/to/the/list?format=text&apikey=HIDDEN"',
+  "add url=https://chat.example.net/bot1:HIDDEN-aaaa_bbbb-cccc-0000/send",
+  "set identity=00aa:0:HIDDENaaaabbbbccccdddd0000",
+  "HIDDENab==",
 ])("the generic profile hides the secret of %j", (text) => {
   expect(readable(generic, text)).not.toContain("HIDDEN");
   expect(generic.print(generic.read(text)).replace(/\s+|!/gu, "")).toBe(text.replace(/\s+/gu, ""));
@@ -56,6 +80,11 @@ test.for([
   'config firewall policy\n edit 1\n  set name "SHOWN"',
   "description simple SHOWN",
   "set SHOWN-pwd enable",
+  "password-control length SHOWN",
+  "ntp server SHOWN key 1 prefer",
+  "snmp-server group a v2c read SHOWN",
+  "set uuid 5f0c77e1-a2b3-51ee-0a1b-00112233aabb SHOWN",
+  "add address=2001:db8::1 mac-address=00:00:5E:00:53:01 name=SHOWN",
 ])("%j stays readable", (text) => {
   expect(readable(generic, text)).toContain("SHOWN");
 });
@@ -95,6 +124,16 @@ tunnel-group a ipsec-attributes
 ~: end`,
   "fortinet-fortios-cli": String.raw`#config-version=A-7.4:vdom=0
 ~#conf_file_ver=1
+config system automation-action
+    edit "a"
+~        set last-login 2030-01-31 10:00:00
+        config http-headers
+            edit 1
+                set value "HIDDEN"
+            next
+        end
+    next
+end
 config system replacemsg admin "a"
     set buffer "SHOWN \" 
 end
@@ -132,6 +171,11 @@ Your password is SHOWN";
   }
   pre-shared-key {
     key HIDDEN;
+  }
+  headers {
+    X-Auth {
+      value HIDDEN;
+    }
   }
 }`,
   "aruba-aoscx-cli": `~Current configuration:
