@@ -106,8 +106,9 @@ function prepare(input: PlanningInput): Planning {
   const { observed, profile, device } = input;
   const scope = new DesiredScope(profile, observed.unmanaged ?? [], [input.goalBefore, input.goalAfter]);
   const goalBefore = managedPart({ input, scope }, input.goalBefore);
-  // A restore also overwrites the secrets that the device now shows in other words.
-  const secrets = input.restores === undefined ? [] : device.memory.secrets.map(({ path }) => path);
+  // Naming a version decides for its secrets, as naming their paths does.
+  const isVersion = input.restores !== undefined && input.direction === "change";
+  const secrets = isVersion ? device.memory.secrets.map(({ path }) => path) : [];
   return {
     input,
     scope,

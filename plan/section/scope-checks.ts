@@ -18,13 +18,13 @@ import { schemaAlong } from "../schema-along.ts";
 
 export type ScopeDiagnosticCode = "unmanaged" | "unmanaged-write" | "unmanaged-delete" | "filter-rejected";
 
-/** Errors for new values at unmanaged paths. A rollback restores what it can and lists the rest. */
+/** Errors for new values at unmanaged paths. A rollback or restore writes what it can and lists the rest. */
 export function unmanagedWrites(
-  { change, goalBefore, cause }: PlanningInput,
+  { change, goalBefore, cause, restores }: PlanningInput,
   { index }: DesiredScope,
 ): readonly Diagnostic<ScopeDiagnosticCode>[] {
   const covered = change.put.filter(({ path }) => index.covering(path) !== undefined);
-  if (covered.length === 0 || cause?.kind === "rollback") return [];
+  if (covered.length === 0 || cause?.kind === "rollback" || restores !== undefined) return [];
   const stored = new Map(itemsOf(goalBefore).map((item) => [item.path, item]));
   const nodes = covered.flatMap((item) => {
     const before = stored.get(item.path);

@@ -68,16 +68,16 @@ export async function compileRestore(
     ...(scopeReport !== undefined && { scopeReport }),
   };
   const goal = await configurationToImport(context, observation, tree, unmanaged);
+  const deactivated = unmanaged.flatMap(({ path, reason }) => (reason === "deactivated" ? path : []));
+  const unread = unmanaged.flatMap(({ path, reason }) => (reason === "deactivated" ? [] : path));
   const notice = (paths: readonly string[], why: string): readonly string[] =>
     paths.length === 0 ? [] : [`${record.name}: not restored, because ${why}: ${namesText(paths, NAMED_NODES)}.`];
   return {
     edit: wholeEdit(goal.tree, `version ${String(number)}`, target),
     notices: [
       ...notice(unfit, "the present modules do not allow them"),
-      ...notice(
-        unmanaged.map(({ path }) => path),
-        "they are unmanaged",
-      ),
+      ...notice(deactivated, "the version has them deactivated, which counts as absent"),
+      ...notice(unread, "they are unmanaged"),
     ],
   };
 }

@@ -35,6 +35,8 @@ export interface ImportReport {
     readonly status: ServiceStatus["kind"];
     readonly file?: string;
   }[];
+  /** New CLI lines that no plan can write to a replacement, quoted without their secrets. */
+  readonly unrestorable?: readonly string[];
 }
 
 /** A first import changes everything; nobody reads more than this. */

@@ -1,13 +1,16 @@
 /** Restores to blank replacements and from running versions, and the export with secrets. */
 import { mkdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { FrameDecoder } from "../../codec/netconf/framing.ts";
 import { AuditLog } from "../../graph/audit/audit-log.ts";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
+import { readModules } from "../../simulator/simulator-config.ts";
 import { settingsOf } from "../support/cli/frr-goals.ts";
 import { commandLine, summary } from "../support/cli/lab.ts";
 import { UNKNOWN_COMMANDS, blankSwitch, oldSwitch } from "../support/cli/replacements.ts";
 import { LOGIN, TWO_PORTS, interfaceXml, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
+import { ciSet } from "../support/resources/ci-sets.ts";
 
 let site, cli;
 beforeAll(async () => {
@@ -26,7 +29,9 @@ async function startSwitch(platform, config) {
 async function replaced(name, platform) {
   const old = await startSwitch(platform, oldSwitch(platform));
   const login = { username: LOGIN.name, password: LOGIN.password };
-  await cli.add(name, old.port, login, "--provider cli --provider-option writeUntested=true");
+  const options = "--provider cli --provider-option writeUntested=true --credentials file:@ --accept-new-host-key";
+  await cli.ok(`device add ${name} --address 127.0.0.1:${old.port} ${options}`, JSON.stringify(login));
+  const imported = await cli.ok(`import ${name}`);
   const blank = await startSwitch(platform, blankSwitch(platform));
   await cli.ok(`device set ${name} --address 127.0.0.1:${blank.port} --host-key ${blank.fingerprint}`);
   await cli.ok(`import ${name} --keep-desired`);
@@ -34,12 +39,12 @@ async function replaced(name, platform) {
     const present = new Set(settingsOf(blank.device.fullText()));
     return settingsOf(old.device.fullText()).filter((line) => !present.has(line));
   };
-  return { blank, lacking };
+  return { blank, lacking, imported };
 }
 
 /** Returns the plan's text. */
-async function enforce(name) {
-  const plan = await cli.plan(`plan create --device ${name} --direction enforce`);
+async function enforce(name, options = "") {
+  const plan = await cli.plan(`plan create --device ${name} --direction enforce${options}`);
   const text = await cli.ok(`plan show ${plan.plan}`);
   expect(summary(await site.apply(plan))).toMatch(/^applied/u);
   expect(text).not.toContain("hidden");
@@ -48,7 +53,10 @@ async function enforce(name) {
 }
 
 test("a blank IOS switch gets its ports and a rollback timer, and then its logins under that timer", async () => {
-  const { blank, lacking } = await replaced("ios", "ios");
+  const { blank, lacking, imported } = await replaced("ios", "ios");
+  const [, warned] = imported.split(/^Warning: ios: a plan cannot restore these lines.*\n/mu);
+  expect(warned.match(/(?<=")\w\S* \w+/gu).sort()).toEqual(["crypto pki", "snmp-server user", "vault password"]);
+  expect(warned).not.toContain("hidden");
   const first = await enforce("ios");
   expect(first).toMatch(/"aaa new-model".* are not corrected: management access/u);
   expect(first).toContain('"vault mode strict" is not corrected: the undo is not known');
@@ -59,6 +67,12 @@ test("a blank IOS switch gets its ports and a rollback timer, and then its login
   expect(second).toContain("commit class two-phase");
   for (const line of ["crypto pki certificate chain CAMPUS-CA", "vault password", "snmp-server user nms"])
     expect(second).toMatch(new RegExp(`"${line}.*" is not corrected`, "u"));
+  expect(lacking().filter((line) => !/^(?:crypto pki|vault password|snmp-server user)/u.test(line))).toEqual([]);
+});
+
+test.runIf(process.env["TENURE_TEST_LONG"])("with console access, one plan restores a blank IOS switch", async () => {
+  const { lacking } = await replaced("console", "ios");
+  await enforce("console", " --allow-management-path --allow-unmatched-lines");
   expect(lacking().filter((line) => !/^(?:crypto pki|vault password|snmp-server user)/u.test(line))).toEqual([]);
 });
 
@@ -84,7 +98,7 @@ test("an export has the secrets, names what it lacks, and is audited first", asy
   expect(await cli.ok("show ios --secrets --version 1")).toBe(out);
   const entries = await cli.plan("audit --action device.secret-export");
   expect(entries.map(({ subject, detail }) => `${subject}: ${detail}`)).toEqual([
-    "ios: desired state at revision 1",
+    expect.stringMatching(/^ios: desired state at revision \d+$/u),
     "ios: running version 1",
   ]);
 
@@ -127,4 +141,95 @@ test("a version is an ordinary plan: it names the services that it overrides, go
   expect(mtuOn(device)).toBe("9000");
   expect((await cli.tenure("device restore yang --version 99")).text).toContain("yang has no version 99");
   expect(await cli.ok("show yang --secrets")).toContain("<shared-secret>hidden from readers</shared-secret>");
+});
+
+/** Junos or SR Linux over NETCONF. `xmlOf` converts set lines, and `has` tests the running configuration. */
+async function vendorDevice(name, vendor, text) {
+  const [folder] = ciSet(vendor).paths;
+  const xmlOf = async (lines) =>
+    (await cli.ok(`convert --yang ${folder} --to xml --envelope data @`, lines)).replace(/^<\?.*\?>\s*/u, "");
+  const family = vendor === "junos" ? "juniper-junos" : "nokia-srlinux";
+  const options = { modules: await readModules([folder]), family };
+  const [device] = await site.imported([name], { ...options, initialConfigXml: await xmlOf(text) });
+  const replace = async (lines) => {
+    const blank = await site.start(name, { ...options, initialConfigXml: await xmlOf(lines) });
+    await cli.ok(`device set ${name} --address 127.0.0.1:${blank.port} --host-key ${blank.fingerprint}`);
+    return blank;
+  };
+  return { device, replace, edit: async (lines, target = device) => target.edit(await xmlOf(lines)) };
+}
+
+const rootPassword = (hash) => `set system root-authentication encrypted-password ${hash}\n`;
+const secretsOn = (device) => device.configXml("running").match(/hash-\w+/gu);
+
+test("an enforce plan overwrites a secret only on new hardware that was imported with --keep-desired, and only once", async () => {
+  const { device, replace, edit } = await vendorDevice("j1", "junos", `${rootPassword("hash-a")}set snmp contact noc`);
+  const enforceAll = () => cli.apply("plan create --device j1 --direction enforce");
+  await edit(`${rootPassword("hash-rotated")}set snmp contact lab`);
+  await cli.ok("import j1 --keep-desired");
+  expect(await enforceAll()).toMatch(/^applied: j1/u);
+  expect(secretsOn(device)).toEqual(["hash-rotated"]);
+
+  const blank = await replace(`${rootPassword("hash-factory")}set system host-name new`);
+  expect(await cli.apply("plan create --device j1 --direction enforce --path /configuration/system")).toMatch(
+    /^applied/u,
+  );
+  expect(secretsOn(blank)).toEqual(["hash-factory"]);
+  await cli.ok("import j1 --keep-desired");
+  await cli.apply("plan create --device j1 --direction enforce --path /configuration/system");
+  expect(secretsOn(blank)).toEqual(["hash-a"]);
+
+  // The contact is still missing, so the device still awaits its restore.
+  await edit(rootPassword("hash-rotated"), blank);
+  expect(await enforceAll()).toMatch(/^applied: j1/u);
+  expect(secretsOn(blank)).toEqual(["hash-rotated"]);
+});
+
+const srLinuxPassword = (hash) => `set / system aaa authentication user noc password ${hash}\n`;
+
+test.for([["junos", rootPassword], ...(process.env["TENURE_TEST_LONG"] ? [["srlinux", srLinuxPassword]] : [])])(
+  "a version of %s gets its secrets back, whether or not the change was accepted",
+  async ([vendor, password]) => {
+    const { device, edit } = await vendorDevice(vendor, vendor, password("hash-a"));
+    for (const noticed of ["drift", "import"]) {
+      await edit(password(`hash-${noticed}`));
+      await cli.tenure(`${noticed} ${vendor}`);
+      const plan = await cli.plan(`device restore ${vendor} --version 1`);
+      expect(await cli.ok(`plan show ${plan.plan}`)).not.toContain("hash-");
+      await site.apply(plan);
+      expect(secretsOn(device)).toEqual(["hash-a"]);
+      expect(await cli.ok(`drift ${vendor}`)).toContain("in sync");
+    }
+  },
+);
+
+test("a restore names the nodes that are deactivated in the version or on the device, and writes the others", async () => {
+  const users = "set system login user a class x\nset system login user b class x\nset snmp contact noc";
+  const { device, edit } = await vendorDevice("j2", "junos", users);
+  // The simulator cannot deactivate a node, so its replies are marked.
+  let inactive = "";
+  const { push } = FrameDecoder.prototype;
+  const marking = vi.spyOn(FrameDecoder.prototype, "push").mockImplementation(function (bytes) {
+    const user = `><name>${inactive}</name>`;
+    const text = Buffer.from(bytes).toString("latin1").replace(`<user${user}`, `<user inactive="inactive"${user}`);
+    push.call(this, Buffer.from(text, "latin1"));
+  });
+  onTestFinished(() => marking.mockRestore());
+  const restore = async (version) => {
+    const plan = await cli.plan(`device restore j2 --version ${version}`);
+    const text = await cli.ok(`plan show ${plan.plan}`);
+    expect(summary(await site.apply(plan))).toMatch(/^applied/u);
+    return text;
+  };
+
+  inactive = "a";
+  await edit("set snmp contact lab");
+  await cli.ok("import j2");
+  expect(await restore(1)).toMatch(/Desired, but not active on the device: .*user a/u);
+  expect(device.configXml("running")).toContain("<contact>noc</contact>");
+  expect((await site.show("j2")).sync.kind).toBe("drift");
+
+  inactive = "";
+  expect(await restore(2)).toMatch(/the version has them deactivated, which counts as absent: .*'a'/u);
+  expect(device.configXml("running").match(/(?<=<user><name>)\w/gu)).toEqual(["b"]);
 });

@@ -9,7 +9,7 @@ import { findingPaths, isUndecided } from "../../../plan/finding.ts";
 import type { PlanSection } from "../../../plan/documents/plan-document.ts";
 import type { ImportReport } from "../../../services/ownership/import-report.ts";
 import { ExitCode } from "../exit-code.ts";
-import { guessedSecretsLines, importReportLines } from "./import-text.ts";
+import { guessedSecretsLines, importReportLines, unrestorableLines } from "./import-text.ts";
 import { fetchDetails, scopeDetails, unmanagedSuffix, withScope } from "./scope-details.ts";
 import type { Session } from "../session.ts";
 import { table } from "../output/table.ts";
@@ -62,12 +62,14 @@ export function addObserve(program: Command, cli: CliRun): void {
       const details = await Promise.all(
         sortNaturally(named, ({ name }) => name).map((each) => importDetails(session, each, body.mode)),
       );
+      const unrestorable = await unrestorableWarning(session, named);
       session.result({ run, outcomes: named }, () =>
         paragraphs([
           outcomeTable(named.map((each) => importRow(each, body.mode))),
           details.flat(),
           scopeDetails(named, "import"),
           guessedSecretsLines(named),
+          unrestorable,
         ]),
       );
       return outcomes.some((outcome) => outcome.kind === "failed") ? ExitCode.failed : ExitCode.ok;
@@ -230,6 +232,24 @@ async function importDetails(
   if (!isPreview && outcome.evidence === 0 && outcome.unfit === 0) return [];
   const report = await fetchDetails<ImportReport>(session, outcome.report);
   return report === undefined ? [] : importReportLines(outcome.name, report, isPreview ? "every-change" : "unfit");
+}
+
+/** The device with the most such lines stands for the others. */
+async function unrestorableWarning(
+  session: Session,
+  outcomes: readonly (ImportOutcome & { readonly name: string })[],
+): Promise<readonly string[]> {
+  const affected = outcomes.flatMap((each) =>
+    each.kind === "imported" && each.unrestorable !== undefined ? each : [],
+  );
+  const [worst, ...others] = affected.sort((a, b) => (b.unrestorable ?? 0) - (a.unrestorable ?? 0));
+  if (worst === undefined) return [];
+  const { unrestorable = [] } = (await fetchDetails<ImportReport>(session, worst.report)) ?? {};
+  return unrestorableLines(
+    worst.name,
+    unrestorable,
+    others.map(({ name }) => name),
+  );
 }
 
 function driftRow(outcome: DriftOutcome & { readonly name: string }): readonly string[] {

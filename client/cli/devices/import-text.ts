@@ -56,6 +56,20 @@ export function guessedSecretsLines(
   });
 }
 
+export function unrestorableLines(
+  name: string,
+  lines: readonly string[],
+  others: readonly string[],
+): readonly string[] {
+  const more = lines.length - SHOWN;
+  return [
+    `Warning: ${name}: a plan cannot restore these lines to a replacement. Paste them from: tenure show ${name} --secrets`,
+    ...lines.slice(0, SHOWN).map((line) => `  ${line}`),
+    ...(more > 0 ? [`  and ${String(more)} more`] : []),
+    ...(others.length > 0 ? [`  Such lines are also on ${deviceRanges(others)}; --json gives their reports`] : []),
+  ];
+}
+
 function part(title: string, entries: readonly (Change | string)[], total = entries.length): readonly TextLine[] {
   if (entries.length === 0) return [];
   const shown = entries.slice(0, SHOWN);

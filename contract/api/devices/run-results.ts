@@ -34,6 +34,10 @@ const importOutcome = z.discriminatedUnion("kind", [
     affectedServices: strings,
     evidence: z.int().describe("Nodes that a service requires and the device lacks or contradicts."),
     report: z.string().describe("The digest of the document that lists all changes."),
+    unrestorable: z
+      .int()
+      .exactOptional()
+      .describe("The number of new CLI lines that no plan can write to a replacement. The report lists them."),
     secretsGuessedBy: z
       .string()
       .exactOptional()

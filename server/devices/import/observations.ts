@@ -4,6 +4,8 @@ import type { GraphActivities } from "../../../contract/activities.ts";
 import type { ObservationDocument, WishDocument } from "../../../contract/documents.ts";
 import { FailureType } from "../../../contract/failure.ts";
 import type { ImportOutcome, ScopeSummary } from "../../../contract/workflows/observation.ts";
+import { unrestorableLines } from "../../../plan/cli/left-out/unrestorable.ts";
+import { isWritable } from "../../../plan/device/profile/cli-rules.ts";
 import { guessesSecrets } from "../../../plan/device/secrets/guessed-secrets.ts";
 import { readScopeReport, recordScope } from "./device-scope.ts";
 import { redactChanges } from "./redact-changes.ts";
@@ -170,7 +172,7 @@ async function importRead(
   if (mode === "record" && keeps) {
     if (!unchanged) await recordUncompared(context.store, device, "not compared since its modules changed");
     await recordImported(context.store, device);
-    await recordRestoring(context.store, device);
+    await recordRestoring(context.store, device, running.items);
   } else if (mode === "record") {
     await learnFromRevision(context, body);
     await forgetGuessedOrders(context.store, device);
@@ -185,8 +187,14 @@ async function importRead(
   const stored = new Map((await context.store.services()).map((each) => [each.name, each]));
   const services = report.services.map((each) => ({ ...each, ...fileOf(stored.get(each.service)) }));
   const profile = context.profileOf(record);
+  const isWritten = !keeps && isWritable(profile.shell);
+  const unrestorable = isWritten
+    ? unrestorableLines(running.shown ?? treeOfContent(schema, read.text), before.items)
+    : [];
+  const lists = { changes, services, ...(unrestorable.length > 0 && { unrestorable }) };
   return {
     kind: "imported",
+    ...(unrestorable.length > 0 && { unrestorable: unrestorable.length }),
     ...(before.items.size === 0 && guessesSecrets(profile) && { secretsGuessedBy: profile.name }),
     device,
     revision,
@@ -197,7 +205,7 @@ async function importRead(
     unfit: report.totals.unfit,
     affectedServices: affectedServices(report),
     evidence: report.evidence.length,
-    report: await context.store.documents.put(canonicalJson({ ...report, changes, services })),
+    report: await context.store.documents.put(canonicalJson({ ...report, ...lists })),
     ...scope,
   };
 }

@@ -5,8 +5,11 @@ import type { Item } from "../../../model/item.ts";
 import { isWithin } from "../../../model/path.ts";
 import type { Schema } from "../../../model/schema.ts";
 import type { DataTree } from "../../../model/tree.ts";
+import { sameFingerprint } from "../../../plan/device/device-memory.ts";
 import type { DesiredDevice } from "../../../services/desired-state.ts";
+import { itemValue } from "../../../services/ownership/draft/assert-yields.ts";
 import { retypeItem } from "../../../services/ownership/retype.ts";
+import { readMemory, recordBehaviour } from "../behaviour/stored-behaviour.ts";
 import { REPLACED, RESTORING, hasCondition, recordCondition } from "../record-condition.ts";
 import { itemsOf, treeFromItems } from "../../../codec/items.ts";
 import { RefusedError } from "../../refused-error.ts";
@@ -45,10 +48,25 @@ export function isReplaced(store: GraphStore, id: string): Promise<boolean> {
   return hasCondition(store, id, REPLACED);
 }
 
-/** A device that was wiped may have kept its identity. */
-export function recordRestoring(store: GraphStore, id: string): Promise<void> {
+/** A device that was wiped may have kept its identity. `running` is in the words of desired state where it matches. */
+export async function recordRestoring(store: GraphStore, id: string, running: readonly Item[]): Promise<void> {
+  if (await isReplaced(store, id)) await forgetOldSecrets(store, id, running);
   const message = "it was imported with --keep-desired, and has not matched its desired configuration since";
-  return recordCondition(store, { id, type: RESTORING, status: "true", reason: "KeptDesired", message });
+  await recordCondition(store, { id, type: RESTORING, status: "true", reason: "KeptDesired", message });
+}
+
+/**
+ * No plan overwrites a secret that changed since the device was given it. New hardware was never given these, so they
+ * become ordinary drift, until a plan has written them.
+ */
+async function forgetOldSecrets(store: GraphStore, id: string, running: readonly Item[]): Promise<void> {
+  const { secrets } = await readMemory(store, id);
+  const values = new Map(running.map((item) => [item.path, itemValue(item)]));
+  const differing = secrets.filter(({ path, desired }) => {
+    const value = values.get(path);
+    return value?.kind === "sealed" && !sameFingerprint(value, desired);
+  });
+  if (differing.length > 0) await recordBehaviour(store, id, { gone: differing.map(({ path }) => path) });
 }
 
 export async function awaitsRestore(store: GraphStore, id: string): Promise<boolean> {
