@@ -63,7 +63,7 @@ export function unrestorableLines(
 ): readonly string[] {
   const more = lines.length - SHOWN;
   return [
-    `Warning: ${name}: a plan cannot restore these lines to a replacement. Paste them from: tenure show ${name} --secrets`,
+    `Warning: ${name}: a plan cannot restore these lines to a replacement, so you would enter them there. See: tenure show ${name} --secrets`,
     ...lines.slice(0, SHOWN).map((line) => `  ${line}`),
     ...(more > 0 ? [`  and ${String(more)} more`] : []),
     ...(others.length > 0 ? [`  Such lines are also on ${deviceRanges(others)}; --json gives their reports`] : []),

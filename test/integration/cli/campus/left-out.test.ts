@@ -3,6 +3,7 @@ import { beforeAll, expect, test } from "vitest";
 import { dialectOf } from "../../../../codec/cli/dialect.ts";
 import { withoutUnwritable } from "../../../../plan/cli/left-out/leave-out.ts";
 import { refusedLines } from "../../../../plan/cli/left-out/trial.ts";
+import { unrestorableLines } from "../../../../plan/cli/left-out/unrestorable.ts";
 import { allLines, nestedText, pathOf } from "../../../../plan/cli/placed-lines.ts";
 import { applyOperations } from "../../../../plan/compare/apply-operations.ts";
 import { cliModel } from "../../../support/cli/dialects.ts";
@@ -96,6 +97,19 @@ test.each([
 test("an ordinary change of a set-up line is refused", () => {
   expect(ios.plan("vtp mode server", "vtp mode transparent").diagnostics[0].message).toContain("read-only");
   expect(ios.plan("hostname a", "hostname a\narchive\n path flash:a").diagnostics[0].message).toContain("read-only");
+});
+
+test("the lines that no plan can restore are named, a block for all of its lines, and only while they are new", () => {
+  const text = `version 17.9;vtp version 1;vtp mode off;vault mode strict;vault password hidden;debug all; level 2
+interface GigabitEthernet1; description why?; shutdown`;
+  const named = (known) => unrestorableLines(ios.read(rows(text)), known).toSorted();
+  expect(named(new Set())).toEqual([
+    '"debug all"',
+    '"description why?" in interface GigabitEthernet1',
+    '"vault password (secret)"',
+    '"vtp version 1"',
+  ]);
+  expect(named({ has: (path) => !path.includes("vtp") })).toEqual(['"vtp version 1"']);
 });
 
 test("a trial finds the port that the replacement lacks", () => {
