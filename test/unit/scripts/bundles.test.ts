@@ -27,7 +27,7 @@ function loadedCode(chunk: string): string {
 const PACKAGE = /from "zod[/"]/u;
 const BUNDLED = /node_modules\/zod\//u;
 
-test.each(["main", "ci", "device", "edit", "plan", "plan-display", "service", "state", "status"])(
+test.each(["main", "ci", "device", "edit", "import-and-drift", "plan", "plan-display", "service", "state", "status"])(
   "%s starts without zod",
   (module) => {
     const code = loadedCode(chunkOf(module));
