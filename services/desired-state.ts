@@ -244,7 +244,7 @@ export interface ComplianceBasis {
   readonly accepted?: ComplianceFindings;
   /** The number of all of them, by rule. */
   readonly counts: readonly { readonly rule: string; readonly count: number }[];
-  /** The body reverts a partial plan, so an `error` does not refuse it. */
+  /** The body reverts a partial plan or a fix, so an `error` does not refuse it. */
   readonly recovery?: true;
 }
 

@@ -136,7 +136,7 @@ export async function readSimulatorConfig(file: string): Promise<SimulatorOption
 const shellSchema = z.strictObject({
   name: z.string().min(1),
   shell: z.enum(RELEASES),
-  users: z.tuple([z.strictObject({ name: z.string(), password: z.string() })]),
+  users: z.tuple([z.strictObject({ name: z.string(), password: z.string() })], { error: "a shell has one user" }),
   port: z.int().min(1).max(65_535).exactOptional(),
   initialConfigFile: z.string().optional(),
   management: z.strictObject({ interface: z.string(), uplink: z.string(), client: z.ipv4() }).partial().optional(),

@@ -17,7 +17,7 @@ export interface Sides<T> {
   readonly after: T;
 }
 
-export interface ChangedDevice extends Pick<DeviceData, "unmanaged"> {
+export interface ChangedDevice extends Pick<DeviceData, "unmanaged" | "secretTest"> {
   readonly items: DesiredDevice["items"];
   readonly writes: DeviceWrites;
   /** The same object twice, unless the modules change. */
@@ -91,10 +91,10 @@ export class DeviceChange {
   }
 
   *#read(subject: RuleSubject, side: keyof Sides<unknown>, items: Items): Steps<readonly [RuleAnswer, SchemaPaths]> {
-    const { models, unmanaged, providerConfigs } = this.#device;
+    const { models, unmanaged, providerConfigs, secretTest } = this.#device;
     const reader = readerOf(subject, models[side]);
     if (!("read" in reader)) return [withoutAnswer(reader), "all"];
-    const answer = yield* reader.read({ items, unmanaged, providerConfig: providerConfigs?.[side] });
+    const answer = yield* reader.read({ items, unmanaged, secretTest, providerConfig: providerConfigs?.[side] });
     return [ruleAnswer(answer, models[side]), answer.dependsOn ?? "all"];
   }
 

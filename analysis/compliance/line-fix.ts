@@ -18,6 +18,7 @@ import { formatInstancePath } from "../../model/path.ts";
 import type { Steps } from "../../model/steps.ts";
 import { type Children, type DataNode, type DataTree, childrenIn } from "../../model/tree.ts";
 import type { LineChanges } from "../../services/edits/edit.ts";
+import type { SecretTest } from "../query/default-communities.ts";
 import { type Verdict, lineVerdicts } from "../query/lines-reader.ts";
 import type { LinesSubject } from "../query/subject.ts";
 
@@ -29,6 +30,7 @@ export interface FixInput {
   readonly paths: ReadonlySet<string>;
   /** The paths of the waived violations of desired state. They stay when their block is put back. */
   readonly waived: ReadonlySet<string>;
+  readonly secretTest?: SecretTest | undefined;
 }
 
 export interface LineFix extends LineChanges {
@@ -40,9 +42,9 @@ type Remedy = { readonly rows: readonly string[] } | { readonly remove: string }
 export function* lineFix(
   dialect: Dialect,
   subject: LinesSubject,
-  { checked, desired, paths, waived }: FixInput,
+  { checked, desired, paths, waived, secretTest }: FixInput,
 ): Steps<LineFix> {
-  const rule = { text: typedText(subject.lines, dialect), isForbidden: subject.forbidden };
+  const rule = { text: typedText(subject.lines, dialect), isForbidden: subject.forbidden, secretTest };
   const found = yield* lineVerdicts(dialect, rule, checked);
   const inDesired = checked === desired || subject.forbidden ? found : yield* lineVerdicts(dialect, rule, desired);
   const wanted = inDesired.filter(({ path }) => !waived.has(path));

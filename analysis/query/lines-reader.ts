@@ -12,6 +12,7 @@ import {
   negation,
   numbersIn,
   ownText,
+  valueIn,
   withoutNegation,
 } from "../../codec/cli/statements.ts";
 import { type Children, type DataTree, NO_CHILDREN, childrenIn, nodeKey } from "../../model/tree.ts";
@@ -19,6 +20,12 @@ import { matchesWildcard } from "../../model/wildcard.ts";
 import type { Answer, LinesSubject, NodeReader, QueryModel, Unanswerable } from "./subject.ts";
 import type { Steps } from "../../model/steps.ts";
 import { treeInSteps } from "../../codec/items.ts";
+import {
+  type CommunityDefaults,
+  DEFAULT_COMMUNITIES,
+  type SecretTest,
+  communityDefaults,
+} from "./default-communities.ts";
 import { groupDefault } from "./group-default.ts";
 import { ANY_SHAPE } from "./value-shape.ts";
 import { idOf } from "../../codec/cli/pattern.ts";
@@ -35,6 +42,13 @@ interface Block extends Context {
   readonly nodes: Children;
   readonly above: readonly PrintedLine[];
   readonly isForbidden: boolean;
+  readonly communities: CommunityDefaults;
+}
+
+interface LinesRule {
+  readonly text: TypedText;
+  readonly isForbidden: boolean;
+  readonly secretTest?: SecretTest | undefined;
 }
 
 const FORBIDDEN = "the line is forbidden";
@@ -62,7 +76,7 @@ export function linesReader(subject: LinesSubject, { schema }: QueryModel): Node
   return {
     schemaPaths: "all",
     shape: ANY_SHAPE,
-    *read({ items }): Steps<Answer> {
+    *read({ items, secretTest }): Steps<Answer> {
       const tree = yield* treeInSteps(
         schema,
         Array.from(items.values(), ({ item }) => item),
@@ -72,7 +86,8 @@ export function linesReader(subject: LinesSubject, { schema }: QueryModel): Node
           nodes: [],
           gaps: [{ reason: "not-evaluated", message: "the configuration does not fit its dialect" }],
         };
-      const all = yield* lineVerdicts(dialect, { text: lines.value, isForbidden: subject.forbidden }, tree.value);
+      const rule = { text: lines.value, isForbidden: subject.forbidden, secretTest };
+      const all = yield* lineVerdicts(dialect, rule, tree.value);
       return {
         nodes: all.flatMap(({ path, value }) =>
           value === undefined ? [] : { path, value, isDefault: false, subtrees: [], schemaPaths: "all" },
@@ -89,7 +104,7 @@ export function linesReader(subject: LinesSubject, { schema }: QueryModel): Node
 
 export function* lineVerdicts(
   dialect: Dialect,
-  { text, isForbidden }: { readonly text: TypedText; readonly isForbidden: boolean },
+  { text, isForbidden, secretTest }: LinesRule,
   tree: DataTree,
 ): Steps<readonly Verdict[]> {
   const { schema, roots: nodes } = tree;
@@ -102,7 +117,8 @@ export function* lineVerdicts(
     areAlternatives: isForbidden,
   });
   const root = { schema, pattern: dialect.root, schemas: schema.roots };
-  return yield* verdicts({ ...root, dialect, state, nodes, above: [], isForbidden }, spelled.lines);
+  const communities = communityDefaults(tree, secretTest);
+  return yield* verdicts({ ...root, dialect, state, nodes, above: [], isForbidden, communities }, spelled.lines);
 }
 
 function* verdicts(block: Block, rules: readonly Line[]): Steps<readonly Verdict[]> {
@@ -114,7 +130,10 @@ function* verdicts(block: Block, rules: readonly Line[]): Steps<readonly Verdict
     yield;
     const { text, holdsByDefault } = meaningOf(block, rule);
     const tested = [...present, ...unprintedBlocks(block, rule)]
-      .map((line) => ({ line, matches: hasNumbers(line, rule, block.isForbidden) || matches(line, text, rule.body) }))
+      .map((line) => ({
+        line,
+        matches: hasNumbers(line, rule, block.isForbidden) || matches(block, line, text, rule.body),
+      }))
       .filter((each) => each.matches !== false);
     const found = tested.flatMap((each) => (each.matches === true ? each.line : []));
     const verdict = (line: string, value: Verdict["value"], lines: Verdict["found"] = []): Verdict => ({
@@ -247,7 +266,7 @@ function hasNumbers(line: PrintedLine, { text }: Line, isForbidden: boolean): bo
 const UNKNOWN = "\0";
 
 /** Undefined if it depends on the line's secret. */
-function matches(line: PrintedLine, wanted: string, body: string | undefined): boolean | undefined {
+function matches(block: Block, line: PrintedLine, wanted: string, body: string | undefined): boolean | undefined {
   if (!hasSecret(line))
     return (
       matchesWildcard(wanted, spaced(line.text)) &&
@@ -259,9 +278,17 @@ function matches(line: PrintedLine, wanted: string, body: string | undefined): b
   const fitsWith = (secret: string): boolean => matchesWildcard(wanted, known + secret + end);
   if (fitsWith(UNKNOWN)) return true;
   // A secret of one word can only help if it is one of the rule's words.
-  if (line.pattern.value?.shape !== undefined) return wanted.split(" ").some(fitsWith) ? undefined : false;
+  if (line.pattern.value?.shape !== undefined) return isSecretAmong(block, line, wanted.split(" ").filter(fitsWith));
   const [fixed = ""] = wanted.split("*");
   return fixed.startsWith(known) || (fixed !== wanted && known.startsWith(fixed)) ? undefined : false;
+}
+
+function isSecretAmong({ communities }: Block, line: PrintedLine, words: readonly string[]): boolean | undefined {
+  if (words.length === 0) return false;
+  if (!words.every((word) => DEFAULT_COMMUNITIES.includes(word))) return undefined;
+  const secret = valueIn(line);
+  const equal = secret?.kind === "sealed" ? communities.get(secret.hmac) : undefined;
+  return equal?.some((word) => words.includes(word));
 }
 
 function shown(line: PrintedLine): string {

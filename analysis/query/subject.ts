@@ -9,6 +9,7 @@ import type { Value } from "../../model/value.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import type { StateValue } from "../../services/compile/condition.ts";
 import type { ExpressionReads } from "../../services/documents/rules/rule-types.ts";
+import type { SecretTest } from "./default-communities.ts";
 import type { ValueShape } from "./value-shape.ts";
 import { schemaPathOf } from "../../model/path.ts";
 
@@ -78,6 +79,7 @@ export interface DeviceData {
   readonly unmanaged?: readonly UnmanagedNode[] | undefined;
   /** The spec of the device's providerConfig. */
   readonly providerConfig?: unknown;
+  readonly secretTest?: SecretTest | undefined;
 }
 
 /** Reads one subject on all devices of one model. */

@@ -4,7 +4,7 @@ import { type Stored, count, described, marker, optional, text } from "./fields.
 
 export const complianceFinding = z.strictObject({
   rule: text,
-  severity: described(z.enum(["error", "warning"]), "`error` only in the revert of a partial plan."),
+  severity: described(z.enum(["error", "warning"]), "`error` only in the revert of a partial plan or a fix."),
   /** The device's name. */
   device: text,
   path: text,

@@ -5,7 +5,6 @@ import { hiddenTest } from "../../analysis/query/query-model.ts";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { setSyntaxOf } from "../../codec/set-text/syntax.ts";
 import type { StartedSubmission } from "../../contract/api/common.ts";
-import { digestOf } from "../../graph/canonical-json.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
 import { groupBy } from "../../model/grouped.ts";
 import { deviceRanges } from "../../plan/review/device-ranges.ts";
@@ -16,9 +15,11 @@ import type { ChangeRequest } from "../changes/start-change.ts";
 import type { FleetDevice } from "../queries/fleet-at.ts";
 import type { RequestContext } from "../request-context.ts";
 import { RequestError, conflict } from "../request-error.ts";
+import { secretTestFor } from "../secrets/secret-test.ts";
 import { putServices } from "../services/service-changes.ts";
 import type { DeviceCheck } from "./check-fleet.ts";
 import { type RuleResults, checkRule } from "./compliance-report.ts";
+import { fixServiceName } from "./fix-service-name.ts";
 import type { StoredRule } from "./stored-rules.ts";
 
 export interface FixScope {
@@ -40,8 +41,6 @@ interface DeviceFix {
 }
 
 type Remedy = Omit<DeviceFix, "id" | "name">;
-
-const MAX_NAME = 63;
 
 /** Errors: those of a report; 409 `no-violation`, 409 `no-fix`. */
 export async function submitFix(
@@ -155,7 +154,8 @@ async function lineRemedy(
   const open = check.violations.filter(({ waiver }) => waiver === undefined);
   const paths = new Set(open.map(({ path }) => path));
   const waived = new Set(waivedPaths(inDesired));
-  const input = { checked: data.tree, desired, paths, waived };
+  const secretTest = await secretTestFor(context.store, record.id, [subject]);
+  const input = { checked: data.tree, desired, paths, waived, secretTest };
   const dialect = dialectOf(desired.schema);
   const syntax = setSyntaxOf(desired.schema);
   const fix = syntax
@@ -178,7 +178,7 @@ async function serviceRemedy(
 ): Promise<Remedy> {
   if ([check, inDesired].flatMap(waivedPaths).length > 0)
     return left("the rule's definition could also change its waived nodes");
-  const name = serviceName(rule, record.name);
+  const name = fixServiceName(rule, record.name);
   const existing = await store.service(name);
   const isOwn =
     existing === undefined ||
@@ -188,15 +188,6 @@ async function serviceRemedy(
   if (!isOwn) return left(`the name ${name} belongs to another service; remove or rename that service`);
   if (existing?.paused === true) return left(`service ${name} is paused`);
   return { service: { kind: "service", name, ...fix, targets: [record.name] }, unfixed: [] };
-}
-
-/** A name that has to be altered gets a digest, so that `SW.1` and `sw-1` stay apart. */
-function serviceName(rule: string, device: string): string {
-  const name = `fix-${rule}-${device}`;
-  const valid = name.toLowerCase().replaceAll(/[^a-z0-9]/gu, "-");
-  if (valid === name && name.length <= MAX_NAME) return name;
-  const suffix = `-${digestOf(name).slice(-8)}`;
-  return valid.slice(0, MAX_NAME - suffix.length) + suffix;
 }
 
 function waivedPaths(check: DeviceCheck | undefined): readonly string[] {

@@ -11,6 +11,7 @@ import type { DefinitionWrite, DesiredState, DeviceWrites } from "../../services
 import type { ProviderConfig } from "../../services/documents/document-types.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
+import { secretTestFor } from "../secrets/secret-test.ts";
 import { JudgedCache, judgedBytes } from "./judged-cache.ts";
 import { type RuleContext, modelOf } from "./rule-readers.ts";
 import type { StoredRule } from "./stored-rules.ts";
@@ -52,7 +53,7 @@ export async function judgedChanges(
     if (record === undefined || applying.length === 0) continue;
     const ref = record.providerConfigRef ?? "";
     const config = { before: resources?.configs.before.get(ref)?.spec, after: resources?.configs.after.get(ref)?.spec };
-    const change = await deviceChange(context, state, { record, writes, config });
+    const change = await deviceChange(context, state, { record, writes, config, rules: applying });
     const profile = context.profileOf?.(record).name;
     const stamp = resources?.stamps.get(record.id);
     const inputs = resources && digestOf(canonicalText({ stamp, record, profile, config, writes }));
@@ -91,16 +92,18 @@ interface WrittenDevice {
   readonly record: DeviceRecord;
   readonly writes: DeviceWrites;
   readonly config: Sides<unknown>;
+  readonly rules: readonly StoredRule[];
 }
 
 async function deviceChange(
   context: RuleContext,
   { devices, revision }: DesiredState,
-  { record, writes, config }: WrittenDevice,
+  { record, writes, config, rules }: WrittenDevice,
 ): Promise<DeviceChange | undefined> {
   const { store } = context;
   const desired = devices.get(record.id) ?? (await store.desiredDevice(record.id, { revision }));
   if (desired === undefined) return undefined;
+  const subjects = rules.map(({ subject }) => subject);
   return new DeviceChange({
     items: desired.items,
     writes,
@@ -110,5 +113,6 @@ async function deviceChange(
     },
     unmanaged: (await deviceScope(store, record.id))?.unmanaged,
     providerConfigs: config,
+    secretTest: await secretTestFor(store, record.id, subjects),
   });
 }

@@ -1,6 +1,5 @@
 /** Refuses a change that adds an `error` violation, and checks it again before it is committed. */
 import type { ProposalFinding } from "../../contract/documents.ts";
-import { PlanState } from "../../contract/plan-state.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import { digestOf } from "../../graph/canonical-json.ts";
 import type { Diagnostic } from "../../model/diagnostic.ts";
@@ -14,6 +13,7 @@ import type { Proposal } from "../../services/ownership/propose.ts";
 import type { CompiledSubmission } from "../changes/compile-context.ts";
 import { RefusedError } from "../refused-error.ts";
 import { type RuleVerdict, ruleVerdicts } from "./plan-gate-verdicts.ts";
+import { isExemptRevert } from "./revert-exemption.ts";
 import type { RuleContext } from "./rule-readers.ts";
 import { storedRules } from "./stored-rules.ts";
 import type { CacheContext } from "../caches.ts";
@@ -30,9 +30,7 @@ export async function withCompliance(
   submission: Submission | undefined,
   compiled: CompiledSubmission,
 ): Promise<CompiledSubmission> {
-  const isRecovery =
-    submission?.kind === "revert" && (await context.store.plan(submission.plan))?.state === PlanState.partial;
-  const proposal = await passGate(context, compiled, isRecovery);
+  const proposal = await passGate(context, compiled, submission);
   const accepted = proposal.body.basis.compliance?.accepted;
   if (accepted === undefined) return { ...compiled, proposal };
   const ids = new Map((await context.store.devices()).map(({ id, name }) => [name, id]));
@@ -53,12 +51,13 @@ export async function withCompliance(
 async function passGate(
   context: RuleContext,
   { state, proposal }: CompiledSubmission,
-  isRecovery: boolean,
+  submission: Submission | undefined,
 ): Promise<Proposal> {
   const verdicts = await ruleVerdicts(context, state, proposal.body, Date.now());
   if (verdicts.length === 0) return proposal;
   const findings = verdicts.flatMap((each) => each.findings);
   const errors = findings.filter(({ severity }) => severity === "error");
+  const isRecovery = await isExemptRevert(context.store, submission, errors);
   if (errors.length > 0 && !isRecovery) throw refusalOf(errors);
   const shown = [...errors, ...findings.filter(({ severity }) => severity !== "error")].slice(0, MAX_FINDINGS);
   const more = findings.length - shown.length;

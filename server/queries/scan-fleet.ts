@@ -23,6 +23,7 @@ import type {
 import { unreadLineGaps } from "../../analysis/query/unread-lines.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
+import { secretTestFor } from "../secrets/secret-test.ts";
 import type { Fleet, FleetDevice } from "./fleet-at.ts";
 
 export interface DeviceAnswer extends Answer {
@@ -75,7 +76,8 @@ export async function* scanFleet(
   if (fleet.isRunning) {
     for (const device of devices) {
       const providerConfig = configs?.get(device.record.providerConfigRef ?? "")?.spec;
-      yield await readRunning(device, readerOf(device), { subject, providerConfig, afterPause });
+      const secretTest = await secretTestFor(store, device.record.id, [subject]);
+      yield await readRunning(device, readerOf(device), { subject, providerConfig, secretTest, afterPause });
     }
     return;
   }
@@ -93,8 +95,10 @@ export async function* scanFleet(
         continue;
       }
       const unmanaged: readonly UnmanagedNode[] | undefined = (await deviceScope(store, id))?.unmanaged;
+      const providerConfig = configs?.get(providerConfigRef)?.spec;
+      const secretTest = await secretTestFor(store, id, [subject]);
       const read = (items: DeviceData["items"] = []): Promise<Answer> =>
-        inTurns(reader.read({ items, unmanaged, providerConfig: configs?.get(providerConfigRef)?.spec }), afterPause);
+        inTurns(reader.read({ items, unmanaged, providerConfig, secretTest }), afterPause);
       const paths = pathsOf(reader);
       let answer = paths === "all" ? undefined : await read(columns.get(id));
       if (answer === undefined || !covers(paths, answer.dependsOn ?? paths)) {
@@ -112,7 +116,7 @@ export async function* scanFleet(
   }
 }
 
-interface RunningScan extends Pick<DeviceData, "providerConfig"> {
+interface RunningScan extends Pick<DeviceData, "providerConfig" | "secretTest"> {
   readonly subject: Subject | LinesSubject;
   readonly afterPause: (() => void) | undefined;
 }
@@ -121,7 +125,7 @@ interface RunningScan extends Pick<DeviceData, "providerConfig"> {
 async function readRunning(
   device: FleetDevice,
   reader: NodeReader | Gap,
-  { subject, providerConfig, afterPause }: RunningScan,
+  { subject, afterPause, ...given }: RunningScan,
 ): Promise<DeviceAnswer> {
   const unread = (gap: Gap): DeviceAnswer => ({ device, isRead: false, nodes: [], gaps: [gap] });
   const data = await device.running?.load();
@@ -132,7 +136,7 @@ async function readRunning(
   const items = itemsOf(data.tree)
     .filter(({ path }) => schemaPaths === "all" || schemaPaths.has(schemaPathOf(path)))
     .map((item) => ({ item, ...NO_HISTORY }));
-  const answer = await inTurns(reader.read({ items, unmanaged: data.scope?.unmanaged, providerConfig }), afterPause);
+  const answer = await inTurns(reader.read({ ...given, items, unmanaged: data.scope?.unmanaged }), afterPause);
   const skipped = unreadLineGaps(data.skipped, subject, answer.dependsOn ?? schemaPaths);
   return { device, isRead: true, ...answer, gaps: [...answer.gaps, ...data.gaps, ...skipped] };
 }

@@ -47,6 +47,27 @@ test("a fix writes the missing lines, and leaves waived blocks, compliant device
   ]);
   await cli.ok("compliance --rule arp");
   expect(await cli.ok("compliance --fix arp")).toContain("Nothing to fix");
+  const revert = await cli.plan(`plan revert ${plan.plan}`);
+  expect(await cli.ok(`plan show ${revert.plan}`)).toContain("violates compliance rule arp (an error, allowed");
+  expect(await changesOf(shell, () => site.apply(revert))).toContain("-interface Vlan20 > no ip proxy-arp");
+});
+
+test("a rule finds, refuses and deletes the default communities, and compares no other secret", async () => {
+  const shell = await added("snmp1", "snmp-server community public RO\nsnmp-server community word-three RO");
+  await added("snmp2", "snmp-server community word-three RO");
+  await putRule("snmp", { lines: "snmp-server community public *\nsnmp-server community private *", forbidden: true });
+  const resultsOf = async (words: string) => {
+    const { out } = await cli.tenure(`compliance --json ${words}`);
+    return JSON.parse(out).rules[0].results.map(({ device, result }) => `${device} ${result}`);
+  };
+  expect(await resultsOf("--rule snmp")).toEqual(["snmp1 fail", "snmp2 pass"]);
+  expect(await resultsOf("--rule snmp --running")).toEqual(["snmp1 fail", "snmp2 pass"]);
+  const refused = await cli.tenure("load snmp2 @", "snmp-server community private RW\n");
+  expect(refused.text).toContain("this would add 1 violation of compliance rule snmp");
+  const plan = await cli.plan("compliance --fix snmp");
+  expect(await changesOf(shell, () => site.apply(plan))).toEqual(["-snmp-server community public RO"]);
+  await putRule("snmp", { lines: "snmp-server community word-three *", forbidden: true });
+  expect(await resultsOf("--rule snmp")).toEqual(["snmp1 unknown", "snmp2 unknown"]);
 });
 
 test("a fix deletes forbidden lines, also secret ones, but no line of which only a part is forbidden", async () => {
@@ -85,8 +106,10 @@ test("a definition becomes a service for each violating device, and a later fix 
   expect(await changesOf(first, () => cli.apply("compliance --fix time"))).toEqual(["+ntp server 192.0.2.9"]);
   loseLines(first.device.running, "ntp server");
   await added("time.3", "");
-  expect(await cli.apply("compliance --fix time")).toBe("applied: time.3 applied.");
+  const later = await cli.plan("compliance --fix time");
+  expect([later.devices, (await site.apply(later)).state]).toEqual([["time.3"], "applied"]);
   expect(await cli.ok("service list")).toMatch(/fix-time-time-3-[0-9a-f]{8}[^]*fix-time-time1/u);
+  expect((await cli.plan(`plan revert ${later.plan}`)).devices).toEqual(["time.3"]);
 });
 
 test("options of a plan need --fix", async () => {

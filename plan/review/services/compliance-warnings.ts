@@ -22,7 +22,7 @@ export function verdictText({ rule, unknown }: Pick<ComplianceFinding, "rule" | 
 
 function sentence(finding: ComplianceFinding): string {
   const { severity, path, message } = finding;
-  const allowed = severity === "error" ? " (an error, allowed because this plan reverts a partial plan)" : "";
+  const allowed = severity === "error" ? " (an error, allowed because this plan reverts a partial plan or a fix)" : "";
   const place = path === "/" ? "" : `${path.startsWith("/") ? pathWords(path) : path}: `;
   return `${verdictText(finding)}${allowed}: ${place}${message}`;
 }
