@@ -1,5 +1,5 @@
 /** Configuration text and unified diffs as outlines, so that they can be searched and cut into pages like a review. */
-import { linesOf } from "../text/unified-diff.ts";
+import { indentOf, linesOf } from "../text/unified-diff.ts";
 import { HEADING_DEPTH, type ReviewRow, matchingRows } from "./review-rows.ts";
 
 const HUNK_HEADER = /^@@ -\S+ \+(\d+)\S* @@ ?(.*)$/su;
@@ -25,8 +25,4 @@ export function patchRows(patch: string): readonly ReviewRow[] {
     // A level of a review is two columns wide.
     return { kind: KINDS[line.charAt(0)] ?? "context", depth: indent / 2, text: line.slice(1 + indent) };
   });
-}
-
-function indentOf(line: string): number {
-  return line.search(/[^ ]|$/u);
 }

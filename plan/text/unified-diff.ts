@@ -1,4 +1,4 @@
-/** The hunks of a unified diff. As in Git, a header names the unindented line above the first change. */
+/** The hunks of a unified diff. A header names the blocks in which its hunk starts. */
 import { type MarkedLine, markedLines } from "./line-diff.ts";
 
 export interface UnifiedDiff {
@@ -7,44 +7,48 @@ export interface UnifiedDiff {
   readonly patch: string;
 }
 
+interface Hunk {
+  /** The numbers of its first line in both texts. */
+  readonly oldStart: number;
+  readonly newStart: number;
+  /** The lines that its first one is indented below, outermost first. */
+  readonly blocks: readonly string[];
+  readonly lines: MarkedLine[];
+}
+
 const CONTEXT = 3;
 
 export function unifiedDiff(before: string, after: string): UnifiedDiff {
   const marked = markedLines(linesOf(before), linesOf(after));
-  const next = { old: 1, new: 1, at: 0 };
-  const advance = (end: number): readonly [number, number] => {
-    const lines = marked.slice(next.at, end);
-    const counts = [lines.length - count(lines, "+"), lines.length - count(lines, "-")] as const;
-    Object.assign(next, { old: next.old + counts[0], new: next.new + counts[1], at: end });
-    return counts;
-  };
-  const hunks = hunkRanges(marked).map(({ start, end }) => {
-    advance(start);
-    const first = { ...next };
-    const [old, added] = advance(end);
-    const header = `@@ -${range(first.old, old)} +${range(first.new, added)} @@ ${blockAbove(marked, start)}`;
-    return [header.trimEnd(), ...marked.slice(start, end).map(({ mark, line }) => mark + line), ""].join("\n");
-  });
-  return { added: count(marked, "+"), removed: count(marked, "-"), patch: hunks.join("") };
+  return { added: count(marked, "+"), removed: count(marked, "-"), patch: hunksOf(marked).map(hunkText).join("") };
 }
 
-function hunkRanges(marked: readonly MarkedLine[]): readonly { readonly start: number; readonly end: number }[] {
-  const ranges: { readonly start: number; end: number }[] = [];
-  for (const [at, { mark }] of marked.entries()) {
-    if (mark === " ") continue;
-    const [start, end] = [Math.max(0, at - CONTEXT), Math.min(marked.length, at + CONTEXT + 1)];
-    const last = ranges.at(-1);
-    if (last !== undefined && start <= last.end) last.end = end;
-    else ranges.push({ start, end });
+function hunksOf(marked: readonly MarkedLine[]): readonly Hunk[] {
+  const isShown = (at: number): boolean =>
+    marked.slice(Math.max(0, at - CONTEXT), at + CONTEXT + 1).some(({ mark }) => mark !== " ");
+  const hunks: Hunk[] = [];
+  let open: Hunk | undefined;
+  let blocks: readonly string[] = [];
+  let oldStart = 1;
+  let newStart = 1;
+  for (const [at, each] of marked.entries()) {
+    const { mark, line } = each;
+    blocks = blocks.filter((block) => indentOf(block) < indentOf(line));
+    open = isShown(at) ? (open ?? { oldStart, newStart, blocks, lines: [] }) : undefined;
+    if (open?.lines.length === 0) hunks.push(open);
+    open?.lines.push(each);
+    blocks = [...blocks, line];
+    if (mark !== "+") oldStart += 1;
+    if (mark !== "-") newStart += 1;
   }
-  return ranges;
+  return hunks;
 }
 
-/** Empty if the hunk starts with an unindented line itself. */
-function blockAbove(marked: readonly MarkedLine[], start: number): string {
-  let at = start;
-  while (at > 0 && /^\s/u.test(marked[at]?.line ?? "")) at -= 1;
-  return at === start ? "" : (marked[at]?.line ?? "");
+function hunkText({ oldStart, newStart, blocks, lines }: Hunk): string {
+  const old = range(oldStart, lines.length - count(lines, "+"));
+  const next = range(newStart, lines.length - count(lines, "-"));
+  const header = `@@ -${old} +${next} @@ ${blocks.map((block) => block.trim()).join(" > ")}`;
+  return [header.trimEnd(), ...lines.map(({ mark, line }) => mark + line), ""].join("\n");
 }
 
 /** An empty range is named by the line before it. */
@@ -58,4 +62,8 @@ function count(lines: readonly MarkedLine[], mark: MarkedLine["mark"]): number {
 
 export function linesOf(text: string): string[] {
   return text === "" ? [] : text.replace(/\n$/u, "").split("\n");
+}
+
+export function indentOf(line: string): number {
+  return line.search(/[^ ]|$/u);
 }

@@ -298,8 +298,8 @@ describe("a line diff", () => {
     expect(lineDiff(`a\n${many}`, `${many}b\n`)).toEqual(["- a", "  x", "  (9998 more as before)", "  x", "+ b"]);
   });
 
-  it("shows a text with thousands of edits as replaced", () => {
+  it("shows a part with thousands of edits as replaced", () => {
     const lines = lineDiff(`same\n${"a\n".repeat(1001)}`, `same\n${"b\n".repeat(1001)}`);
-    expect([lines.length, lines[0], lines[1002]]).toEqual([2004, "- same", "+ same"]);
+    expect([lines.length, lines[0], lines[1001], lines[1002]]).toEqual([2003, "  same", "- a", "+ b"]);
   });
 });

@@ -27,3 +27,13 @@ test("a patch keeps its indentation, and a line that looks like a header stays a
     ["context", 0, "@@ -1,1 +1,1 @@"],
   ]);
 });
+
+test("thousands of edits in 20,000 lines stay single edits, each below the blocks that it is in", () => {
+  const port = (number: number, mtu: number) => `  port ${number}\n${"    set\n".repeat(7)}    mtu ${mtu}\n    up\n`;
+  const ports = Array.from({ length: 2000 }, (_, number) => number);
+  const before = `ports\n${ports.map((number) => port(number, 1500)).join("")}`;
+  const after = `ports\n${ports.map((number) => port(number, number % 4 === 0 ? 1500 : 9000)).join("")}end\n`;
+  const { added, removed, patch } = unifiedDiff(before, after);
+  expect([added, removed]).toEqual([1501, 1500]);
+  expect(patch).toMatch(/^@@ -17,7 \+17,7 @@ ports > port 1\n( {5}set\n){3}- {4}mtu 1500\n\+ {4}mtu 9000\n/u);
+});
