@@ -7,11 +7,29 @@ export function workflowNow(): number {
   return Date.now();
 }
 
+/** Bounds of how far the server's clock is ahead of the workflow's, in milliseconds. */
+export interface ClockOffset {
+  readonly least: number;
+  readonly most: number;
+}
+
+/** From a time that the server read between `askedAt` and now. Earlier releases gave none. */
+export function clockOffset(serverTime: number | undefined, askedAt: number): ClockOffset {
+  if (serverTime === undefined) return { least: -Infinity, most: Infinity };
+  return { least: serverTime - workflowNow(), most: serverTime - askedAt };
+}
+
 /**
- * How far the server's clock is ahead of the workflow's, from a time that it read between `askedAt` and now. A time
- * within that span shows no difference. Otherwise this is the lowest possible value, which extends no deadline.
+ * The least offset that both measurements allow, which extends no deadline, or 0 if the clocks may agree. A delayed
+ * workflow task widens only one of them. In seconds:
+ *
+ *     earlier     later
+ *     -6 to -4    -300 to -4    -6
+ *     -1 to 1     -300 to 1     0
+ *     59 to 61    -6 to -4      -6: a clock was set in between
  */
-export function serverAheadMs(serverTime: number, askedAt: number): number {
-  const now = workflowNow();
-  return askedAt <= serverTime && serverTime <= now ? 0 : serverTime - now;
+export function serverAheadMs(earlier: ClockOffset, later: ClockOffset): number {
+  const both = { least: Math.max(earlier.least, later.least), most: Math.min(earlier.most, later.most) };
+  const { least, most } = both.least <= both.most ? both : later;
+  return least <= 0 && 0 <= most ? 0 : least;
 }

@@ -123,7 +123,9 @@ export interface BeginRequest {
   /** Id of the workflow that waits for the result. */
   readonly parent: string;
 }
-export type BeginResult = { readonly kind: "open"; readonly participants: readonly Participant[] } | Abort;
+export type BeginResult =
+  /** `serverTime` is in epoch milliseconds. Releases up to 0.16.0 omit it. */
+  { readonly kind: "open"; readonly participants: readonly Participant[]; readonly serverTime?: number } | Abort;
 
 export interface Conclusion {
   readonly result: ApplyTransactionResult;

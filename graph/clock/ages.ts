@@ -51,12 +51,13 @@ function wereAhead(ends: readonly SegmentEnd[], { jumps }: ClockHistory): boolea
   return ends.every(({ n }) => ahead.some(({ start, end }) => start.record < n && n <= end.record));
 }
 
-/** The record's time, less the amount by which the clock was set back since. */
+/** The record's time, moved by as much as the clock was set since. Downtime only makes up for a step back. */
 export function correctedTime(
   { record, time }: { readonly record: number; readonly time: string },
   clock: ClockHistory,
 ): number {
-  return Date.parse(time) + Math.min(0, shiftSince(record, clock));
+  const steps = shiftSince(record, { ...clock, jumps: clock.jumps.filter(isSetting) });
+  return Date.parse(time) + Math.min(shiftSince(record, clock), Math.max(0, steps));
 }
 
 /** The record's time, plus the amount by which the clock may have been set forward since. */

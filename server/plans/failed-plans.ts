@@ -9,7 +9,7 @@ import type { Grouping } from "./groups/grouped-plans.ts";
 import { plansBy } from "./groups/plans-by.ts";
 import { UNAPPLIED_BY_COMMIT } from "./groups/groupings.ts";
 import { inCreationOrder, changedAt } from "../../graph/plans/plan-view.ts";
-import { correctedTime } from "../../graph/clock/ages.ts";
+import { correctedTime, earliestReading } from "../../graph/clock/ages.ts";
 import { followsEvent } from "../../graph/clock/event-order.ts";
 
 const FAILED: ReadonlySet<PlanState> = new Set([PlanState.failed, PlanState.aborted, PlanState.partial]);
@@ -48,7 +48,7 @@ export async function failedPlans(
 /** The plans that are partial, failed recently, or have an unapplied commit. */
 async function candidates(context: CacheContext, origins: readonly OriginStatus[]): Promise<readonly PlanView[]> {
   const byDay = await plansBy(context, FAILED_BY_DAY);
-  const firstDay = dayOf(new Date(Date.now() - SHOWN_MS).toISOString());
+  const firstDay = dayOf(new Date(earliestReading(SHOWN_MS, context.store.clock.history())).toISOString());
   const recent = byDay.of(byDay.keys().filter((day) => day >= firstDay));
   const commits = origins.flatMap(({ unapplied }) => unapplied.map(({ commit }) => commit.id));
   const ofCommits = commits.length === 0 ? [] : (await plansBy(context, UNAPPLIED_BY_COMMIT)).of(commits);

@@ -18,7 +18,10 @@ export function transactionSteps(
 ): Omit<TransactionControl, "commitRevision"> {
   const { store } = context;
   return {
-    beginTransaction: ({ input, parent }) => beginTransaction(context, input, parent),
+    async beginTransaction({ input, parent }) {
+      const begun = await beginTransaction(context, input, parent);
+      return begun.kind === "open" ? { ...begun, serverTime: store.transactions.now() } : begun;
+    },
 
     async checkBase(question) {
       if (question.transaction === undefined) return checkBase(context, question);

@@ -1,5 +1,6 @@
 /** The server's clock differs from Temporal's. */
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from "vitest";
+import { Activity } from "../support/engine/activity.ts";
 import { workflowClock } from "../support/engine/sandbox.ts";
 import { eventually } from "../support/eventually.ts";
 import { type Site, mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
@@ -48,6 +49,39 @@ test.for([
     expect(mtuOn(device)).toBe(mtu);
   },
 );
+
+test("a workflow task that is late before the write does not shorten the confirm window", async () => {
+  await site.imported(["delayed"]);
+  const workflowNow = Date.now;
+  moveClock(-5000);
+  const planned = await site.put(
+    mtuService({ name: "delayed", definition: "delayed", mtu: 9000, targets: ["delayed"] }),
+  );
+  const { result } = Activity.prototype;
+  let delays = 0;
+  vi.spyOn(Activity.prototype, "result").mockImplementation(async function (this: Activity, findWorker) {
+    const resolution = await result.call(this, findWorker);
+    if (this.schedule.activityType === "checkBase") {
+      delays += 1;
+      moveClock(280_000);
+      vi.mocked(workflowClock.now).mockImplementation(() => workflowNow() + delays * 280_000);
+    }
+    return resolution;
+  });
+  expect([(await site.apply(planned)).state, delays]).toEqual(["applied", 1]);
+});
+
+test("a plan that failed under a clock that was a month behind is in the status after the correction", async () => {
+  const [device] = await site.imported(["forgotten"]);
+  moveClock(-30 * 86_400_000);
+  const service = mtuService({ name: "forgotten", definition: "forgotten", mtu: 9000, targets: ["forgotten"] });
+  const planned = await site.put(service);
+  const action = { kind: "fail", tag: "operation-failed", message: "full" } as const;
+  device.setFaults([{ id: "full", operation: "edit-config", occurrence: "every", action }]);
+  expect((await site.apply(planned)).state).toBe("aborted");
+  vi.unstubAllGlobals();
+  expect((await site.status()).failedPlans?.map(({ plan }) => plan)).toContain(planned.plan);
+});
 
 test.for(["all-or-nothing", "per-device"] as const)(
   "a scheduled plan sends nothing if its window has begun only for Temporal: %s",

@@ -21,7 +21,7 @@ import type {
 } from "../../contract/workflows/transaction.ts";
 import { compareText } from "../../model/compare-text.ts";
 import { transactionControl } from "../activity-proxies.ts";
-import { serverAheadMs, workflowNow } from "../clock.ts";
+import { type ClockOffset, clockOffset, serverAheadMs, workflowNow } from "../clock.ts";
 import { failureText } from "../failure-text.ts";
 import { keywordList } from "../keyword-list.ts";
 import { uncancellable } from "../uncancellable.ts";
@@ -62,17 +62,19 @@ export async function runTransaction(
 ): Promise<ApplyTransactionResult> {
   const { transaction, plan, timing } = input;
   const control = transactionControl(timing);
+  const askedAt = workflowNow();
   const begun = await control.beginTransaction({
     input,
     parent: workflowInfo().parent?.workflowId ?? workflowId.planAndApply(plan),
   });
   if (begun.kind !== "open") return refused(input, begun);
+  const offset = clockOffset(begun.serverTime, askedAt);
   state.runs = begun.participants.map(newRun).sort((a, b) => compareText(a.name, b.name));
   const test = input.test === undefined ? undefined : new TestRun(state, input.test);
   let deadline: number | undefined;
   try {
     const { token } = await lock(state, input);
-    const aheadMs = await checkBase(state, input);
+    const aheadMs = await checkBase(state, input, offset);
     if (test === undefined) deadline = (await writeAll(state, token)) + aheadMs;
     else await test.write(token);
   } catch (error) {
@@ -113,6 +115,7 @@ function lock(
 async function checkBase(
   state: TransactionState,
   { transaction, plan, digest, body, devices, timing }: ApplyTransactionInput,
+  earlier: ClockOffset,
 ): Promise<number> {
   const askedAt = workflowNow();
   const verdict = await transactionControl(timing).checkBase({
@@ -123,7 +126,7 @@ async function checkBase(
     devices: devices.map(({ device }) => device),
     writes: devices.filter(({ operations }) => operations > 0).map(({ device }) => device),
   });
-  if (verdict.kind === "valid") return serverAheadMs(verdict.serverTime ?? askedAt, askedAt);
+  if (verdict.kind === "valid") return serverAheadMs(earlier, clockOffset(verdict.serverTime, askedAt));
   state.abort ??= {
     kind: verdict.kind === "stale" ? "stale" : "aborted",
     reason: verdict.reasons.join("; "),
