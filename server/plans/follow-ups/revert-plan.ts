@@ -2,12 +2,14 @@ import type { ChangeOptions, PlanPermissions } from "../../../contract/api/chang
 import type { StartedSubmission } from "../../../contract/api/common.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
+import { openedAt } from "../../../graph/plans/plan-view.ts";
+import { isStoreError } from "../../../graph/store-error.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { startChange } from "../../changes/start-change.ts";
 import type { RequestContext } from "../../request-context.ts";
-import { type RequestError, conflict } from "../../request-error.ts";
+import { RequestError, conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
-import { isOnlyOnDevices, planContents } from "../stored-plan.ts";
+import { committedRevision, isOnlyOnDevices, planContents } from "../stored-plan.ts";
 import type { PlanOptions } from "../../../contract/workflows.ts";
 import { switchesCredentials } from "../planning/next-credentials.ts";
 import type { Caller } from "../../identity/caller.ts";
@@ -63,6 +65,12 @@ export async function revertRefusal(store: GraphStore, view: PlanView): Promise<
     );
   if (state !== PlanState.applied && state !== PlanState.partial)
     return conflict("wrong-state", `plan ${plan} is ${state}; only an applied or partial plan can be reverted`);
+  if (await isPrunedBefore(store, view))
+    return new RequestError(410, {
+      code: "pruned",
+      message: `cannot revert plan ${plan}: the desired state before it was pruned`,
+      remedy: `see its changes with tenure plan show ${plan}, and undo them with a new put or edit`,
+    });
   if (await isOnlyOnDevices(store, view))
     return conflict(
       "wrong-state",
@@ -75,4 +83,19 @@ export async function revertRefusal(store: GraphStore, view: PlanView): Promise<
     `plan ${plan} decommissioned devices and cannot be reverted`,
     "add and import the devices again, then put their services",
   );
+}
+
+/** A revert needs the revision that the plan changed. */
+async function isPrunedBefore(store: GraphStore, view: PlanView): Promise<boolean> {
+  const pruned = await store.prunedAt();
+  if (pruned === undefined) return false;
+  const revision = await committedRevision(store, view);
+  if (revision !== undefined) return revision <= pruned.revision;
+  try {
+    await store.revisionBefore(openedAt(view));
+    return false;
+  } catch (error) {
+    if (isStoreError(error, "pruned")) return true;
+    throw error;
+  }
 }

@@ -467,6 +467,18 @@ describe("after a prune", () => {
     expect((await api.cli("history")).out.trim().split("\n").length).toBe(3);
   });
 
+  test("a revert of a plan from before it is refused, with the plan and a remedy", async () => {
+    const api = await openLab();
+    const { moduleSet } = (await api.store.desiredDevice(R1.id))!;
+    await putPlan(api.store, { id: "p-old", device: R1, moduleSet, state: "applied" });
+    await api.store.commitRevision(commit(body({ devices: [writesOf(R1.id, { remove: [MTU_PATH] })] }), "later"));
+    await api.store.prune({ before: new Date("2999-01-01T00:00:00Z"), plansSince: "2000", actor: "t", key: "prune" });
+    const { err } = await api.cli("plan", "revert", "p-old");
+    expect(err).toMatch(/cannot revert plan p-old: .* was pruned[^]*tenure plan show p-old/u);
+    expect((await api.cli("plan", "revert", "p-older")).err).toMatch(/no plan p-older[^]*A pruned plan/u);
+    expect(api.temporal.started).toEqual([]);
+  });
+
   test("a rollback to what was pruned is refused; to where it was pruned it is planned", async () => {
     const api = await openPruned();
     const post = (to: number) => api.post("/v1/rollbacks", { mode: "plan", to });
