@@ -280,7 +280,7 @@ export async function openStore(options: StoreOptions): Promise<GraphStore> {
           await audit.catchUp();
           const pruned = await pruneHistory(pruning, request);
           const oldest = pruned.prunedAt && (await reads.revision(pruned.prunedAt.revision));
-          if (oldest !== undefined) await clockWatch.trim(oldest);
+          if (oldest !== undefined) await clockWatch.trim(oldest, await versions.earliestTime());
           return pruned;
         }),
       previewPrune: (before, plansSince) => upkeep.run(() => previewPrune(pruning, before, plansSince)),

@@ -1,20 +1,26 @@
-import type { FastifyInstance } from "fastify";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import type { RequestContext } from "../../server/request-context.ts";
+import type { Audience } from "../../server/running/shown-tree.ts";
 import { diffVersions } from "../../server/running/version-diff.ts";
 import { runningText } from "../../server/running/version-text.ts";
 import { listVersions, versionFeed } from "../../server/running/versions.ts";
 import { route } from "../http/route.ts";
+import { callerOf } from "../identity/caller.ts";
 
 export function addRunningRoutes(app: FastifyInstance, context: RequestContext): void {
   const { store } = context;
   route(app, "GET /v1/devices/:device/running/versions", ({ params, query }) =>
     listVersions(store, params.device, query),
   );
-  route(app, "GET /v1/devices/:device/running/config", ({ params, query }) =>
-    runningText(context, params.device, query),
+  route(app, "GET /v1/devices/:device/running/config", ({ params, query, request }) =>
+    runningText(context, params.device, query, audienceOf(request)),
   );
-  route(app, "GET /v1/devices/:device/running/diff", ({ params, query }) =>
-    diffVersions(context, params.device, query),
+  route(app, "GET /v1/devices/:device/running/diff", ({ params, query, request }) =>
+    diffVersions(context, params.device, query, audienceOf(request)),
   );
   route(app, "GET /v1/running/versions", ({ query }) => versionFeed(store, query));
+}
+
+function audienceOf(request: FastifyRequest): Audience {
+  return callerOf(request).agent === undefined ? "person" : "agent";
 }

@@ -23,10 +23,12 @@ import type { FleetShape } from "./devices.ts";
 import { withFleet } from "./lab.ts";
 import { configuration } from "./models.ts";
 
-const [DEVICE, YOUNG] = [deviceRecord(1), deviceRecord(2)];
+const DEVICE = deviceRecord(1);
+const YOUNG = deviceRecord(2);
 const DAYS = 365;
 /** Each is the last of its segment, and so the slowest to read. */
-const [EARLY, LATE] = [64, 320];
+const EARLY = 64;
+const LATE = 320;
 const REPORTS = 2000;
 
 export async function runningFigures(shape: FleetShape, runs: number): Promise<readonly Figure[]> {
@@ -73,7 +75,8 @@ export async function yearFigures(store: GraphStore, shape: FleetShape, check: S
   const scale = shape.devices / REPORTS;
   const year = await historyBytes(store);
   for (const each of firstReads) await report(each, YOUNG);
-  const [late, early]: [Sample[], Sample[]] = [[], []];
+  const late: Sample[] = [];
+  const early: Sample[] = [];
   while (late.length < 40) {
     late.push(await readTime(context, DEVICE.name, LATE));
     early.push(await readTime(context, YOUNG.name, EARLY));
@@ -114,8 +117,11 @@ async function keep(context: ServerContext, documents: DeviceDocuments, reply: s
   const known = await documents.knowledgeOf(device);
   const options = { ...deviceReadOptions(known.profile, "explicit"), source: "reply" };
   const read = configRead(dataFromXmlText(await context.schemaOf(MODULE_SET), reply, options), {
-    ...{ target: DEVICE.name, profile: known.profile },
-    ...{ datastore: "running", defaultsMode: "explicit", basicMode: "explicit" },
+    target: DEVICE.name,
+    profile: known.profile,
+    datastore: "running",
+    defaultsMode: "explicit",
+    basicMode: "explicit",
   });
   return documents.keep(device, known, read);
 }

@@ -101,10 +101,10 @@ export class ClockWatch {
     return this.#options.clock();
   }
 
-  /** Deletes the jumps that matter only to the history before `oldest`. */
-  async trim(oldest: { readonly record: number; readonly time: string }): Promise<void> {
+  /** Deletes the jumps that matter only to the history before `oldest`, and to no running version. */
+  async trim(oldest: { readonly record: number; readonly time: string }, earliestVersion?: number): Promise<void> {
     const history = this.history();
-    const jumps = neededJumps(history, oldest);
+    const jumps = neededJumps(history, oldest, earliestVersion);
     if (jumps.length === history.jumps.length) return;
     this.#known = { ...this.#known, jumps };
     await this.save();

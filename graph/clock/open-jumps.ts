@@ -6,7 +6,7 @@ import { type ClockHistory, type ClockJump, isSetting, pairJumps, sizeOf, totalO
 const REPORTED_FROM_MS = 5 * 60_000;
 /** A paused virtual machine looks the same as a wrong clock, and no correction follows. */
 const REPORTED_FOR_MS = 7 * DAY_MS;
-/** Longer than every age that `earliestReading` is asked for. */
+/** Longer than every age that `earliestReading` is asked for, except that of running versions. */
 const KEPT_FOR_MS = 365 * DAY_MS;
 
 /**
@@ -32,14 +32,19 @@ function countedSteps(jumps: readonly ClockJump[]): readonly ClockJump[] {
   return [...exact.flatMap(({ start, end }) => [start, end]), ...certain];
 }
 
-/** The jumps that affect a retention period, or the history from `oldest` on. A jump stays as long as its correction. */
+/**
+ * The jumps that affect a retention period, the history from `oldest` on, or the running versions from a time on. A jump
+ * stays as long as its correction.
+ */
 export function neededJumps(
   clock: ClockHistory,
   oldest: { readonly record: number; readonly time: string },
+  earliestVersion = Infinity,
 ): readonly ClockJump[] {
   const needed = jumpsWithin(KEPT_FOR_MS, clock);
   const { excursions, single } = pairJumps(clock.jumps);
-  for (const jump of clock.jumps) if (jump.record >= oldest.record) needed.add(jump);
+  for (const jump of clock.jumps)
+    if (jump.record >= oldest.record || Math.max(jump.from, jump.to) >= earliestVersion) needed.add(jump);
   // The clock showed these times twice, so `--at` is still in doubt about them.
   for (const jump of single) if (jump.from > Date.parse(oldest.time)) needed.add(jump);
   for (const { start, end } of excursions) if (needed.has(end)) needed.add(start);

@@ -5,7 +5,8 @@ import { isLostDocument } from "../store-error.ts";
 import type { RunningFiles } from "./segment.ts";
 
 export interface LastRead {
-  /** When the latest version was last read. */
+  /** The version that was read at `readAt`. After a crash, there may be a later one. Release 0.16.0 omits it. */
+  readonly version?: number | undefined;
   readonly readAt?: string | undefined;
   readonly missed?: MissedReads | undefined;
   readonly model?: string | undefined;

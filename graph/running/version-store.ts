@@ -56,6 +56,14 @@ export class VersionStore {
     return (await this.#of(device))?.latest;
   }
 
+  /** The earliest time of any version, in epoch milliseconds. Infinity if there is none. */
+  async earliestTime(): Promise<number> {
+    let earliest = Infinity;
+    for (const known of (await this.#all()).values())
+      for (const time of "index" in known ? known.index.times : []) earliest = Math.min(earliest, time);
+    return earliest;
+  }
+
   /** Those that are kept of the versions `from` to `to`, oldest first. */
   async versions(device: string, from: number, to: number): Promise<readonly StoredVersion[]> {
     return (await this.entries(device, from, to)).map(withoutDelta);
@@ -66,7 +74,8 @@ export class VersionStore {
     return this.#inTurn(device, async () => {
       const index = await this.index(device);
       if (index === undefined) return [];
-      const [first, last] = [Math.max(from, index.first), Math.min(to, lastVersion(index))];
+      const first = Math.max(from, index.first);
+      const last = Math.min(to, lastVersion(index));
       const entries: Entry[] = [];
       for (let segment = segmentOf(first); first <= last && segment <= segmentOf(last); segment += 1)
         entries.push(...(await this.#segment(device, index, segment)).entries);
@@ -153,20 +162,24 @@ export class VersionStore {
       if (old === undefined || count <= 0) return;
       const index = { first: old.first + count, sequences: old.sequences.slice(count), times: old.times.slice(count) };
       const oldest = segmentOf(index.first);
-      const entries = await this.#startingAt(index.first, await this.#segment(device, old, oldest));
-      const isHead = oldest === segmentOf(lastVersion(index));
-      const head = isHead ? { entries } : await this.#files.read<Head>(headName(device));
-      // The head goes first: it must never list a version that is gone.
-      await this.#writeHead(device, { ...head, index });
-      if (!isHead) await this.#files.write(segmentName(device, oldest), { entries });
+      const all = await this.#withWhole(index.first, await this.#segment(device, old, oldest));
+      const entries = all.filter(({ version }) => version >= index.first);
+      if (oldest === segmentOf(lastVersion(index))) await this.#writeHead(device, { index, entries });
+      else {
+        // After each write, the head lists only versions that are there, and the first of them needs no earlier one.
+        await this.#files.write(segmentName(device, oldest), { entries: all });
+        await this.#writeHead(device, { ...(await this.#files.read<Head>(headName(device))), index });
+        await this.#files.write(segmentName(device, oldest), { entries });
+      }
       for (let segment = segmentOf(old.first); segment < oldest; segment += 1)
         await this.#files.remove(segmentName(device, segment));
     });
   }
 
-  async #startingAt(first: number, { entries }: Segment): Promise<readonly Entry[]> {
-    await this.#documents.put(await this.#contentIn(entries, first));
-    return entries.filter(({ version }) => version >= first).map((each, at) => (at === 0 ? withoutDelta(each) : each));
+  /** The entries, with the content of one version as a document in place of its delta. */
+  async #withWhole(version: number, { entries }: Segment): Promise<readonly Entry[]> {
+    await this.#documents.put(await this.#contentIn(entries, version));
+    return entries.map((each) => (each.version === version ? withoutDelta(each) : each));
   }
 
   /** Undefined if the whole text is better kept. */
@@ -243,7 +256,7 @@ export class VersionStore {
 const EMPTY_HEAD: Head = { index: { first: 1, sequences: [], times: [] }, entries: [] };
 
 /** The number of versions up to the last one that was read before a time. The clock may have been set back. */
-export function countOlder({ times }: VersionIndex, time: number): number {
+function countOlder({ times }: VersionIndex, time: number): number {
   return times.map((each) => each < time).lastIndexOf(true) + 1;
 }
 

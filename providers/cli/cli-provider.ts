@@ -107,7 +107,7 @@ async function connectCli(request: ConnectRequest): Promise<CliConnection> {
       }),
       fetchModule: async ({ name }) =>
         name === CLI_MODULE ? dialectModule({ ...dialect, daemons: await runningDaemons(shell, rules) }) : undefined,
-      ...readsOf((schema) => readRunning(shell, rules, schema)),
+      ...readsOf((schema) => readRunning(shell, rules, schema, profile.facts?.patterns)),
       readState: (schema, path) => readStatus(shell, profile, schema, path),
       readOutput: (command) => shell.run(command, { timeout: "read" }),
       readPorts: async ({ ports }) =>

@@ -19,7 +19,13 @@ export function requireDialect({ target }: Shell, schema: Schema): Dialect {
   throw new ProviderError({ code: "CapabilityMissing", message, remedy: "run tenure device set, then import it" });
 }
 
-export async function readRunning(shell: Shell, rules: ShellRules, schema: Schema): Promise<RawRead> {
+/** `facts` are the profile's patterns for the release and the last editor, which are mostly in ignored lines. */
+export async function readRunning(
+  shell: Shell,
+  rules: ShellRules,
+  schema: Schema,
+  facts: readonly string[] = [],
+): Promise<RawRead> {
   const dialect = requireDialect(shell, schema);
   const { lines: running, output: remarks } = await readLines(shell, rules, dialect);
   const readAgain = async (): Promise<string> => textOf(dialect, (await readLines(shell, rules, dialect)).lines);
@@ -31,7 +37,8 @@ export async function readRunning(shell: Shell, rules: ShellRules, schema: Schem
     );
   requireDaemons(shell, dialect.daemons, await runningDaemons(shell, rules));
   const lines = await withExtraLines(shell, dialect, running);
-  const digest = digestOfParts([textOf(dialect, lines)]);
+  const stated = facts.map((pattern) => new RegExp(pattern, "mu").exec(remarks)?.[0] ?? "");
+  const digest = digestOfParts([textOf(dialect, lines), ...stated]);
   return { digest, parse: () => withReplyDigest({ ...configRead(shell, schema, lines), remarks }, digest) };
 }
 

@@ -55,7 +55,8 @@ async function record(context: ServerContext, read: Read): Promise<void> {
   }
   memory.planned = undefined;
   const { model, release, change } = kept.facts;
-  reads.update(device, { readAt: time, missed: undefined, model, release, change });
+  const version = (await versions.latest(device))?.version;
+  reads.update(device, { version, readAt: time, missed: undefined, model, release, change });
 }
 
 function identityOf({ moduleSet, content, deactivated, unmanaged }: StoredConfiguration): string {
@@ -114,10 +115,13 @@ async function authorOf(context: ServerContext, read: WholeRead): Promise<Versio
   return named === undefined ? { kind: "unknown" } : { kind: "device", user: named };
 }
 
-/** A check may read the change of a plan before the plan verifies it. */
-async function applyingPlan({ store }: ServerContext, { device, kept }: WholeRead): Promise<string | undefined> {
+/** A check may read the change of a plan before the plan verifies it. The plan's own reads say whether it has written. */
+async function applyingPlan(
+  { store }: ServerContext,
+  { device, source, kept }: WholeRead,
+): Promise<string | undefined> {
   const open = store.transactions.unresolved(device);
-  if (open === undefined) return undefined;
+  if (source === "apply" || open === undefined || open.progress.state === "intended") return undefined;
   const { expectedState } = await readSection(store, open.progress.section);
   return expectedState === kept.content ? open.record.plan : undefined;
 }

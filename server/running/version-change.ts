@@ -3,7 +3,8 @@ import { isDeepStrictEqual } from "node:util";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { contentText } from "../../graph/documents/content-trees.ts";
 import { haveSameText } from "../../model/packed-entries.ts";
-import { type Children, type DataNode, type DataTree, hasChildren, isUserOrdered } from "../../model/tree.ts";
+import { type Children, type DataNode, hasChildren, isUserOrdered } from "../../model/tree.ts";
+import { hasVendorText } from "../../plan/review/configuration-text.ts";
 import { unifiedDiff } from "../../plan/text/unified-diff.ts";
 import type { VersionContent } from "./version-content.ts";
 import { comparedText } from "./version-text.ts";
@@ -15,39 +16,35 @@ export interface ChangeSize {
 
 /** Undefined if the configuration is the same. */
 export function changeBetween(before: VersionContent, after: VersionContent): ChangeSize | undefined {
-  const trees = differingTrees(before.tree, after.tree);
-  const [old, next] = [
-    { ...before, tree: trees[0] },
-    { ...after, tree: trees[1] },
-  ];
-  const texts = [comparedText(old, "text"), comparedText(next, "text")] as const;
-  const isSame =
-    dialectOf(after.tree.schema) === undefined
-      ? isDeepStrictEqual(identityOf(old), identityOf(next))
-      : haveSameLines(texts, before.hasGuessedOrder);
-  if (isSame) return undefined;
-  const { added, removed } = unifiedDiff(...texts);
+  const { schema } = after.tree;
+  if (dialectOf(schema) !== undefined) return haveSameLines(before, after) ? undefined : sizeOf(before, after);
+  const old = differingPart(before, after);
+  const next = differingPart(after, before);
+  if (isDeepStrictEqual(identityOf(old), identityOf(next))) return undefined;
+  // A node that has lost all its children would get a `set` line of its own.
+  return hasVendorText(schema) ? sizeOf(before, after) : sizeOf(old, next);
+}
+
+function sizeOf(before: VersionContent, after: VersionContent): ChangeSize {
+  const { added, removed } = unifiedDiff(comparedText(before, "text"), comparedText(after, "text"));
   return { added, removed };
 }
 
-function haveSameLines([a, b]: readonly [string, string], inAnyOrder: boolean): boolean {
-  return inAnyOrder ? isDeepStrictEqual(a.split("\n").sort(), b.split("\n").sort()) : a === b;
+function haveSameLines(before: VersionContent, after: VersionContent): boolean {
+  const old = comparedText(before, "text");
+  const next = comparedText(after, "text");
+  return before.hasGuessedOrder ? isDeepStrictEqual(old.split("\n").sort(), next.split("\n").sort()) : old === next;
 }
 
 function identityOf({ tree, deactivated, unmanaged }: VersionContent): unknown {
   return [contentText(tree), deactivated && contentText(deactivated), unmanaged];
 }
 
-/**
- * Both trees without the list entries that they share, so that a small change of a large device costs little. The lines
- * of a CLI depend on their neighbours.
- */
-function differingTrees(a: DataTree, b: DataTree): readonly [DataTree, DataTree] {
-  if (a.schema !== b.schema || dialectOf(a.schema) !== undefined) return [a, b];
-  return [
-    { ...a, roots: withoutShared(a.roots, b.roots) },
-    { ...b, roots: withoutShared(b.roots, a.roots) },
-  ];
+/** Without the list entries that the other has too, so that a small change of a large device costs little. */
+function differingPart(own: VersionContent, other: VersionContent): VersionContent {
+  const { schema, roots } = own.tree;
+  if (schema !== other.tree.schema) return own;
+  return { ...own, tree: { schema, roots: withoutShared(roots, other.tree.roots) } };
 }
 
 function withoutShared(own: Children, others: Children): Children {

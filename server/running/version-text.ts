@@ -10,6 +10,7 @@ import { renderConfiguration, validPath } from "../history/desired-configuration
 import { pruneTree } from "../history/prune-tree.ts";
 import { notFound } from "../request-error.ts";
 import type { ServerContext } from "../server-context.ts";
+import type { Audience } from "./shown-tree.ts";
 import { type VersionContent, versionContent } from "./version-content.ts";
 import { findRecorded, findVersion, lastReadOf, runningState, versionView } from "./versions.ts";
 
@@ -19,6 +20,7 @@ export async function runningText(
   context: ServerContext,
   idOrName: string,
   query: RunningTextQuery,
+  audience: Audience = "person",
 ): Promise<RunningText> {
   const { store } = context;
   const device = await findRecorded(store, idOrName);
@@ -28,7 +30,7 @@ export async function runningText(
     version: versionView(version),
     readAt: await lastReadOf(store, version),
     ...(latest?.version === version.version && { missed }),
-    ...(await versionText(context, version, query)),
+    ...(await versionText(context, version, query, audience)),
   };
 }
 
@@ -36,15 +38,20 @@ export async function versionText(
   context: ServerContext,
   version: StoredVersion,
   { as, path }: Pick<RunningTextQuery, "as" | "path">,
+  audience: Audience = "person",
 ): Promise<ShownText & Pick<RunningText, "omitted">> {
-  const content = await versionContent(context, version);
+  const content = await versionContent(context, version, audience);
   const shown = path === undefined ? contentShown(content, as) : treeText(subtree(content.tree, path), as);
-  return { ...shown, omitted: content.omitted };
+  return { ...shown, omitted: [...content.omitted.values()] };
 }
 
 /** What a difference compares: the text, and a comment for each node that it omits. */
 export function comparedText(content: VersionContent, as: TextForm): string {
-  return contentShown(content, as).text + content.omitted.map((line) => `# unmanaged: ${line}\n`).join("");
+  return contentShown(content, as).text + omissionComments(content.omitted);
+}
+
+export function omissionComments(omitted: VersionContent["omitted"]): string {
+  return Array.from(omitted.values(), (line) => `# unmanaged: ${line}\n`).join("");
 }
 
 /** Deactivated nodes follow as comments, in the forms that have lines. */

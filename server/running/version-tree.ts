@@ -32,7 +32,7 @@ export async function versionTree(context: ServerContext, version: StoredConfigu
   const move = await moveBetween(context, version, (await context.device(device)).moduleSet ?? moduleSet);
   const translation = move && (await translateTree(context, move, stored));
   return {
-    tree: await withPresentRules(context, version, translation?.tree ?? stored),
+    tree: await asReadToday(context, version, translation?.tree ?? stored),
     moduleSet: move?.moduleSet ?? moduleSet,
     hasGuessedOrder: translation !== undefined && guessedOrders(translation).length > 0,
   };
@@ -45,22 +45,25 @@ export async function deactivatedTree(
 ): Promise<DataTree | undefined> {
   if (version.deactivated === undefined) return undefined;
   const schema = await context.schemas.get(version.moduleSet);
-  return withPresentRules(context, version, await loadTree(context.read, schema, version.deactivated));
+  return asReadToday(context, version, await loadTree(context.read, schema, version.deactivated));
 }
 
-/** The key may have been rotated since, and the profile may have got more secrets and reserved nodes. */
-async function withPresentRules(
-  context: ServerContext,
-  version: StoredConfiguration,
-  tree: DataTree,
-): Promise<DataTree> {
+/** The key may have been rotated since. */
+async function asReadToday(context: ServerContext, version: StoredConfiguration, tree: DataTree): Promise<DataTree> {
   const { store } = context;
   const { device } = version;
-  const profile = context.profileOf(await context.device(device));
   const box = await openSecretBox(store.paths.secretKeys);
   const isOldKey = version.keyId !== box.keyId;
   const rekeyed = isOldKey ? await rekeyTree(new Rekeyer(box, store.sealedDocuments), device, tree) : tree;
-  return sealTree(withoutReserved(rekeyed, profile.quirks), {
+  return withPresentRules(context, device, rekeyed);
+}
+
+/** The profile may have got more secrets and reserved nodes since the tree was stored. */
+export async function withPresentRules(context: ServerContext, device: string, tree: DataTree): Promise<DataTree> {
+  const { store } = context;
+  const profile = context.profileOf(await context.device(device));
+  const box = await openSecretBox(store.paths.secretKeys);
+  return sealTree(withoutReserved(tree, profile.quirks), {
     device,
     isSecret: (node) => isSecretLeaf(profile, node),
     box,

@@ -3,11 +3,11 @@ import type { FeedQuery, VersionListQuery, VersionQuery } from "../../contract/a
 import type { RunningState, VersionFeed, VersionList } from "../../contract/api/running/views.ts";
 import type { DeviceRecord } from "../../graph/journal/device-record.ts";
 import { type StoredVersion, type VersionIndex, lastVersion } from "../../graph/running/segment.ts";
-import { countOlder } from "../../graph/running/version-store.ts";
+import { versionAt } from "../../graph/running/version-at.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { findDevice } from "../devices/find-device.ts";
 import { readInstant } from "../history/revision-query.ts";
-import { RequestError, badRequest, notFound } from "../request-error.ts";
+import { RequestError, badRequest, conflict, notFound } from "../request-error.ts";
 import { versionView } from "../../graph/running/version-view.ts";
 import type { DiscoveryDocument } from "../../contract/module-documents.ts";
 import { readFormat } from "../../graph/documents/typed-documents.ts";
@@ -15,14 +15,26 @@ import { readFormat } from "../../graph/documents/typed-documents.ts";
 export { versionView };
 
 type Platform = Pick<RunningState, "model" | "release">;
-type Named = Pick<DeviceRecord, "id" | "name">;
+type Named = Pick<DeviceRecord, "id" | "name" | "state">;
 
 /** As `findDevice`, but a removed device is found too, unless another one has its name. */
 export async function findRecorded(store: GraphStore, idOrName: string): Promise<DeviceRecord> {
   const present = await store.device(idOrName);
   if (present !== undefined) return present;
-  const removed = (await store.everyDevice()).filter(({ name }) => name === idOrName);
-  return removed.at(-1) ?? findDevice(store, idOrName);
+  const [removed] = await removedDevices(store, idOrName);
+  return removed ?? findDevice(store, idOrName);
+}
+
+/** The removed devices of this name that have versions, the one with the newest version first. */
+async function removedDevices(store: GraphStore, name: string): Promise<readonly DeviceRecord[]> {
+  const found: { readonly device: DeviceRecord; readonly sequence: number }[] = [];
+  for (const device of await store.everyDevice()) {
+    if (device.state !== "removed" || device.name !== name) continue;
+    // A damaged history is listed, so that reading it reports the damage.
+    const latest = await store.running.versions.latest(device.id).catch(() => ({ sequence: 0 }));
+    if (latest !== undefined) found.push({ device, sequence: latest.sequence });
+  }
+  return found.sort((a, b) => b.sequence - a.sequence).map(({ device }) => device);
 }
 
 /** Undefined if no read of the device has been recorded. */
@@ -68,11 +80,13 @@ export async function platformOf(
 export async function lastReadOf({ running }: GraphStore, { device, version, time }: StoredVersion): Promise<string> {
   const isLatest = (await running.versions.latest(device))?.version === version;
   const [next] = isLatest ? [] : await running.versions.versions(device, version + 1, version + 1);
-  const readAt = next === undefined ? running.reads.all.get(device)?.readAt : next.since;
-  return readAt !== undefined && readAt > time ? readAt : time;
+  if (next !== undefined) return next.since ?? time;
+  const { readAt = time, version: read } = running.reads.all.get(device) ?? {};
+  const isOfVersion = read === undefined ? readAt > time : read === version;
+  return isOfVersion ? readAt : time;
 }
 
-/** Errors: 404 `never-read`, 404 `unknown-version`, 410 `pruned`, 400 for an invalid time. */
+/** Errors: 404 `never-read`, 404 `unknown-version`, 409 `ambiguous-time`, 410 `pruned`, 400 for an invalid time. */
 export async function findVersion(store: GraphStore, device: Named, query: VersionQuery = {}): Promise<StoredVersion> {
   const { running } = store;
   await running.settled(device.id);
@@ -83,20 +97,27 @@ export async function findVersion(store: GraphStore, device: Named, query: Versi
       `no running configuration of ${device.name} has been recorded`,
       `read it: tenure drift ${device.name}`,
     );
-  const number = numberOf(index, query);
+  const number = numberOf(store, index, query);
   const [found] = await running.versions.versions(device.id, number, number);
   if (found !== undefined) return found;
   const asked = query.at === undefined ? `version ${String(number)}` : `version at ${query.at}`;
-  const remedy = `list the versions: tenure history ${device.name}`;
+  const remedy = `list the versions: tenure history ${device.state === "removed" ? device.id : device.name}`;
   if (number >= index.first || index.first === 1)
     throw notFound("unknown-version", `${device.name} has no ${asked}`, remedy);
   throw new RequestError(410, { code: "pruned", message: `the ${asked} of ${device.name} has expired`, remedy });
 }
 
-function numberOf(index: VersionIndex, { version, at }: VersionQuery): number {
+function numberOf({ clock }: GraphStore, index: VersionIndex, { version, at }: VersionQuery): number {
   if (at === undefined) return version ?? lastVersion(index);
   if (version !== undefined) throw badRequest("give either a version or a time");
-  return index.first + countOlder(index, readInstant(at).getTime() + 1) - 1;
+  const { earliest, latest } = versionAt(index, readInstant(at).getTime(), clock.history());
+  if (earliest === latest) return latest;
+  const candidates = `${String(Math.max(earliest, index.first))} to ${String(latest)}`;
+  throw conflict(
+    "ambiguous-time",
+    `the version at ${at} is unknown, because the server's clock was wrong at one of versions ${candidates}`,
+    "choose one with --version",
+  );
 }
 
 export async function listVersions(store: GraphStore, idOrName: string, query: VersionListQuery): Promise<VersionList> {
@@ -106,7 +127,13 @@ export async function listVersions(store: GraphStore, idOrName: string, query: V
   const to = Math.min(query.to ?? Infinity, state.latest?.version ?? 0);
   const rows = await versions.versions(device.id, to - query.limit + 1, to);
   const total = (await versions.index(device.id))?.sequences.length ?? 0;
-  return { ...state, total, rows: rows.map(versionView).reverse() };
+  const others = (await removedDevices(store, device.name)).flatMap(({ id }) => (id === device.id ? [] : id));
+  return {
+    ...state,
+    total,
+    rows: rows.map(versionView).reverse(),
+    ...(others.length > 0 && { removedDevices: others }),
+  };
 }
 
 export async function versionFeed({ running }: GraphStore, { after = "0", limit }: FeedQuery): Promise<VersionFeed> {

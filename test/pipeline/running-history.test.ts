@@ -118,6 +118,41 @@ test("a switch that drifted and died still shows what differed, and who edited i
   expect(await cli.ok("history sw1")).toMatch(/^2 .* carol \(on the device\) +\+1 -1$/mu);
 });
 
+test("an editor who changed nothing is not the author of a later change", async () => {
+  const { edit } = await addSwitch("sw2");
+  await site.drift(["sw2"]);
+  edit("name users", "name users", "10:00:00 UTC Mon Jan 7 2030 by carol");
+  await site.drift(["sw2"]);
+  edit("name users", "name learned");
+  await site.drift(["sw2"]);
+  expect((await listOf("sw2")).latest).toMatchObject({ version: 2, author: { kind: "unknown" } });
+});
+
+test("a plan is not the author of its change if somebody else made it first", async () => {
+  const [device] = await site.imported(["first"]);
+  const plan = await planMtu("first", 9000);
+  device.edit(interfaceXml("eth1", "<mtu>9000</mtu>"));
+  await site.apply(plan);
+  expect(device.edits()).toEqual([]);
+  expect((await versionsOf("first")).map(({ author }) => author.kind)).toEqual(["unknown", "unknown"]);
+});
+
+test("versions follow a rename, and a name that is used again leads to those of the removed devices", async () => {
+  const ids = [];
+  for (const name of ["again1", "again2", "again3"]) {
+    await site.imported([name]);
+    ids.unshift((await site.show(name)).id);
+    await cli.ok(`device rename ${name} again`);
+    expect(await listOf("again")).toMatchObject({ device: ids[0], name: "again", rows: [{ name }] });
+    await cli.ok("device remove again");
+    expect((await listOf("again")).device).toBe(ids[0]);
+  }
+  await site.imported(["again"]);
+  expect(await listOf("again")).toMatchObject({ total: 1, removedDevices: ids });
+  expect((await cli.tenure("history again")).text).toContain(`run: tenure history ${ids[0]}`);
+  expect(await cli.ok(`show ${ids[0]} --running`)).toContain("eth0");
+});
+
 test("the feed has each version once, in order, from any cursor", async () => {
   const devices = await site.imported(["feed1", "feed2"]);
   const { cursor: start } = await site.api.get("/running/versions", { limit: 1000 });

@@ -64,6 +64,16 @@ test("set lines do not reorder the entries that they name, but --replace does", 
   );
 });
 
+test("the size of a version counts the lines that differ", async () => {
+  await device("j9", "junos", START);
+  await cli.apply(
+    "load j9 @",
+    `set ${P} term y then accept\nset interfaces ge-0/0/1 unit 0 family inet address 192.0.2.1/25`,
+  );
+  await cli.apply("load j9 @", "set interfaces ge-0/0/1 unit 0 family inet address 192.0.2.129/25");
+  expect((await site.show("j9")).running?.latest).toMatchObject({ version: 3, added: 1, removed: 0 });
+});
+
 test("drift is shown as the lines that correct it", async () => {
   const { simulator } = await device("j3", "junos", START);
   simulator.edit(`<configuration xmlns="http://yang.juniper.net/junos-qfx/conf/root">

@@ -1,5 +1,6 @@
 /** The main job through the server and Temporal, once for each protocol, with default options. */
 import { afterAll, beforeAll, expect, test } from "vitest";
+import type { VersionList } from "../../contract/api/running/views.ts";
 import { expectFailedChangeUndone, serviceFile } from "../support/main-job-steps.ts";
 import { type Site, exampleModules, interfaceXml, mtuOn, mtuPath, startSite } from "../support/pipeline-site.ts";
 
@@ -49,4 +50,11 @@ test.concurrent.each([
   expect(await site.apply(await site.removeService(name))).toMatchObject({ state: "applied" });
   expect(running()).toBe(before);
   expect(await site.drift([name])).toMatchObject([{ kind: "in-sync" }]);
+
+  const { rows } = await site.api.get<VersionList>(`/devices/${name}/running/versions`);
+  const versions = rows.map(({ source, author }) => `${source} ${"undo" in author ? "undo" : author.kind}`);
+  expect(versions.reverse().join(", ")).toBe(
+    "import unknown, apply plan, apply plan, apply undo, drift-check unknown, apply plan, apply plan",
+  );
+  expect(await site.api.get(`/devices/${name}/running/diff`, { from: 1 })).toMatchObject({ patch: "" });
 });

@@ -100,13 +100,14 @@ function versionTable({ name, rows }: VersionList): string {
   return table(head, cells, `no versions; to read the device, run: tenure drift ${name}`);
 }
 
-function listRemarks({ rows, total, latest, readAt, missed }: VersionList): readonly string[] {
+function listRemarks({ rows, total, latest, readAt, missed, removedDevices = [] }: VersionList): readonly string[] {
   const gaps = rows.flatMap(({ version, missed: count }) =>
     count === undefined ? [] : `Warning: ${counted(count, "read")} before version ${String(version)} went unrecorded.`,
   );
   return [
     ...(rows.length < total ? [`${String(rows.length)} of ${String(total)} versions; see --limit and --to.`] : []),
     ...(latest === undefined || readAt === undefined ? [] : [`Latest: ${readText(latest, readAt)}`]),
+    ...removedDevices.map((id) => `A removed device had this name too. For its versions, run: tenure history ${id}`),
     ...gaps,
     ...(missed === undefined ? [] : [`Warning: ${missedText(missed)}`]),
   ];

@@ -19,7 +19,8 @@ import { desiredRevision } from "../devices/device-status.tsx";
 import { type Recorded, useVersionOptions } from "./recorded.tsx";
 
 export function Comparison({ recorded }: { readonly recorded: Recorded }): ReactNode {
-  const [[wantedFrom, setFrom], [wantedTo, setTo]] = [useFilter("from"), useFilter("to")];
+  const [wantedFrom, setFrom] = useFilter("from");
+  const [wantedTo, setTo] = useFilter("to");
   const from = wantedFrom === "" || wantedFrom === "desired" ? "desired" : Number(wantedFrom);
   const to = wantedTo === "" ? recorded.latest.version : Number(wantedTo);
   const versions = useVersionOptions(recorded);

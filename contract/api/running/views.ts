@@ -67,6 +67,7 @@ export const versionList = runningState
   .extend({
     total: z.int().describe("The number of versions that are kept."),
     rows: z.array(runningVersion).describe("Newest first."),
+    removedDevices: strings.optional().describe("The ids of removed devices that had this name, and have versions."),
   })
   .meta({ id: "VersionList" });
 export type VersionList = Output<typeof versionList>;

@@ -69,11 +69,13 @@ export class WatchService {
     const wanted = await this.subscribable();
     const now = performance.now();
     const known = this.leases.reports(now);
-    for (const { device, lastEvent, changedBy } of report.subscriptions) {
+    const { readMemory } = this.#options;
+    for (const { device, state, lastEvent, changedBy } of report.subscriptions) {
       const isNew = lastEvent !== undefined && lastEvent !== known.get(device)?.lastEvent;
-      if (!isNew) continue;
-      this.#options.readMemory.noteEditor(device, changedBy);
-      this.#early.request(device, wanted.get(device)?.watch.debounceMs);
+      // Without a subscription, others may edit unnoticed.
+      if (state !== "subscribed") readMemory.noteEditor(device, undefined);
+      else if (isNew) readMemory.noteEditor(device, changedBy);
+      if (isNew) this.#early.request(device, wanted.get(device)?.watch.debounceMs);
     }
     const sites = new Map([...wanted].map(([id, { record }]) => [id, record.site ?? ""]));
     const assigned = this.leases.renew(report, sites, now).flatMap((id) => wanted.get(id) ?? []);

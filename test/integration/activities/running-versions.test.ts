@@ -1,9 +1,10 @@
 /** What a version keeps of a read, and through which maintenance. No device or workflow runs. */
 import { readdirSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { DeviceDocuments } from "../../../activities/device/device-documents.ts";
 import { dataFromXmlText } from "../../../codec/xml/data-from-xml-text.ts";
+import { readReport } from "../../../contract/api/workers/requests.ts";
 import { restoreBackup } from "../../../graph/backup/restore-backup.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { openStore } from "../../../graph/store.ts";
@@ -11,6 +12,7 @@ import { deviceReadOptions } from "../../../plan/device/scope/managed-scope.ts";
 import { configurationTree } from "../../../plan/review/configuration-text.ts";
 import { configFromJson, configRead } from "../../../providers/read.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
+import { WatchService } from "../../../server/devices/watch/watch-service.ts";
 import { unmanagedTexts } from "../../../server/running/unmanaged-texts.ts";
 import { diffVersions } from "../../../server/running/version-diff.ts";
 import { runningText } from "../../../server/running/version-text.ts";
@@ -42,7 +44,10 @@ async function open() {
   /** Returns the number of the latest version. */
   const read = async (text, { owner = {}, ageMs = 0 } = {}) => {
     const box = await openSecretBox(store.paths.secretKeys);
-    const documents = new DeviceDocuments({ ...inProcessClient(context), ...owner }, box);
+    const client = inProcessClient(context);
+    // As from a separate worker.
+    const recordRead = (report) => client.recordRead(readReport.parse(JSON.parse(JSON.stringify(report))));
+    const documents = new DeviceDocuments({ ...client, recordRead, ...owner }, box);
     const device = await context.referenceOf(await context.device(DEVICE));
     const [known, schema] = [await documents.knowledgeOf(device), await documents.schemaOf(device)];
     const options = { ...deviceReadOptions(known.profile, "explicit"), source: "reply" };
@@ -54,7 +59,7 @@ async function open() {
     await documents.reports.send(DEVICE, stored, { source: "drift-check", started: performance.now() - ageMs });
     return (await latestVersion(store, DEVICE)).version;
   };
-  return { store, registry, context, read };
+  return { lab, store, registry, context, read };
 }
 
 const whole = ({ hash = "hidden-1", action = "drop", extra = "hidden-2", salt = "hidden-3", mtu = "hidden-4" } = {}) =>
@@ -148,6 +153,70 @@ test("versions outlast a key rotation, which makes none, a prune and a restore",
   expect(
     await textsIn(serverContext({ store: { ...restored, paths }, registry, approval: { author: "may-approve" } })),
   ).toEqual(before);
+});
+
+test("a new secret rule makes no version, and hides a value or a key in the earlier ones", async () => {
+  const { lab, context, read } = await open();
+  const config = "<host>hidden-1</host><rule><name>hidden-2</name></rule>";
+  await read(config);
+  const addRule = (path) => {
+    const { quirks } = context.profileOf(device);
+    lab.changeProfile({ quirks: { ...quirks, secrets: [{ path, returned: "stable" }, ...quirks.secrets] } });
+  };
+  const device = await context.device(DEVICE);
+  addRule("/box:sys/box:host");
+  expect(await read(config)).toBe(1);
+  addRule("/box:sys/box:rule/box:name");
+  const shown = await runningText(context, "r1", { as: "text" });
+  expect(shown.omitted).toEqual(["/box:sys/box:rule (may hold a secret)"]);
+  expect(shown.text).toMatch(/host secret /u);
+  expect(shown.text).not.toContain("hidden-");
+});
+
+test("the difference from desired state shows neither re-encoded secrets, nor an unreadable node as absent", async () => {
+  const { lab, store, context, read } = await open();
+  const user = (hash, salt) => `<user><name>u</name><hash>${hash}</hash><password>${salt}</password></user>`;
+  lab.show(reply(sys(`${user("clear", "a")}<mtu>1500</mtu>`)));
+  await lab.import();
+  const path = "/box:sys/user[name='u']/hash";
+  const desired = (await store.desiredDevice(DEVICE)).items.get(path).item.value;
+  const box = await openSecretBox(store.paths.secretKeys);
+  const shown = box.seal({ device: DEVICE, path, type: "string", text: "encoded" }).sealed;
+  await lab.teach({ secrets: [{ path, desired, shown }] });
+  const changes = async (text) => {
+    await read(text);
+    const { patch } = await diffVersions(context, "r1", { from: "desired", as: "text" });
+    return patch.match(/^[+-].*/gmu)?.map((line) => line.replace(/ +/u, " ").replace(/,? secret .*/u, ""));
+  };
+  expect(await changes(`${user("encoded", "b")}<mtu>1500</mtu><extra/>`)).toBeUndefined();
+  expect(await changes(`${user("other", "c")}<mtu>1500</mtu>`)).toEqual(["- hash", "+ hash"]);
+  expect(await changes(`${user("encoded", "d")}<mtu>auto</mtu>`)).toEqual([
+    "- mtu 1500",
+    "+# unmanaged: /box:sys/mtu (invalid-value",
+  ]);
+});
+
+test("a version from a clock that was ahead gets the time of its next read", async () => {
+  const { store, read } = await open();
+  vi.setSystemTime(Date.now() + 365 * 86_400_000);
+  onTestFinished(() => void vi.useRealTimers());
+  await read("<host>a</host>");
+  vi.useRealTimers();
+  await read("<host>a</host>");
+  const { latest, readAt } = await listVersions(store, "r1", { limit: 1 });
+  expect(Date.parse(readAt)).toBeLessThan(Date.parse(latest.time));
+});
+
+test("a notification names no author after its subscription has ended", async () => {
+  const { store, context, read } = await open();
+  await read("<host>a</host>");
+  const watches = new WatchService(context);
+  for (const state of ["subscribed", "retrying"]) {
+    const subscriptions = [{ device: DEVICE, state, lastEvent: "1", changedBy: "frank" }];
+    await watches.receive({ worker: "w", sites: [""], subscriptions });
+  }
+  await read("<host>b</host>");
+  expect(await latestVersion(store, DEVICE)).toMatchObject({ version: 2, author: { kind: "unknown" } });
 });
 
 test("the user of a notification is the author of the next read only", async () => {

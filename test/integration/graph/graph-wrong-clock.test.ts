@@ -1,6 +1,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
+import { earliestReading } from "../../../graph/clock/ages.ts";
 import { forwardJumpMs } from "../../../graph/clock/open-jumps.ts";
 import { type GraphStore, openStore } from "../../../graph/store.ts";
 import { MTU_PATH, importDevice } from "../../support/api-lab.ts";
@@ -116,6 +117,26 @@ test("a stop is measured unless the machine reboots, and a prune reports what it
   expect(await lab.prune()).toBe(3);
   await lab.restart();
   expect(lab.store.clock.history().jumps).toEqual([]);
+});
+
+test("a running version from a clock that was behind ages no other, also years and a prune later", async () => {
+  const lab = await Lab.onDay100();
+  const { running, documents } = lab.store;
+  const content = await documents.put("{}");
+  for (const error of [0, -5000, 0]) {
+    lab.error = error;
+    const time = new Date(lab.store.clock.history().now).toISOString();
+    const facts = { name: "r1", source: "import", author: { kind: "unknown" }, profile: "p", keyId: "k" } as const;
+    await running.versions.append({ device: "d1", moduleSet: content, content, time, ...facts });
+  }
+  await lab.write();
+  const keptOn = async (day: number) => {
+    lab.day = day;
+    await lab.prune();
+    await lab.store.expireVersions("d1", earliestReading(1000 * DAY_MS, lab.store.clock.history()));
+    return (await running.versions.index("d1"))?.sequences.length;
+  };
+  expect([await keptOn(600), await keptOn(1101)]).toEqual([3, 1]);
 });
 
 test("the revision before a record is found by number, unless it is pruned", async () => {

@@ -9,6 +9,7 @@ import { runIsolated } from "../../support/deployment/processes.ts";
 import { eventually } from "../../support/eventually.ts";
 import { startWorkerProcess } from "../../support/pipeline-process.ts";
 import { type Site, exampleModules, interfaceXml, mtuOn, mtuService, startSite } from "../../support/pipeline-site.ts";
+import { openRawSession } from "../../support/raw-netconf.ts";
 import { runInProcess } from "../../support/run-cli.ts";
 
 let site: Site;
@@ -22,7 +23,7 @@ beforeAll(async () => {
   site = await startSite({ engine: "temporal" });
   temporal = new Client({ connection: Connection.lazy({ address: site.temporal.address }) });
   site.atEnd(() => temporal.connection.close());
-  [netconf, other] = await site.imported(["r1", "other"], { offer: { notifications: "offered" } });
+  [netconf, other] = await site.imported(["r1", "other"], { offer: { notifications: "offered" }, netconfTls: {} });
   [plain] = await site.imported(["r3"]);
   gnmi = await site.start("r2", { gnmi: {} });
   await site.add({
@@ -157,6 +158,19 @@ test("a change during an outage is found after reconnecting", async () => {
     await device.setNetwork("reachable");
   }
   await until({ r1: "in-sync subscribed", r2: "in-sync subscribed" });
+});
+
+test("the user of a notification is the author of the version", async () => {
+  const { rpc } = await openRawSession(netconf);
+  const config = interfaceXml("eth0", "<mtu>1300</mtu>");
+  await rpc(`<edit-config><target><candidate/></target><config>${config}</config></edit-config>`);
+  expect(await rpc("<commit/>")).toContain("<ok/>");
+  await until({ r1: "drift subscribed" });
+  expect((await run("history r1 --limit 1")).out).toMatch(/admin \(on the device\) +\+1 -1/u);
+  await rpc("<close-session/>");
+  netconf.edit(interfaceXml("eth0", "<mtu>9000</mtu>"));
+  await until({ r1: "in-sync subscribed" });
+  expect((await run("history r1 --limit 1")).out).toMatch(/unknown +\+1 -1/u);
 });
 
 test("a watch survives the loss of its schedule and a crash, is backed up, and stops cleanly", async () => {

@@ -7,6 +7,7 @@ import { forwardJumpMs, neededJumps } from "../../../graph/clock/open-jumps.ts";
 import { revisionAtTime } from "../../../graph/clock/revision-at.ts";
 import { realFiles } from "../../../graph/disk/files.ts";
 import { CHAIN_START } from "../../../graph/journal/record-line.ts";
+import { versionAt } from "../../../graph/running/version-at.ts";
 import { testFolder } from "../../support/graph-bodies.ts";
 import { UNNUMBERED, isAfter } from "../../../graph/plans/plan-view.ts";
 
@@ -106,6 +107,24 @@ test.each(["step", "downtime"] as const)("only times from a clock that a %s put 
   const clock = { now: 30 * DAY, jumps: [jump(1, 20, 385, kind), jump(2, 386, 21)], accepted: 0 };
   const records = [10, 385, 22].map((day, index) => ({ record: index + 1, time: new Date(day * DAY).toISOString() }));
   expect(records.map((each) => correctedTime(each, clock) / DAY)).toEqual([10, 20, 22]);
+});
+
+test("a time from a clock that was behind is corrected, and downtime makes no time younger", () => {
+  const jumps = [jump(1, 20, 1), jump(2, 2, 21), jump(3, 23, 29, "downtime")];
+  const records = [10, 2, 22].map((day, index) => ({ record: index + 1, time: new Date(day * DAY).toISOString() }));
+  expect(records.map((each) => correctedTime(each, { now: 30 * DAY, jumps, accepted: 0 }) / DAY)).toEqual([10, 21, 22]);
+});
+
+test.each([
+  { clock: "is right", days: [10, 20, 30], answers: "0 1 2 3" },
+  { clock: "was behind", days: [10, 20, 2, 40], jumps: [jump(1, 29, 1), jump(1, 3, 31)], answers: "0 1 2 4" },
+  { clock: "may have been behind", days: [10, 20, 2, 40], answers: "0-3 1-3 3 4" },
+  { clock: "was ahead from the start", days: [99, 20, 30], answers: "0-1 0-1 2 3" },
+  { clock: "may have been ahead", days: [10, 99, 20, 40], answers: "0 1-2 3 4" },
+])("running versions on days 5, 15, 25 and 45 if the clock $clock", ({ days, jumps = [], answers }) => {
+  const index = { first: 1, sequences: [], times: days.map((day) => day * DAY) };
+  const found = [5, 15, 25, 45].map((day) => versionAt(index, day * DAY, { now: 50 * DAY, jumps, accepted: 0 }));
+  expect(found.map(({ earliest, latest }) => [...new Set([earliest, latest])].join("-")).join(" ")).toBe(answers);
 });
 
 test("a token that is issued while the clock is ahead deletes no other", async () => {

@@ -68,6 +68,20 @@ test("versions need only their listed documents, across segments, a restart and 
   expect(await checkVersions(versions, { documents })).toEqual([]);
 });
 
+test("an expiry that fails at any write leaves versions that need only their listed documents", async () => {
+  const first = await open();
+  for (let day = 1; day <= 65; day += 1) await first.add("a", day);
+  for (const failing of [1, 2, 3]) {
+    let writes = 0;
+    const rename = (from, to) =>
+      (writes += 1) === failing ? Promise.reject(new Error("full")) : realFiles.rename(from, to);
+    const { versions: broken } = await open(first.folder, { ...unsynced, rename });
+    await expect(broken.expire("a", 10 * failing * DAY)).rejects.toThrow("full");
+    const { versions, documents } = await open(first.folder);
+    expect(await checkVersions(versions, { documents })).toEqual([]);
+  }
+});
+
 test("the feed waits for an earlier version that is still being written", async () => {
   let release, reach;
   const [released, reached] = [new Promise((done) => (release = done)), new Promise((done) => (reach = done))];
