@@ -14,6 +14,7 @@ import { skippedReads } from "../devices/skipped-reads.ts";
 import { findPlan } from "../plans/find-plan.ts";
 import { readHeader, readSection } from "../plans/plan-document.ts";
 import { notFound } from "../request-error.ts";
+import { shownTree } from "../running/shown-tree.ts";
 import { treeText } from "../running/version-text.ts";
 import { runningState } from "../running/versions.ts";
 import type { ServerContext } from "../server-context.ts";
@@ -51,10 +52,13 @@ export async function expectedText(context: ServerContext, plan: string, device:
   const tree = treeOfContent(await context.schemaOf(section.moduleSet), await read(section.expectedState));
   const { scopeReport } = await readObservation(read, section.observation);
   const { unmanaged = [] } = (await readScopeReport(store, scopeReport)) ?? {};
+  const record = await context.device(section.device);
+  const shown = shownTree(tree, context.profileOf(record), "file");
+  const hidden = shown.hidden.map((path) => ({ path, reason: "may hold a secret" }));
   return {
-    ...treeText(tree, "text"),
-    omitted: unmanaged.map(({ path, reason }) => `${path} (${reason})`),
-    ...(await fileFacts(context, await context.device(section.device))),
+    ...treeText(shown.tree, "text"),
+    omitted: [...unmanaged, ...hidden].map(({ path, reason }) => `${path} (${reason})`),
+    ...(await fileFacts(context, record)),
   };
 }
 

@@ -9,6 +9,7 @@ import { VersionStore } from "../../graph/running/version-store.ts";
 import { StoreError } from "../../graph/store-error.ts";
 import { readModules } from "../../simulator/simulator-config.ts";
 import { gainLine, switchSite } from "../support/cli/switch-site.ts";
+import { exampleModules } from "../support/pipeline-site.ts";
 import { ciSet } from "../support/resources/ci-sets.ts";
 
 let site, cli, added, neverRead, shell;
@@ -219,6 +220,26 @@ test("secrets are not written below a Git repository, also through a link", asyn
   symlinkSync(join(folder, "inner"), `${folder}-link`);
   for (const target of [`${folder}/new/safe`, `${folder}-link/safe`])
     expect((await cli.tenure(`export ${target} --secrets`)).text).toContain("is a Git repository");
+});
+
+test("values that only look like secrets stay out of the files", async () => {
+  const text = `module box { namespace "urn:box"; prefix b; container box {
+    leaf api-password { type string; } leaf note { type string; } leaf place { type string; }
+    list peer { key token; leaf token { type string; } } } }`;
+  await site.imported(["box1"], {
+    modules: [...exampleModules(), { name: "box.yang", text }],
+    initialConfigXml: `<box xmlns="urn:box"><api-password>sesame</api-password><note>$6$sesame</note>
+      <place>cellar</place><peer><token>sesame</token></peer></box>`,
+  });
+  const { plan } = await cli.plan("set box1 /box/place attic");
+  for (const source of ["--running", `--plan ${plan}`]) {
+    const folder = join(site.folder, "boxes");
+    await cli.ok(`export ${folder} ${source} --devices box1`);
+    const file = readFileSync(join(folder, "box1.cfg"), "utf8");
+    expect(file).toMatch(/# Omitted: \S+peer [^]*place/u);
+    expect(file).not.toContain("sesame");
+  }
+  await cli.ok(`plan withdraw ${plan}`);
 });
 
 /** Returns a device's masked file, its file with secrets, and what its modules read of a text. */

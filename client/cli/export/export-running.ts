@@ -39,7 +39,7 @@ export function chooseRunning(
 
 export async function versionText({ api }: Session, device: ExportedDevice, version?: number): Promise<string> {
   const params = { device: device.device };
-  const query = { version };
+  const query = { version, maskPossibleSecrets: "true" } as const;
   const { text, omitted } = await api.call("GET /v1/devices/:device/running/config", { params, query });
   return fileText(`Running configuration of ${device.name}`, { ...device, text, omitted });
 }

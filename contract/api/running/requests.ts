@@ -15,7 +15,14 @@ const textForm = z
   .describe("`text` is `cli` for a device that has such a form, and otherwise `tree`.");
 export type TextForm = Output<typeof textForm>;
 
-export const runningTextQuery = versionQuery.extend({ as: textForm.default("text"), path: z.string().optional() });
+export const runningTextQuery = versionQuery.extend({
+  as: textForm.default("text"),
+  path: z.string().optional(),
+  maskPossibleSecrets: z
+    .enum(["true", "false"])
+    .optional()
+    .describe("Also redact the leafs that look like secrets but match no secret rule, as an export does."),
+});
 export type RunningTextQuery = Output<typeof runningTextQuery>;
 
 export const versionListQuery = z.object({ limit, to: versionNumber.optional().describe("The newest one to list.") });
