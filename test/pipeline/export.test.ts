@@ -188,10 +188,11 @@ test("a device that cannot be exported stops no other, and a failed read is a wa
   const down = await added("two1", "ntp server 192.0.2.1");
   await added("two2", "");
   const { folder, subjects, run } = repository("partly");
-  const { content } = VersionStore.prototype;
-  const damaged = vi.spyOn(VersionStore.prototype, "content").mockImplementation(function (version) {
-    if (version.name !== "two1") return content.call(this, version);
-    return Promise.reject(new StoreError("document-damaged", "corrupt"));
+  const { versions } = VersionStore.prototype;
+  const damaged = vi.spyOn(VersionStore.prototype, "versions").mockImplementation(async function (...range) {
+    const found = await versions.apply(this, range);
+    if (found.some(({ name }) => name === "two1")) throw new StoreError("document-damaged", "corrupt");
+    return found;
   });
   onTestFinished(() => damaged.mockRestore());
   for (const options of ["--running", "--running --secrets"]) {
