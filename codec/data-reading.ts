@@ -20,7 +20,7 @@ import { describeType } from "../model/values/canonical-value.ts";
 import { type AnnotationRules, classifyAnnotation } from "./data-annotations.ts";
 import { mergeDuplicate } from "./data-duplicates.ts";
 import { OpenParent, REFUSED, type TextMark, isComplete } from "./data-parent.ts";
-import { type ReadScope, type ReadTree, ScopeLog } from "./data-scope.ts";
+import { type ReadScope, type ReadTree, ScopeLog, WITHHELD_SECRET } from "./data-scope.ts";
 import { UNREADABLE } from "./decode-text.ts";
 import type { XmlDialect } from "./xml/xml-dialect.ts";
 import { DataFindings, type DataPlace, type Problem, namePlace } from "./data-findings.ts";
@@ -144,6 +144,10 @@ export class TreeAssembler {
     const { result, text } = parsed;
     const { scope } = this.#options;
     let place = namePlace(parent, schema);
+    if (text === WITHHELD_SECRET && scope?.isSecret(schema) === true) {
+      this.#log.unmanaged("invalid-value", { message: "the account may not read secrets", place });
+      return undefined;
+    }
     if (result.kind === "ok" || scope === undefined) return this.valueOf(result, () => place, mark);
     const [first] = result.diagnostics;
     const message = text.includes(UNREADABLE)

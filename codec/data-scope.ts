@@ -6,6 +6,9 @@ import { type ReadWarning, UnmanagedIndex, type UnmanagedNode, type UnmanagedRea
 import { type Problem, instancePath } from "./data-findings.ts";
 import { type UnmanagedContent, type UnmanagedText, nodesText, prunedNodes } from "./unmanaged-content.ts";
 
+/** Junos gives this to an account without the permission `secret`. Written back, it would become the password. */
+export const WITHHELD_SECRET = "/* SECRET-DATA */";
+
 export interface ReadScope {
   /** Faults that make a node unmanaged. All others are errors. */
   readonly tolerated: ReadonlySet<UnmanagedReason>;

@@ -7,7 +7,7 @@ import type { Value } from "../../model/value.ts";
 import { type DataPlace, namePlace } from "../data-findings.ts";
 import { type Locate, type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
 import type { OpenParent } from "../data-parent.ts";
-import type { ReadTree } from "../data-scope.ts";
+import { type ReadTree, WITHHELD_SECRET } from "../data-scope.ts";
 import { type JsonCursor, type JsonTextCursor, JsonValueCursor } from "./json-cursor.ts";
 import { type JsonValue, formatJson, memberOf } from "./json-value.ts";
 import { type KnownMember, type KnownValue, KnownMembers } from "./known-members.ts";
@@ -276,7 +276,8 @@ class JsonDataReader {
       json.kind === "object" && this.#dialect === "tenure" && !(schema.kind === "leaf" && schema.isKey)
         ? sealedFromJson(json, builtInTypes(simpleTypesOf(schema.type)))
         : this.#values.read(schema, json);
-    if (result.kind === "ok" && result.warnings.length === 0) {
+    const isWithheld = member.isSecret && scalarText(json) === WITHHELD_SECRET;
+    if (result.kind === "ok" && result.warnings.length === 0 && !isWithheld) {
       const known = { mark, value: result.value, leaf: undefined };
       member.remember(known);
       return known;

@@ -5,7 +5,7 @@ import type { AnydataSchema, DataSchemaNode, LeafListSchema, LeafSchema, Schema 
 import { type Value, plainValue } from "../../model/value.ts";
 import { type DataPlace, namePlace } from "../data-findings.ts";
 import type { OpenParent } from "../data-parent.ts";
-import type { ReadTree } from "../data-scope.ts";
+import { type ReadTree, WITHHELD_SECRET } from "../data-scope.ts";
 import { UNREADABLE } from "../decode-text.ts";
 import { type DialectUse, type XmlDialect, isDialectNamespace, keywordKeysOf } from "./xml-dialect.ts";
 import { type ReadDataOptions, TreeAssembler } from "../data-reading.ts";
@@ -299,7 +299,7 @@ export class XmlDataReader implements XmlHandler {
     if (!refused) {
       const result = parseValue(schema.type, text, this.#contextOf(start.scope));
       value =
-        result.kind === "ok" && result.warnings.length === 0
+        result.kind === "ok" && result.warnings.length === 0 && text !== WITHHELD_SECRET
           ? result.value
           : this.#assembler.leafValue(parent, schema, { result, text }, end);
     }

@@ -25,7 +25,7 @@ type SecretText = Pick<SecretExport, "format" | "text" | "omitted">;
 
 /** In a line that a separate command reads, it stands for a password that the device never shows. */
 const NOT_SHOWN = / \?(?: |$)/u;
-/** Junos gives an account without the permission `secret` this in place of each one. */
+/** Releases up to 0.16.0 stored the placeholder of a Junos account that may not read secrets. */
 const WITHHELD = / "\/\* SECRET-DATA \*\/".*/u;
 
 export function secretText({ tree, deactivated, unmanaged, texts }: ClearConfiguration): SecretText {

@@ -271,9 +271,11 @@ set system login user a authentication encrypted-password "/* SECRET-DATA */"`;
   const { masked, clear, read } = await exportsOf("j1", "junos", deactivate, active + others);
   expect(masked).not.toContain("hidden");
   expect(masked).toMatch(/# Omitted: \S+community \(secret-key/u);
-  expect(await read(clear)).toBe(await read(active));
+  expect(await read(clear)).toBe(await read(`${active}set system login user a\n`));
   expect(clear).toContain("# deactivated: set interfaces ge-0/0/2 mtu 9000\n");
-  expect(clear).toMatch(/# Not included: set system login user a .*may not read secrets/u);
+  expect(clear).toMatch(/# Not included: \S+user\[name='a'\]\/authentication\/encrypted-password \(invalid-value/u);
+  expect(await cli.ok("device show j1")).toContain("the account may not read secrets");
+  expect(await cli.ok("show j1 --as cli")).not.toContain("user a authentication encrypted-password");
   expect(await cli.ok("load j1 @ --preview", masked)).toContain("No configuration changes");
 });
 
