@@ -57,12 +57,22 @@ export class JudgedCache {
     const newest = written ?? (await store.newestRevisions());
     const definitions = await store.definitions({ revision });
     const stamps = new Map<string, string>();
-    for (const { id, provider, profile, chosenProfile, providerConfigRef, firstModuleSet } of devices) {
+    for (const {
+      id,
+      provider,
+      profile,
+      chosenProfile,
+      providerConfigRef,
+      providerOptions,
+      firstModuleSet,
+    } of devices) {
       const config =
         providerConfigRef && definitions.find(({ name }) => name === CONFIG_PREFIX + providerConfigRef)?.document;
       const state = Math.min(newest.get(id) ?? 0, revision);
       const scope = await scopeDigest(store, id);
-      stamps.set(id, [id, state, provider, chosenProfile ?? profile, firstModuleSet, config, scope].join(" "));
+      const skipped = providerOptions?.["skipReads"];
+      const inputs = [id, state, provider, chosenProfile ?? profile, firstModuleSet, config, scope, skipped];
+      stamps.set(id, JSON.stringify(inputs));
     }
     return stamps;
   }

@@ -23,6 +23,7 @@ import type {
 import { unreadLineGaps } from "../../analysis/query/unread-lines.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
+import { skippedInDesired } from "../devices/skipped-reads.ts";
 import { secretTestFor } from "../secrets/secret-test.ts";
 import type { Fleet, FleetDevice } from "./fleet-at.ts";
 
@@ -106,7 +107,9 @@ export async function* scanFleet(
         if (answer.dependsOn !== undefined)
           learned.set(reader, unionOf([learned.get(reader) ?? new Set(), answer.dependsOn]));
       }
-      yield { device, isRead: true, ...answer };
+      const skipped = await skippedInDesired(store, device.record, device.model, revision);
+      const unread = unreadLineGaps(skipped, subject, answer.dependsOn ?? reader.schemaPaths);
+      yield { device, isRead: true, ...answer, gaps: [...answer.gaps, ...unread] };
     }
     start += batch.length;
     const read = [...columns.values()].reduce((sum, items) => sum + items.length, 1);

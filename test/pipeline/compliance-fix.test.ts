@@ -213,5 +213,6 @@ test("a rule about lines whose read is skipped is unknown", async () => {
   ]) {
     await putRule("skip", fields);
     expect(await cli.tenure("compliance --rule skip --running")).toMatchObject({ code });
+    expect(await cli.tenure("compliance --rule skip")).toMatchObject({ code });
   }
 });
