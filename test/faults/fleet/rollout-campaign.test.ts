@@ -15,7 +15,7 @@ import type { DeviceKind } from "../device-kinds.ts";
 import { violations } from "../invariants.ts";
 import { Fleet } from "./fleet.ts";
 
-const SIZE = Number(process.env["TENURE_FLEET_DEVICES"] ?? (WHOLE_MATRIX ? 2000 : 40));
+const SIZE = Number(process.env["TENURE_FLEET_DEVICES"] ?? (WHOLE_MATRIX ? 2000 : 100));
 const LIMIT_MS = PATIENCE_MS * (2 + SIZE / 100);
 const CANARIES = 2;
 /**
