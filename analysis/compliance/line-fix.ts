@@ -12,11 +12,12 @@ import type { Pattern } from "../../codec/cli/pattern.ts";
 import { pathOf } from "../../codec/cli/predict/state.ts";
 import { type PrintedLine, textWithBody } from "../../codec/cli/print-lines.ts";
 import type { Line } from "../../codec/cli/split-lines.ts";
-import { type Statement, bodyOf, statementsIn } from "../../codec/cli/statements.ts";
+import { type Statement, bodyOf, negation, statementsIn } from "../../codec/cli/statements.ts";
 import { everyLine, typedText } from "../../codec/cli/typed/typed-text.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import type { Steps } from "../../model/steps.ts";
 import { type Children, type DataNode, type DataTree, childrenIn } from "../../model/tree.ts";
+import { isPermanent } from "../../plan/cli/permanent-blocks.ts";
 import type { LineChanges } from "../../services/edits/edit.ts";
 import type { SecretTest } from "../query/default-communities.ts";
 import { type Verdict, lineVerdicts } from "../query/lines-reader.ts";
@@ -61,11 +62,16 @@ export function* lineFix(
   return { text: rows.map((row) => `${row}\n`).join(""), remove: [...remove], unfixed };
 }
 
-/** Deleting a line is right only if the rule forbids all of it. */
+/** Deleting a line is right only if the rule forbids all of it. A setting that is always shown is negated instead. */
 function removal(dialect: Dialect, tree: DataTree, { above, rule, found: [line] }: Verdict): Remedy {
   if (line === undefined) return { reason: "it holds by default, so there is no line to delete" };
   if (line.pattern.kind === "numbers" || /\S\*|\*\S/u.test(rule.text) || rule.body?.includes("*") === true)
     return { reason: "the rule forbids only a part of the line" };
+  if (line.pattern.has.permanent !== undefined && line.pattern.has.toggle !== undefined) {
+    const negated = { ...asLine(line), text: negation(line.text, line.pattern.negation) };
+    return { rows: [...above.map(asLine), negated].flatMap((each, depth) => rowsOf(dialect, each, depth)) };
+  }
+  if (line.pattern.has.permanent === true || isPermanent(line)) return { reason: "the device cannot delete the line" };
   const chain: Statement[] = [];
   for (const { node } of [...above, line]) {
     const block = chain.at(-1);

@@ -3,17 +3,17 @@ import { itemsOf } from "../../codec/items.ts";
 import { planScope } from "../plans/plan-scope.ts";
 import { appliedDevices, committedRevision, planContents, revisionBody } from "../plans/stored-plan.ts";
 import type { PlanView } from "../../graph/reads.ts";
-import { isWithin } from "../../model/path.ts";
 import { type PlanSection, sectionFormat } from "../../plan/documents/plan-document.ts";
-import type { DesiredDevice, DesiredItem, DesiredState } from "../../services/desired-state.ts";
-import { compactItems } from "../../codec/packed-items.ts";
-import { type Versions, sameValue, withoutChange } from "../../services/ownership/revert.ts";
+import type { DesiredDevice, DesiredState } from "../../services/desired-state.ts";
+import { type DeviceWrite, overwrittenItems } from "../../services/ownership/overwritten-items.ts";
+import { type Versions, withoutChange } from "../../services/ownership/revert.ts";
 import { rollback } from "../../services/ownership/rollback.ts";
 import { treeOfContent } from "../../graph/documents/content-trees.ts";
 import { readFormat, readObservation } from "../../graph/documents/typed-documents.ts";
 import { withCurrentKey } from "../secrets/with-current-key.ts";
 import { RefusedError } from "../refused-error.ts";
 import { type CompiledSubmission, schemasFor } from "./compile-context.ts";
+import { submittedEdit } from "./stored-edit.ts";
 import { stateFor } from "./narrow-state.ts";
 import { desiredNow } from "../devices/current-desired.ts";
 import type { ServerContext } from "../server-context.ts";
@@ -29,7 +29,9 @@ export async function compileRevert(context: ServerContext, plan: string): Promi
   const revision = await committedRevision(context.store, view);
   const now = await currentState(context, view, revision);
   const states =
-    revision === undefined ? await aroundWrites(context, view, now) : await aroundRevision(context, revision, now);
+    revision === undefined
+      ? await aroundWrites(context, view, now)
+      : await aroundRevision(context, view, revision, now);
   const before = await withCurrentKey(context, await inDialectsOf(context, states.before, now));
   const after = await withCurrentKey(context, await inDialectsOf(context, states.after, now));
   const then = withoutChange({ before, after, now }, plan);
@@ -69,13 +71,41 @@ async function currentState(
 
 async function aroundRevision(
   context: ServerContext,
+  view: PlanView,
   revision: number,
   now: DesiredState,
 ): Promise<Versions<DesiredState>> {
   const part = { devices: [...now.devices.keys()], services: "all" } as const;
-  const stateAt = async (at: number): Promise<DesiredState> =>
-    withLearnedOrders(context, await context.store.desiredState(part, { revision: at }), now);
-  return { before: await stateAt(revision - 1), after: await stateAt(revision), now };
+  const earlier = await context.store.desiredState(part, { revision: revision - 1 });
+  const after = await context.store.desiredState(part, { revision });
+  const before = await withOverwrittenDrift(context, view, { before: earlier, after });
+  return {
+    before: await withLearnedOrders(context, before, now),
+    after: await withLearnedOrders(context, after, now),
+    now,
+  };
+}
+
+/** A restore or a fix also corrects or adopts drift, so the earlier desired state is not what the device ran. */
+async function withOverwrittenDrift(
+  context: ServerContext,
+  { plan }: PlanView,
+  { before, after }: Omit<Versions<DesiredState>, "now">,
+): Promise<DesiredState> {
+  const { store } = context;
+  const { submission, sections } = await planContents(store, plan);
+  const { kind } = (await submittedEdit(store, submission)) ?? {};
+  if (kind !== "restore" && kind !== "fix") return before;
+  const applied = await appliedDevices(store, plan.plan);
+  const devices = new Map(before.devices);
+  for (const { device, section, operations } of sections) {
+    const earlier = before.devices.get(device);
+    const later = after.devices.get(device);
+    if (earlier === undefined || later === undefined || (operations > 0 && !applied.has(device))) continue;
+    const items = overwrittenItems(earlier.items, later.items, await deviceWrite(context, section));
+    devices.set(device, { ...earlier, items });
+  }
+  return { ...before, devices };
 }
 
 /** A plan that only wrote to devices is undone by making the values that it overwrote the desired ones. */
@@ -84,14 +114,14 @@ async function aroundWrites(
   view: PlanView,
   now: DesiredState,
 ): Promise<Versions<DesiredState>> {
-  const { store, read } = context;
+  const { store } = context;
   const applied = await appliedDevices(store, view.plan.plan);
   const [before, after] = [new Map<string, DesiredDevice>(), new Map<string, DesiredDevice>()];
   const revision = await store.revisionBefore(openedAt(view));
   for (const { device, section, operations } of (await planContents(store, view.plan)).sections) {
     const desired = operations > 0 && applied.has(device) ? await store.desiredDevice(device, { revision }) : undefined;
     if (desired === undefined) continue;
-    const items = await overwrittenItems(context, await readFormat<PlanSection>(read, section, sectionFormat), desired);
+    const items = overwrittenItems(desired.items, desired.items, await deviceWrite(context, section));
     // Here, because the statuses of `now` need no translation.
     const { moduleSet } = now.devices.get(device) ?? desired;
     before.set(device, await inDialect(context, { ...desired, items }, moduleSet));
@@ -100,23 +130,11 @@ async function aroundWrites(
   return { before: { ...now, revision, devices: before }, after: { ...now, devices: after }, now };
 }
 
-/** The desired items, with the running values in place of those that the section's operations wrote. */
-async function overwrittenItems(
-  { read, schemaOf }: ServerContext,
-  section: PlanSection,
-  desired: DesiredDevice,
-): Promise<ReadonlyMap<string, DesiredItem>> {
+async function deviceWrite({ read, schemaOf }: ServerContext, digest: string): Promise<DeviceWrite> {
+  const section = await readFormat<PlanSection>(read, digest, sectionFormat);
   const schema = await schemaOf(section.moduleSet);
   const itemsAt = async (content: string): Promise<ReadonlyMap<string, Item>> =>
     new Map(itemsOf(treeOfContent(schema, await read(content))).map((item) => [item.path, item]));
   const running = await itemsAt((await readObservation(read, section.observation)).content);
-  const written = await itemsAt(section.expectedState);
-  const created = new Set([...written.keys()].filter((path) => !running.has(path)));
-  const items = new Map([...desired.items].filter(([path]) => !isWithin(path, created)));
-  for (const [path, item] of running) {
-    const sent = written.get(path);
-    if (sent === undefined || !sameValue(item, sent))
-      items.set(path, { item, setBy: { kind: "import" }, since: 0, retained: false });
-  }
-  return compactItems(items);
+  return { running, written: await itemsAt(section.expectedState) };
 }

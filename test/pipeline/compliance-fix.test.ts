@@ -149,6 +149,39 @@ test("a lost line fails only the running configuration, and its fix puts back th
   await cli.ok("compliance --rule lost --running");
 });
 
+test("a fix negates a setting that cannot be deleted, and its revert also returns the drift that it removed", async () => {
+  const shell = await added("web1", "ip http server");
+  await putRule("web", { lines: "ip http server\nlogging host *", forbidden: true });
+  gainLine(shell.device.running, "logging host 192.0.2.66");
+  await cli.tenure("drift web1");
+  const before = sortedConfig(shell.device.running);
+  const plan = await cli.plan("compliance --fix web --running");
+  expect(await changesOf(shell, () => site.apply(plan))).toEqual([
+    "+no ip http server",
+    "-ip http server",
+    "-logging host 192.0.2.66",
+  ]);
+  await cli.apply(`plan revert ${plan.plan}`);
+  expect(sortedConfig(shell.device.running)).toEqual(before);
+});
+
+test("the revert of a restore undoes what it wrote, and keeps the drift that it adopted", async () => {
+  const shell = await added("back1", "ntp server 192.0.2.1\nntp server 192.0.2.2");
+  const { running } = shell.device;
+  loseLines(running, "ntp server 192.0.2.1");
+  gainLine(running, "interface Vlan7", "description adopted");
+  await cli.tenure("drift back1");
+  loseLines(running, "ntp server 192.0.2.2");
+  gainLine(running, "interface Vlan8", "description later");
+  await cli.tenure("drift back1");
+  const before = sortedConfig(running);
+  const plan = await cli.plan("device restore back1 --version 2");
+  expect(await changesOf(shell, () => site.apply(plan))).toContain("+ntp server 192.0.2.2");
+  await cli.apply(`plan revert ${plan.plan}`);
+  expect(sortedConfig(shell.device.running)).toEqual(before);
+  await cli.ok("drift back1");
+});
+
 test("a fix deletes a forbidden line that only the device has, and adopts no block of the device", async () => {
   const shell = await added("own1", "");
   await putRule("own", { lines: "logging host *", forbidden: true });
