@@ -25,14 +25,14 @@ test("a change keeps its neighbours and parents, and the rest is left out", () =
   ]);
 });
 
-test("texts with too many edits are replaced whole; a terminal cuts them and says how to see all", () => {
+test("a terminal cuts a long difference, and says how to see all", () => {
   const diff = documentDiff({ rules: rules(1500, 1) }, { rules: rules(1500, 2) });
-  expect(diff).toHaveLength(3002);
+  expect(diff).toHaveLength(3001);
   const behind = Array.from({ length: 25 }, (_, at) => `s${String(at)}`);
   const header = { definitions: [{ name: "d", version: "1", effect: "put", replaces: "1", diff, behind }] } as const;
   const cut = { showAll: "use --full" };
-  expect(definitionLines(header)).toHaveLength(3003);
-  expect(definitionLines(header, cut).slice(101)).toMatchObject([{ text: "... 2902 more changed lines; use --full" }]);
+  expect(definitionLines(header)).toHaveLength(3002);
+  expect(definitionLines(header, cut).slice(101)).toMatchObject([{ text: "... 2901 more changed lines; use --full" }]);
   expect(definitionWarnings(header)[0]).toContain("s24");
   expect(definitionWarnings(header, cut)[0]).toContain("s19 and 5 more (use --full)");
 });
