@@ -17,6 +17,7 @@ import { chainText } from "../../../services/nested/chain-text.ts";
 import { reviewText } from "../../../plan/review/review-text.ts";
 import { peopleText } from "../../../contract/attribution.ts";
 import { briefBlocks } from "../../../plan/review/brief/brief-review.ts";
+import { compareDevices } from "./compare-devices.ts";
 import { type VersionsOptions, runningOptions, showRunning, showVersions, versionsOptions } from "./running.ts";
 import { showSecrets } from "./show-secrets.ts";
 
@@ -89,6 +90,7 @@ export function addRead(program: Command, cli: CliRun): void {
     examples: [
       "tenure history r1 --patch",
       "tenure history r1 --from desired",
+      "tenure history r1 --against r2",
       "tenure history r1 \"/ietf-interfaces:interfaces/interface[name='eth0']/mtu\"",
       "tenure history",
     ],
@@ -96,11 +98,12 @@ export function addRead(program: Command, cli: CliRun): void {
     run: async ({ session, args, options }) => {
       const [device, path] = args;
       if (device !== undefined && path === undefined) {
-        await showVersions(session, device, options);
+        if (options.against === undefined) await showVersions(session, device, options);
+        else await compareDevices(session, device, options.against);
         return ExitCode.ok;
       }
-      if ((options.patch ?? options.limit ?? options.from ?? options.to) !== undefined)
-        throw usageError("--patch, --limit, --from and --to need a device, and no path");
+      if ((options.patch ?? options.limit ?? options.from ?? options.to ?? options.against) !== undefined)
+        throw usageError("--patch, --limit, --from, --to and --against need a device, and no path");
       if (device === undefined || path === undefined) {
         const revisions = await session.api.call("GET /v1/revisions");
         const rows = revisions.map((each) => [

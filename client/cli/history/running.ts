@@ -15,6 +15,7 @@ import type { Session } from "../session.ts";
 export interface VersionsOptions extends Pick<RunningDiffQuery, "from" | "to"> {
   readonly patch?: true;
   readonly limit?: number;
+  readonly against?: string;
 }
 
 const DEFAULT_LIMIT = 20;
@@ -39,6 +40,12 @@ export const versionsOptions = (): readonly Option[] => [
     .argParser((text) => (text === "desired" ? text : positive(text)))
     .conflicts("limit"),
   new Option("--to <version>", "end at this version (default: the latest)").argParser(positive),
+  new Option("--against <device>", "show how the latest version differs from that of another device").conflicts([
+    "patch",
+    "limit",
+    "from",
+    "to",
+  ]),
 ];
 
 function positive(text: string): number {
@@ -129,7 +136,7 @@ function comparisonLines({ from, revision, to, patch }: RunningDiff): readonly T
 
 const STYLES = { "+": "create", "-": "delete", "@": "move" } as const;
 
-function patchLines(patch: string): readonly TextLine[] {
+export function patchLines(patch: string): readonly TextLine[] {
   const lines = patch.split("\n").slice(0, -1);
   return lines.map((text) => {
     const mark = text[0];
