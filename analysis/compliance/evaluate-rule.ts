@@ -8,6 +8,7 @@ import type {
   ComplianceRule,
   DeviceResult,
   FoundNodes,
+  LinesSubject,
   RuleAnswer,
   Violation,
   Waiver,
@@ -34,9 +35,15 @@ export function appliesTo({ devices }: Pick<ComplianceRule, "devices">, device: 
 }
 
 export function subjectText({ subject }: Pick<ComplianceRule, "subject">): string {
-  if ("lines" in subject)
-    return `${subject.forbidden ? "forbidden" : "required"} ${JSON.stringify(subject.lines.trim())}`;
+  if ("lines" in subject) return linesText(subject);
   return "path" in subject ? subject.path : subject.kind;
+}
+
+function linesText({ lines, forbidden, having, noOther }: LinesSubject): string {
+  const parts = { [forbidden ? "forbidden" : "required"]: lines, "and no other": noOther, "in blocks having": having };
+  return Object.entries(parts)
+    .flatMap(([words, text]) => (text === undefined ? [] : `${words} ${JSON.stringify(text.trim())}`))
+    .join(" ");
 }
 
 export function* judgeDevice(

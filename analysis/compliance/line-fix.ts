@@ -13,14 +13,15 @@ import { pathOf } from "../../codec/cli/predict/state.ts";
 import { type PrintedLine, textWithBody } from "../../codec/cli/print-lines.ts";
 import type { Line } from "../../codec/cli/split-lines.ts";
 import { type Statement, bodyOf, negation, statementsIn } from "../../codec/cli/statements.ts";
-import { everyLine, typedText } from "../../codec/cli/typed/typed-text.ts";
+import { everyLine } from "../../codec/cli/typed/typed-text.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import type { Steps } from "../../model/steps.ts";
 import { type Children, type DataNode, type DataTree, childrenIn } from "../../model/tree.ts";
 import { isPermanent } from "../../plan/cli/permanent-blocks.ts";
 import type { LineChanges } from "../../services/edits/edit.ts";
 import type { SecretTest } from "../query/default-communities.ts";
-import { type Verdict, lineVerdicts } from "../query/lines-reader.ts";
+import type { Verdict } from "../query/line-verdicts.ts";
+import { ruleVerdicts } from "../query/rule-verdicts.ts";
 import type { LinesSubject } from "../query/subject.ts";
 
 export interface FixInput {
@@ -45,16 +46,16 @@ export function* lineFix(
   subject: LinesSubject,
   { checked, desired, paths, waived, secretTest }: FixInput,
 ): Steps<LineFix> {
-  const rule = { text: typedText(subject.lines, dialect), isForbidden: subject.forbidden, secretTest };
-  const found = yield* lineVerdicts(dialect, rule, checked);
-  const inDesired = checked === desired || subject.forbidden ? found : yield* lineVerdicts(dialect, rule, desired);
-  const wanted = inDesired.filter(({ path }) => !waived.has(path));
+  const found = yield* ruleVerdicts(dialect, subject, checked, secretTest);
+  const needsDesired = checked !== desired && !subject.forbidden;
+  const inDesired = needsDesired ? yield* ruleVerdicts(dialect, subject, desired, secretTest) : found;
+  const wanted = inDesired.filter(({ path, isForbidden }) => !isForbidden && !waived.has(path));
   const rows: string[] = [];
   const remove = new Set<string>();
   const unfixed: LineFix["unfixed"][number][] = [];
   for (const violation of found.filter(({ path, value }) => typeof value === "string" && paths.has(path))) {
     yield;
-    const remedy = subject.forbidden ? removal(dialect, checked, violation) : addition(dialect, violation, wanted);
+    const remedy = violation.isForbidden ? removal(dialect, checked, violation) : addition(dialect, violation, wanted);
     if ("rows" in remedy) rows.push(...remedy.rows);
     else if ("remove" in remedy) remove.add(remedy.remove);
     else unfixed.push({ path: violation.path, reason: remedy.reason });

@@ -12,10 +12,21 @@ export interface RuleLine {
   /** Its last node. */
   readonly step: Step;
   readonly isForbidden: boolean;
+  /** It does not forbid the nodes that the other lines require. */
+  readonly exceptsRequired?: boolean;
 }
 
 /** One for each innermost node. A line that does not fit the modules shows that the rule is meant for other devices. */
 export function ruleLines(syntax: SetSyntax, subject: LinesSubject): readonly RuleLine[] | Unanswerable {
+  const { having, noOther } = subject;
+  if (having !== undefined) return { reason: "not-evaluated", message: "having needs a CLI device" };
+  const own = linesOf(syntax, subject);
+  if ("reason" in own || noOther === undefined) return own;
+  const others = linesOf(syntax, { lines: noOther, forbidden: true });
+  return "reason" in others ? others : [...own, ...others.map((each) => ({ ...each, exceptsRequired: true }))];
+}
+
+function linesOf(syntax: SetSyntax, subject: LinesSubject): readonly RuleLine[] | Unanswerable {
   try {
     const lines = readLines(syntax, subject);
     return lines.length > 0 ? lines : { reason: "not-evaluated", message: "the rule has no statement" };

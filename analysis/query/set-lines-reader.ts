@@ -1,6 +1,6 @@
 /** Required or forbidden lines on Junos and SR Linux. Each node's value is true, or the text of a violation. */
 import { treeInSteps } from "../../codec/items.ts";
-import { type Step, stepsTo } from "../../codec/set-text/match-words.ts";
+import { type Step, pathTextOf, stepsTo } from "../../codec/set-text/match-words.ts";
 import type { SetSyntax } from "../../codec/set-text/syntax.ts";
 import { localName } from "../../model/path.ts";
 import { pathSegments, stepOf } from "../../model/paths/path-text.ts";
@@ -53,11 +53,19 @@ export function setLinesReader(syntax: SetSyntax, subject: LinesSubject, model: 
       const findings: (readonly Finding[])[] = [];
       for (const line of lines) {
         yield;
-        findings.push((line.isForbidden ? forbiddenFindings : requiredFindings)(device, line));
+        const own = (line.isForbidden ? forbiddenFindings : requiredFindings)(device, line);
+        findings.push(line.exceptsRequired === true ? withoutRequired(judge, own, lines) : own);
       }
       return answerOf(judge, findings.flat());
     },
   };
+}
+
+function withoutRequired(judge: SetLineJudge, findings: readonly Finding[], lines: readonly RuleLine[]): Finding[] {
+  const verdicts = lines.flatMap(({ step, isForbidden }) => (isForbidden ? [] : judge.verdicts(step)));
+  const required = verdicts.flatMap(({ line, found }) => [line, ...found]);
+  const allowed = new Set(required.flatMap((step) => stepsTo(step).map(pathTextOf)));
+  return findings.filter((each) => "doubt" in each || !allowed.has(pathTextOf(each.line)));
 }
 
 function answerOf(judge: SetLineJudge, findings: readonly Finding[]): Answer {

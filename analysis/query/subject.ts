@@ -8,7 +8,7 @@ import type { UnmanagedNode } from "../../model/unmanaged.ts";
 import type { Value } from "../../model/value.ts";
 import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import type { StateValue } from "../../services/compile/condition.ts";
-import type { ExpressionReads } from "../../services/documents/rules/rule-types.ts";
+import type { ExpressionReads, LinesSubject } from "../../services/documents/rules/rule-types.ts";
 import type { SecretTest } from "./default-communities.ts";
 import type { ValueShape } from "./value-shape.ts";
 import { schemaPathOf } from "../../model/path.ts";
@@ -16,10 +16,7 @@ import { schemaPathOf } from "../../model/path.ts";
 /** A short path in which list keys may be omitted, or a resource kind. */
 export type Subject = { readonly path: string; readonly reads?: ExpressionReads } | { readonly kind: string };
 
-export interface LinesSubject {
-  readonly lines: string;
-  readonly forbidden: boolean;
-}
+export type { LinesSubject };
 
 export interface QueryModel {
   readonly schema: Schema;

@@ -26,7 +26,10 @@ export function unreadLineGaps(
   paths: SchemaPaths,
 ): readonly Gap[] {
   if (skipped.length === 0) return [];
-  const asked = subject !== undefined && "lines" in subject ? firstWords(subject.lines) : rootNames(paths);
+  const asked =
+    subject !== undefined && "lines" in subject
+      ? [subject.lines, subject.noOther ?? ""].flatMap(firstWords)
+      : rootNames(paths);
   const isAsked = (start: string): boolean => asked.some((each) => each.startsWith(start) || start.startsWith(each));
   return skipped
     .filter(({ commands }) => commands.some(({ lines }) => firstWords(lines.join("\n")).some(isAsked)))

@@ -10,7 +10,8 @@ export async function secretTestFor(
   device: string,
   subjects: readonly (Subject | LinesSubject)[],
 ): Promise<SecretTest | undefined> {
-  if (!subjects.some((each) => "lines" in each && namesDefaultCommunity(each.lines))) return undefined;
+  if (!subjects.some((each) => "lines" in each && namesDefaultCommunity(`${each.lines} ${each.noOther ?? ""}`)))
+    return undefined;
   const box = await openSecretBox(store.paths.secretKeys);
   return (path, { type, keyId, hmac }, text) =>
     keyId === box.keyId ? box.seal({ device, path, type, text }).sealed.hmac === hmac : undefined;

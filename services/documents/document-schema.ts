@@ -226,6 +226,8 @@ export const complianceSchema = z
       "For CLI devices, Junos and SR Linux, in place of `path`: lines that must be there. `*` matches any text.",
     ),
     forbidden: z.boolean().optional().describe("None of the lines may be there."),
+    having: lines.describe("For CLI devices: of the outermost blocks in `lines`, check only those with these lines."),
+    noOther: lines.describe("Lines that are forbidden, except for those that `lines` requires."),
     where: expression.describe("A CEL condition on `value`. The rule ignores nodes for which it is false."),
     condition: expression.describe("A CEL condition on `value` that each node must satisfy."),
     required: z.boolean().optional().describe("A device without such a node fails."),

@@ -165,6 +165,44 @@ test("a fix negates a setting that cannot be deleted, and its revert also return
   expect(sortedConfig(shell.device.running)).toEqual(before);
 });
 
+test("a fix covers only the blocks having a line, and deletes the other servers", async () => {
+  const ports =
+    "interface GigabitEthernet0/1\n switchport mode access\ninterface GigabitEthernet0/2\n switchport mode trunk";
+  const servers = "ntp server 192.0.2.1 prefer\nntp server 192.0.2.2\nntp server 192.0.2.9";
+  const shell = await added("edge1", `${ports}\n${servers}`);
+  await putRule("edge", {
+    having: "switchport mode access",
+    lines:
+      "interface *\n spanning-tree bpduguard enable\nntp server 192.0.2.1\nntp server 192.0.2.2\nntp server 192.0.2.3",
+    noOther: "ntp server *",
+  });
+  const before = sortedConfig(shell.device.running);
+  const plan = await cli.plan("compliance --fix edge --running");
+  expect(await changesOf(shell, () => site.apply(plan))).toEqual([
+    "+interface GigabitEthernet0/1 > spanning-tree bpduguard enable",
+    "+ntp server 192.0.2.1",
+    "+ntp server 192.0.2.3",
+    "-ntp server 192.0.2.1 prefer",
+    "-ntp server 192.0.2.9",
+  ]);
+  await cli.ok("compliance --rule edge --running");
+  await cli.apply(`plan revert ${plan.plan}`);
+  expect(sortedConfig(shell.device.running)).toEqual(before);
+});
+
+test("two devices are compared without their secrets", async () => {
+  await added("twin1", "enable password word-one\nntp server 192.0.2.1");
+  await added("twin2", "enable password word-one\nntp server 192.0.2.2");
+  const { text } = await cli.tenure("history twin2 --against twin1");
+  expect(text.match(/^[+-]\w.*/gmu)).toEqual([
+    "-hostname twin1",
+    "+hostname twin2",
+    "-ntp server 192.0.2.1",
+    "+ntp server 192.0.2.2",
+  ]);
+  expect(text).toContain("secrets are not compared");
+});
+
 test("the revert of a restore undoes what it wrote, and keeps the drift that it adopted", async () => {
   const shell = await added("back1", "ntp server 192.0.2.1\nntp server 192.0.2.2");
   const { running } = shell.device;

@@ -111,10 +111,14 @@ function ruleFields(rule: RuleView): readonly Html[] {
   );
 }
 
-function ruleLines({ lines, forbidden }: RuleView): Html {
+function ruleLines({ lines, forbidden, noOther, having }: RuleView): Html {
+  const title = forbidden === true ? "Forbidden lines" : "Required lines";
+  return html`${titledLines(title, lines)}${titledLines("No other", noOther)}${titledLines("In blocks having", having)}`;
+}
+
+function titledLines(title: string, lines: string | undefined): Html {
   if (lines === undefined) return html``;
   const rows = lines.trimEnd().split("\n");
-  const title = forbidden === true ? "Forbidden lines" : "Required lines";
   return html`<dt>${title}</dt><dd>${rows.map((each) => html`<div><code>${each}</code></div>`)}</dd>`;
 }
 

@@ -72,6 +72,8 @@ function Rule({ rule }: { readonly rule: RuleView }): ReactNode {
           Path: rule.path && <Path>{rule.path}</Path>,
           Resource: rule.resource,
           [rule.forbidden === true ? "Forbidden lines" : "Required lines"]: rule.lines && <pre>{rule.lines}</pre>,
+          "No other": rule.noOther && <pre>{rule.noOther}</pre>,
+          "In blocks having": rule.having && <pre>{rule.having}</pre>,
           Where: rule.where && <Code>{rule.where}</Code>,
           Condition: rule.condition && <Code>{rule.condition}</Code>,
           Required: rule.required === true ? "a device without a match fails" : undefined,

@@ -69,6 +69,8 @@ export const ruleView = z
     resource: z.string().optional(),
     lines: z.string().optional(),
     forbidden: z.boolean().optional(),
+    having: z.string().optional(),
+    noOther: z.string().optional(),
     condition: z.string().optional(),
     where: z.string().optional(),
     required: z.boolean().optional(),

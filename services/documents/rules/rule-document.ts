@@ -16,6 +16,7 @@ type RuleData = z.output<typeof complianceSchema>;
 
 export function ruleDefinition(value: PositionedValue, data: RuleData): Result<DefinitionDocument> {
   const { name, description, severity, path, resource, lines, forbidden = false, where, condition, uniqueBy } = data;
+  const { having, noOther } = data;
   const rule: ComplianceRule = {
     name,
     ...(description !== undefined && { description }),
@@ -23,7 +24,7 @@ export function ruleDefinition(value: PositionedValue, data: RuleData): Result<D
     devices: deviceList(data.devices),
     subject:
       lines !== undefined
-        ? { lines, forbidden }
+        ? { lines, forbidden, ...(having !== undefined && { having }), ...(noOther !== undefined && { noOther }) }
         : path === undefined
           ? { kind: resource ?? "" }
           : { path, ...readsOf(EXPRESSION_FIELDS.map((field) => data[field])) },
@@ -67,20 +68,19 @@ function hasLiteralSecret(row: string): boolean {
   return start !== undefined && !(/^(?:set|delete) /u.test(row) && row.startsWith("* ", start));
 }
 
-function linesErrors(data: RuleData, { positionOf }: ComplianceRule): readonly Diagnostic[] {
-  const rows = (data.lines ?? "")
-    .replace(/^banner .*/msu, "")
-    .split("\n")
-    .map((row) => row.trim());
-  const secret = rows.findIndex(hasLiteralSecret);
-  if (secret >= 0)
-    return [
-      sourceError(
-        "document-field",
-        `line ${String(secret + 1)} of the rule seems to have a secret, which rules cannot compare; write * in its place`,
-        positionOf(["lines"]),
-      ),
-    ];
+function secretErrors(data: RuleData, { positionOf }: ComplianceRule): readonly Diagnostic[] {
+  return (["lines", "having", "noOther"] as const).flatMap((field) => {
+    const rows = (data[field] ?? "").replace(/^banner .*/msu, "").split("\n");
+    const secret = rows.findIndex((row) => hasLiteralSecret(row.trim()));
+    const message = `line ${String(secret + 1)} of the rule seems to have a secret, which rules cannot compare; write * in its place`;
+    return secret < 0 ? [] : sourceError("document-field", message, positionOf([field]));
+  });
+}
+
+function linesErrors(data: RuleData, rule: ComplianceRule): readonly Diagnostic[] {
+  const { positionOf } = rule;
+  const secrets = secretErrors(data, rule);
+  if (secrets.length > 0) return secrets;
   const others = [
     "path",
     "resource",
@@ -89,14 +89,15 @@ function linesErrors(data: RuleData, { positionOf }: ComplianceRule): readonly D
     "unique",
     "uniqueBy",
     "shared",
-    ...(data.forbidden === true ? ["required"] : []),
+    ...(data.forbidden === true ? ["required", "noOther"] : []),
   ];
   return others
     .filter((field) => field in data)
     .map((field) => sourceError("document-field", `this rule with lines takes no ${field}`, positionOf([field])));
 }
 
-function formErrors({ path, resource, forbidden }: RuleData, rule: ComplianceRule): readonly Diagnostic[] {
+function formErrors(data: RuleData, rule: ComplianceRule): readonly Diagnostic[] {
+  const { path, resource, forbidden } = data;
   const errors: Diagnostic[] = [];
   const wrong = (field: readonly string[], message: string, expected: string): void => {
     errors.push(sourceError("document-field", message, rule.positionOf(field), expected));
@@ -110,6 +111,8 @@ function formErrors({ path, resource, forbidden }: RuleData, rule: ComplianceRul
     wrong([], "the rule checks nothing", "condition, unique: true or required: true");
   if (rule.condition !== undefined && rule.unique)
     wrong(["unique"], "a rule with a condition cannot be unique", "two rules, or `where` to limit the unique nodes");
+  for (const field of ["having", "noOther"] as const)
+    if (data[field] !== undefined) wrong([field], `only a rule with lines takes ${field}`, "where or condition");
   if (forbidden !== undefined) wrong(["forbidden"], "only lines can be forbidden", 'condition: "false"');
   for (const field of ["uniqueBy", "shared"] as const)
     if (rule[field] !== undefined && !rule.unique) wrong([field], `${field} has no effect`, "unique: true");

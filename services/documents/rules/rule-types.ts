@@ -5,10 +5,19 @@ import type { StateValue } from "../../compile/condition.ts";
 /** Rules are stored as definitions. A name that users give to a definition cannot have a dot. */
 export const RULE_PREFIX = "compliance.";
 
+export interface LinesSubject {
+  readonly lines: string;
+  readonly forbidden: boolean;
+  /** Only the outermost blocks with these lines are checked. */
+  readonly having?: string;
+  /** Forbidden lines, except for those that `lines` requires. */
+  readonly noOther?: string;
+}
+
 export type RuleSubject =
   | { readonly path: string; readonly reads?: ExpressionReads }
   | { readonly kind: string }
-  | { readonly lines: string; readonly forbidden: boolean };
+  | LinesSubject;
 
 export interface Waiver {
   /** Device names and selectors. */

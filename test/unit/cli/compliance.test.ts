@@ -51,6 +51,24 @@ test.for([
 });
 
 test.for([
+  [{ lines: "interface *\n shutdown", having: "switchport mode trunk" }, ["interface GigabitEthernet1 > shutdown"]],
+  [{ lines: "interface *\n description *", having: "shutdown" }, ["interface Vlan10 > description *"]],
+  [{ lines: "interface *\n shutdown", having: "shutdown\nswitchport mode trunk" }, []],
+  [{ lines: "interface *\n shutdown", forbidden: true, having: "switchport mode trunk" }, []],
+  [{ lines: "hostname *", having: "shutdown" }, ["hostname *"]],
+  [{ lines: "vlan 10", noOther: "vlan *" }, ["vlan 20"]],
+  [{ lines: "interface Vlan10\n shutdown\ninterface Gig*", noOther: "interface *" }, ["interface Port-channel1"]],
+  [
+    { lines: "snmp-server community * RW", noOther: "snmp-server community *" },
+    ["snmp-server community * RW", "snmp-server community (secret) RO"],
+  ],
+])("having narrows a rule, and noOther forbids the rest: %j", ([subject, expected]) => {
+  const items = itemsOf(ios.read(CONFIG)).map((item) => ({ item }));
+  const { nodes, gaps } = withoutPauses(linesReader({ forbidden: false, ...subject }, ios).read({ items }));
+  expect([nodes.flatMap(({ path, value }) => (value === true ? [] : path)), gaps]).toEqual([expected, []]);
+});
+
+test.for([
   ["ip route 10.4.0.0 255.255.0.0 null0", "pass", "fail"],
   ["router ospf\n passive-interface e1", "pass", "fail"],
   ["int e*\nip ospf pass", "pass", "fail"],

@@ -85,8 +85,8 @@ test.for([
   expect(results(srlinux, SRLINUX, lines)).toEqual(expected);
 });
 
-function fixOf(syntax, config: string, lines: string) {
-  const subject = { lines, forbidden: false };
+function fixOf(syntax, config: string, lines: string, more = {}) {
+  const subject = { lines, forbidden: false, ...more };
   const { tree, violations } = judged(syntax, config, subject);
   const input = { checked: tree, desired: tree, paths: new Set(violations), waived: new Set() };
   return withoutPauses(setLineFix(syntax, subject, input, hiddenTest(syntax)));
@@ -105,6 +105,17 @@ delete system syslog host * transport udp`;
       { path: "set system syslog host 192.0.2.14 transport udp", reason: expect.stringContaining("by default") },
     ],
   });
+});
+
+test("noOther deletes the entries that the rule does not require, and having is unknown", () => {
+  const config = "set system syslog host 192.0.2.14 any notice\nset system syslog host 192.0.2.66 any notice";
+  const lines = "set system syslog host 192.0.2.14 any notice";
+  expect(fixOf(junos, config, lines, { noOther: "set system syslog host *" })).toEqual({
+    text: "",
+    remove: [expect.stringMatching(/host\[name='192.0.2.66'\]$/u)],
+    unfixed: [],
+  });
+  expect(judged(junos, config, { lines, forbidden: false, having: "x" }).gaps).toHaveLength(1);
 });
 
 test("a fix keeps the other values of an SR Linux leaf-list", () => {
