@@ -181,6 +181,7 @@ test("an enforce plan overwrites a secret only on new hardware that was imported
 
   // The contact is still missing, so the device still awaits its restore.
   await edit(rootPassword("hash-rotated"), blank);
+  await cli.ok("import j1 --keep-desired");
   expect(await enforceAll()).toMatch(/^applied: j1/u);
   expect(secretsOn(blank)).toEqual(["hash-rotated"]);
 });

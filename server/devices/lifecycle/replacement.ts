@@ -26,6 +26,11 @@ function changedIdentity(before: Identity, after: Identity): string | undefined 
   return before.host === after.host && before.port === after.port ? undefined : "address";
 }
 
+function identityText({ host, port, hostKey, tls }: Identity): string {
+  const pin = tls?.pin ?? (hostKey.kind === "pinned" ? hostKey.sha256 : "no pinned key");
+  return `${host}:${String(port)}, ${pin}`;
+}
+
 /** Call before the new settings are recorded, so that a repeat still sees the change. */
 export async function noteChangedDevice(store: GraphStore, before: DeviceRecord, after: Identity): Promise<void> {
   const { id } = before;
@@ -35,7 +40,10 @@ export async function noteChangedDevice(store: GraphStore, before: DeviceRecord,
   if (after.moduleSet !== before.moduleSet && after.moduleSet !== desired.moduleSet)
     await recordUncompared(store, id, "not compared since its modules changed");
   if (changed === undefined) return;
-  const message = `its ${changed} changed, and it has not matched its desired configuration since`;
+  // With the identity in it, a second replacement is recorded too.
+  const message = `its ${changed} changed, and it has not matched its desired configuration since (${identityText(after)})`;
+  if (await hasCondition(store, id, RESTORING))
+    await recordCondition(store, { id, type: RESTORING, status: "false", reason: "IdentityChanged", message });
   await recordCondition(store, { id, type: REPLACED, status: "true", reason: "IdentityChanged", message });
   await recordUncompared(store, id, `not compared since its ${changed} changed`);
 }
@@ -50,7 +58,8 @@ export function isReplaced(store: GraphStore, id: string): Promise<boolean> {
 
 /** A device that was wiped may have kept its identity. `running` is in the words of desired state where it matches. */
 export async function recordRestoring(store: GraphStore, id: string, running: readonly Item[]): Promise<void> {
-  if (await isReplaced(store, id)) await forgetOldSecrets(store, id, running);
+  const isFirst = !(await hasCondition(store, id, RESTORING));
+  if (isFirst && (await isReplaced(store, id))) await forgetOldSecrets(store, id, running);
   const message = "it was imported with --keep-desired, and has not matched its desired configuration since";
   await recordCondition(store, { id, type: RESTORING, status: "true", reason: "KeptDesired", message });
 }
