@@ -1,7 +1,9 @@
 /** Clear texts of the secrets that a change writes: fetched before the session opens, told only while it renders. */
+import { WITHHELD_SECRET } from "../../codec/data-scope.ts";
 import type { SealedValue } from "../../model/value.ts";
 import type { Operation } from "../../plan/operation.ts";
 import { sentSecrets } from "../../plan/device/secrets/written-secrets.ts";
+import { ProviderError, ProviderErrorCode } from "../../providers/error.ts";
 import type { ServerClient } from "../../runtime/api/server-client.ts";
 import type { SecretBox } from "../../runtime/secrets/secrets.ts";
 
@@ -24,7 +26,14 @@ export async function revealer(
 ): Promise<Revealer> {
   const clear = new Map<string, string>();
   for (const { sealed, path } of sentSecrets(operations)) {
-    clear.set(nameOf(sealed), secrets.unseal(sealed, { device, path }, await owner.getCiphertext(sealed)));
+    const text = secrets.unseal(sealed, { device, path }, await owner.getCiphertext(sealed));
+    // Releases up to 0.16.0 stored it, in desired state and in versions.
+    if (text === WITHHELD_SECRET)
+      throw new ProviderError({
+        code: ProviderErrorCode.InvalidArgument,
+        message: `${path} is the placeholder of a secret that the account could not read; set the secret, or import the device again`,
+      });
+    clear.set(nameOf(sealed), text);
   }
   const texts = [...new Set(clear.values())].filter((text) => text !== "").sort((a, b) => b.length - a.length);
   return {

@@ -4,6 +4,7 @@
  *     interfaces ge-0/0/0 unit 0 vlan-id 5 family mpls
  *     -> configuration/interfaces/interface[ge-0/0/0]/unit[0]/vlan-id = 5, and .../unit[0]/family/mpls
  */
+import { WITHHELD_SECRET } from "../data-scope.ts";
 import { whyAbsentByName } from "../../model/absence.ts";
 import { ARGUMENT_KEY, KEYWORDS_WITH_ARGUMENT, KEYWORD_KEY } from "../../model/keyword-keys.ts";
 import { type InstancePath, type PathSegment, formatInstancePath } from "../../model/path.ts";
@@ -237,7 +238,7 @@ class Matcher {
 
   #value(schema: LeafSchema | LeafListSchema, word: Word, place: DataPlace): Value | undefined {
     if (word.form === "reference" || word.form === "pattern") return plainValue("string", word.text);
-    if (isWithheld(word)) {
+    if (isWithheld(word) || word.text === WITHHELD_SECRET) {
       this.#refuse(word, "the device hid this value from the user", place);
       return undefined;
     }

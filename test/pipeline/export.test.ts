@@ -266,9 +266,10 @@ set snmp community hidden-a authorization read-only
 set snmp community hidden-b
 `;
   const others = `set interfaces ge-0/0/2 mtu 9000
-set system login user a authentication encrypted-password "/* SECRET-DATA */"`;
+set system login user a authentication encrypted-password withheld`;
   const deactivate = (xml: string) => xml.replace(/<interface(?=>\s*<name>ge-0\/0\/2)/u, '$& inactive="inactive"');
-  const { masked, clear, read } = await exportsOf("j1", "junos", deactivate, active + others);
+  const asRead = (xml: string) => deactivate(xml).replace(">withheld<", ">/* SECRET-DATA */<");
+  const { masked, clear, read } = await exportsOf("j1", "junos", asRead, active + others);
   expect(masked).not.toContain("hidden");
   expect(masked).toMatch(/# Omitted: \S+community \(secret-key/u);
   expect(await read(clear)).toBe(await read(`${active}set system login user a\n`));
@@ -276,6 +277,8 @@ set system login user a authentication encrypted-password "/* SECRET-DATA */"`;
   expect(clear).toMatch(/# Not included: \S+user\[name='a'\]\/authentication\/encrypted-password \(invalid-value/u);
   expect(await cli.ok("device show j1")).toContain("the account may not read secrets");
   expect(await cli.ok("show j1 --as cli")).not.toContain("user a authentication encrypted-password");
+  const placeholder = 'set system root-authentication encrypted-password "/* SECRET-DATA */"';
+  expect((await cli.tenure("load j1 @ --preview", placeholder)).text).toContain("the device hid this value");
   expect(await cli.ok("load j1 @ --preview", masked)).toContain("No configuration changes");
 });
 
