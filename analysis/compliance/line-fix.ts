@@ -16,7 +16,7 @@ import { type Statement, bodyOf, negation, statementsIn } from "../../codec/cli/
 import { everyLine } from "../../codec/cli/typed/typed-text.ts";
 import { formatInstancePath } from "../../model/path.ts";
 import type { Steps } from "../../model/steps.ts";
-import { type Children, type DataNode, type DataTree, childrenIn } from "../../model/tree.ts";
+import { type Children, type DataNode, type DataTree, childrenIn, findNode } from "../../model/tree.ts";
 import { isPermanent } from "../../plan/cli/permanent-blocks.ts";
 import type { LineChanges } from "../../services/edits/edit.ts";
 import type { SecretTest } from "../query/default-communities.ts";
@@ -41,6 +41,8 @@ export interface LineFix extends LineChanges {
 
 type Remedy = { readonly rows: readonly string[] } | { readonly remove: string } | { readonly reason: string };
 
+const DRIFTED = "its block has drifted; accept or revert that drift first";
+
 export function* lineFix(
   dialect: Dialect,
   subject: LinesSubject,
@@ -55,7 +57,9 @@ export function* lineFix(
   const unfixed: LineFix["unfixed"][number][] = [];
   for (const violation of found.filter(({ path, value }) => typeof value === "string" && paths.has(path))) {
     yield;
-    const remedy = violation.isForbidden ? removal(dialect, checked, violation) : addition(dialect, violation, wanted);
+    const remedy = violation.isForbidden
+      ? removal(dialect, { checked, desired }, violation)
+      : addition(dialect, violation, wanted);
     if ("rows" in remedy) rows.push(...remedy.rows);
     else if ("remove" in remedy) remove.add(remedy.remove);
     else unfixed.push({ path: violation.path, reason: remedy.reason });
@@ -64,21 +68,27 @@ export function* lineFix(
 }
 
 /** Deleting a line is right only if the rule forbids all of it. A setting that is always shown is negated instead. */
-function removal(dialect: Dialect, tree: DataTree, { above, rule, found: [line] }: Verdict): Remedy {
+function removal(
+  dialect: Dialect,
+  { checked, desired }: Pick<FixInput, "checked" | "desired">,
+  { above, rule, found: [line] }: Verdict,
+): Remedy {
   if (line === undefined) return { reason: "it holds by default, so there is no line to delete" };
   if (line.pattern.kind === "numbers" || /\S\*|\*\S/u.test(rule.text) || rule.body?.includes("*") === true)
     return { reason: "the rule forbids only a part of the line" };
+  const chain: Statement[] = [];
+  for (const { node } of [...above, line]) {
+    const block = chain.at(-1);
+    chain.push(...chainTo(node, block?.pattern ?? dialect.root, block ? childrenIn(block.node) : checked.roots));
+  }
+  const path = pathOf(chain);
   if (line.pattern.has.permanent !== undefined && line.pattern.has.toggle !== undefined) {
+    if (above.length > 0 && findNode(desired, path.slice(0, -1)) === undefined) return { reason: DRIFTED };
     const negated = { ...asLine(line), text: negation(line.text, line.pattern.negation) };
     return { rows: [...above.map(asLine), negated].flatMap((each, depth) => rowsOf(dialect, each, depth)) };
   }
   if (line.pattern.has.permanent === true || isPermanent(line)) return { reason: "the device cannot delete the line" };
-  const chain: Statement[] = [];
-  for (const { node } of [...above, line]) {
-    const block = chain.at(-1);
-    chain.push(...chainTo(node, block?.pattern ?? dialect.root, block ? childrenIn(block.node) : tree.roots));
-  }
-  return { remove: formatInstancePath(pathOf(chain)) };
+  return { remove: formatInstancePath(path) };
 }
 
 /** A line of a block, after the inline groups that hold it. Empty if it is not there. */
@@ -94,7 +104,7 @@ function chainTo(node: DataNode, parent: Pattern, children: Children): readonly 
 /** The lines are merged into desired state, so its verdicts say where they go. */
 function addition(dialect: Dialect, violation: Verdict, wanted: readonly Verdict[]): Remedy {
   const own = counterparts(violation, wanted);
-  if (own.length === 0) return { reason: "its block has drifted; accept or revert that drift first" };
+  if (own.length === 0) return { reason: DRIFTED };
   const rows: string[] = [];
   for (const { above, rule, found } of own) {
     const lines = isLiteral(rule) ? [rule] : found.map(asLine);

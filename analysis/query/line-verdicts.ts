@@ -48,7 +48,7 @@ interface LinesRule {
   readonly secretTest?: SecretTest | undefined;
 }
 
-const FORBIDDEN = "the line is forbidden";
+export const FORBIDDEN = "the line is forbidden";
 
 /** What one line of a rule says of one block. */
 export interface Verdict {
@@ -62,6 +62,8 @@ export interface Verdict {
   readonly isForbidden: boolean;
   /** The configured lines that decided it. A default has none. */
   readonly found: readonly PrintedLine[];
+  /** Without a `value`: the line whose secret would decide. */
+  readonly candidate?: PrintedLine;
 }
 
 export function* lineVerdicts(
@@ -103,7 +105,9 @@ function* verdicts(block: Block, rules: readonly Line[]): Steps<readonly Verdict
       isForbidden: block.isForbidden,
       found: lines,
     });
-    const doubts = tested.flatMap((each) => (each.matches === undefined ? verdict(shown(each.line), undefined) : []));
+    const doubts = tested
+      .filter((each) => each.matches === undefined)
+      .map(({ line }): Verdict => ({ ...verdict(shown(line), undefined), candidate: line }));
     const isImplicit =
       groupDefault(block.dialect, block.state, rule.text) ??
       (holdsByDefault || hasEveryNumber(block, present, rule) || isHiddenSetting(block, rule));

@@ -5,11 +5,12 @@
  *     noOther: ntp server *            ntp server 192.0.2.9    forbidden
  */
 import type { Dialect } from "../../codec/cli/dialect.ts";
-import type { PrintedLine } from "../../codec/cli/print-lines.ts";
+import { UNMATCHED } from "../../codec/cli/pattern.ts";
+import { type PrintedLine, linesIn } from "../../codec/cli/print-lines.ts";
 import { typedText } from "../../codec/cli/typed/typed-text.ts";
 import { grouped } from "../../model/grouped.ts";
 import type { Steps } from "../../model/steps.ts";
-import { type DataTree, nodeKey } from "../../model/tree.ts";
+import { type DataTree, childrenIn, nodeKey } from "../../model/tree.ts";
 import type { SecretTest } from "./default-communities.ts";
 import { type Verdict, lineVerdicts } from "./line-verdicts.ts";
 import type { LinesSubject } from "./subject.ts";
@@ -30,23 +31,41 @@ export function* ruleVerdicts(
   return having === undefined ? all : yield* inBlocksHaving(all, having, judge);
 }
 
-/** Leaves out the forbidden lines that are required, or that enclose a required one. */
+/** Leaves out the forbidden lines that are required, or that enclose a required one. One that may be required is unknown. */
 function withoutRequired(forbidden: readonly Verdict[], required: readonly Verdict[]): readonly Verdict[] {
   const allowed = new Set<string>();
-  for (const { above, found } of required) {
+  const doubtful = new Set<string>();
+  for (const { above, found, candidate } of required) {
+    if (candidate !== undefined) doubtful.add(placeOf([...above, candidate]));
     for (const line of found) allowed.add(placeOf([...above, line]));
     for (const depth of above.keys()) allowed.add(placeOf(above.slice(0, depth + 1)));
   }
-  return forbidden.filter(({ above, found: [line] }) => line === undefined || !allowed.has(placeOf([...above, line])));
+  return forbidden.flatMap((verdict) => {
+    const [line] = verdict.found;
+    if (line === undefined) return verdict;
+    const place = placeOf([...verdict.above, line]);
+    if (allowed.has(place)) return [];
+    return doubtful.has(place) ? { ...verdict, value: undefined } : verdict;
+  });
 }
 
 function placeOf(lines: readonly PrintedLine[]): string {
   return JSON.stringify(lines.map(({ group, node }) => [group, nodeKey(node)]));
 }
 
+/** The outermost block that a verdict is about, which may be its own line. Empty if there is none. */
+function blockOf({ above, found, isForbidden }: Verdict): string {
+  return (above[0] ?? (isForbidden ? found.find(isBlock) : undefined))?.text ?? "";
+}
+
+/** Without a pattern, only its inner lines show that a line is a block. */
+function isBlock({ pattern, node }: PrintedLine): boolean {
+  if (pattern.name === UNMATCHED) return linesIn(pattern, childrenIn(node)).length > 0;
+  return [...pattern.children.keys()].some((name) => name !== UNMATCHED);
+}
+
 /** A verdict outside any block stays. One is unknown if it is unknown whether its block has the lines. */
 function* inBlocksHaving(verdicts: readonly Verdict[], having: string, judge: Judge): Steps<readonly Verdict[]> {
-  const blockOf = ({ above }: Verdict): string => above[0]?.text ?? "";
   const blocks = new Set(verdicts.map(blockOf).filter((block) => block !== ""));
   const body = having.trimEnd().replaceAll(/^/gmu, " ");
   const text = Array.from(blocks, (block) => `${block}\n${body}\n`).join("");

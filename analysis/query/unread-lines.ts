@@ -9,7 +9,8 @@ import { type ExtraRead, isNeeded } from "../../codec/cli/extra-reads.ts";
 import { linesIn } from "../../codec/cli/print-lines.ts";
 import { localName } from "../../model/path.ts";
 import type { DataTree } from "../../model/tree.ts";
-import type { Gap, LinesSubject, SchemaPaths, Subject } from "./subject.ts";
+import { FORBIDDEN } from "./line-verdicts.ts";
+import type { Answer, Gap, LinesSubject, QueryNode, SchemaPaths, Subject } from "./subject.ts";
 
 /** Those that would run for this configuration. */
 export function neededReads(reads: readonly ExtraRead[], { schema, roots }: DataTree): readonly ExtraRead[] {
@@ -17,6 +18,24 @@ export function neededReads(reads: readonly ExtraRead[], { schema, roots }: Data
   if (dialect === undefined || reads.length === 0) return [];
   const texts = linesIn(dialect.root, roots).map(({ text }) => text);
   return reads.filter((each) => isNeeded(each, texts));
+}
+
+/** A line that was not read is neither missing nor absent. The nodes of a rule have the device's spelling of its lines. */
+export function withUnreadLines(
+  answer: Answer,
+  skipped: readonly ExtraRead[],
+  subject: Subject | LinesSubject,
+  paths: SchemaPaths,
+): Answer {
+  if (skipped.length === 0) return answer;
+  if (!("lines" in subject)) return { ...answer, gaps: [...answer.gaps, ...unreadLineGaps(skipped, subject, paths)] };
+  const gapsOf = (lines: string): readonly Gap[] => unreadLineGaps(skipped, { lines, forbidden: false }, paths);
+  const outermost = ({ path }: QueryNode): string => path.split(" > ")[0] ?? "";
+  const spelled = answer.nodes.map(outermost).join("\n");
+  const named = [...unreadLineGaps(skipped, subject, paths), ...gapsOf(spelled)];
+  const gaps = new Map(named.map((gap) => [gap.message, gap]));
+  const nodes = answer.nodes.filter((node) => node.value === FORBIDDEN || gapsOf(outermost(node)).length === 0);
+  return { ...answer, nodes, gaps: [...answer.gaps, ...gaps.values()] };
 }
 
 /** `paths` are those that the answer has consulted. */

@@ -20,7 +20,7 @@ import type {
   Unanswerable,
   LinesSubject,
 } from "../../analysis/query/subject.ts";
-import { unreadLineGaps } from "../../analysis/query/unread-lines.ts";
+import { withUnreadLines } from "../../analysis/query/unread-lines.ts";
 import { providerConfigs } from "../changes/resources/provider-configs.ts";
 import { deviceScope } from "../devices/import/device-scope.ts";
 import { skippedInDesired } from "../devices/skipped-reads.ts";
@@ -108,8 +108,8 @@ export async function* scanFleet(
           learned.set(reader, unionOf([learned.get(reader) ?? new Set(), answer.dependsOn]));
       }
       const skipped = await skippedInDesired(store, device.record, device.model, revision);
-      const unread = unreadLineGaps(skipped, subject, answer.dependsOn ?? reader.schemaPaths);
-      yield { device, isRead: true, ...answer, gaps: [...answer.gaps, ...unread] };
+      const consulted = answer.dependsOn ?? reader.schemaPaths;
+      yield { device, isRead: true, ...withUnreadLines(answer, skipped, subject, consulted) };
     }
     start += batch.length;
     const read = [...columns.values()].reduce((sum, items) => sum + items.length, 1);
@@ -140,8 +140,8 @@ async function readRunning(
     .filter(({ path }) => schemaPaths === "all" || schemaPaths.has(schemaPathOf(path)))
     .map((item) => ({ item, ...NO_HISTORY }));
   const answer = await inTurns(reader.read({ ...given, items, unmanaged: data.scope?.unmanaged }), afterPause);
-  const skipped = unreadLineGaps(data.skipped, subject, answer.dependsOn ?? schemaPaths);
-  return { device, isRead: true, ...answer, gaps: [...answer.gaps, ...data.gaps, ...skipped] };
+  const known = withUnreadLines(answer, data.skipped, subject, answer.dependsOn ?? schemaPaths);
+  return { device, isRead: true, ...known, gaps: [...known.gaps, ...data.gaps] };
 }
 
 type Items = Extract<DeviceData["items"], readonly unknown[]>;

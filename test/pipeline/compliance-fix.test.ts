@@ -278,6 +278,7 @@ test("a rule about lines whose read is skipped is unknown", async () => {
   await added("skip1", "snmp-server location a", "--provider-option skipReads=snmp-users");
   for (const [fields, code] of [
     [{ lines: "snmp-server user *", forbidden: true }, 1],
+    [{ lines: "snmp-server user noc *" }, 1],
     [{ path: "/snmp-server-user-v3", condition: "false" }, 1],
     [{ lines: "snmp-server location *" }, 0],
     [{ path: "/hostname", required: true }, 0],

@@ -56,6 +56,8 @@ test.for([
   [{ lines: "interface *\n shutdown", having: "shutdown\nswitchport mode trunk" }, []],
   [{ lines: "interface *\n shutdown", forbidden: true, having: "switchport mode trunk" }, []],
   [{ lines: "hostname *", having: "shutdown" }, ["hostname *"]],
+  [{ lines: "interface *", forbidden: true, having: "shutdown" }, ["interface Vlan10"]],
+  [{ lines: "snmp-server community *", forbidden: true, having: "shutdown" }, ["snmp-server community (secret) RO"]],
   [{ lines: "vlan 10", noOther: "vlan *" }, ["vlan 20"]],
   [{ lines: "interface Vlan10\n shutdown\ninterface Gig*", noOther: "interface *" }, ["interface Port-channel1"]],
   [
@@ -66,6 +68,13 @@ test.for([
   const items = itemsOf(ios.read(CONFIG)).map((item) => ({ item }));
   const { nodes, gaps } = withoutPauses(linesReader({ forbidden: false, ...subject }, ios).read({ items }));
   expect([nodes.flatMap(({ path, value }) => (value === true ? [] : path)), gaps]).toEqual([expected, []]);
+});
+
+test("a line that may be the required one is unknown, not forbidden by noOther", () => {
+  const subject = { lines: "snmp-server community word *", forbidden: false, noOther: "snmp-server community *" };
+  const items = itemsOf(ios.read(CONFIG)).map((item) => ({ item }));
+  const { nodes, gaps } = withoutPauses(linesReader(subject, ios).read({ items }));
+  expect([nodes, gaps.length]).toEqual([[], 2]);
 });
 
 test.for([
