@@ -2,7 +2,7 @@
 import { type InstancePath, formatInstancePath, listPath } from "../model/path.ts";
 import type { Schema } from "../model/schema.ts";
 import { parseCanonicalPath } from "../model/values/canonical-value.ts";
-import type { Finding } from "./finding.ts";
+import { type Finding, findingPaths, isUndecided } from "./finding.ts";
 import type { Operation } from "./operation.ts";
 import { PathIndex } from "../model/paths/path-index.ts";
 
@@ -11,6 +11,19 @@ export interface EarlierGoal {
   readonly since: number;
   /** What would bring the device back to it. */
   readonly operations: readonly Operation[];
+  /** Where the device differs from it without an operation, such as at a changed secret. */
+  readonly undecided?: readonly InstancePath[];
+}
+
+/** From the comparison of the device with the goal of that revision. */
+export function earlierGoal(
+  schema: Schema,
+  since: number,
+  { operations, findings }: { readonly operations: readonly Operation[]; readonly findings: readonly Finding[] },
+): EarlierGoal {
+  const paths = findings.filter(isUndecided).flatMap(findingPaths);
+  const parsed = paths.map((path) => parseCanonicalPath(schema, path));
+  return { since, operations, undecided: parsed.flatMap((each) => (each.kind === "ok" ? [each.value.path] : [])) };
 }
 
 /**
@@ -39,9 +52,10 @@ export function tellUndone(schema: Schema, findings: readonly Finding[], earlier
 }
 
 /** Has the device at and below a path just what the earlier goal says? A `placed` entry stands in a user's order. */
-function asBefore({ operations }: EarlierGoal): (path: InstancePath, placed: boolean) => boolean {
+function asBefore({ operations, undecided = [] }: EarlierGoal): (path: InstancePath, placed: boolean) => boolean {
   const differing = new PathIndex<"differs">();
   const disordered = new Set<string>();
+  for (const path of undecided) differing.add(path, "differs");
   for (const { op, path } of operations) {
     differing.add(path, "differs");
     if (op !== "replace") disordered.add(formatInstancePath(listPath(path)));

@@ -20,7 +20,7 @@ import { classifyOperations } from "../impact.ts";
 import { type Operation, impliedDeletes } from "../operation.ts";
 import type { Dependency } from "../order/dependencies.ts";
 import { orderOperations } from "../order/order.ts";
-import { tellRecorded, tellUndone } from "../recorded.ts";
+import { earlierGoal, tellRecorded, tellUndone } from "../recorded.ts";
 import { findingsNewTo, judgeChange, refusedBy, validationFindings } from "../validation-findings.ts";
 import { overlapsAny, sectionEffects } from "./effects.ts";
 import { managementOf } from "./management-access.ts";
@@ -148,7 +148,7 @@ function* attribute(planning: Planning, wanted: Comparison, ordered: Comparison)
   let { findings } = wanted;
   if (input.earlier !== undefined && (operations.length > 0 || findings.some(({ kind }) => kind === "drift"))) {
     const { since, goal } = input.earlier;
-    const earlier = { since, operations: compareGoal(managedPart(planning, goal()), observed, options).operations };
+    const earlier = earlierGoal(observed.schema, since, compareGoal(managedPart(planning, goal()), observed, options));
     operations = tellRecorded(operations, earlier);
     findings = tellUndone(observed.schema, findings, earlier);
   }

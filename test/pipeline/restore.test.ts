@@ -186,6 +186,17 @@ test("an enforce plan overwrites a secret only on new hardware that was imported
   expect(secretsOn(blank)).toEqual(["hash-rotated"]);
 });
 
+test("a secret that changed on the device is drift, not a change that was never sent", async () => {
+  const { edit } = await vendorDevice("j3", "junos", rootPassword("hash-a"));
+  await edit(`${rootPassword("hash-b")}set snmp contact noc`);
+  await cli.tenure("drift j3");
+  await cli.ok("device restore j3 --version 2 --record");
+  await edit(rootPassword("hash-c"));
+  const { code, text } = await cli.tenure("drift j3");
+  expect([code, text]).toEqual([3, expect.stringContaining("encrypted-password")]);
+  expect(text).not.toContain("never sent");
+});
+
 const srLinuxPassword = (hash) => `set / system aaa authentication user noc password ${hash}\n`;
 
 test.for([["junos", rootPassword], ...(process.env["TENURE_TEST_LONG"] ? [["srlinux", srLinuxPassword]] : [])])(
