@@ -67,7 +67,8 @@ async function firstObjections(attempt: Attempt): Promise<readonly Barred[]> {
 }
 
 function unasked({ input, plan }: Attempt): readonly Barred[] {
-  const reason = "Tenure reads it with a separate command, and deletes it only by name";
+  const reason =
+    "Tenure reads it with a separate command, and deletes it only by name: load its negation, such as `no vlan 20`";
   return Array.from(unaskedDeletes(input, plan.operations).keys(), ({ path }) => ({ path, reason }));
 }
 

@@ -75,7 +75,7 @@ function removal(
 ): Remedy {
   if (line === undefined) return { reason: "it holds by default, so there is no line to delete" };
   if (line.pattern.kind === "numbers" || /\S\*|\*\S/u.test(rule.text) || rule.body?.includes("*") === true)
-    return { reason: "the rule forbids only a part of the line" };
+    return { reason: "the rule forbids only a part of the line; load the right line, or require it in a rule" };
   const chain: Statement[] = [];
   for (const { node } of [...above, line]) {
     const block = chain.at(-1);

@@ -1,4 +1,4 @@
-/** The `error` violations that a revert may bring back: any after a partial plan, and after a fix those of its rule. */
+/** The revert of a partial plan or of a fix may bring back `error` violations. */
 import { PlanState } from "../../contract/plan-state.ts";
 import type { Submission } from "../../contract/workflows.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -18,7 +18,7 @@ export async function isExemptRevert(
   if (errors.length === 0) return false;
   const parts = await unlessPruned(planParts(store, reverted.plan));
   const edit = await submittedEdit(store, parts?.submission);
-  const fixedRule = edit?.kind === "fix" ? edit.rule : undefined;
+  if (edit?.kind === "fix") return true;
   const services = new Set(parts?.body?.services.map(({ name }) => name));
-  return errors.every(({ rule, device }) => rule === fixedRule || services.has(fixServiceName(rule, device)));
+  return errors.some(({ rule, device }) => services.has(fixServiceName(rule, device)));
 }

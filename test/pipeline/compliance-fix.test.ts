@@ -161,6 +161,7 @@ test("a fix negates a setting that cannot be deleted, and its revert also return
     "-ip http server",
     "-logging host 192.0.2.66",
   ]);
+  await putRule("web-off", { devices: "web1", lines: "no ip http server" });
   await cli.apply(`plan revert ${plan.plan}`);
   expect(sortedConfig(shell.device.running)).toEqual(before);
 });
