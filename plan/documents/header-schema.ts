@@ -4,6 +4,7 @@ import { complianceFindings } from "./compliance-findings.ts";
 import { putNotes } from "./difference.ts";
 import { anyJson, byName, count, described, digest, flag, marker, optional, text, texts } from "./fields.ts";
 import { fileEdits } from "./file-edits.ts";
+import { procedureTerms } from "./procedure-terms.ts";
 import { sourceChange } from "./source-change.ts";
 import { teamConsent } from "./team-consent.ts";
 
@@ -180,6 +181,7 @@ export const headerSchema = z.strictObject({
     testTerms,
     "A device test: the change is written up to twice and undone each time. Desired state does not change.",
   ),
+  procedure: optional(procedureTerms, "The steps of a procedure. The plan has no sections of its own then."),
   compliance: optional(complianceFindings, "The violations of compliance rules that the plan adds."),
   /** The reasons for `approval.teams`. */
   consent: optional(

@@ -98,8 +98,12 @@ export function headerDocument(header: PlanHeader): string {
  * ownership still asks.
  */
 export function needsApproval(header: PlanHeader, sections: readonly PlanSection[]): boolean {
-  const { revisionBody, changes = [] } = header;
-  return revisionBody !== undefined || changes.length > 0 || sections.some(({ operations }) => operations.length > 0);
+  const { revisionBody, procedure, changes = [] } = header;
+  return (
+    (revisionBody ?? procedure) !== undefined ||
+    changes.length > 0 ||
+    sections.some(({ operations }) => operations.length > 0)
+  );
 }
 
 function canonicalText(document: PlanHeader | PlanSection): string {

@@ -26,8 +26,7 @@ import {
 } from "./brief/adopted-services.ts";
 
 export function planTerms(header: PlanHeader): readonly string[] {
-  const { scope, approval } = header;
-  const author = approval.author === "may-approve" ? "" : ", not from its author";
+  const { scope } = header;
   return [
     header.test === undefined ? policyText(header) : testTermsText(header.test),
     ...rolloutLines(header.rollout),
@@ -35,9 +34,13 @@ export function planTerms(header: PlanHeader): readonly string[] {
     ...(header.includeDrift ? ["Also corrects all other drift on these devices."] : []),
     ...(header.allowUnrelated ? ["Applies even if unrelated configuration changes first."] : []),
     ...(header.agent === undefined ? [] : [`Proposed by agent ${header.agent}. Only a person can approve it.`]),
-    `Needs ${describeNeeds(approval)}${author} (policy ${approval.policy}).`,
-    ...consentTerms(header.consent),
+    ...approvalTerms(header),
   ];
+}
+
+export function approvalTerms({ approval, consent }: PlanHeader): readonly string[] {
+  const author = approval.author === "may-approve" ? "" : ", not from its author";
+  return [`Needs ${describeNeeds(approval)}${author} (policy ${approval.policy}).`, ...consentTerms(consent)];
 }
 
 function policyText({ scope, direction, policy, ownershipOnly, decommissioned }: PlanHeader): string {

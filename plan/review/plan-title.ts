@@ -19,7 +19,9 @@ export function defaultTitle({
   definitions = [],
   ownershipOnly,
   decommissioned,
+  procedure,
 }: PlanHeader): string {
+  if (procedure !== undefined) return `procedure ${procedure.name}`;
   if (scope.kind === "host") return `export the goal file of host ${scope.host}`;
   if (decommissioned !== undefined) return `decommission ${namesText(decommissioned)}`;
   if (direction !== "change") return direction === "accept" ? "accept drift" : "enforce desired state";

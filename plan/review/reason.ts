@@ -29,6 +29,7 @@ export const REASON_CODES = [
   "untested",
   "read-only",
   "held-change",
+  "reserved",
   "policy-unusable",
   "profile-unusable",
   "not-checked",
@@ -50,6 +51,8 @@ export const REASON_CODES = [
   "unfinished",
   "not-recorded",
   "test-undone",
+  "step-failed",
+  "check-failed",
   // Details of an error whose own code covers several causes.
   "invalid-time",
   "status-not-set",

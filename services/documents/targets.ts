@@ -68,11 +68,15 @@ export function deviceList(devices: z.output<typeof devicesSchema>): readonly st
   return [typeof devices.selector === "string" ? devices.selector : formatLabels(devices.selector)];
 }
 
-export function readTargets(document: PositionedValue, targets: z.output<typeof targetsSchema>): readonly Target[] {
+export function readTargets(
+  document: PositionedValue,
+  targets: z.output<typeof targetsSchema>,
+  field = "targets",
+): readonly Target[] {
   if (Array.isArray(targets))
-    return targets.map((name, index) => ({ name, position: positionAt(document, ["targets", index]) }));
+    return targets.map((name, index) => ({ name, position: positionAt(document, [field, index]) }));
   const name = typeof targets.selector === "string" ? targets.selector : formatLabels(targets.selector);
-  return [{ name, position: positionAt(document, ["targets", "selector"]) }];
+  return [{ name, position: positionAt(document, [field, "selector"]) }];
 }
 
 /** The document with each selector replaced by the devices that it matches, each device once. */

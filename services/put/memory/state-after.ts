@@ -27,7 +27,7 @@ export function stateAfter(state: DesiredState, body: RevisionBody): DesiredStat
   return { revision, devices, services: servicesAfter(state, body, revision), definitions };
 }
 
-function written(device: DesiredDevice, writes: DeviceWrites, revision: number): DesiredDevice {
+export function written(device: DesiredDevice, writes: DeviceWrites, revision: number): DesiredDevice {
   const items = new Map(device.items);
   for (const path of writes.remove) items.delete(path);
   for (const { item, setBy, retained } of writes.put) {
