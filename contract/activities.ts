@@ -7,6 +7,7 @@ import type { ObservationControl, DeviceReads } from "./activities/observation.t
 import type { PlanControl } from "./activities/plan.ts";
 import type { TransactionControl, DeviceWrites } from "./activities/transaction.ts";
 import type { ListActivities, RolloutActivities } from "./activities/fleet.ts";
+import type { ProcedureActivities } from "./activities/procedure.ts";
 import type { CalendarActivities } from "./activities/calendar.ts";
 
 export interface GraphActivities
@@ -15,6 +16,7 @@ export interface GraphActivities
     TransactionControl,
     PlanControl,
     CalendarActivities,
+    ProcedureActivities,
     ListActivities,
     RolloutActivities {}
 

@@ -42,6 +42,8 @@ export interface SubmissionDocument extends SubmissionOptions {
   readonly format: "tenure-submission/1";
   /** The digest that each instance's exported document must have. Without one, the instance must not exist. */
   readonly expect?: readonly { readonly service: string; readonly digest?: string | undefined }[] | undefined;
+  /** In a round of a procedure's `each`: the id of the only device that the put may change. */
+  readonly onlyDevice?: string | undefined;
   /** The version that the services of `refresh` move to. */
   readonly upgrade?: { readonly definition: string; readonly version: string } | undefined;
 }

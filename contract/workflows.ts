@@ -6,6 +6,7 @@ import type { TransactionTiming } from "./workflows/transaction.ts";
 import type { List } from "./list.ts";
 import type { RolloutRequest } from "../plan/rollout/rollout.ts";
 import type { TestTerms } from "../plan/device-test/terms.ts";
+import type { StepLink } from "../plan/procedure/steps.ts";
 import type { PutCommit } from "./commit.ts";
 import type { PlanReader } from "./plan-reader.ts";
 
@@ -26,6 +27,8 @@ export const WorkflowName = {
   readDevices: "readDevices",
   rollOut: "rollOut",
   runUpkeep: "runUpkeep",
+  previewProcedure: "previewProcedure",
+  runProcedure: "runProcedure",
 } as const;
 
 /** Workflow ids are made of business ids, so that the same submission cannot run twice. */
@@ -45,6 +48,8 @@ export const workflowId = {
   recoverTransaction: (transaction: string) => `recover/${transaction}`,
   readDevices: (kind: string, id: string) => `read/${kind}/${id}`,
   runUpkeep: (task: string) => `schedule/${task}`,
+  previewProcedure: (plan: string) => `preview/${plan}`,
+  runProcedure: (plan: string) => `procedure/${plan}`,
   rollOut: (attempt: string) => `rollout/${attempt}`,
 } as const;
 
@@ -104,6 +109,10 @@ export interface PlanOptions extends CheckOptions, PlanLabel, PlanReader {
   readonly agent?: string | undefined;
   /** Set: the plan is a device test. */
   readonly test?: TestTerms | undefined;
+  /** Set: the plan is the preview of a step. `base` is the digest of the preview before it, whose result it assumes. */
+  readonly preview?: { readonly base?: string | undefined } | undefined;
+  /** Set: the plan carries out a step of a running procedure. */
+  readonly step?: StepLink | undefined;
 }
 
 /** The earlier plan that a new one replaces or reverts. */
@@ -120,6 +129,8 @@ export interface PlanRetry {
   readonly id: string;
   readonly actor: string;
   readonly waitForDevicesMs: number | undefined;
+  /** A stopped procedure takes its way back. */
+  readonly back?: true | undefined;
 }
 
 export interface ChangeServiceInput {
@@ -169,6 +180,16 @@ export type PlanSource =
       readonly direction: "enforce" | "accept";
       readonly devices: List<string>;
       readonly paths: readonly string[];
+    }
+  | {
+      readonly kind: "procedure";
+      /** Digest of the ProcedureRequest. */
+      readonly request: string;
+      /** Those that are known before its steps are compiled. */
+      readonly devices: List<string>;
+      /** As in `ChangeServiceInput`. */
+      readonly scope?: readonly ScopedRole[] | undefined;
+      readonly maxDevices?: number | undefined;
     }
   /** The goal file (its digest) that a host is to have. The host fetches it: no device is read or written. */
   | { readonly kind: "host"; readonly host: string; readonly goal: string; readonly devices: readonly [] };

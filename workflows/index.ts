@@ -10,5 +10,7 @@ export { recoverTransaction } from "./transaction/recover-transaction.ts";
 export { saveDevice } from "./transaction/save-device.ts";
 export { readDevices } from "./read/read-devices.ts";
 export { rollOut } from "./rollout/roll-out.ts";
+export { previewProcedure } from "./procedure/preview-procedure.ts";
+export { runProcedure } from "./procedure/run-procedure.ts";
 export { watchDrift } from "./devices/watch-drift.ts";
 export { runUpkeep } from "./upkeep.ts";

@@ -24,6 +24,7 @@ import { decommissionSteps } from "../../server/devices/lifecycle/decommission.t
 import { limitingLostWorkers } from "../lost-workers.ts";
 import { withReadsEndingOnFullDisk } from "../../server/disk/new-work.ts";
 import { openingSteps } from "../../server/calendars/opening-steps.ts";
+import { procedureSteps } from "../../server/procedures/procedure-steps.ts";
 
 const runtime: StepRuntime = {
   activityId: () => Context.current().info.activityId,
@@ -48,6 +49,7 @@ export function createGraphActivities(context: ServerContext): GraphActivities {
     ...revisionSteps(context),
     ...listSteps(context.store),
     ...openingSteps(context.store),
+    ...procedureSteps(context),
 
     /** The workflow polls through Temporal's retries. */
     async requireUnpaused(planned) {

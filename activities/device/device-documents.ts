@@ -18,7 +18,7 @@ import { type DeviceProfile, isSecretLeaf } from "../../plan/device/device-profi
 import { type ServerClient, ServerError } from "../../runtime/api/server-client.ts";
 import { IDENTITY_KEY, type IdentityKey, type SecretBox } from "../../runtime/secrets/secrets.ts";
 import { type DeviceKnowledge, readKnowledge } from "../../graph/documents/device-knowledge.ts";
-import { SchemaCache, canonicalText } from "../../graph/documents/typed-documents.ts";
+import { SchemaCache, canonicalText, readObservation } from "../../graph/documents/typed-documents.ts";
 import { fingerprintTree, sealTree } from "../../server/secrets/encrypt-tree.ts";
 import { refusedUntil } from "../../server/refused-error.ts";
 import type { SectionBase } from "../../server/transactions/section-base.ts";
@@ -128,6 +128,15 @@ export class DeviceDocuments {
     const treeOf = (): DataTree =>
       isExact ? treeOfContent(tree.schema, text, { digest: content, similar: tree }) : tree;
     return { ...stored, treeOf, read };
+  }
+
+  /** The read with other content, for the preview of a step. It is neither remembered nor a version. */
+  async assume(observed: KeptObservation, content: string): Promise<KeptObservation> {
+    const document = await readObservation((digest) => this.get(digest), observed.observation);
+    const observation = await this.put(canonicalText({ ...document, content }));
+    const similar = observed.treeOf();
+    const tree = treeOfContent(similar.schema, await this.get(content), { digest: content, similar });
+    return { ...observed, observation, content, treeOf: () => tree };
   }
 
   /** `keep` for a read that is known to have this stored content. */

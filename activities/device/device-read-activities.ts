@@ -89,9 +89,11 @@ export function createDeviceReadActivities(services: DeviceReadOptions): DeviceR
     planDevice: (wish) =>
       withSession(wish.target.device, async (session) => {
         const { device } = wish.target;
-        const observed = await recorded(device, "plan", () =>
+        const read = await recorded(device, "plan", () =>
           documents.observe(device, session.connection, session.knowledge),
         );
+        const { assumed } = wish.target;
+        const observed = assumed === undefined ? read : await documents.assume(read, assumed);
         return section(session, { ...wish, purpose: "plan", observed });
       }),
 

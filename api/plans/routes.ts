@@ -21,6 +21,8 @@ import { liftHold } from "../../server/plans/holds/holds.ts";
 import type { CiService } from "../../server/ci/ci-service.ts";
 import { inStatedWindow } from "../../server/ci/terms/stated-window.ts";
 import { grantException } from "../../server/calendars/exceptions.ts";
+import { continueProcedure } from "../../server/procedures/continue-procedure.ts";
+import { submitProcedure } from "../../server/procedures/start-procedure.ts";
 
 export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci: CiService): void {
   const { store } = context;
@@ -52,6 +54,10 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
   );
 
   route(app, "POST /v1/plans", ({ body, actor }) => startDriftPlan(context, body, actor));
+  route(app, "POST /v1/procedures", ({ body, actor }) => submitProcedure(context, body, actor));
+  route(app, "POST /v1/plans/:plan/continue", ({ params, body, actor }) =>
+    continueProcedure(context, params.plan, { actor, back: body.back === true || undefined }),
+  );
   route(app, "POST /v1/plans/:plan/refresh", ({ params, body, actor, request }) =>
     refreshPlan(context, params.plan, body, { actor, caller: callerOf(request) }),
   );

@@ -43,6 +43,8 @@ export interface PlanTarget {
   readonly checks?: string;
   /** Reference to the credentials that the device accepts after the change. */
   readonly nextCredentials?: string;
+  /** In the preview of a step: the digest of the running configuration that the earlier steps will leave. */
+  readonly assumed?: string;
   /** Set if the plan restores a whole configuration. */
   readonly restores?: Restore;
 }

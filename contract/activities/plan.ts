@@ -21,6 +21,8 @@ export interface ProposalRequest {
   readonly scope?: readonly ScopedRole[] | undefined;
   /** Devices that could not be read. They get no repair. */
   readonly unread?: PlannedDevices["unreachable"];
+  /** As in the options of a step's preview. */
+  readonly base?: string | undefined;
 }
 
 export interface CompiledProposal {
@@ -65,6 +67,8 @@ export interface StoredPlan {
   /** These two are for Temporal's UI. Histories of release 0.11.3 and earlier lack them. */
   readonly caption?: PlanCaption;
   readonly devices?: number;
+  /** Of a step's preview: the digest by which later previews assume its result. */
+  readonly preview?: string;
 }
 
 export type ExportVerdict =

@@ -94,7 +94,10 @@ function planEvent(entry: PlanEntry): AuditEvent {
       ...sourceOf(entry),
     };
   const { author: actor, agent, plan: subject, digest } = entry.plan;
-  return { action: entry.state === PlanState.applied ? "plan.empty" : action, result, actor, agent, subject, digest };
+  const created = { result, actor, agent, subject, digest } as const;
+  if (entry.state === PlanState.applied) return { action: "plan.empty", ...created };
+  // A step gets the approvals of its procedure. If it does not, `plan.spoiled` follows.
+  return { action: entry.plan.step === undefined ? action : "plan.step", ...created };
 }
 
 function windowCode(reasons: readonly Reason[] = []): Pick<AuditEvent, "code"> {

@@ -1,6 +1,7 @@
 /** Journal records of plans and their approvals. */
 import type { PlanDirection, PlanState, TransactionPolicy } from "../../contract/plan-state.ts";
 import type { ApprovalRequirement } from "../../plan/documents/plan-document.ts";
+import type { StepLink } from "../../plan/procedure/steps.ts";
 import type { Digest } from "../canonical-json.ts";
 import type { DecisionSource } from "../../contract/decision-source.ts";
 import type { Reason } from "../../plan/review/reason.ts";
@@ -31,6 +32,10 @@ export interface PlanRecord {
   readonly isAutomatic?: true | undefined;
   /** The id of the one device that gets the committed change of that plan. */
   readonly lateDevice?: string | undefined;
+  /** It sends nothing itself: each of its steps gets a plan of its own. */
+  readonly isProcedure?: true | undefined;
+  /** It carries out a step of a procedure. */
+  readonly step?: StepLink | undefined;
 }
 
 export type PlanEntry =

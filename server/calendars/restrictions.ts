@@ -3,6 +3,7 @@ import type { Restriction } from "../../analysis/calendars/open-times.ts";
 import { appliesTo } from "../../analysis/compliance/evaluate-rule.ts";
 import type { ConditionEntry } from "../../graph/journal/record.ts";
 import type { GraphStore } from "../../graph/store.ts";
+import type { StepLink } from "../../plan/procedure/steps.ts";
 import { type StoredCalendar, storedCalendars } from "./stored-calendars.ts";
 
 export const EXCEPTION = "CalendarException";
@@ -31,8 +32,13 @@ export async function restrictedDevices(
   ids: readonly string[],
 ): Promise<readonly RestrictedDevice[]> {
   const calendars = await storedCalendars(store);
-  if (calendars.length === 0 || (await store.plan(plan))?.plan.direction === "accept") return [];
-  const all = await Promise.all(calendars.map((calendar) => restrictionOf(store, plan, calendar)));
+  const { direction, step } = (calendars.length === 0 ? undefined : await store.plan(plan))?.plan ?? {};
+  if (calendars.length === 0 || direction === "accept") return [];
+  const all = await Promise.all(
+    calendars.map((calendar) =>
+      step ? stepRestriction(store, plan, step, calendar) : restrictionOf(store, plan, calendar),
+    ),
+  );
   const devices: RestrictedDevice[] = [];
   for (const id of ids) {
     const { name = id, labels } = (await store.device(id)) ?? {};
@@ -44,6 +50,18 @@ export async function restrictedDevices(
 /** Each once. */
 export function restrictionsOf(devices: readonly RestrictedDevice[]): readonly PlanRestriction[] {
   return [...new Set(devices.flatMap(({ restrictions }) => restrictions))];
+}
+
+/** A step also has the exception of its procedure. A revert is an undo, which no calendar stops until its deadline. */
+async function stepRestriction(
+  store: GraphStore,
+  plan: string,
+  { procedure, undoUntil = 0 }: StepLink,
+  calendar: StoredCalendar,
+): Promise<PlanRestriction> {
+  const both = await Promise.all([plan, procedure].map((each) => restrictionOf(store, each, calendar)));
+  const exemptUntil = Math.max(undoUntil, ...both.map((each) => each.exemptUntil ?? 0));
+  return exemptUntil === 0 ? { calendar } : { calendar, exemptUntil };
 }
 
 /** An exception ends early if the calendar no longer names the group that granted it. */

@@ -65,7 +65,7 @@ export async function writtenDevices(
   const ids = sections
     .filter(({ device, operations }) => operations > 0 && (chosen?.has(device) ?? !applied.has(device)))
     .map(({ device }) => device);
-  return restrictedDevices(store, plan.plan, ids);
+  return restrictedDevices(store, plan.plan, [...new Set(ids)]);
 }
 
 function inBatches(

@@ -34,7 +34,7 @@ export async function unsentChanges(
 }
 
 /** Those of per-device plans that have not reached it, and those that were only recorded. Oldest first. */
-async function unsentRevisions(store: GraphStore, id: string): Promise<readonly number[]> {
+export async function unsentRevisions(store: GraphStore, id: string): Promise<readonly number[]> {
   const seen = (await seenRevision(store, id)) ?? 0;
   if (seen >= (await store.newestRevision({ kind: "device", id }))) return [];
   const found: number[] = [];
@@ -59,6 +59,7 @@ export async function concurrentChanges(
   if (device === undefined) return [];
   const changes: OwnChange[] = [];
   for (const view of await store.plans([PlanState.applying])) {
+    if (view.plan.isProcedure) continue;
     if (view.plan.direction !== "change" || (await committedRevision(store, view)) !== undefined) continue;
     const [planned] = entriesFor((await planContents(store, view.plan)).sections, [device.id]);
     if (planned === undefined || planned.operations === 0) continue;

@@ -38,18 +38,30 @@ import { hiddenParameters } from "../services/hidden-parameters.ts";
 import { compileSeparately } from "../commits/separate/compile-separately.ts";
 import type { JudgedSubmission } from "../commits/separate/needs-held.ts";
 import type { DocumentScope } from "../commits/separate/separate-commits.ts";
+import { updateDialect } from "../dialects/update-dialect.ts";
+import { assumedContext } from "../procedures/preview/assumed-context.ts";
+import { assumedConfiguration } from "../procedures/preview/preview-chain.ts";
+import { refuseOtherDevices } from "../procedures/round-put.ts";
 
 /** More than a search attribute holds. */
 const MAX_NAMED_SERVICES = 400;
 
-export function proposalSteps(context: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
+export function proposalSteps(server: ServerContext): Pick<GraphActivities, "compileProposal" | "planTarget"> {
   return {
     async compileProposal(request) {
       const { submission } = request;
+      const context = await assumedContext(server, request.base);
       const compiled = await compileSeparately(context, submission, (scope) => admitted(context, request, scope));
       return storeProposal(context, submission, compiled);
     },
-    planTarget: (request) => planTarget(context, request),
+    async planTarget(request) {
+      const base = request.options?.preview?.base;
+      if (base === undefined) return planTarget(server, request);
+      await updateDialect(server, request.device);
+      const target = await planTarget(await assumedContext(server, base), request);
+      const assumed = await assumedConfiguration(server, base, request.device);
+      return assumed === undefined ? target : { ...target, assumed };
+    },
   };
 }
 
@@ -101,6 +113,7 @@ async function compile(
         throw new RefusedError(`${silent.name}: ${silent.message}`, [], FailureType.unreachable, {
           remedy: silent.remedy,
         });
+      refuseOtherDevices(compiled, document.onlyDevice);
       await refuseDesiredChanges(context, compiled, submission.adopt === true);
       return withNotices(compiled, await differingHoldWarnings(context, submission, request));
     }

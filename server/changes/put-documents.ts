@@ -37,6 +37,7 @@ import type { DocumentTerms } from "./newer-puts/comparison.ts";
 import { type NewerPuts, keepNewerPuts } from "./newer-puts/keep-newer.ts";
 import { missingFiles } from "./newer-puts/missing-files.ts";
 import type { DocumentScope } from "../commits/separate/separate-commits.ts";
+import { roundInstances } from "../procedures/round-put.ts";
 
 export interface PutDocuments extends DocumentSources, PutRequest {
   readonly submission: SubmissionDocument;
@@ -62,9 +63,9 @@ export async function readDocuments(
   const sources = { history, caches: context.caches, store, present };
   await refuseUnexpected(submission, sources);
   const files = await parseDocuments(submission, sources);
-  const all = files.instances;
-  const isDirectory = submission.directories !== undefined || submission.repair !== undefined;
   const services = new Map((await store.services()).map((each) => [each.name, each]));
+  const all = roundInstances(files.instances, submission.onlyDevice, services, present.inventory);
+  const isDirectory = submission.directories !== undefined || submission.repair !== undefined;
   const live = isDirectory ? await withoutDecommissioned(history, all, services) : { instances: all, warnings: [] };
   const { documentScope = () => true } = terms;
   const isOwn = ({ name }: { readonly name: string }): boolean => documentScope("services", name);

@@ -32,6 +32,9 @@ export async function handOverPlan(context: RequestContext, view: PlanView, acce
   };
   const isApplying = view.state === PlanState.applying;
   if (direction === "export") return enter(isApplying ? PlanState.failed : PlanState.withdrawn);
+  // Its steps are plans of their own.
+  if (view.plan.isProcedure)
+    return enter(isApplying ? (await journalledEnd(store, view, PlanState.failed)).state : PlanState.withdrawn);
   const { sections, options } = await contentsOf(context, contents);
   const { policy, test } = options;
   const isPerDevice = policy === "per-device";

@@ -73,7 +73,11 @@ export async function hasStarted(store: GraphStore, temporal: TemporalPort, view
   const isPerDevice = policy === "per-device" && direction !== "export";
   const devices = isPerDevice ? (await planContents(store, view.plan)).sections : [];
   const transactions = [plan, `${plan}/rollback`, ...devices.map(({ device }) => `${plan}/${device}`)];
-  for (const id of [workflowId.rollOut(plan), ...transactions.map(workflowId.applyTransaction)])
+  for (const id of [
+    workflowId.rollOut(plan),
+    workflowId.runProcedure(plan),
+    ...transactions.map(workflowId.applyTransaction),
+  ])
     if ((await temporal.state(id)) !== undefined) return true;
   return false;
 }

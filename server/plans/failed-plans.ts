@@ -40,8 +40,9 @@ export async function failedPlans(
     return !isOvertaken && Date.now() - ended < SHOWN_MS;
   }
   const found: PlanView[] = [];
+  // A procedure stands for its steps.
   for (const view of await candidates(context, origins))
-    if (FAILED.has(view.state) && (await isUnresolved(view))) found.push(view);
+    if (FAILED.has(view.state) && view.plan.step === undefined && (await isUnresolved(view))) found.push(view);
   return found;
 }
 

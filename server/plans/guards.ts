@@ -44,6 +44,8 @@ import { commandStaleness } from "./staleness/changed-commands.ts";
 import { refuseIneffectiveRevert } from "./holds/contradicted-holds.ts";
 import { refuseWithoutSpace, spaceReasons } from "../disk/new-work.ts";
 import { closedAtFence, closedInPreflight } from "../calendars/calendar-guard.ts";
+import { reservedReasons } from "../procedures/run/reservations.ts";
+import { refuseUnsafeStep } from "../procedures/run/step-guard.ts";
 
 type Reasons = Promise<readonly Reason[]>;
 
@@ -144,6 +146,16 @@ const GUARDS: Readonly<Record<string, Guard>> = {
   holds: { refusePlanned: refuseIneffectiveRevert, blockedBy: heldChanges },
   // Each approval, `plan apply` and retry asks too, with `startVerdict`.
   calendars: { blockedBy: ({ store }, pending) => closedInPreflight(store, pending), stopsWrite: closedAtFence },
+  // An approval that would start a plan asks too, with `reservedAtStart`.
+  procedures: {
+    refusePlanned: ({ store }, planned) => refuseUnsafeStep(store, planned),
+    blockedBy: (context, { plan, writes }) =>
+      reservedReasons(
+        context,
+        plan,
+        writes.map(({ device }) => device),
+      ),
+  },
   quarantine: { blockedBy: ({ store }, { devices }) => quarantineReasons(store, devices) },
   pauses: {
     refuse: async ({ store }, { proposal }) => {

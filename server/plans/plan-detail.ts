@@ -30,6 +30,7 @@ import { devicesCatchingUp } from "./carry/change-status.ts";
 import { isPlannedAgain } from "./carry/stale-changes.ts";
 import { markOf } from "./carry/plan-marks.ts";
 import { calendarFacts } from "../calendars/schedule-views.ts";
+import { procedureStatus } from "../procedures/procedure-status.ts";
 
 /** A plan as lists show it. */
 export async function planLine(context: RequestContext, view: PlanView): Promise<PlanSummary> {
@@ -60,7 +61,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const { store } = context;
   const { plan, digest } = view.plan;
   const { sections, allowUnrelated, test, decommissioned, compliance, consent } = await readHeader(store, digest);
-  const offersUnrelated = !allowUnrelated && test === undefined && decommissioned === undefined;
+  const offersUnrelated = !allowUnrelated && (test ?? decommissioned ?? view.plan.isProcedure) === undefined;
   const line = await planLine(context, view);
   const commit = await planCommit(store, view.plan);
   const contents = view.plan.direction === "export" ? undefined : await unlessPruned(planContents(store, view.plan));
@@ -69,9 +70,10 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const [at, until] = [window.at, window.until].map((time) =>
     time === undefined ? undefined : new Date(time).toISOString(),
   );
+  const stepSections = contents?.sections.map(({ section }) => section) ?? [];
   const blockedBy = isUndecided(view) ? await planBlockers(context, view).catch(notChecked) : [];
   const { risks, cautions, weakTransports } = isUndecided(view)
-    ? await remarksOn(context, view, Object.values(sections), blockedBy)
+    ? await remarksOn(context, view, view.plan.isProcedure ? stepSections : Object.values(sections), blockedBy)
     : { risks: [], cautions: [], weakTransports: [] };
   const late = [...(await devicesCatchingUp(store, view)).values()];
   if (isUndecided(view) && isLarge(view.plan)) await reviewOf(context, digest);
@@ -99,6 +101,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     outcomes,
     window: (at ?? until) === undefined ? undefined : { at, until },
     ...(await unlessPruned(calendarFacts(store, view))),
+    procedure: await unlessPruned(procedureStatus(store, view)),
     lateDevices: late.length === 0 ? undefined : late,
     next: line.isPlannedAgain ? undefined : await nextCommands(store, view, { ...line, outcomes, offersUnrelated }),
   };
@@ -139,7 +142,7 @@ async function remarksOn(
     // Only accepting drift discards a change. Another plan replaces it, and its review says so.
     risks: planRemarks(plan.direction === "change" ? sections.map((each) => ({ ...each, undone: 0 })) : sections),
     cautions: [
-      ...(plan.isAutomatic ? [(await markOf(store, plan.plan, "Spoiled")) ?? []].flat() : []),
+      ...((plan.isAutomatic ?? plan.step) ? [(await markOf(store, plan.plan, "Spoiled")) ?? []].flat() : []),
       ...((await unlessPruned(lapsedExceptionWarnings(store, view))) ?? []),
       ...noteWarnings(parts?.notes),
       ...overrides.map(

@@ -26,7 +26,7 @@ export async function planForWorkflow(
   return {
     digest,
     operations,
-    nothingToDo: operations === 0 && body === undefined,
+    nothingToDo: operations === 0 && body === undefined && plan.isProcedure !== true,
     unreachable,
     ...(await shownFacts(context, plan)),
     ...(several ? { approvals: describeNeeds(approval) } : {}),

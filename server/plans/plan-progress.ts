@@ -12,14 +12,18 @@ import { namesText } from "../../plan/text/value-text.ts";
 import type { RolloutProgress } from "../../contract/workflows/fleet.ts";
 import { countsText } from "../../plan/rollout/rollout-text.ts";
 import { temporalWait } from "../system/temporal-outage.ts";
+import { runStatus } from "../procedures/procedure-status.ts";
+import { presentPlan, readRun } from "../procedures/run/procedure-run.ts";
 
 /** Phases come from the running transactions. */
-export async function progressOf({ store, temporal }: RequestContext, view: PlanView): Promise<PlanProgressView> {
+export async function progressOf(context: RequestContext, view: PlanView): Promise<PlanProgressView> {
+  const { store, temporal } = context;
   const { plan } = view.plan;
   if (FINAL_PLAN_STATES.has(view.state))
     return { plan, state: view.state, waitingFor: undefined, devices: [], retrying: [] };
   const outage = await temporalWait({ store, temporal }, plan);
   if (outage !== undefined) return { plan, state: view.state, waitingFor: outage, devices: [], retrying: [] };
+  if (view.plan.isProcedure && view.state === PlanState.applying) return procedureProgress(context, view);
   const progress = (await temporal.query({ id: workflowId.planAndApply(plan), name: Message.progress })) as
     | PlanProgress
     | undefined;
@@ -60,6 +64,20 @@ export async function progressOf({ store, temporal }: RequestContext, view: Plan
   };
 }
 
+/** The devices are those of the step that is being applied. */
+async function procedureProgress(context: RequestContext, view: PlanView): Promise<PlanProgressView> {
+  const { plan } = view.plan;
+  const run = await readRun(context.store, view);
+  if (run === undefined) return { plan, state: view.state, waitingFor: "its first step", devices: [], retrying: [] };
+  const procedure = await runStatus(context.store, run);
+  const step = presentPlan(run);
+  const { devices, retrying } =
+    step?.state === PlanState.applying
+      ? await progressOf(context, step)
+      : { devices: [], retrying: await context.temporal.retrying(workflowId.runProcedure(plan)) };
+  return { plan, state: view.state, waitingFor: procedure.activity, devices, retrying, procedure };
+}
+
 /** For a workflow that does not reply in time, as after a restart. */
 function storedWait({ state, plan }: PlanView): Pick<PlanProgress, "waitingFor"> {
   return {
@@ -68,7 +86,9 @@ function storedWait({ state, plan }: PlanView): Pick<PlanProgress, "waitingFor">
 }
 
 /** The progress of a running plan in one line. */
-export function progressText({ devices, retrying, waitingFor, counts }: PlanProgressView): string | undefined {
+export function progressText(progress: PlanProgressView): string | undefined {
+  const { devices, retrying, waitingFor, counts, procedure } = progress;
+  if (procedure !== undefined) return waitingFor;
   if (counts !== undefined)
     return waitingFor === undefined ? countsText(counts) : `${waitingFor} (${countsText(counts)})`;
   const active = devices.filter(({ phase }) => phase !== "done" && phase !== "waiting");

@@ -15,6 +15,8 @@ import type { CacheKind } from "../caches.ts";
 import { briefReview } from "../../plan/review/brief/brief-review.ts";
 import { runJob } from "./large/run-job.ts";
 import { breathe } from "../../runtime/in-turns.ts";
+import type { PlanHeader } from "../../plan/documents/plan-document.ts";
+import { previewDigests } from "../../plan/procedure/steps.ts";
 
 interface Form extends Pick<PlanReview, "terms" | "blocks" | "foldedWarnings"> {
   readonly rows: readonly ReviewRow[];
@@ -89,18 +91,21 @@ async function ordersOf(context: ServerContext, sections: readonly SectionLists[
 
 async function prepare(context: ServerContext, digest: string): Promise<PreparedReview> {
   const header = await readHeader(context.store, digest);
-  const sections: Uint8Array[] = [];
+  const previews = new Map<string, PlanHeader>();
+  for (const each of header.procedure ? previewDigests(header.procedure) : [])
+    previews.set(each, await readHeader(context.store, each));
+  const sections = new Map<string, Uint8Array>();
   const used: SectionLists[] = [];
-  for (const each of Object.values(header.sections)) {
+  for (const each of [header, ...previews.values()].flatMap((own) => Object.values(own.sections))) {
     const bytes = await context.store.documents.get(each);
     const { section, lists } = await checkedSection({ digest: each, bytes });
-    sections.push(bytes);
+    sections.set(each, bytes);
     used.push({ moduleSet: section.moduleSet, lists });
     await breathe();
   }
   const orders = await ordersOf(context, used);
-  const size = sections.reduce((sum, { length }) => sum + length, 0);
-  const review = await runJob("reviewSections", { header, sections, orders }, size);
+  const size = [...sections.values()].reduce((sum, { length }) => sum + length, 0);
+  const review = await runJob("reviewSections", { header, previews, sections, orders }, size);
   const full = formOf(review);
   await breathe();
   return { ...review, orders, forms: { full, brief: formOf(briefReview(review)) } };

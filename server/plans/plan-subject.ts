@@ -13,6 +13,7 @@ import { readHeader, readSection } from "./plan-document.ts";
 import type { CacheContext, CacheKind } from "../caches.ts";
 import type { PutCommit } from "../../contract/commit.ts";
 import { commitOf } from "../commits/origins.ts";
+import { changeSteps } from "../../plan/procedure/steps.ts";
 
 export interface PlanSubject {
   readonly title: string;
@@ -47,17 +48,30 @@ export function storedSubject({ store, caches }: CacheContext, plan: PlanRecord)
 async function readSubject(store: GraphStore, plan: PlanRecord): Promise<PlanSubject> {
   const header = await readHeader(store, plan.digest);
   const { options, submission, notes } = plan.direction === "export" ? {} : await planContents(store, plan);
+  const headers = await changeHeaders(store, header);
+  const devices = headers.flatMap((each) => [
+    ...Object.keys(each.sections),
+    ...(each.unread ?? []),
+    ...(each.decommissioned ?? []),
+  ]);
+  const services = headers.flatMap((each) => [...(each.instances ?? []), ...(each.affected ?? [])]);
   return {
     title:
       options?.title ?? (await submissionTitle(store, header, submission)) ?? defaultTitle({ ...header, ...notes }),
     comment: options?.comment,
     commit: commitOf(submission),
     requestedBy: await requesterOf(store, plan),
-    devices: [...Object.keys(header.sections), ...(header.unread ?? []), ...(header.decommissioned ?? [])].sort(
-      compareNames,
-    ),
-    services: [...new Set([...(header.instances ?? []), ...(header.affected ?? [])].map(({ service }) => service))],
+    devices: [...new Set(devices)].sort(compareNames),
+    services: [...new Set(services.map(({ service }) => service))],
   };
+}
+
+/** The header itself, or those of the steps of a procedure. */
+async function changeHeaders(store: GraphStore, header: PlanHeader): Promise<readonly PlanHeader[]> {
+  if (header.procedure === undefined) return [header];
+  const headers: PlanHeader[] = [];
+  for (const { plan } of changeSteps(header.procedure)) headers.push(await readHeader(store, plan));
+  return headers;
 }
 
 /** The plan of a late device has no commit. It sends the change of the plan that it follows. */

@@ -35,6 +35,8 @@ export async function planSummary(context: CacheContext, view: PlanView): Promis
     proposal: plan.proposal,
     follows: plan.follows,
     followsAs: plan.followsAs,
+    isProcedure: plan.isProcedure,
+    stepOf: plan.step?.procedure,
     ...(await presentReasons(store, view)),
     revision: latest.revision,
     waitsFor: await waitsFor(store, view),

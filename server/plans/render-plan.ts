@@ -17,6 +17,8 @@ import type { DeviceLines } from "../../plan/review/plan-markdown.ts";
 import { breathe } from "../../runtime/in-turns.ts";
 import { findDevice } from "../devices/find-device.ts";
 import { parseSectionDocument } from "../../plan/documents/read-document.ts";
+import type { ProcedureTerms } from "../../plan/documents/procedure-terms.ts";
+import { stepText } from "../../plan/procedure/steps.ts";
 
 const FORMS = [...PROTOCOL_FORMS, "undo"] as const;
 
@@ -36,12 +38,31 @@ export async function renderPlan(
   const form = FORMS.find((each) => each === protocol);
   if (form === undefined)
     throw notFound("unknown-form", `unknown format ${protocol}; expected one of ${FORMS.join(", ")}`);
-  const { scope, sections } = await readHeader(store, view.plan.digest);
+  const { scope, sections, procedure } = await readHeader(store, view.plan.digest);
   if (scope.kind === "host")
     throw badRequest(`plan ${plan} exports a goal file for host ${scope.host} and has no protocol request`);
+  if (procedure !== undefined) return renderSteps(context, procedure, form, plan);
   return Promise.all(
     Object.values(sections).map(async (digest) => renderSection(context, await readSection(store, digest), form, plan)),
   );
+}
+
+/** Each is named by its step and device. */
+async function renderSteps(
+  context: Sources,
+  { rounds }: ProcedureTerms,
+  form: Form,
+  plan: string,
+): Promise<readonly DeviceRequests[]> {
+  const rendered: DeviceRequests[] = [];
+  for (const [index, step] of rounds.flatMap(({ steps }) => [...steps.entries()])) {
+    if (step.kind !== "change") continue;
+    for (const digest of Object.values((await readHeader(context.store, step.plan)).sections)) {
+      const requests = await renderSection(context, await readSection(context.store, digest), form, plan);
+      rendered.push({ ...requests, name: stepText(index, step, requests.name) });
+    }
+  }
+  return rendered;
 }
 
 /** The commands that would correct the drift that a check found. */

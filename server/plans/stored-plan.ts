@@ -11,9 +11,12 @@ import type { PutCommit } from "../../contract/commit.ts";
 import type { HeaderNotes } from "../../plan/documents/early-format.ts";
 
 /** The request and its sections. The plan's digest does not cover them. */
-export interface PlanContents
-  extends Pick<StorePlanRequest, "sections" | "unreachable" | "paths" | "options" | "submission"> {
+export interface PlanContents extends Pick<StorePlanRequest, "unreachable" | "paths" | "options" | "submission"> {
   readonly format: "tenure-plan-contents/1";
+  /** A procedure has those of all its steps, so a device may have several. `isTemporary`: of a drain or its revert. */
+  readonly sections: readonly (StorePlanRequest["sections"][number] & { readonly isTemporary?: true })[];
+  /** Of a procedure: the digest of its ProcedureRequest. */
+  readonly request?: string;
   /** Present if the header has the early format, which lacks them. */
   readonly notes?: HeaderNotes;
 }

@@ -8,6 +8,7 @@ import type { GraphStore } from "../../graph/store.ts";
 import { committedRevision, planContents } from "../plans/stored-plan.ts";
 import { followsEvent } from "../../graph/clock/event-order.ts";
 import { changedAt } from "../../graph/plans/plan-view.ts";
+import { hasChangedNetwork, readRun } from "../procedures/run/procedure-run.ts";
 
 /** Needs: the transaction is concluded and its parent workflow is closed. */
 export async function endPlanAfter(store: GraphStore, record: TransactionRecord): Promise<void> {
@@ -40,6 +41,10 @@ export async function journalledEnd(
   view: PlanView,
   unchanged: PartResult,
 ): Promise<{ readonly state: PlanState; readonly revision: number | undefined }> {
+  if (view.plan.isProcedure) {
+    const run = await readRun(store, view);
+    return { state: run !== undefined && hasChangedNetwork(run) ? PlanState.partial : unchanged, revision: undefined };
+  }
   const { sections, unreachable, options } = await planContents(store, view.plan);
   const revision = await committedRevision(store, view);
   const results = (await store.outcomes(view.plan.plan)).map(({ outcome }): PartResult => {

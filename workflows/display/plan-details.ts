@@ -43,13 +43,14 @@ export function captionOf({ stored, input }: Pick<ShownPlan, "stored" | "input">
 export function planDetails(plan: ShownPlan, waitingFor: string | undefined): string {
   const { input, state, child, reason } = plan;
   const paragraphs = [heading(`Plan ${input.plan}`, captionOf(plan)), `State: **${state}** (${extentText(plan)})`];
-  if (input.retry !== undefined)
+  if (input.retry !== undefined && input.source.kind !== "procedure")
     paragraphs.push(`Retried by ${plain(input.retry.actor)} on ${counted(input.source.devices.length, "device")}`);
   const window = state === PlanState.held ? "" : windowText(plan.window);
   if (window !== "") paragraphs.push(`Approved ${window}`);
   if (waitingFor !== undefined) paragraphs.push(`Waits for ${plain(waitingFor)}`);
   if (child !== undefined) paragraphs.push(childText(plan, child));
-  if (child !== undefined || plan.outcomes.length > 0) paragraphs.push(...reportParagraphs(wholeReport(plan)));
+  const hasReport = input.source.kind !== "procedure" && (child !== undefined || plan.outcomes.length > 0);
+  if (hasReport) paragraphs.push(...reportParagraphs(wholeReport(plan)));
   else if (typeof reason === "string") paragraphs.push(`Reason: ${plain(reason)}`);
   if (plan.stored !== undefined) paragraphs.push(`For details and next steps, run: \`tenure plan show ${input.plan}\``);
   return paragraphs.join("\n\n");
@@ -63,7 +64,7 @@ function extentText(plan: ShownPlan): string {
   const { source, options } = plan.input;
   const operations = plan.stored === undefined ? "" : `, ${counted(plan.stored.operations, "operation")}`;
   if (source.kind === "host") return `goal file of host ${plain(source.host)}${operations}`;
-  return `${counted(deviceCount(plan), "device")}${operations}, ${options.policy}`;
+  return `${counted(deviceCount(plan), "device")}${operations}, ${source.kind === "procedure" ? "procedure" : options.policy}`;
 }
 
 function childText({ state, reported }: ShownPlan, child: string): string {

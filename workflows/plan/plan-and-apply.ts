@@ -26,6 +26,8 @@ import { isStored } from "../../contract/list.ts";
 import { applyPerDevice } from "./apply-per-device.ts";
 import { runTest } from "../device-test/run-test.ts";
 import { decommission } from "./decommission.ts";
+import { applyProcedure, makeProcedure } from "../procedure/procedure-plan.ts";
+import type { StoredPlan } from "../../contract/activities/plan.ts";
 
 export async function planAndApply(input: PlanAndApplyInput): Promise<PlanResult> {
   const run = newPlanRun(withFittingPolicy(input));
@@ -57,21 +59,37 @@ function withFittingPolicy(input: PlanAndApplyInput): PlanAndApplyInput {
 
 async function planThenApply(run: PlanRun): Promise<void> {
   const { source } = run.input;
+  if (source.kind === "procedure") {
+    await onceApproved(run, await makeProcedure(run, source), () => applyProcedure(run, source));
+    return;
+  }
   const made = source.kind === "host" ? await makeHostPlan(run, source) : await makePlan(run);
+  await onceApproved(run, made.stored, () => (source.kind === "host" ? exportGoal(run, source) : apply(run, made)));
+}
+
+async function onceApproved(run: PlanRun, stored: StoredPlan, start: () => Promise<void>): Promise<void> {
   if (run.input.follows?.kind === "refresh") await withdrawReplaced(run.input, run.input.follows.plan);
-  if (made.stored.nothingToDo) {
-    await enter(run, emptyPlanState(made.stored));
+  if (stored.nothingToDo) {
+    await enter(run, emptyPlanState(stored));
     return;
   }
   if (!isCancelRequested(run)) {
+    if (run.input.options.step !== undefined) await takeApprovals(run);
     // Not recorded again: the server stored the plan as waiting, and may have recorded an approval since.
     enterRecorded(run, PlanState.waiting);
     await awaitStart(run);
     if (FINAL_PLAN_STATES.has(run.state)) return;
   }
   if (isCancelRequested(run)) await enter(run, PlanState.cancelled);
-  else if (source.kind === "host") await exportGoal(run, source);
-  else await apply(run, made);
+  else await start();
+}
+
+/** A step whose change is the reviewed one starts under the approvals of its procedure. */
+async function takeApprovals(run: PlanRun): Promise<void> {
+  const window = await graph.approveStep({ plan: run.input.plan });
+  if (window === undefined) return;
+  run.window = window;
+  run.start = "yes";
 }
 
 function apply(run: PlanRun, made: MadePlan): Promise<void> {
@@ -93,13 +111,13 @@ async function withdrawReplaced({ plan, actor }: PlanAndApplyInput, earlier: str
 /** A refused retry leaves the plan as it is. */
 async function applyAgain(run: PlanRun, { id, actor }: PlanRetry): Promise<void> {
   const { plan, source } = run.input;
-  const reopened = await graph
-    .reopenPlan({ plan, retry: id, actor, devices: source.devices })
-    .catch((error: unknown) => {
-      // Not journalled: it only releases the handlers that wait for planning to end.
-      run.state = PlanState.failed;
-      throw error;
-    });
+  const refused = (error: unknown): never => {
+    // Not journalled: it only releases the handlers that wait for planning to end.
+    run.state = PlanState.failed;
+    throw error;
+  };
+  if (source.kind === "procedure") return applyProcedure(run, source).catch(refused);
+  const reopened = await graph.reopenPlan({ plan, retry: id, actor, devices: source.devices }).catch(refused);
   const { stored, sections, body, keys, revision, window, others } = reopened;
   Object.assign(run, { stored, revision, window, others } satisfies Partial<PlanRun>);
   const devices = isStored(sections) ? sections : withoutNames(run, sections);

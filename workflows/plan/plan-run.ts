@@ -89,6 +89,7 @@ export function isOver(run: PlanRun): boolean {
 export function directionOf({ source }: PlanAndApplyInput): PlanDirection {
   switch (source.kind) {
     case "change":
+    case "procedure":
       return "change";
     case "drift":
       return source.direction;
@@ -162,6 +163,7 @@ function waitingFor(run: PlanRun): string | undefined {
     case PlanState.held:
       return run.opening ?? heldText(run.window);
     case PlanState.applying: {
+      if (run.input.source.kind === "procedure") return "its steps";
       if (run.rollout !== undefined) return `child workflow ${workflowId.rollOut(attemptId(run.input))}`;
       const [deadline] = run.awaited.values();
       if (deadline !== undefined) {

@@ -26,7 +26,8 @@ export async function planDevice(job: PlanJob, device: string, pace: Pace = "nor
     // An invalid path says nothing about the device's reachability.
     const words = failure.type === FailureType.refused ? failure : await recordUnreachable(device, error);
     const isRefused = words.type === FailureType.refused;
-    const remedy = isRefused || proposal === undefined ? "" : `. ${PER_DEVICE}`;
+    const isStep = (options.preview ?? options.step) !== undefined;
+    const remedy = isRefused || isStep || proposal === undefined ? "" : `. ${PER_DEVICE}`;
     if (isRefused || (options.policy === "all-or-nothing" && job.reportsUnread !== true))
       throw ApplicationFailure.nonRetryable(`${name}: ${words.message}${remedy}`, words.type, words.details);
     const advice = words.details?.remedy ?? words.details?.providerRemedy;

@@ -6,6 +6,8 @@ export interface Progress {
   show(text: string): void;
   /** Prints a permanent line, once per text. Numbers in the text are ignored when comparing. */
   notice(text: string): void;
+  /** As `show`, but the whole line stays on a terminal. */
+  keep(text: string): void;
   /** Erases the live line. */
   clear(): void;
 }
@@ -38,6 +40,14 @@ export function createProgress(terminal: Terminal, form: OutputForm): Progress {
       live = false;
       shown = undefined;
       terminal.err(`${visibleText(text)}\n`);
+    },
+    keep: (given) => {
+      const text = visibleText(given);
+      if (form === "json" || text === shown) return;
+      if (live) terminal.err("", ERASE_LINE);
+      live = false;
+      shown = text;
+      terminal.err(`${text}\n`);
     },
     clear: () => {
       if (live) terminal.err("", ERASE_LINE);

@@ -15,6 +15,11 @@ const APPLYING_WAIT_SECONDS = 1;
 
 /** Waits for the plan's final state and prints the outcome of each device. */
 export async function followPlan(session: Session, plan: string): Promise<ExitCode> {
+  const { state } = await followToEnd(session, plan);
+  return state === PlanState.applied ? ExitCode.ok : exitCodeOfState(state);
+}
+
+export async function followToEnd(session: Session, plan: string): Promise<PlanDetail> {
   // The plan itself lists every device, so it is fetched only at the end.
   let ended: PlanDetail;
   do {
@@ -22,7 +27,7 @@ export async function followPlan(session: Session, plan: string): Promise<ExitCo
     ended = await patiently(session, () => session.api.call("GET /v1/plans/:plan", { params: { plan } }));
   } while (!FINAL_PLAN_STATES.has(ended.state));
   session.result(ended, () => [decisionText(ended), ...resultLines(ended), ...nextLines(ended)]);
-  return ended.state === PlanState.applied ? ExitCode.ok : exitCodeOfState(ended.state);
+  return ended;
 }
 
 async function followProgress(session: Session, plan: string): Promise<void> {
@@ -32,9 +37,20 @@ async function followProgress(session: Session, plan: string): Promise<void> {
   while (!FINAL_PLAN_STATES.has(progress.state)) {
     const { state, retrying } = progress;
     tellRetries(session, retrying);
-    session.progress.show(`plan ${plan} is ${state}${progressText(progress)}`);
+    showProgress(session, progress);
     const wait = state === PlanState.applying && session.form === "text" ? APPLYING_WAIT_SECONDS : WAIT_SECONDS;
     progress = await read({ after: state, wait });
+  }
+}
+
+/** A step that waits for a person gets a line that stays, since the live line would cut its command. */
+function showProgress(session: Session, progress: PlanProgressView): void {
+  const { plan, state, procedure, devices } = progress;
+  if (procedure?.activity === undefined) session.progress.show(`plan ${plan} is ${state}${progressText(progress)}`);
+  else if (procedure.steps.some((step) => step.state === "waiting")) session.progress.keep(procedure.activity);
+  else {
+    const phases = devices.length === 0 ? "" : progressText({ ...progress, waitingFor: undefined });
+    session.progress.show(`${procedure.activity}${phases}`);
   }
 }
 

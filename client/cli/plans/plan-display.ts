@@ -5,6 +5,7 @@ import { withWarnings } from "../../../plan/review/fold-warnings.ts";
 import { type PlanDisplay, planMarkdown } from "../../../plan/review/plan-markdown.ts";
 import { defaultTitle } from "../../../plan/review/plan-title.ts";
 import { reviewPlan } from "../../../plan/review/review-plan.ts";
+import { reviewProcedure } from "../../../plan/review/review-procedure.ts";
 import { type TextLine, paragraphs, reviewText } from "../../../plan/review/review-text.ts";
 import type { Abridged } from "../../../plan/review/services/definition-lines.ts";
 import { needsApproval } from "../../../plan/documents/plan-document.ts";
@@ -33,8 +34,11 @@ function abridged(plan: string, { full }: Extent): Abridged | undefined {
 const MAX_UNKNOWN_FIELDS = 5;
 
 export function reviewDocuments(documents: PlanDocuments, cut?: Abridged): PlanDisplay["review"] {
-  const { header, sections, orders, unknownFields } = documents;
-  const review = reviewPlan(header, sections, cut, orders);
+  const { header, sections, orders, unknownFields, previews = new Map() } = documents;
+  const review =
+    header.procedure === undefined
+      ? reviewPlan(header, sections, cut, orders)
+      : reviewProcedure(header, header.procedure, { previews, cut, orders });
   if (unknownFields === undefined) return review;
   const text =
     `this plan has fields that Tenure ${packageVersion()} cannot show: ${namesText(unknownFields, MAX_UNKNOWN_FIELDS)}. ` +

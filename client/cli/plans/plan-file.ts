@@ -7,6 +7,8 @@ import type { PlanHeader, PlanSection } from "../../../plan/documents/plan-docum
 import { type ReadOptions, parseHeaderDocument, parseSectionDocument } from "../../../plan/documents/read-document.ts";
 import { type PlanFile, parsePlanFile, planFileFormat, provenPart } from "../../../plan/documents/plan-file.ts";
 import { type PlanListOrders, listsToOrder } from "../../../plan/review/list-orders.ts";
+import { previewDigests } from "../../../plan/procedure/steps.ts";
+import type { Previews, StepDocuments } from "../../../plan/review/review-procedure.ts";
 import { CliError } from "../../cli-error.ts";
 import { readTextFile, writeTextFile } from "../../text-file.ts";
 import type { Session } from "../session.ts";
@@ -17,6 +19,8 @@ export interface PlanDocuments {
   readonly digest: string;
   readonly header: PlanHeader;
   readonly sections: readonly PlanSection[];
+  /** Of a procedure: the documents of its steps and of their ways back. */
+  readonly previews?: Previews;
   /** Paths of the fields of a newer release. The digest covers them, but no text shows them. */
   readonly unknownFields?: readonly string[];
   /** For display only. A plan file has none. */
@@ -34,6 +38,18 @@ async function readDocuments(
   read: ReadText,
   unknown = new Set<string>(),
 ): Promise<PlanDocuments> {
+  const own = await readChange(digest, read, unknown);
+  const { procedure } = own.header;
+  const previews = new Map<string, StepDocuments>();
+  for (const unread = procedure ? [...previewDigests(procedure)] : []; unread.length > 0; ) {
+    const batch = unread.splice(0, PARALLEL_READS);
+    await Promise.all(batch.map(async (each) => previews.set(each, await readChange(each, read, unknown))));
+  }
+  const unknownFields = [...unknown].sort();
+  return { plan, digest, ...own, ...(procedure && { previews }), ...(unknown.size > 0 && { unknownFields }) };
+}
+
+async function readChange(digest: string, read: ReadText, unknown: Set<string>): Promise<StepDocuments> {
   const header = verified(parseHeaderDocument, digest, await read(digest), unknown);
   const sections: PlanSection[] = [];
   for (const unread = Object.values(header.sections); unread.length > 0; ) {
@@ -44,7 +60,12 @@ async function readDocuments(
       )),
     );
   }
-  return { plan, digest, header, sections, ...(unknown.size > 0 && { unknownFields: [...unknown].sort() }) };
+  return { header, sections };
+}
+
+/** With those of the steps of a procedure. */
+export function allSections({ sections, previews }: PlanDocuments): readonly PlanSection[] {
+  return [...sections, ...[...(previews?.values() ?? [])].flatMap((each) => each.sections)];
 }
 
 function verified<T>(
@@ -71,7 +92,7 @@ export async function fetchPlan(session: Session, plan: string, digest: string):
 }
 
 export async function withListOrders(session: Session, documents: PlanDocuments): Promise<PlanDocuments> {
-  if (documents.sections.every((section) => listsToOrder(section).size === 0)) return documents;
+  if (allSections(documents).every((section) => listsToOrder(section).size === 0)) return documents;
   const orders = await session.api.call("GET /v1/plans/:plan/list-orders", { params: { plan: documents.plan } });
   return { ...documents, orders };
 }
@@ -86,10 +107,11 @@ export async function fetchHeader(session: Session, digest: string): Promise<Pla
 
 /** Writes the plan with all its documents, never over an existing file. */
 export async function savePlan(session: Session, plan: PlanSummary, file: string): Promise<void> {
-  const { header } = await fetchPlan(session, plan.plan, plan.digest);
   const documents: Record<string, string> = {};
-  for (const digest of [plan.digest, ...Object.values(header.sections)])
+  await readDocuments(plan.plan, plan.digest, async (digest) => {
     documents[digest] = await session.api.text("GET /v1/documents/:digest", { params: { digest } });
+    return documents[digest];
+  });
   await writeTextFile(file, planFileText(plan, documents), "new");
   session.remark(`saved to ${file}`);
 }

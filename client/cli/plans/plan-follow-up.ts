@@ -1,12 +1,29 @@
-/** `plan retry`, `plan refresh` and `plan revert`. */
+/** `plan continue`, `plan retry`, `plan refresh` and `plan revert`. */
 import type { Command } from "commander";
 import { type ChangeFlags, changeFlags, changeOptions, followChange } from "../changes/change.ts";
 import { ExitCode } from "../exit-code.ts";
-import { followPlan } from "./follow-plan.ts";
+import { followPlan, followToEnd } from "./follow-plan.ts";
+import { printDecision } from "./new-plan.ts";
 import { type StartFlags, permissionFlags, permissions, waitForDevices } from "./plan-options.ts";
 import { type CliRun, addCommand, argument, noWait, option } from "../command.ts";
 
 export function addPlanFollowUps(plan: Command, cli: CliRun): void {
+  addCommand<{ readonly back?: true; readonly wait: boolean }>(plan, cli, {
+    usage: "continue <plan>",
+    summary: "Confirm the step at which a procedure waits, or continue a stopped one, under the same approval.",
+    examples: ["tenure plan continue p-abcdefgh", "tenure plan continue p-abcdefgh --back"],
+    options: [option("--back", "revert the steps of the present round, in reverse order"), noWait()],
+    run: async ({ session, args, options: { back, wait } }) => {
+      const params = { plan: argument(args, 0) };
+      const reply = await session.api.call("POST /v1/plans/:plan/continue", { params, body: { back } });
+      if (reply.notice !== undefined) session.remark(reply.notice);
+      if (!wait) return printDecision(session, reply);
+      if (back !== true) return followPlan(session, reply.plan);
+      const { procedure } = await followToEnd(session, reply.plan);
+      return procedure?.inEffect.length === 0 ? ExitCode.ok : ExitCode.failed;
+    },
+  });
+
   addCommand<StartFlags>(plan, cli, {
     usage: "retry <plan> [devices...]",
     summary: "Apply an aborted or partial plan to its failed devices again, under the same approval.",

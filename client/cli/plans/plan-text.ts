@@ -18,6 +18,7 @@ import { sourceText } from "../../../contract/decision-source.ts";
 import { peopleText, shownTitle } from "../../../contract/attribution.ts";
 import { stateReportLines } from "../../../plan/state/state-text.ts";
 import { slotLine } from "../../../plan/text/schedule-text.ts";
+import { type ProcedureStatus, statusLines } from "../../../plan/procedure/procedure-status.ts";
 
 const WIDTHS = { title: 36, devices: 16 };
 
@@ -92,6 +93,7 @@ export function stateLines(plan: PlanDetail): readonly string[] {
     ...(plan.follows === undefined
       ? []
       : [`${plan.followsAs === "revert" ? "Reverts" : "Replaces"} plan ${plan.follows}.`]),
+    ...(plan.stepOf === undefined ? [] : [`A step of procedure ${plan.stepOf}.`]),
     ...plan.approvals.map(approvalText),
     ...(plan.rejection === undefined ? [] : [`Rejected ${byText(plan.rejection)}.`]),
     ...(until === undefined ? [] : [`The approval expires at ${timeText(until)}.`]),
@@ -138,10 +140,17 @@ export function resultLines(plan: PlanDetail): readonly string[] {
     ...reasons.map((reason) => `Reason: ${reason}`),
     ...(plan.revision === undefined ? [] : [`Recorded as revision ${plan.revision}.`]),
     ...outcomeLines(outcomes),
+    ...(plan.procedure === undefined ? [] : procedureLines(plan.procedure, plan.state)),
     ...(plan.lateDevices === undefined
       ? []
       : [`No retry is needed for ${deviceRanges(plan.lateDevices)}: late devices catch up. See: tenure status`]),
   ];
+}
+
+function procedureLines(status: ProcedureStatus, state: PlanState): readonly string[] {
+  const lines = [...(status.activity === undefined ? [] : [`Now: ${status.activity}`]), ...statusLines(status)];
+  if (status.inEffect.length > 0 || state === PlanState.applied || state === PlanState.applying) return lines;
+  return [...lines, `No step is in effect${status.device === undefined ? "" : ` on ${status.device}`}.`];
 }
 
 const DEVICE_STATES: Readonly<Record<Exclude<PlanOutcome["kind"], "applied">, string>> = {

@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import type { StartedSubmission } from "../../../contract/api/common.ts";
 import type { DecisionAnswer } from "../../../contract/api/plans/views.ts";
 import { FINAL_PLAN_STATES } from "../../../contract/plan-state.ts";
 import { usageError } from "../../cli-error.ts";
@@ -21,6 +22,7 @@ import { addPlanReads } from "./read-commands.ts";
 import { timeText } from "../output/value-text.ts";
 
 interface CreateOptions extends PermissionFlags {
+  readonly procedure?: string;
   readonly device?: readonly string[];
   readonly direction: "enforce" | "accept";
   readonly path?: readonly string[];
@@ -42,13 +44,20 @@ export function addPlan(program: Command, cli: CliRun): void {
 
   addCommand<CreateOptions>(plan, cli, {
     usage: "create",
-    summary: "Create a plan that corrects drift on the devices, or accepts it into desired state.",
+    summary: "Create a plan that corrects drift, accepts it into desired state, or runs a procedure.",
     examples: [
       "tenure plan create --device r1",
       "tenure plan create --device r1 --direction accept",
       "tenure plan create --device r1 --path \"/ietf-interfaces:interfaces/interface[name='eth0']\" --out r1.plan",
+      "tenure plan create --procedure uplink-mtu.yaml",
     ],
     options: [
+      option("--procedure <file>", "plan the steps of this procedure").conflicts([
+        "device",
+        "direction",
+        "path",
+        "policy",
+      ]),
       repeated("--device <name>", "device name or selector; repeatable (default: all)"),
       choice("--direction <direction>", "enforce: overwrite the device; accept: update desired state", [
         "enforce",
@@ -189,14 +198,21 @@ function cancelled(session: Session, reply: DecisionAnswer): ExitCode {
 async function create(session: Session, options: CreateOptions): Promise<ExitCode> {
   if (!options.wait && options.out !== undefined)
     throw usageError("--out cannot be used with --no-wait. Save the plan later: tenure plan show PLAN --out FILE");
-  const { direction, device: devices, path: paths, policy } = options;
-  const started = await session.api.call("POST /v1/plans", {
-    body: { direction, devices, paths, policy, ...(await permissions(options)) },
-  });
+  const started = await submit(session, options);
   if (!options.wait) return printStarted(session, started);
   const plan = await waitForPlan(session, started.submission);
   // Shown first: a file that cannot be written does not undo the plan.
   const code = await presentPlan(session, { submission: started.submission, ...plan }, options);
   if (options.out !== undefined) await (await import("./plan-file.ts")).savePlan(session, plan, options.out);
   return code;
+}
+
+async function submit(session: Session, options: CreateOptions): Promise<StartedSubmission> {
+  const { procedure, direction, device: devices, path: paths, policy } = options;
+  const allowed = await permissions(options);
+  if (procedure === undefined)
+    return session.api.call("POST /v1/plans", { body: { direction, devices, paths, policy, ...allowed } });
+  // Loaded here, so that the other plan commands start faster.
+  const files = await (await import("./procedure-files.ts")).readProcedureFiles(procedure);
+  return session.api.call("POST /v1/procedures", { body: { ...files, ...allowed } });
 }

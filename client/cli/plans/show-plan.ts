@@ -88,8 +88,9 @@ async function showPlan(
   return ExitCode.ok;
 }
 
-function documentFields({ plan, digest, header, sections }: PlanDocuments): object {
-  return { plan, digest, header, sectionDocuments: sections };
+function documentFields({ plan, digest, header, sections, previews }: PlanDocuments): object {
+  const steps = previews && { stepDocuments: Object.fromEntries(previews) };
+  return { plan, digest, header, sectionDocuments: sections, ...steps };
 }
 
 function indented(value: object): string {

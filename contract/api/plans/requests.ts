@@ -36,6 +36,22 @@ export const createRequest = z.strictObject({
 });
 export type CreatePlanRequest = Output<typeof createRequest>;
 
+const textFile = { name: z.string().min(1).describe("For errors."), text: z.string() };
+
+const procedureFiles = z.strictObject({
+  file: z.strictObject(textFile).describe("The document of `kind: procedure`."),
+  files: z
+    .array(z.strictObject({ path: z.string().min(1).describe("As the procedure names it."), ...textFile }))
+    .max(1000)
+    .default([]),
+});
+export type ProcedureFiles = Output<typeof procedureFiles>;
+export const procedureRequest = procedureFiles.extend(permissionsShape);
+
+export const continueRequest = z.strictObject({
+  back: z.boolean().optional().describe("Take the reviewed way back of the present round."),
+});
+
 const comment = z.string().max(4000).optional();
 const waitForDevices = durationField.optional().describe("How long to wait for paused or unreachable devices.");
 const windowTime = z.string().optional().describe("Maintenance window: a time with an offset, or `+2h` from now.");

@@ -5,10 +5,12 @@ import {
   applyRequest,
   approveRequest,
   commentRequest,
+  continueRequest,
   createRequest,
   exceptionRequest,
   planFilter,
   planWatch,
+  procedureRequest,
   refreshRequest,
   rejectRequest,
   retryRequest,
@@ -112,6 +114,12 @@ export const planRoutes = {
     summary: "Create a plan that enforces desired state or accepts drift",
     body: createRequest,
   },
+  "POST /v1/procedures": {
+    ...planning,
+    scope: "compiled",
+    summary: "Create the plan of a procedure",
+    body: procedureRequest,
+  },
   "POST /v1/plans/:plan/refresh": {
     ...planning,
     scope: "plan",
@@ -147,5 +155,10 @@ export const planRoutes = {
   },
   "POST /v1/plans/:plan/apply": { ...decision, summary: "Start a held plan", body: applyRequest },
   "POST /v1/plans/:plan/cancel": { ...decision, summary: "Cancel a running plan", body: commentRequest },
+  "POST /v1/plans/:plan/continue": {
+    ...decision,
+    summary: "Confirm a step, or continue a stopped procedure under its approval",
+    body: continueRequest,
+  },
   "POST /v1/plans/:plan/retry": { ...decision, summary: "Retry a plan under its approval", body: retryRequest },
 } as const satisfies RouteTable;

@@ -12,6 +12,7 @@ import { consentReason } from "../../../plan/documents/team-consent.ts";
 import { commitLink, attribution } from "../ci/commits.ts";
 import { reasonFacts, reasonList } from "../reasons.ts";
 import { stateReportSchema } from "../../../plan/state/state-schema.ts";
+import { procedureStatus } from "./procedure-status.ts";
 
 const text = z.string().optional();
 const state = z.enum(PlanState).meta({ id: "PlanState" });
@@ -38,6 +39,8 @@ export const planSummary = z
     proposal: text,
     follows: text.describe("The plan that this one refreshes or reverts."),
     followsAs: z.enum(["refresh", "revert"]).optional(),
+    isProcedure: z.boolean().optional().describe("Each of its steps gets a plan of its own."),
+    stepOf: text.describe("The procedure whose step it carries out."),
     staleBecause: strings.optional().describe("Why a plan that has not started is already known to be stale."),
     staleReasons: reasonList.describe("`staleBecause` as data."),
     isPlannedAgain: z.boolean().optional().describe("It is stale, and Tenure will replace it under its approvals."),
@@ -184,6 +187,7 @@ export const planDetail = planSummary
     schedule: z.array(scheduleSlot).optional().describe("Of an open plan to which a calendar applies: the first 50."),
     exceptions: z.array(z.object({ calendar: z.string(), message: z.string() })).optional(),
     lateDevices: strings.optional().describe("Of a partial plan: the devices that get its change by themselves."),
+    procedure: procedureStatus.optional(),
     next: z.array(nextCommand).optional().describe("Commands that continue a failed or stale plan."),
   })
   .meta({ id: "PlanDetail" });
@@ -213,6 +217,8 @@ export const planActions = z
     retry: planAction,
     refresh: planAction,
     revert: planAction,
+    continue: planAction.optional().describe("Of a procedure."),
+    back: planAction.optional().describe("Of a procedure: `continue` with `back`."),
   })
   .meta({ id: "PlanActions" });
 export type PlanActions = Output<typeof planActions>;
@@ -231,6 +237,7 @@ export const planProgress = z
       z.object({ device: z.string(), name: z.string(), phase: z.enum(DEVICE_PHASES), outcome: outcomeKind.optional() }),
     ),
     retrying: z.array(retriedStep),
+    procedure: procedureStatus.optional(),
   })
   .meta({ id: "PlanProgress" });
 export type PlanProgressView = Output<typeof planProgress>;

@@ -35,6 +35,8 @@ function selected({ devices }: DriftWatch, records: readonly DeviceRecord[]): re
 export async function devicesBeingChanged(store: GraphStore): Promise<ReadonlyMap<string, string>> {
   const devices = new Map<string, string>();
   for (const { plan } of await store.plans([PlanState.applying])) {
+    // Between its steps, a procedure leaves its devices in sync.
+    if (plan.isProcedure) continue;
     const done = plan.policy === "per-device" ? await appliedDevices(store, plan.plan) : undefined;
     for (const { device } of (await planContents(store, plan)).sections)
       if (!done?.has(device)) devices.set(device, plan.plan);

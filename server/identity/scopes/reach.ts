@@ -5,6 +5,7 @@ import type { ServiceState } from "../../../services/desired-state.ts";
 import { instancesEqual } from "../../../services/ownership/instance-differences.ts";
 import { type PlanParts, planScope } from "../../plans/plan-scope.ts";
 import { planParts } from "../../plans/stored-plan.ts";
+import { stepBodies } from "../../procedures/stored-procedure.ts";
 
 export interface Reach {
   /** Device ids. `service` is set if the device counts only as a target of that service. */
@@ -52,5 +53,9 @@ export async function changeReach(store: GraphStore, parts: PlanParts): Promise<
 
 export async function planReach(store: GraphStore, plan: PlanRecord): Promise<Reach> {
   const parts = await planParts(store, plan);
-  return parts === undefined ? fleetReach("the goal file of a host") : changeReach(store, parts);
+  if (parts === undefined) return fleetReach("the goal file of a host");
+  const reaches = [await changeReach(store, parts)];
+  for (const body of plan.isProcedure ? await stepBodies(store, plan) : [])
+    reaches.push(await changeReach(store, { sections: [], body }));
+  return joinReach(reaches);
 }

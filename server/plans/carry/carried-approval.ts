@@ -128,7 +128,7 @@ async function latePart(
 }
 
 /** Roles from single sign-on count as they were at the last sign-in. */
-async function revocation(
+export async function revocation(
   { store, access }: ServerContext,
   { plan }: PlanView,
   { approver, credential }: Approval,

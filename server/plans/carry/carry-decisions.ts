@@ -10,7 +10,11 @@ import { hasLastingApprovals, mayBeCarried } from "./lasting-approvals.ts";
 import { owedChanges } from "./owed-changes.ts";
 import { setMark } from "./plan-marks.ts";
 
-export async function requireCarriable(store: GraphStore, { plan, direction, digest }: PlanRecord): Promise<void> {
+export async function requireCarriable(
+  store: GraphStore,
+  { plan, direction, digest, step }: PlanRecord,
+): Promise<void> {
+  if (step !== undefined) throw badRequest(`plan ${plan} is a step of a procedure; approve it without --carry`);
   const { test, decommissioned } = await readHeader(store, digest);
   if ((direction === "change" || direction === "enforce") && (test ?? decommissioned) === undefined) return;
   throw badRequest(`--carry needs a plan that changes devices or services; approve plan ${plan} without it`);

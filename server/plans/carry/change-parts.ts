@@ -17,6 +17,9 @@ import { revisionBody } from "../stored-plan.ts";
 import type { ChangeParts, DevicePart } from "./compare-changes.ts";
 import { followsWrites, risksOf } from "./predicted-section.ts";
 import { isLeftOutNotice } from "../../commits/separate/left-out-notice.ts";
+import type { ProcedureTerms } from "../../../plan/documents/procedure-terms.ts";
+import { previewDigests } from "../../../plan/procedure/steps.ts";
+import { withoutRevisions } from "../../../plan/procedure/without-revisions.ts";
 
 export type PartsContext = Pick<ServerContext, "store" | "caches" | "schemaOf">;
 
@@ -27,18 +30,46 @@ const PARTS: CacheKind<ChangeParts> = {
 
 /** Depends only on the documents of the plan. */
 export function changeParts(context: PartsContext, headerDigest: string): Promise<ChangeParts> {
-  return context.caches.load(PARTS, headerDigest, async () => {
-    const header = await readHeader(context.store, headerDigest);
-    const body = await revisionBody(context.store, header.revisionBody);
-    const common = { ...reviewedTerms(header), documents: body && changedDocuments(body, header) };
-    const terms = Object.entries(common).filter(([, value]) => value !== undefined);
-    return {
-      common: new Map(terms.map(([name, value]) => [name, jsonDigest([value])])),
-      devices: await deviceParts(context, header, body),
-      rollout: header.rollout,
-      affected: new Map(header.affected?.map((each) => [each.service, jsonDigest(withoutAdvice(each))])),
-    };
+  return context.caches.load(PARTS, headerDigest, async () =>
+    partsOf(context, await readHeader(context.store, headerDigest), (document) => document),
+  );
+}
+
+/** Of a step of a procedure. Its preview knew neither the revisions of the earlier steps nor the warnings about them. */
+export function stepParts(context: PartsContext, headerDigest: string): Promise<ChangeParts> {
+  return context.caches.load(PARTS, `step ${headerDigest}`, async () => {
+    const { undone: _undone, ...header } = await readHeader(context.store, headerDigest);
+    return partsOf(context, withoutRevisions(header), withoutRevisions);
   });
+}
+
+/** Gives the part of a document that is compared. */
+type Compared = <Document>(document: Document) => Document;
+
+async function partsOf(context: PartsContext, header: PlanHeader, compared: Compared): Promise<ChangeParts> {
+  const body = compared(await revisionBody(context.store, header.revisionBody));
+  const common = {
+    ...reviewedTerms(header),
+    documents: body && changedDocuments(body, header),
+    procedure: header.procedure && (await reviewedSteps(context, header.procedure)),
+  };
+  const terms = Object.entries(common).filter(([, value]) => value !== undefined);
+  return {
+    common: new Map(terms.map(([name, value]) => [name, jsonDigest([value])])),
+    devices: await deviceParts(context, header, body, compared),
+    rollout: header.rollout,
+    affected: new Map(header.affected?.map((each) => [each.service, jsonDigest(withoutAdvice(each))])),
+  };
+}
+
+/** The terms, with the change of each preview in place of its digest. */
+async function reviewedSteps(context: PartsContext, terms: ProcedureTerms): Promise<string> {
+  const changes = new Map<unknown, string>();
+  for (const digest of previewDigests(terms)) {
+    const { common, devices } = await stepParts(context, digest);
+    changes.set(digest, jsonDigest([Object.fromEntries(common), Object.fromEntries(devices)]));
+  }
+  return JSON.stringify(terms, (_, value: unknown) => changes.get(value) ?? value);
 }
 
 /** Without the members that other plans, drift or an outage can alter. */
@@ -73,11 +104,12 @@ async function deviceParts(
   context: PartsContext,
   header: PlanHeader,
   body: RevisionBody | undefined,
+  compared: Compared,
 ): Promise<ChangeParts["devices"]> {
   const written = body?.devices.filter(changesDevice) ?? [];
   const parts = new Map<string, DevicePart>();
   for (const digest of Object.values(header.sections)) {
-    const section = await readSection(context.store, digest);
+    const section = compared(await readSection(context.store, digest));
     const [writes] = entriesFor(written, [section.device]);
     if (writes !== undefined || !isIdle(section)) parts.set(section.device, await readPart(context, section, writes));
   }

@@ -44,6 +44,7 @@ const COMMON_TEXTS: Readonly<Record<string, string>> = {
   consent: OTHER_APPROVALS,
   compliance: "it violates other compliance rules",
   rollout: "it has other batches",
+  procedure: "it has other steps",
   notices: "it has other warnings",
 };
 

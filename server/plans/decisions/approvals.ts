@@ -29,6 +29,7 @@ import type { Reason } from "../../../plan/review/reason.ts";
 import { startVerdict } from "../../calendars/calendar-guard.ts";
 import { storedCalendars } from "../../calendars/stored-calendars.ts";
 import { isDeferred } from "../../calendars/wake-plans.ts";
+import { reservedAtStart } from "../../procedures/run/reservations.ts";
 
 export function approvalSteps(
   context: ServerContext,
@@ -88,6 +89,10 @@ export function approvalSteps(
       const common = commonWindow([...earlier, timed]);
       const start = isRepeat ? undefined : await startVerdict(context.store, view.plan, { window: common });
       if (start?.kind === "never") return refuse(start.reason.code, withRemedy(start.reason));
+      const startsNow = start?.kind === "open" && timed.hold === "start" && common.start === "automatic";
+      const isLast = verdict.kind === "counts" && verdict.leadsTo === PlanState.applying;
+      const [reserved] = startsNow && isLast ? await reservedAtStart(context, view) : [];
+      if (reserved !== undefined) return refuse(reserved.code, reserved.message);
       if (condition !== undefined || start?.kind === "closed") expectHold(context.store, plan);
       try {
         if (verdict.kind === "counts")

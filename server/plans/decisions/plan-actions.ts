@@ -18,6 +18,7 @@ import type { DecisionSource } from "../../../contract/decision-source.ts";
 import { heldChangesOf } from "../holds/held-changes.ts";
 import { switchesCredentials } from "../planning/next-credentials.ts";
 import { startVerdict } from "../../calendars/calendar-guard.ts";
+import { stepRefusal, whyNotContinue } from "../../procedures/continue-procedure.ts";
 
 const ALLOWED: PlanAction = { allowed: true };
 
@@ -49,7 +50,13 @@ export async function planActions(
     const message = `${actor} needs the role admin to ${name} a plan that switches credentials`;
     return refused({ code: "forbidden", message });
   };
+  const continuing = (back?: true): Promise<PlanAction> =>
+    withRole("continue", async () => {
+      const refusal = await whyNotContinue(store, view, { actor, back });
+      return refusal === undefined ? ALLOWED : refused(refusal);
+    });
   return {
+    ...(view.plan.isProcedure && { continue: await continuing(), back: await continuing(true) }),
     plan: line.plan,
     state,
     approve: await withRole("approve", async () => {
@@ -81,6 +88,7 @@ export async function planActions(
       const message = supersededText(store, view);
       if (message !== undefined) return refused({ code: "superseded", message });
       if (state === PlanState.applying || state === PlanState.applied) return wrongState;
+      if (view.plan.step !== undefined) return refused(stepRefusal(view));
       return withCredentialsRight("refresh");
     }),
     revert: await withRole("revert", async () => {
@@ -90,7 +98,7 @@ export async function planActions(
   };
 }
 
-type ActionName = Exclude<keyof PlanActions, "plan" | "state">;
+type ActionName = Exclude<keyof PlanActions, "plan" | "state" | "back">;
 
 async function hasNextCredentials({ store }: RequestContext, { plan }: PlanView): Promise<boolean> {
   if (plan.direction === "export") return false;

@@ -9,6 +9,7 @@ import { retryScope } from "./retry-scope.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { mergeInsteadOfRefresh } from "../../commits/diverged.ts";
+import { procedureCommands } from "../../procedures/continue-procedure.ts";
 
 interface PlanFacts extends Pick<PlanDetail, "outcomes" | "staleBecause" | "revision"> {
   /** `--allow-unrelated` applies to the plan and was not given. */
@@ -23,6 +24,10 @@ export async function nextCommands(
   facts: PlanFacts,
 ): Promise<readonly NextCommand[] | undefined> {
   if (supersededText(store, view) !== undefined) return undefined;
+  const { isProcedure, step } = view.plan;
+  if (step !== undefined) return [{ purpose: "see its procedure", command: `tenure plan show ${step.procedure}` }];
+  const ofProcedure = isProcedure ? await procedureCommands(store, view) : undefined;
+  if (ofProcedure !== undefined) return ofProcedure.length === 0 ? undefined : ofProcedure;
   const isUnsent = UNSENT.includes(view.state) || facts.staleBecause !== undefined;
   const merge = isUnsent ? await mergeInsteadOfRefresh(store, view) : undefined;
   if (merge !== undefined) return [merge];

@@ -22,6 +22,8 @@ import type { DialectContext } from "../../dialects/present-modules.ts";
 import { switchesCredentials } from "../planning/next-credentials.ts";
 import type { PlanLink, PlanOptions } from "../../../contract/workflows.ts";
 import { startLatePlan } from "./late-plan.ts";
+import { stepRefusal } from "../../procedures/continue-procedure.ts";
+import { followProcedure } from "../../procedures/start-procedure.ts";
 
 /** Paths travel in workflow payloads. */
 const MAX_PATHS = 200;
@@ -37,6 +39,10 @@ export async function refreshPlan(
   const view = await findPlan(store, plan);
   if (view.state === PlanState.applying || view.state === PlanState.applied)
     throw conflict("wrong-state", `plan ${plan} is ${view.state} and cannot be refreshed`);
+  if (view.plan.step !== undefined) {
+    const { code, message, remedy } = stepRefusal(view);
+    throw conflict(code, message, remedy);
+  }
   const superseded = supersededText(store, view);
   if (superseded !== undefined) throw conflict("superseded", superseded, "tenure plan list");
   const corrected = asShown === true ? await storeShownEdit(store, view) : undefined;
@@ -84,6 +90,7 @@ export async function planAgain(
 ): Promise<StartedSubmission> {
   const { store } = context;
   const { plan, direction, proposal } = view.plan;
+  if (view.plan.isProcedure) return followProcedure(context, view, { options, actor, follows });
   const contents = await planContents(store, view.plan);
   if (direction === "change" && (await committedRevision(store, view)) === undefined) {
     const submission = corrected === undefined ? contents.submission : ({ kind: "edit", document: corrected } as const);

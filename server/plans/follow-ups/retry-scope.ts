@@ -24,6 +24,13 @@ export type RetryScope = { readonly kind: "devices"; readonly devices: readonly 
 export async function retryScope(store: GraphStore, view: PlanView, named: readonly string[]): Promise<RetryScope> {
   const { plan } = view.plan;
   const refresh = `tenure plan refresh ${plan}`;
+  const procedure = view.plan.isProcedure ? plan : view.plan.step?.procedure;
+  if (procedure !== undefined)
+    return refusal(
+      "wrong-state",
+      `the steps of procedure ${procedure} run only in order`,
+      `tenure plan continue ${procedure}`,
+    );
   if (view.state !== PlanState.aborted && view.state !== PlanState.partial) {
     const isOutdated = view.state === PlanState.stale || view.state === PlanState.expired;
     return refusal(

@@ -7,13 +7,14 @@ import { isStoreError } from "../../../graph/store-error.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { startChange } from "../../changes/start-change.ts";
 import type { RequestContext } from "../../request-context.ts";
-import { RequestError, conflict } from "../../request-error.ts";
+import { RequestError, badRequest, conflict } from "../../request-error.ts";
 import { findPlan } from "../find-plan.ts";
 import { committedRevision, isOnlyOnDevices, planContents } from "../stored-plan.ts";
 import type { PlanOptions } from "../../../contract/workflows.ts";
 import { switchesCredentials } from "../planning/next-credentials.ts";
 import type { Caller } from "../../identity/caller.ts";
 import { requireCredentialsRight } from "../../identity/restricted-fields.ts";
+import { followProcedure, procedureOptions } from "../../procedures/start-procedure.ts";
 
 export async function revertPlan(
   context: RequestContext,
@@ -27,6 +28,11 @@ export async function revertPlan(
   const { policy } = view.plan;
   const { options } = await planContents(context.store, view.plan);
   const link = { kind: "revert", plan } as const;
+  if (view.plan.isProcedure) {
+    refuseChangeOptions(change);
+    const inherits = procedureOptions({ ...change, ...inherited(options, change) });
+    return followProcedure(context, view, { actor, options: inherits, follows: link });
+  }
   const hasSwitched = switchesCredentials(options);
   if (hasSwitched) requireCredentialsRight(caller, "reverting a plan that switched credentials");
   return startChange(context, link, {
@@ -39,6 +45,13 @@ export async function revertPlan(
     actor,
     follows: link,
   });
+}
+
+function refuseChangeOptions({ mode, policy, includeDrift }: ChangeOptions): void {
+  if (mode === "plan" && policy !== "per-device" && includeDrift !== "include") return;
+  throw badRequest(
+    "the revert of a procedure is a procedure, so it has no --preview, --record, --policy or --include-drift",
+  );
 }
 
 /** What the plan was allowed to do, its revert may do too. Checks and a rollout describe the way forward only. */

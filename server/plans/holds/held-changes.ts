@@ -124,8 +124,10 @@ export async function sharedChanges(
   if (!(await touchesDevices(context, view.plan, sender.devices))) return shared;
   const parts = await planParts(context.store, view.plan);
   if (parts === undefined) return shared;
+  // Any plan may drain a device that a held procedure will drain too.
+  const lasting = { ...parts, sections: parts.sections.filter(({ isTemporary }) => isTemporary !== true) };
   for (const device of sender.devices) {
-    const held = await changesOn(context, parts, device);
+    const held = await changesOn(context, view.plan.isProcedure ? lasting : parts, device);
     if (held.length === 0) continue;
     const changes = commonChanges(held, await sender.changesOn(device));
     if (changes.length > 0) shared.set(device, changes);

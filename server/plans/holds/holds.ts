@@ -120,6 +120,8 @@ export async function isReleased(context: CacheContext, { view }: Hold): Promise
 /** The hold as it was approved, whatever became of it. */
 export async function approvedHold(store: GraphStore, view: PlanView): Promise<Hold | undefined> {
   if (view.plan.direction === "accept" || view.plan.direction === "export") return undefined;
+  // Once a procedure runs, it reserves its devices instead. No later plan inherits its steps.
+  if (view.plan.isProcedure && view.state !== PlanState.waiting && view.state !== PlanState.held) return undefined;
   const approvals = (await store.approvals(view.plan.plan)).filter((each) => each.kind === "approval");
   const asksToStart = approvals.every(({ hold }) => hold === "start");
   const deferred = asksToStart ? approvals.find(({ state }) => state === PlanState.held) : undefined;

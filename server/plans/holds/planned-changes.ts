@@ -20,8 +20,8 @@ export async function changesOn(
   { sections, unreachable = [], body }: PlanParts,
   device: string,
 ): Promise<readonly NodeChange[]> {
-  const [read] = entriesFor(sections, [device]);
-  if (read !== undefined) return sectionChanges(context, await presentSection(context, read));
+  const read = entriesFor(sections, [device]);
+  if (read.length > 0) return (await Promise.all(read.map((each) => pendingChanges(context, each)))).flat();
   if (!unreachable.some((each) => each.device === device)) return [];
   const { put = [], remove = [] } = body?.devices.find((each) => each.device === device) ?? {};
   const changes = itemChanges(

@@ -105,10 +105,11 @@ async function staleDevices(context: HoldContext, view: PlanView, writer: PlanPa
   if (!(await touchesDevices(context, view.plan, written))) return [];
   const held = await planParts(context.store, view.plan);
   if (held === undefined) return [];
-  const toleratesOthers = held.options.unrelated === "allow" || (await mayBeCarried(context.store, view));
+  const isPlannedAgain = view.plan.isProcedure === true || (await mayBeCarried(context.store, view));
+  const toleratesOthers = held.options.unrelated === "allow" || isPlannedAgain;
   const names: string[] = [];
   const applied = view.state === PlanState.applying ? await appliedDevices(context.store, view.plan.plan) : undefined;
-  for (const { device } of held.sections) {
+  for (const device of new Set(held.sections.map((each) => each.device))) {
     if (applied?.has(device) === true) continue;
     const own = await changesOn(context, writer, device);
     if (own.length === 0) continue;

@@ -5,6 +5,7 @@ import { type PlanListOrders, listsToOrder } from "../../../plan/review/list-ord
 import type { PlanReview } from "../../../plan/review/review.ts";
 import { parseSectionDocument } from "../../../plan/documents/read-document.ts";
 import { reviewPlan } from "../../../plan/review/review-plan.ts";
+import { reviewProcedure } from "../../../plan/review/review-procedure.ts";
 
 /** The document store has verified the digest. */
 export interface StoredSection {
@@ -14,8 +15,10 @@ export interface StoredSection {
 
 interface ReviewInput {
   readonly header: PlanHeader;
-  /** They have passed `checkSection`. */
-  readonly sections: readonly Uint8Array[];
+  /** Of a procedure: the headers of its steps, by digest. */
+  readonly previews: ReadonlyMap<string, PlanHeader>;
+  /** By digest. They have passed `checkSection`. */
+  readonly sections: ReadonlyMap<string, Uint8Array>;
   readonly orders: PlanListOrders;
 }
 
@@ -29,7 +32,12 @@ export function checkSection({ digest, bytes }: StoredSection): Result<CheckedSe
   return parsed.kind === "error" ? parsed : ok({ section: parsed.value, lists: [...listsToOrder(parsed.value)] });
 }
 
-export function reviewSections({ header, sections, orders }: ReviewInput): PlanReview {
-  const parsed = sections.map((bytes) => JSON.parse(new TextDecoder().decode(bytes)) as PlanSection);
-  return reviewPlan(header, parsed, undefined, orders);
+export function reviewSections({ header, previews: headers, sections, orders }: ReviewInput): PlanReview {
+  const sectionsOf = (own: PlanHeader): readonly PlanSection[] =>
+    Object.values(own.sections).map(
+      (digest) => JSON.parse(new TextDecoder().decode(sections.get(digest))) as PlanSection,
+    );
+  if (header.procedure === undefined) return reviewPlan(header, sectionsOf(header), undefined, orders);
+  const previews = new Map([...headers].map(([digest, own]) => [digest, { header: own, sections: sectionsOf(own) }]));
+  return reviewProcedure(header, header.procedure, { previews, cut: undefined, orders });
 }

@@ -41,10 +41,14 @@ import { isCarriedBy } from "../holds/held-changes.ts";
 import { planForWorkflow } from "../plan-for-workflow.ts";
 import { recordLeftOut } from "../../commits/separate/record-left-out.ts";
 import { endSeparate } from "../../commits/separate/ended-commits.ts";
+import { assumedContext } from "../../procedures/preview/assumed-context.ts";
+import { storePreview } from "../../procedures/preview/preview-chain.ts";
 
-export function planSteps(context: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
+export function planSteps(server: ServerContext): Pick<GraphActivities, "storePlan" | "recordPlanState"> {
   return {
     async storePlan(listed): Promise<StoredPlan> {
+      const { preview, step } = listed.options;
+      const context = await assumedContext(server, preview?.base);
       const sections = await loadList(context.store, listed.sections);
       const request = { ...listed, sections, unreachable: await loadList(context.store, listed.unreachable) };
       // A repeat gets the stored plan, because the approval policy may have changed since.
@@ -129,8 +133,10 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
         followsAs: request.follows?.kind,
         isAutomatic: request.follows?.isAutomatic,
         lateDevice: request.options.late?.device,
+        step,
       };
       const stored = await planForWorkflow(context, plan, { unreachable: request.unreachable.length });
+      if (preview !== undefined) return { ...stored, preview: await storePreview(context.store, plan, preview.base) };
       if (request.draft === true) return stored;
       // An empty plan ends as applied without an approval. Only a person can refresh a plan.
       if (agent !== undefined && stored.nothingToDo && request.follows === undefined)
@@ -162,16 +168,16 @@ export function planSteps(context: ServerContext): Pick<GraphActivities, "storeP
 
     async recordPlanState({ plan, state, decision, revision, outcomes, reason, causes, retry }) {
       // A plan that failed during planning has no record; its workflow reports the error.
-      const view = await context.store.plan(plan);
+      const view = await server.store.plan(plan);
       if (view === undefined) return;
       // A transaction journals its own outcomes, and recovery may have newer ones.
       const own = outcomes.filter(({ transaction }) => transaction === undefined);
-      await recordOutcomes(context, { plan: view.plan, state }, { outcomes: own, revision, retry });
+      await recordOutcomes(server, { plan: view.plan, state }, { outcomes: own, revision, retry });
       // `failed` says that nothing changed, but an error can end the workflow after devices were written.
       const isInterrupted =
         state === PlanState.failed && view.state !== PlanState.failed && view.plan.direction !== "export";
-      const end = isInterrupted ? await journalledEnd(context.store, view, state) : { state, revision };
-      await context.store.recordPlanState({
+      const end = isInterrupted ? await journalledEnd(server.store, view, state) : { state, revision };
+      await server.store.recordPlanState({
         plan,
         ...end,
         actor: decision?.actor,

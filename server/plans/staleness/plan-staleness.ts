@@ -19,6 +19,10 @@ import { appliedMeanwhile, changedDeviceReason } from "./stale-summary.ts";
 import { type Reason, deviceReason } from "../../../plan/review/reason.ts";
 import { type ConditionView, isFoundAfter } from "../../../graph/reads/condition-reads.ts";
 import { openedAt } from "../../../graph/plans/plan-view.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { changedSteps } from "../../procedures/procedure-staleness.ts";
+import { voidBecause } from "../guards.ts";
+import { planFootprint } from "../plan-footprint.ts";
 
 const MAX_REASONS = 3;
 
@@ -38,6 +42,7 @@ export async function knownStaleness(server: RequestContext, view: PlanView): Pr
     // Unlike planning, reading a plan stores no goal.
     desiredGoal: async (desired) => digestOf(renderGoal(desiredTree(await schemas.get(desired.moduleSet), desired))),
   };
+  if (view.plan.isProcedure) return procedureStaleness(server, view);
   const header = await readHeader(store, digest);
   const sections: { device: string; section: string }[] = [];
   for (const section of Object.values(header.sections))
@@ -63,6 +68,18 @@ export async function knownStaleness(server: RequestContext, view: PlanView): Pr
     if (reasons.length === MAX_REASONS) break;
   }
   return reasons;
+}
+
+/** The precheck of a stale procedure has recorded its reasons. */
+async function procedureStaleness(context: RequestContext, view: PlanView): Reasons {
+  if (view.state === PlanState.stale) return [];
+  const { store } = context;
+  const { plan, digest } = view.plan;
+  const [anyDevice] = (await planFootprint(context, view.plan)).devices;
+  const voided = await voidBecause(context, { opened: openedAt(view), body: undefined, anyDevice });
+  const key = [plan, digest, await store.currentRevision()];
+  const reasons = voided.length > 0 ? voided : await cached(context, key, () => changedSteps(context, view));
+  return reasons.map((reason) => ({ remedy: `tenure plan refresh ${plan}`, ...reason }));
 }
 
 interface PlannedDevice {

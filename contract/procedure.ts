@@ -1,0 +1,18 @@
+/** The stored request of a procedure. */
+import type { ProcedureTerms } from "../plan/documents/procedure-terms.ts";
+import type { ExpandedRound, ExpandedStep } from "../services/procedures/expand-procedure.ts";
+import type { List } from "./list.ts";
+import type { StateOutcome } from "./workflows/state.ts";
+import type { Submission } from "./workflows.ts";
+
+export type RequestedStep = ExpandedStep<Submission>;
+
+export interface RequestedRound extends ExpandedRound<Submission> {
+  /** In the rest of a round that an earlier procedure began: the reads of its baseline. */
+  readonly baseline?: List<StateOutcome> | undefined;
+}
+
+export interface ProcedureRequest extends Omit<ProcedureTerms, "rounds"> {
+  readonly format: "tenure-procedure/1";
+  readonly rounds: readonly RequestedRound[];
+}

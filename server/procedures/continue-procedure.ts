@@ -1,0 +1,103 @@
+/** `plan continue`: confirms a step, continues a stopped procedure, or sends either one back. */
+import { WAKE_SIGNAL } from "../../contract/activities/procedure.ts";
+import type { DecisionAnswer, NextCommand } from "../../contract/api/plans/views.ts";
+import { PlanState } from "../../contract/plan-state.ts";
+import { workflowId } from "../../contract/workflows.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import { newRunId } from "../new-id.ts";
+import { findPlan } from "../plans/find-plan.ts";
+import { restartPlan } from "../plans/follow-ups/restart-plan.ts";
+import { planContents } from "../plans/stored-plan.ts";
+import type { RequestContext } from "../request-context.ts";
+import { conflict } from "../request-error.ts";
+import { awaitsConfirmation, isRunning, uncoveredPlan } from "./procedure-status.ts";
+import {
+  type Continuation,
+  type ContinueRefusal,
+  busyRefusal,
+  continueRefusal,
+  continued,
+  directionRefusal,
+} from "./run/open-procedure.ts";
+import { hasChangedNetwork, readRun, taskText } from "./run/procedure-run.ts";
+import { nextTask, progressLock, saveProgress } from "./run/progress.ts";
+
+export async function continueProcedure(
+  context: RequestContext,
+  plan: string,
+  continuation: Continuation,
+): Promise<DecisionAnswer> {
+  const { store, temporal, transactionLimit } = context;
+  const notice = await progressLock.run(() => confirmStep(store, plan, continuation));
+  if (notice !== undefined) {
+    await temporal.signal(workflowId.runProcedure(plan), WAKE_SIGNAL);
+    return { plan, state: PlanState.applying, notice };
+  }
+  const view = await findPlan(store, plan);
+  const { request = "" } = await planContents(store, view.plan);
+  const retry = { id: newRunId("retry"), waitForDevicesMs: undefined, ...continuation };
+  await restartPlan(context, view, retry, { kind: "procedure", request, devices: [], maxDevices: transactionLimit });
+  return { plan, state: PlanState.applying };
+}
+
+/** Throws the refusal. Undefined if the procedure has stopped, and so needs a new workflow. */
+async function confirmStep(store: GraphStore, plan: string, continuation: Continuation): Promise<string | undefined> {
+  const view = await findPlan(store, plan);
+  const refusal = await whyNotContinue(store, view, continuation);
+  if (refusal !== undefined) throw conflict(refusal.code, refusal.message, refusal.remedy);
+  const run = await readRun(store, view);
+  if (run === undefined || !awaitsConfirmation(run)) return undefined;
+  await saveProgress(store, plan, continuation.back ? continued(run, continuation) : nextTask(run.progress));
+  return `${continuation.back ? "Going back from" : "Confirmed"} ${taskText(run)}`;
+}
+
+export async function whyNotContinue(
+  store: GraphStore,
+  view: PlanView,
+  continuation: Continuation,
+): Promise<ContinueRefusal | undefined> {
+  const { plan, isProcedure, step } = view.plan;
+  const code = "wrong-state";
+  if (step !== undefined) return stepRefusal(view);
+  if (isProcedure !== true)
+    return { code, message: `plan ${plan} is no procedure`, remedy: `tenure plan retry ${plan}` };
+  const run = await readRun(store, view);
+  if (run === undefined) return { code, message: `plan ${plan} has not started`, remedy: `tenure plan show ${plan}` };
+  if (!isRunning(run)) return continueRefusal(store, run, continuation);
+  if (awaitsConfirmation(run)) return continuation.back ? directionRefusal(store, run, continuation) : undefined;
+  const remedy = continuation.back ? `stop it first: tenure plan cancel ${plan}` : `tenure plan watch ${plan}`;
+  return { code, message: `plan ${plan} is at ${taskText(run)}, and waits for no confirmation`, remedy };
+}
+
+/** On its own, the step would run without those before it. */
+export function stepRefusal({ plan: { plan, step } }: PlanView): ContinueRefusal {
+  const procedure = step?.procedure ?? "";
+  const message = `plan ${plan} is a step of procedure ${procedure}, and runs only in it`;
+  return { code: "wrong-state", message, remedy: `tenure plan show ${procedure}` };
+}
+
+/** The commands for a procedure that waits or has stopped. Undefined until it has started. */
+export async function procedureCommands(
+  store: GraphStore,
+  view: PlanView,
+): Promise<readonly NextCommand[] | undefined> {
+  const run = await readRun(store, view);
+  if (run === undefined) return undefined;
+  const { plan } = view.plan;
+  const uncovered = uncoveredPlan(run)?.plan.plan;
+  if (uncovered !== undefined) return [{ purpose: "review the step", command: `tenure plan show ${uncovered}` }];
+  const isAllowed = async (back?: true): Promise<boolean> =>
+    (await whyNotContinue(store, view, { actor: "", back })) === undefined;
+  const mayPlanAgain = !isRunning(run) && view.state !== PlanState.applied && !(await busyRefusal(store, run));
+  const isStale = run.progress.reasons[0]?.code === "stale";
+  const commands = [
+    [!isStale && (await isAllowed()), "continue", `continue ${plan}`],
+    [await isAllowed(true), "go back under the same approval", `continue ${plan} --back`],
+    [mayPlanAgain, "plan the remaining steps again", `refresh ${plan}`],
+    [mayPlanAgain && hasChangedNetwork(run), "plan the revert of all that it changed", `revert ${plan}`],
+  ] as const;
+  return commands.flatMap(([applies, purpose, command]) =>
+    applies ? { purpose, command: `tenure plan ${command}` } : [],
+  );
+}

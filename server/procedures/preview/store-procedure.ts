@@ -1,0 +1,152 @@
+/** Joins the previews of a procedure into one plan. */
+import type { StoredPlan } from "../../../contract/activities/plan.ts";
+import type { PreviewedStep, ProcedureActivities } from "../../../contract/activities/procedure.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import type { RequestedRound, RequestedStep } from "../../../contract/procedure.ts";
+import { loadList } from "../../../graph/documents/stored-list.ts";
+import { canonicalText } from "../../../graph/documents/typed-documents.ts";
+import type { PlanRecord } from "../../../graph/journal/plan-record.ts";
+import { grouped } from "../../../model/grouped.ts";
+import { jointRequirement } from "../../../plan/approval/joint-requirement.ts";
+import { type PlanHeader, headerDocument, planHeader } from "../../../plan/documents/plan-document.ts";
+import type { ProcedureTerms, Round, Step } from "../../../plan/documents/procedure-terms.ts";
+import { isTemporary } from "../../../plan/procedure/steps.ts";
+import { compareNames } from "../../../plan/review/device-ranges.ts";
+import { refuseWithoutSpace } from "../../disk/new-work.ts";
+import { planForWorkflow } from "../../plans/plan-for-workflow.ts";
+import type { PlanContents } from "../../plans/stored-plan.ts";
+import { RefusedError } from "../../refused-error.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { storedHeader, storedRequest } from "../stored-procedure.ts";
+import { type Preview, readPreview } from "./preview-chain.ts";
+
+type StoreRequest = Parameters<ProcedureActivities["storeProcedure"]>[0];
+
+interface LoadedStep extends Omit<PreviewedStep, "forward" | "back"> {
+  readonly forward: Preview;
+  readonly back: Preview | undefined;
+}
+
+export async function storeProcedure(context: ServerContext, submitted: StoreRequest): Promise<StoredPlan> {
+  const { store } = context;
+  // A repeat gets the stored plan.
+  const plan = (await store.plan(submitted.plan))?.plan ?? (await procedureRecord(context, submitted));
+  await store.putPlan({ plan, state: PlanState.waiting });
+  return planForWorkflow(context, plan, { unreachable: 0 });
+}
+
+async function procedureRecord(context: ServerContext, submitted: StoreRequest): Promise<PlanRecord> {
+  const { store } = context;
+  const { plan, actor, options, follows } = submitted;
+  refuseWithoutSpace(store);
+  const steps = await loadSteps(context, submitted);
+  if (steps.every(({ forward }) => forward.plan.operations === 0 && forward.body === undefined))
+    throw new RefusedError("no step of the procedure changes anything, so no plan was made", []);
+  const terms = await procedureTerms(context, submitted.request, steps);
+  const header = await procedureHeader(context, terms, steps);
+  const sections = steps.flatMap(({ round, index, forward }) => {
+    const marks = isTemporary(terms.rounds[round]?.steps ?? [], index) ? ({ isTemporary: true } as const) : {};
+    return forward.sections.map((section) => ({ ...section, ...marks }));
+  });
+  const contents: PlanContents = {
+    format: "tenure-plan-contents/1",
+    sections,
+    unreachable: [],
+    paths: [],
+    options,
+    request: submitted.request,
+  };
+  return {
+    plan,
+    digest: await store.documents.put(headerDocument(header)),
+    direction: "change",
+    policy: "all-or-nothing",
+    author: actor,
+    proposal: undefined,
+    body: undefined,
+    contents: await store.documents.put(canonicalText(contents)),
+    operations: sections.reduce((sum, { operations }) => sum + operations, 0),
+    approval: header.approval,
+    follows: follows?.plan,
+    followsAs: follows?.kind,
+    isAutomatic: follows?.isAutomatic,
+    isProcedure: true,
+  };
+}
+
+async function loadSteps(context: ServerContext, { steps }: StoreRequest): Promise<readonly LoadedStep[]> {
+  const loaded: LoadedStep[] = [];
+  for (const step of await loadList(context.store, steps)) {
+    const back = step.back === undefined ? undefined : await readPreview(context, step.back);
+    loaded.push({ ...step, forward: await readPreview(context, step.forward), back });
+  }
+  return loaded;
+}
+
+/** A drain and its revert cancel out, so it needs all that any step or way back needs. */
+async function procedureHeader(
+  { store }: ServerContext,
+  procedure: ProcedureTerms,
+  steps: readonly LoadedStep[],
+): Promise<PlanHeader> {
+  const headers: PlanHeader[] = [];
+  for (const { plan } of steps.flatMap(({ forward, back }) => (back === undefined ? [forward] : [forward, back])))
+    headers.push(await storedHeader(store, plan.digest));
+  const [first, ...others] = headers;
+  if (first === undefined) throw new RangeError("a procedure has no previews");
+  const { direction, policy, scope, allowUnrelated, includeDrift } = first;
+  const common = { direction, policy, scope, allowUnrelated, includeDrift };
+  return planHeader({ ...common, ...jointRequirement(first, others), sections: {}, procedure });
+}
+
+async function procedureTerms(
+  context: ServerContext,
+  digest: string,
+  steps: readonly LoadedStep[],
+): Promise<ProcedureTerms> {
+  const { name, onFailure, revertSeconds, rounds: requested } = await storedRequest(context.store, digest);
+  const byRound = grouped(steps, ({ round }) => String(round));
+  const rounds: Round[] = [];
+  for (const [index, round] of requested.entries())
+    rounds.push(await roundTerms(context, round, byRound.get(String(index)) ?? []));
+  return { name, onFailure, revertSeconds, rounds };
+}
+
+async function roundTerms(
+  context: ServerContext,
+  { device, steps: requested, baseline }: RequestedRound,
+  previews: readonly LoadedStep[],
+): Promise<Round> {
+  // Only the devices of an inherited baseline can be compared with it.
+  const reads = baseline && (await loadList(context.store, baseline));
+  const compared = (reads ?? previews.flatMap(({ forward }) => forward.sections)).map((each) => each.device);
+  const steps: Step[] = [];
+  for (const [index, step] of requested.entries()) {
+    const preview = previews.find((each) => each.index === index);
+    steps.push(preview === undefined ? await otherTerms(context, step, compared) : changeTerms(step, preview));
+  }
+  return { ...(device !== undefined && { device }), steps };
+}
+
+function changeTerms(step: RequestedStep, { forward, back, noWayBack }: LoadedStep): Step {
+  return {
+    kind: "change",
+    label: step.label,
+    plan: forward.plan.digest,
+    ...(back && { back: back.plan.digest }),
+    ...(noWayBack !== undefined && { noWayBack }),
+    ...(step.kind === "revert" && { reverts: step.reverts }),
+    ...(step.kind === "change" && step.revertsPlan !== undefined && { revertsPlan: step.revertsPlan }),
+  };
+}
+
+async function otherTerms(context: ServerContext, step: RequestedStep, compared: readonly string[]): Promise<Step> {
+  const { kind, label } = step;
+  if (kind === "wait") return { kind, label, seconds: step.seconds };
+  if (kind === "confirm") return { kind, label, text: step.text };
+  if (kind !== "check") throw new RangeError(`step ${label} has no preview`);
+  const { witnesses, delaySeconds, settleSeconds, except } = step;
+  const records = await Promise.all([...new Set([...compared, ...witnesses])].map((id) => context.device(id)));
+  const devices = records.map(({ id, name }) => ({ device: id, name })).sort((a, b) => compareNames(a.name, b.name));
+  return { kind, label, devices, delaySeconds, settleSeconds, ...(except && { except }) };
+}

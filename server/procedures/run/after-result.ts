@@ -1,0 +1,75 @@
+/** The position of a procedure after the result of its present task. */
+import type { ActionResult } from "../../../contract/activities/procedure.ts";
+import type { List } from "../../../contract/list.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import type { StateOutcome } from "../../../contract/workflows/state.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import type { CheckStep } from "../../../plan/documents/procedure-terms.ts";
+import type { Reason, ReasonCode } from "../../../plan/review/reason.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { precheckProblem } from "./precheck.ts";
+import { type ProcedureRun, presentPlan, presentStep, taskText } from "./procedure-run.ts";
+import { type Progress, nextTask } from "./progress.ts";
+import { checkState, unusableBaseline } from "./state-check.ts";
+import { failed } from "./stop.ts";
+
+/** A plan is stale at its start if anything on its devices changed in the seconds since it was made. */
+const MAX_STALE_PLANS = 2;
+
+export async function afterResult(context: ServerContext, run: ProcedureRun, result: ActionResult): Promise<Progress> {
+  const step = presentStep(run);
+  if (step?.kind === "change") return afterChange(run, result);
+  switch (result.kind) {
+    case "failed":
+      return failed(run, failureOf(run, "step-failed", result.message));
+    case "previewed": {
+      const problem = await precheckProblem(context, run, result.steps);
+      return problem === undefined ? nextTask(run.progress) : failed(run, problem);
+    }
+    case "read":
+      return step?.kind === "check"
+        ? afterCheck(context.store, run, step, result.reads)
+        : afterBaseline(context.store, run, result.reads);
+    case "done":
+      return nextTask(run.progress);
+  }
+}
+
+function afterChange(run: ProcedureRun, result: ActionResult): Progress {
+  const { progress } = run;
+  const view = presentPlan(run);
+  if (view === undefined)
+    return failed(run, failureOf(run, "step-failed", result.kind === "failed" ? result.message : "it has no plan"));
+  const { state, latest, plan } = view;
+  if (state === PlanState.applied) return nextTask(progress);
+  const stalePlans = progress.attempt?.stalePlans ?? 0;
+  if (state === PlanState.stale && stalePlans < MAX_STALE_PLANS)
+    return { ...progress, attempt: { stalePlans: stalePlans + 1 } };
+  const detail = `plan ${plan.plan} is ${state}${latest.reason === undefined ? "" : `: ${latest.reason}`}`;
+  return failed(run, { ...failureOf(run, "step-failed", detail), subject: { kind: "plan", name: plan.plan } });
+}
+
+async function afterBaseline(store: GraphStore, run: ProcedureRun, baseline: List<StateOutcome>): Promise<Progress> {
+  const problem = await unusableBaseline(store, baseline);
+  if (problem !== undefined) return failed(run, { code: "check-failed", message: problem });
+  return nextTask({ ...run.progress, baseline });
+}
+
+/** It is read again while something is missing and time is left. */
+async function afterCheck(
+  store: GraphStore,
+  run: ProcedureRun,
+  step: CheckStep,
+  reads: List<StateOutcome>,
+): Promise<Progress> {
+  const { failures, isRecovering, report } = await checkState(store, run, step, reads);
+  const progress = { ...run.progress, report };
+  const until = progress.attempt?.until ?? Date.now() + step.settleSeconds * 1000;
+  if ((failures.length > 0 || isRecovering) && Date.now() < until) return { ...progress, attempt: { until } };
+  if (failures.length === 0) return nextTask(progress);
+  return failed({ ...run, progress }, failureOf(run, "check-failed", failures.join("; ")));
+}
+
+function failureOf(run: ProcedureRun, code: ReasonCode, detail: string): Reason {
+  return { code, message: `${taskText(run)} failed: ${detail}` };
+}

@@ -1,0 +1,35 @@
+/** Before the first write of a round, finds what would stop a later step while a device is drained. */
+import type { PreviewedStep } from "../../../contract/activities/procedure.ts";
+import { stepText } from "../../../plan/procedure/steps.ts";
+import type { Reason } from "../../../plan/review/reason.ts";
+import { knownBlockers } from "../../plans/known-blockers.ts";
+import { planContents } from "../../plans/stored-plan.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { readPreview } from "../preview/preview-chain.ts";
+import { stepDifferences } from "./approve-step.ts";
+import { type ProcedureRun, presentSteps } from "./procedure-run.ts";
+
+/** The first problem. `previews` are those that were just made. */
+export async function precheckProblem(
+  context: ServerContext,
+  run: ProcedureRun,
+  previews: readonly PreviewedStep[],
+): Promise<Reason | undefined> {
+  const { plan } = run.view.plan;
+  const { device } = run.terms.rounds[run.progress.round] ?? {};
+  for (const { index, forward } of previews) {
+    const step = presentSteps(run)[index];
+    if (step?.kind !== "change") continue;
+    const name = stepText(index, step, device);
+    const preview = await readPreview(context, forward);
+    const differences = await stepDifferences(context, step.plan, preview.plan.digest);
+    if (differences.length > 0) {
+      const message = `${name} is no longer the reviewed change: ${differences.join("; ")}`;
+      return { code: "stale", message, remedy: `tenure plan refresh ${plan}` };
+    }
+    const { sections, options } = await planContents(context.store, preview.plan);
+    const [blocker] = await knownBlockers(context, { sections, options, plan });
+    if (blocker !== undefined) return { ...blocker, message: `${name} could not be sent: ${blocker.message}` };
+  }
+  return undefined;
+}

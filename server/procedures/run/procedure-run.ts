@@ -1,0 +1,75 @@
+/** A procedure with its position. What its steps have done comes from their plans, which recovery may end later. */
+import { PlanState } from "../../../contract/plan-state.ts";
+import type { PlanView } from "../../../graph/reads.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import type { ProcedureTerms, Step } from "../../../plan/documents/procedure-terms.ts";
+import { stepText } from "../../../plan/procedure/steps.ts";
+import { type Effect, type Effects, type Task, stepsInEffect } from "../../../plan/procedure/tasks.ts";
+import { stepsOf, termsOf } from "../stored-procedure.ts";
+import { type Progress, readProgress, stepPlanId } from "./progress.ts";
+
+export interface ProcedureRun {
+  readonly view: PlanView;
+  readonly terms: ProcedureTerms;
+  readonly progress: Progress;
+  /** Of all its steps, oldest first. */
+  readonly plans: readonly PlanView[];
+}
+
+/** Undefined until the procedure has started. */
+export async function readRun(store: GraphStore, view: PlanView): Promise<ProcedureRun | undefined> {
+  const progress = await readProgress(store, view.plan.plan);
+  if (progress === undefined) return undefined;
+  const index = await store.planIndex();
+  const ids = Array.from({ length: progress.plans }, (_, at) => stepPlanId(view.plan.plan, at + 1));
+  return { view, terms: await termsOf(store, view.plan), progress, plans: ids.flatMap((id) => index.get(id) ?? []) };
+}
+
+export function presentSteps({ terms, progress }: ProcedureRun): readonly Step[] {
+  return stepsOf(terms, progress.round);
+}
+
+export function presentStep(run: ProcedureRun): Step | undefined {
+  return stepOfTask(run, run.progress.tasks[0]);
+}
+
+export function stepOfTask(run: ProcedureRun, task: Task | undefined): Step | undefined {
+  return task !== undefined && "index" in task ? presentSteps(run)[task.index] : undefined;
+}
+
+/** The plan of the present task, once it is stored. */
+export function presentPlan({ plans, progress }: ProcedureRun): PlanView | undefined {
+  return plans.find(({ plan }) => plan.plan === progress.attempt?.plan);
+}
+
+/** Such as `the way back of step 3 (mtu) on spine1`. */
+export function taskText(run: ProcedureRun): string {
+  const [task] = run.progress.tasks;
+  const { device } = run.terms.rounds[run.progress.round] ?? {};
+  const step = presentStep(run);
+  if (step !== undefined && task !== undefined && "index" in task)
+    return `${task.kind === "back" ? "the way back of " : ""}${stepText(task.index, step, device)}`;
+  const text = task?.kind === "baseline" ? "the read of the state" : "the precheck";
+  return device === undefined ? text : `${text} of ${device}`;
+}
+
+export function effectsOf({ plans, progress }: ProcedureRun, round: number = progress.round): Effects {
+  const effects = new Map<number, Effect>();
+  for (const { plan, state } of plans) {
+    const { step } = plan;
+    if (step?.round !== round) continue;
+    const isUnknown = state === PlanState.partial || state === PlanState.applying;
+    if (state !== PlanState.applied && !isUnknown) continue;
+    const own = { plan: plan.plan, isEmpty: plan.operations === 0 && plan.body === undefined };
+    const forward = step.isBack ? (effects.get(step.index) ?? own) : own;
+    effects.set(step.index, { ...forward, state: isUnknown ? "unknown" : step.isBack ? "reverted" : "applied" });
+  }
+  return effects;
+}
+
+/** Whether a step of any round is in effect, or may be. */
+export function hasChangedNetwork(run: ProcedureRun): boolean {
+  return run.terms.rounds.some(
+    ({ steps }, round) => round <= run.progress.round && stepsInEffect(steps, effectsOf(run, round)).length > 0,
+  );
+}

@@ -1,0 +1,95 @@
+/** The `check` step: state tables against those before the first step of the round. */
+import type { List } from "../../../contract/list.ts";
+import type { StateOutcome } from "../../../contract/workflows/state.ts";
+import { loadList } from "../../../graph/documents/stored-list.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { visibleText } from "../../../model/visible-text.ts";
+import type { CheckStep, Step } from "../../../plan/documents/procedure-terms.ts";
+import { stepsInEffect } from "../../../plan/procedure/tasks.ts";
+import { type StateChange, compareTables } from "../../../plan/state/compare-tables.ts";
+import type { ExpectedState, Subjects } from "../../../plan/state/expected-state.ts";
+import { comparisonLines, stateFailures } from "../../../plan/state/state-text.ts";
+import { NO_MODEL, baselineProblem } from "../../../plan/state/tables.ts";
+import { storedTables, tablesRead } from "../../state/stored-tables.ts";
+import { type ProcedureRun, effectsOf, presentSteps } from "./procedure-run.ts";
+import { deviceNames } from "./step-guard.ts";
+
+export interface CheckResult {
+  /** Empty if it passes. */
+  readonly failures: readonly string[];
+  /** A count is lower than before, though not enough to fail. It may still rise. */
+  readonly isRecovering: boolean;
+  readonly report: readonly string[];
+}
+
+const REPORT_LINES = 40;
+
+export function checkedDevices(steps: readonly Step[]): readonly string[] {
+  return [...new Set(steps.flatMap((step) => (step.kind === "check" ? step.devices.map(({ device }) => device) : [])))];
+}
+
+/** Why a check would pass whatever happens. */
+export async function unusableBaseline(store: GraphStore, reads: List<StateOutcome>): Promise<string | undefined> {
+  for (const read of await loadList(store, reads)) {
+    const problem = baselineProblem((await tablesRead(store, read)).tables);
+    if (problem === undefined) continue;
+    const [name = ""] = await deviceNames(store, [read.device]);
+    const advice = problem === NO_MODEL ? ". Remove the check; with each, also set checkEach: false" : "";
+    return `the state of ${name} cannot be compared: ${problem}${advice}`;
+  }
+  return undefined;
+}
+
+export async function checkState(
+  store: GraphStore,
+  run: ProcedureRun,
+  { devices, except }: CheckStep,
+  reads: List<StateOutcome>,
+): Promise<CheckResult> {
+  const baseline = await loadList(store, run.progress.baseline ?? []);
+  const now = await loadList(store, reads);
+  const results: CheckResult[] = [];
+  for (const { device, name } of devices) {
+    const isOwn = (read: StateOutcome): boolean => read.device === device;
+    const before = await tablesRead(store, baseline.find(isOwn));
+    const after = await tablesRead(store, now.find(isOwn));
+    const expected = await expectedOn(store, run, device);
+    const comparison = compareTables(before.tables, after.tables, { except, expected });
+    results.push({
+      failures: stateFailures(comparison).map((text) => visibleText(`${name}: ${text}`)),
+      isRecovering: comparison.changes.some(hasFallen),
+      report: comparisonLines(`State of ${name}`, comparison),
+    });
+  }
+  return {
+    failures: results.flatMap(({ failures }) => failures),
+    isRecovering: results.some(({ isRecovering }) => isRecovering),
+    report: shortened(results.flatMap(({ report }) => report)),
+  };
+}
+
+function hasFallen({ verdict, before, after = 0 }: StateChange): boolean {
+  return verdict === "other" && typeof before === "number" && Number(after) < before;
+}
+
+function shortened(lines: readonly string[]): readonly string[] {
+  const more = lines.length - REPORT_LINES;
+  return more <= 0 ? lines : [...lines.slice(0, REPORT_LINES), `and ${String(more)} more lines`];
+}
+
+/** What the steps in effect predict. The sessions of a drain that is reverted must be back. */
+async function expectedOn(store: GraphStore, run: ProcedureRun, device: string): Promise<ExpectedState> {
+  const effects = effectsOf(run);
+  const predictions: ExpectedState[] = [];
+  for (const index of stepsInEffect(presentSteps(run), effects)) {
+    const own = (await store.outcomes(effects.get(index)?.plan ?? "")).find((each) => each.device === device);
+    const before = own?.outcome.state?.find((report) => report.device === device)?.before;
+    const expected = before === undefined ? undefined : (await storedTables(store, before)).expected;
+    if (expected !== undefined) predictions.push(expected);
+  }
+  return { down: joined(predictions.map(({ down }) => down)), up: joined(predictions.map(({ up }) => up)) };
+}
+
+function joined(all: readonly Subjects[]): Subjects {
+  return { interfaces: all.flatMap(({ interfaces }) => interfaces), sessions: all.flatMap(({ sessions }) => sessions) };
+}

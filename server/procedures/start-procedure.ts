@@ -1,0 +1,157 @@
+/** Submits a procedure: from its files, or as the refresh or revert of another. */
+import type { StartedSubmission } from "../../contract/api/common.ts";
+import type { ProcedureFiles } from "../../contract/api/plans/requests.ts";
+import type { PlanPermissions } from "../../contract/api/changes/requests.ts";
+import type { ProcedureRequest, RequestedRound, RequestedStep } from "../../contract/procedure.ts";
+import type { PlanLink, PlanOptions, Submission } from "../../contract/workflows.ts";
+import { canonicalText } from "../../graph/documents/typed-documents.ts";
+import type { PlanView } from "../../graph/reads.ts";
+import type { GraphStore } from "../../graph/store.ts";
+import type { Result } from "../../model/diagnostic.ts";
+import { durationSeconds } from "../../services/documents/checks/check-spec.ts";
+import { type ExpandedRound, type StepChange, expandProcedure } from "../../services/procedures/expand-procedure.ts";
+import { readProcedure } from "../../services/procedures/read-procedure.ts";
+import { refusePlaceholders } from "../../services/review/placeholders.ts";
+import { permissionsOf } from "../changes/start-change.ts";
+import { storeEdit } from "../changes/stored-edit.ts";
+import { storeSubmission } from "../changes/stored-submission.ts";
+import { forbidden } from "../identity/caller.ts";
+import { submitterScope } from "../identity/scopes/proposal-scope.ts";
+import { deviceReach } from "../identity/scopes/reach.ts";
+import { scopeRefusal } from "../identity/scopes/scope-refusal.ts";
+import { startPlan } from "../plans/start-plan.ts";
+import type { RequestContext } from "../request-context.ts";
+import { RequestError, badRequest, conflict } from "../request-error.ts";
+import { readFiles } from "../services/read-files.ts";
+import { remainingRequest, reverseRequest } from "./derived-requests.ts";
+import { busyRefusal } from "./run/open-procedure.ts";
+import { effectsOf, readRun } from "./run/procedure-run.ts";
+import { isChange } from "./step-jobs.ts";
+import { requestOf } from "./stored-procedure.ts";
+
+const DEFAULT_REVERT_WITHIN = "4h";
+
+interface Submitter {
+  readonly actor: string;
+  readonly options: PlanOptions;
+  readonly follows?: PlanLink | undefined;
+}
+
+/** All that is wrong with the files is reported before anything is stored. */
+export async function submitProcedure(
+  context: RequestContext,
+  { file, files, ...permissions }: ProcedureFiles & PlanPermissions,
+  actor: string,
+): Promise<StartedSubmission> {
+  const document = valid(readProcedure(file.name, file.text));
+  const options = procedureOptions({ comment: document.description, ...permissions });
+  const inputs = { devices: await context.store.devices(), files: new Map(files.map((each) => [each.path, each])) };
+  const expanded = valid(expandProcedure(document, inputs));
+  for (const step of expanded[0]?.steps ?? [])
+    if (step.kind === "change" && step.change.kind === "put")
+      valid(refusePlaceholders(await readFiles(context.caches, step.change.files)));
+  const rounds: RequestedRound[] = [];
+  for (const round of expanded) rounds.push(await storeRound(context, round, options));
+  const { name, onFailure = "stop", revertWithin = DEFAULT_REVERT_WITHIN } = document;
+  const revertSeconds = durationSeconds(revertWithin) ?? 0;
+  const request = { format: "tenure-procedure/1", name, onFailure, revertSeconds, rounds } as const;
+  return startProcedure(context, request, { actor, options });
+}
+
+export function procedureOptions(permissions: PlanPermissions): PlanOptions {
+  if (permissions.rollout !== undefined)
+    throw badRequest("a procedure has no rollout; to change one device at a time, use each");
+  if (permissions.nextCredentials !== undefined)
+    throw badRequest("a procedure cannot switch Tenure's credentials; use a plan of its own");
+  return { policy: "all-or-nothing", includeDrift: "leave", ...permissionsOf(permissions), earlyFormat: undefined };
+}
+
+function valid<T>(result: Result<T>): T {
+  if (result.kind === "ok") return result.value;
+  const message = "the procedure is invalid; nothing was stored";
+  throw new RequestError(400, { code: "Refused", message, diagnostics: result.diagnostics });
+}
+
+async function storeRound(
+  context: RequestContext,
+  { device, steps: expanded }: ExpandedRound<StepChange>,
+  options: PlanOptions,
+): Promise<RequestedRound> {
+  const steps: RequestedStep[] = [];
+  for (const step of expanded)
+    steps.push(step.kind === "change" ? { ...step, change: await storeChange(context, step.change, options) } : step);
+  return { device, steps };
+}
+
+async function storeChange(context: RequestContext, change: StepChange, options: PlanOptions): Promise<Submission> {
+  if (change.kind === "put") {
+    const files = change.files.map(({ name, text }) => ({ name, text }));
+    const submission = { format: "tenure-submission/1", files, onlyDevice: change.device } as const;
+    return { kind: "put", document: await storeSubmission(context, submission) };
+  }
+  const { devices, edit } = change;
+  const isStrict = edit.kind === "load" && options.unmatchedLines === undefined;
+  return {
+    kind: "edit",
+    document: await storeEdit(context.store, devices, isStrict ? { ...edit, refusesUnmatched: true } : edit),
+  };
+}
+
+/** The same request if it has not started. Otherwise its remaining steps, or the way back of all that it has done. */
+export async function followProcedure(
+  context: RequestContext,
+  view: PlanView,
+  submitter: Submitter & { readonly follows: PlanLink },
+): Promise<StartedSubmission> {
+  const { store } = context;
+  const { plan } = view.plan;
+  const request = await requestOf(store, view.plan);
+  const run = await readRun(store, view);
+  const options = procedureOptions(submitter.options);
+  if (run === undefined) return startProcedure(context, request, { ...submitter, options });
+  const unknown = [...effectsOf(run).values()].find(({ state }) => state === "unknown");
+  const isRevert = submitter.follows.kind === "revert";
+  const busy = await busyRefusal(store, run);
+  if (busy !== undefined) throw conflict(busy.code, busy.message, busy.remedy);
+  if (isRevert && unknown !== undefined)
+    throw conflict(
+      "wrong-state",
+      `a device may hold a part of plan ${unknown.plan}`,
+      `tenure plan show ${unknown.plan}`,
+    );
+  const next = isRevert ? reverseRequest(request, run) : remainingRequest(request, run);
+  if (!next.rounds.some(({ steps }) => steps.some(isChange)))
+    throw conflict(
+      "wrong-state",
+      `plan ${plan} has no change left to ${isRevert ? "revert" : "make"}`,
+      `tenure plan show ${plan}`,
+    );
+  return startProcedure(context, next, { ...submitter, options });
+}
+
+async function startProcedure(
+  context: RequestContext,
+  request: ProcedureRequest,
+  { actor, options, follows }: Submitter,
+): Promise<StartedSubmission> {
+  const { store, transactionLimit: maxDevices } = context;
+  const scope = follows?.isAutomatic ? undefined : submitterScope(store, actor);
+  const refusal = scope && (await scopeRefusal(store, { actor, scope }, deviceReach(witnessesOf(request))));
+  if (refusal !== undefined) throw forbidden(`a witness is out of scope: ${refusal}`);
+  const source = {
+    kind: "procedure",
+    request: await storeRequest(store, request),
+    devices: [],
+    scope,
+    maxDevices,
+  } as const;
+  return startPlan(context, { actor, options, follows, source });
+}
+
+function witnessesOf({ rounds }: ProcedureRequest): readonly string[] {
+  return rounds.flatMap(({ steps }) => steps.flatMap((step) => (step.kind === "check" ? step.witnesses : [])));
+}
+
+function storeRequest({ documents }: GraphStore, request: ProcedureRequest): Promise<string> {
+  return documents.put(canonicalText(request));
+}

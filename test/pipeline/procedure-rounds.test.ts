@@ -1,0 +1,94 @@
+/** `each`, and checks of state, on pairs of simulated routers that peer with each other. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { SimulatedNetwork } from "../../simulator/operational/network.ts";
+import { BGP, PORT, ROUTER_MODULES, routerXml } from "../support/health/routers.ts";
+import { mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
+import { CONFIRM, ETH0, UNDRAIN, drain, historyOf, portOf, procedureLab, statesOf } from "../support/procedure-lab.ts";
+
+let site, lab;
+beforeAll(async () => {
+  site = await startSite({ transaction: { confirmWindow: 600 } });
+  lab = procedureLab(site);
+});
+afterAll(() => site.stop());
+
+const CHECK = { check: "state", delay: "0s", settle: "0s" };
+
+async function routers(...names) {
+  const network = new SimulatedNetwork();
+  const devices = [];
+  for (const [index, name] of names.entries()) {
+    const initialConfigXml = routerXml(index + 1, (index ^ 1) + 1);
+    devices.push(...(await site.imported([name], { modules: ROUTER_MODULES, initialConfigXml, network })));
+  }
+  return devices;
+}
+
+test("each finishes one device before it starts the next, and its expressions see the device", async () => {
+  const devices = await site.imported(["s10", "s2"]);
+  await site.api.post("/devices/s2/metadata", { variables: { mtu: 2000 } });
+  const steps = [drain(), { set: { path: `${ETH0}/mtu`, value: "${vars.mtu}" } }, CONFIRM, UNDRAIN];
+  expect(await lab.refusal({ each: "s*", steps })).toMatch(/work\.yaml:\d+:\d+.*s10: `vars\.mtu`/su);
+  await site.api.post("/devices/s10/metadata", { variables: { mtu: 3000 } });
+  const plan = await lab.untilPause({ each: "s*", checkEach: false, steps });
+  expect([plan.procedure.device, plan.procedure.notStarted, devices.map(portOf)]).toEqual([
+    "s2",
+    ["s10"],
+    ["- -", "drained 2000"],
+  ]);
+  await site.api.post(`/plans/${plan.plan}/continue`, {});
+  await site.planWhen(plan.plan, (now) => now.procedure.device === "s10" && statesOf(now).includes("waiting"));
+  expect(devices.map(portOf)).toEqual(["drained 3000", "- 2000"]);
+  expect(await lab.resume(plan)).toMatchObject({ state: "applied", procedure: { finished: ["s2"] } });
+});
+
+test("a put gains one device in each round, and ends with the targets of its file", async () => {
+  const devices = await site.imported(["p1", "p2"]);
+  const service = (name, mtu) => ({ "mtu.yaml": mtuService({ name, definition: "jumbo", mtu, targets: ['"p*"'] }) });
+  const temporary = [{ name: "small", put: "mtu.yaml" }, { revert: "small" }];
+  const each = { each: ["p1", "p2"], checkEach: false };
+  expect(await site.apply(await lab.create({ ...each, steps: temporary }, service("small", 1300)))).toMatchObject({
+    state: "applied",
+  });
+  const lasting = { ...each, steps: [drain(), { put: "mtu.yaml" }, UNDRAIN] };
+  const plan = await site.apply(await lab.create(lasting, service("jumbo", 9000)));
+  expect(plan.state).toBe("applied");
+  for (const device of devices)
+    expect(historyOf(device)).toEqual(["- 1300", "- -", "drained -", "drained 9000", "- 9000"]);
+  expect((await site.put(service("jumbo", 9000)["mtu.yaml"])).state).toBe("applied");
+  expect(await lab.refusal(lasting, service("jumbo", 8000))).toContain("the put would also change p2");
+  expect(await site.apply(await lab.plan(`plan revert ${plan.plan}`))).toMatchObject({ state: "applied" });
+  expect(devices.map(portOf)).toEqual(["- -", "- -"]);
+});
+
+test("each needs a state to compare, unless the procedure says otherwise", async () => {
+  const [device] = await site.imported(["plain"]);
+  const ended = await site.apply(await lab.create({ each: "plain", steps: [drain(), UNDRAIN] }));
+  expect([ended.state, ended.reason, writesTo(device)]).toEqual([
+    "aborted",
+    expect.stringContaining("checkEach: false"),
+    [],
+  ]);
+});
+
+test("a failed check on the first device leaves the second untouched, also when it is continued", async () => {
+  const [, second] = await routers("a1", "a2");
+  const steps = [{ name: "as", set: { path: `${BGP}/global/config/as`, value: 64999 } }, CHECK];
+  const plan = await lab.create({ each: ["a1", "a2"], steps });
+  for (const ended of [await site.apply(plan), await lab.resume(plan)]) {
+    expect([ended.state, statesOf(ended), writesTo(second)]).toEqual(["partial", "done,failed", []]);
+    expect(ended.reason).toMatch(/a1: BGP session 192\.0\.2\.2: established -> /u);
+  }
+  const rest = await lab.plan(`plan refresh ${plan.plan}`);
+  expect([(await site.apply(rest)).reasons[0].code, writesTo(second)]).toEqual(["check-failed", []]);
+  expect(await lab.resume(plan, { back: true })).toMatchObject({ state: "aborted", procedure: { inEffect: [] } });
+});
+
+test("a check expects what a step in effect predicts, and nothing of a reverted drain", async () => {
+  await routers("b1", "b2");
+  const shut = { name: "drain", set: { device: "b1", path: `${PORT}/config/enabled`, value: false } };
+  const steps = [shut, { ...CHECK, except: ["bgp"] }, UNDRAIN, { ...CHECK, settle: "30s", witnesses: ["b2"] }];
+  const ended = await site.apply(await lab.create({ steps }));
+  expect([ended.state, ended.reason]).toEqual(["applied", undefined]);
+  expect(ended.procedure.report).toContain("State of b2: no difference in interfaces, BGP");
+});
