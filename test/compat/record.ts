@@ -46,6 +46,18 @@ const RESOLVER = { kind: "DNS", name: "resolver", targets: ["r1"], spec: { serve
 const OTHER_RESOLVER = { ...RESOLVER, spec: { servers: [{ address: "192.0.2.54" }] } };
 const CHECKS = { checks: [{ check: "path", path: mtuPath("eth1"), condition: "value == 3000" }] };
 
+const PROCEDURE = {
+  kind: "procedure",
+  name: "drain",
+  each: "r2",
+  checkEach: false,
+  steps: [
+    { name: "drain", set: { path: "/interfaces/interface[name=eth1]/description", value: "drained" } },
+    { wait: "1s" },
+    { revert: "drain" },
+  ],
+};
+
 /** A service that owns an existing leaf. */
 function typeService(name: string, target: string): string {
   const rules = [{ path: "/interfaces/interface[name=eth0]/type", value: "ethernet" }];
@@ -145,6 +157,7 @@ function writeInputs(checkout: string): void {
   writeFileSync("released.yaml", typeService("released", "r2"));
   writeFileSync("native.yaml", NATIVE);
   writeFileSync("pooled.yaml", POOLED);
+  writeFileSync("procedure.yaml", JSON.stringify(PROCEDURE));
   writeFileSync("checks.yaml", JSON.stringify(CHECKS));
   for (const name of Object.keys(PORTS)) writeFileSync(`${name}.xml`, TWO_PORTS + SECRET);
   for (const [file, service] of Object.entries(SERVICES)) {

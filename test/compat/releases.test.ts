@@ -207,6 +207,15 @@ describe.each(readdirSync(RELEASES))("release %s", (release) => {
       });
     }
 
+    if (steps("online").includes("plan show procedure.plan")) {
+      test("a procedure keeps its previews and its position", () => {
+        expect(valueOf(results.online, "plan show $PLAN --full")).toMatchObject({
+          header: { procedure: { name: "drain" } },
+          procedure: { device: "r2", steps: [{ state: "done" }, { state: "done" }, { state: "done" }] },
+        });
+      });
+    }
+
     test("the waiting plan and the held plan reach their devices", () => {
       expect(results.running).toEqual(lines("running.jsonl").map((line) => JSON.parse(line)));
     });

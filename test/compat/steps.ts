@@ -37,6 +37,9 @@ export const BEFORE_UPGRADE = [
   "device set r1 --label role=leaf --var asn=65001",
   "set role=leaf /interfaces/interface[name=eth0]/description uplink",
   APPROVE,
+  "plan create --procedure procedure.yaml",
+  "plan show $PLAN --out procedure.plan",
+  APPROVE,
   "service put resolver.yaml",
   APPROVE,
   "service put other-resolver.yaml",
@@ -166,6 +169,8 @@ export const ONLINE = [
   "backup second-backup",
   "device show absent",
   "check",
+  "plan show procedure.plan",
+  "plan show $PLAN --full",
 ];
 
 const ON_FILES = [
