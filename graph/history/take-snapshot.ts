@@ -238,13 +238,17 @@ async function servicesDocument(reader: RowReader, named: Set<number>): Promise<
 
 async function plansDocument(reader: RowReader, since: string, named: Set<number>): Promise<SnapshotPlans> {
   const plans: SnapshotPlan[] = [];
+  const states = new Map(reader.nodes("Plan").map((row) => [String(row["id"]), String(row["state"]) as PlanState]));
   for (const row of sorted(reader.nodes("Plan"))) {
     const state = String(row["state"]) as PlanState;
     const latest = await reader.form<PlanView["latest"]>(row, "latest");
-    if (!mayChange(state) && latest.time < since) continue;
+    const plan = await reader.form<PlanRecord>(row);
+    // The plans of its steps are the only record of what an unfinished procedure has changed.
+    const procedure = plan.step && states.get(plan.step.procedure);
+    if (!mayChange(state) && !(procedure && mayChange(procedure)) && latest.time < since) continue;
     if (latest.revision !== undefined) named.add(latest.revision);
     plans.push({
-      plan: await reader.form<PlanRecord>(row),
+      plan,
       state,
       opened: String(row["opened"]),
       latest,

@@ -6,7 +6,7 @@ import { createReads } from "../../../graph/reads.ts";
 import { MIGRATIONS } from "../../../graph/schema/migrations.ts";
 import { CURRENT_REVISION, META } from "../../../graph/statements/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { commit, importBody, mtuPath, testFolder } from "../../support/graph-bodies.ts";
+import { commit, importBody, mtuPath, planRecord, testFolder } from "../../support/graph-bodies.ts";
 import {
   type TestClock,
   ageDocuments,
@@ -133,6 +133,28 @@ describe("a prune", () => {
     await aged.store.recordApproval({ ...approval, approver: "bob", groups: ["core"], key: "second" });
     expect((await aged.store.plan("p-two"))?.state).toBe("applying");
     expect(await aged.store.check()).toEqual([]);
+  });
+
+  test("the steps of a procedure are kept as long as it may continue", async () => {
+    const aged = await agedStore();
+    const end = { actor: undefined, comment: undefined, reason: undefined, revision: undefined };
+    const ended = async (plan: string, state: "partial" | "applied", more: object) => {
+      await aged.store.putPlan({ plan: planRecord(plan, more), state: "waiting" });
+      await aged.store.recordApproval({
+        ...{ plan, digest: planRecord(plan).digest, approver: "ann", key: plan },
+        ...{ comment: undefined, expires: undefined, hold: "start" },
+      });
+      await aged.store.recordPlanState({ plan, state, ...end });
+    };
+    for (const state of ["partial", "applied"] as const) {
+      const procedure = `p-work-${state}`;
+      await ended(procedure, state, { isProcedure: true });
+      await ended(`${procedure}-1`, "applied", { step: { procedure, round: 0, index: 0 } });
+    }
+    aged.clock.to(400);
+    await prune(aged, 300);
+    expect(await aged.store.plan("p-work-partial-1")).toMatchObject({ state: "applied" });
+    expect(await aged.store.plan("p-work-applied-1")).toBeUndefined();
   });
 
   test("of what is gone a standing link keeps tombstone and evidence; the same item is met again", async () => {
