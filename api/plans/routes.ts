@@ -55,9 +55,11 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
 
   route(app, "POST /v1/plans", ({ body, actor }) => startDriftPlan(context, body, actor));
   route(app, "POST /v1/procedures", ({ body, actor }) => submitProcedure(context, body, actor));
-  route(app, "POST /v1/plans/:plan/continue", ({ params, body, actor }) =>
-    continueProcedure(context, params.plan, { actor, back: body.back === true || undefined }),
-  );
+  route(app, "POST /v1/plans/:plan/continue", ({ params, body, actor, request }) => {
+    const back = body.back === true || undefined;
+    request.audit = { detail: `direction: ${back ? "back" : "forward"}` };
+    return continueProcedure(context, params.plan, { actor, back });
+  });
   route(app, "POST /v1/plans/:plan/refresh", ({ params, body, actor, request }) =>
     refreshPlan(context, params.plan, body, { actor, caller: callerOf(request) }),
   );

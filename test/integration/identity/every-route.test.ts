@@ -21,7 +21,7 @@ const ALLOWED: readonly [RegExp, readonly string[]][] = [
   [/ \/v1\/(users|policy|webhooks|backups|store|history\/prune|runs\/upkeep)/, ["admin", "local"]],
   [/^(POST|DELETE) \/v1\/(probes|inventory|devices(\/:device(\/name|\/settings)?)?)$/, ["admin", "local"]],
   [/ \/v1\/(inbox|plans\/:plan\/(approve|reject|lift))$/, ["approver", "admin"]],
-  [/ \/v1\/plans\/:plan\/(apply|cancel|retry|except)$/, ["operator", "approver", "admin"]],
+  [/ \/v1\/plans\/:plan\/(apply|cancel|retry|continue|except)$/, ["operator", "approver", "admin"]],
   [/\/secret-export$/, ["admin", "local"]],
   [/\/accept-guessed-secrets$/, READERS],
   [/ \/v1\/check$/, ["operator", "admin", "local"]],
@@ -113,6 +113,7 @@ const AT_SITE: Readonly<Record<string, (site: string, lab: ScopedLab) => Request
   "POST /v1/rollbacks": (site, { imported }) => naming("/v1/rollbacks", { to: imported, mode: "plan" })(site),
   "POST /v1/decommissions": naming("/v1/decommissions"),
   "POST /v1/plans": naming("/v1/plans", { direction: "enforce" }),
+  "POST /v1/plans/:plan/continue": onPlan("continue"),
   "POST /v1/plans/:plan/refresh": onPlan("refresh"),
   "POST /v1/plans/:plan/revert": onPlan("revert"),
   "POST /v1/plans/:plan/approve": onPlan("approve", { digest: "0".repeat(64) }),
@@ -141,13 +142,16 @@ const AT_SITE: Readonly<Record<string, (site: string, lab: ScopedLab) => Request
   "POST /v1/service-exports": (site) => ["/v1/service-exports", { services: [site] }],
 };
 
+/** They admit a scoped role and name no site here. The workflow of a procedure checks its scope: see procedure-approvals.test.ts. */
+const SCOPED_ELSEWHERE = ["GET /v1/inbox", "POST /v1/procedures"];
+
 test("a scoped role works on its own site, on no other, and on no route without a scope", async () => {
   const { routes } = await openRoutes();
   const lab = await openScopedLab();
   const { api } = lab;
   await lab.services.record(AUDITED_PORT);
   const scoped = routes.filter(({ scope }) => scope !== undefined).map(({ name }) => name);
-  expect(scoped.sort()).toEqual([...Object.keys(AT_SITE), "GET /v1/inbox"].sort());
+  expect(scoped.sort()).toEqual([...Object.keys(AT_SITE), ...SCOPED_ELSEWHERE].sort());
   for (const role of ["operator", "approver"]) {
     const caller = `ams-${role}`;
     for (const route of routes) {
@@ -156,7 +160,7 @@ test("a scoped role works on its own site, on no other, and on no route without 
       const request = AT_SITE[route.name];
       if (request === undefined) {
         const { status } = await api.as(caller, route.with("x"));
-        const isAdmitted = allowed.includes(route.name === "GET /v1/inbox" ? role : "viewer");
+        const isAdmitted = allowed.includes(SCOPED_ELSEWHERE.includes(route.name) ? role : "viewer");
         expect.soft(status !== 403 && status !== 401, what).toBe(isAdmitted);
         continue;
       }
