@@ -112,9 +112,13 @@ export async function planAnswer(api: ApiClient, detail: PlanDetail, query: Page
     },
     totals: { rows: total, devices: plan.deviceCount },
     unknown: [
-      Object.keys(sections).length < plan.deviceCount &&
+      // The sections of a procedure are in its steps.
+      plan.isProcedure !== true &&
+        Object.keys(sections).length < plan.deviceCount &&
         "Some devices of the plan were not read, and get no change from it.",
-      plan.outcomes.some(({ kind }) => kind === "unknown") && "Some devices may or may not hold the change.",
+      (plan.outcomes.some(({ kind }) => kind === "unknown") ||
+        plan.procedure?.inEffect.some(({ isCertain }) => !isCertain) === true) &&
+        "Some devices may or may not hold the change.",
     ],
   };
 }
