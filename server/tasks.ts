@@ -18,6 +18,7 @@ const TASKS = {
   "waiting-resources": { job: "plan waiting resources", everyMs: 2000, retryMs: [2000, 60_000] },
   "approved-changes": { job: "watch an approved change", everyMs: 500, retryMs: [2000, 60_000] },
   calendars: { job: "tell a plan of a changed calendar", everyMs: 1000, retryMs: [2000, 60_000] },
+  procedures: { job: "report a halted procedure", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },
   compliance: { job: "check compliance", everyMs: 2000, restFactor: 4, retryMs: [60_000, 60_000] },
   "drift-checks": { job: "start drift checks", everyMs: 1000, retryMs: [2000, 10_000] },
   origins: { job: "compare origins with their commits", everyMs: 1000, restFactor: 20, retryMs: [2000, 60_000] },

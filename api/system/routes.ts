@@ -6,6 +6,7 @@ import { lossAlerts } from "../../server/losses/loss-alert.ts";
 import { LossService } from "../../server/losses/loss-service.ts";
 import type { RequestContext } from "../../server/request-context.ts";
 import { type Monitor, currentAlerts, emptyMonitor } from "../../server/system/monitor.ts";
+import { addUnrevertedMetric } from "../../server/procedures/alerts/unreverted-views.ts";
 import { serverHealth, serverStatus } from "../../server/system/status.ts";
 import { addStoreMetrics } from "../../server/system/store-metrics.ts";
 import { addUpkeepMetrics } from "../../server/upkeep/upkeep-metrics.ts";
@@ -46,6 +47,7 @@ export function addSystemRoutes(
   monitor.alerts.add(() => missedWindowAlerts(context));
   monitorClock(monitor, context.store.clock);
   addStoreMetrics(monitor.metrics, context);
+  addUnrevertedMetric(monitor.metrics, context);
   addOriginMetrics(monitor.metrics, context.store, origins);
   addUpkeepMetrics(monitor.metrics, upkeep);
   addRequestMetrics(monitor.metrics, app);

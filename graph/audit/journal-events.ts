@@ -8,6 +8,7 @@ import type { RunningVersion } from "../../contract/api/running/views.ts";
 import { authorText, changeText } from "../../contract/version-labels.ts";
 import { isWindowLost } from "../../contract/lost-window.ts";
 import type { Reason } from "../../plan/review/reason.ts";
+import { procedureEvent } from "./procedure-events.ts";
 
 export const DRIFT = "device.drift";
 export const IN_SYNC = "device.in-sync";
@@ -74,10 +75,12 @@ const MARK_ACTIONS: Readonly<Record<string, string>> = {
 };
 
 /** The conditions of a plan are stored under the service name `plan/ID`. */
-function markEvent({ subject, type, message: detail }: ConditionEntry): AuditEvent | undefined {
-  const action = MARK_ACTIONS[type];
+function markEvent(condition: ConditionEntry): AuditEvent | undefined {
+  const { subject, type, message: detail } = condition;
   const plan = subject.kind === "service" ? /^plan\/(.+)$/u.exec(subject.name)?.[1] : undefined;
-  return action === undefined || plan === undefined ? undefined : { action, result: "failed", subject: plan, detail };
+  if (plan === undefined) return undefined;
+  const action = MARK_ACTIONS[type];
+  return action === undefined ? procedureEvent(plan, condition) : { action, result: "failed", subject: plan, detail };
 }
 
 function planEvent(entry: PlanEntry): AuditEvent {

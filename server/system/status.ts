@@ -16,6 +16,7 @@ import { failedPlans } from "../plans/failed-plans.ts";
 import { inGroups } from "../in-groups.ts";
 import { failedPlansUrl } from "./temporal-links.ts";
 import { owedViews, spoiledChanges } from "../plans/carry/change-status.ts";
+import { unrevertedViews } from "../procedures/alerts/unreverted-views.ts";
 
 const SHOWN_OVERRIDES = 20;
 
@@ -51,12 +52,14 @@ export async function serverStatus(
   const spoiled = await spoiledChanges(store, openPlans);
   const listed = new Set(devices.map(({ name }) => name));
   const owed = (await owedViews(context)).filter(({ device }) => listed.has(device));
+  const unreverted = (await unrevertedViews(context)).filter(({ device }) => listed.has(device));
   return {
     health: await serverHealth(context),
     devices: await deviceViews(store, devices),
     openPlans,
     ...(spoiled.length > 0 && { spoiled }),
     ...(owed.length > 0 && { owed }),
+    ...(unreverted.length > 0 && { unreverted }),
     failedPlans: await inGroups(await failedPlans(context, origins), (plan) => planLine(context, plan)),
     origins,
     inconsistentServices: services.filter(({ status }) => status.kind === "inconsistent").map(({ name }) => name),

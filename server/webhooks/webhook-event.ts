@@ -3,7 +3,7 @@ import type { WebhookEvent } from "../../contract/api/system/webhooks.ts";
 
 /** Events carry no comments, device messages or configuration, because receivers such as chat rooms have many readers. */
 export function webhookEvent(entry: AuditEntry, publicUrl: string | undefined): WebhookEvent | undefined {
-  const { action, result, record, subject = "", time: timestamp } = entry;
+  const { action, result, record, subject = "", detail = "", time: timestamp } = entry;
   if (entry.violations !== undefined) return violationEvent(entry, entry.violations, publicUrl);
   if (entry.origin !== undefined) return originEvent(entry, entry.origin, publicUrl);
   if (entry.version !== undefined) return changeEvent(entry, entry.version, publicUrl);
@@ -28,6 +28,14 @@ export function webhookEvent(entry: AuditEntry, publicUrl: string | undefined): 
       return event(action, `The approved change of plan ${subject} cannot be applied as approved.`, plan);
     case "plan.overdue":
       return event(action, `The approval of plan ${subject} expired before each device had its change.`, plan);
+    case "procedure.waiting":
+      return event(action, `Procedure ${subject} ${detail}.`, { plan: subject });
+    case "procedure.unreverted":
+      return event(action, `Procedure ${subject} ${detail}.`, {
+        plan: subject,
+        reason: entry.code,
+        devices: entry.devices,
+      });
     case "plan.missed":
       return event("plan.failed", `Plan ${subject} missed the maintenance window of its pull request.`, {
         plan: subject,

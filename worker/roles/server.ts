@@ -55,6 +55,7 @@ import { admitRead } from "../../server/disk/new-work.ts";
 import { startRunningUpkeep } from "../../server/running/running-upkeep.ts";
 import { watchApprovedChanges } from "../../server/plans/carry/watch-changes.ts";
 import { watchCalendars } from "../../server/calendars/wake-plans.ts";
+import { watchProcedures } from "../../server/procedures/alerts/watch-procedures.ts";
 
 export interface StartedServer {
   readonly api: string;
@@ -104,6 +105,7 @@ export async function startServer(
   closers.push(watchWaitingResources(server));
   closers.push(watchApprovedChanges(server));
   closers.push(watchCalendars(server));
+  closers.push(watchProcedures(server));
   const webhooks = await startWebhooks(config.webhooks, { ...server, publicUrl: config.auth.publicUrl });
   closers.push(webhooks.close);
   const compliance = new ComplianceChecks(server);

@@ -1,6 +1,7 @@
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { Command } from "commander";
 import type { Alert, LockLine, StatusView, UpkeepView } from "../../../contract/api/system/views.ts";
+import { unrevertedGroups } from "../../../contract/api/system/unreverted-text.ts";
 import { ExitCode } from "../exit-code.ts";
 import { planTable } from "../plans/plan-text.ts";
 import { table } from "../output/table.ts";
@@ -50,12 +51,22 @@ function approvedChangesText({ spoiled = [], owed = [] }: StatusView): readonly 
   ];
 }
 
+function unrevertedText({ unreverted = [] }: StatusView): readonly string[] {
+  return unrevertedGroups(unreverted).map(({ text, since, next }) =>
+    linesText([
+      `Warning: ${text} (since ${timeText(since)})`,
+      ...next.map(({ purpose, command }) => `  To ${purpose}: ${command}`),
+    ]),
+  );
+}
+
 function statusText(status: StatusView): string {
   const { health, failedPlans = [], origins = [] } = status;
   const ui = health.temporal.ui === undefined ? "" : `, web UI ${health.temporal.ui}`;
   const leader = health.leader === undefined ? "" : `leader ${health.leader.holder}, epoch ${health.leader.epoch}\n`;
   const parts = [
     ...(status.alerts ?? []).map(alertText),
+    ...unrevertedText(status),
     `tenure ${health.version}, process ${health.pid}, revision ${health.revision}\n${leader}data directory ${health.dataFolder}\nTemporal ${health.temporal.address}${ui}\n`,
     table(
       ["device", "state", "sync"],

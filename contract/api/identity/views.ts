@@ -114,6 +114,7 @@ export const auditEntry = z
     ...decisionSource,
     record: z.int().optional().describe("The journal record that the entry was copied from."),
     device: z.string().optional().describe("The device's id, in entries about drift."),
+    devices: z.string().optional().describe("In `procedure.unreverted`: the first 20 names, separated by spaces."),
     version: runningVersion.optional().describe("In `device.changed`: the new version of the running configuration."),
     origin: originSummary.optional().describe("In `origin.changed`: the new state of the origin in `subject`."),
     violations: z

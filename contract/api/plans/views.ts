@@ -122,7 +122,7 @@ const planOutcome = schemaOf<Omit<DeviceOutcome, "transaction" | "shown"> & { re
 ).meta({ id: "PlanOutcome" });
 export type PlanOutcome = Output<typeof planOutcome>;
 
-const nextCommand = z.object({ purpose: z.string(), command: z.string() }).meta({ id: "NextCommand" });
+export const nextCommand = z.object({ purpose: z.string(), command: z.string() }).meta({ id: "NextCommand" });
 export type NextCommand = Output<typeof nextCommand>;
 
 const compliance = z

@@ -2,9 +2,10 @@ import { z } from "zod";
 import { UPKEEP_TASKS } from "../../workflows/upkeep.ts";
 import { strings } from "../common.ts";
 import { deviceView } from "../devices/views.ts";
-import { planSummary } from "../plans/views.ts";
+import { nextCommand, planSummary } from "../plans/views.ts";
 import type { Output } from "../schema.ts";
 import { outdatedReason, overrideView } from "../services/views.ts";
+import { HALT_REASONS } from "./halt-reasons.ts";
 import { originStatus } from "./origins.ts";
 
 export const healthView = z
@@ -87,6 +88,19 @@ const owedView = z
   .meta({ id: "OwedChange" });
 export type OwedView = Output<typeof owedView>;
 
+const unrevertedView = z
+  .object({
+    device: z.string(),
+    procedure: z.string().describe("The id of the halted procedure."),
+    step: z.string().describe("The step that made the change, such as `step 1 (drain)`."),
+    plan: z.string().describe("The plan of that step. After a refresh, it belongs to the earlier procedure."),
+    reason: z.enum(HALT_REASONS).describe("It has stopped, or waits for an approval or an overdue confirmation."),
+    since: z.string().describe("When the procedure stopped, or came to the step at which it waits."),
+    next: z.array(nextCommand),
+  })
+  .meta({ id: "UnrevertedChange" });
+export type UnrevertedView = Output<typeof unrevertedView>;
+
 export const statusView = z
   .object({
     alerts: z.array(alertView).optional().describe("Problems of the server itself, errors first."),
@@ -96,6 +110,7 @@ export const statusView = z
     failedPlans: z.array(planSummary).optional().describe("Failed, aborted and partial plans that are not resolved."),
     spoiled: z.array(spoiledView).optional().describe("Approved changes that cannot be applied as approved."),
     owed: z.array(owedView).optional().describe("The approved changes that late devices lack."),
+    unreverted: z.array(unrevertedView).optional().describe("The temporary changes of halted procedures, by device."),
     origins: z.array(originStatus).optional().describe("How Git and the network differ."),
     inconsistentServices: strings,
     overrides: z.array(overrideView).optional().describe("The newest 20 on the listed devices."),

@@ -7,6 +7,8 @@ export const WEBHOOK_EVENTS = [
   "plan.failed",
   "plan.spoiled",
   "plan.overdue",
+  "procedure.waiting",
+  "procedure.unreverted",
   "device.drift",
   "device.changed",
   "compliance.violation",

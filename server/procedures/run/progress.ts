@@ -56,6 +56,11 @@ export async function readProgress(store: GraphStore, plan: string): Promise<Pro
   return readFormat<Progress>((each) => store.documents.getText(each), digest, PROGRESS_FORMAT);
 }
 
+/** When it came to its present position. */
+export async function progressTime(store: GraphStore, plan: string): Promise<string | undefined> {
+  return (await store.condition(planAsSubject(plan), PROGRESS))?.time;
+}
+
 export async function saveProgress(store: GraphStore, plan: string, changed: Progress): Promise<Progress> {
   const progress = { ...changed, sequence: changed.sequence + 1 };
   await store.recordCondition({
