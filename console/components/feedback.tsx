@@ -5,14 +5,15 @@ import { ApiError } from "../api/request.ts";
 import { Sentence } from "./text.tsx";
 
 const TONES = {
-  good: ["applied", "in-sync", "consistent", "up-to-date"],
-  busy: ["waiting", "held", "planning", "applying", "not-merged"],
+  good: ["applied", "in-sync", "consistent", "up-to-date", "done"],
+  busy: ["waiting", "held", "planning", "applying", "not-merged", "running"],
   warn: [
     "drift",
     "stale",
     "partial",
     "paused",
     "rolled-back",
+    "reverted",
     "compensated",
     "inconsistent",
     "outdated",

@@ -83,7 +83,7 @@ export function AuditPage(): ReactNode {
 
 function subjectOf({ subject }: AuditEntry): ReactNode {
   if (subject === undefined) return null;
-  return /^p-[a-z0-9]{8}$/u.test(subject) ? <Links to="plans" names={[subject]} /> : <Name>{subject}</Name>;
+  return /^p-[a-z0-9]{8}(?:-\d+)?$/u.test(subject) ? <Links to="plans" names={[subject]} /> : <Name>{subject}</Name>;
 }
 
 function actorOf(entry: AuditEntry): ReactNode {

@@ -6,9 +6,9 @@ import { api } from "../../api/request.ts";
 import { Failure } from "../../components/feedback.tsx";
 
 /** Asked again as soon as the displayed plan changes, so that no button of an earlier state stays. */
-export function usePlanActions({ plan, state, staleBecause }: PlanDetail): UseQueryResult<PlanActions> {
+export function usePlanActions({ plan, state, staleBecause, procedure }: PlanDetail): UseQueryResult<PlanActions> {
   return useQuery({
-    queryKey: ["actions", plan, state, staleBecause],
+    queryKey: ["actions", plan, state, staleBecause, procedure?.activity],
     queryFn: () => api.call("GET /v1/plans/:plan/actions", { params: { plan } }),
     refetchInterval: 3000,
   });
@@ -16,8 +16,8 @@ export function usePlanActions({ plan, state, staleBecause }: PlanDetail): UseQu
 
 interface PlanAction {
   readonly label: string;
-  /** Last segment of its route. */
-  readonly name: "apply" | "retry" | "refresh" | "revert" | "withdraw" | "cancel";
+  /** Last segment of its route. `back` is an option of `continue`. */
+  readonly name: "continue" | "back" | "apply" | "retry" | "refresh" | "revert" | "withdraw" | "cancel";
   /** For an action that the server also allows where it would achieve nothing. */
   readonly helps?: (plan: PlanDetail) => boolean;
 }
@@ -27,13 +27,17 @@ function suggests({ next = [], plan }: PlanDetail, action: string): boolean {
 }
 
 const ACTIONS: readonly PlanAction[] = [
+  { label: "Continue", name: "continue", helps: (plan) => suggests(plan, "continue") },
+  { label: "Go back", name: "back" },
   { label: "Apply now", name: "apply" },
   { label: "Retry failed devices", name: "retry" },
   { label: "Plan again", name: "refresh", helps: (plan) => suggests(plan, "refresh") },
   {
     label: "Plan a revert",
     name: "revert",
-    helps: (plan) => suggests(plan, "revert") || (plan.state === "applied" && plan.revision !== undefined),
+    helps: (plan) =>
+      suggests(plan, "revert") ||
+      (plan.state === "applied" && (plan.revision !== undefined || plan.isProcedure === true)),
   },
   { label: "Withdraw", name: "withdraw" },
   { label: "Cancel", name: "cancel" },
@@ -47,14 +51,16 @@ interface ButtonsProps {
 export function PlanButtons({ plan, actions }: ButtonsProps): ReactNode {
   const input = { params: { plan: plan.plan }, body: {} };
   const act = useAction((name: Exclude<PlanAction["name"], "refresh" | "revert">) =>
-    api.call(`POST /v1/plans/:plan/${name}`, input),
+    name === "back"
+      ? api.call("POST /v1/plans/:plan/continue", { ...input, body: { back: true } })
+      : api.call(`POST /v1/plans/:plan/${name}`, input),
   );
   const newPlan = useNewPlan((name: "refresh" | "revert") => api.call(`POST /v1/plans/:plan/${name}`, input));
   const run = ({ name }: PlanAction): void => {
     if (name === "refresh" || name === "revert") newPlan.mutate(name);
     else act.mutate(name);
   };
-  const offered = ACTIONS.filter(({ name, helps }) => actions?.[name].allowed === true && helps?.(plan) !== false);
+  const offered = ACTIONS.filter(({ name, helps }) => actions?.[name]?.allowed === true && helps?.(plan) !== false);
   return (
     <fieldset className="row" disabled={act.isPending || newPlan.isPending}>
       {plan.workflowUrl !== undefined && (

@@ -6,6 +6,7 @@ import { distinctReasons } from "../../../plan/review/redundant-status.ts";
 import { useRequestWarnings, useRoute } from "../../api/queries.ts";
 import { DIFF_PAGE, Diff } from "../../components/diff.tsx";
 import { Badge, Failure, Loaded, Notice } from "../../components/feedback.tsx";
+import { Links } from "../../components/links.tsx";
 import { Card, PageHeader } from "../../components/page-header.tsx";
 import { Search } from "../../components/search.tsx";
 import { Pager } from "../../components/table.tsx";
@@ -14,6 +15,7 @@ import { Activity } from "./activity.tsx";
 import { Decision } from "./decision.tsx";
 import { PlanButtons, usePlanActions } from "./plan-actions.tsx";
 import { shownState } from "./plan-labels.ts";
+import { ProcedureSteps } from "./procedure-steps.tsx";
 import { Progress } from "./progress.tsx";
 import { shownTitle } from "../../../contract/attribution.ts";
 import { People } from "../../components/people.tsx";
@@ -67,7 +69,10 @@ function Plan({ plan }: { readonly plan: PlanDetail }): ReactNode {
       <div className="columns plan">
         {review.data !== undefined && <Decision plan={plan} review={review.data} actions={actions.data} />}
         <div className="stack plan-changes">
-          {(plan.state === "applying" || plan.outcomes.length > 0) && <Progress plan={plan} />}
+          {plan.procedure !== undefined && <ProcedureSteps plan={plan} status={plan.procedure} />}
+          {plan.isProcedure !== true && (plan.state === "applying" || plan.outcomes.length > 0) && (
+            <Progress plan={plan} />
+          )}
           <Card title="Changes" tools={tools}>
             <Loaded query={review}>
               {(page) => (
@@ -90,8 +95,13 @@ function Header({ plan, children }: { readonly plan: PlanDetail; readonly childr
   const state = shownState(plan);
   const about = (
     <>
-      Plan {plan.plan}, created by{" "}
-      <People actor={plan.author} of={{ requestedBy: plan.requestedBy, agent: plan.agent }} /> on{" "}
+      {plan.isProcedure === true ? "Procedure" : "Plan"} {plan.plan}
+      {plan.stepOf !== undefined && (
+        <>
+          , a step of procedure <Links to="plans" names={[plan.stepOf]} />
+        </>
+      )}
+      , created by <People actor={plan.author} of={{ requestedBy: plan.requestedBy, agent: plan.agent }} /> on{" "}
       <Time at={plan.opened} />
     </>
   );

@@ -9,7 +9,7 @@ import { Links } from "../../components/links.tsx";
 import { PageHeader } from "../../components/page-header.tsx";
 import { Search, StateSelect, matches } from "../../components/search.tsx";
 import { Table } from "../../components/table.tsx";
-import { Sentence, Time } from "../../components/text.tsx";
+import { Name, Sentence, Time } from "../../components/text.tsx";
 import { useFilter } from "../../components/url-state.ts";
 import { useRole } from "../identity/session.ts";
 import { shownState } from "./plan-labels.ts";
@@ -51,6 +51,7 @@ export function PlansPage(): ReactNode {
       plan.plan,
       plan.title,
       shownTitle(plan),
+      plan.isProcedure === true ? "procedure" : undefined,
       plan.author,
       plan.requestedBy,
       plan.agent && `agent ${plan.agent}`,
@@ -105,6 +106,17 @@ interface PlanTableProps {
   readonly size?: number;
 }
 
+function ProcedureMark({ plan: { isProcedure, stepOf } }: { readonly plan: PlanSummary }): ReactNode {
+  if (isProcedure === true) return <div className="muted">Procedure</div>;
+  return (
+    stepOf !== undefined && (
+      <div className="muted">
+        Step of <Name>{stepOf}</Name>
+      </div>
+    )
+  );
+}
+
 export function PlanTable({ plans, ...table }: PlanTableProps): ReactNode {
   return (
     <Table
@@ -113,7 +125,12 @@ export function PlanTable({ plans, ...table }: PlanTableProps): ReactNode {
       {...table}
       columns={{
         Plan: ({ plan }) => <Links to="plans" names={[plan]} />,
-        Title: (plan) => <Sentence>{shownTitle(plan)}</Sentence>,
+        Title: (plan) => (
+          <>
+            <Sentence>{shownTitle(plan)}</Sentence>
+            <ProcedureMark plan={plan} />
+          </>
+        ),
         State: (plan) => <Badge state={shownState(plan)} />,
         Devices: ({ devices, deviceCount }) =>
           deviceCount > 2 ? `${deviceCount} devices` : <Links to="devices" names={devices} />,

@@ -15,6 +15,7 @@ import { PlanTable, useInbox } from "../plans/plans-page.tsx";
 import { OverrideTable } from "../services/overrides.tsx";
 import { OriginCard } from "./origin-card.tsx";
 import { ScheduleCard } from "./schedule-card.tsx";
+import { UnrevertedNotice } from "./unreverted-notice.tsx";
 
 interface Count<Data> {
   readonly label: string;
@@ -99,6 +100,7 @@ export function OverviewPage(): ReactNode {
           lines={[message, ...details, ...(remedy === undefined ? [] : [remedy])]}
         />
       ))}
+      <UnrevertedNotice changes={known?.unreverted ?? []} />
       <Notice
         tone="bad"
         title="Approved changes that are spoiled"

@@ -11,6 +11,7 @@ import { axeViolations, launchChromium, missingChromium, openPage } from "../../
 import { pageProblems } from "../../support/console/page-check.ts";
 import { describePeer } from "../../support/peer-suite.ts";
 import { interfaceXml, mtuOn, mtuService, startSite, writesTo } from "../../support/pipeline-site.ts";
+import { CONFIRM, UNDRAIN, drain, historyOf, mtu, procedureLab, refuseMtu } from "../../support/procedure-lab.ts";
 import { runningTests } from "./running-history.ts";
 
 let site, browser, page, approver;
@@ -295,6 +296,36 @@ describePeer("console", missingChromium, () => {
       /state: expected: BGP session 192\.0\.2\.2[^]*state: not compared: .*OSPF[^]*witness peer2: lost: BGP session 192\.0\.2\.1/u,
     );
     await expectAccessible("state");
+  });
+
+  test("a procedure is reviewed, confirmed, reported while it leaves a drain, and sent back", async () => {
+    const [first, second] = await site.imported(["spine1", "spine2"]);
+    const steps = [drain(), CONFIRM, mtu(), UNDRAIN];
+    const { plan } = await procedureLab(site).create({ each: ["spine1", "spine2"], checkEach: false, steps });
+    refuseMtu(first);
+    await page.goto(`plans/${plan}`);
+    await expectText(card("Changes"), /Step 1 \(drain\)[^]*description "drained"[^]*The way back/u);
+    await button("Approve and apply").click();
+    await expectText(card("Steps"), /device 1 of 2[^]*Replace the optic[^]*1\. drain\s+done[^]*waiting[^]*spine2/u);
+    await expectAccessible("procedure");
+    await button("Continue").click();
+    await expectState("partial");
+    await expectText(card("Steps"), /on spine1, which is not reverted yet[^]*3\. mtu\s+failed/u);
+    await link(`${plan}-2`).click();
+    await expectText(page.locator(".page-header"), `a step of procedure ${plan}`);
+
+    await page.goto(`audit?subject=${plan}-1`);
+    await link(`${plan}-1`).first().waitFor();
+    await page.goto(`plans?q=${plan}`);
+    await expectText(page.getByRole("table"), new RegExp(`Step of ${plan}[^]*Procedure`, "u"));
+    await link("Overview").click();
+    const alert = page.getByRole("alert").filter({ hasText: "not reverted" });
+    await expectText(alert, `step 1 (drain) is not reverted on spine1: procedure ${plan} has stopped`);
+    await expectAccessible("unreverted");
+    await alert.getByRole("link").click();
+    await button("Go back").click();
+    await expectState("aborted");
+    expect([historyOf(first), writesTo(second)]).toEqual([["drained -", "- -"], []]);
   });
 
   describe("running history", () => runningTests(() => ({ site, page, apply })));
