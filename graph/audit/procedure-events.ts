@@ -1,6 +1,6 @@
 /** The audit events of a procedure that waits for a person. */
 import type { AuditEvent } from "../../contract/api/identity/views.ts";
-import { haltText, isHaltReason } from "../../contract/api/system/halt-reasons.ts";
+import { haltText, isHaltReason } from "../../contract/halt-reasons.ts";
 import type { ConditionEntry } from "../journal/record.ts";
 
 /** A condition of a procedure's plan. Its message has the names of the devices, separated by spaces. */

@@ -1,7 +1,7 @@
 import { sortNaturally } from "../../../model/natural-order.ts";
 import type { Command } from "commander";
 import type { Alert, LockLine, StatusView, UpkeepView } from "../../../contract/api/system/views.ts";
-import { unrevertedGroups } from "../../../contract/api/system/unreverted-text.ts";
+import { unrevertedGroups } from "../../../contract/unreverted-text.ts";
 import { ExitCode } from "../exit-code.ts";
 import { planTable } from "../plans/plan-text.ts";
 import { table } from "../output/table.ts";

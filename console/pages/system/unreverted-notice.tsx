@@ -1,5 +1,5 @@
 import type { ReactNode } from "react";
-import { unrevertedGroups } from "../../../contract/api/system/unreverted-text.ts";
+import { unrevertedGroups } from "../../../contract/unreverted-text.ts";
 import type { UnrevertedView } from "../../../contract/api/system/views.ts";
 import { Links } from "../../components/links.tsx";
 import { Code, Sentence, Time } from "../../components/text.tsx";

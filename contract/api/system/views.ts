@@ -5,7 +5,7 @@ import { deviceView } from "../devices/views.ts";
 import { nextCommand, planSummary } from "../plans/views.ts";
 import type { Output } from "../schema.ts";
 import { outdatedReason, overrideView } from "../services/views.ts";
-import { HALT_REASONS } from "./halt-reasons.ts";
+import { HALT_REASONS } from "../../halt-reasons.ts";
 import { originStatus } from "./origins.ts";
 
 export const healthView = z

@@ -1,5 +1,5 @@
 /** The procedures that make no progress without a person. */
-import type { HaltReason } from "../../../contract/api/system/halt-reasons.ts";
+import type { HaltReason } from "../../../contract/halt-reasons.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import { byLastChange } from "../../../graph/plans/plan-view.ts";
 import type { PlanView } from "../../../graph/reads.ts";

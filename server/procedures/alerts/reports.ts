@@ -1,5 +1,5 @@
 /** What has been reported of a procedure, as conditions of its plan. The audit log copies them, and webhooks follow that. */
-import type { HaltReason } from "../../../contract/api/system/halt-reasons.ts";
+import type { HaltReason } from "../../../contract/halt-reasons.ts";
 import { CONFIRMATION, UNREVERTED, reportReason } from "../../../graph/audit/procedure-events.ts";
 import type { ConditionEntry } from "../../../graph/journal/record.ts";
 import type { GraphStore } from "../../../graph/store.ts";

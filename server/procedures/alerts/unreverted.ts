@@ -1,5 +1,5 @@
 /** The temporary changes, such as a drain, that a halted procedure has left on devices. */
-import type { HaltReason } from "../../../contract/api/system/halt-reasons.ts";
+import type { HaltReason } from "../../../contract/halt-reasons.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
