@@ -29,7 +29,7 @@ function editsOf(name: string, device: Simulator): Write[] {
 }
 
 /** A change has one line on the CLI device. */
-function lineWrite(commands: readonly string[]): Write {
+export function lineWrite(commands: readonly string[]): Write {
   const text = commands.map((line) => line.trim()).join("; ");
   const [, port, value] = /^interface Ethernet(\d); description (\d+)(?:; exit)?$/u.exec(text) ?? [];
   return { place: `${CLI} ${LEAFS[Number(port)] ?? text}`, value };

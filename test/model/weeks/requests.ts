@@ -33,7 +33,10 @@ export function freezeCalendar(days: readonly number[]): object {
 }
 
 /** The route and body that plan the change. */
-export function changeRequest({ subject, policy }: ChangeStep, value: string): readonly [string, object] {
+export function changeRequest(
+  { subject, policy }: Pick<ChangeStep, "subject" | "policy">,
+  value: string,
+): readonly [string, object] {
   const options = { mode: "plan", policy };
   if ("leaf" in subject) {
     const edit = { kind: "set", path: pathOf(placesOf(subject)[0]!), value };

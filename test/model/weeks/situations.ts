@@ -1,4 +1,4 @@
-/** Counts the weeks that reach each situation, so that a sample which shows nothing is noticed. */
+/** What the weeks must reach, so that a sample which shows nothing is noticed. */
 import { deviceOf, differing } from "../tables.ts";
 import type { Report } from "./laws.ts";
 import { type Change, type WeekModel, devicesIn, lacking, placeOn } from "./reference.ts";
@@ -25,7 +25,7 @@ function isOwed({ model, report }: Scene, state: string): boolean {
   return report.owed.some((each) => each.state === state && !model.down.has(each.device));
 }
 
-const SITUATIONS: Readonly<Record<string, (scene: Scene) => boolean>> = {
+export const SITUATIONS: Readonly<Record<string, (scene: Scene) => boolean>> = {
   "a carried approval is applied": isCarried,
   "a carried approval is applied beside drift": (scene) => isCarried(scene) && hasDrift(scene, scene.written),
   "a carried approval is applied after a restart": (scene) => isCarried(scene) && scene.hasRestarted,
@@ -50,9 +50,4 @@ const SITUATIONS: Readonly<Record<string, (scene: Scene) => boolean>> = {
 
 export function situationsIn(scene: Scene): string[] {
   return Object.keys(SITUATIONS).filter((name) => SITUATIONS[name]!(scene));
-}
-
-export function countSituations(weeks: readonly ReadonlySet<string>[]): Record<string, number> {
-  const countOf = (name: string): number => weeks.filter((reached) => reached.has(name)).length;
-  return Object.fromEntries(Object.keys(SITUATIONS).map((name) => [name, countOf(name)]));
 }

@@ -1,12 +1,18 @@
 /** Draws weeks. A theme's opening sets the scene, and random steps follow. */
 import fc from "fast-check";
 import { CLI } from "../reference.ts";
+import type { Table } from "../tables.ts";
 import { record, sometimes, weighted } from "../themes.ts";
 import type { ChangeStep, Subject, WeekStep, Windows } from "./steps.ts";
 
-export interface WeekPlan {
+export interface WeekPlan<Step = WeekStep> {
   readonly windows: Windows;
-  readonly steps: readonly WeekStep[];
+  readonly steps: readonly Step[];
+}
+
+export interface Theme<Step> {
+  readonly name: string;
+  readonly weeks: (round: number) => fc.Arbitrary<WeekPlan<Step>>;
 }
 
 const { constant, constantFrom } = fc;
@@ -129,20 +135,23 @@ const pending = record<WeekPlan>({
 });
 
 /** The random steps follow the whole opening, and in later rounds also go between its steps. */
-function weeksOf(opening: fc.Arbitrary<WeekPlan>, round: number): fc.Arbitrary<WeekPlan> {
+function weeksOf<Step>(
+  opening: fc.Arbitrary<WeekPlan<Step>>,
+  step: fc.Arbitrary<Step>,
+  round: number,
+): fc.Arbitrary<WeekPlan<Step>> {
   const position = round === 0 ? constant(Infinity) : fc.integer({ min: 1, max: 8 });
   const maxLength = round === 0 ? MAX_STEPS.firstRound : MAX_STEPS.later;
   return fc
-    .tuple(opening, position, fc.array(anyStep, { maxLength, size: "max" }))
+    .tuple(opening, position, fc.array(step, { maxLength, size: "max" }))
     .map(([{ windows, steps }, at, more]) => ({
       windows,
       steps: [...steps.slice(0, at), ...more, ...steps.slice(at)],
     }));
 }
 
-const OPENINGS = { carried, spoiled, late, "too late": tooLate, closed, pending };
+export function themesOf<Step>(openings: Table<fc.Arbitrary<WeekPlan<Step>>>, step: fc.Arbitrary<Step>): Theme<Step>[] {
+  return Object.entries(openings).map(([name, opening]) => ({ name, weeks: (round) => weeksOf(opening, step, round) }));
+}
 
-export const WEEK_THEMES = Object.entries(OPENINGS).map(([name, opening]) => ({
-  name,
-  weeks: (round: number) => weeksOf(opening, round),
-}));
+export const WEEK_THEMES = themesOf({ carried, spoiled, late, "too late": tooLate, closed, pending }, anyStep);

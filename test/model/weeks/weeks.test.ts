@@ -1,20 +1,28 @@
-/** Random weeks of calendars, carried approvals and late devices. See "Model-based test" in CONTRIBUTING.md. */
+/** Random weeks of calendars, carried approvals, late devices and procedures. See "Model-based test" in CONTRIBUTING.md. */
 import fc from "fast-check";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { runCount, testSeed } from "../../support/seed.ts";
 import { Product } from "../product.ts";
+import { PROCEDURE_SITUATIONS } from "./procedures/situations.ts";
+import { PROCEDURE_THEMES } from "./procedures/themes.ts";
+import { ProcedureWeek } from "./procedures/week.ts";
 import { FIRST_NODES, SERVICES } from "./reference.ts";
-import { countSituations } from "./situations.ts";
-import { WEEK_THEMES, type WeekPlan } from "./themes.ts";
+import { SITUATIONS } from "./situations.ts";
+import type { Windows } from "./steps.ts";
+import { type Theme, WEEK_THEMES, type WeekPlan } from "./themes.ts";
 import { Week } from "./week.ts";
 
 const SEED = testSeed();
 const WEEKS = Number(process.env["TENURE_MODEL_WEEKS"] ?? runCount(5, 600));
 const SHRINKS = process.env["TENURE_MODEL_SHRINK"] !== "0";
 
+interface Runner<Step> {
+  readonly transcript: readonly string[];
+  readonly situations: ReadonlySet<string>;
+  run(steps: readonly Step[]): Promise<void>;
+}
+
 let product: Product;
-/** The situations of each week that has passed. */
-const reached = new Map<string, ReadonlySet<string>>();
 
 beforeAll(async () => {
   product = await Product.start({ running: FIRST_NODES, instances: Object.values(SERVICES) });
@@ -22,36 +30,49 @@ beforeAll(async () => {
 
 afterAll(() => product.stop());
 
-async function runWeek(title: string, { windows, steps }: WeekPlan): Promise<void> {
-  const week = new Week(product, windows);
-  await week.run(steps).catch((error: Error) => {
-    throw new Error(`${week.transcript.join("\n")}\n\n${error.message}`, { cause: error });
-  });
-  reached.set(title, week.situations);
-}
+testWeeks("week", WEEK_THEMES, Week, Object.keys(SITUATIONS));
+testWeeks("procedure week", PROCEDURE_THEMES, ProcedureWeek, Object.keys(PROCEDURE_SITUATIONS));
 
-for (let number = 0; number < WEEKS; number += 1) {
-  const index = number % WEEK_THEMES.length;
-  const round = Math.floor(number / WEEK_THEMES.length);
-  const { name, weeks } = WEEK_THEMES[index]!;
-  test(`random week: ${name} ${round}`, { timeout: 0 }, async () => {
-    const title = `${name} ${round}`;
-    const seed = SEED * WEEK_THEMES.length + index;
-    const result = await fc.check(
-      fc.asyncProperty(weeks(round), (plan) => runWeek(title, plan)),
-      { seed, path: String(round), numRuns: 1, unbiased: true, endOnFailure: !SHRINKS },
-    );
-    if (!result.failed) return;
-    reached.delete(title);
-    const again = `TENURE_MODEL_WEEKS=${WEEKS} npm test -- test/model/weeks --seed ${SEED} -t 'week: ${title}$'`;
-    throw new Error(
-      `Shrunk ${result.numShrinks} times. To repeat: ${again}\n\n${(result.errorInstance as Error).message}`,
-    );
+function testWeeks<Step>(
+  kind: string,
+  themes: readonly Theme<Step>[],
+  KindOfWeek: new (product: Product, windows: Windows) => Runner<Step>,
+  situations: readonly string[],
+): void {
+  /** The situations of each week that has passed. */
+  const reached = new Map<string, ReadonlySet<string>>();
+
+  async function runWeek(title: string, { windows, steps }: WeekPlan<Step>): Promise<void> {
+    const week = new KindOfWeek(product, windows);
+    await week.run(steps).catch((error: Error) => {
+      throw new Error(`${week.transcript.join("\n")}\n\n${error.message}`, { cause: error });
+    });
+    reached.set(title, week.situations);
+  }
+
+  for (let number = 0; number < WEEKS; number += 1) {
+    const index = number % themes.length;
+    const round = Math.floor(number / themes.length);
+    const { name, weeks } = themes[index]!;
+    const title = `random ${kind}: ${name} ${round}`;
+    test(title, { timeout: 0 }, async () => {
+      const seed = SEED * themes.length + index;
+      const result = await fc.check(
+        fc.asyncProperty(weeks(round), (plan) => runWeek(title, plan)),
+        { seed, path: String(round), numRuns: 1, unbiased: true, endOnFailure: !SHRINKS },
+      );
+      if (!result.failed) return;
+      reached.delete(title);
+      const again = `TENURE_MODEL_WEEKS=${WEEKS} npm test -- test/model/weeks --seed ${SEED} -t '${title}$'`;
+      throw new Error(
+        `Shrunk ${result.numShrinks} times. To repeat: ${again}\n\n${(result.errorInstance as Error).message}`,
+      );
+    });
+  }
+
+  test(`the ${kind}s reach every situation`, async ({ annotate }) => {
+    const countOf = (name: string): number => [...reached.values()].filter((each) => each.has(name)).length;
+    await annotate(situations.map((name) => `${countOf(name)} of ${reached.size}: ${name}`).join("\n"));
+    expect(situations.filter((name) => countOf(name) === 0)).toEqual([]);
   });
 }
-
-test("the weeks reach every situation", async ({ annotate }) => {
-  const counts = Object.entries(countSituations([...reached.values()]));
-  await annotate(counts.map(([name, count]) => `${count} of ${reached.size}: ${name}`).join("\n"));
-  expect(counts.filter(([, count]) => count === 0).map(([name]) => name)).toEqual([]);
-});
