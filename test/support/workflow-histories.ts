@@ -6,12 +6,14 @@
 import { existsSync, readFileSync, readdirSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Client } from "@temporalio/client";
 import { historyToJSON } from "@temporalio/common/lib/proto-utils.js";
 import { ApplicationFailure } from "@temporalio/common";
 import { Message } from "../../contract/messages.ts";
 import { TaskQueue } from "../../contract/temporal/task-queue.ts";
 import { type PlanAndApplyInput, WorkflowName } from "../../contract/workflows.ts";
 import { type PlanShape, WorkflowEnvironment, approval, gate, planInput, until } from "./workflow-environment.ts";
+import { withProcedureRuns } from "./procedure-histories.ts";
 import { loseReply, neverAnswer } from "./workflow-world.ts";
 import { storeList } from "../../graph/documents/stored-list.ts";
 import { deviceIds, scheduleOf } from "./workflow-fleet.ts";
@@ -23,6 +25,9 @@ const folder = join(import.meta.dirname, "..", "replay");
 
 /** Of a workflow that continues as new, the last run is recorded, unless the name ends so. */
 const FIRST_RUN = "-first-run";
+
+/** The payloads of a whole site name files in its temporary directory. */
+const SITE_FOLDER = /\/[\w./-]*tenure-world-\w+/gu;
 
 export interface RecordedHistory {
   /** Workflow and behaviour, such as `apply-transaction-prepare-lost`. */
@@ -50,21 +55,25 @@ export async function recordHistories(): Promise<void> {
   const environment = await WorkflowEnvironment.local();
   try {
     await environment.startWorkers();
-    for (const record of cases) {
-      for (const [name, workflowId] of Object.entries(await record(environment))) {
-        if (existsSync(join(folder, `${name}.json`))) continue;
-        const handle = environment.client.workflow.getHandle(workflowId);
-        await until(`${workflowId} ends`, async () => (await handle.describe()).status.name !== "RUNNING");
-        const last = await handle.fetchHistory();
-        const firstRun = last.events![0]!.workflowExecutionStartedEventAttributes!.firstExecutionRunId!;
-        const history = name.endsWith(FIRST_RUN)
-          ? await environment.client.workflow.getHandle(workflowId, firstRun).fetchHistory()
-          : last;
-        await writeFile(join(folder, `${name}.json`), anonymous(historyToJSON(history)));
-      }
-    }
+    for (const record of cases) await writeMissing(environment.client, await record(environment));
   } finally {
     await environment.end();
+  }
+  await withProcedureRuns(writeMissing);
+}
+
+/** `runs` has the workflow id of each history. */
+async function writeMissing(client: Client, runs: Readonly<Record<string, string>>): Promise<void> {
+  for (const [name, workflowId] of Object.entries(runs)) {
+    if (existsSync(join(folder, `${name}.json`))) continue;
+    const handle = client.workflow.getHandle(workflowId);
+    await until(`${workflowId} ends`, async () => (await handle.describe()).status.name !== "RUNNING");
+    const last = await handle.fetchHistory();
+    const firstRun = last.events![0]!.workflowExecutionStartedEventAttributes!.firstExecutionRunId!;
+    const history = name.endsWith(FIRST_RUN)
+      ? await client.workflow.getHandle(workflowId, firstRun).fetchHistory()
+      : last;
+    await writeFile(join(folder, `${name}.json`), anonymous(historyToJSON(history)));
   }
 }
 
@@ -73,6 +82,7 @@ function anonymous(json: string): string {
   const clean = JSON.parse(json, (key, value: unknown) => {
     if (key === "stackTrace") return "";
     if (key === "identity") return "worker";
+    if (key === "data" && typeof value === "string") return btoa(atob(value).replace(SITE_FOLDER, "site"));
     return typeof value === "string" && /^\d+@/.test(value) ? "worker" : value;
   }) as unknown;
   return `${JSON.stringify(clean)}\n`;
