@@ -10,6 +10,7 @@ import { fault, rejects } from "../../faults/cell.ts";
 import { builtProgram } from "../../support/built-program.ts";
 import { eventually } from "../../support/eventually.ts";
 import { type Site, interfaceXml, mtuOn, mtuPath, mtuService, startSite } from "../../support/pipeline-site.ts";
+import { CONFIRM, UNDRAIN, drain, historyOf, mtu, portOf, procedureLab } from "../../support/procedure-lab.ts";
 import { runInProcess } from "../../support/run-cli.ts";
 import { detailsOf, detailsWith, timelineOf } from "../../support/temporal-ui.ts";
 
@@ -188,6 +189,31 @@ test.concurrent("recovery undoes the open transaction of a terminated rollout, a
 
   expect((await site.apply(await planBy(`plan revert ${plan.plan} --canary 1`))).state).toBe("applied");
   expect([t1, t2, t3].map((each) => mtuOn(each, "eth1"))).toEqual(["1234", "1234", "1234"]);
+});
+
+test.concurrent("Temporal's UI lists the steps of a procedure, which is continued after its workflow was terminated", async () => {
+  const [device] = await site.imported(["drained"]);
+  const lab = procedureLab(site);
+  const { plan, digest } = await lab.create({ steps: [drain("drained"), CONFIRM, mtu("drained"), UNDRAIN] });
+  await site.approve({ plan, digest });
+  await site.planWhen(plan, ({ procedure }) => procedure?.steps[1]?.state === "waiting");
+  const handle = temporal.workflow.getHandle(workflowId.runProcedure(plan));
+  expect(await detailsWith(handle, "Replace the optic", "waiting")).toMatch(
+    /1 +drain +done[^]*2 +confirm.* waiting[^]*3 +mtu +pending[^]*4 +revert drain +pending[^]*In effect: step 1/u,
+  );
+
+  await handle.terminate();
+  expect(await site.waitForPlan(plan)).toMatchObject({
+    state: "partial",
+    procedure: { inEffect: [{ label: "drain", devices: ["drained"] }] },
+  });
+  expect(portOf(device)).toBe("drained -");
+
+  // The first command only starts it again. The step still needs its confirmation.
+  await site.api.post(`/plans/${plan}/continue`, {});
+  await site.planWhen(plan, ({ procedure }) => procedure?.steps[1]?.state === "waiting");
+  expect(await lab.resume({ plan })).toMatchObject({ state: "applied" });
+  expect(historyOf(device)).toEqual(["drained -", "drained 9000", "- 9000"]);
 });
 
 test.concurrent("a second process on the data folder is refused and names the owner, which goes on", async () => {
