@@ -3,7 +3,7 @@
 /** Times are processor seconds, user and system: they hold on a busy machine, and count our helper threads against us. */
 export interface Figure {
   readonly name: string;
-  readonly unit: "s" | "us/leaf" | "bytes/leaf" | "bytes/item" | "rows/s" | "MB" | "times";
+  readonly unit: "s" | "us/leaf" | "bytes/leaf" | "bytes/item" | "rows/s" | "MB" | "times" | "events";
   /** Medians, in `unit`. Null where there is nothing to measure, or it could not be measured. */
   readonly ours: number | null;
   readonly peer: number | null;

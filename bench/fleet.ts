@@ -24,6 +24,7 @@ import { ageFigures } from "./fleet/age.ts";
 import { runningFigures } from "./fleet/running.ts";
 import { stateReportFigures } from "./fleet/state-report.ts";
 import { heldFigures } from "./fleet/held.ts";
+import { eachFigures, procedureFigures } from "./fleet/procedures.ts";
 
 const LARGE_LEAFS = 10_000;
 const SMALL_LEAFS = 100;
@@ -52,6 +53,8 @@ export const fleetBench: Bench = {
     running: (options) => runningFigures(shapeOf(options, 50), options.runs),
     state: (options) => stateReportFigures(shapeOf(options, 50), options.runs),
     held: heldFigures,
+    procedure: (options) => procedureFigures(shapeOf(options, 10), options.runs),
+    each: (options) => eachFigures(shapeOf(options, 200, SMALL_LEAFS)),
     soak: soakFigures,
   },
 };

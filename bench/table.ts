@@ -44,8 +44,10 @@ function formatValue(value: number | null, unit: Figure["unit"]): string {
       return `${value.toFixed(0)} B/item`;
     case "rows/s":
       return `${value.toFixed(0)} rows/s`;
+    case "events":
+      return `${value.toFixed(0)} events`;
     case "MB":
-      return `${value.toFixed(0)} MB`;
+      return `${value.toFixed(value < 10 ? 2 : 0)} MB`;
     case "times":
       return `${value.toFixed(2)} times`;
   }

@@ -85,6 +85,13 @@ export class FleetLab {
     return { wall, cpu: worker + temporal + cli };
   }
 
+  /** As `timed`, without the CPU time of the commands. */
+  async timedServer(name: string, work: () => Promise<unknown>): Promise<Sample> {
+    const before = this.#commandCpu;
+    const { wall, cpu } = await this.timed(name, work);
+    return { wall, cpu: cpu - (this.#commandCpu - before) };
+  }
+
   /** Throws unless every device is in sync. */
   checkDrift(): Promise<Sample> {
     return this.timed("drift", () => this.tenure("drift", "--all"));
