@@ -52,7 +52,9 @@ export function awaitsConfirmation(run: ProcedureRun): boolean {
 /** The plan of the present step, if the approvals of the procedure did not cover it. */
 export function uncoveredPlan(run: ProcedureRun): PlanView | undefined {
   const view = presentPlan(run);
-  return view !== undefined && isRunning(run) && isUndecided(view) ? view : undefined;
+  // Every step is undecided for a moment, until it gets those approvals.
+  if (view === undefined || view.plan.plan !== run.spoiled) return undefined;
+  return isRunning(run) && isUndecided(view) ? view : undefined;
 }
 
 function activityText(run: ProcedureRun): string {

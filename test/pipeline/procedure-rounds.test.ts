@@ -1,6 +1,7 @@
 /** `each`, and checks of state, on pairs of simulated routers that peer with each other. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { SimulatedNetwork } from "../../simulator/operational/network.ts";
+import { Activity } from "../support/engine/activity.ts";
 import { BGP, PORT, ROUTER_MODULES, routerXml } from "../support/health/routers.ts";
 import { mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
 import { CONFIRM, ETH0, UNDRAIN, drain, historyOf, portOf, procedureLab, statesOf } from "../support/procedure-lab.ts";
@@ -59,6 +60,20 @@ test("a put gains one device in each round, and ends with the targets of its fil
   expect(await lab.refusal(lasting, service("jumbo", 8000))).toContain("the put would also change p2");
   expect(await site.apply(await lab.plan(`plan revert ${plan.plan}`))).toMatchObject({ state: "applied" });
   expect(devices.map(portOf)).toEqual(["- -", "- -"]);
+});
+
+test("a step that is about to get the approvals of its procedure asks for no person", async () => {
+  await site.imported(["asked"]);
+  const plan = await lab.create({ steps: [drain("asked")] });
+  const { result } = Activity.prototype;
+  let before;
+  const spy = vi.spyOn(Activity.prototype, "result").mockImplementation(async function (this: Activity, findWorker) {
+    if (this.schedule.activityType === "approveStep") before = await site.plan(plan.plan);
+    return result.call(this, findWorker);
+  });
+  onTestFinished(() => spy.mockRestore());
+  expect((await site.apply(plan)).state).toBe("applied");
+  expect(before.procedure).toMatchObject({ activity: "step 1 (drain)", steps: [{ state: "running" }] });
 });
 
 test("each needs a state to compare, unless the procedure says otherwise", async () => {

@@ -5,6 +5,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import type { ProcedureTerms, Step } from "../../../plan/documents/procedure-terms.ts";
 import { stepText } from "../../../plan/procedure/steps.ts";
 import { type Effect, type Effects, type Task, stepsInEffect } from "../../../plan/procedure/tasks.ts";
+import { markOf } from "../../plans/carry/plan-marks.ts";
 import { stepsOf, termsOf } from "../stored-procedure.ts";
 import { type Progress, readProgress, stepPlanId } from "./progress.ts";
 
@@ -14,6 +15,8 @@ export interface ProcedureRun {
   readonly progress: Progress;
   /** Of all its steps, oldest first. */
   readonly plans: readonly PlanView[];
+  /** The plan of the present task, if it was denied the approvals of the procedure. */
+  readonly spoiled: string | undefined;
 }
 
 /** Undefined until the procedure has started. */
@@ -22,7 +25,10 @@ export async function readRun(store: GraphStore, view: PlanView): Promise<Proced
   if (progress === undefined) return undefined;
   const index = await store.planIndex();
   const ids = Array.from({ length: progress.plans }, (_, at) => stepPlanId(view.plan.plan, at + 1));
-  return { view, terms: await termsOf(store, view.plan), progress, plans: ids.flatMap((id) => index.get(id) ?? []) };
+  const plans = ids.flatMap((id) => index.get(id) ?? []);
+  const present = progress.attempt?.plan;
+  const isSpoiled = present !== undefined && (await markOf(store, present, "Spoiled")) !== undefined;
+  return { view, terms: await termsOf(store, view.plan), progress, plans, spoiled: isSpoiled ? present : undefined };
 }
 
 export function presentSteps({ terms, progress }: ProcedureRun): readonly Step[] {
