@@ -50,6 +50,9 @@ export function routersProblem(): string | undefined {
   return process.getuid?.() === 0 ? undefined : "real routers need root, to create network namespaces";
 }
 
+/** Takes a router that is starting, to stop it later. */
+export type Tracker = (router: Promise<FrrRouter>) => Promise<FrrRouter>;
+
 export class FrrRouter {
   readonly name: string;
   /** The content of a credentials file. */
@@ -98,6 +101,11 @@ export class FrrRouter {
   /** Of its SSH server, on 127.0.0.1. */
   get port(): number {
     return (this.#server.address() as AddressInfo).port;
+  }
+
+  /** The words before a program that run it in the router. */
+  get commandPrefix(): readonly string[] {
+    return ["nsenter", ...this.#namespaces()];
   }
 
   /** Runs a program in the router. Throws unless it exits with 0. */

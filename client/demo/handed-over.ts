@@ -1,13 +1,21 @@
 import { isClone, packageRoot } from "../../runtime/package-root.ts";
+import type { FrrRouter } from "./frr-router.ts";
 import type { SimulatedDevice } from "./simulated-device.ts";
 
 const quoted = (text: string): string => (/^[\w@:./-]+$/u.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+
+export interface Guide {
+  readonly page: string;
+  readonly workFolder?: string;
+  /** Each gets an alias that runs a program in it. */
+  readonly routers?: readonly FrrRouter[];
+}
 
 /** The shell commands that connect another terminal to the lab. */
 export function handedOver(
   devices: readonly SimulatedDevice[],
   dataFolder: string,
-  { page, workFolder }: { readonly page: string; readonly workFolder?: string },
+  { page, workFolder, routers = [] }: Guide,
 ): string {
   const lines = [
     "",
@@ -18,6 +26,7 @@ export function handedOver(
     `  export TENURE_HOME=${quoted(dataFolder)}`,
     ...(workFolder === undefined ? [] : [`  export LAB=${quoted(workFolder)}`]),
     ...devices.map(({ name, editUrl }) => `  export ${name.toUpperCase()}_EDIT=${editUrl}`),
+    ...routers.map(({ name, commandPrefix }) => `  alias ${name}=${quoted(commandPrefix.join(" "))}`),
     "",
     `Then run tenure status, or follow ${page}.`,
   ];

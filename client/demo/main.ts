@@ -14,43 +14,54 @@ import { TEMPORAL_CLI } from "../../runtime/temporal/install/programs.ts";
 import { TemporalServerError } from "../../runtime/temporal/temporal-server-error.ts";
 import { brownfieldDevices, brownfieldOpening } from "./brownfield.ts";
 import { BrokenStory } from "./fact.ts";
-import { handedOver } from "./handed-over.ts";
+import { type Guide, handedOver } from "./handed-over.ts";
 import { credentialVariables } from "./initial-config.ts";
 import { type Approver, createNarrator } from "./narrator.ts";
 import { startSimulatedDevice } from "./simulated-device.ts";
-import { createStage, play } from "./stage.ts";
+import { type Chapter, createStage, play } from "./stage.ts";
 import { labDevices, opening, story, storyDevices } from "./story.ts";
 import { startTenure } from "./tenure-up.ts";
 import { routerStory } from "./routers.ts";
-import { routersProblem } from "./frr-router.ts";
+import { type Tracker, routersProblem } from "./frr-router.ts";
+import { startFabric } from "./fabric.ts";
+import { fabricOpening, maintenanceStory } from "./maintenance.ts";
 
-const help =
-  "Usage: tenure demo [--yes] [--by-hand] [--brownfield] [--routers] [--keep]\n  --yes         approve every plan without asking\n  --by-hand     skip the tour; run Tenure and two NETCONF devices until Ctrl-C\n  --brownfield  like --by-hand, with two switches that are configured and not yet imported\n  --routers     a tour on three real FRR routers; needs Linux, root and the frr package\n  --keep        keep the data directory\n";
+const help = `Usage: tenure demo [--yes] [--by-hand] [--brownfield] [--routers] [--stay] [--keep]
+  --yes         approve every plan without asking
+  --by-hand     skip the tour: run Tenure and two NETCONF devices until Ctrl-C; with --routers, two spines and two leaves
+  --brownfield  like --by-hand, with two switches that are configured and not yet imported
+  --routers     a tour and a maintenance on real FRR routers; needs Linux, root and the frr package
+  --stay        with --routers: after the tour, leave Tenure and the routers running until Ctrl-C
+  --keep        keep the data directory
+`;
+
+type Mode = "story" | "hand" | "brownfield" | "routers" | "fabric";
 
 /** Things to put away, newest first. */
 type Closer = () => Promise<void> | void;
 
 async function runDemo(
   options: {
-    readonly by: "story" | "hand" | "brownfield" | "routers";
+    readonly by: Mode;
+    /** The lab runs until Ctrl-C. */
+    readonly stays: boolean;
     readonly approver: Approver;
     readonly folder: string;
     readonly signal: AbortSignal;
   },
   closers: Closer[],
 ): Promise<void> {
-  const { by, approver, folder, signal } = options;
+  const { by, stays, approver, folder, signal } = options;
   const narrator = createNarrator(approver, signal);
   closers.push(() => {
     narrator.close();
   });
-  const problem = by === "routers" ? routersProblem() : undefined;
+  const hasRouters = by === "routers" || by === "fabric";
+  const problem = hasRouters ? routersProblem() : undefined;
   if (problem !== undefined) throw new BrokenStory(`${problem}. Without --routers, the demo uses simulated devices.`);
   await obtainProgram(TEMPORAL_CLI, { signal, report: (line) => process.stderr.write(`setup: ${line}\n`) });
-  const lab = { story: storyDevices, hand: labDevices, brownfield: brownfieldDevices, routers: [] }[by];
-  narrator.say(
-    `Starting Tenure and ${by === "routers" ? "3 FRR routers" : `${String(lab.length)} simulated devices`}.`,
-  );
+  const lab = { story: storyDevices, hand: labDevices, brownfield: brownfieldDevices, routers: [], fabric: [] }[by];
+  narrator.say(`Starting Tenure and ${hasRouters ? "the FRR routers" : `${String(lab.length)} simulated devices`}.`);
   const tracked = async <T extends { stop(): Promise<void> }>(starting: Promise<T>): Promise<T> => {
     const started = await starting;
     closers.push(() => started.stop());
@@ -67,18 +78,36 @@ async function runDemo(
     "Each command runs with --json; the demo checks and summarises that. Lines after | are Tenure's text output.",
   );
   const stage = createStage({ narrator, devices, signal });
-  if (by === "routers") return play(await routerStory(folder, tracked), stage);
-  if (by === "story") return play(story, stage);
-  await play([by === "hand" ? opening(lab) : brownfieldOpening], stage);
-  const guide =
-    by === "hand"
-      ? { page: "examples/demo/README.md" }
-      : { page: "docs/resources.md#adopting-a-running-network", workFolder: folder };
+  const { chapters, guide } = await tourOf(by, folder, tracked);
+  await play(chapters, stage);
+  if (!stays) return;
   process.stdout.write(handedOver(devices, tenure.dataFolder, guide));
   if (!signal.aborted) await once(signal, "abort");
 }
 
-function readOptions(): Partial<Record<"yes" | "by-hand" | "brownfield" | "routers" | "keep" | "help", boolean>> {
+async function tourOf(
+  by: Mode,
+  folder: string,
+  tracked: Tracker,
+): Promise<{ chapters: readonly Chapter[]; guide: Guide }> {
+  const page = "examples/demo/README.md";
+  if (by === "story") return { chapters: story, guide: { page } };
+  if (by === "hand") return { chapters: [opening(labDevices)], guide: { page } };
+  if (by === "brownfield")
+    return {
+      chapters: [brownfieldOpening],
+      guide: { page: "docs/resources.md#adopting-a-running-network", workFolder: folder },
+    };
+  const fabric = await startFabric(tracked);
+  const guide = { page: "examples/maintenance/README.md", routers: Object.values(fabric) };
+  if (by === "fabric") return { chapters: [fabricOpening(fabric, folder)], guide };
+  const backbone = await routerStory(folder, tracked);
+  return { chapters: [...backbone, fabricOpening(fabric, folder), ...maintenanceStory(fabric)], guide };
+}
+
+function readOptions(): Partial<
+  Record<"yes" | "by-hand" | "brownfield" | "routers" | "stay" | "keep" | "help", boolean>
+> {
   const flag = { type: "boolean" } as const;
   try {
     return parseArgs({
@@ -87,6 +116,7 @@ function readOptions(): Partial<Record<"yes" | "by-hand" | "brownfield" | "route
         "by-hand": flag,
         brownfield: flag,
         routers: flag,
+        stay: flag,
         keep: flag,
         help: { ...flag, short: "h" },
       },
@@ -97,8 +127,8 @@ function readOptions(): Partial<Record<"yes" | "by-hand" | "brownfield" | "route
   }
 }
 
-function modeOf(values: ReturnType<typeof readOptions>): Parameters<typeof runDemo>[0]["by"] {
-  if (values.routers === true) return "routers";
+function modeOf(values: ReturnType<typeof readOptions>): Mode {
+  if (values.routers === true) return values["by-hand"] === true ? "fabric" : "routers";
   return values.brownfield === true ? "brownfield" : values["by-hand"] === true ? "hand" : "story";
 }
 
@@ -107,6 +137,11 @@ async function main(): Promise<number> {
   if (values.help === true) {
     process.stdout.write(help);
     return 0;
+  }
+  const by = modeOf(values);
+  if (values.stay === true && by === "story") {
+    process.stderr.write("--stay needs --routers. For a lab of simulated devices, run: tenure demo --by-hand\n");
+    return 2;
   }
   const interrupt = new AbortController();
   let interruptedBy: NodeJS.Signals | undefined;
@@ -122,11 +157,11 @@ async function main(): Promise<number> {
   const closers: Closer[] = [];
   let code = 1;
   try {
-    const by = modeOf(values);
-    const isByHand = by === "hand" || by === "brownfield";
+    const isByHand = by !== "story" && by !== "routers";
+    const stays = isByHand || values.stay === true;
     const approver = values.yes === true || isByHand ? "yes" : "person";
-    await runDemo({ by, approver, folder, signal: interrupt.signal }, closers);
-    process.stdout.write(isByHand ? "\n" : `\nThe demo is complete (${seconds(started)} s).\n`);
+    await runDemo({ by, stays, approver, folder, signal: interrupt.signal }, closers);
+    process.stdout.write(stays ? "\n" : `\nThe demo is complete (${seconds(started)} s).\n`);
     code = 0;
   } catch (error) {
     if (interruptedBy !== undefined) code = 128 + constants.signals[interruptedBy];

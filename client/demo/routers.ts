@@ -1,19 +1,14 @@
 /** The tour on three real FRR routers. */
-import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { z } from "zod";
-import { FrrRouter } from "./frr-router.ts";
+import { FrrRouter, type Tracker } from "./frr-router.ts";
 import { BrokenStory } from "./fact.ts";
 import { type Chapter, type Step, explain } from "./stage.ts";
-import { approve, planSummarySchema, takeNewPlan } from "./steps/plans.ts";
+import { approve } from "./steps/plans.ts";
+import { add, plan } from "./steps/routers.ts";
 
 const PING_ATTEMPTS = 60;
 
-export async function routerStory(
-  folder: string,
-  tracked: (router: Promise<FrrRouter>) => Promise<FrrRouter>,
-): Promise<readonly Chapter[]> {
+export async function routerStory(folder: string, tracked: Tracker): Promise<readonly Chapter[]> {
   const start = (name: string): Promise<FrrRouter> => tracked(FrrRouter.start(name));
   const r1 = await start("r1");
   const r2 = await start("r2");
@@ -40,24 +35,6 @@ export async function routerStory(
       ],
     },
   ];
-}
-
-function add({ name, port, login }: FrrRouter, folder: string): Step {
-  return async (stage) => {
-    const file = join(folder, `${name}.json`);
-    await writeFile(file, JSON.stringify(login), { mode: 0o600 });
-    const words = `device add ${name} --provider cli --address 127.0.0.1:${String(port)} --accept-new-host-key --credentials`;
-    const noTunnel = ["--provider-option", "managementSource=127.0.0.1"];
-    await stage.tenure([...words.split(" "), `file:${file}`, ...noTunnel], z.unknown());
-    await stage.tenure(["import", name], z.unknown());
-  };
-}
-
-function plan(command: string): Step {
-  return async (stage) => {
-    takeNewPlan(stage, await stage.tenure(command.split(" "), planSummarySchema), "change");
-    await stage.print(["plan", "show", stage.planInHand().plan]);
-  };
 }
 
 function ping(from: FrrRouter): Step {

@@ -1,5 +1,6 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import type { z } from "zod";
 import { packageRoot } from "../../runtime/package-root.ts";
 import { BrokenStory } from "./fact.ts";
@@ -12,30 +13,42 @@ export interface TenureRun {
   readonly stderr: string;
 }
 
+export interface RunOptions {
+  readonly limitMs?: number;
+  /** Takes each line of both outputs as it is printed. */
+  readonly onLine?: (line: string) => void;
+}
+
 const LIMIT_MS = 120_000;
 
 /**
  * Runs `bin/tenure WORDS` in Tenure's own folder as a process, as a person would, and returns how it ended. Rejects with
  * a BrokenStory when it does not end in time, and when `signal` is aborted.
  */
-export async function runTenure(words: readonly string[], signal: AbortSignal): Promise<TenureRun> {
+export async function runTenure(
+  words: readonly string[],
+  signal: AbortSignal,
+  { limitMs = LIMIT_MS, onLine }: RunOptions = {},
+): Promise<TenureRun> {
   return new Promise((resolve, reject) => {
     const options = {
       cwd: packageRoot,
       signal,
-      timeout: LIMIT_MS,
+      timeout: limitMs,
       maxBuffer: 64 * 1024 * 1024,
       encoding: "utf8",
     } as const;
-    execFile(process.execPath, [launcher, ...words], options, (error, stdout, stderr) => {
+    const child = execFile(process.execPath, [launcher, ...words], options, (error, stdout, stderr) => {
       if (error === null) resolve({ code: 0, stdout, stderr });
       else if (typeof error.code === "number") resolve({ code: error.code, stdout, stderr });
       else if (signal.aborted) reject(new Error("the demo was interrupted", { cause: error }));
       else
         reject(
-          new BrokenStory(`tenure ${words.join(" ")} did not finish within ${String(LIMIT_MS / 1000)} s\n${stderr}`),
+          new BrokenStory(`tenure ${words.join(" ")} did not finish within ${String(limitMs / 1000)} s\n${stderr}`),
         );
     });
+    if (onLine === undefined) return;
+    for (const input of [child.stdout, child.stderr]) if (input !== null) createInterface({ input }).on("line", onLine);
   });
 }
 

@@ -5,7 +5,7 @@
 import type { z } from "zod";
 import { BrokenStory } from "./fact.ts";
 import type { Narrator } from "./narrator.ts";
-import { readOutput, runTenure } from "./run-tenure.ts";
+import { type RunOptions, readOutput, runTenure } from "./run-tenure.ts";
 import type { SimulatedDevice } from "./simulated-device.ts";
 
 export interface Chapter {
@@ -31,6 +31,8 @@ export interface Stage {
   tenure<T>(words: readonly string[], shape: z.ZodType<T>, options?: CommandOptions): Promise<T>;
   /** Prints the text output of a read-only command. */
   print(words: readonly string[], options?: CommandOptions): Promise<void>;
+  /** Shows a command that takes minutes, and its text output as it is printed. */
+  follow(words: readonly string[]): Promise<void>;
   takePlan(plan: PlanInHand): void;
   planInHand(): PlanInHand;
 }
@@ -41,10 +43,12 @@ export interface StageOptions {
   readonly signal: AbortSignal;
 }
 
+const FOLLOW_LIMIT_MS = 15 * 60_000;
+
 export function createStage({ narrator, devices, signal }: StageOptions): Stage {
   let inHand: PlanInHand | undefined;
-  const outputOf = async (words: readonly string[], exit: number): Promise<string> => {
-    const run = await runTenure(words, signal);
+  const outputOf = async (words: readonly string[], exit: number, options?: RunOptions): Promise<string> => {
+    const run = await runTenure(words, signal, options);
     if (run.code === exit) return run.stdout;
     const said = `${run.stdout}${run.stderr}`.trim();
     throw new BrokenStory(
@@ -64,6 +68,13 @@ export function createStage({ narrator, devices, signal }: StageOptions): Stage 
     },
     print: async (words, { exit = 0 } = {}) => {
       narrator.output((await outputOf(words, exit)).trimEnd());
+    },
+    follow: async (words) => {
+      narrator.command(words);
+      const onLine = (line: string): void => {
+        narrator.output(line);
+      };
+      await outputOf(words, 0, { limitMs: FOLLOW_LIMIT_MS, onLine });
     },
     takePlan: (plan) => {
       inHand = plan;

@@ -76,11 +76,14 @@ export interface Ending {
 
 /** The person (or `--yes`) approves the digest; `plan approve` waits for the end. */
 export function approve(expected: Ending): Step {
-  return async (stage) => {
-    const { plan, digest } = stage.planInHand();
-    await stage.narrator.ask(`Approve plan ${plan} with digest ${digest.slice(0, 12)}..?`);
-    await apply(stage, ["plan", "approve", plan, "--digest", digest], expected);
-  };
+  return async (stage) => apply(stage, await askForApproval(stage), expected);
+}
+
+/** Returns the command that approves the plan in hand. */
+export async function askForApproval(stage: Stage): Promise<readonly string[]> {
+  const { plan, digest } = stage.planInHand();
+  await stage.narrator.ask(`Approve plan ${plan} with digest ${digest.slice(0, 12)}..?`);
+  return ["plan", "approve", plan, "--digest", digest];
 }
 
 export function retry(expected: Ending): Step {
