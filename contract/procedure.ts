@@ -4,6 +4,7 @@ import type { ExpandedRound, ExpandedStep } from "../services/procedures/expand-
 import type { List } from "./list.ts";
 import type { StateOutcome } from "./workflows/state.ts";
 import type { Submission } from "./workflows.ts";
+import type { PutCommit } from "./commit.ts";
 
 export type RequestedStep = ExpandedStep<Submission>;
 
@@ -12,7 +13,11 @@ export interface RequestedRound extends ExpandedRound<Submission> {
   readonly baseline?: List<StateOutcome> | undefined;
 }
 
+/** The commit from which CI submitted a procedure. */
+export type ProcedureCommit = Pick<PutCommit, "link" | "authors">;
+
 export interface ProcedureRequest extends Omit<ProcedureTerms, "rounds"> {
   readonly format: "tenure-procedure/1";
   readonly rounds: readonly RequestedRound[];
+  readonly commit?: ProcedureCommit | undefined;
 }

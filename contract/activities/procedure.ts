@@ -6,6 +6,8 @@ import type { PlanState } from "../plan-state.ts";
 import type { PlanLink, PlanOptions, PlanRetry, Submission } from "../workflows.ts";
 import type { StateOutcome } from "../workflows/state.ts";
 import type { StoredPlan } from "./plan.ts";
+import type { TransactionTiming } from "../workflows/transaction.ts";
+import type { ScopedRole } from "../../model/scoped-roles.ts";
 
 /** Tells a running procedure to ask for its next action again. It carries nothing, so it needs no signature. */
 export const WAKE_SIGNAL = "procedureChanged";
@@ -40,6 +42,28 @@ export interface SubmittedProcedure {
   /** Digest of the ProcedureRequest. */
   readonly request: string;
   readonly options: PlanOptions;
+}
+
+export interface StepTerms {
+  readonly actor: string;
+  readonly timing: TransactionTiming;
+  /** It was checked at the first preview, and is absent while the procedure runs. */
+  readonly scope?: readonly ScopedRole[] | undefined;
+  readonly maxDevices?: number | undefined;
+}
+
+export interface PreviewPosition {
+  readonly round: number;
+  readonly steps: List<PreviewedStep>;
+  /** The last preview so far. */
+  readonly base?: string | undefined;
+}
+
+export interface PreviewProcedureInput {
+  readonly procedure: SubmittedProcedure;
+  readonly terms: StepTerms;
+  /** Absent in the first run. */
+  readonly position?: PreviewPosition;
 }
 
 export type ProcedureTask =

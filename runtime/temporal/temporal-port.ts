@@ -8,6 +8,7 @@ import type { ReadStateInput } from "../../contract/workflows/state.ts";
 import type { AddDeviceInput, AddDevicesInput } from "../../contract/workflows/inventory.ts";
 import type { RecoverTransactionInput, SaveDeviceInput } from "../../contract/workflows/transaction.ts";
 import type { WatchDriftInput } from "../../contract/workflows/drift-watch.ts";
+import type { PreviewProcedureInput } from "../../contract/activities/procedure.ts";
 
 interface WorkflowInputs {
   readonly recoverTransaction: RecoverTransactionInput;
@@ -21,6 +22,7 @@ interface WorkflowInputs {
   readonly watchDrift: WatchDriftInput;
   readonly changeService: ChangeServiceInput;
   readonly planAndApply: PlanAndApplyInput;
+  readonly previewProcedure: PreviewProcedureInput;
 }
 
 /** `once`: this id runs a single time for ever. `after-close`: again, once the earlier run has ended. */

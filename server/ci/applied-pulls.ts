@@ -37,10 +37,11 @@ async function stateOf({ store }: CiContext, job: CiJob): Promise<PlanState | un
   return job.isDone ? undefined : (await planChain(store, job)).at(-1)?.state;
 }
 
-/** The job of a held pull request that changes the same documents as the preview. */
+/** The job of a held pull request that changes the same documents as the preview. A procedure changes none. */
 export async function heldRival(context: CiContext, draft: Draft): Promise<CiJob | undefined> {
   for (const other of unmergedJobs(context, draft.job)) {
-    if ((await stateOf(context, other)) !== PlanState.held) continue;
+    const hasProcedure = (other.procedure ?? draft.job.procedure) !== undefined;
+    if (hasProcedure || (await stateOf(context, other)) !== PlanState.held) continue;
     if (!(await independentCommits(context, draft)).includes(other.commit.id)) return other;
   }
   return undefined;

@@ -66,6 +66,11 @@ export interface CiJob {
   readonly isMergeGroup?: true | undefined;
   /** The GitLab pipeline that its statuses join. */
   readonly pipeline?: number | undefined;
+  /** The files of the procedures that its own commits add or change. */
+  readonly procedureFiles?: readonly string[] | undefined;
+  /** It plans this in place of a put. `digest` covers the files; only a preview has `request`. */
+  readonly procedure?: { readonly name: string; readonly digest: string; readonly request?: string } | undefined;
+  readonly procedureNotes?: readonly string[] | undefined;
   readonly result?: JobResult | undefined;
   /** The state that the forge shows, a digest of its details, and the plan that has this state. */
   readonly reported?: { readonly state: string; readonly details: string; readonly plan?: string } | undefined;
@@ -82,6 +87,7 @@ export interface CiJob {
   readonly incomplete?: CiJobView["incomplete"];
   readonly sentBy?: CiJobView["sentBy"];
   readonly awaitedWindow?: string | undefined;
+  readonly awaitedStep?: string | undefined;
   readonly review?: CiJobView["review"];
   /** Of a preview: why it differs from the one before. */
   readonly changes?: readonly string[] | undefined;
@@ -144,8 +150,14 @@ function apply({ jobs, pulls }: CiTable, event: CiEvent): CiTable {
   const now = Math.min(event.agesFrom ?? Infinity, "job" in event ? event.job.created : event.pull.updated);
   if ("pull" in event)
     return { jobs, pulls: put(pulls, event.pull).filter((pull) => pull.updated > now - KEEP_MS.pull) };
-  const isKept = (job: CiJob): boolean => job.created > now - KEEP_MS[job.isDone ? job.kind : "apply"];
+  const isKept = (job: CiJob): boolean =>
+    hasProcedurePlan(job) || job.created > now - KEEP_MS[job.isDone ? job.kind : "apply"];
   return { pulls, jobs: put(jobs, event.job).filter(isKept) };
+}
+
+/** Such a job is kept for ever, so that its procedure never runs again. */
+function hasProcedurePlan({ kind, procedure, result }: CiJob): boolean {
+  return kind === "apply" && procedure !== undefined && result?.kind === "planned";
 }
 
 function put<Row extends { readonly id: string }>(rows: readonly Row[], row: Row): readonly Row[] {

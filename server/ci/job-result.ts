@@ -15,6 +15,10 @@ import { changesSincePreview } from "./previews/outdated.ts";
 import { changesText } from "./report-text.ts";
 import { readReviews } from "./reviews/read-reviews.ts";
 import { approvalTimes, missedWindow } from "./terms/stated-window.ts";
+import type { PreviewedStep } from "../../contract/activities/procedure.ts";
+import type { List } from "../../contract/list.ts";
+import { draftHeader } from "../procedures/preview/store-procedure.ts";
+import { RefusedError } from "../refused-error.ts";
 
 /** Returns the job as it is while it is still planning. Safe to repeat after a crash. */
 export async function withResult(context: CiContext, job: CiJob): Promise<CiJob> {
@@ -22,7 +26,8 @@ export async function withResult(context: CiContext, job: CiJob): Promise<CiJob>
   if (result === undefined) return job;
   if (result.kind === "refused" || result.plan === undefined) return saveJob(context.log, { ...job, result });
   const { operations, body } = (await findPlan(context.store, result.plan)).plan;
-  if (operations === 0 && body === undefined) return saveJob(context.log, { ...job, result, notes: [] });
+  if (operations === 0 && body === undefined && job.procedure === undefined)
+    return saveJob(context.log, { ...job, result, notes: [] });
   const changes = job.isRepeat ? [] : await changesSincePreview(context, { ...job, result });
   const notes = await approveByReviews(context, job, { ...result, plan: result.plan });
   return saveJob(context.log, { ...job, result, notes: [...job.notes, ...notes, ...changesText(changes)] });
@@ -36,15 +41,31 @@ async function resultOf(context: CiContext, job: CiJob): Promise<JobResult | und
     return { kind: "planned", header, digest, plan };
   };
   // In this order: a workflow that has ended has stored its plan.
-  const run = await temporal.state(workflowId.changeService(submission));
+  const run = await temporal.state(planningWorkflow(job));
   const stored = await store.plan(planOfSubmission(submission) ?? "");
   if (stored !== undefined) return planned(stored.plan.digest, stored.plan.plan);
   if (run?.kind === "running") return undefined;
   if (run?.kind === "failed") return { kind: "refused", error: failureBody(run.failure) };
-  const draft = (run?.result as ChangeServiceResult | undefined)?.draft;
-  if (draft === undefined)
-    return { kind: "refused", error: { code: "Internal", message: "planning ended without a plan; repeat the job" } };
-  return planned(draft);
+  try {
+    const draft = run && (await draftOf(context, job, run.result));
+    if (draft !== undefined) return await planned(draft);
+  } catch (error) {
+    if (!(error instanceof RefusedError)) throw error;
+    return { kind: "refused", error: { code: "Refused", message: error.message } };
+  }
+  return { kind: "refused", error: { code: "Internal", message: "planning ended without a plan; repeat the job" } };
+}
+
+function planningWorkflow({ kind, procedure, submission = "" }: CiJob): string {
+  if (procedure === undefined) return workflowId.changeService(submission);
+  const plan = planOfSubmission(submission) ?? "";
+  return kind === "plan" ? workflowId.previewProcedure(plan) : workflowId.planAndApply(plan);
+}
+
+/** The digest of its header. */
+async function draftOf(context: CiContext, { procedure }: CiJob, result: unknown): Promise<string | undefined> {
+  if (procedure?.request === undefined) return (result as ChangeServiceResult | undefined)?.draft;
+  return draftHeader(context, { request: procedure.request, steps: result as List<PreviewedStep> });
 }
 
 interface OpenedPlan {

@@ -11,7 +11,7 @@ import { mergeBlockers, releaseIfReverted, writtenPlans } from "./applied-pulls.
 import { appliedCommits, applyJobs, separateIds } from "./branch-history.ts";
 import { jsonDigest } from "../json-digest.ts";
 import type { CiContext } from "./ci-context.ts";
-import { type CiJob, type JobResult, laterJobs, saveJob } from "./ci-log.ts";
+import { type CiJob, type JobResult, KEEP_MS, laterJobs, pullKey, saveJob } from "./ci-log.ts";
 import { planChain } from "./plan-chain.ts";
 import { reportPreview } from "./previews/report-preview.ts";
 import { publish } from "./publish.ts";
@@ -26,6 +26,8 @@ import { setMark } from "../plans/carry/plan-marks.ts";
 import { type Delivery, awaitsLateOutcome, deliveryOf } from "./outcomes/delivery.ts";
 import { holdFacts, planFacts } from "./outcomes/job-facts.ts";
 import { sentLater } from "./outcomes/sent-later.ts";
+import { procedureJobs } from "./procedures/procedure-jobs.ts";
+import { awaitedStep } from "./procedures/procedure-lines.ts";
 
 /** With `polls`, an open pull request is read again. */
 export async function reportJob(context: CiContext, job: CiJob, polls: boolean): Promise<void> {
@@ -82,7 +84,9 @@ async function reportOutcome(
   const isOver = mayBeMerged
     ? pull?.state === "closed" && !appliedCommits(context, job.directory).includes(job.commit.id)
     : isSettled(facts, isExpected);
-  const isDone = (isOver && !isOpen(view)) || undefined;
+  // The job of a procedure never expires.
+  const isOld = Date.now() - job.created > KEEP_MS.apply;
+  const isDone = ((isOver || isOld) && !isOpen(view)) || undefined;
   if (reported.details === job.reported?.details) return (isDone ?? job.reportError) ? { isDone } : undefined;
   const setLines = await plannedSetLines(context, facts.digest);
   const planned = { review: await reviewOf(context, facts.digest), limit: forge.commentLimit, setLines };
@@ -95,7 +99,18 @@ async function reportOutcome(
     : await publish(context, job, keepsComment ? { statuses } : { text, statuses });
   const window = view.state === PlanState.applying ? facts.waitsFor : undefined;
   const { blockers, late, unsent, incomplete } = facts;
-  return { comment, reported, blockers, late, unsent, incomplete, sentBy, awaitedWindow: window, isDone };
+  return {
+    comment,
+    reported,
+    blockers,
+    late,
+    unsent,
+    incomplete,
+    sentBy,
+    awaitedWindow: window,
+    awaitedStep: awaitedStep(facts.procedure),
+    isDone,
+  };
 }
 
 /** In an open pull request, an incomplete plan is one of the reasons not to merge. */
@@ -129,7 +144,11 @@ async function outlivesMerge(context: CiContext, job: CiJob, successors: readonl
 /** The comment shows what was applied before the merge. */
 async function onlyMerges(context: CiContext, job: CiJob, { plan }: PlanView): Promise<boolean> {
   const isEmpty = plan.operations === 0 && plan.body === undefined;
-  return !job.isBeforeMerge && isEmpty && (await writtenPlans(context, job)).length > 0;
+  if (job.isBeforeMerge || plan.isProcedure || !isEmpty) return false;
+  const ranProcedure = procedureJobs(context).some(
+    (each) => pullKey(each) === pullKey(job) && each.reported?.state === PlanState.applied,
+  );
+  return ranProcedure || (await writtenPlans(context, job)).length > 0;
 }
 
 /** Storing a later plan supersedes this one. This covers the later commits that got no plan, and withdraws what still waits. */
@@ -139,6 +158,8 @@ async function endIfUnwanted(context: CiContext, job: CiJob, pull: PullRequest |
   const plans = chain.map(({ plan }) => plan.plan);
   const reason = unwantedBecause(context, job, pull, { plans, isHeld: await wasHeld(context, job, chain) });
   for (const view of chain) {
+    // It must stay possible to continue it, or to take it back.
+    if (view.plan.isProcedure && view.state === PlanState.applying) continue;
     if (reason !== undefined && supersededText(store, view) === undefined) await supersede(store, view, reason);
     // A partial plan is never superseded, but its late devices must not get an abandoned change.
     if (job.isBeforeMerge && pull?.state === "closed" && view.state === PlanState.partial)
@@ -181,6 +202,8 @@ function unwantedBecause(
     if (isHeld && pull?.state === "open" && hasOtherTerms(job, pull)) return "the terms of its pull request changed";
     return pull?.state === "closed" ? "its pull request was closed" : undefined;
   }
+  // It ends only with its files: see `endDroppedProcedures`.
+  if (job.procedure !== undefined) return undefined;
   const jobs = applyJobs(context, job.directory);
   const position = jobs.findIndex((each) => each.id === job.id);
   const later = jobs

@@ -21,9 +21,11 @@ import { reasonsByCause } from "../../plan/review/brief/stale-reasons.ts";
 import { distinctReasons } from "../../plan/review/redundant-status.ts";
 import { type Reason, reasonMessages, reasonsLine } from "../../plan/review/reason.ts";
 import { showsStateLoss, stateReportItems } from "../../plan/state/state-text.ts";
+import type { ProcedureStatus } from "../../plan/procedure/procedure-status.ts";
+import { awaitedStep, procedureLines } from "./procedures/procedure-lines.ts";
 
-function subject({ directory, commit }: CiJob): string {
-  return `${directory} at ${shortCommit(commit.id)}`;
+function subject({ directory, commit, procedure }: CiJob): string {
+  return `${procedure === undefined ? "" : `procedure ${procedure.name} in `}${directory} at ${shortCommit(commit.id)}`;
 }
 
 /** At most 30,000 characters, which every forge takes. */
@@ -106,6 +108,7 @@ export function previewReport(job: CiJob, { review, digest, limit, setLines }: P
     outcomes: [
       ...(waits.length > 0 ? waits : [`${verdict.description}.`, ...verdict.notes]),
       ...changesText(facts.changes),
+      ...(job.procedureNotes ?? []),
       facts.isBeforeMerge
         ? "This plan is not applied yet. After the review, run the apply job, and merge once it has succeeded."
         : "Nothing is applied yet. After the merge, a review counts as an approval if the change digest is still the same.",
@@ -143,6 +146,10 @@ export interface PlanFacts
   readonly isPlannedAgain?: true | undefined;
   /** The later plans that have sent its change. */
   readonly sentBy?: readonly string[] | undefined;
+  /** Once a procedure has started. */
+  readonly procedure?: ProcedureStatus | undefined;
+  /** Those that continue a procedure, or take it back. */
+  readonly commands?: readonly string[] | undefined;
   /** The plans that it refreshes. */
   readonly earlier: readonly Pick<PlanSummary, "plan" | "state">[];
 }
@@ -168,6 +175,7 @@ export function outcomeReport(
     ...(revision === undefined ? [] : [`Desired state is at revision ${String(revision)}.`]),
     ...earlier.map((each) => `Replaces plan ${each.plan} (${each.state}).`),
     ...job.notes,
+    ...(job.procedureNotes ?? []),
     ...(job.terms?.lines ?? []),
     ...brief.terms,
     `Plan digest: ${digest}`,
@@ -179,10 +187,15 @@ export function outcomeReport(
   const display: PlanDisplay = {
     plan,
     digest,
-    title: `${headline}: ${subject(job)}`,
+    title: `${awaitedStep(facts.procedure) === undefined ? headline : `Plan ${plan} waits for a person`}: ${subject(job)}`,
     review: { ...brief, terms },
-    outcomes: [...ending.reasons.map((reason) => `Reason: ${reason}`), ...outcomes, ...stateLines(facts.outcomes)],
-    next: [`tenure plan show ${plan}`],
+    outcomes: [
+      ...ending.reasons.map((reason) => `Reason: ${reason}`),
+      ...outcomes,
+      ...stateLines(facts.outcomes),
+      ...(facts.procedure ? procedureLines(facts.procedure) : []),
+    ],
+    next: [`tenure plan show ${plan}`, ...(facts.commands ?? [])],
     setLines,
   };
   return {
@@ -203,6 +216,8 @@ function headlineOf(facts: PlanFacts): string {
   if (blockers !== undefined) return `Do not merge: ${blockers.join("; ")}`;
   if (incomplete !== undefined) return `Not complete: ${incomplete}`;
   if (sentBy !== undefined) return `Applied by the later ${namesText(sentBy.map((each) => `plan ${each}`))}`;
+  const step = awaitedStep(facts.procedure);
+  if (step !== undefined) return `Plan ${plan} waits at ${step}`;
   if (late === undefined) return `Plan ${plan} is ${state}${stateDetail(facts)}`;
   const reach = facts.unsent ? "No device has the change yet" : `Plan ${plan} is ${state}`;
   return `${reach}; late devices will catch up: ${deviceRanges(late)}`;

@@ -84,6 +84,7 @@ export async function startApply(context: CiContext, request: CiApplyRequest, ac
   };
   return submitJob(context, started, {
     content,
+    checkout,
     pull,
     actor,
     follows: last === undefined || wasApplied ? undefined : { kind: "refresh", plan: last.plan.plan },

@@ -34,7 +34,7 @@ export async function startPreview(context: CiContext, request: CiPlanRequest, a
   }
   const commit = () => previewCommit(context, { checkout, directory }, pull);
   const started = isMergeGroup ? job : await previewJob(context, job, pull, checkout);
-  return submitJob(context, started, { content, commit, pull, actor, draft: true });
+  return submitJob(context, started, { content, checkout, commit, pull, actor, draft: true });
 }
 
 /** Checks that a checkout holds what the protected branch will hold after the merge. */

@@ -1,6 +1,6 @@
-/** What `ci plan` and `ci apply` share: the put of a directory under its fixed origin. */
+/** What `ci plan` and `ci apply` share: the put of a directory under its fixed origin, or the procedure in its place. */
 import { posix } from "node:path";
-import type { CiApplyRequest, CiContent } from "../../contract/api/ci/requests.ts";
+import type { CiApplyRequest, CiContent, CiProcedure } from "../../contract/api/ci/requests.ts";
 import type { CommitLink } from "../../contract/commit.ts";
 import type { ChangeRequest } from "../changes/start-change.ts";
 import type { NamedCommit } from "../commits/put-commit.ts";
@@ -8,12 +8,15 @@ import type { PullRequest } from "../forges/forge.ts";
 import { userOf } from "../forges/settings.ts";
 import { newRunId } from "../new-id.ts";
 import { RequestError, badRequest } from "../request-error.ts";
-import { startPut } from "../services/service-changes.ts";
+import { type PutRequest, startPut } from "../services/service-changes.ts";
 import { replacedHeads } from "./applied-pulls.ts";
 import { jsonDigest } from "../json-digest.ts";
 import { type CiContext, originOf } from "./ci-context.ts";
 import { type CiJob, saveJob } from "./ci-log.ts";
 import { inputDigest, jobTerms } from "./terms/job-terms.ts";
+import { changedProcedures, chooseProcedure } from "./procedures/choose-procedure.ts";
+import { droppedNotes, endDroppedProcedures } from "./procedures/dropped-procedures.ts";
+import { startJobProcedure } from "./procedures/submit-procedure.ts";
 
 export function newJob(
   { settings, store }: CiContext,
@@ -43,7 +46,8 @@ export function commitLink({ forge, settings }: CiContext, id: string, pull: Pul
   return { id, url: forge.commitUrl(id), pullRequest };
 }
 
-interface Put extends Omit<ChangeRequest, "change"> {
+interface Put extends Pick<ChangeRequest, "actor" | "follows" | "draft"> {
+  readonly checkout: CiApplyRequest["checkout"];
   readonly content: CiApplyRequest["content"];
   /** Its description may state terms. */
   readonly pull: PullRequest | undefined;
@@ -52,47 +56,71 @@ interface Put extends Omit<ChangeRequest, "change"> {
 }
 
 /** A refusal is the job's result, so that the pull request shows it. */
-export async function submitJob(context: CiContext, job: CiJob, put: Put): Promise<CiJob> {
-  const { content, commit, pull, ...start } = put;
+export async function submitJob(context: CiContext, submitted: CiJob, put: Put): Promise<CiJob> {
+  const { content, checkout, pull } = put;
+  let job = submitted;
   try {
-    if ("problem" in content) throw new RequestError(400, { code: "ci-files", message: content.problem });
-    const { files, skipped, allTargets, repair = false } = content;
-    const { options, terms } = await jobTerms(context, job, content.options, pull);
-    const { directory, kind } = job;
-    const outside = files.find(({ name }) => directory !== "." && !name.startsWith(`${directory}/`));
-    if (outside !== undefined) throw badRequest(`${outside.name} is not in ${directory}`);
-    const request = {
-      ...options,
-      mode: kind === "plan" ? ("preview" as const) : ("plan" as const),
-      files: files.map((file) => ({ ...file, directory: originOf(context, posix.dirname(file.name)) })),
-      directories: [originOf(context, directory)],
-      skipped: skipped?.map((each) => originOf(context, each)),
-      prune: true,
-      allTargets,
-      repair,
-      earlyFormat: job.earlyFormat,
-    };
-    const named = await commit();
-    const { heads } = await replacedHeads(context, job);
-    const { submission } = await startPut(context, request, {
-      ...start,
-      commit: { ...named, ancestors: [...named.ancestors, ...heads] },
-    });
-    const ancestors = [...(job.ancestors ?? []), ...heads];
-    const permissions = permissionsOf(options, terms);
-    return await saveJob(context.log, {
-      ...job,
-      actor: start.actor,
-      ancestors,
-      submission,
-      input: inputDigest(content, terms),
-      terms,
-      permissions,
-    });
+    if (job.kind === "apply") await endDroppedProcedures(context, job, content);
+    if ("problem" in content)
+      throw new RequestError(400, {
+        code: content.code ?? "ci-files",
+        message: content.problem,
+        remedy: content.remedy,
+      });
+    const changed = await changedProcedures(context, job, content, { pull, checkout });
+    if (changed.length > 0) job = { ...job, procedureFiles: changed.map(({ file }) => file.name) };
+    return await saveJob(context.log, await startJob(context, job, { ...put, content }, changed));
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     return saveJob(context.log, { ...job, result: { kind: "refused", error: error.body } });
   }
+}
+
+async function startJob(
+  context: CiContext,
+  job: CiJob,
+  { content, commit: nameCommit, pull, actor, follows, draft }: Put & { readonly content: CiContent },
+  procedures: readonly CiProcedure[],
+): Promise<CiJob> {
+  const { options, terms } = await jobTerms(context, job, content.options, pull);
+  const request = putRequest(context, job, { ...content, options });
+  const named = await nameCommit();
+  const { heads } = await replacedHeads(context, job);
+  const commit = { ...named, ancestors: [...named.ancestors, ...heads] };
+  const { chosen, notes } = await chooseProcedure(context, job, procedures);
+  const procedureNotes = [...notes, ...(job.kind === "plan" ? await droppedNotes(context, job, content) : [])];
+  const start = { actor, follows, commit };
+  const started =
+    chosen === undefined
+      ? { submission: (await startPut(context, request, { ...start, draft })).submission }
+      : await startJobProcedure(context, job, chosen, { ...start, request, options, jobOptions: content.options });
+  return {
+    ...job,
+    actor,
+    ancestors: [...(job.ancestors ?? []), ...heads],
+    input: inputDigest(content, terms),
+    terms,
+    permissions: permissionsOf(options, terms),
+    ...(procedureNotes.length > 0 && { procedureNotes }),
+    ...started,
+  };
+}
+
+function putRequest(context: CiContext, { directory, kind, earlyFormat }: CiJob, content: CiContent): PutRequest {
+  const { files, skipped, options, allTargets, repair = false } = content;
+  const outside = files.find(({ name }) => directory !== "." && !name.startsWith(`${directory}/`));
+  if (outside !== undefined) throw badRequest(`${outside.name} is not in ${directory}`);
+  return {
+    ...options,
+    mode: kind === "plan" ? "preview" : "plan",
+    files: files.map((file) => ({ ...file, directory: originOf(context, posix.dirname(file.name)) })),
+    directories: [originOf(context, directory)],
+    skipped: skipped?.map((each) => originOf(context, each)),
+    prune: true,
+    allTargets,
+    repair,
+    earlyFormat,
+  };
 }
 
 function permissionsOf(options: CiContent["options"], stated: CiJob["terms"]): CiJob["permissions"] {

@@ -1,7 +1,7 @@
 /** The commits of an origin that the network lacks: from its plans, its CI jobs and the last reading of its branch. */
 import type { UnappliedCommit } from "../../contract/api/system/origins.ts";
 import type { CommitHistory, CommitLink } from "../../contract/commit.ts";
-import { PlanState } from "../../contract/plan-state.ts";
+import { OPEN_PLAN_STATES, PlanState } from "../../contract/plan-state.ts";
 import { sharedDocument } from "../../graph/documents/shared-documents.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { sortNaturally } from "../../model/natural-order.ts";
@@ -18,6 +18,7 @@ import { lastPlanOf } from "./origin-plans.ts";
 import { followsEvent } from "../../graph/clock/event-order.ts";
 import { openedAt } from "../../graph/plans/plan-view.ts";
 import { separateMerges } from "../commits/separate/separate-commits.ts";
+import { planChain } from "../ci/plan-chain.ts";
 
 export async function unappliedCommits(
   context: CacheContext,
@@ -33,6 +34,9 @@ export async function unappliedCommits(
   const isPassed = ({ id }: CommitLink): boolean => !titles.has(id) && separate.has(id);
   for (const commit of [...(known.applied ? tried.filter(isPassed) : tried.slice(0, 1)), ...listed, ...tried])
     if (!all.has(commit.id)) all.set(commit.id, await lastAttempt(context, known, commit));
+  for (const job of procedureJobs(known).values())
+    if (wasApplied(job)) all.delete(job.commit.id);
+    else if (isPending(job)) all.set(job.commit.id, await lastAttempt(context, known, job.commit));
   return [...all.values()].map((each) => ({
     ...each,
     title: each.commit.pullRequest?.title ?? titles.get(each.commit.id),
@@ -65,6 +69,15 @@ function jobCommits(known: KnownOrigin): readonly CommitLink[] {
   const isExpected = ({ commit, result }: CiJob): boolean =>
     early !== undefined && commit.pullRequest?.number === early && result === undefined;
   return mergedJobs(known).flatMap((job) => (earlier.has(job.commit.id) || isExpected(job) ? [] : job.commit));
+}
+
+/** The newest of each merged commit. Such a commit changes no service, and no later one applies its procedure. */
+function procedureJobs(known: KnownOrigin): ReadonlyMap<string, CiJob> {
+  return new Map(mergedJobs(known).flatMap((job) => (job.procedure === undefined ? [] : [[job.commit.id, job]])));
+}
+
+function isPending({ reported, isDone }: CiJob): boolean {
+  return isDone !== true && OPEN_PLAN_STATES.some((state) => state === reported?.state);
 }
 
 function wasApplied({ reported }: CiJob): boolean {
@@ -102,6 +115,8 @@ async function lastAttempt(
   const job = jobs.filter(({ commit }) => commit.id === link.id).at(-1);
   const { view, commit: planned } = (await lastPlanOf(context, origin, link.id)) ?? {};
   const known = { commit: job?.commit ?? planned?.link ?? link, job: job?.id };
+  const procedure = job?.procedure && (await planChain(context.store, job)).at(-1);
+  if (procedure !== undefined) return { ...known, state: procedure.state, plan: procedure.plan.plan };
   const isLatest =
     view?.plan.plan === planOfSubmission(job?.submission ?? "") ||
     (view !== undefined && followsEvent(openedAt(view), job?.createdAfter, job?.created ?? 0));

@@ -8,7 +8,7 @@ import { moveWarnings } from "./moved-services.ts";
 import { isLarge, reviewOf } from "./plan-review.ts";
 import { readHeader, sectionFacts } from "./plan-document.ts";
 import { isOpen, isUndecided, planApproval, planOutcomes, planRejection, planSummary } from "./plan-views.ts";
-import { planCommit, planContents, planParts, planWindow, unlessPruned } from "./stored-plan.ts";
+import { planCommit, planContents, planParts, planWindow, sourceCommit, unlessPruned } from "./stored-plan.ts";
 import { supersededText } from "../commits/superseded.ts";
 import type { RequestContext } from "../request-context.ts";
 import { nextCommands } from "./follow-ups/next-commands.ts";
@@ -63,7 +63,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
   const { sections, allowUnrelated, test, decommissioned, compliance, consent } = await readHeader(store, digest);
   const offersUnrelated = !allowUnrelated && (test ?? decommissioned ?? view.plan.isProcedure) === undefined;
   const line = await planLine(context, view);
-  const commit = await planCommit(store, view.plan);
+  const commit = await sourceCommit(store, view.plan);
   const contents = view.plan.direction === "export" ? undefined : await unlessPruned(planContents(store, view.plan));
   const outcomes = await planOutcomes(store, await store.outcomes(plan));
   const window = await planWindow(store, plan);
@@ -93,6 +93,7 @@ export async function planDetail(context: RequestContext, view: PlanView): Promi
     blockedBy: blockedBy.length === 0 ? undefined : blockedBy,
     compliance,
     consent,
+    commit: commit?.link,
     commitAuthors: commit?.authors,
     workflowUrl: workflowUrl(context, plan),
     sections,

@@ -4,7 +4,7 @@ import type { Submission } from "../../contract/workflows.ts";
 import { isStoreError } from "../../graph/store-error.ts";
 import type { PlanRecord } from "../../graph/journal/plan-record.ts";
 import { requester } from "../../contract/attribution.ts";
-import { planCommit, planContents, unlessPruned } from "./stored-plan.ts";
+import { planContents, sourceCommit, unlessPruned } from "./stored-plan.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import type { PlanHeader } from "../../plan/documents/plan-document.ts";
 import { compareNames } from "../../plan/review/device-ranges.ts";
@@ -78,7 +78,7 @@ async function changeHeaders(store: GraphStore, header: PlanHeader): Promise<rea
 async function requesterOf(store: GraphStore, plan: PlanRecord): Promise<string | undefined> {
   const followed = plan.lateDevice === undefined ? undefined : await store.plan(plan.follows ?? "");
   if (followed !== undefined) return unlessPruned(requesterOf(store, followed.plan));
-  const commit = await planCommit(store, plan);
+  const commit = await sourceCommit(store, plan);
   return requester(commit?.link, commit?.authors);
 }
 

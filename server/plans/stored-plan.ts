@@ -9,6 +9,7 @@ import { sharedDocument } from "../../graph/documents/shared-documents.ts";
 import type { RevisionBody } from "../../services/desired-state.ts";
 import type { PutCommit } from "../../contract/commit.ts";
 import type { HeaderNotes } from "../../plan/documents/early-format.ts";
+import type { ProcedureCommit, ProcedureRequest } from "../../contract/procedure.ts";
 
 /** The request and its sections. The plan's digest does not cover them. */
 export interface PlanContents extends Pick<StorePlanRequest, "unreachable" | "paths" | "options" | "submission"> {
@@ -81,9 +82,19 @@ export async function planCommit(store: GraphStore, plan: PlanRecord | undefined
   return contents?.submission?.kind === "put" ? contents.submission.commit : undefined;
 }
 
+/** The commit of the plan's put, or of the procedure that it is or belongs to. */
+export async function sourceCommit(store: GraphStore, plan: PlanRecord): Promise<ProcedureCommit | undefined> {
+  const procedure = plan.step === undefined ? plan : (await store.plan(plan.step.procedure))?.plan;
+  if (procedure?.isProcedure !== true) return planCommit(store, plan);
+  const { request = "" } = await planContents(store, procedure);
+  return (await sharedDocument<ProcedureRequest>((digest) => store.documents.getText(digest), request)).commit;
+}
+
 /** The authors of the plan's commits, or those of the plan that it refreshes. */
 export async function commitAuthors(store: GraphStore, plan: PlanRecord): Promise<readonly string[]> {
   const earlier =
     plan.follows !== undefined && plan.followsAs === "refresh" ? await store.plan(plan.follows) : undefined;
-  return (await planCommit(store, plan))?.authors ?? (earlier === undefined ? [] : commitAuthors(store, earlier.plan));
+  return (
+    (await sourceCommit(store, plan))?.authors ?? (earlier === undefined ? [] : commitAuthors(store, earlier.plan))
+  );
 }

@@ -32,7 +32,7 @@ export function reverseRequest(request: ProcedureRequest, run: ProcedureRun): Pr
     .slice(0, run.progress.round + 1)
     .map((round, index) => reverseRound(round, run, index))
     .filter(({ steps }) => steps.length > 0);
-  return { ...request, name: `revert-${request.name}`, rounds: rounds.reverse() };
+  return { ...request, name: `revert-${request.name}`, rounds: rounds.reverse(), commit: undefined };
 }
 
 function reverseRound({ device, steps: requested }: RequestedRound, run: ProcedureRun, round: number): RequestedRound {

@@ -2,7 +2,7 @@
  * Why a procedure that has not started is known to be stale. No device is contacted: its precheck finds the rest.
  * A step's basis counts only where no earlier step writes, since the rest of it is the result of those steps.
  */
-import type { PlanView } from "../../graph/reads.ts";
+import type { ProcedureTerms } from "../../plan/documents/procedure-terms.ts";
 import { isWithin, pathsAndAncestors } from "../../model/path.ts";
 import type { Reason } from "../../plan/review/reason.ts";
 import { changeSteps } from "../../plan/procedure/steps.ts";
@@ -10,7 +10,7 @@ import type { RevisionBasis, RevisionBody } from "../../services/desired-state.t
 import { basisReasons } from "../../services/ownership/basis.ts";
 import { presentBody } from "../dialects/present-body.ts";
 import type { ServerContext } from "../server-context.ts";
-import { storedHeader, termsOf } from "./stored-procedure.ts";
+import { storedHeader } from "./stored-procedure.ts";
 
 /** What the earlier steps write. */
 interface Written {
@@ -21,10 +21,10 @@ interface Written {
 }
 
 /** Those of the first step that has any. */
-export async function changedSteps(context: ServerContext, { plan }: PlanView): Promise<readonly Reason[]> {
+export async function changedSteps(context: ServerContext, terms: ProcedureTerms): Promise<readonly Reason[]> {
   const { store } = context;
   const written: Written = { paths: new Map(), services: new Set(), definitions: new Set() };
-  for (const step of changeSteps(await termsOf(store, plan))) {
+  for (const step of changeSteps(terms)) {
     const { revisionBody } = await storedHeader(store, step.plan);
     if (revisionBody === undefined) continue;
     const body = await presentBody(context, revisionBody);

@@ -3,7 +3,13 @@ import type { StartedSubmission } from "../../contract/api/common.ts";
 import type { ProcedureFiles } from "../../contract/api/plans/requests.ts";
 import type { PlanPermissions } from "../../contract/api/changes/requests.ts";
 import type { ProcedureRequest, RequestedRound, RequestedStep } from "../../contract/procedure.ts";
-import type { PlanLink, PlanOptions, Submission } from "../../contract/workflows.ts";
+import {
+  type PlanLink,
+  type PlanOptions,
+  type PlanSource,
+  type Submission,
+  workflowId,
+} from "../../contract/workflows.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -28,6 +34,7 @@ import { busyRefusal } from "./run/open-procedure.ts";
 import { effectsOf, readRun } from "./run/procedure-run.ts";
 import { isChange } from "./step-jobs.ts";
 import { requestOf } from "./stored-procedure.ts";
+import { newSubmission } from "../new-id.ts";
 
 const DEFAULT_REVERT_WITHIN = "4h";
 
@@ -37,12 +44,43 @@ interface Submitter {
   readonly follows?: PlanLink | undefined;
 }
 
-/** All that is wrong with the files is reported before anything is stored. */
 export async function submitProcedure(
   context: RequestContext,
-  { file, files, ...permissions }: ProcedureFiles & PlanPermissions,
+  files: ProcedureFiles & PlanPermissions,
   actor: string,
+  { commit, follows }: Pick<ProcedureRequest, "commit"> & Pick<Submitter, "follows"> = {},
 ): Promise<StartedSubmission> {
+  const { request, options } = await readRequest(context, files);
+  return startProcedure(context, { ...request, commit }, { actor, options, follows });
+}
+
+/** Previews it without opening a plan. `draftHeader` takes the digest `request` and the result of the workflow. */
+export async function draftProcedure(
+  context: RequestContext,
+  files: ProcedureFiles & PlanPermissions,
+  actor: string,
+): Promise<Readonly<Record<"submission" | "request", string>>> {
+  const read = await readRequest(context, files);
+  const { options } = read;
+  const { request, scope, maxDevices } = await storeSource(context, read.request, { actor, options });
+  const { submission, plan } = newSubmission();
+  await context.temporal.start({
+    workflow: "previewProcedure",
+    id: workflowId.previewProcedure(plan),
+    input: {
+      procedure: { plan, actor, options, request },
+      terms: { actor, timing: context.timing, scope, maxDevices },
+    },
+    reuse: "once",
+  });
+  return { submission, request };
+}
+
+/** All that is wrong with the files is reported before anything is stored. */
+async function readRequest(
+  context: RequestContext,
+  { file, files, ...permissions }: ProcedureFiles & PlanPermissions,
+): Promise<{ readonly request: ProcedureRequest; readonly options: PlanOptions }> {
   const document = valid(readProcedure(file.name, file.text));
   const options = procedureOptions({ comment: document.description, ...permissions });
   const inputs = { devices: await context.store.devices(), files: new Map(files.map((each) => [each.path, each])) };
@@ -55,7 +93,7 @@ export async function submitProcedure(
   const { name, onFailure = "stop", revertWithin = DEFAULT_REVERT_WITHIN } = document;
   const revertSeconds = durationSeconds(revertWithin) ?? 0;
   const request = { format: "tenure-procedure/1", name, onFailure, revertSeconds, rounds } as const;
-  return startProcedure(context, request, { actor, options });
+  return { request, options };
 }
 
 export function procedureOptions(permissions: PlanPermissions): PlanOptions {
@@ -132,20 +170,22 @@ export async function followProcedure(
 async function startProcedure(
   context: RequestContext,
   request: ProcedureRequest,
-  { actor, options, follows }: Submitter,
+  submitter: Submitter,
 ): Promise<StartedSubmission> {
+  const { actor, options, follows } = submitter;
+  return startPlan(context, { actor, options, follows, source: await storeSource(context, request, submitter) });
+}
+
+async function storeSource(
+  context: RequestContext,
+  request: ProcedureRequest,
+  { actor, follows }: Submitter,
+): Promise<Extract<PlanSource, { readonly kind: "procedure" }>> {
   const { store, transactionLimit: maxDevices } = context;
   const scope = follows?.isAutomatic ? undefined : submitterScope(store, actor);
   const refusal = scope && (await scopeRefusal(store, { actor, scope }, deviceReach(witnessesOf(request))));
   if (refusal !== undefined) throw forbidden(`a witness is out of scope: ${refusal}`);
-  const source = {
-    kind: "procedure",
-    request: await storeRequest(store, request),
-    devices: [],
-    scope,
-    maxDevices,
-  } as const;
-  return startPlan(context, { actor, options, follows, source });
+  return { kind: "procedure", request: await storeRequest(store, request), devices: [], scope, maxDevices };
 }
 
 function witnessesOf({ rounds }: ProcedureRequest): readonly string[] {

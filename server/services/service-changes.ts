@@ -14,6 +14,9 @@ import { localCommit } from "../commits/repositories.ts";
 import type { RequestContext } from "../request-context.ts";
 import { storeSubmission } from "../changes/stored-submission.ts";
 import { refusePlaceholders } from "../../services/review/placeholders.ts";
+import type { Submission } from "../../contract/workflows.ts";
+import type { Diagnostic } from "../../model/diagnostic.ts";
+import type { PlanReader } from "../../contract/plan-reader.ts";
 
 export function putServices(
   context: ChangeContext & Partial<Pick<RequestContext, "repositories">>,
@@ -24,22 +27,24 @@ export function putServices(
   return startPut(context, request, { actor, commit: named });
 }
 
-/** Syntax errors are reported at once, before anything is stored. */
+export type PutRequest = Omit<PutServicesRequest, "commit" | "allowDiverged"> & PlanReader;
+
 export async function startPut(
   context: ChangeContext,
-  {
-    files,
-    directories,
-    prune,
-    skipped,
-    expect,
-    adopt,
-    allTargets,
-    repair,
-    ...change
-  }: Omit<PutServicesRequest, "commit" | "allowDiverged">,
-  { commit: named, ...start }: Omit<ChangeRequest, "change"> & { readonly commit: NamedCommit | undefined },
+  request: PutRequest,
+  { commit, ...start }: Omit<ChangeRequest, "change"> & { readonly commit: NamedCommit | undefined },
 ): Promise<StartedSubmission> {
+  const { submission, change, warnings } = await storePut(context, request, commit);
+  const started = await startChange(context, submission, { change, ...start });
+  return warnings.length === 0 ? started : { ...started, warnings };
+}
+
+/** Syntax errors are reported at once, before anything is stored. */
+export async function storePut(
+  context: ChangeContext,
+  { files, directories, prune, skipped, expect, adopt, allTargets, repair, ...change }: PutRequest,
+  named: NamedCommit | undefined,
+): Promise<Pick<ChangeRequest, "change"> & { readonly submission: Submission; readonly warnings: Diagnostic[] }> {
   const read = refusePlaceholders(await readFiles(context.caches, files));
   if (read.kind === "error") {
     const message = "the submission is invalid; nothing was written";
@@ -63,12 +68,11 @@ export async function startPut(
   const commit = named && (await putCommit(context.store, named, content));
   const warnings = [...read.warnings, ...(named ? [] : await uncheckedWarnings(context.store, content))];
   const document = await storeSubmission(context, submission);
-  const started = await startChange(
-    context,
-    { kind: "put", document, ...(adopt === true && { adopt }), ...(commit && { commit }) },
-    { change, ...start },
-  );
-  return warnings.length === 0 ? started : { ...started, warnings };
+  return {
+    submission: { kind: "put", document, ...(adopt === true && { adopt }), ...(commit && { commit }) },
+    change,
+    warnings,
+  };
 }
 
 export async function removeService(

@@ -114,6 +114,7 @@ function documentOf(kind: string, value: PositionedValue): Result<ServiceDocumen
     const calendar = calendarSchema.safeParse(plainData(value), PLAIN_MESSAGES);
     return calendar.success ? calendarDefinition(value, calendar.data) : fieldErrors(value, calendar.error);
   }
+  if (kind === "procedure") return failure([misplacedProcedure(value)]);
   if (!KINDS.has(kind))
     return failure([
       unknownKind(kind, positionAt(value, ["kind"]), [
@@ -214,6 +215,14 @@ function collect(documents: ServiceDocument[], errors: Diagnostic[], result: Res
 }
 
 const problem = sourceError<DocumentDiagnosticCode>;
+
+function misplacedProcedure(value: PositionedValue): Diagnostic {
+  return {
+    ...problem("document-kind", "a procedure cannot be put", positionAt(value, ["kind"])),
+    remedy:
+      "tenure plan create --procedure FILE. In a directory of services, keep it and the files of its steps in the subdirectory procedures",
+  };
+}
 
 /**
  * A document is stored as canonical JSON, which has no faithful form for nothing, fractions and torn characters; and

@@ -10,7 +10,7 @@ export interface SubmittedFiles {
   /** The directories that were submitted whole. */
   readonly directories?: readonly string[] | undefined;
   readonly prune?: boolean | undefined;
-  /** Subdirectories whose files were left out because they hold tests. */
+  /** Subdirectories whose files were left out because they hold tests or procedures. */
   readonly skipped?: readonly string[] | undefined;
 }
 
@@ -48,9 +48,9 @@ export function skippedInstanceErrors(
       : {
           code: "prune-skipped",
           severity: "error",
-          message: `--prune would remove service ${name}, which was put from ${origin}; that directory now belongs to tests and was not read`,
+          message: `--prune would remove service ${name}, which was put from ${origin}; that directory now belongs to tests or procedures and was not read`,
           places: [],
-          remedy: `move its file out of the tests, or run tenure service remove ${name}`,
+          remedy: `move its file out of that directory, or run tenure service remove ${name}`,
         },
   );
 }

@@ -1,25 +1,11 @@
 /** Previews all rounds of a procedure. It continues as new between two rounds, so its history stays short. */
 import { continueAsNew, setCurrentDetails } from "@temporalio/workflow";
-import type { PreviewedStep, SubmittedProcedure } from "../../contract/activities/procedure.ts";
+import type { PreviewPosition, PreviewProcedureInput, PreviewedStep } from "../../contract/activities/procedure.ts";
 import type { List } from "../../contract/list.ts";
 import { graph } from "../activity-proxies.ts";
 import { isHistoryLong } from "../fleet/history-limit.ts";
 import { appendAll } from "../fleet/pages.ts";
-import { type StepTerms, previewSteps } from "./preview-steps.ts";
-
-interface PreviewPosition {
-  readonly round: number;
-  readonly steps: List<PreviewedStep>;
-  /** The last preview so far. */
-  readonly base?: string | undefined;
-}
-
-export interface PreviewProcedureInput {
-  readonly procedure: SubmittedProcedure;
-  readonly terms: StepTerms;
-  /** Absent in the first run. */
-  readonly position?: PreviewPosition;
-}
+import { previewSteps } from "./preview-steps.ts";
 
 export async function previewProcedure(input: PreviewProcedureInput): Promise<List<PreviewedStep>> {
   let position: PreviewPosition = input.position ?? { round: 0, steps: [] };

@@ -1,23 +1,13 @@
 /** Previews the changes of one round. Each assumes the result of the one before. */
 import { ApplicationFailure } from "@temporalio/workflow";
-import type { PreviewJob, PreviewedStep, StepJob } from "../../contract/activities/procedure.ts";
+import type { PreviewJob, PreviewedStep, StepJob, StepTerms } from "../../contract/activities/procedure.ts";
 import { FailureType } from "../../contract/failure.ts";
 import { cutText } from "../../contract/temporal/cut-outcomes.ts";
 import { DEFAULT_MAX_DEVICES, type PlanAndApplyInput, sizeRefusal } from "../../contract/workflows.ts";
-import type { TransactionTiming } from "../../contract/workflows/transaction.ts";
-import type { ScopedRole } from "../../model/scoped-roles.ts";
 import { graph } from "../activity-proxies.ts";
 import { failureText } from "../failure-text.ts";
 import { changeSource, makePlan } from "../plan/make-plan.ts";
 import { newPlanRun } from "../plan/plan-run.ts";
-
-export interface StepTerms {
-  readonly actor: string;
-  readonly timing: TransactionTiming;
-  /** It was checked at the first preview, and is absent while the procedure runs. */
-  readonly scope?: readonly ScopedRole[] | undefined;
-  readonly maxDevices?: number | undefined;
-}
 
 /** `base` is the last preview of the earlier rounds. Throws an ApplicationFailure that names the step. */
 export async function previewSteps(

@@ -14,6 +14,7 @@ import {
   type ActionResult,
   type ProcedureAction,
   type StepJob,
+  type StepTerms,
   WAKE_SIGNAL,
 } from "../../contract/activities/procedure.ts";
 import { Message } from "../../contract/messages.ts";
@@ -25,7 +26,7 @@ import { failureText } from "../failure-text.ts";
 import { isHistoryLong } from "../fleet/history-limit.ts";
 import { readEach } from "../read/read-devices.ts";
 import { uncancellable } from "../uncancellable.ts";
-import { type StepTerms, compileStep, previewSteps } from "./preview-steps.ts";
+import { compileStep, previewSteps } from "./preview-steps.ts";
 
 export interface RunProcedureInput {
   readonly plan: string;

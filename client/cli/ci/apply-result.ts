@@ -24,7 +24,8 @@ export function applyLines(plan: PlanDetail, view: CiJobView): readonly string[]
   return [...lines, ...blockers.map((each) => `Do not merge: ${each}`)];
 }
 
-function stateText({ plan, state, waitsFor }: PlanDetail, { awaitedWindow }: CiJobView): string {
+function stateText({ plan, state, waitsFor }: PlanDetail, { awaitedWindow, awaitedStep }: CiJobView): string {
+  if (state === PlanState.applying && awaitedStep !== undefined) return `Plan ${plan} waits at ${awaitedStep}`;
   if (state === PlanState.held && waitsFor !== undefined) return `Plan ${plan} is approved, and held for ${waitsFor}.`;
   if (state === PlanState.applying && awaitedWindow !== undefined)
     return `Plan ${plan} is applying, and continues in ${awaitedWindow}.`;

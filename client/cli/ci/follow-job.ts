@@ -15,7 +15,7 @@ import { briefReview } from "../../../plan/review/brief/brief-review.ts";
 import { reasonsByCause } from "../../../plan/review/brief/stale-reasons.ts";
 
 const WAIT_SECONDS = 20;
-/** While a calendar is closed for some devices of the plan. */
+/** While a procedure runs, or a calendar is closed for some devices of the plan. */
 const SHORT_WAIT_SECONDS = 1;
 const REPORT_POLLS = 120;
 const REPORT_PAUSE_MS = 250;
@@ -61,6 +61,7 @@ export async function showPreview(session: Session, job: string, form: "full" | 
           ),
         ]),
       ),
+      view.procedureNotes ?? [],
       view.review === undefined ? [] : [`${view.review.description}.`],
       [`Change digest: ${view.digest ?? ""}`, ...(view.comment === undefined ? [] : [`Comment: ${view.comment}`])],
     ]),
@@ -84,7 +85,7 @@ export async function followApply(session: Session, job: string): Promise<ExitCo
   session.result({ ...view, outcome: plan }, () =>
     paragraphs<TextLine>([
       displayLines(planDisplay(plan, documents), "text"),
-      [...view.notes, ...applyLines(plan, view)],
+      [...view.notes, ...(view.procedureNotes ?? []), ...applyLines(plan, view)],
     ]),
   );
   warnIfUnreported(session, view);
@@ -106,7 +107,7 @@ async function reportedOutcome(
   }
 }
 
-/** Returns when the plan no longer runs, or its remaining devices wait for a window. */
+/** Returns when the plan no longer runs, its remaining devices wait for a window, or a step waits for a person. */
 async function settledPlan(session: Session, view: CiJobView): Promise<PlanDetail> {
   const plan = view.reportedPlan ?? view.plan ?? "";
   const params = { plan };
@@ -117,7 +118,14 @@ async function settledPlan(session: Session, view: CiJobView): Promise<PlanDetai
     if (detail.state !== PlanState.applying) return detail;
     const hasClosedDevices = detail.schedule?.some(({ isOpen }) => !isOpen) === true;
     if (hasClosedDevices && (await readJob(session, view.job)).awaitedWindow !== undefined) return detail;
-    wait = hasClosedDevices ? SHORT_WAIT_SECONDS : WAIT_SECONDS;
+    const awaitsPerson = detail.procedure?.steps.some(({ state }) => state === "waiting") === true;
+    if (awaitsPerson && isShown(await readJob(session, view.job), detail)) return detail;
+    wait = hasClosedDevices || view.procedure !== undefined ? SHORT_WAIT_SECONDS : WAIT_SECONDS;
     session.progress.show(`plan ${plan} is applying`);
   }
+}
+
+/** Whether the forge shows the step that waits, or cannot be told. */
+function isShown({ awaitedStep, reportError }: CiJobView, { procedure }: PlanDetail): boolean {
+  return reportError !== undefined || awaitedStep === procedure?.activity;
 }

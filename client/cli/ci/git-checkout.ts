@@ -58,7 +58,7 @@ export async function openClone(session: Session, paths: readonly string[]): Pro
   return { root, paths: real.map((path) => inClone(root, path)), git: (...args) => run(root, args) };
 }
 
-function inClone(root: string, path: string): string {
+export function inClone(root: string, path: string): string {
   const parts = relative(root, path).split(sep);
   if (parts[0] === "..") throw gitError(`${path} is outside the Git repository ${root}`);
   return parts.join("/") || ".";

@@ -5,9 +5,10 @@ import type { CiApplyRequest, CiContent } from "../../../contract/api/ci/request
 import type { CiJobView } from "../../../contract/api/ci/views.ts";
 import { CliError, usageError } from "../../cli-error.ts";
 import { type ChangeFlags, type RepairFlags, changeOptions, repairOf } from "../changes/change.ts";
-import { readServiceFiles } from "../services/service-files.ts";
+import { readDocuments } from "../services/service-files.ts";
 import type { Session } from "../session.ts";
 import { type Clone, openClone, readCheckout, refuseOtherFiles } from "./git-checkout.ts";
+import { checkoutProcedures } from "./checkout-procedures.ts";
 
 export interface JobFlags extends ChangeFlags, RepairFlags {
   readonly repository?: string;
@@ -29,11 +30,14 @@ export async function startJob(
   const isOwn = (origin: string): boolean => (origin.split("/").slice(1).join("/") || ".") === directory;
   const checkout = await readCheckout(session, clone, "HEAD", isOwn);
   const request = { repository: flags.repository, directory, checkout };
-  const sendProblem = (error: CliError): Promise<CiJobView> =>
-    send({ ...request, content: { problem: error.message.slice(0, 4000) } });
+  const sendProblem = ({ body: { code, message, remedy } }: CliError): Promise<CiJobView> => {
+    const ofProcedure = code === "procedure-file" && { code: "ci-procedure" as const, remedy };
+    return send({ ...request, content: { problem: message.slice(0, 4000), ...ofProcedure } });
+  };
   let content: CiContent;
   try {
-    const { files, skipped } = await readServiceFiles([folder], { prune: true, origin: directory });
+    const { put, procedures } = await readDocuments([folder], { prune: true, origin: directory });
+    const { files, skipped } = put;
     const names = files.map(({ name }) => name);
     await refuseOtherFiles(clone, checkout.id, names);
     const options: CiContent["options"] & { mode?: string } = await changeOptions(flags);
@@ -44,6 +48,7 @@ export async function startJob(
         text,
       })),
       skipped: skipped?.map((each) => posix.normalize(each)),
+      ...(procedures.length > 0 && { procedures: await checkoutProcedures(clone, checkout.id, procedures) }),
       options,
       allTargets: flags.allTargets,
       ...(flags.repair && { repair: repairOf(flags, false) }),

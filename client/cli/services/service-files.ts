@@ -4,7 +4,9 @@ import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import type { SubmittedFiles } from "../../../services/documents/origins.ts";
 import { usageError } from "../../cli-error.ts";
 import { listFiles } from "../../list-files.ts";
-import { readTextFile, readTextFileSync } from "../../text-file.ts";
+import { type TextFile, readTextFile, readTextFileSync } from "../../text-file.ts";
+import { appendTo } from "../../../model/grouped.ts";
+import { proceduresAmong, proceduresDirectory } from "./procedure-directories.ts";
 
 export interface DirectoryOptions {
   readonly prune?: true;
@@ -20,20 +22,32 @@ export const EXPORT_MARKER = {
   text: "While this file exists, tenure service put keeps the origin of these services, unless it has --prune or --origin.\n",
 };
 
-export async function readServiceFiles(
+export async function readServiceFiles(paths: readonly string[], options?: DirectoryOptions): Promise<SubmittedFiles> {
+  return (await readDocuments(paths, options)).put;
+}
+
+/** `procedures` are those that the put skips. */
+export async function readDocuments(
   paths: readonly string[],
   { prune, origin }: DirectoryOptions = {},
-): Promise<SubmittedFiles> {
+): Promise<{ readonly put: SubmittedFiles; readonly procedures: readonly TextFile[] }> {
   const found: SubmittedFile[] = [];
   const directories: string[] = [];
+  const ofProcedures = new Map<string, SubmittedFile[]>();
+  const read = async (path: string, root: string): Promise<readonly SubmittedFile[]> =>
+    (await readDirectory(path, root)).filter((file) => {
+      const directory = proceduresDirectory(path, file.name);
+      if (directory !== undefined) appendTo(ofProcedures, directory, file);
+      return directory === undefined;
+    });
   for (const path of paths) {
     const kind = await stat(path).catch(() => undefined);
     if (kind?.isDirectory() === true && (prune ?? origin) === undefined && (await isExported(path)))
-      found.push(...(await readDirectory(path, "")).map(({ name, text }) => ({ name, text })));
+      found.push(...(await read(path, "")).map(({ name, text }) => ({ name, text })));
     else if (kind?.isDirectory() === true) {
       const root = origin ?? (await realpath(path));
       directories.push(root);
-      found.push(...(await readDirectory(path, root)));
+      found.push(...(await read(path, root)));
     } else
       found.push({
         ...(await readTextFile(path)),
@@ -41,14 +55,17 @@ export async function readServiceFiles(
           kind?.isFile() === true && !(await isExported(dirname(path))) ? await realpath(dirname(path)) : undefined,
       });
   }
-  const { files, skipped } = await withoutTests(found, paths);
+  const { files, skipped: ofTests } = await withoutTests(found, paths);
+  const procedures = await proceduresAmong(ofProcedures, files);
+  const skipped = [
+    ...new Set([...ofTests, ...[...ofProcedures.values()].flat().flatMap(({ directory }) => directory || [])]),
+  ];
   if (directories.length === 0 && (prune ?? origin) !== undefined)
     throw usageError("--prune and --origin need a directory");
   if (files.length === 0 && prune !== true)
     throw usageError(`no .yaml, .yml or .json documents in ${paths.join(", ")}`);
-  return directories.length === 0
-    ? { files }
-    : { files, directories, prune, ...(prune && skipped.length > 0 && { skipped }) };
+  if (directories.length === 0) return { put: { files }, procedures };
+  return { put: { files, directories, prune, ...(prune && skipped.length > 0 && { skipped }) }, procedures };
 }
 
 export async function hasDirectory(paths: readonly string[]): Promise<boolean> {

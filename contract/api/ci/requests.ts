@@ -3,6 +3,7 @@ import { changeOptionsShape, repairShape } from "../changes/requests.ts";
 import type { Output } from "../schema.ts";
 import { allowDiverged, checkout, commitId } from "./commits.ts";
 import type { PlanReader } from "../../plan-reader.ts";
+import { procedureFiles } from "../plans/requests.ts";
 
 const path = z
   .string()
@@ -12,9 +13,18 @@ const path = z
     "expected a path relative to the repository's root",
   );
 
+const procedure = procedureFiles.extend({
+  changedBy: commitId.describe("The last commit that changed one of its files."),
+});
+export type CiProcedure = Output<typeof procedure>;
+
 const content = z.strictObject({
   files: z.array(z.strictObject({ name: path, text: z.string() })),
-  skipped: z.array(path).optional().describe("Subdirectories whose files were left out because they hold tests."),
+  skipped: z
+    .array(path)
+    .optional()
+    .describe("Subdirectories whose files were left out because they hold tests or procedures."),
+  procedures: z.array(procedure).max(1000).optional().describe("All that the directory has. A job runs at most one."),
   options: z.strictObject(changeOptionsShape).omit({ mode: true, title: true, comment: true }),
   allTargets: repairShape.allTargets,
   repair: repairShape.repair.describe(
@@ -30,7 +40,11 @@ const shared = {
   pipeline: z.int().min(1).optional().describe("The job's GitLab pipeline, which the statuses join."),
   content: z.union([
     content,
-    z.strictObject({ problem: z.string().min(1).max(4000).describe("Why the job could not read the files.") }),
+    z.strictObject({
+      problem: z.string().min(1).max(4000).describe("Why the job could not read the files."),
+      code: z.literal("ci-procedure").optional().describe("The code of the job's error. The default is `ci-files`."),
+      remedy: z.string().max(1000).optional(),
+    }),
   ]),
 };
 

@@ -38,7 +38,7 @@ export type CreatePlanRequest = Output<typeof createRequest>;
 
 const textFile = { name: z.string().min(1).describe("For errors."), text: z.string() };
 
-const procedureFiles = z.strictObject({
+export const procedureFiles = z.strictObject({
   file: z.strictObject(textFile).describe("The document of `kind: procedure`."),
   files: z
     .array(z.strictObject({ path: z.string().min(1).describe("As the procedure names it."), ...textFile }))

@@ -11,6 +11,8 @@ import { planOutcomes, presentReasons, waitsFor } from "../../plans/plan-views.t
 import { staleSummary } from "../../plans/staleness/stale-summary.ts";
 import type { CiContext } from "../ci-context.ts";
 import type { PlanFacts } from "../report-text.ts";
+import { procedureCommands } from "../../procedures/continue-procedure.ts";
+import { procedureStatus } from "../../procedures/procedure-status.ts";
 
 export async function planFacts(store: GraphStore, view: PlanView, earlier: readonly PlanView[]): Promise<PlanFacts> {
   const { plan, digest } = view.plan;
@@ -31,6 +33,8 @@ export async function planFacts(store: GraphStore, view: PlanView, earlier: read
       view.state === PlanState.applying
         ? []
         : outcomes.map(({ name, kind, message, reason, state }) => ({ name, kind, message, reason, state })),
+    procedure: await procedureStatus(store, view),
+    commands: view.plan.isProcedure && (await procedureCommands(store, view))?.map(({ command }) => command),
     earlier: earlier.map((each) => ({ plan: each.plan.plan, state: each.state })),
   };
 }

@@ -38,6 +38,7 @@ type Unsent = Map<string, readonly NodeChange[]>;
 /** `view` is the newest plan of a merged commit. */
 export async function sentLater(context: CiContext, job: CiJob, view: PlanView): Promise<SentLater> {
   const { store } = context;
+  if (view.plan.isProcedure) return {};
   const isEnded =
     view.state === PlanState.partial
       ? (await devicesLacking(store, view))?.length === 0

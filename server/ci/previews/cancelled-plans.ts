@@ -16,6 +16,7 @@ interface CancelledPlan {
 export async function cancelledPlans(context: CiContext, draft: Draft): Promise<readonly CancelledPlan[]> {
   const { store } = context;
   const { job, header, sections, body } = draft;
+  if (header.procedure !== undefined) return [];
   const origin = originOf(context, job.directory);
   const held = await heldCommits(context, (each) => each === origin);
   if (held.length === 0) return [];

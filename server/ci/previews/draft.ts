@@ -6,6 +6,7 @@ import type { PlanParts } from "../../plans/plan-scope.ts";
 import { revisionBody } from "../../plans/stored-plan.ts";
 import type { CiContext } from "../ci-context.ts";
 import { type CiJob, pullKey } from "../ci-log.ts";
+import { changeSteps } from "../../../plan/procedure/steps.ts";
 
 export interface Draft extends PlanParts {
   readonly job: CiJob;
@@ -13,7 +14,9 @@ export interface Draft extends PlanParts {
   readonly digest: string;
   readonly headerDigest: string;
   readonly header: PlanHeader;
+  /** A procedure has those of all its steps, in order. */
   readonly sections: readonly (SectionFacts & { readonly section: string })[];
+  readonly stepBodies: readonly PlanParts["body"][];
   readonly isEmpty: boolean;
 }
 
@@ -22,13 +25,18 @@ export async function readDraft(context: CiContext, job: CiJob | undefined): Pro
   if (job?.result?.kind !== "planned") return undefined;
   const { header: headerDigest, digest } = job.result;
   const header = await readHeader(context.store, headerDigest);
-  const sections = await inGroups(Object.values(header.sections), async (section) => ({
+  const steps = await inGroups(header.procedure ? changeSteps(header.procedure) : [], ({ plan }) =>
+    readHeader(context.store, plan),
+  );
+  const digests = [header, ...steps].flatMap((each) => Object.values(each.sections));
+  const sections = await inGroups(digests, async (section) => ({
     ...(await sectionFacts(context, section)),
     section,
   }));
   const body = await revisionBody(context.store, header.revisionBody);
-  const isEmpty = body === undefined && sections.every(({ operations }) => operations === 0);
-  return { job, digest, headerDigest, header, sections, body, isEmpty };
+  const isEmpty = (body ?? header.procedure) === undefined && sections.every(({ operations }) => operations === 0);
+  const stepBodies = await inGroups(steps, (each) => revisionBody(context.store, each.revisionBody));
+  return { job, digest, headerDigest, header, sections, body, stepBodies, isEmpty };
 }
 
 /** The other previews of the job's pull request that showed a plan, oldest first. */

@@ -35,6 +35,8 @@ import { type Reason, deviceReason, fewReasons } from "../../../plan/review/reas
 import { reasonsByCause } from "../../../plan/review/brief/stale-reasons.ts";
 import { followsEvent } from "../../../graph/clock/event-order.ts";
 import { areIndependent, leftOutBy, proposalFootprint } from "../../commits/separate/footprint.ts";
+import { groupBy } from "../../../model/grouped.ts";
+import { changedSteps } from "../../procedures/procedure-staleness.ts";
 
 type Reasons = Promise<readonly Reason[]>;
 
@@ -49,7 +51,8 @@ export async function outdatedBecause(context: CiContext, draft: Draft): Reasons
   const inventory = await inventoryDigest(store);
   const inputs = [await store.currentRevision(), put, inventory, await unversionedInputs(context)];
   const reasons = [...(await cached(inputs, () => changedDesiredState(context, draft, put, inventory)))];
-  for (const { device: id, section } of draft.sections) {
+  // The later steps of a procedure were planned on assumed configurations.
+  for (const [{ device: id, section }] of groupBy(draft.sections, ({ device }) => device)) {
     const {
       status,
       observation,
@@ -97,6 +100,7 @@ async function changedDesiredState(context: CiContext, draft: Draft, put: number
   const { revision = await store.currentRevision() } = job;
   if (revision < ((await store.prunedAt())?.revision ?? 0) || revision > (await store.currentRevision()))
     return [stale("the desired state that it was made from is no longer stored")];
+  if (draft.header.procedure !== undefined) return changedSteps(context, draft.header.procedure);
   const origin = originOf(context, job.directory);
   const then = await servicesAt(store, revision);
   const basis = body && writtenBasis(body);
@@ -163,8 +167,10 @@ export async function independentCommits(context: CiContext, { job, header }: Dr
 /** A commit that the preview lacks or left out. The plan after the merge leaves it out only while it is held. */
 async function unappliedSince(context: CiContext, draft: Draft): Reasons {
   const { job, header } = draft;
-  const unapplied = unappliedJobs(context, job.directory).filter((each) => pullKey(each) !== pullKey(job));
-  if (unapplied.length === 0) return [];
+  const unapplied = unappliedJobs(context, job.directory).filter(
+    (each) => pullKey(each) !== pullKey(job) && each.procedure === undefined,
+  );
+  if (unapplied.length === 0 || header.procedure !== undefined) return [];
   const left = (await leftOutBy(context.store, header.proposal)).map(({ commit }) => commit.link.id);
   const ids = unapplied.map(({ commit }) => commit.id);
   const merged = ids.filter((id) => job.ancestors?.includes(id) === false);

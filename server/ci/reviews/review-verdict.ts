@@ -5,7 +5,7 @@ import { teamsNeedingAuthor } from "../../../plan/approval/team-consent.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { CommitStatus, PullRequest } from "../../forges/forge.ts";
 import { userOf } from "../../forges/settings.ts";
-import { type Reach, changeReach } from "../../identity/scopes/reach.ts";
+import { type Reach, changeReach, joinReach } from "../../identity/scopes/reach.ts";
 import { rolesOfUser, scopeRefusal } from "../../identity/scopes/scope-refusal.ts";
 import type { CiContext } from "../ci-context.ts";
 import { notCounted } from "../count-reviews.ts";
@@ -30,7 +30,8 @@ export async function reviewVerdict(context: CiContext, draft: Draft, pull: Pull
   if (missed !== undefined) return { state: "failure", description: `Choose another window: ${missed}`, notes: [] };
   const needs = header.approval;
   const counted = await readReviews(context, job, { header: headerDigest, digest }, pull);
-  const reach = await changeReach(context.store, draft);
+  const parts = [draft, ...draft.stepBodies.map((body) => ({ sections: [], body }))];
+  const reach = joinReach(await Promise.all(parts.map((each) => changeReach(context.store, each))));
   const refusals = new Map<string, string | undefined>();
   for (const user of new Set(Object.values(settings.users)))
     refusals.set(user, await roleRefusal(context, user, reach));

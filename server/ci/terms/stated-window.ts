@@ -60,7 +60,7 @@ async function jobOfPlan(store: GraphStore, jobs: readonly CiJob[], plan: string
 
 /** Why no review counts for a plan that includes these jobs' commits. A window that was approved is a hold already. */
 export async function unapprovedWindow(store: GraphStore, included: readonly CiJob[]): Promise<string | undefined> {
-  for (const job of included.filter(({ terms }) => terms?.window !== undefined)) {
+  for (const job of included.filter(({ terms, procedure }) => terms?.window !== undefined && !procedure)) {
     const holds = await Promise.all((await planChain(store, job)).map((view) => approvedHold(store, view)));
     if (holds.every((hold) => hold === undefined))
       return `the plan includes unapplied commit ${shortCommit(job.commit.id)}, whose pull request has its own window`;

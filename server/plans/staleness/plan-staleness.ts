@@ -23,6 +23,7 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import { changedSteps } from "../../procedures/procedure-staleness.ts";
 import { voidBecause } from "../guards.ts";
 import { planFootprint } from "../plan-footprint.ts";
+import { termsOf } from "../../procedures/stored-procedure.ts";
 
 const MAX_REASONS = 3;
 
@@ -78,7 +79,10 @@ async function procedureStaleness(context: RequestContext, view: PlanView): Reas
   const [anyDevice] = (await planFootprint(context, view.plan)).devices;
   const voided = await voidBecause(context, { opened: openedAt(view), body: undefined, anyDevice });
   const key = [plan, digest, await store.currentRevision()];
-  const reasons = voided.length > 0 ? voided : await cached(context, key, () => changedSteps(context, view));
+  const reasons =
+    voided.length > 0
+      ? voided
+      : await cached(context, key, async () => changedSteps(context, await termsOf(context.store, view.plan)));
   return reasons.map((reason) => ({ remedy: `tenure plan refresh ${plan}`, ...reason }));
 }
 

@@ -21,6 +21,7 @@ import { storedHeader, storedRequest } from "../stored-procedure.ts";
 import { type Preview, readPreview } from "./preview-chain.ts";
 
 type StoreRequest = Parameters<ProcedureActivities["storeProcedure"]>[0];
+type Previewed = Pick<StoreRequest, "request" | "steps">;
 
 interface LoadedStep extends Omit<PreviewedStep, "forward" | "back"> {
   readonly forward: Preview;
@@ -35,13 +36,18 @@ export async function storeProcedure(context: ServerContext, submitted: StoreReq
   return planForWorkflow(context, plan, { unreachable: 0 });
 }
 
+/** Stores only the header, and returns its digest. */
+export async function draftHeader(context: ServerContext, previewed: Previewed): Promise<string> {
+  const steps = await loadSteps(context, previewed);
+  const header = await procedureHeader(context, await procedureTerms(context, previewed.request, steps), steps);
+  return context.store.documents.put(headerDocument(header));
+}
+
 async function procedureRecord(context: ServerContext, submitted: StoreRequest): Promise<PlanRecord> {
   const { store } = context;
   const { plan, actor, options, follows } = submitted;
   refuseWithoutSpace(store);
   const steps = await loadSteps(context, submitted);
-  if (steps.every(({ forward }) => forward.plan.operations === 0 && forward.body === undefined))
-    throw new RefusedError("no step of the procedure changes anything, so no plan was made", []);
   const terms = await procedureTerms(context, submitted.request, steps);
   const header = await procedureHeader(context, terms, steps);
   const sections = steps.flatMap(({ round, index, forward }) => {
@@ -74,12 +80,14 @@ async function procedureRecord(context: ServerContext, submitted: StoreRequest):
   };
 }
 
-async function loadSteps(context: ServerContext, { steps }: StoreRequest): Promise<readonly LoadedStep[]> {
+async function loadSteps(context: ServerContext, { steps }: Previewed): Promise<readonly LoadedStep[]> {
   const loaded: LoadedStep[] = [];
   for (const step of await loadList(context.store, steps)) {
     const back = step.back === undefined ? undefined : await readPreview(context, step.back);
     loaded.push({ ...step, forward: await readPreview(context, step.forward), back });
   }
+  if (loaded.every(({ forward }) => forward.plan.operations === 0 && forward.body === undefined))
+    throw new RefusedError("no step of the procedure changes anything, so no plan was made", []);
   return loaded;
 }
 

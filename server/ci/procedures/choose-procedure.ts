@@ -1,0 +1,101 @@
+/** Decides which procedure a job runs: one that its own commits add or change, and that has not run. */
+import type { CiContent, CiProcedure } from "../../../contract/api/ci/requests.ts";
+import { PlanState } from "../../../contract/plan-state.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
+import { readProcedure } from "../../../services/procedures/read-procedure.ts";
+import type { PullRequest } from "../../forges/forge.ts";
+import { RequestError } from "../../request-error.ts";
+import type { CiContext } from "../ci-context.ts";
+import { type CiJob, pullKey } from "../ci-log.ts";
+import {
+  type Attempt,
+  attemptOf,
+  attemptText,
+  procedureDigest,
+  procedureJobs,
+  procedureRefusal,
+} from "./procedure-jobs.ts";
+import type { Checkout } from "../../../contract/api/ci/commits.ts";
+import { shallowClone } from "../../commits/put-commit.ts";
+
+export interface ChosenProcedure {
+  readonly files: CiProcedure;
+  readonly name: string;
+  readonly digest: string;
+  /** The earlier ones of this name. */
+  readonly attempts: readonly Attempt[];
+  /** The job that started it for the same pull request. This job only reports that plan. */
+  readonly startedBy?: CiJob | undefined;
+}
+
+/** Error: `shallow-clone`. */
+export async function changedProcedures(
+  { forge, log }: CiContext,
+  job: CiJob,
+  { procedures = [] }: CiContent,
+  { pull, checkout }: { readonly pull: PullRequest | undefined; readonly checkout: Checkout },
+): Promise<readonly CiProcedure[]> {
+  if (procedures.length === 0) return [];
+  // Its oldest commit seems to add every file.
+  if (checkout.shallow === true) throw shallowClone("a procedure is new");
+  const commits = pull === undefined ? [] : await forge.commits(pull.number);
+  const own = new Set([checkout.id, ...commits.map(({ commit }) => commit)]);
+  // A rebase gives the commits new hashes.
+  const previewed = log.table.jobs
+    .filter((each) => job.kind === "apply" && each.commit.id === pull?.headCommit && pullKey(each) === pullKey(job))
+    .flatMap(({ procedureFiles = [] }) => procedureFiles);
+  return procedures.filter(({ file, changedBy }) => own.has(changedBy) || previewed.includes(file.name));
+}
+
+/** Without `chosen`, the job puts its directory. Error: `ci-procedure`. */
+export async function chooseProcedure(
+  context: CiContext,
+  job: CiJob,
+  changed: readonly CiProcedure[],
+): Promise<{ readonly chosen: ChosenProcedure | undefined; readonly notes: readonly string[] }> {
+  const open: ChosenProcedure[] = [];
+  const notes: string[] = [];
+  for (const files of changed) {
+    const procedure = await withAttempts(context, files);
+    const twin = startedTwin(procedure);
+    if (twin === undefined) open.push(procedure);
+    else if (isUnfinishedOwn(job, twin)) open.push({ ...procedure, startedBy: twin.job });
+    else notes.push(`Procedure ${procedure.name} does not run again. It ran as ${attemptText(twin)}.`);
+  }
+  if (open.length > 1)
+    throw procedureRefusal(
+      `only one procedure can run at a time, and these are new or changed: ${namesText(open.map(({ files }) => files.file.name))}`,
+      "give each a pull request of its own",
+    );
+  return { chosen: open[0], notes };
+}
+
+async function withAttempts(context: CiContext, files: CiProcedure): Promise<ChosenProcedure> {
+  const document = readProcedure(files.file.name, files.file.text);
+  if (document.kind === "error") {
+    const { diagnostics } = document;
+    throw new RequestError(400, { code: "Refused", message: "the procedure is invalid", diagnostics });
+  }
+  const { name } = document.value;
+  const attempts: Attempt[] = [];
+  for (const each of procedureJobs(context))
+    if (each.procedure?.name === name) attempts.push(await attemptOf(context, each));
+  return { files, name, digest: procedureDigest(files), attempts };
+}
+
+/** The attempt that started the same files. Error: `ci-procedure` if other files have run under the name. */
+function startedTwin({ files, name, digest, attempts }: ChosenProcedure): Attempt | undefined {
+  const twin = attempts.filter(({ job, hasStarted }) => hasStarted && job.procedure?.digest === digest).at(-1);
+  const other = attempts.find(({ hasRun }) => hasRun);
+  if (twin !== undefined || other === undefined) return twin;
+  throw procedureRefusal(
+    `${files.file.name} or a file of its steps was changed, but procedure ${name} has already run as ${attemptText(other)}`,
+    "to run it again, give it another name; otherwise restore or delete its files",
+  );
+}
+
+/** A put of the directory would report success for it. */
+function isUnfinishedOwn(job: CiJob, { job: earlier, view }: Attempt): boolean {
+  const isUnfinished = view !== undefined && view.state !== PlanState.applied;
+  return isUnfinished && job.kind === "apply" && pullKey(earlier) === pullKey(job);
+}

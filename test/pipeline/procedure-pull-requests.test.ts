@@ -1,0 +1,190 @@
+/** Procedures in pull requests, from real checkouts on the mocks of GitHub and GitLab. */
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { stringify } from "yaml";
+import { eventually } from "../support/eventually.ts";
+import { addUsers } from "../support/forge/ci-site.ts";
+import { startMockForge } from "../support/forge/mock-forge.ts";
+import { checkOut } from "../support/forge/workflow-job.ts";
+import { mtuOn, mtuService, startSite } from "../support/pipeline-site.ts";
+import { documents } from "../support/pool-documents.ts";
+import { CONFIRM, ETH0, UNDRAIN, historyOf, mtu, portOf, refuseMtu } from "../support/procedure-lab.ts";
+
+const WINDOW = "```tenure\nwindow: { from: 2090-01-07T22:00Z, until: 2090-01-08T02:00Z }\n```";
+const DRAIN = documents(
+  { kind: "definition", name: "drain", version: "1", rules: [{ path: `${ETH0}/description`, value: "drained" }] },
+  { kind: "service", name: "drain", definition: "drain", targets: ["r1"] },
+);
+const ONE_RUN = ["drained -", "drained 9000", "- 9000"];
+
+function procedure(steps = [mtu("r1")], name = "optic", drain = "drain.yaml") {
+  const text = stringify({ kind: "procedure", name, steps: [{ name: "drain", put: drain }, ...steps, UNDRAIN] });
+  return { [`net/procedures/${name}/procedure.yaml`]: text, [`net/procedures/${name}/drain.yaml`]: DRAIN };
+}
+const deleted = (files) => Object.fromEntries(Object.keys(files).map((name) => [name, null]));
+const service = (value) => ({
+  "net/core.yaml": mtuService({ name: "core", definition: "core-mtu", mtu: value, targets: ["r2"] }),
+});
+
+async function lab(kind, settings = {}) {
+  const forge = await startMockForge(kind, { hasGit: true });
+  const site = await startSite({ config: { repositories: [{ ...forge.settings, pollEvery: 0.2, ...settings }] } });
+  site.atEnd(() => forge.close());
+  onTestFinished(() => site.stop());
+  const [r1, r2] = await site.imported(["r1", "r2"]);
+  const { run, json, call } = await addUsers(site, { ci: ["operator"], alice: ["admin"], bob: ["approver"] });
+  const directory = (ref) => join(checkOut(forge, ref), "net");
+  async function job(verb, ref, ...flags) {
+    const { code, out, err } = await run("ci", ["ci", verb, directory(ref), ...flags, "--json"]);
+    return { exit: code, ...JSON.parse(out || err) };
+  }
+  async function open(files, description = undefined) {
+    const branch = `b${forge.repository.pulls.length}`;
+    let head = await forge.push({ by: "alice", branch, files: { "net/README.md": branch, ...files } });
+    const number = await forge.openPullRequest("alice", branch);
+    forge.repository.pulls[number - 1].description = description;
+    const pull = {
+      push: async (more) => (head = await forge.push({ by: "alice", branch, files: more })),
+      plan: () => job("plan", head, "--pull-request", String(number)),
+      apply: () => job("apply", head, "--pull-request", String(number)),
+      async review() {
+        expect(await pull.plan()).toMatchObject({ exit: 0 });
+        await forge.review("bob", number, "approve");
+        return pull;
+      },
+      async merge(style = "merge") {
+        head = await forge.merge("alice", number, style);
+        return job("apply", head);
+      },
+      repeat: () => job("apply", head),
+      comment: async () => (await forge.comments(number))[0].body.replaceAll("\\", ""),
+      shows: (check, state, description) =>
+        eventually("the status", async () => {
+          const found = (await forge.statuses(head)).find(({ context }) => context.includes(check));
+          expect(found).toMatchObject({ state, description: expect.stringContaining(description) });
+          return true;
+        }),
+    };
+    return pull;
+  }
+  const merged = async (files, description = undefined) => (await (await open(files, description)).review()).merge();
+  const origin = async () => (await json("bob", "status")).origins[0];
+  const reaches = (plan, state) =>
+    eventually(state, async () => (await call(`/plans/${plan}`)).state === state || undefined);
+  return { site, r1, r2, run, json, directory, open, merged, origin, reaches };
+}
+
+test("a reviewed procedure runs at its merge, and never again", async () => {
+  const { site, r1, r2, run, json, directory, open, merged, origin } = await lab("github");
+  await merged(service(2000));
+  const pull = await open(procedure());
+  expect(await pull.plan()).toMatchObject({ exit: 0, procedure: "optic", review: { state: "pending" } });
+  expect(await pull.comment()).toMatch(/Step 1 \(drain\)[^]*Step 2 \(mtu\)[^]*The way back of step 2/u);
+  console.log(await pull.comment());
+  expect(JSON.stringify(await json("bob", "plan", "list"))).not.toContain("optic");
+  await pull.review();
+  expect(await pull.merge("squash")).toMatchObject({ exit: 0, outcome: { state: "applied", approvers: ["bob"] } });
+  expect(historyOf(r1)).toEqual(ONE_RUN);
+  expect(await pull.comment()).toMatch(/is applied[^]*Step 3 \(.*\): done/u);
+  expect(await origin()).toMatchObject({ unapplied: [] });
+
+  await site.worker().kill();
+  await site.restart();
+  expect(await pull.repeat()).toMatchObject({ exit: 0, procedureNotes: [expect.stringContaining("not run again")] });
+  expect(await merged(service(2100))).toMatchObject({ exit: 0 });
+  const put = await run("alice", ["service", "put", directory("main"), "--origin", "intent/net", "--prune", "--apply"]);
+  expect(put.code, put.err).toBe(0);
+  const edited = await open(procedure([mtu("r1", 8000)]));
+  expect(await edited.plan()).toMatchObject({ code: "ci-procedure", message: expect.stringContaining("already run") });
+  expect(await merged(deleted(procedure()))).toMatchObject({ exit: 0 });
+  expect(await merged(procedure())).toMatchObject({ exit: 0, procedureNotes: [expect.stringContaining("not run")] });
+  expect([historyOf(r1), mtuOn(r2)]).toEqual([ONE_RUN, "2100"]);
+});
+
+test("a held procedure outlasts other merges, and its revert cancels it", async () => {
+  const { r1, r2, open, merged, origin, reaches } = await lab("gitlab");
+  const pull = await (await open(procedure(), WINDOW)).review();
+  const { plan, ...held } = await pull.merge();
+  expect(held).toMatchObject({ exit: 5, notes: [], outcome: { state: "held" } });
+  expect(await merged(service(2000))).toMatchObject({ exit: 0, notes: [] });
+  await pull.shows("apply", "pending", "is held, waiting for the maintenance window");
+  expect(await origin()).toMatchObject({ state: "behind", unapplied: [{ plan, state: "held" }] });
+
+  const revert = await (await open(deleted(procedure()))).review();
+  expect(await revert.comment()).toContain(`Merging cancels procedure optic: plan ${plan}, which is held`);
+  await revert.merge();
+  await reaches(plan, "withdrawn");
+  expect([historyOf(r1), mtuOn(r2)]).toEqual([[], "2000"]);
+});
+
+test("without a review it waits, and the author of its commit cannot approve it", async () => {
+  const { r1, open, json, reaches } = await lab("github");
+  const { exit, plan, outcome } = await (await open(procedure())).merge();
+  expect([exit, outcome]).toMatchObject([5, { state: "waiting", commitAuthors: ["alice"] }]);
+  const approve = (user) => json(user, "plan", "approve", plan, "--digest", outcome.digest);
+  expect(await approve("alice")).toMatchObject({ code: "author" });
+  await approve("bob");
+  await reaches(plan, "applied");
+  expect(historyOf(r1)).toEqual(ONE_RUN);
+});
+
+test("before the merge, it reports the step that waits, and the merge does not run it again", async () => {
+  const { r1, open, run, origin } = await lab("gitlab", { apply: "before-merge" });
+  const pull = await open(procedure([CONFIRM, mtu("r1")]));
+  await pull.plan();
+  expect(await pull.apply()).toMatchObject({ code: "ci-not-reviewed" });
+  await pull.review();
+  const { plan, ...paused } = await pull.apply();
+  expect([paused.exit, portOf(r1)]).toEqual([5, "drained -"]);
+  await pull.shows("apply", "pending", "Replace the optic");
+  expect(await pull.comment()).toContain(`tenure plan continue ${plan} --back`);
+  console.log(await pull.comment());
+  expect(await pull.apply()).toMatchObject({ exit: 5, plan });
+
+  await run("alice", ["plan", "continue", plan]);
+  await pull.shows("apply", "success", "is applied");
+  expect(await pull.merge()).toMatchObject({ exit: 0 });
+  expect(await pull.comment()).toContain(`Plan ${plan} is applied`);
+  expect([historyOf(r1), await origin()]).toMatchObject([ONE_RUN, { unapplied: [] }]);
+});
+
+test("a stopped procedure fails each further job of its pull request, and is not started again", async () => {
+  const { r1, open } = await lab("github", { apply: "before-merge" });
+  const pull = await (await open(procedure())).review();
+  refuseMtu(r1);
+  const { plan, ...stopped } = await pull.apply();
+  expect(stopped).toMatchObject({ exit: 1, outcome: { state: "partial" } });
+  expect(await pull.comment()).toContain("In effect: step 1 (drain) on r1, which is not reverted yet");
+  console.log(await pull.comment());
+  r1.setFaults([]);
+  await pull.push({ "net/README.md": "again" });
+  await pull.review();
+  expect(await pull.apply()).toMatchObject({ exit: 1, plan });
+  expect(await pull.merge()).toMatchObject({ exit: 1, plan });
+  expect(historyOf(r1)).toEqual(["drained -"]);
+});
+
+test("what could apply the file of a step, or has no clear order, is refused", async () => {
+  const { r1, run, directory, open, merged } = await lab("github");
+  const { "net/procedures/optic/procedure.yaml": file } = procedure();
+  const refused = async (files, message, description = undefined) => {
+    const error = { exit: 1, code: "ci-procedure", message: expect.stringContaining(message) };
+    expect(await (await open(files, description)).plan()).toMatchObject(error);
+  };
+  await refused({ ...procedure(), ...procedure([mtu("r1")], "other") }, "only one procedure");
+  await refused({ ...procedure(), ...service(2000) }, "other changes of net: service core");
+  await refused({ ...procedure([], "optic", "../../drain.yaml"), "net/drain.yaml": DRAIN }, "would also be put");
+  await refused({ ...procedure(), "net/drain.yaml": DRAIN }, "the directory also has service drain");
+  await refused({ "net/procedures/optic/drain.yaml": DRAIN }, "no procedure is there");
+  await refused(procedure(), "neither a rollout", "```tenure\nrollout: { canary: r1 }\n```");
+
+  const both = await open({ ...procedure(), ...service(2000) });
+  expect(await both.merge()).toMatchObject({ exit: 1, code: "ci-procedure" });
+  expect(await merged({})).not.toHaveProperty("procedure");
+  const beside = await (await open({ "net/optic.yaml": file, "net/drain.yaml": DRAIN })).push({});
+  for (const name of ["", "optic.yaml"]) {
+    const { code, err } = await run("alice", ["service", "put", join(directory(beside), name), "--apply"]);
+    expect([code, err]).toEqual([1, expect.stringContaining("tenure plan create --procedure")]);
+  }
+  expect(historyOf(r1)).toEqual([]);
+});
