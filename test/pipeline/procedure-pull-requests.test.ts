@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { stringify } from "yaml";
+import { getOrCreate } from "../../model/grouped.ts";
 import { eventually } from "../support/eventually.ts";
 import { addUsers } from "../support/forge/ci-site.ts";
 import { startMockForge } from "../support/forge/mock-forge.ts";
@@ -28,12 +29,13 @@ const service = (value) => ({
 
 async function lab(kind, settings = {}) {
   const forge = await startMockForge(kind, { hasGit: true });
-  const site = await startSite({ config: { repositories: [{ ...forge.settings, pollEvery: 0.2, ...settings }] } });
+  const site = await startSite({ config: { repositories: [{ ...forge.settings, pollEvery: 0.5, ...settings }] } });
   site.atEnd(() => forge.close());
   onTestFinished(() => site.stop());
   const [r1, r2] = await site.imported(["r1", "r2"]);
   const { run, json, call } = await addUsers(site, { ci: ["operator"], alice: ["admin"], bob: ["approver"] });
-  const directory = (ref) => join(checkOut(forge, ref), "net");
+  const checkouts = new Map();
+  const directory = (ref) => getOrCreate(checkouts, ref, () => join(checkOut(forge, ref), "net"));
   async function job(verb, ref, ...flags) {
     const { code, out, err } = await run("ci", ["ci", verb, directory(ref), ...flags, "--json"]);
     return { exit: code, ...JSON.parse(out || err) };
@@ -80,7 +82,6 @@ test("a reviewed procedure runs at its merge, and never again", async () => {
   const pull = await open(procedure());
   expect(await pull.plan()).toMatchObject({ exit: 0, procedure: "optic", review: { state: "pending" } });
   expect(await pull.comment()).toMatch(/Step 1 \(drain\)[^]*Step 2 \(mtu\)[^]*The way back of step 2/u);
-  console.log(await pull.comment());
   expect(JSON.stringify(await json("bob", "plan", "list"))).not.toContain("optic");
   await pull.review();
   expect(await pull.merge("squash")).toMatchObject({ exit: 0, outcome: { state: "applied", approvers: ["bob"] } });
@@ -88,12 +89,12 @@ test("a reviewed procedure runs at its merge, and never again", async () => {
   expect(await pull.comment()).toMatch(/is applied[^]*Step 3 \(.*\): done/u);
   expect(await origin()).toMatchObject({ unapplied: [] });
 
-  await site.worker().kill();
+  await site.worker().shutDown();
   await site.restart();
   expect(await pull.repeat()).toMatchObject({ exit: 0, procedureNotes: [expect.stringContaining("not run again")] });
   expect(await merged(service(2100))).toMatchObject({ exit: 0 });
-  const put = await run("alice", ["service", "put", directory("main"), "--origin", "intent/net", "--prune", "--apply"]);
-  expect(put.code, put.err).toBe(0);
+  const put = await run("alice", ["service", "put", directory("main"), "--origin", "intent/net", "--prune"]);
+  expect(put).toMatchObject({ code: 0, out: expect.stringContaining("No changes") });
   const edited = await open(procedure([mtu("r1", 8000)]));
   expect(await edited.plan()).toMatchObject({ code: "ci-procedure", message: expect.stringContaining("already run") });
   expect(await merged(deleted(procedure()))).toMatchObject({ exit: 0 });
@@ -138,7 +139,6 @@ test("before the merge, it reports the step that waits, and the merge does not r
   expect([paused.exit, portOf(r1)]).toEqual([5, "drained -"]);
   await pull.shows("apply", "pending", "Replace the optic");
   expect(await pull.comment()).toContain(`tenure plan continue ${plan} --back`);
-  console.log(await pull.comment());
   expect(await pull.apply()).toMatchObject({ exit: 5, plan });
 
   await run("alice", ["plan", "continue", plan]);
@@ -155,7 +155,6 @@ test("a stopped procedure fails each further job of its pull request, and is not
   const { plan, ...stopped } = await pull.apply();
   expect(stopped).toMatchObject({ exit: 1, outcome: { state: "partial" } });
   expect(await pull.comment()).toContain("In effect: step 1 (drain) on r1, which is not reverted yet");
-  console.log(await pull.comment());
   r1.setFaults([]);
   await pull.push({ "net/README.md": "again" });
   await pull.review();
@@ -183,7 +182,7 @@ test("what could apply the file of a step, or has no clear order, is refused", a
   expect(await merged({})).not.toHaveProperty("procedure");
   const beside = await (await open({ "net/optic.yaml": file, "net/drain.yaml": DRAIN })).push({});
   for (const name of ["", "optic.yaml"]) {
-    const { code, err } = await run("alice", ["service", "put", join(directory(beside), name), "--apply"]);
+    const { code, err } = await run("alice", ["service", "put", join(directory(beside), name)]);
     expect([code, err]).toEqual([1, expect.stringContaining("tenure plan create --procedure")]);
   }
   expect(historyOf(r1)).toEqual([]);
