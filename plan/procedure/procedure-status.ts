@@ -15,6 +15,8 @@ export interface StepStatus {
 
 export interface StepInEffect extends Pick<StepStatus, "number" | "label"> {
   readonly plan: string;
+  /** Present if it is a step of the earlier procedure whose place this one has taken. */
+  readonly procedure?: string | undefined;
   readonly devices: readonly string[];
   /** A later step was to revert it, as that of a drain. */
   readonly isTemporary: boolean;
@@ -60,8 +62,9 @@ export function roundText({ device, finished, notStarted }: ProcedureStatus): st
   return `Steps on ${device} (device ${String(number)} of ${String(number + notStarted.length)})`;
 }
 
-export function inEffectText({ number, label, devices, isTemporary, isCertain }: StepInEffect): string {
-  const step = stepText(number - 1, { label }, devices.length === 0 ? undefined : deviceRanges(devices));
+export function inEffectText({ number, label, devices, procedure, isTemporary, isCertain }: StepInEffect): string {
+  const place = stepText(number - 1, { label }, devices.length === 0 ? undefined : deviceRanges(devices));
+  const step = procedure === undefined ? place : `${place} from plan ${procedure}`;
   if (!isCertain) return `${step}, perhaps only in part`;
   return isTemporary ? `${step}, which is not reverted yet` : step;
 }

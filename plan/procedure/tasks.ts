@@ -1,6 +1,6 @@
 /** The order in which a round goes forward and back. */
 import type { Step } from "../documents/procedure-terms.ts";
-import { revertOf } from "./steps.ts";
+import { isTemporary, revertOf } from "./steps.ts";
 
 export type Task =
   /** Previews the round again, before its first write. */
@@ -54,8 +54,10 @@ export function stepsInEffect(steps: readonly Step[], effects: Effects): readonl
  * The way back passes through the states of the way forward. After each revert, it repeats the waits that followed that
  * change. So a change that was made on a drained device is also reverted on a drained one:
  *
- *     forward   drain, wait 30s, mtu, wait 5s, undrain, check (fails)
- *     back      drain again, wait 30s, revert mtu, wait 5s, undrain
+ *     forward   drain, wait 30s, mtu, check, undrain, check (fails)
+ *     back      drain again, wait 30s, revert mtu, check, undrain
+ *
+ * The check before the undrain is repeated because the revert of a change can reset a session as the change did.
  */
 export function backTasks(steps: readonly Step[], effects: Effects): readonly Task[] {
   if (stepsInEffect(steps, effects).length === 0) return [];
@@ -64,10 +66,20 @@ export function backTasks(steps: readonly Step[], effects: Effects): readonly Ta
     return effect?.state === "applied" && !effect.isEmpty;
   });
   const [first] = applied;
-  return applied.reverse().flatMap((index): readonly Task[] => {
+  return applied.reverse().flatMap((index, position): readonly Task[] => {
+    const hasRevertedChange = applied.slice(0, position).some((each) => !isTemporary(steps, each));
+    const checks = hasRevertedChange ? checksBefore(steps, revertOf(steps, index)) : [];
     const waits = index === first ? [] : waitsAfter(steps, index);
-    return [{ kind: "back", index }, ...waits];
+    return [...checks, { kind: "back", index }, ...waits];
   });
+}
+
+/** Those between this step and the change before it. */
+function checksBefore(steps: readonly Step[], index: number | undefined): readonly Task[] {
+  const checks: Task[] = [];
+  for (let before = (index ?? 0) - 1; before >= 0 && steps[before]?.kind !== "change"; before -= 1)
+    if (steps[before]?.kind === "check") checks.unshift({ kind: "step", index: before });
+  return checks;
 }
 
 function waitsAfter(steps: readonly Step[], index: number): readonly Task[] {

@@ -98,7 +98,9 @@ function forwardPart(name: string, changes: readonly ChangeStep[], sources: Sour
 
 function backPart(name: string, changes: readonly ChangeStep[], sources: Sources): Part {
   const previews = changes.flatMap(({ back }) => sources.previews.get(back ?? "") ?? []);
-  const warnings = distinct(changes.flatMap(({ noWayBack }) => noWayBack ?? [])).map((why) => `there is none: ${why}`);
+  const warnings = distinct(changes.flatMap(({ noWayBack }) => noWayBack ?? [])).map(
+    (why) => `it cannot be reverted: ${why}`,
+  );
   return {
     name: `the way back of ${name}`,
     isBack: true,

@@ -11,7 +11,7 @@ import { restartPlan } from "../plans/follow-ups/restart-plan.ts";
 import { planContents } from "../plans/stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { conflict } from "../request-error.ts";
-import { awaitsConfirmation, isRunning, uncoveredPlan } from "./procedure-status.ts";
+import { awaitsConfirmation, isRunning, runStatus, uncoveredPlan } from "./procedure-status.ts";
 import {
   type Continuation,
   type ContinueRefusal,
@@ -19,8 +19,9 @@ import {
   continueRefusal,
   continued,
   directionRefusal,
+  undoneRefusal,
 } from "./run/open-procedure.ts";
-import { hasChangedNetwork, readRun, taskText } from "./run/procedure-run.ts";
+import { type ProcedureRun, hasChangedNetwork, readRun, taskText } from "./run/procedure-run.ts";
 import { nextTask, progressLock, saveProgress } from "./run/progress.ts";
 
 export async function continueProcedure(
@@ -61,7 +62,7 @@ export async function whyNotContinue(
   const code = "wrong-state";
   if (step !== undefined) return stepRefusal(view);
   if (isProcedure !== true)
-    return { code, message: `plan ${plan} is no procedure`, remedy: `tenure plan retry ${plan}` };
+    return { code, message: `plan ${plan} is not a procedure`, remedy: `tenure plan retry ${plan}` };
   const run = await readRun(store, view);
   if (run === undefined) return { code, message: `plan ${plan} has not started`, remedy: `tenure plan show ${plan}` };
   if (!isRunning(run)) return continueRefusal(store, run, continuation);
@@ -94,10 +95,18 @@ export async function procedureCommands(
   const commands = [
     [!isStale && (await isAllowed()), "continue", `continue ${plan}`],
     [await isAllowed(true), "go back under the same approval", `continue ${plan} --back`],
-    [mayPlanAgain, "plan the remaining steps again", `refresh ${plan}`],
+    [mayPlanAgain && !(await undoneRefusal(store, run)), "plan the remaining steps again", `refresh ${plan}`],
     [mayPlanAgain && hasChangedNetwork(run), "plan the revert of all that it changed", `revert ${plan}`],
   ] as const;
-  return commands.flatMap(([applies, purpose, command]) =>
+  const own = commands.flatMap(([applies, purpose, command]) =>
     applies ? { purpose, command: `tenure plan ${command}` } : [],
   );
+  return mayPlanAgain && !hasChangedNetwork(run) ? [...own, ...(await earlierProcedure(store, run))] : own;
+}
+
+/** A refresh that has changed nothing leaves the way back to the procedure that made the temporary change. */
+async function earlierProcedure(store: GraphStore, run: ProcedureRun): Promise<readonly NextCommand[]> {
+  const earlier = (await runStatus(store, run)).inEffect.find(({ procedure }) => procedure !== undefined)?.procedure;
+  if (earlier === undefined) return [];
+  return [{ purpose: "go back in the earlier procedure", command: `tenure plan continue ${earlier} --back` }];
 }

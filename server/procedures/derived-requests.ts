@@ -1,7 +1,9 @@
 /** The requests of `plan refresh` and `plan revert` for a procedure that has run, in whole or in part. */
+import { PlanState } from "../../contract/plan-state.ts";
 import type { ProcedureRequest, RequestedRound, RequestedStep } from "../../contract/procedure.ts";
-import { isUndo, revertOf } from "../../plan/procedure/steps.ts";
+import { revertOf } from "../../plan/procedure/steps.ts";
 import { type Effects, backTasks, firstOpenStep } from "../../plan/procedure/tasks.ts";
+import { isChange } from "./step-jobs.ts";
 import { type ProcedureRun, effectsOf } from "./run/procedure-run.ts";
 import { stepsOf } from "./stored-procedure.ts";
 
@@ -27,9 +29,13 @@ function movedStep(step: RequestedStep, from: number, effects: Effects): Request
 }
 
 /** The way back of each round, last round first. So a device is drained again before its change is reverted. */
-export function reverseRequest(request: ProcedureRequest, run: ProcedureRun): ProcedureRequest {
+export function reverseRequest(
+  request: ProcedureRequest,
+  run: ProcedureRun,
+  { isRoundGone }: { readonly isRoundGone: boolean },
+): ProcedureRequest {
   const rounds = request.rounds
-    .slice(0, run.progress.round + 1)
+    .slice(0, run.progress.round + (isRoundGone ? 0 : 1))
     .map((round, index) => reverseRound(round, run, index))
     .filter(({ steps }) => steps.length > 0);
   return { ...request, name: `revert-${request.name}`, rounds: rounds.reverse(), commit: undefined };
@@ -56,10 +62,21 @@ function reverseRound({ device, steps: requested }: RequestedRound, run: Procedu
     };
   });
   // An earlier procedure made these temporary changes, so no step of this round would end them.
-  const reopened = reviewed.flatMap((step, index): RequestedStep | [] => {
-    const isReopened = step.kind === "change" && isUndo(step) && step.reverts === undefined && positionOf(index) !== -1;
-    return isReopened ? { kind: "revert", label: step.label, reverts: positionOf(index) } : [];
+  const inherited = reviewed.flatMap((step, index): RequestedStep | [] => {
+    if (step.kind !== "change" || step.revertsPlan === undefined) return [];
+    const position = positionOf(index);
+    return position === -1 ? (requested[index] ?? []) : { kind: "revert", label: step.label, reverts: position };
   });
-  const check = requested.filter(({ kind }) => kind === "check").slice(-1);
-  return { device, steps: steps.length === 0 ? [] : [...steps, ...reopened, ...check] };
+  if (steps.length === 0) return { device, steps };
+  // A baseline that is read on a drained device would hide sessions that never return.
+  const isUnfinished = round === run.progress.round && run.view.state !== PlanState.applied;
+  const baseline = isUnfinished ? run.progress.baseline : undefined;
+  return { device, steps: [...steps, ...inherited, ...closingSteps(requested)], baseline };
+}
+
+/** The steps after the last change, so that a device is back before the next is drained. A check is among them if there is one. */
+function closingSteps(steps: readonly RequestedStep[]): readonly RequestedStep[] {
+  const closing = steps.slice(steps.map(isChange).lastIndexOf(true) + 1);
+  const isCheck = ({ kind }: RequestedStep): boolean => kind === "check";
+  return closing.some(isCheck) ? closing : [...closing, ...steps.filter(isCheck).slice(-1)];
 }

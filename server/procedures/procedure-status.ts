@@ -16,8 +16,9 @@ import {
   readRun,
   taskText,
 } from "./run/procedure-run.ts";
-import { deviceNames } from "./run/step-guard.ts";
-import { devicesWithChange, writtenPaths } from "./run/temporary-steps.ts";
+import { devicesWithChange, namesOf, writtenPaths } from "./run/step-changes.ts";
+import { openInheritedSteps } from "./run/temporary-steps.ts";
+import { stepsOf, termsOf } from "./stored-procedure.ts";
 
 /** Undefined until it has started. */
 export async function procedureStatus(store: GraphStore, view: PlanView): Promise<ProcedureStatus | undefined> {
@@ -34,7 +35,8 @@ export async function runStatus(store: GraphStore, run: ProcedureRun): Promise<P
     finished: devices.slice(0, progress.round).flatMap((name) => name ?? []),
     notStarted: devices.slice(progress.round + 1).flatMap((name) => name ?? []),
     steps: presentSteps(run).map((step, index) => stepStatus(run, step, index)),
-    inEffect: run.view.state === PlanState.applied ? [] : await inEffect(store, run),
+    inEffect:
+      run.view.state === PlanState.applied ? [] : [...(await inherited(store, run)), ...(await inEffect(store, run))],
     isGoingBack: progress.isGoingBack,
     activity: isRunning(run) ? activityText(run) : undefined,
     report: progress.report ?? [],
@@ -99,7 +101,23 @@ async function inEffect(store: GraphStore, run: ProcedureRun): Promise<readonly 
     if (ids.length === 0 && written.length > 0) continue;
     const label = steps[index]?.label ?? "";
     const isTemporary = revertOf(steps, index) !== undefined;
-    found.push({ number: index + 1, label, plan, devices: await deviceNames(store, ids), isTemporary, isCertain });
+    found.push({ number: index + 1, label, plan, devices: await namesOf(store, ids), isTemporary, isCertain });
+  }
+  return found;
+}
+
+/** The temporary changes of an earlier procedure, which this one was to revert. Each has its number in that procedure. */
+async function inherited(store: GraphStore, run: ProcedureRun): Promise<readonly StepInEffect[]> {
+  const found: StepInEffect[] = [];
+  for (const { plan } of openInheritedSteps(run)) {
+    const view = await store.plan(plan);
+    const link = view?.plan.step;
+    const earlier = link && (await store.plan(link.procedure));
+    if (view === undefined || link === undefined || earlier === undefined) continue;
+    const devices = await namesOf(store, await devicesWithChange(store, view));
+    const label = stepsOf(await termsOf(store, earlier.plan), link.round)[link.index]?.label ?? "";
+    const step = { number: link.index + 1, label, plan, procedure: link.procedure };
+    if (devices.length > 0) found.push({ ...step, devices, isTemporary: true, isCertain: true });
   }
   return found;
 }

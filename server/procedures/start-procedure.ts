@@ -2,6 +2,7 @@
 import type { StartedSubmission } from "../../contract/api/common.ts";
 import type { ProcedureFiles } from "../../contract/api/plans/requests.ts";
 import type { PlanPermissions } from "../../contract/api/changes/requests.ts";
+import { PlanState } from "../../contract/plan-state.ts";
 import type { ProcedureRequest, RequestedRound, RequestedStep } from "../../contract/procedure.ts";
 import {
   type PlanLink,
@@ -30,7 +31,8 @@ import type { RequestContext } from "../request-context.ts";
 import { RequestError, badRequest, conflict } from "../request-error.ts";
 import { readFiles } from "../services/read-files.ts";
 import { remainingRequest, reverseRequest } from "./derived-requests.ts";
-import { busyRefusal } from "./run/open-procedure.ts";
+import { runStatus } from "./procedure-status.ts";
+import { busyRefusal, undoneRefusal } from "./run/open-procedure.ts";
 import { effectsOf, readRun } from "./run/procedure-run.ts";
 import { isChange } from "./step-jobs.ts";
 import { requestOf } from "./stored-procedure.ts";
@@ -149,15 +151,18 @@ export async function followProcedure(
   if (run === undefined) return startProcedure(context, request, { ...submitter, options });
   const unknown = [...effectsOf(run).values()].find(({ state }) => state === "unknown");
   const isRevert = submitter.follows.kind === "revert";
-  const busy = await busyRefusal(store, run);
-  if (busy !== undefined) throw conflict(busy.code, busy.message, busy.remedy);
+  // After a refresh has finished the present round, the earlier rounds can still be reverted.
+  const isRoundGone = view.state !== PlanState.applied && (await runStatus(store, run)).inEffect.length === 0;
+  const busy = await busyRefusal(store, run, { ignoresFinished: isRevert && isRoundGone });
+  const refusal = busy ?? (isRevert ? undefined : await undoneRefusal(store, run));
+  if (refusal !== undefined) throw conflict(refusal.code, refusal.message, refusal.remedy);
   if (isRevert && unknown !== undefined)
     throw conflict(
       "wrong-state",
       `a device may hold a part of plan ${unknown.plan}`,
       `tenure plan show ${unknown.plan}`,
     );
-  const next = isRevert ? reverseRequest(request, run) : remainingRequest(request, run);
+  const next = isRevert ? reverseRequest(request, run, { isRoundGone }) : remainingRequest(request, run);
   if (!next.rounds.some(({ steps }) => steps.some(isChange)))
     throw conflict(
       "wrong-state",

@@ -54,7 +54,7 @@ function changeAt(
 ): { readonly step: Change; readonly name: string } {
   const { steps = [], device } = request.rounds[round] ?? {};
   const step = steps[index];
-  if (!isChange(step)) throw new RangeError(`step ${String(index + 1)} of ${request.name} is no change`);
+  if (!isChange(step)) throw new RangeError(`step ${String(index + 1)} of ${request.name} is not a change`);
   return { step, name: stepText(index, step, device) };
 }
 

@@ -16,7 +16,7 @@ export function storedHeader({ documents }: GraphStore, digest: string): Promise
 
 export async function termsOf(store: GraphStore, { plan, digest }: PlanRecord): Promise<ProcedureTerms> {
   const { procedure } = await storedHeader(store, digest);
-  if (procedure === undefined) throw new RangeError(`plan ${plan} is no procedure`);
+  if (procedure === undefined) throw new RangeError(`plan ${plan} is not a procedure`);
   return procedure;
 }
 

@@ -95,3 +95,13 @@ test("a paused device stops it before the first step", async () => {
   expect(await site.apply(plan)).toMatchObject({ state: "aborted", reasons: [{ code: "paused" }] });
   expect(writesTo(first)).toEqual([]);
 });
+
+test("without a window, a revert does not pass a later freeze for ever", async () => {
+  const [device] = await site.imported(["weeks"]);
+  await site.moveTo("2030-04-02T12:00Z");
+  const plan = await lab.cancel(await lab.untilPause({ steps: [drain("weeks"), CONFIRM, UNDRAIN] }));
+  await site.putCalendar("weeks", FREEZE);
+  await site.moveTo("2030-04-05T12:00Z");
+  await site.refusal(lab.resume(plan, { back: true }));
+  expect(portOf(device)).toBe("drained -");
+});

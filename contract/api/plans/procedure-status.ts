@@ -19,6 +19,7 @@ export const procedureStatus = schemaOf<ProcedureStatus>()(
           plan: z.string(),
           devices: strings,
           isTemporary: z.boolean().describe("A later step was to revert it."),
+          procedure: z.string().optional().describe("The earlier procedure whose step it is, in a refresh or revert."),
           isCertain: z.boolean().describe("False: a device may hold only a part of it."),
         }),
       )

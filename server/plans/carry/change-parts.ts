@@ -39,7 +39,7 @@ export function changeParts(context: PartsContext, headerDigest: string): Promis
 export function stepParts(context: PartsContext, headerDigest: string): Promise<ChangeParts> {
   return context.caches.load(PARTS, `step ${headerDigest}`, async () => {
     const { undone: _undone, ...header } = await readHeader(context.store, headerDigest);
-    return partsOf(context, withoutRevisions(header), withoutRevisions);
+    return partsOf(context, { ...withoutRevisions(header), sections: header.sections }, withoutRevisions);
   });
 }
 

@@ -27,7 +27,9 @@ export async function retryPlan(
   const { store } = context;
   const retry = { id: newRunId("retry"), actor, waitForDevicesMs: request.waitForDevices };
   const view = await findPlan(store, plan);
-  if (view.plan.isProcedure && request.devices.length === 0) return continueProcedure(context, plan, { actor });
+  // A retry must not confirm the step at which a running procedure waits.
+  const isStopped = view.plan.isProcedure && view.state !== PlanState.applying;
+  if (isStopped && request.devices.length === 0) return continueProcedure(context, plan, { actor });
   const named = request.devices.length === 0 ? [] : (await findDevices(store, request.devices)).map(({ id }) => id);
   const scope = await retryScope(store, view, named);
   if (scope.kind === "refused") {

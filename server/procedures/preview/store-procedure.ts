@@ -10,7 +10,7 @@ import { grouped } from "../../../model/grouped.ts";
 import { jointRequirement } from "../../../plan/approval/joint-requirement.ts";
 import { type PlanHeader, headerDocument, planHeader } from "../../../plan/documents/plan-document.ts";
 import type { ProcedureTerms, Round, Step } from "../../../plan/documents/procedure-terms.ts";
-import { isTemporary } from "../../../plan/procedure/steps.ts";
+import { isTemporary, revertOf, stepText } from "../../../plan/procedure/steps.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { refuseWithoutSpace } from "../../disk/new-work.ts";
 import { planForWorkflow } from "../../plans/plan-for-workflow.ts";
@@ -49,6 +49,7 @@ async function procedureRecord(context: ServerContext, submitted: StoreRequest):
   refuseWithoutSpace(store);
   const steps = await loadSteps(context, submitted);
   const terms = await procedureTerms(context, submitted.request, steps);
+  refuseDrainedPartner(terms, steps);
   const header = await procedureHeader(context, terms, steps);
   const sections = steps.flatMap(({ round, index, forward }) => {
     const marks = isTemporary(terms.rounds[round]?.steps ?? [], index) ? ({ isTemporary: true } as const) : {};
@@ -78,6 +79,18 @@ async function procedureRecord(context: ServerContext, submitted: StoreRequest):
     isAutomatic: follows?.isAutomatic,
     isProcedure: true,
   };
+}
+
+/** A device that is drained already would stay so, while the next one is drained too. */
+function refuseDrainedPartner({ rounds }: ProcedureTerms, steps: readonly LoadedStep[]): void {
+  if (rounds.length < 2) return;
+  for (const { round, index, forward } of steps) {
+    const { steps: own = [], device } = rounds[round] ?? {};
+    const step = own[index];
+    if (step === undefined || forward.plan.operations > 0 || revertOf(own, index) === undefined) continue;
+    const problem = `${stepText(index, step, device)} changes nothing, so the step that reverts it would change nothing either`;
+    throw new RefusedError(`${problem}. If the device is drained already, end that drain first`, []);
+  }
 }
 
 async function loadSteps(context: ServerContext, { steps }: Previewed): Promise<readonly LoadedStep[]> {

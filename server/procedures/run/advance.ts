@@ -11,7 +11,7 @@ import { afterResult } from "./after-result.ts";
 import { presentAction } from "./present-action.ts";
 import { type ProcedureRun, effectsOf, presentStep, readRun, taskText } from "./procedure-run.ts";
 import { type Progress, nextTask, progressLock, saveProgress, stepPlanId, withTasks } from "./progress.ts";
-import { closedFor } from "./step-window.ts";
+import { closedFor, isUndoTask, undoDeadline } from "./step-window.ts";
 import { endState, failed, stopped } from "./stop.ts";
 
 export function advanceProcedure(context: ServerContext, request: AdvanceRequest): Promise<ProcedureAction> {
@@ -19,7 +19,7 @@ export function advanceProcedure(context: ServerContext, request: AdvanceRequest
   return progressLock.run(async () => {
     const view = await store.plan(request.plan);
     const before = view && (await readRun(store, view));
-    if (before === undefined) throw new RefusedError(`plan ${request.plan} is no procedure that has started`, []);
+    if (before === undefined) throw new RefusedError(`procedure ${request.plan} has not started`, []);
     if (before.view.state !== PlanState.applying)
       return { kind: "end", state: before.view.state, reason: before.view.latest.reason };
     const next = before.progress.hasEnded ? before.progress : await nextProgress(context, before, request);
@@ -64,7 +64,13 @@ async function prepare(
     return failed(run, { ...closed, message: `${taskText(run)} did not start: ${closed.message}` });
   if (presentStep(run)?.kind !== "change") return undefined;
   const plans = progress.plans + 1;
-  return { ...progress, plans, attempt: { ...progress.attempt, plan: stepPlanId(run.view.plan.plan, plans) } };
+  const undoUntil = isUndoTask(run, task) ? progress.undoUntil : await undoDeadline(store, run.view, run.terms);
+  return {
+    ...progress,
+    plans,
+    undoUntil,
+    attempt: { ...progress.attempt, plan: stepPlanId(run.view.plan.plan, plans) },
+  };
 }
 
 async function afterRound(store: GraphStore, { view, terms, progress }: ProcedureRun): Promise<Progress> {

@@ -14,7 +14,7 @@ import { setMark } from "../../plans/carry/plan-marks.ts";
 import { planWindow } from "../../plans/stored-plan.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { reviewedDigest } from "../stored-procedure.ts";
-import { runOfStep } from "./step-guard.ts";
+import { runOfStep } from "./procedure-run.ts";
 
 export async function approveStep(context: ServerContext, plan: string): Promise<ApprovalWindow | undefined> {
   const { store } = context;
@@ -52,7 +52,7 @@ async function carryApprovals(context: ServerContext, view: PlanView, link: Step
   if (differences.length > 0) return differences.join("; ");
   const approvals = await approvalsOf(store, link.procedure);
   // An undo only takes back what was sent under the same approvals.
-  for (const approval of link.undoUntil === undefined ? approvals : []) {
+  for (const approval of Date.now() < (link.undoUntil ?? 0) ? [] : approvals) {
     const revoked = await revocation(context, run.view, approval);
     if (revoked !== undefined) return revoked;
   }

@@ -3,6 +3,8 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanRetry } from "../../../contract/workflows.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
+import { isTemporary, stepText } from "../../../plan/procedure/steps.ts";
+import { namesText } from "../../../plan/text/value-text.ts";
 import { firstOpenStep, roundTasks, stepTasks } from "../../../plan/procedure/tasks.ts";
 import { supersededText } from "../../commits/superseded.ts";
 import { isOpen } from "../../plans/plan-views.ts";
@@ -11,6 +13,7 @@ import { lacksApprovals } from "../../transactions/fence.ts";
 import { requestOf, stepsOf, termsOf } from "../stored-procedure.ts";
 import { type ProcedureRun, effectsOf, presentSteps, readRun } from "./procedure-run.ts";
 import { PROGRESS_FORMAT, type Progress, progressLock, saveProgress, withTasks } from "./progress.ts";
+import { devicesThatLost, namesOf } from "./step-changes.ts";
 import { closedFor, needsWindow, undoDeadline } from "./step-window.ts";
 import { goingBack, whyNotBack } from "./stop.ts";
 
@@ -77,20 +80,45 @@ export async function continueRefusal(
   run: ProcedureRun,
   continuation: Continuation,
 ): Promise<ContinueRefusal | undefined> {
-  const { plan, state } = { ...run.view, plan: run.view.plan.plan };
+  const { plan } = run.view.plan;
+  const { state } = run.view;
   if (state !== PlanState.aborted && state !== PlanState.partial)
     return wrongState(`plan ${plan} is ${state}; it cannot be continued`, `tenure plan show ${plan}`);
   const superseded = supersededText(store, run.view);
   if (superseded !== undefined) return { code: "superseded", message: superseded, remedy: "tenure plan list" };
-  return (await busyRefusal(store, run)) ?? directionRefusal(store, run, continuation);
+  const busy = await busyRefusal(store, run);
+  const undone = continuation.back ? undefined : await undoneRefusal(store, run);
+  return busy ?? undone ?? directionRefusal(store, run, continuation);
 }
 
-/** Another plan has, or may get, the same steps. */
-export async function busyRefusal(store: GraphStore, run: ProcedureRun): Promise<ContinueRefusal | undefined> {
+/** The remaining steps would end as `applied`, although a lasting change before them is gone. */
+export async function undoneRefusal(store: GraphStore, run: ProcedureRun): Promise<ContinueRefusal | undefined> {
+  const steps = presentSteps(run);
+  for (const [index, effect] of effectsOf(run)) {
+    const step = steps[index];
+    const view = effect.state === "applied" && !isTemporary(steps, index) ? await store.plan(effect.plan) : undefined;
+    if (view === undefined || step === undefined) continue;
+    const names = await namesOf(store, await devicesThatLost(store, run, view));
+    if (names.length === 0) continue;
+    const remedy = `tenure plan continue ${run.view.plan.plan} --back`;
+    return wrongState(`another plan has undone ${stepText(index, step, namesText(names))}`, remedy);
+  }
+  return undefined;
+}
+
+/** Another plan has, or may get, the same steps. A refresh that is applied does not count if `ignoresFinished`. */
+export async function busyRefusal(
+  store: GraphStore,
+  run: ProcedureRun,
+  { ignoresFinished = false } = {},
+): Promise<ContinueRefusal | undefined> {
   const { plan } = run.view.plan;
   const step = run.plans.find(isOpen)?.plan.plan;
   if (step !== undefined) return wrongState(`plan ${step} of its step has not ended`, `tenure plan show ${step}`);
-  const followers = (await store.planIndex()).descendants(plan);
+  const index = await store.planIndex();
+  const isFinished = index.refreshes(plan).some(({ state }) => state === PlanState.applied);
+  const reverts = index.followers(plan).filter((each) => each.plan.followsAs === "revert");
+  const followers = ignoresFinished && isFinished ? reverts : index.descendants(plan);
   const next = followers.find(
     (each) => isOpen(each) || each.state === PlanState.applied || each.state === PlanState.partial,
   );
@@ -111,8 +139,8 @@ export async function directionRefusal(
   const next = { ...run, progress: continued(run, continuation) };
   const write = next.progress.tasks.find((task) => needsWindow(next, task));
   const closed = write && (await closedFor(store, next, write));
-  const anew = `tenure plan ${continuation.back ? "revert" : "refresh"} ${plan}`;
-  return closed && { code: closed.code, message: closed.message, remedy: closed.remedy ?? anew };
+  const planAgain = `tenure plan ${continuation.back ? "revert" : "refresh"} ${plan}`;
+  return closed && { code: closed.code, message: closed.message, remedy: closed.remedy ?? planAgain };
 }
 
 function wrongState(message: string, remedy: string): ContinueRefusal {

@@ -3,7 +3,7 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { ProcedureTerms, Step } from "../../../plan/documents/procedure-terms.ts";
-import { stepText } from "../../../plan/procedure/steps.ts";
+import { type StepLink, stepText } from "../../../plan/procedure/steps.ts";
 import { type Effect, type Effects, type Task, stepsInEffect } from "../../../plan/procedure/tasks.ts";
 import { markOf } from "../../plans/carry/plan-marks.ts";
 import { stepsOf, termsOf } from "../stored-procedure.ts";

@@ -6,10 +6,19 @@ import { namesText } from "../../../plan/text/value-text.ts";
 import type { CacheContext } from "../../caches.ts";
 import { planFootprint } from "../../plans/plan-footprint.ts";
 import { planContents } from "../../plans/stored-plan.ts";
-import { deviceNames } from "./step-guard.ts";
+import { unrevertedReasons } from "./left-drained.ts";
+import { namesOf } from "./step-changes.ts";
 
 /** `plan` wants to write to the devices with these ids. It is absent in a preview. */
 export async function reservedReasons(
+  context: CacheContext,
+  plan: string | undefined,
+  devices: readonly string[],
+): Promise<readonly Reason[]> {
+  return [...(await runningReasons(context, plan, devices)), ...(await unrevertedReasons(context, plan))];
+}
+
+async function runningReasons(
   context: CacheContext,
   plan: string | undefined,
   devices: readonly string[],
@@ -24,7 +33,7 @@ export async function reservedReasons(
   for (const view of running.filter(({ changed }) => changed < (own?.changed ?? Infinity))) {
     const footprint = await planFootprint(context, view.plan);
     const reserved = devices.filter((id) => footprint.devices.has(id));
-    if (reserved.length > 0) reasons.push(reservedBy(view, await deviceNames(store, [...new Set(reserved)])));
+    if (reserved.length > 0) reasons.push(reservedBy(view, await namesOf(store, [...new Set(reserved)])));
   }
   return reasons;
 }

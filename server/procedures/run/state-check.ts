@@ -12,7 +12,7 @@ import { comparisonLines, stateFailures } from "../../../plan/state/state-text.t
 import { NO_MODEL, baselineProblem } from "../../../plan/state/tables.ts";
 import { storedTables, tablesRead } from "../../state/stored-tables.ts";
 import { type ProcedureRun, effectsOf, presentSteps } from "./procedure-run.ts";
-import { deviceNames } from "./step-guard.ts";
+import { namesOf } from "./step-changes.ts";
 
 export interface CheckResult {
   /** Empty if it passes. */
@@ -33,7 +33,7 @@ export async function unusableBaseline(store: GraphStore, reads: List<StateOutco
   for (const read of await loadList(store, reads)) {
     const problem = baselineProblem((await tablesRead(store, read)).tables);
     if (problem === undefined) continue;
-    const [name = ""] = await deviceNames(store, [read.device]);
+    const [name = ""] = await namesOf(store, [read.device]);
     const advice = problem === NO_MODEL ? ". Remove the check; with each, also set checkEach: false" : "";
     return `the state of ${name} cannot be compared: ${problem}${advice}`;
   }

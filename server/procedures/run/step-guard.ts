@@ -1,39 +1,31 @@
 /** The guard of a step's plan. It asks what an approval of the plan alone could not show. */
 import type { StorePlanRequest } from "../../../contract/activities/plan.ts";
-import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { isWithin, pathsAndAncestors } from "../../../model/path.ts";
-import { type StepLink, isUndo } from "../../../plan/procedure/steps.ts";
+import { type StepLink, isTemporary, isUndo } from "../../../plan/procedure/steps.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { PlannedChange } from "../../plans/pending-change.ts";
 import { storedSection } from "../../plans/plan-document.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { reviewedDigest, storedHeader } from "../stored-procedure.ts";
-import { type ProcedureRun, presentStep, readRun } from "./procedure-run.ts";
-import { awaitingRevert, devicesWithChange, writtenPaths } from "./temporary-steps.ts";
+import { type ProcedureRun, presentSteps, runOfStep } from "./procedure-run.ts";
+import { devicesThatLost, devicesWithChange, namesOf, writtenPaths } from "./step-changes.ts";
+import { temporariesAround } from "./temporary-steps.ts";
 
 export async function refuseUnsafeStep(store: GraphStore, { request }: PlannedChange): Promise<void> {
   const link = request.options.step;
   if (link === undefined) return;
   const run = await runOfStep(store, request.plan, link);
-  if (run === undefined) throw new RefusedError(`plan ${request.plan} is no due step of plan ${link.procedure}`, []);
+  if (run === undefined)
+    throw new RefusedError(`procedure ${link.procedure} does not wait for plan ${request.plan}`, []);
   if (request.sections.every(({ operations }) => operations === 0))
     await refuseMissingChange(store, run, request, link);
-  const step = presentStep(run);
-  if (link.isBack || step?.kind !== "change" || isUndo(step)) return;
-  for (const view of await awaitingRevert(store, run)) await refuseWithoutTemporary(store, view, request);
-}
-
-/** Undefined unless the procedure runs, and waits for this very plan. */
-export async function runOfStep(
-  store: GraphStore,
-  plan: string,
-  { procedure }: StepLink,
-): Promise<ProcedureRun | undefined> {
-  const view = await store.plan(procedure);
-  const run = view?.state === PlanState.applying ? await readRun(store, view) : undefined;
-  return run?.progress.attempt?.plan === plan && !run.progress.hasEnded ? run : undefined;
+  const steps = presentSteps(run);
+  const step = steps[link.index];
+  if (step?.kind !== "change" || (link.isBack ? isTemporary(steps, link.index) : isUndo(step))) return;
+  for (const view of await temporariesAround(store, run, link.index))
+    await refuseWithoutTemporary(store, run, view, request);
 }
 
 /** An empty plan would count as applied without an approval. */
@@ -45,8 +37,8 @@ async function refuseMissingChange(
 ): Promise<void> {
   if (body !== undefined || !(await hasChange(store, reviewedDigest(terms, link) ?? ""))) return;
   const reverted = submission?.kind === "revert" ? await store.plan(submission.plan) : undefined;
-  if (reverted === undefined) throw new RefusedError("another change has made the reviewed change already", []);
-  const names = await deviceNames(store, await devicesWithChange(store, reverted));
+  if (reverted === undefined) throw new RefusedError("another plan has made the reviewed change already", []);
+  const names = await namesOf(store, await devicesWithChange(store, reverted));
   if (names.length === 0) return;
   throw new RefusedError(
     `desired state no longer has the change to revert, but ${namesText(names)} may. Run: tenure plan create --device ${names.join(" --device ")}`,
@@ -62,18 +54,20 @@ async function hasChange(store: GraphStore, header: string): Promise<boolean> {
   return false;
 }
 
-/** A change that was reviewed on a drained device must not reach one that carries traffic again. */
+/** A change that was reviewed on a drained device must not reach one that carries traffic again. Nor must its way back. */
 async function refuseWithoutTemporary(
   store: GraphStore,
+  run: ProcedureRun,
   view: PlanView,
   { sections }: StorePlanRequest,
 ): Promise<void> {
-  const kept = new Set(await devicesWithChange(store, view));
+  const lost = new Set(await devicesThatLost(store, run, view));
   for (const [device, paths] of await writtenPaths(store, view)) {
     const section = sections.find((each) => each.device === device)?.section;
-    if (kept.has(device) && (section === undefined || !(await hasDriftAt(store, section, paths)))) continue;
-    const [name = device] = await deviceNames(store, [device]);
-    throw new RefusedError(`${name} no longer has the change of plan ${view.plan.plan}, on which this step relies`, []);
+    if (!lost.has(device) && (section === undefined || !(await hasDriftAt(store, section, paths)))) continue;
+    const [name = device] = await namesOf(store, [device]);
+    const problem = `${name} no longer has the change of plan ${view.plan.plan}, on which this step relies`;
+    throw new RefusedError(`${problem}. Make that change again, then continue`, []);
   }
 }
 
@@ -81,8 +75,4 @@ async function hasDriftAt(store: GraphStore, section: string, paths: ReadonlySet
   const above = pathsAndAncestors([...paths]);
   const { findings } = await storedSection(store, section);
   return findings.some((each) => each.kind === "drift" && (isWithin(each.path, paths) || above.has(each.path)));
-}
-
-export function deviceNames(store: GraphStore, ids: readonly string[]): Promise<readonly string[]> {
-  return Promise.all(ids.map(async (id) => (await store.device(id))?.name ?? id));
 }

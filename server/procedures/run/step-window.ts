@@ -11,12 +11,15 @@ import { allowedSpan, earliest, planSchedule } from "../../calendars/schedule.ts
 import { planWindow } from "../../plans/stored-plan.ts";
 import { type ProcedureRun, stepOfTask } from "./procedure-run.ts";
 
+/** A window counts for at most this long from now, so that one without an end gives a deadline too. */
+const LONGEST_WINDOW_MS = 86_400_000;
+
 /** The end of the present window, and `revertWithin` after it. 0 if no window is open. */
 export async function undoDeadline(store: GraphStore, view: PlanView, terms: ProcedureTerms): Promise<number> {
   if ((await closedWindow(store, view)) !== undefined) return 0;
   const within = allowedSpan(await planWindow(store, view.plan.plan), Date.now());
   const end = earliest((await planSchedule(store, view.plan, within))[0])?.span.until ?? within.until;
-  return Math.min(end + terms.revertSeconds * 1000, LATEST_TIME);
+  return Math.min(Math.min(end, Date.now() + LONGEST_WINDOW_MS) + terms.revertSeconds * 1000, LATEST_TIME);
 }
 
 export function isUndoTask(run: ProcedureRun, task: Task): boolean {

@@ -37,6 +37,15 @@ test.for([
   expect([labels.join(", "), backTasks(STEPS, done).map(text).join(", ")]).toEqual([inEffect, back]);
 });
 
+test("the way back repeats the check before an undrain, unless it has reverted nothing", () => {
+  const steps = STEPS.with(4, { kind: "check", label: "state" });
+  const text = (done) => backTasks(steps, done).map(({ index }) => steps[index].label);
+  expect([text(effects("applied", "applied")), text(effects("applied"))]).toEqual([
+    ["mtu", "state", "drain"],
+    ["drain"],
+  ]);
+});
+
 test("a drain stays in effect while the outcome of its revert is unknown", () => {
   expect(stepsInEffect(STEPS, effects("applied", "empty", "unknown"))).toEqual([0, 5]);
 });

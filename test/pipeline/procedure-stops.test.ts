@@ -1,0 +1,134 @@
+/** What happens to a stopped procedure, and to its devices, when other plans follow it. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { startSite } from "../support/pipeline-site.ts";
+import {
+  CONFIRM,
+  ETH0,
+  UNDRAIN,
+  commandsOf,
+  drain,
+  historyOf,
+  mtu,
+  portOf,
+  procedureLab,
+  statesOf,
+} from "../support/procedure-lab.ts";
+
+let site, lab;
+beforeAll(async () => {
+  site = await startSite({ transaction: { confirmWindow: 600 } });
+  lab = procedureLab(site);
+});
+afterAll(() => site.stop());
+
+const onEach = (each, ...steps) => ({ each, checkEach: false, steps });
+
+/** The device is drained and has its MTU. */
+async function stoppedAfterChange(name) {
+  const [device] = await site.imported([name]);
+  const plan = await lab.untilPause({ steps: [drain(name), mtu(name), CONFIRM, UNDRAIN] });
+  return [device, await lab.cancel(plan)];
+}
+
+test("while a stopped procedure has left a device drained, no other drains its partner", async () => {
+  const [first, second] = await site.imported(["a1", "a2"]);
+  const fields = onEach(["a1", "a2"], drain(), CONFIRM, mtu(), UNDRAIN);
+  const stopped = await lab.cancel(await lab.untilPause(fields));
+  expect(await lab.refusal(fields)).toContain("step 1 (drain) on a1 changes nothing");
+  const other = await lab.create({ steps: [drain("a2"), mtu("a2"), mtu("a1"), UNDRAIN] });
+  expect(await site.refusal(site.approve(other))).toMatchObject({
+    code: "reserved",
+    message: expect.stringContaining(stopped.plan),
+  });
+  expect([portOf(first), portOf(second)]).toEqual(["drained -", "- -"]);
+});
+
+test("a procedure whose change was undone goes only back", async () => {
+  const [device, plan] = await stoppedAfterChange("undone");
+  await lab.apply(`plan revert ${plan.plan}-2`);
+  expect(await site.refusal(lab.resume(plan))).toMatchObject({ message: expect.stringContaining("undone step 2") });
+  expect((await lab.tenure(`plan refresh ${plan.plan}`)).text).toContain("undone step 2");
+  expect([(await lab.resume(plan, { back: true })).state, portOf(device)]).toEqual(["aborted", "- -"]);
+});
+
+test("a step may overwrite an earlier one, and the procedure still continues", async () => {
+  const [device] = await site.imported(["twice"]);
+  const again = { ...mtu("twice", 9100), name: "again" };
+  const plan = await lab.untilPause({ steps: [mtu("twice"), again, CONFIRM] });
+  await lab.cancel(plan);
+  await site.api.post(`/plans/${plan.plan}/continue`, {});
+  expect([(await lab.resume(await lab.paused(plan))).state, portOf(device)]).toEqual(["applied", "- 9100"]);
+});
+
+test("the way back does not revert a change on a device that carries traffic again", async () => {
+  const [device, plan] = await stoppedAfterChange("traffic");
+  await lab.apply(`plan revert ${plan.plan}-1`);
+  const ended = await lab.resume(plan, { back: true });
+  expect([ended.reason, portOf(device)]).toEqual([expect.stringContaining("no longer has the change"), "- 9000"]);
+});
+
+test("a drain that has lost one of its nodes does not cover the next change", async () => {
+  const [device] = await site.imported(["half"]);
+  const port = (name) => `<interface><name>${name}</name><description>drained</description></interface>`;
+  const text = `<interfaces xmlns="urn:tenure:demo:interfaces">${port("eth0")}${port("eth1")}</interfaces>`;
+  const steps = [{ name: "drain", load: { device: "half", file: "drain.xml" } }, CONFIRM, mtu("half"), UNDRAIN];
+  const plan = await lab.cancel(await lab.untilPause({ steps }, { "drain.xml": text }));
+  await lab.apply(`delete half ${ETH0}/description`);
+  await site.api.post(`/plans/${plan.plan}/continue`, {});
+  const ended = await lab.resume(await lab.paused(plan));
+  expect([ended.reason, portOf(device)]).toEqual([expect.stringContaining("no longer has the change"), "- -"]);
+});
+
+test("a refresh that goes back reports the drain of the earlier procedure, which can then go back too", async () => {
+  const [device] = await site.imported(["heir"]);
+  const first = await lab.untilPause({ steps: [drain("heir"), CONFIRM, mtu("heir"), UNDRAIN, CONFIRM] });
+  await lab.cancel(first);
+  const rest = await lab.plan(`plan refresh ${first.plan}`);
+  await site.approve(rest);
+  await lab.paused(rest);
+  await site.api.post(`/plans/${rest.plan}/continue`, {});
+  await site.planWhen(rest.plan, (now) => statesOf(now) === "done,done,done,waiting");
+  const ended = await lab.resume(rest, { back: true });
+  expect(ended.procedure.inEffect).toMatchObject([{ label: "drain", procedure: first.plan, devices: ["heir"] }]);
+  expect(commandsOf(ended)).toContain(`continue ${first.plan} --back`);
+  await lab.resume(first, { back: true });
+  expect(portOf(device)).toBe("- -");
+});
+
+test("the revert of a stopped refresh ends the drain of the earlier procedure", async () => {
+  const [device] = await site.imported(["rest"]);
+  const first = await lab.untilPause({ steps: [drain("rest"), CONFIRM, mtu("rest"), CONFIRM, UNDRAIN] });
+  await lab.cancel(first);
+  const rest = await lab.plan(`plan refresh ${first.plan}`);
+  await site.approve(rest);
+  await lab.paused(rest);
+  await site.api.post(`/plans/${rest.plan}/continue`, {});
+  await site.planWhen(rest.plan, (now) => statesOf(now) === "done,done,waiting,pending");
+  await lab.cancel(rest);
+  await lab.apply(`plan revert ${rest.plan}`);
+  expect(historyOf(device)).toEqual(["drained -", "drained 9000", "drained -", "- -"]);
+});
+
+test("the finished rounds of a procedure can be reverted after a refresh has finished the others", async () => {
+  const devices = await site.imported(["b1", "b2"]);
+  const first = await lab.untilPause(onEach(["b1", "b2"], drain(), CONFIRM, mtu(), UNDRAIN, { wait: "1s" }));
+  await site.api.post(`/plans/${first.plan}/continue`, {});
+  await site.planWhen(first.plan, (now) => now.procedure.device === "b2" && statesOf(now).includes("waiting"));
+  await lab.cancel(first);
+  const rest = await lab.plan(`plan refresh ${first.plan}`);
+  await site.approve(rest);
+  await lab.resume(await lab.paused(rest));
+  const revert = await lab.plan(`plan revert ${first.plan}`);
+  expect(revert.header.procedure.rounds.map(({ device, steps }) => [device, steps.at(-1).kind])).toEqual([
+    ["b1", "wait"],
+  ]);
+  await site.apply(revert);
+  expect(devices.map(portOf)).toEqual(["- -", "- 9000"]);
+});
+
+test("a retry does not confirm a step", async () => {
+  await site.imported(["retry"]);
+  const { plan } = await lab.untilPause({ steps: [CONFIRM, mtu("retry")] });
+  expect(await site.refusal(site.api.post(`/plans/${plan}/retry`, {}))).toMatchObject({ code: "wrong-state" });
+  expect(statesOf(await site.plan(plan))).toBe("waiting,pending");
+});
