@@ -48,7 +48,7 @@ export function reviewProcedure(header: PlanHeader, terms: ProcedureTerms, sourc
   const findings = forward.flatMap(({ compliance }) => compliance?.findings ?? []);
   return {
     terms: [...procedureTerms(terms), ...approvalTerms(header)],
-    limits: distinct(forward.flatMap(({ limits }) => limits)),
+    limits: strongestLimits(distinct(forward.flatMap(({ limits }) => limits))),
     blocks: partBlocks(parts),
     warnings: foldedWarnings.flatMap(({ text, details }) => [text, ...details]),
     breaks: distinct(forward.flatMap(({ breaks }) => breaks)),
@@ -184,6 +184,13 @@ function sharedWarnings(parts: readonly Part[]): readonly FoldedWarning[] {
     const others = same.length === 1 ? "" : ` and ${counted(same.length - 1, "other change")}`;
     return { ...warning, text: `${name}${others}: ${warning.text}` };
   });
+}
+
+/** A step that can lock Tenure out has one limit more than the others. Their shorter line would repeat the rest. */
+function strongestLimits(lines: readonly string[]): readonly string[] {
+  const partsOf = (line: string): readonly string[] => line.split(/[:;] |\.$/u);
+  const covers = (line: string, other: string): boolean => partsOf(other).every((part) => partsOf(line).includes(part));
+  return lines.filter((line) => !lines.some((other) => other !== line && covers(other, line)));
 }
 
 function changedDevices({ devices, lines }: ReviewBlock): readonly string[] {

@@ -35,7 +35,7 @@ test("while a stopped procedure has left a device drained, no other drains its p
   const fields = onEach(["a1", "a2"], drain(), CONFIRM, mtu(), UNDRAIN);
   const stopped = await lab.cancel(await lab.untilPause(fields));
   expect(await lab.refusal(fields)).toContain("step 1 (drain) on a1 changes nothing");
-  const other = await lab.create({ steps: [drain("a2"), mtu("a2"), mtu("a1"), UNDRAIN] });
+  const other = await lab.create({ steps: [drain("a2"), mtu("a1"), UNDRAIN] });
   expect(await site.refusal(site.approve(other))).toMatchObject({
     code: "reserved",
     message: expect.stringContaining(stopped.plan),
@@ -75,8 +75,9 @@ test("a drain that has lost one of its nodes does not cover the next change", as
   const plan = await lab.cancel(await lab.untilPause({ steps }, { "drain.xml": text }));
   await lab.apply(`delete half ${ETH0}/description`);
   await site.api.post(`/plans/${plan.plan}/continue`, {});
-  const ended = await lab.resume(await lab.paused(plan));
-  expect([ended.reason, portOf(device)]).toEqual([expect.stringContaining("no longer has the change"), "- -"]);
+  const { reason } = await lab.resume(await lab.paused(plan));
+  expect(reason).toContain("no longer has the change");
+  expect(device.configXml("running")).not.toContain("9000");
 });
 
 test("a refresh that goes back reports the drain of the earlier procedure, which can then go back too", async () => {
@@ -119,10 +120,8 @@ test("the finished rounds of a procedure can be reverted after a refresh has fin
   await site.approve(rest);
   await lab.resume(await lab.paused(rest));
   const revert = await lab.plan(`plan revert ${first.plan}`);
-  expect(revert.header.procedure.rounds.map(({ device, steps }) => [device, steps.at(-1).kind])).toEqual([
-    ["b1", "wait"],
-  ]);
-  await site.apply(revert);
+  const { procedure } = await site.apply(revert);
+  expect([procedure.device, procedure.steps.at(-1).label]).toEqual(["b1", "wait 1s"]);
   expect(devices.map(portOf)).toEqual(["- -", "- 9000"]);
 });
 

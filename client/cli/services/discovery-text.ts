@@ -110,8 +110,15 @@ function nextStep(submissions: readonly string[], { isOffline }: Mode): TextLine
   const when = isOffline ? " once the devices are added under these names and imported" : "";
   return [
     `To adopt${when}${submissions.length === 1 ? "" : ", in parts that stay within the limits of a submission"}:`,
-    ...submissions.map((path) => `  tenure service put --adopt ${shellWord(path)}`),
+    ...submissions.map((path) => `  ${adoptionCommand(path)}`),
   ];
+}
+
+/** In the layout of `tenure init`, it is the command of that repository's README, with the origin that CI will use. */
+export function adoptionCommand(path: string): string {
+  const directory = /^(?:\.\/)?(?<name>\w[\w./-]*)\/services\/?$/u.exec(path)?.groups?.["name"];
+  if (directory === undefined) return `tenure service put ${shellWord(path)} --adopt`;
+  return `tenure service put ${directory}/ --origin net/${directory} --adopt`;
 }
 
 function objectCount(skipped: Discovery["skipped"]): number {

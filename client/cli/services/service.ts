@@ -48,9 +48,9 @@ export function addService(program: Command, cli: CliRun): void {
     examples: [
       "tenure service put mtu.yaml",
       "tenure service put network/ --prune",
-      "tenure service put network/ --prune --origin network --commit HEAD",
+      "tenure service put network/ --prune --origin net/network --commit HEAD",
       "tenure service put network/ --repair acme",
-      "tenure service put found/ --adopt",
+      "tenure service put network/ --origin net/network --adopt",
       "tenure service put definition.yaml instance.yaml --preview",
       "tenure service put mtu.yaml --policy per-device --json",
     ],

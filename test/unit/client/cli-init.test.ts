@@ -3,6 +3,7 @@ import { existsSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSy
 import { join } from "node:path";
 import { Ajv2020 } from "ajv/dist/2020.js";
 import { expect, test } from "vitest";
+import { adoptionCommand } from "../../../client/cli/services/discovery-text.ts";
 import { parse, parseAllDocuments } from "yaml";
 import { readServiceFiles } from "../../../client/cli/services/service-files.ts";
 import { packageRoot } from "../../../runtime/package-root.ts";
@@ -41,6 +42,7 @@ test.each([
     parse(example.replaceAll("main", "trunk").replaceAll("network", "main/wan")),
   );
   expect(existsSync(join(folder, "main/wan/compliance/ntp.yaml"))).toBe(true);
+  expect(read(folder, "README.md")).toContain(adoptionCommand("main/wan/services"));
 });
 
 test("below the root of a clone, the workflow has the whole path and the remote's default branch", async () => {
