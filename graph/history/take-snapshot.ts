@@ -14,7 +14,7 @@ import type { ConditionEntry, RevisionEntry } from "../journal/record.ts";
 import type { PlanRecord } from "../journal/plan-record.ts";
 import type { DeviceRecord } from "../journal/device-record.ts";
 import type { ParameterRow } from "../database/ladybug.ts";
-import { mayChange } from "../journal/plan-transitions.ts";
+import { keptPlans } from "./kept-plans.ts";
 import type { ApprovalView, DecisionView, OutcomeView, PlanView, Recorded } from "../reads.ts";
 import { OPEN_END } from "../schema/migrations.ts";
 import type { GraphImage } from "../start/image.ts";
@@ -237,25 +237,18 @@ async function servicesDocument(reader: RowReader, named: Set<number>): Promise<
 /* ---- plans, keys, revisions ---- */
 
 async function plansDocument(reader: RowReader, since: string, named: Set<number>): Promise<SnapshotPlans> {
-  const plans: SnapshotPlan[] = [];
-  const states = new Map(reader.nodes("Plan").map((row) => [String(row["id"]), String(row["state"]) as PlanState]));
-  for (const row of sorted(reader.nodes("Plan"))) {
-    const state = String(row["state"]) as PlanState;
-    const latest = await reader.form<PlanView["latest"]>(row, "latest");
-    const plan = await reader.form<PlanRecord>(row);
-    // The plans of its steps are the only record of what an unfinished procedure has changed.
-    const procedure = plan.step && states.get(plan.step.procedure);
-    if (!mayChange(state) && !(procedure && mayChange(procedure)) && latest.time < since) continue;
-    if (latest.revision !== undefined) named.add(latest.revision);
-    plans.push({
-      plan,
-      state,
+  const all: SnapshotPlan[] = [];
+  for (const row of sorted(reader.nodes("Plan")))
+    all.push({
+      plan: await reader.form<PlanRecord>(row),
+      state: String(row["state"]) as PlanState,
       opened: String(row["opened"]),
-      latest,
+      latest: await reader.form<PlanView["latest"]>(row, "latest"),
       record: Number(row["record"]) || undefined,
       changed: Number(row["changed"]) || undefined,
     });
-  }
+  const plans = keptPlans(all, since);
+  for (const { latest } of plans) if (latest.revision !== undefined) named.add(latest.revision);
   const kept = new Set(plans.map(({ plan }) => plan.plan));
   const ofKept = (node: "Approval" | "Outcome") =>
     sorted(reader.nodes(node)).filter((row) => kept.has(String(row["plan"])));

@@ -22,7 +22,7 @@ const packaged = (...path: string[]): string => readFileSync(join(packageRoot, .
 
 export async function exampleFiles(directory: string): Promise<readonly NewFile[]> {
   const starter = join(packageRoot, "examples", "starter");
-  const renamed = (text: string): string => 
+  const renamed = (text: string): string =>
     text.replaceAll("network/", `${directory}/`).replaceAll("net/network", `net/${directory}`);
   const files = (await listFiles(starter, /./u, "strict")).map((path) => ({
     path: renamed(relative(starter, path)),

@@ -5,7 +5,6 @@ import { byLastChange } from "../../../graph/plans/plan-view.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { CacheContext } from "../../caches.ts";
-import { markOf } from "../../plans/carry/plan-marks.ts";
 import type { Grouping } from "../../plans/groups/grouped-plans.ts";
 import { plansBy } from "../../plans/groups/plans-by.ts";
 import { awaitsConfirmation, isRunning, uncoveredPlan } from "../procedure-status.ts";
@@ -39,9 +38,7 @@ export async function haltReason(store: GraphStore, run: ProcedureRun): Promise<
   if (run.view.state !== PlanState.applying) return "stopped";
   if (!isRunning(run)) return undefined;
   if (awaitsConfirmation(run)) return (await isOverdue(store, run)) ? "confirmation" : undefined;
-  const step = uncoveredPlan(run)?.plan.plan;
-  // Each plan of a step waits for a moment, until it gets the approvals of the procedure or this mark.
-  return step !== undefined && (await markOf(store, step, "Spoiled")) !== undefined ? "approval" : undefined;
+  return uncoveredPlan(run) === undefined ? undefined : "approval";
 }
 
 /** The next window does not end the halt. */

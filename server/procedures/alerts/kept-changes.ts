@@ -12,7 +12,7 @@ import { IN_SYNC } from "../../devices/device-views.ts";
 import { unlessPruned } from "../../plans/stored-plan.ts";
 import { isBehind } from "../../plans/unfinished-plans.ts";
 import type { RequestContext } from "../../request-context.ts";
-import { devicesWithChange, writtenPaths } from "../run/temporary-steps.ts";
+import { devicesWithChange, writtenPaths } from "../run/step-changes.ts";
 
 const UNDONE: CacheKind<{ readonly isUndone: boolean }> = { name: "undone-out-of-band", bytes: () => 200 };
 

@@ -7,7 +7,7 @@ import { isOpen } from "../../plans/plan-views.ts";
 import { unlessPruned } from "../../plans/stored-plan.ts";
 import type { RequestContext } from "../../request-context.ts";
 import { type ProcedureRun, readRun } from "../run/procedure-run.ts";
-import { deviceNames } from "../run/step-guard.ts";
+import { namesOf } from "../run/step-changes.ts";
 import { awaitingRevert } from "../run/temporary-steps.ts";
 import { haltReason, unfinishedProcedures } from "./halts.ts";
 import { isUndoneOutOfBand, notRevertedByPlan } from "./kept-changes.ts";
@@ -85,7 +85,7 @@ async function readHalt(
     isReverted &&= ids.length === 0 && view.state === PlanState.applied;
     const kept: string[] = [];
     for (const id of ids) if (!(await isUndoneOutOfBand(context, view, id))) kept.push(id);
-    if (kept.length > 0) changes.push({ view, devices: await deviceNames(context.store, kept) });
+    if (kept.length > 0) changes.push({ view, devices: await namesOf(context.store, kept) });
   }
   return { ...halt, changes, isReverted };
 }

@@ -3,6 +3,19 @@ import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { type ProcedureRun, effectsOf, presentSteps } from "./procedure-run.ts";
 
+/** The plans that have written to devices, and that a step of this round has yet to revert. */
+export async function awaitingRevert(store: GraphStore, run: ProcedureRun): Promise<readonly PlanView[]> {
+  const effects = effectsOf(run);
+  const views: PlanView[] = [];
+  for (const [index, step] of presentSteps(run).entries()) {
+    if (step.kind !== "change" || effects.get(index)?.state === "applied") continue;
+    const target = effects.get(step.reverts ?? -1);
+    const view = await store.plan(step.revertsPlan ?? (target?.state === "reverted" ? "" : (target?.plan ?? "")));
+    if (view !== undefined && view.plan.operations > 0) views.push(view);
+  }
+  return views;
+}
+
 /** The plans of the temporary changes that are made before this step and reverted after it. */
 export async function temporariesAround(
   store: GraphStore,

@@ -135,7 +135,7 @@ describe("a prune", () => {
     expect(await aged.store.check()).toEqual([]);
   });
 
-  test("the steps of a procedure are kept as long as it may continue", async () => {
+  test("the steps and the refresh of a procedure are kept as long as it may continue", async () => {
     const aged = await agedStore();
     const end = { actor: undefined, comment: undefined, reason: undefined, revision: undefined };
     const ended = async (plan: string, state: "partial" | "applied", more: object) => {
@@ -151,8 +151,10 @@ describe("a prune", () => {
       await ended(procedure, state, { isProcedure: true });
       await ended(`${procedure}-1`, "applied", { step: { procedure, round: 0, index: 0 } });
     }
+    await ended("p-rest", "applied", { isProcedure: true, follows: "p-work-partial", followsAs: "refresh" });
     aged.clock.to(400);
     await prune(aged, 300);
+    expect(await aged.store.plan("p-rest")).toMatchObject({ state: "applied" });
     expect(await aged.store.plan("p-work-partial-1")).toMatchObject({ state: "applied" });
     expect(await aged.store.plan("p-work-applied-1")).toBeUndefined();
   });
