@@ -31,6 +31,17 @@ export async function readRun(store: GraphStore, view: PlanView): Promise<Proced
   return { view, terms: await termsOf(store, view.plan), progress, plans, spoiled: isSpoiled ? present : undefined };
 }
 
+/** Undefined unless the procedure runs, and waits for this very plan. */
+export async function runOfStep(
+  store: GraphStore,
+  plan: string,
+  { procedure }: StepLink,
+): Promise<ProcedureRun | undefined> {
+  const view = await store.plan(procedure);
+  const run = view?.state === PlanState.applying ? await readRun(store, view) : undefined;
+  return run?.progress.attempt?.plan === plan && !run.progress.hasEnded ? run : undefined;
+}
+
 export function presentSteps({ terms, progress }: ProcedureRun): readonly Step[] {
   return stepsOf(terms, progress.round);
 }
