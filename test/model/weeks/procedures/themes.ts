@@ -132,7 +132,14 @@ const disturbed = constant<WeekPlan<Step>>({
 
 const spoiled = constant<WeekPlan<Step>>({
   windows: { edge: [1] },
-  steps: [procedure(["e1", "e2"], {}), rival("b", "e1"), NEXT_DAY],
+  steps: [
+    procedure(["e1", "e2"], {}),
+    rival("b", "e1"),
+    NEXT_DAY,
+    procedure(["e1"], { pauses: { change: "confirm" } }),
+    drift("e1 n"),
+    BACK,
+  ],
 });
 
 const days = constantFrom<readonly number[]>([0, 1, 2, 3], [0, 2], [1, 2]);
