@@ -167,7 +167,7 @@ function partBlocks(parts: readonly Part[]): readonly ReviewBlock[] {
     const same = isBack ? shown.get(content) : undefined;
     if (same !== undefined) return [{ title, devices: [], lines: [], notes: [`The changes of ${same}.`] }];
     shown.set(content, name);
-    return blocks.map((block) => ({ ...block, title: `${title}: ${block.title}` }));
+    return blocks.map((block) => ({ ...block, title: `${title}: ${block.title}`, cause: block.cause || undefined }));
   });
 }
 

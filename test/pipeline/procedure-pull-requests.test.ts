@@ -174,7 +174,6 @@ test("what could apply the file of a step, or has no clear order, is refused", a
   await refused({ ...procedure(), ...service(2000) }, "other changes of net: service core");
   await refused({ ...procedure([], "optic", "../../drain.yaml"), "net/drain.yaml": DRAIN }, "would also be put");
   await refused({ ...procedure(), "net/drain.yaml": DRAIN }, "the directory also has service drain");
-  await refused({ "net/procedures/optic/drain.yaml": DRAIN }, "no procedure is there");
   await refused(procedure(), "neither a rollout", "```tenure\nrollout: { canary: r1 }\n```");
 
   const both = await open({ ...procedure(), ...service(2000) });

@@ -1,33 +1,62 @@
 /** A put skips the directories `procedures`. As a service, the file of a step would make a drain permanent. */
+import { execFile } from "node:child_process";
 import { realpath } from "node:fs/promises";
 import { dirname, relative, resolve, sep } from "node:path";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
+import { grouped } from "../../../model/grouped.ts";
 import { CliError } from "../../cli-error.ts";
 import type { TextFile } from "../../text-file.ts";
 
+/** A POSIX expression, so that Git can search for it too. */
+const KIND = `kind["']? *: *["']?procedure([^A-Za-z0-9_-]|$)`;
+
+const isProcedure = ({ text }: TextFile): boolean => new RegExp(KIND, "mu").test(text);
+
+/**
+ * The files below `root` that a put skips. A directory of that name that has never had a procedure holds services.
+ * Error: `procedure-file`, if a procedure was deleted and the files of its steps are left.
+ */
+export async function filesOfProcedures<File extends TextFile>(
+  root: string,
+  files: readonly File[],
+): Promise<readonly File[]> {
+  const skipped: File[] = [];
+  for (const [directory, own] of grouped(files, ({ name }) => proceduresDirectory(root, name) ?? "")) {
+    if (directory === "") continue;
+    if (own.some(isProcedure)) skipped.push(...own);
+    else if (await hadProcedure(directory))
+      throw refusal(
+        `the procedure in ${directory} was deleted, but ${own[0]?.name ?? ""} is left and would be put as a service`,
+        "delete the file too, or move it to another directory",
+      );
+  }
+  return skipped;
+}
+
 /** The outermost directory `procedures` below `root` that contains the file. */
-export function proceduresDirectory(root: string, file: string): string | undefined {
+function proceduresDirectory(root: string, file: string): string | undefined {
   const steps = relative(root, dirname(file)).split(sep);
   const depth = steps.indexOf("procedures");
   return depth < 0 ? undefined : resolve(root, ...steps.slice(0, depth + 1));
 }
 
+/** False outside a Git clone. */
+function hadProcedure(directory: string): Promise<boolean> {
+  const search = ["log", "-1", "--format=%H", "--no-textconv", `-G${KIND}`, "--", "."];
+  return new Promise((done) => {
+    execFile("git", search, { cwd: directory }, (error, out) => {
+      done(error === null && out !== "");
+    });
+  });
+}
+
 /** The procedures among the skipped files. Error: `procedure-file`, unless the put of the others is safe. */
 export async function proceduresAmong(
-  skipped: ReadonlyMap<string, readonly TextFile[]>,
+  skipped: readonly TextFile[],
   submitted: readonly TextFile[],
 ): Promise<readonly TextFile[]> {
-  if (skipped.size === 0) return [];
-  const procedures: TextFile[] = [];
-  for (const files of skipped.values()) {
-    const own = files.filter(({ text }) => /\bkind["']?\s*:\s*["']?procedure\b/u.test(text));
-    if (own.length === 0)
-      throw refusal(
-        `${files[0]?.name ?? ""} is in a directory procedures, which is never put, and no procedure is there`,
-        "delete the file with its procedure, or rename a directory that holds services",
-      );
-    procedures.push(...own);
-  }
+  const procedures = skipped.filter(isProcedure);
+  if (procedures.length === 0) return [];
   const paths = new Set(await Promise.all(submitted.map(({ name }) => realpath(name).catch(() => name))));
   for (const procedure of procedures) await refuseSubmittedSteps(procedure, paths);
   return procedures;

@@ -5,8 +5,7 @@ import type { SubmittedFiles } from "../../../services/documents/origins.ts";
 import { usageError } from "../../cli-error.ts";
 import { listFiles } from "../../list-files.ts";
 import { type TextFile, readTextFile, readTextFileSync } from "../../text-file.ts";
-import { appendTo } from "../../../model/grouped.ts";
-import { proceduresAmong, proceduresDirectory } from "./procedure-directories.ts";
+import { filesOfProcedures, proceduresAmong } from "./procedure-directories.ts";
 
 export interface DirectoryOptions {
   readonly prune?: true;
@@ -33,13 +32,12 @@ export async function readDocuments(
 ): Promise<{ readonly put: SubmittedFiles; readonly procedures: readonly TextFile[] }> {
   const found: SubmittedFile[] = [];
   const directories: string[] = [];
-  const ofProcedures = new Map<string, SubmittedFile[]>();
-  const read = async (path: string, root: string): Promise<readonly SubmittedFile[]> =>
-    (await readDirectory(path, root)).filter((file) => {
-      const directory = proceduresDirectory(path, file.name);
-      if (directory !== undefined) appendTo(ofProcedures, directory, file);
-      return directory === undefined;
-    });
+  const ofProcedures = new Set<SubmittedFile>();
+  const read = async (path: string, root: string): Promise<readonly SubmittedFile[]> => {
+    const all = await readDirectory(path, root);
+    for (const file of await filesOfProcedures(path, all)) ofProcedures.add(file);
+    return all.filter((file) => !ofProcedures.has(file));
+  };
   for (const path of paths) {
     const kind = await stat(path).catch(() => undefined);
     if (kind?.isDirectory() === true && (prune ?? origin) === undefined && (await isExported(path)))
@@ -56,10 +54,8 @@ export async function readDocuments(
       });
   }
   const { files, skipped: ofTests } = await withoutTests(found, paths);
-  const procedures = await proceduresAmong(ofProcedures, files);
-  const skipped = [
-    ...new Set([...ofTests, ...[...ofProcedures.values()].flat().flatMap(({ directory }) => directory || [])]),
-  ];
+  const procedures = await proceduresAmong([...ofProcedures], files);
+  const skipped = [...new Set([...ofTests, ...[...ofProcedures].flatMap(({ directory }) => directory || [])])];
   if (directories.length === 0 && (prune ?? origin) !== undefined)
     throw usageError("--prune and --origin need a directory");
   if (files.length === 0 && prune !== true)
