@@ -159,7 +159,7 @@ function joinedHeader(header: PlanHeader, other: PlanHeader): PlanHeader {
 /** A way back often has the changes of a step that is shown already. */
 function partBlocks(parts: readonly Part[]): readonly ReviewBlock[] {
   const shown = new Map<string, string>();
-  return parts.flatMap(({ name, isBack, notes, review }) => {
+  return parts.flatMap(({ name, isBack, notes, review }): readonly ReviewBlock[] => {
     const title = name.charAt(0).toUpperCase() + name.slice(1);
     const blocks = review?.blocks ?? [];
     if (blocks.length === 0) return [{ title, devices: [], lines: [], notes: review ? [review.summary] : notes }];
@@ -213,7 +213,8 @@ function summaryOf({ rounds }: ProcedureTerms, totals: ReviewTotals): string {
   const steps = rounds.reduce((sum, round) => sum + round.steps.length, 0);
   const kinds = (["create", "update", "delete", "move"] as const).filter((kind) => kind !== "move" || totals.move > 0);
   const counts = kinds.map((kind) => `${String(totals[kind])} to ${kind}`).join(", ");
-  return `Procedure: ${counted(steps, "step")} with ${counts} on ${counted(totals.devices, "device")}.`;
+  const where = rounds.length > 1 ? ` in ${counted(rounds.length, "round")},` : "";
+  return `Procedure: ${counted(steps, "step")}${where} with ${counts} on ${counted(totals.devices, "device")}.`;
 }
 
 function distinct<T>(values: readonly T[]): readonly T[] {

@@ -7,6 +7,7 @@ import type { ProcedureStatus, StepInEffect, StepStatus } from "../../plan/proce
 import { revertOf } from "../../plan/procedure/steps.ts";
 import { stepsInEffect } from "../../plan/procedure/tasks.ts";
 import { isUndecided } from "../plans/plan-views.ts";
+import { reportOfHalt } from "./alerts/reports.ts";
 import {
   type ProcedureRun,
   effectsOf,
@@ -35,8 +36,7 @@ export async function runStatus(store: GraphStore, run: ProcedureRun): Promise<P
     finished: devices.slice(0, progress.round).flatMap((name) => name ?? []),
     notStarted: devices.slice(progress.round + 1).flatMap((name) => name ?? []),
     steps: presentSteps(run).map((step, index) => stepStatus(run, step, index)),
-    inEffect:
-      run.view.state === PlanState.applied ? [] : [...(await inherited(store, run)), ...(await inEffect(store, run))],
+    inEffect: await allInEffect(store, run),
     isGoingBack: progress.isGoingBack,
     activity: isRunning(run) ? activityText(run) : undefined,
     report: progress.report ?? [],
@@ -83,6 +83,14 @@ function stepState(run: ProcedureRun, index: number): StepStatus["state"] {
   if (index < reached) return "done";
   const hasFailed = reasons[0]?.code === "step-failed" || reasons[0]?.code === "check-failed";
   return index === reached && hasFailed && (isPresent || isGoingBack) ? "failed" : "pending";
+}
+
+async function allInEffect(store: GraphStore, run: ProcedureRun): Promise<readonly StepInEffect[]> {
+  if (run.view.state === PlanState.applied) return [];
+  const steps = [...(await inherited(store, run)), ...(await inEffect(store, run))];
+  // Once its drain is reverted, an equal drain of a later week is not this procedure's.
+  const isReverted = !isRunning(run) && (await reportOfHalt(store, run, "stopped")) === "reverted";
+  return isReverted ? steps.filter(({ isTemporary }) => !isTemporary) : steps;
 }
 
 /** Of the present round. A temporary change that another plan has undone since is left out. */

@@ -149,5 +149,6 @@ test("the alert lasts a year, ends with another plan's undrain, and ignores a la
   await lab.cancel(later);
   expect(portOf(device)).toBe("drained -");
   expect(await unreverted("old")).toMatchObject([{ procedure: later.plan }]);
+  expect((await site.plan(stopped.plan)).procedure.inEffect).toEqual([]);
   expect(await audited(stopped, "procedure.unreverted")).toHaveLength(1);
 });

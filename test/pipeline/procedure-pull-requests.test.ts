@@ -111,6 +111,12 @@ test("a held procedure outlasts other merges, and its revert cancels it", async 
   await pull.shows("apply", "pending", "is held, waiting for the maintenance window");
   expect(await origin()).toMatchObject({ state: "behind", unapplied: [{ plan, state: "held" }] });
 
+  const copy = Object.entries(procedure([mtu("r1", 8000)])).map(([name, text]) => [
+    name.replace("optic", "copy"),
+    text,
+  ]);
+  expect((await (await open(Object.fromEntries(copy))).plan()).message).toContain("both have the name optic");
+
   const revert = await (await open(deleted(procedure()))).review();
   expect(await revert.comment()).toContain(`Merging cancels procedure optic: plan ${plan}, which is held`);
   await revert.merge();
@@ -161,6 +167,23 @@ test("a stopped procedure fails each further job of its pull request, and is not
   expect(await pull.apply()).toMatchObject({ exit: 1, plan });
   expect(await pull.merge()).toMatchObject({ exit: 1, plan });
   expect(historyOf(r1)).toEqual(["drained -"]);
+});
+
+test("a procedure that went back does not turn green when its files are restored", async () => {
+  const { r1, run, open, merged } = await lab("github");
+  refuseMtu(r1);
+  const { plan } = await merged(procedure());
+  await run("alice", ["plan", "continue", plan, "--back"]);
+  await merged(deleted(procedure()));
+  expect(await (await open(procedure())).plan()).toMatchObject({ exit: 1, message: expect.stringContaining(plan) });
+});
+
+test("the review of a procedure waits for a commit that was merged and is not applied", async () => {
+  const { open } = await lab("github");
+  const pull = await (await open(procedure())).review();
+  await pull.shows("review", "success", "");
+  expect(await (await open(service(2000))).merge()).toMatchObject({ exit: 5 });
+  await eventually("the comment", async () => (await pull.comment()).includes("could not run yet") || undefined);
 });
 
 test("what could apply the file of a step, or has no clear order, is refused", async () => {

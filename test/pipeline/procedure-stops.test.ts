@@ -125,6 +125,16 @@ test("the finished rounds of a procedure can be reverted after a refresh has fin
   expect(devices.map(portOf)).toEqual(["- -", "- 9000"]);
 });
 
+test("a procedure does not continue after the change of a finished round was undone", async () => {
+  await site.imported(["c1", "c2"]);
+  const { plan } = await lab.untilPause(onEach(["c1", "c2"], CONFIRM, mtu()));
+  await site.api.post(`/plans/${plan}/continue`, {});
+  await site.planWhen(plan, (now) => now.procedure.device === "c2");
+  await lab.cancel({ plan });
+  await lab.apply(`plan revert ${plan}-1`);
+  expect(await site.refusal(lab.resume({ plan }))).toMatchObject({ remedy: `tenure plan refresh ${plan}` });
+});
+
 test("a retry does not confirm a step", async () => {
   await site.imported(["retry"]);
   const { plan } = await lab.untilPause({ steps: [CONFIRM, mtu("retry")] });

@@ -170,7 +170,8 @@ async function unappliedSince(context: CiContext, draft: Draft): Reasons {
   const unapplied = unappliedJobs(context, job.directory).filter(
     (each) => pullKey(each) !== pullKey(job) && each.procedure === undefined,
   );
-  if (unapplied.length === 0 || header.procedure !== undefined) return [];
+  if (unapplied.length === 0) return [];
+  if (header.procedure !== undefined) return commitBeforeProcedure(context, job, unapplied);
   const left = (await leftOutBy(context.store, header.proposal)).map(({ commit }) => commit.link.id);
   const ids = unapplied.map(({ commit }) => commit.id);
   const merged = ids.filter((id) => job.ancestors?.includes(id) === false);
@@ -180,6 +181,16 @@ async function unappliedSince(context: CiContext, draft: Draft): Reasons {
   if (id === undefined) return [];
   const why = merged.includes(id) ? "was merged and is not applied" : "is no longer held";
   const message = `commit ${shortCommit(id)} ${why}, so this plan would include its changes`;
+  return [{ code: "commit-missing", subject: { kind: "commit", name: id }, message }];
+}
+
+/** After its merge, the procedure would be refused, and that refusal would withdraw the plan of the earlier commit. */
+async function commitBeforeProcedure(context: CiContext, job: CiJob, unapplied: readonly CiJob[]): Reasons {
+  const held = (await heldIn(context, job.directory)).map(({ separate }) => separate.commit.link.id);
+  const merged = unapplied.map(({ commit }) => commit.id).filter((id) => job.ancestors?.includes(id) === false);
+  const id = merged.filter((each) => !held.includes(each)).at(-1);
+  if (id === undefined) return [];
+  const message = `commit ${shortCommit(id)} was merged and is not applied, so this procedure could not run yet`;
   return [{ code: "commit-missing", subject: { kind: "commit", name: id }, message }];
 }
 

@@ -44,7 +44,23 @@ export async function changedProcedures(
   const previewed = log.table.jobs
     .filter((each) => job.kind === "apply" && each.commit.id === pull?.headCommit && pullKey(each) === pullKey(job))
     .flatMap(({ procedureFiles = [] }) => procedureFiles);
-  return procedures.filter(({ file, changedBy }) => own.has(changedBy) || previewed.includes(file.name));
+  const changed = procedures.filter(({ file, changedBy }) => own.has(changedBy) || previewed.includes(file.name));
+  for (const procedure of changed) refuseSharedName(procedure, procedures);
+  return changed;
+}
+
+/** A copy that keeps the name would take the place of its original. */
+function refuseSharedName(procedure: CiProcedure, all: readonly CiProcedure[]): void {
+  const name = nameOf(procedure);
+  const other = all.find((each) => each !== procedure && nameOf(each) === name);
+  if (name === undefined || other === undefined) return;
+  const files = `${procedure.file.name} and ${other.file.name}`;
+  throw procedureRefusal(`${files} both have the name ${name}`, "give the new one another name");
+}
+
+function nameOf({ file }: CiProcedure): string | undefined {
+  const document = readProcedure(file.name, file.text);
+  return document.kind === "ok" ? document.value.name : undefined;
 }
 
 /** Without `chosen`, the job puts its directory. Error: `ci-procedure`. */
@@ -60,7 +76,7 @@ export async function chooseProcedure(
     const twin = startedTwin(procedure);
     if (twin === undefined) open.push(procedure);
     else if (isUnfinishedOwn(job, twin)) open.push({ ...procedure, startedBy: twin.job });
-    else notes.push(`Procedure ${procedure.name} does not run again. It ran as ${attemptText(twin)}.`);
+    else notes.push(skippedNote(job, procedure.name, twin));
   }
   if (open.length > 1)
     throw procedureRefusal(
@@ -91,6 +107,19 @@ function startedTwin({ files, name, digest, attempts }: ChosenProcedure): Attemp
   throw procedureRefusal(
     `${files.file.name} or a file of its steps was changed, but procedure ${name} has already run as ${attemptText(other)}`,
     "to run it again, give it another name; otherwise restore or delete its files",
+  );
+}
+
+/** Error: `ci-procedure`, if the job would turn green although the procedure is not applied. */
+function skippedNote(job: CiJob, name: string, twin: Attempt): string {
+  const isApplied = (twin.view?.state ?? twin.job.reported?.state) === PlanState.applied;
+  const isOwnPreview = job.kind === "plan" && pullKey(twin.job) === pullKey(job);
+  if (isApplied || isOwnPreview) return `Procedure ${name} does not run again. It ran as ${attemptText(twin)}.`;
+  if (twin.job.result === undefined)
+    throw procedureRefusal(`job ${twin.job.id} is still planning procedure ${name}`, "repeat this job after that one");
+  throw procedureRefusal(
+    `procedure ${name} runs only once, and was submitted as ${attemptText(twin)}`,
+    "continue or refresh that plan, or give the procedure another name",
   );
 }
 

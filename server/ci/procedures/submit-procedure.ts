@@ -2,13 +2,14 @@
 import type { CiContent } from "../../../contract/api/ci/requests.ts";
 import { shortCommit } from "../../../contract/commit.ts";
 import type { PlanLink } from "../../../contract/workflows.ts";
+import { isUndecided } from "../../plans/plan-views.ts";
 import { draftProcedure, submitProcedure } from "../../procedures/start-procedure.ts";
 import type { CiContext } from "../ci-context.ts";
 import type { CiJob } from "../ci-log.ts";
 import type { ChosenProcedure } from "./choose-procedure.ts";
 import { endAttempts } from "./dropped-procedures.ts";
 import { type DirectoryPut, requireOnlyProcedure } from "./only-procedure.ts";
-import { procedureRefusal } from "./procedure-jobs.ts";
+import { type Attempt, attemptText, procedureRefusal } from "./procedure-jobs.ts";
 
 type Options = CiContent["options"];
 
@@ -34,6 +35,7 @@ export async function startJobProcedure(
     const { procedure, submission, result } = startedBy;
     return { procedure, submission, result, notes: [] };
   }
+  for (const attempt of attempts) refuseReplacing(job, attempt);
   if (job.kind === "plan") {
     const draft = await draftProcedure(context, request, actor);
     return { procedure: { name, digest, request: draft.request }, submission: draft.submission };
@@ -43,6 +45,18 @@ export async function startJobProcedure(
   const replaced = attempts.filter(({ view }) => view?.plan.plan !== follows?.plan);
   await endAttempts(context, replaced, `commit ${shortCommit(job.commit.id)} has a procedure of the same name`);
   return { procedure: { name, digest }, submission };
+}
+
+/** Only a merge in its own directory may cancel a merged procedure that waits. */
+function refuseReplacing(job: CiJob, attempt: Attempt): void {
+  const { job: earlier, view } = attempt;
+  if (view === undefined || !isUndecided(view) || earlier.isOffBranch || earlier.isBeforeMerge) return;
+  const isUnmerged = job.kind === "apply" && job.isOffBranch === true && job.commit.id !== earlier.commit.id;
+  if (earlier.directory === job.directory && !isUnmerged) return;
+  throw procedureRefusal(
+    `a procedure of this name was merged in ${earlier.directory}, and has ${attemptText(attempt)}`,
+    `give this one another name, or run: tenure plan withdraw ${view.plan.plan}`,
+  );
 }
 
 /** The job's own policy and rollout are meant for its puts. */

@@ -79,7 +79,9 @@ async function readHalt(
   awaited: readonly PlanView[],
 ): Promise<Halt> {
   const changes: TemporaryChange[] = [];
-  let isReverted = true;
+  // A refresh that is running may still take its way back, and so make the change again.
+  const followers = (await context.store.planIndex()).descendants(halt.run.view.plan.plan);
+  let isReverted = followers.every(({ state }) => state !== PlanState.applying);
   for (const view of awaited) {
     const ids = await notRevertedByPlan(context.store, view);
     isReverted &&= ids.length === 0 && view.state === PlanState.applied;

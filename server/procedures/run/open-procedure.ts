@@ -87,20 +87,27 @@ export async function continueRefusal(
   const superseded = supersededText(store, run.view);
   if (superseded !== undefined) return { code: "superseded", message: superseded, remedy: "tenure plan list" };
   const busy = await busyRefusal(store, run);
-  const undone = continuation.back ? undefined : await undoneRefusal(store, run);
+  let undone: ContinueRefusal | undefined;
+  for (let { round } = run.progress; round >= 0 && !continuation.back; round -= 1)
+    undone ??= await undoneRefusal(store, run, round);
   return busy ?? undone ?? directionRefusal(store, run, continuation);
 }
 
 /** The remaining steps would end as `applied`, although a lasting change before them is gone. */
-export async function undoneRefusal(store: GraphStore, run: ProcedureRun): Promise<ContinueRefusal | undefined> {
-  const steps = presentSteps(run);
-  for (const [index, effect] of effectsOf(run)) {
+export async function undoneRefusal(
+  store: GraphStore,
+  run: ProcedureRun,
+  round: number = run.progress.round,
+): Promise<ContinueRefusal | undefined> {
+  const { plan } = run.view.plan;
+  const steps = stepsOf(run.terms, round);
+  for (const [index, effect] of effectsOf(run, round)) {
     const step = steps[index];
     const view = effect.state === "applied" && !isTemporary(steps, index) ? await store.plan(effect.plan) : undefined;
     if (view === undefined || step === undefined) continue;
     const names = await namesOf(store, await devicesThatLost(store, run, view));
     if (names.length === 0) continue;
-    const remedy = `tenure plan continue ${run.view.plan.plan} --back`;
+    const remedy = round === run.progress.round ? `tenure plan continue ${plan} --back` : `tenure plan refresh ${plan}`;
     return wrongState(`another plan has undone ${stepText(index, step, namesText(names))}`, remedy);
   }
   return undefined;

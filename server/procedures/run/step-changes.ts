@@ -66,13 +66,14 @@ async function pathsOfLaterSteps(
   { plan }: PlanView,
   device: string,
 ): Promise<ReadonlySet<string>> {
-  const isOwn = plan.step?.procedure === run.view.plan.plan;
-  const first = isOwn ? (plan.step?.index ?? 0) + 1 : 0;
+  const own = plan.step?.procedure === run.view.plan.plan ? plan.step : { round: 0, index: -1 };
   const paths = new Set<string>();
-  for (const [index, effect] of effectsOf(run)) {
-    const later = index >= first && effect.state === "applied" ? await store.plan(effect.plan) : undefined;
-    if (later !== undefined) for (const path of (await writtenPaths(store, later)).get(device) ?? []) paths.add(path);
-  }
+  for (let { round } = own; round <= run.progress.round; round += 1)
+    for (const [index, effect] of effectsOf(run, round)) {
+      const isLater = round > own.round || index > own.index;
+      const later = isLater && effect.state === "applied" ? await store.plan(effect.plan) : undefined;
+      if (later !== undefined) for (const path of (await writtenPaths(store, later)).get(device) ?? []) paths.add(path);
+    }
   return paths;
 }
 
