@@ -11,6 +11,8 @@ export type RequestedStep = ExpandedStep<Submission>;
 export interface RequestedRound extends ExpandedRound<Submission> {
   /** In the rest of a round that an earlier procedure began: the reads of its baseline. */
   readonly baseline?: List<StateOutcome> | undefined;
+  /** Likewise, the reads of its devices while they were drained and not yet changed. */
+  readonly drained?: List<StateOutcome> | undefined;
 }
 
 /** The commit from which CI submitted a procedure. */

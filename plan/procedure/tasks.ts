@@ -1,12 +1,13 @@
 /** The order in which a round goes forward and back. */
 import type { Step } from "../documents/procedure-terms.ts";
+import { drainedReadOf } from "./drained-checks.ts";
 import { isTemporary, revertOf } from "./steps.ts";
 
 export type Task =
   /** Previews the round again, before its first write. */
   | { readonly kind: "precheck" }
-  /** Reads the state with which its checks compare. */
-  | { readonly kind: "baseline" }
+  /** Reads the state with which its checks compare. With `before`, that of the drained devices before this step. */
+  | { readonly kind: "baseline"; readonly before?: number }
   | { readonly kind: "step"; readonly index: number }
   /** The way back of a step. */
   | { readonly kind: "back"; readonly index: number };
@@ -30,7 +31,11 @@ export function roundTasks(steps: readonly Step[], hasBaseline: boolean): readon
 }
 
 export function stepTasks(steps: readonly Step[], from: number): readonly Task[] {
-  return steps.map((_, index): Task => ({ kind: "step", index })).slice(from);
+  const reads = new Set(steps.map((_, index) => drainedReadOf(steps, index)));
+  return [...steps.keys()].slice(from).flatMap((index): readonly Task[] => {
+    const step = { kind: "step", index } as const;
+    return reads.has(index) ? [{ kind: "baseline", before: index }, step] : [step];
+  });
 }
 
 /** The index after the last change that is applied. */

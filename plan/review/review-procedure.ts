@@ -3,6 +3,7 @@ import { durationText } from "../../model/duration.ts";
 import { groupBy } from "../../model/grouped.ts";
 import type { PlanHeader, PlanSection } from "../documents/plan-document.ts";
 import type { ChangeStep, CheckStep, ProcedureTerms, Round, Step } from "../documents/procedure-terms.ts";
+import { drainedReadOf } from "../procedure/drained-checks.ts";
 import { stepText } from "../procedure/steps.ts";
 import { counted } from "../text/value-text.ts";
 import { deviceRanges } from "./device-ranges.ts";
@@ -79,7 +80,13 @@ function roundParts(rounds: readonly Round[], namesDevices: boolean, sources: So
     const name = stepText(index, step, where || undefined);
     const alike = rounds.flatMap(({ steps }) => steps[index] ?? []);
     const changes = alike.filter((each) => each.kind === "change");
-    if (changes.length === 0) forward.push({ name, isBack: false, notes: stepNotes(alike), warnings: [] });
+    if (changes.length === 0)
+      forward.push({
+        name,
+        isBack: false,
+        notes: stepNotes(alike, drainedReadOf(rounds[0]?.steps ?? [], index)),
+        warnings: [],
+      });
     else {
       forward.push(forwardPart(name, changes, sources));
       back.unshift(backPart(name, changes, sources));
@@ -110,21 +117,26 @@ function backPart(name: string, changes: readonly ChangeStep[], sources: Sources
   };
 }
 
-function stepNotes(alike: readonly Step[]): readonly string[] {
+function stepNotes(alike: readonly Step[], drainedBefore: number | undefined): readonly string[] {
   return distinct(
     alike.flatMap((step) => {
       if (step.kind === "confirm") return `Waits for tenure plan continue: ${JSON.stringify(step.text)}`;
       if (step.kind === "wait") return `Waits for ${durationText(step.seconds)}.`;
-      return step.kind === "check" ? checkNote(step, alike) : [];
+      return step.kind === "check" ? checkNote(step, alike, drainedBefore) : [];
     }),
   );
 }
 
-function checkNote({ delaySeconds, settleSeconds, except = [] }: CheckStep, alike: readonly Step[]): string {
+function checkNote(
+  { delaySeconds, settleSeconds, except = [] }: CheckStep,
+  alike: readonly Step[],
+  drainedBefore: number | undefined,
+): string {
+  const first = drainedBefore === undefined ? "the first step" : `step ${String(drainedBefore + 1)}`;
   const names = alike.flatMap((step) => (step.kind === "check" ? step.devices.map(({ name }) => name) : []));
   const ignored = except.length === 0 ? "" : `, except ${except.join(", ")}`;
   return (
-    `Compares the state of ${deviceRanges(distinct(names))} with that before the first step${ignored}. ` +
+    `Compares the state of ${deviceRanges(distinct(names))} with that before ${first}${ignored}. ` +
     `Starts after ${durationText(delaySeconds) || "0s"}, and has ${durationText(settleSeconds) || "0s"} to pass.`
   );
 }

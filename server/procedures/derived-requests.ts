@@ -4,7 +4,7 @@ import type { ProcedureRequest, RequestedRound, RequestedStep } from "../../cont
 import { revertOf } from "../../plan/procedure/steps.ts";
 import { type Effects, backTasks, firstOpenStep } from "../../plan/procedure/tasks.ts";
 import { isChange } from "./step-jobs.ts";
-import { type ProcedureRun, effectsOf } from "./run/procedure-run.ts";
+import { type ProcedureRun, drainedReadAt, effectsOf } from "./run/procedure-run.ts";
 import { stepsOf } from "./stored-procedure.ts";
 
 /** The steps after the last applied change, and the later rounds. A check still compares with the first baseline. */
@@ -16,8 +16,14 @@ export function remainingRequest(request: ProcedureRequest, run: ProcedureRun): 
   if (present === undefined || open === 0) return { ...request, rounds: request.rounds.slice(round) };
   const isAtStep = !isGoingBack && reached > open;
   const from = isAtStep ? reached : open;
+  const drained = openDrainedRead(run);
   const steps = present.steps.slice(from).map((step) => movedStep(step, from, effects));
-  return { ...request, rounds: [...(steps.length === 0 ? [] : [{ ...present, steps, baseline }]), ...later] };
+  return { ...request, rounds: [...(steps.length === 0 ? [] : [{ ...present, steps, baseline, drained }]), ...later] };
+}
+
+/** Undefined unless the drain under which it was taken is still in effect. */
+function openDrainedRead(run: ProcedureRun): RequestedRound["drained"] {
+  return drainedReadAt(run, Math.max(0, firstOpenStep(effectsOf(run)) - 1));
 }
 
 function movedStep(step: RequestedStep, from: number, effects: Effects): RequestedStep {
@@ -71,7 +77,8 @@ function reverseRound({ device, steps: requested }: RequestedRound, run: Procedu
   // A baseline that is read on a drained device would hide sessions that never return.
   const isUnfinished = round === run.progress.round && run.view.state !== PlanState.applied;
   const baseline = isUnfinished ? run.progress.baseline : undefined;
-  return { device, steps: [...steps, ...inherited, ...closingSteps(requested)], baseline };
+  const drained = isUnfinished ? openDrainedRead(run) : undefined;
+  return { device, steps: [...steps, ...inherited, ...closingSteps(requested)], baseline, drained };
 }
 
 /** The steps after the last change, so that a device is back before the next is drained. A check is among them if there is one. */

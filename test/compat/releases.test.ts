@@ -18,8 +18,8 @@ const LONG_ONLY = LONG ? [] : ["17381fe", "99205e8", "567582f"];
 const RUNS_ALL_STEPS = "1b5755b";
 /** Its new plans name a built-in approval policy, so their replies differ from those on `RUNS_ALL_STEPS`. */
 const WITHOUT_POLICY_FILE = "392d1c4";
-/** Its new plans have a `schedule`, which those on `RUNS_ALL_STEPS` lack. */
-const WITH_CALENDAR = "095b743";
+/** Their new plans have a `schedule`, which those on `RUNS_ALL_STEPS` lack. */
+const WITH_CALENDAR: ReadonlySet<string> = new Set(["095b743", "5057003"]);
 /** The in-process engine cannot describe a Schedule, so it does not run this read of a backup. */
 const NEEDS_TEMPORAL = "watch status";
 /** An upgrade runs over a hundred commands. */
@@ -36,7 +36,7 @@ interface Recorded {
 /** The recorded reply to any other step is compared with the run on `RUNS_ALL_STEPS`. */
 function runsOn(release: string, step: string): boolean {
   if (release === RUNS_ALL_STEPS) return true;
-  if (REPEATED_READS.has(step)) return LONG || release === WITHOUT_POLICY_FILE || release === WITH_CALENDAR;
+  if (REPEATED_READS.has(step)) return LONG || release === WITHOUT_POLICY_FILE || WITH_CALENDAR.has(release);
   return !WITHOUT_OLD_DATA.has(step);
 }
 

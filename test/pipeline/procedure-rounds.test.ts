@@ -107,3 +107,15 @@ test("a check expects what a step in effect predicts, and nothing of a reverted 
   expect([ended.state, ended.reason]).toEqual(["applied", undefined]);
   expect(ended.procedure.report).toContain("State of b2: no difference in interfaces, BGP");
 });
+
+test("a check before the undrain does not blame the change for what the drain took down, also in a revert", async () => {
+  await routers("d1", "d2");
+  const shut = { name: "drain", set: { device: "d1", path: `${PORT}/config/enabled`, value: false } };
+  const describe = { set: { device: "d1", path: `${PORT}/config/description`, value: "new" } };
+  const check = { ...CHECK, witnesses: ["d2"] };
+  const plan = await lab.untilPause({ steps: [shut, describe, check, CONFIRM, UNDRAIN, { ...check, settle: "30s" }] });
+  expect(statesOf(plan)).toBe("done,done,done,waiting,pending,pending");
+  await lab.cancel(plan);
+  const reverted = await site.apply(await lab.plan(`plan revert ${plan.plan}`));
+  expect([reverted.state, statesOf(reverted)]).toEqual(["applied", "done,done,done,done"]);
+});

@@ -9,7 +9,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { requestOf, stepsOf } from "../stored-procedure.ts";
 import { afterResult } from "./after-result.ts";
 import { presentAction } from "./present-action.ts";
-import { type ProcedureRun, effectsOf, presentStep, readRun, taskText } from "./procedure-run.ts";
+import { type ProcedureRun, drainedReadAt, effectsOf, presentStep, readRun, taskText } from "./procedure-run.ts";
 import { type Progress, nextTask, progressLock, saveProgress, stepPlanId, withTasks } from "./progress.ts";
 import { closedFor, isUndoTask, undoDeadline } from "./step-window.ts";
 import { endState, failed, stopped } from "./stop.ts";
@@ -56,6 +56,8 @@ async function prepare(
   const [task] = progress.tasks;
   if (task === undefined) return afterRound(store, run);
   if (isDone(task, effectsOf(run))) return nextTask(progress);
+  // The first drained read stays, because the attempt that stopped may have done harm.
+  if (task.kind === "baseline" && drainedReadAt(run, task.before) !== undefined) return nextTask(progress);
   if (cancel !== undefined)
     return stopped(run, { code: "cancelled", message: `stopped at ${taskText(run)}: ${cancel}` });
   if (progress.attempt?.plan !== undefined) return undefined;
@@ -80,7 +82,7 @@ async function afterRound(store: GraphStore, { view, terms, progress }: Procedur
     return { ...progress, reached: stepsOf(terms, progress.round).length, hasEnded: true };
   const baseline = (await requestOf(store, view.plan)).rounds[round]?.baseline;
   const tasks = roundTasks(stepsOf(terms, round), baseline !== undefined);
-  return withTasks({ ...progress, round, baseline, report: undefined }, tasks);
+  return withTasks({ ...progress, round, baseline, drained: undefined, report: undefined }, tasks);
 }
 
 async function endPlan(store: GraphStore, run: ProcedureRun): Promise<ProcedureAction> {

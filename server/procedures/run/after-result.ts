@@ -5,10 +5,11 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import type { StateOutcome } from "../../../contract/workflows/state.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { CheckStep } from "../../../plan/documents/procedure-terms.ts";
+import { drainAt } from "../../../plan/procedure/drained-checks.ts";
 import type { Reason, ReasonCode } from "../../../plan/review/reason.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { precheckProblem } from "./precheck.ts";
-import { type ProcedureRun, presentPlan, presentStep, taskText } from "./procedure-run.ts";
+import { type ProcedureRun, presentPlan, presentStep, presentSteps, taskText } from "./procedure-run.ts";
 import { type Progress, nextTask } from "./progress.ts";
 import { checkState, unusableBaseline } from "./state-check.ts";
 import { failed } from "./stop.ts";
@@ -52,7 +53,13 @@ function afterChange(run: ProcedureRun, result: ActionResult): Progress {
 async function afterBaseline(store: GraphStore, run: ProcedureRun, baseline: List<StateOutcome>): Promise<Progress> {
   const problem = await unusableBaseline(store, baseline);
   if (problem !== undefined) return failed(run, { code: "check-failed", message: problem });
-  return nextTask({ ...run.progress, baseline });
+  const [task] = run.progress.tasks;
+  const before = task?.kind === "baseline" ? task.before : undefined;
+  const drain = before === undefined ? undefined : drainAt(presentSteps(run), before);
+  return nextTask({
+    ...run.progress,
+    ...(drain === undefined ? { baseline } : { drained: { drain, reads: baseline } }),
+  });
 }
 
 /** It is read again while something is missing and time is left. */

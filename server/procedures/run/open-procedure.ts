@@ -3,6 +3,7 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanRetry } from "../../../contract/workflows.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
+import { INHERITED_DRAIN } from "../../../plan/procedure/drained-checks.ts";
 import { isTemporary, stepText } from "../../../plan/procedure/steps.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { firstOpenStep, roundTasks, stepTasks } from "../../../plan/procedure/tasks.ts";
@@ -47,7 +48,7 @@ export function openProcedure(store: GraphStore, view: PlanView, retry: PlanRetr
 
 async function firstProgress(store: GraphStore, view: PlanView): Promise<Progress> {
   const terms = await termsOf(store, view.plan);
-  const baseline = (await requestOf(store, view.plan)).rounds[0]?.baseline;
+  const { baseline, drained } = (await requestOf(store, view.plan)).rounds[0] ?? {};
   return {
     format: PROGRESS_FORMAT,
     sequence: 0,
@@ -57,6 +58,7 @@ async function firstProgress(store: GraphStore, view: PlanView): Promise<Progres
     reached: 0,
     plans: 0,
     baseline,
+    drained: drained && { drain: INHERITED_DRAIN, reads: drained },
     undoUntil: await undoDeadline(store, view, terms),
     reasons: [],
     hasEnded: false,

@@ -3,6 +3,7 @@ import { PlanState } from "../../../contract/plan-state.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import type { ProcedureTerms, Step } from "../../../plan/documents/procedure-terms.ts";
+import { drainAt } from "../../../plan/procedure/drained-checks.ts";
 import { type StepLink, stepText } from "../../../plan/procedure/steps.ts";
 import { type Effect, type Effects, type Task, stepsInEffect } from "../../../plan/procedure/tasks.ts";
 import { markOf } from "../../plans/carry/plan-marks.ts";
@@ -52,6 +53,12 @@ export function presentStep(run: ProcedureRun): Step | undefined {
 
 export function stepOfTask(run: ProcedureRun, task: Task | undefined): Step | undefined {
   return task !== undefined && "index" in task ? presentSteps(run)[task.index] : undefined;
+}
+
+/** The drained read that was taken under the drain which is in effect at this step. */
+export function drainedReadAt(run: ProcedureRun, index: number | undefined): Progress["baseline"] {
+  const { drained } = run.progress;
+  return index !== undefined && drained?.drain === drainAt(presentSteps(run), index) ? drained?.reads : undefined;
 }
 
 /** The plan of the present task, once it is stored. */

@@ -27,6 +27,8 @@ export interface Progress {
   readonly plans: number;
   readonly attempt?: Attempt | undefined;
   readonly baseline?: List<StateOutcome> | undefined;
+  /** The state of the drained devices before their change, and the `drainAt` of that change. */
+  readonly drained?: { readonly drain: number; readonly reads: List<StateOutcome> } | undefined;
   /** The result of the latest check of this round. */
   readonly report?: readonly string[] | undefined;
   /** Until this time, in epoch milliseconds, no window or expiry stops a revert. */
@@ -82,7 +84,7 @@ export function stepPlanId(procedure: string, number: number): string {
 
 export function withTasks(progress: Progress, tasks: readonly Task[]): Progress {
   const [task] = tasks;
-  const forward = task?.kind === "step" ? task.index : 0;
+  const forward = task?.kind === "step" ? task.index : task?.kind === "baseline" ? (task.before ?? 0) : 0;
   const reached = progress.isGoingBack || task === undefined ? progress.reached : forward;
   return { ...progress, tasks, reached, attempt: undefined };
 }

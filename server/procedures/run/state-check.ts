@@ -1,4 +1,4 @@
-/** The `check` step: state tables against those before the first step of the round. */
+/** The `check` step: state tables against those before the first step of the round, or those of the drained devices. */
 import type { List } from "../../../contract/list.ts";
 import type { StateOutcome } from "../../../contract/workflows/state.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
@@ -11,7 +11,7 @@ import type { ExpectedState, Subjects } from "../../../plan/state/expected-state
 import { comparisonLines, stateFailures } from "../../../plan/state/state-text.ts";
 import { NO_MODEL, baselineProblem } from "../../../plan/state/tables.ts";
 import { storedTables, tablesRead } from "../../state/stored-tables.ts";
-import { type ProcedureRun, effectsOf, presentSteps } from "./procedure-run.ts";
+import { type ProcedureRun, drainedReadAt, effectsOf, presentSteps } from "./procedure-run.ts";
 import { namesOf } from "./step-changes.ts";
 
 export interface CheckResult {
@@ -46,7 +46,9 @@ export async function checkState(
   { devices, except }: CheckStep,
   reads: List<StateOutcome>,
 ): Promise<CheckResult> {
-  const baseline = await loadList(store, run.progress.baseline ?? []);
+  const [task] = run.progress.tasks;
+  const drained = drainedReadAt(run, task?.kind === "step" ? task.index : undefined);
+  const baseline = await loadList(store, drained ?? run.progress.baseline ?? []);
   const now = await loadList(store, reads);
   const results: CheckResult[] = [];
   for (const { device, name } of devices) {

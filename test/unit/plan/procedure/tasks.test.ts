@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { jointRequirement } from "../../../../plan/approval/joint-requirement.ts";
-import { backTasks, firstOpenStep, stepsInEffect } from "../../../../plan/procedure/tasks.ts";
+import { backTasks, firstOpenStep, stepTasks, stepsInEffect } from "../../../../plan/procedure/tasks.ts";
 import { withoutRevisions } from "../../../../plan/procedure/without-revisions.ts";
 
 const change = (label, more = {}) => ({ kind: "change", label, plan: "", back: "", ...more });
@@ -71,4 +71,19 @@ test("a joint requirement has the strictest of each part", () => {
     groups: { core: 1, security: 1 },
     teams: { san: 2 },
   });
+});
+
+test.for([
+  ["drain wait mtu check undrain check", "drain wait read mtu check undrain check"],
+  ["drain check mtu undrain check", "drain check mtu undrain check"],
+  ["mtu check drain undrain", "mtu check drain undrain"],
+  ["mtu mtu check inherited", "read mtu mtu check inherited"],
+])("the drained devices are read before a change that is checked: %s", ([names, order]) => {
+  const labels = names.split(" ");
+  const more = { undrain: { reverts: labels.indexOf("drain") }, inherited: { revertsPlan: "p-1" } };
+  const steps = labels.map((label) =>
+    /wait|check/u.test(label) ? { kind: label, label } : change(label, more[label]),
+  );
+  const tasks = stepTasks(steps, 0).map(({ index }) => labels[index] ?? "read");
+  expect(tasks.join(" ")).toBe(order);
 });
