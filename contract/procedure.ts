@@ -9,6 +9,8 @@ import type { PutCommit } from "./commit.ts";
 export type RequestedStep = ExpandedStep<Submission>;
 
 export interface RequestedRound extends ExpandedRound<Submission> {
+  /** With `each`: the ids of the devices that must answer before this round begins. */
+  readonly partners?: readonly string[] | undefined;
   /** In the rest of a round that an earlier procedure began: the reads of its baseline. */
   readonly baseline?: List<StateOutcome> | undefined;
   /** Likewise, the reads of its devices while they were drained and not yet changed. */

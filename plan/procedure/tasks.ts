@@ -6,6 +6,8 @@ import { isTemporary, revertOf } from "./steps.ts";
 export type Task =
   /** Previews the round again, before its first write. */
   | { readonly kind: "precheck" }
+  /** Reads the devices that take the traffic of the round's device. */
+  | { readonly kind: "partners" }
   /** Reads the state with which its checks compare. With `before`, that of the drained devices before this step. */
   | { readonly kind: "baseline"; readonly before?: number }
   | { readonly kind: "step"; readonly index: number }
@@ -27,7 +29,12 @@ export type Effects = ReadonlyMap<number, Effect>;
 
 export function roundTasks(steps: readonly Step[], hasBaseline: boolean): readonly Task[] {
   const needsBaseline = !hasBaseline && steps.some(({ kind }) => kind === "check");
-  return [{ kind: "precheck" }, ...(needsBaseline ? [{ kind: "baseline" } as const] : []), ...stepTasks(steps, 0)];
+  return [
+    { kind: "precheck" },
+    { kind: "partners" },
+    ...(needsBaseline ? [{ kind: "baseline" } as const] : []),
+    ...stepTasks(steps, 0),
+  ];
 }
 
 export function stepTasks(steps: readonly Step[], from: number): readonly Task[] {

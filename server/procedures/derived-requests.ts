@@ -1,6 +1,7 @@
 /** The requests of `plan refresh` and `plan revert` for a procedure that has run, in whole or in part. */
 import { PlanState } from "../../contract/plan-state.ts";
 import type { ProcedureRequest, RequestedRound, RequestedStep } from "../../contract/procedure.ts";
+import type { Step } from "../../plan/documents/procedure-terms.ts";
 import { revertOf } from "../../plan/procedure/steps.ts";
 import { type Effects, backTasks, firstOpenStep } from "../../plan/procedure/tasks.ts";
 import { isChange } from "./step-jobs.ts";
@@ -47,7 +48,11 @@ export function reverseRequest(
   return { ...request, name: `revert-${request.name}`, rounds: rounds.reverse(), commit: undefined };
 }
 
-function reverseRound({ device, steps: requested }: RequestedRound, run: ProcedureRun, round: number): RequestedRound {
+function reverseRound(
+  { device, partners, steps: requested }: RequestedRound,
+  run: ProcedureRun,
+  round: number,
+): RequestedRound {
   const reviewed = stepsOf(run.terms, round);
   const effects = effectsOf(run, round);
   const tasks = backTasks(reviewed, effects).flatMap((task) => ("index" in task ? task : []));
@@ -55,7 +60,7 @@ function reverseRound({ device, steps: requested }: RequestedRound, run: Procedu
     tasks.findIndex((task) => task.kind === "back" && task.index === index);
   const steps = tasks.flatMap(({ kind, index }): RequestedStep | [] => {
     if (kind === "step") return requested[index] ?? [];
-    const label = `undo ${reviewed[index]?.label ?? ""}`;
+    const label = reverseLabel(reviewed, index);
     const plan = effects.get(index)?.plan ?? "";
     const undone = revertOf(reviewed, index);
     // The new round has made this temporary change again, and now ends it.
@@ -78,7 +83,13 @@ function reverseRound({ device, steps: requested }: RequestedRound, run: Procedu
   const isUnfinished = round === run.progress.round && run.view.state !== PlanState.applied;
   const baseline = isUnfinished ? run.progress.baseline : undefined;
   const drained = isUnfinished ? openDrainedRead(run) : undefined;
-  return { device, steps: [...steps, ...inherited, ...closingSteps(requested)], baseline, drained };
+  return { device, partners, steps: [...steps, ...inherited, ...closingSteps(requested)], baseline, drained };
+}
+
+function reverseLabel(steps: readonly Step[], index: number): string {
+  const step = steps[index];
+  const reverted = step?.kind === "change" ? steps[step.reverts ?? -1] : undefined;
+  return reverted === undefined ? `undo ${step?.label ?? ""}` : `${reverted.label} again`;
 }
 
 /** The steps after the last change, so that a device is back before the next is drained. A check is among them if there is one. */

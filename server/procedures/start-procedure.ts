@@ -33,6 +33,7 @@ import { readFiles } from "../services/read-files.ts";
 import { remainingRequest, reverseRequest } from "./derived-requests.ts";
 import { runStatus } from "./procedure-status.ts";
 import { busyRefusal, undoneRefusal } from "./run/open-procedure.ts";
+import { partnersAt } from "./run/partners.ts";
 import { effectsOf, readRun } from "./run/procedure-run.ts";
 import { isChange } from "./step-jobs.ts";
 import { requestOf } from "./stored-procedure.ts";
@@ -91,7 +92,10 @@ async function readRequest(
     if (step.kind === "change" && step.change.kind === "put")
       valid(refusePlaceholders(await readFiles(context.caches, step.change.files)));
   const rounds: RequestedRound[] = [];
-  for (const round of expanded) rounds.push(await storeRound(context, round, options));
+  const idOf = new Map(inputs.devices.filter(({ state }) => state !== "removed").map(({ name, id }) => [name, id]));
+  const ids = expanded.flatMap(({ device }) => idOf.get(device ?? "") ?? []);
+  for (const [index, round] of expanded.entries())
+    rounds.push({ ...(await storeRound(context, round, options)), partners: partnersAt(ids, index) });
   const { name, onFailure = "stop", revertWithin = DEFAULT_REVERT_WITHIN } = document;
   const revertSeconds = durationSeconds(revertWithin) ?? 0;
   const request = { format: "tenure-procedure/1", name, onFailure, revertSeconds, rounds } as const;

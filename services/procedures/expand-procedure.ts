@@ -185,7 +185,7 @@ function changeOf(inputs: RoundInputs, index: number): Result<StepChange> {
   if (files.kind === "error") return files;
   if (step.put !== undefined) return ok({ kind: "put", files: files.value, device: device?.id });
   const action = (["set", "delete"] as const).find((each) => step[each] !== undefined) ?? "load";
-  const [file = { name: `the text of step ${String(index + 1)}`, text: step.load?.text ?? "" }] = files.value;
+  const [file = { name: `text-of-step-${String(index + 1)}`, text: step.load?.text ?? "" }] = files.value;
   const made = stepEdit(step, { device, file, position: stepPosition(document, index, action) });
   if (made.kind === "error") return made;
   const { target = device?.name ?? "", edit } = made.value;

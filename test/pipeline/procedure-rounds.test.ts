@@ -119,3 +119,18 @@ test("a check before the undrain does not blame the change for what the drain to
   const reverted = await site.apply(await lab.plan(`plan revert ${plan.plan}`));
   expect([reverted.state, statesOf(reverted)]).toEqual(["applied", "done,done,done,done"]);
 });
+
+test("a device is not drained while its partner is down, also in a refresh that has only that device", async () => {
+  const [first, second] = await site.imported(["e1", "e2"]);
+  const plan = await lab.create({ each: ["e1", "e2"], checkEach: false, steps: [drain(), UNDRAIN, CONFIRM] });
+  await second.setNetwork("unreachable");
+  const stopped = await site.apply(plan);
+  expect([stopped.reason, writesTo(first)]).toEqual([expect.stringContaining("e2 may carry no traffic"), []]);
+  await second.setNetwork("reachable");
+  await site.api.post(`/plans/${plan.plan}/continue`, {});
+  await lab.paused(plan);
+  await first.setNetwork("unreachable");
+  await lab.resume(plan);
+  const rest = await site.apply(await lab.plan(`plan refresh ${plan.plan}`));
+  expect([rest.reason, writesTo(second)]).toEqual([expect.stringContaining("e1 may carry no traffic"), []]);
+});

@@ -138,7 +138,7 @@ async function remedyOf(store: GraphStore, code: string, plan: string): Promise<
   if (code === "wrong-digest") return `review the plan and its digest: tenure plan show ${plan}`;
   const successor = await automaticSuccessor(store, plan);
   if (successor !== undefined) return `its change continues as plan ${successor}: tenure plan show ${successor}`;
-  if (code !== "stale") return undefined;
+  if (code !== "stale") return (await store.plan(plan))?.plan.isProcedure ? `tenure plan show ${plan}` : undefined;
   const merge = await mergeInsteadOfRefresh(store, await findPlan(store, plan));
   return merge === undefined ? `tenure plan refresh ${plan}` : `to ${merge.purpose}: ${merge.command}`;
 }

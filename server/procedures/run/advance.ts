@@ -8,6 +8,7 @@ import { RefusedError } from "../../refused-error.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { requestOf, stepsOf } from "../stored-procedure.ts";
 import { afterResult } from "./after-result.ts";
+import { presentPartners } from "./partners.ts";
 import { presentAction } from "./present-action.ts";
 import { type ProcedureRun, drainedReadAt, effectsOf, presentStep, readRun, taskText } from "./procedure-run.ts";
 import { type Progress, nextTask, progressLock, saveProgress, stepPlanId, withTasks } from "./progress.ts";
@@ -56,6 +57,7 @@ async function prepare(
   const [task] = progress.tasks;
   if (task === undefined) return afterRound(store, run);
   if (isDone(task, effectsOf(run))) return nextTask(progress);
+  if (task.kind === "partners" && (await presentPartners(store, run)).length === 0) return nextTask(progress);
   // The first drained read stays, because the attempt that stopped may have done harm.
   if (task.kind === "baseline" && drainedReadAt(run, task.before) !== undefined) return nextTask(progress);
   if (cancel !== undefined)

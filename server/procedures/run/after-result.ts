@@ -8,6 +8,7 @@ import type { CheckStep } from "../../../plan/documents/procedure-terms.ts";
 import { drainAt } from "../../../plan/procedure/drained-checks.ts";
 import type { Reason, ReasonCode } from "../../../plan/review/reason.ts";
 import type { ServerContext } from "../../server-context.ts";
+import { partnerProblem } from "./partners.ts";
 import { precheckProblem } from "./precheck.ts";
 import { type ProcedureRun, presentPlan, presentStep, presentSteps, taskText } from "./procedure-run.ts";
 import { type Progress, nextTask } from "./progress.ts";
@@ -28,6 +29,7 @@ export async function afterResult(context: ServerContext, run: ProcedureRun, res
       return problem === undefined ? nextTask(run.progress) : failed(run, problem);
     }
     case "read":
+      if (run.progress.tasks[0]?.kind === "partners") return afterPartners(context.store, run, result.reads);
       return step?.kind === "check"
         ? afterCheck(context.store, run, step, result.reads)
         : afterBaseline(context.store, run, result.reads);
@@ -42,12 +44,18 @@ function afterChange(run: ProcedureRun, result: ActionResult): Progress {
   if (view === undefined)
     return failed(run, failureOf(run, "step-failed", result.kind === "failed" ? result.message : "it has no plan"));
   const { state, latest, plan } = view;
-  if (state === PlanState.applied) return nextTask(progress);
+  // The report of an earlier check no longer describes the devices.
+  if (state === PlanState.applied) return nextTask({ ...progress, report: undefined });
   const stalePlans = progress.attempt?.stalePlans ?? 0;
   if (state === PlanState.stale && stalePlans < MAX_STALE_PLANS)
     return { ...progress, attempt: { stalePlans: stalePlans + 1 } };
   const detail = `plan ${plan.plan} is ${state}${latest.reason === undefined ? "" : `: ${latest.reason}`}`;
   return failed(run, { ...failureOf(run, "step-failed", detail), subject: { kind: "plan", name: plan.plan } });
+}
+
+async function afterPartners(store: GraphStore, run: ProcedureRun, reads: List<StateOutcome>): Promise<Progress> {
+  const problem = await partnerProblem(store, reads);
+  return problem === undefined ? nextTask(run.progress) : failed(run, failureOf(run, "check-failed", problem));
 }
 
 async function afterBaseline(store: GraphStore, run: ProcedureRun, baseline: List<StateOutcome>): Promise<Progress> {

@@ -9,6 +9,7 @@ import { planContents } from "../../plans/stored-plan.ts";
 import { runStatus } from "../procedure-status.ts";
 import { type Submitted, backJob, forwardJob, previewJobs } from "../step-jobs.ts";
 import { requestOf } from "../stored-procedure.ts";
+import { presentPartners } from "./partners.ts";
 import { type ProcedureRun, effectsOf, presentSteps, stepOfTask, taskText } from "./procedure-run.ts";
 import { checkedDevices } from "./state-check.ts";
 import { isUndoTask } from "./step-window.ts";
@@ -27,6 +28,8 @@ export async function presentAction(store: GraphStore, run: ProcedureRun): Promi
 async function workOf(store: GraphStore, run: ProcedureRun, task: Task): Promise<ProcedureTask> {
   const { round, attempt } = run.progress;
   if (task.kind === "precheck") return { kind: "preview", jobs: previewJobs(await submittedOf(store, run), round) };
+  if (task.kind === "partners")
+    return { kind: "read", delayMs: 0, devices: await storeList(store, await presentPartners(store, run)) };
   if (task.kind === "baseline")
     return { kind: "read", delayMs: 0, devices: await storeList(store, checkedDevices(presentSteps(run))) };
   const step = stepOfTask(run, task);

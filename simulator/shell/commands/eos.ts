@@ -221,13 +221,13 @@ tx-queue N ; enters if-txq
 priority {strict} ; on ; default strict
 `;
 
-/** "IS-IS". The lines are those of recorded EOS 4.31 configurations in JulioPDX/learning_labs. */
+/** "IS-IS". Except `set-overload-bit`, the lines are those of recorded EOS 4.31 configurations in JulioPDX/learning_labs. */
 const ISIS = `
 @ config
 router isis W ; enters router-isis
 @ router-isis
 net W
-(is-type {W}|router-id ipv4 {A}|log-adjacency-changes)
+(is-type {W}|router-id ipv4 {A}|log-adjacency-changes|set-overload-bit)
 address-family (ipv4|ipv6) unicast ; enters router-isis-af
 @ router-isis-af
 multi-topology

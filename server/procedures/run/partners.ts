@@ -1,0 +1,33 @@
+/** With `each`, a device is drained only while the devices that take its traffic answer. */
+import type { List } from "../../../contract/list.ts";
+import type { StateOutcome } from "../../../contract/workflows/state.ts";
+import { loadList } from "../../../graph/documents/stored-list.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { visibleText } from "../../../model/visible-text.ts";
+import { requestOf } from "../stored-procedure.ts";
+import type { ProcedureRun } from "./procedure-run.ts";
+import { namesOf } from "./step-changes.ts";
+import { openInheritedSteps } from "./temporary-steps.ts";
+
+/** Covers a group of four redundant devices. Reading all the others in every round would be quadratic. */
+const REACH = 3;
+
+/** The devices before and after this one, in the order of `each`. */
+export function partnersAt<Device>(devices: readonly Device[], index: number): readonly Device[] {
+  return [...devices.slice(Math.max(0, index - REACH), index), ...devices.slice(index + 1, index + 1 + REACH)];
+}
+
+/** Their ids. Empty if the device is drained already: its undrain must not wait for a partner. */
+export async function presentPartners(store: GraphStore, run: ProcedureRun): Promise<readonly string[]> {
+  if (openInheritedSteps(run).length > 0) return [];
+  const { partners = [] } = (await requestOf(store, run.view.plan)).rounds[run.progress.round] ?? {};
+  const records = await Promise.all(partners.map((id) => store.device(id)));
+  return records.flatMap((record) => (record === undefined || record.state === "removed" ? [] : record.id));
+}
+
+export async function partnerProblem(store: GraphStore, reads: List<StateOutcome>): Promise<string | undefined> {
+  const failed = (await loadList(store, reads)).find((read) => read.kind === "failed");
+  if (failed === undefined) return undefined;
+  const [name = ""] = await namesOf(store, [failed.device]);
+  return visibleText(`${name} may carry no traffic, because it could not be read: ${failed.message}`);
+}
