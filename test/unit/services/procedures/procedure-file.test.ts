@@ -34,7 +34,7 @@ test.for([
   [[SET, "{ wait: 30s, confirm: ok }"], "work.yaml:5:27", "it has both wait and confirm"],
   [[SET, "{ wait: 30s, settle: 1m }"], "work.yaml:5:26", "settle belongs to a step with check"],
   [[SET, SET], "work.yaml:5:13", "an earlier step also has the name mtu"],
-  [["{ revert: mtu }", SET], "work.yaml:4:7", "no earlier change has the name mtu"],
+  [["{ revert: mtu }", SET], "work.yaml:4:15", "no earlier change has the name mtu"],
   [[SET, "{ revert: mtu }", "{ revert: mtu }"], "work.yaml:6:15", "an earlier step already reverts mtu"],
   [["{ delete: { path: /mtu } }"], "work.yaml:4:7", "delete names no device"],
   [["{ load: { device: leaf1 } }"], "work.yaml:4:7", "load needs either file or text"],
