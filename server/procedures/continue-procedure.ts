@@ -11,7 +11,7 @@ import { restartPlan } from "../plans/follow-ups/restart-plan.ts";
 import { planContents } from "../plans/stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { conflict } from "../request-error.ts";
-import { awaitsConfirmation, isRunning, runStatus, uncoveredPlan } from "./procedure-status.ts";
+import { awaitsConfirmation, runStatus, uncoveredPlan } from "./procedure-status.ts";
 import {
   type Continuation,
   type ContinueRefusal,
@@ -21,7 +21,7 @@ import {
   directionRefusal,
   undoneRefusal,
 } from "./run/open-procedure.ts";
-import { type ProcedureRun, hasChangedNetwork, readRun, taskText } from "./run/procedure-run.ts";
+import { type ProcedureRun, hasChangedNetwork, readRun, taskText, isRunning } from "./run/procedure-run.ts";
 import { nextTask, progressLock, saveProgress } from "./run/progress.ts";
 
 export async function continueProcedure(

@@ -7,8 +7,8 @@ import type { GraphStore } from "../../../graph/store.ts";
 import type { CacheContext } from "../../caches.ts";
 import type { Grouping } from "../../plans/groups/grouped-plans.ts";
 import { plansBy } from "../../plans/groups/plans-by.ts";
-import { awaitsConfirmation, isRunning, uncoveredPlan } from "../procedure-status.ts";
-import type { ProcedureRun } from "../run/procedure-run.ts";
+import { awaitsConfirmation, uncoveredPlan } from "../procedure-status.ts";
+import { type ProcedureRun, isRunning } from "../run/procedure-run.ts";
 import { closedWindow } from "../run/step-window.ts";
 import { reportOfHalt } from "./reports.ts";
 

@@ -4,8 +4,9 @@ import { inEffectText } from "../../../plan/procedure/procedure-status.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
 import type { CacheContext } from "../../caches.ts";
 import { planFootprint } from "../../plans/plan-footprint.ts";
-import { procedureStatus } from "../procedure-status.ts";
+import { allInEffect } from "../in-effect.ts";
 import { stepsOf, termsOf } from "../stored-procedure.ts";
+import { readRun } from "./procedure-run.ts";
 import { namesOf } from "./step-changes.ts";
 
 /** Empty unless `plan` is a procedure. */
@@ -21,7 +22,8 @@ export async function unrevertedReasons(context: CacheContext, plan: string | un
   const names = new Set(await namesOf(store, [...(await planFootprint(context, own)).devices]));
   const reasons: Reason[] = [];
   for (const view of stopped.filter((each) => each.plan.plan !== plan)) {
-    const { inEffect = [] } = (await procedureStatus(store, view)) ?? {};
+    const run = await readRun(store, view);
+    const inEffect = run === undefined ? [] : await allInEffect(store, run);
     const step = inEffect.find(({ isTemporary, devices }) => isTemporary && devices.some((name) => names.has(name)));
     if (step === undefined) continue;
     const name = view.plan.plan;

@@ -43,6 +43,10 @@ export async function runOfStep(
   return run?.progress.attempt?.plan === plan && !run.progress.hasEnded ? run : undefined;
 }
 
+export function isRunning({ view, progress }: ProcedureRun): boolean {
+  return view.state === PlanState.applying && !progress.hasEnded;
+}
+
 export function presentSteps({ terms, progress }: ProcedureRun): readonly Step[] {
   return stepsOf(terms, progress.round);
 }
