@@ -4,7 +4,17 @@ import { SimulatedNetwork } from "../../simulator/operational/network.ts";
 import { Activity } from "../support/engine/activity.ts";
 import { BGP, PORT, ROUTER_MODULES, routerXml } from "../support/health/routers.ts";
 import { mtuService, startSite, writesTo } from "../support/pipeline-site.ts";
-import { CONFIRM, ETH0, UNDRAIN, drain, historyOf, portOf, procedureLab, statesOf } from "../support/procedure-lab.ts";
+import {
+  CONFIRM,
+  ETH0,
+  UNDRAIN,
+  drain,
+  historyOf,
+  mtu,
+  portOf,
+  procedureLab,
+  statesOf,
+} from "../support/procedure-lab.ts";
 
 let site, lab;
 beforeAll(async () => {
@@ -133,4 +143,16 @@ test("a device is not drained while its partner is down, also in a refresh that 
   await lab.resume(plan);
   const rest = await site.apply(await lab.plan(`plan refresh ${plan.plan}`));
   expect([rest.reason, writesTo(second)]).toEqual([expect.stringContaining("e1 may carry no traffic"), []]);
+});
+
+test("the way back does not drain a device again while its partner is down", async () => {
+  const [first, second] = await site.imported(["f1", "f2"]);
+  const plan = await lab.untilPause({
+    each: ["f1", "f2"],
+    checkEach: false,
+    steps: [drain(), mtu(), UNDRAIN, CONFIRM],
+  });
+  await second.setNetwork("unreachable");
+  const { reason } = await lab.resume(plan, { back: true });
+  expect([reason, historyOf(first).length]).toEqual([expect.stringContaining("f2 may carry no traffic"), 3]);
 });

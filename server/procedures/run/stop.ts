@@ -1,9 +1,9 @@
 /** How a procedure stops or turns back, and the state in which its plan then ends. */
 import { PlanState } from "../../../contract/plan-state.ts";
-import { stepText } from "../../../plan/procedure/steps.ts";
+import { isUndo, stepText } from "../../../plan/procedure/steps.ts";
 import { backTasks } from "../../../plan/procedure/tasks.ts";
 import { type Reason, type ReasonCode, fewReasons } from "../../../plan/review/reason.ts";
-import { type ProcedureRun, effectsOf, hasChangedNetwork, presentSteps } from "./procedure-run.ts";
+import { type ProcedureRun, effectsOf, hasChangedNetwork, presentSteps, stepOfTask } from "./procedure-run.ts";
 import { type Progress, withTasks } from "./progress.ts";
 
 /** If no step is in effect. Any other reason leaves it `aborted`, so that it can be continued. */
@@ -24,7 +24,12 @@ export function failed(run: ProcedureRun, reason: Reason): Progress {
 
 export function goingBack(run: ProcedureRun, reason: Reason): Progress {
   const progress = { ...run.progress, isGoingBack: true, hasEnded: false, reasons: fewReasons([reason]) };
-  return withTasks(progress, backTasks(presentSteps(run), effectsOf(run)));
+  const tasks = backTasks(presentSteps(run), effectsOf(run));
+  const drainsAgain = tasks.some((task) => {
+    const step = stepOfTask(run, task);
+    return step?.kind === "change" && isUndo(step);
+  });
+  return withTasks(progress, drainsAgain ? [{ kind: "partners" }, ...tasks] : tasks);
 }
 
 /** Undefined if the present round can take its way back. */
