@@ -7,13 +7,19 @@ const operations = Array.from({ length: 3000 }, (_, port) => ({
 }));
 const section = { name: "r1", operations, findings: [], impact: {}, services: [], completeness: "complete" };
 const input = {
-  header: { direction: "change", scope: { kind: "proposal" }, approval: { policy: "default", approvals: 1 } },
-  sections: [Buffer.from(JSON.stringify(section))],
+  header: {
+    direction: "change",
+    scope: { kind: "proposal" },
+    approval: { policy: "default", approvals: 1 },
+    sections: { r1: "digest" },
+  },
+  previews: new Map(),
+  sections: new Map([["digest", Buffer.from(JSON.stringify(section))]]),
   orders: {},
 };
 
 test("a thread gives the same review, also after a job that failed", async () => {
-  const broken = { ...input, sections: [Buffer.from("{")] };
+  const broken = { ...input, sections: new Map([["digest", Buffer.from("{")]]) };
   await expect(runJob("reviewSections", broken, LARGE_BYTES)).rejects.toThrow("JSON");
   const review = await runJob("reviewSections", input, LARGE_BYTES);
   expect(JSON.stringify(review)).toContain("4999");
