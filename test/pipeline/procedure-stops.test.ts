@@ -1,5 +1,6 @@
 /** What happens to a stopped procedure, and to its devices, when other plans follow it. */
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { Activity } from "../support/engine/activity.ts";
 import { startSite } from "../support/pipeline-site.ts";
 import {
   CONFIRM,
@@ -140,4 +141,22 @@ test("a retry does not confirm a step", async () => {
   const { plan } = await lab.untilPause({ steps: [CONFIRM, mtu("retry")] });
   expect(await site.refusal(site.api.post(`/plans/${plan}/retry`, {}))).toMatchObject({ code: "wrong-state" });
   expect(statesOf(await site.plan(plan))).toBe("waiting,pending");
+});
+
+test("each step runs once, also if every activity of a procedure is delivered three times", async () => {
+  const [device] = await site.imported(["thrice"]);
+  const { result } = Activity.prototype;
+  const repeated = new Set();
+  const spy = vi.spyOn(Activity.prototype, "result").mockImplementation(async function (this: Activity, findWorker) {
+    const deliver = () => result.call(this, findWorker);
+    if (!/Procedure$|^approveStep$/u.test(this.schedule.activityType)) return deliver();
+    repeated.add(this.schedule.activityType);
+    await Promise.all([deliver(), deliver()]);
+    return deliver();
+  });
+  onTestFinished(() => spy.mockRestore());
+  const stopped = await lab.cancel(await lab.untilPause({ steps: [drain("thrice"), mtu("thrice"), CONFIRM, UNDRAIN] }));
+  const ended = await lab.resume(stopped, { back: true });
+  expect([stopped.state, ended.state, repeated.size]).toEqual(["partial", "aborted", 4]);
+  expect(historyOf(device)).toEqual(["drained -", "drained 9000", "drained -", "- -"]);
 });

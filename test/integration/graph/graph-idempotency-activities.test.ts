@@ -343,6 +343,7 @@ test("no activity that writes is left out", () => {
     "readPage",
     "attemptDevices",
     "planOpening",
+    "roundPreviews",
   ];
   const documentsOnly = [
     "compileProposal",
@@ -357,6 +358,8 @@ test("no activity that writes is left out", () => {
   const locksOnly = ["beginTransaction", "refreshDevices", "awaitRecovery", "forgetFinished", "compareWitnesses"];
   // It needs the outcomes of a rollout; test/pipeline/state.test.ts has those.
   const amendsOutcomes = ["compareAgain"];
+  // They need previews; test/pipeline/procedure-stops.test.ts repeats each of them.
+  const ofProcedures = ["storeProcedure", "openProcedure", "advanceProcedure", "approveStep"];
   const activities = createGraphActivities(
     serverContext({
       // Never asked.
@@ -366,6 +369,13 @@ test("no activity that writes is left out", () => {
     }),
   );
   expect(Object.keys(activities).sort()).toEqual(
-    [...Object.keys(ACTIVITIES), ...readsOnly, ...documentsOnly, ...locksOnly, ...amendsOutcomes].sort(),
+    [
+      ...Object.keys(ACTIVITIES),
+      ...readsOnly,
+      ...documentsOnly,
+      ...locksOnly,
+      ...amendsOutcomes,
+      ...ofProcedures,
+    ].sort(),
   );
 });
