@@ -143,7 +143,13 @@ test("the alert lasts a year, ends with another plan's undrain, and ignores a la
   expect(await unreverted("old")).toMatchObject([{ procedure: stopped.plan, step: "step 1 (drain)" }]);
   await lab.apply(`delete old ${ETH0}/description`);
   expect(await unreverted("old")).toBeUndefined();
-  // The watch reports a later procedure only after it has seen the undrain.
+  // Two reports of another procedure show that the watch has made a whole pass since the undrain.
+  await site.imported(["beside"]);
+  const beside = await lab.untilPause({ steps: [CONFIRM, CONFIRM, mtu("beside")] });
+  await events(beside, 1);
+  await site.api.post(`/plans/${beside.plan}/continue`, {});
+  await events(beside, 2);
+  await lab.cancel(beside);
   const later = await lab.untilPause(maintenance("old", CONFIRM));
   await events(later, 1);
   await lab.cancel(later);
