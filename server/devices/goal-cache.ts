@@ -10,6 +10,11 @@ import { type DesiredDevice, type DeviceWrites, itemsAfter } from "../../service
 import type { CurrentGoals } from "./current-goals.ts";
 import type { DesiredTrees } from "../../services/ownership/unsent-nodes.ts";
 
+interface PlannedGoals {
+  readonly goalBefore: string;
+  readonly goalAfter: string;
+}
+
 export class GoalCache {
   readonly #store: GraphStore;
   readonly #schemas: SchemaCache;
@@ -50,6 +55,12 @@ export class GoalCache {
     const before = await this.tree(desired);
     const edited = editedTree(before, { put: writes.put.map(({ item }) => asInGoal(item)), remove: writes.remove });
     return { before, after: edited.kind === "ok" ? edited.value : await this.#whole(desired, writes) };
+  }
+
+  /** A plan has stored the goal of `after` already. It counts only if that plan started from the goal of `before`. */
+  async reuse(before: DesiredDevice, after: DesiredDevice, planned: PlannedGoals): Promise<void> {
+    if (before.moduleSet !== after.moduleSet || (await this.#known(before)) !== planned.goalBefore) return;
+    this.#ofItems.set(after.items, { moduleSet: after.moduleSet, goal: planned.goalAfter });
   }
 
   async #known({ device, items, moduleSet }: DesiredDevice): Promise<string | undefined> {

@@ -8,6 +8,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import type { DesiredDevice } from "../../../services/desired-state.ts";
 import { Caches } from "../../caches.ts";
 import { CurrentGoals } from "../../devices/current-goals.ts";
+import { storedSection } from "../../plans/plan-document.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { AssumedState } from "./assumed-state.ts";
 import { type Preview, previewChain } from "./preview-chain.ts";
@@ -20,10 +21,10 @@ export async function assumedContext(context: ServerContext, last: string | unde
   if (last === undefined) return context;
   const chain = await previewChain(context, last);
   const base = await context.store.currentRevision();
-  const state = new AssumedState(
-    context.store,
-    base,
-    chain.flatMap(({ body }) => body ?? []),
+  const committing = chain.filter(({ body }) => body !== undefined);
+  const bodies = committing.flatMap(({ body }) => body ?? []);
+  const state = new AssumedState(context.store, base, bodies, (index, before, after) =>
+    reuseGoal(context, committing[index], before, after),
   );
   const store: GraphStore = {
     ...context.store,
@@ -42,6 +43,17 @@ export async function assumedContext(context: ServerContext, last: string | unde
     currentGoals: new CurrentGoals(store, undefined),
     imported: async (record) => (await state.device(record.id)) ?? context.imported(record),
   };
+}
+
+/** Otherwise each activity of a preview would render the whole desired configuration again. */
+async function reuseGoal(
+  { store, goals }: ServerContext,
+  preview: Preview | undefined,
+  before: DesiredDevice,
+  after: DesiredDevice,
+): Promise<void> {
+  const section = preview?.sections.find(({ device }) => device === after.device)?.section;
+  if (section !== undefined) await goals.reuse(before, after, await storedSection(store, section));
 }
 
 function desiredReads(store: GraphStore, state: AssumedState): Partial<GraphStore> {

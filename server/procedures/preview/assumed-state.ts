@@ -9,18 +9,23 @@ import { stateAfter, written } from "../../../services/put/memory/state-after.ts
 
 type Documents = Pick<DesiredState, "services" | "definitions">;
 
+/** Is told of each device that the body with this index writes. */
+type OnWritten = (index: number, before: DesiredDevice, after: DesiredDevice) => Promise<void>;
+
 export class AssumedState {
   readonly #store: DesiredReads;
   readonly #base: number;
   readonly #bodies: readonly RevisionBody[];
+  readonly #onWritten: OnWritten;
   /** Caches of goals and trees know a device by the identity of its items. */
   readonly #devices = new Map<string, Promise<DesiredDevice | undefined>>();
   readonly #documents = new Map<number, Promise<Documents>>();
 
-  constructor(store: DesiredReads, base: number, bodies: readonly RevisionBody[]) {
+  constructor(store: DesiredReads, base: number, bodies: readonly RevisionBody[], onWritten: OnWritten) {
     this.#store = store;
     this.#base = base;
     this.#bodies = bodies;
+    this.#onWritten = onWritten;
   }
 
   get revision(): number {
@@ -44,8 +49,12 @@ export class AssumedState {
     if (revision === undefined) return this.#store.desiredDevice(id, this.committed(at));
     return getOrCreate(this.#devices, `${id} ${String(revision)}`, async () => {
       const before = await this.device(id, { revision: revision - 1 });
-      const writes = this.#bodies[revision - this.#base - 1]?.devices.find(({ device }) => device === id);
-      return before && writes && written(before, writes, revision);
+      const index = revision - this.#base - 1;
+      const writes = this.#bodies[index]?.devices.find(({ device }) => device === id);
+      if (before === undefined || writes === undefined) return undefined;
+      const after = written(before, writes, revision);
+      await this.#onWritten(index, before, after);
+      return after;
     });
   }
 
