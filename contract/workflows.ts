@@ -203,6 +203,8 @@ export interface PlanAndApplyInput {
   readonly follows?: PlanLink | undefined;
   /** Set: skip planning and approval, and apply the stored plan to `source.devices`. */
   readonly retry?: PlanRetry | undefined;
+  /** Of a step of a procedure: the ids of the drained devices to check just before its transaction. */
+  readonly drained?: List<string> | undefined;
 }
 export interface PlanResult {
   readonly plan: string;

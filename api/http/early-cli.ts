@@ -64,6 +64,12 @@ export function withPlanReader(
   return { ...body, earlyFormat };
 }
 
+/** A CLI before 0.22.0 shows a procedure as a plan without changes. */
+export function isCliWithoutProcedures(headers: IncomingHttpHeaders): boolean {
+  const minor = /^tenure\/0\.(\d+)\./u.exec(headers["user-agent"] ?? "")?.[1];
+  return minor === undefined ? isUnnamedCli(headers) : Number(minor) < 22;
+}
+
 /** Later CLIs, browsers, curl and the common HTTP libraries send `User-Agent`. */
 function isUnnamedCli(headers: IncomingHttpHeaders): boolean {
   return ACTOR_HEADER in headers && !["user-agent", "accept", AGENT_HEADER].some((name) => name in headers);

@@ -13,6 +13,8 @@ import { planListOrders, reviewPage } from "../../server/plans/plan-review.ts";
 import { plannedObservation, renderDrift, renderPlan } from "../../server/plans/render-plan.ts";
 import { startDriftPlan } from "../../server/plans/start-plan.ts";
 import type { RequestContext } from "../../server/request-context.ts";
+import { conflict } from "../../server/request-error.ts";
+import { isCliWithoutProcedures } from "../http/early-cli.ts";
 import { route } from "../http/route.ts";
 import { isUser } from "../../server/identity/caller.ts";
 import { callerOf, requestSource } from "../identity/caller.ts";
@@ -58,7 +60,7 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
   route(app, "POST /v1/plans/:plan/continue", ({ params, body, actor, request }) => {
     const back = body.back === true || undefined;
     request.audit = { detail: `direction: ${back ? "back" : "forward"}` };
-    return continueProcedure(context, params.plan, { actor, back });
+    return continueProcedure(context, params.plan, { actor, back }, body.step);
   });
   route(app, "POST /v1/plans/:plan/refresh", ({ params, body, actor, request }) =>
     refreshPlan(context, params.plan, body, { actor, caller: callerOf(request) }),
@@ -69,6 +71,12 @@ export function addPlanRoutes(app: FastifyInstance, context: RequestContext, ci:
   route(app, "POST /v1/plans/:plan/retry", ({ params, body, actor }) => retryPlan(context, params.plan, body, actor));
 
   route(app, "POST /v1/plans/:plan/approve", async ({ params, body, actor, request }) => {
+    if (isCliWithoutProcedures(request.headers) && (await findPlan(store, params.plan)).plan.isProcedure)
+      throw conflict(
+        "wrong-state",
+        `plan ${params.plan} is a procedure, and this release of the CLI cannot show its steps`,
+        "upgrade the CLI, or approve it in the console",
+      );
     const approval = await inStatedWindow(store, await ci.jobs(), params.plan, body);
     return approvePlan(context, params.plan, approval, { approver: actor, ...source(request) });
   });

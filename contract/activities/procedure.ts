@@ -4,6 +4,7 @@ import type { StepPlace } from "../../plan/procedure/steps.ts";
 import type { List } from "../list.ts";
 import type { PlanState } from "../plan-state.ts";
 import type { PlanLink, PlanOptions, PlanRetry, Submission } from "../workflows.ts";
+import type { DriftOutcome } from "../workflows/observation.ts";
 import type { StateOutcome } from "../workflows/state.ts";
 import type { StoredPlan } from "./plan.ts";
 import type { TransactionTiming } from "../workflows/transaction.ts";
@@ -19,6 +20,8 @@ export interface StepJob {
   readonly name: string;
   readonly submission: Submission;
   readonly options: PlanOptions;
+  /** The ids of the drained devices that its preflight does not cover. */
+  readonly drained?: List<string> | undefined;
 }
 
 export interface PreviewJob extends StepPlace {
@@ -110,4 +113,6 @@ export interface ProcedureActivities {
   advanceProcedure(request: AdvanceRequest): Promise<ProcedureAction>;
   /** Gives a step the approvals of its procedure. Undefined if it needs a person. */
   approveStep(request: { readonly plan: string }): Promise<ApprovalWindow | undefined>;
+  /** Fails unless the drift checks show the temporary changes on which the step relies. */
+  refuseUndrained(request: { readonly plan: string; readonly checks: List<DriftOutcome> }): Promise<void>;
 }

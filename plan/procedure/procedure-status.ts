@@ -36,6 +36,8 @@ export interface ProcedureStatus {
   readonly isGoingBack: boolean;
   /** What it does now. Absent unless it runs. */
   readonly activity?: string | undefined;
+  /** The `confirm` step that waits, as `plan continue --step` names it. */
+  readonly confirmation?: string | undefined;
   /** The result of the latest state check, as lines. */
   readonly report: readonly string[];
 }

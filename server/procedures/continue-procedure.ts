@@ -11,7 +11,13 @@ import { restartPlan } from "../plans/follow-ups/restart-plan.ts";
 import { planContents } from "../plans/stored-plan.ts";
 import type { RequestContext } from "../request-context.ts";
 import { conflict } from "../request-error.ts";
-import { awaitsConfirmation, runStatus, uncoveredPlan } from "./procedure-status.ts";
+import {
+  awaitedConfirmation,
+  awaitsConfirmation,
+  continueCommand,
+  runStatus,
+  uncoveredPlan,
+} from "./procedure-status.ts";
 import {
   type Continuation,
   type ContinueRefusal,
@@ -28,9 +34,10 @@ export async function continueProcedure(
   context: RequestContext,
   plan: string,
   continuation: Continuation,
+  step?: string,
 ): Promise<DecisionAnswer> {
   const { store, temporal, transactionLimit } = context;
-  const notice = await progressLock.run(() => confirmStep(store, plan, continuation));
+  const notice = await progressLock.run(() => confirmStep(store, plan, continuation, step));
   if (notice !== undefined) {
     await temporal.signal(workflowId.runProcedure(plan), WAKE_SIGNAL);
     return { plan, state: PlanState.applying, notice };
@@ -43,14 +50,29 @@ export async function continueProcedure(
 }
 
 /** Throws the refusal. Undefined if the procedure has stopped, and so needs a new workflow. */
-async function confirmStep(store: GraphStore, plan: string, continuation: Continuation): Promise<string | undefined> {
+async function confirmStep(
+  store: GraphStore,
+  plan: string,
+  continuation: Continuation,
+  step: string | undefined,
+): Promise<string | undefined> {
   const view = await findPlan(store, plan);
+  const run = await readRun(store, view);
+  if (run !== undefined && step !== undefined) refuseOtherStep(run, step);
   const refusal = await whyNotContinue(store, view, continuation);
   if (refusal !== undefined) throw conflict(refusal.code, refusal.message, refusal.remedy);
-  const run = await readRun(store, view);
   if (run === undefined || !awaitsConfirmation(run)) return undefined;
   await saveProgress(store, plan, continuation.back ? continued(run, continuation) : nextTask(run.progress));
   return `${continuation.back ? "Going back from" : "Confirmed"} ${taskText(run)}`;
+}
+
+function refuseOtherStep(run: ProcedureRun, step: string): void {
+  const awaited = awaitedConfirmation(run);
+  if (awaited === step) return;
+  const { plan } = run.view.plan;
+  const waits = awaited === undefined ? "no confirmation" : `the confirmation of step ${awaited}`;
+  const message = `step ${JSON.stringify(step)} does not wait; plan ${plan} waits for ${waits}`;
+  throw conflict("wrong-state", message, `tenure plan show ${plan}`);
 }
 
 export async function whyNotContinue(
@@ -93,14 +115,16 @@ export async function procedureCommands(
   const mayPlanAgain = !isRunning(run) && view.state !== PlanState.applied && !(await busyRefusal(store, run));
   const isStale = run.progress.reasons[0]?.code === "stale";
   const commands = [
-    [!isStale && (await isAllowed()), "continue", `continue ${plan}`],
-    [await isAllowed(true), "go back under the same approval", `continue ${plan} --back`],
-    [mayPlanAgain && !(await undoneRefusal(store, run)), "plan the remaining steps again", `refresh ${plan}`],
-    [mayPlanAgain && hasChangedNetwork(run), "plan the revert of all that it changed", `revert ${plan}`],
+    [!isStale && (await isAllowed()), "continue", continueCommand(run)],
+    [await isAllowed(true), "go back under the same approval", `tenure plan continue ${plan} --back`],
+    [
+      mayPlanAgain && !(await undoneRefusal(store, run)),
+      "plan the remaining steps again",
+      `tenure plan refresh ${plan}`,
+    ],
+    [mayPlanAgain && hasChangedNetwork(run), "plan the revert of all that it changed", `tenure plan revert ${plan}`],
   ] as const;
-  const own = commands.flatMap(([applies, purpose, command]) =>
-    applies ? { purpose, command: `tenure plan ${command}` } : [],
-  );
+  const own = commands.flatMap(([applies, purpose, command]) => (applies ? { purpose, command } : []));
   return mayPlanAgain && !hasChangedNetwork(run) ? [...own, ...(await earlierProcedure(store, run))] : own;
 }
 

@@ -7,7 +7,7 @@ import { stepsInEffect } from "../../plan/procedure/tasks.ts";
 import { reportOfHalt } from "./alerts/reports.ts";
 import { type ProcedureRun, effectsOf, isRunning, presentSteps } from "./run/procedure-run.ts";
 import { devicesWithChange, namesOf, writtenPaths } from "./run/step-changes.ts";
-import { openInheritedSteps } from "./run/temporary-steps.ts";
+import { inheritedPlans } from "./run/temporary-steps.ts";
 import { stepsOf, termsOf } from "./stored-procedure.ts";
 
 export async function allInEffect(store: GraphStore, run: ProcedureRun): Promise<readonly StepInEffect[]> {
@@ -42,7 +42,7 @@ async function inEffect(store: GraphStore, run: ProcedureRun): Promise<readonly 
 /** The temporary changes of an earlier procedure, which this one was to revert. Each has its number in that procedure. */
 async function inherited(store: GraphStore, run: ProcedureRun): Promise<readonly StepInEffect[]> {
   const found: StepInEffect[] = [];
-  for (const { plan } of openInheritedSteps(run)) {
+  for (const plan of inheritedPlans(run)) {
     const view = await store.plan(plan);
     const link = view?.plan.step;
     const earlier = link && (await store.plan(link.procedure));

@@ -15,6 +15,7 @@ import {
   readRun,
   taskText,
 } from "./run/procedure-run.ts";
+import { isStepFailure } from "./run/stop.ts";
 
 /** Undefined until it has started. */
 export async function procedureStatus(store: GraphStore, view: PlanView): Promise<ProcedureStatus | undefined> {
@@ -34,12 +35,29 @@ export async function runStatus(store: GraphStore, run: ProcedureRun): Promise<P
     inEffect: await allInEffect(store, run),
     isGoingBack: progress.isGoingBack,
     activity: isRunning(run) ? activityText(run) : undefined,
+    confirmation: awaitedConfirmation(run),
     report: progress.report ?? [],
   };
 }
 
 export function awaitsConfirmation(run: ProcedureRun): boolean {
   return isRunning(run) && presentStep(run)?.kind === "confirm";
+}
+
+/** Names the `confirm` step that waits: `2`, or `spine1:2` with `each`. */
+export function awaitedConfirmation(run: ProcedureRun): string | undefined {
+  const [task] = run.progress.tasks;
+  if (task?.kind !== "step" || !awaitsConfirmation(run)) return undefined;
+  const { device } = run.terms.rounds[run.progress.round] ?? {};
+  const number = String(task.index + 1);
+  return device === undefined ? number : `${device}:${number}`;
+}
+
+/** At a confirmation it names the step, so that it cannot confirm the next one if it is repeated. */
+export function continueCommand(run: ProcedureRun): string {
+  const command = `tenure plan continue ${run.view.plan.plan}`;
+  const step = awaitedConfirmation(run);
+  return step === undefined ? command : `${command} --step ${step}`;
 }
 
 /** The plan of the present step, if the approvals of the procedure did not cover it. */
@@ -53,7 +71,7 @@ export function uncoveredPlan(run: ProcedureRun): PlanView | undefined {
 function activityText(run: ProcedureRun): string {
   const step = presentStep(run);
   if (step?.kind === "confirm")
-    return `${taskText(run)}: ${JSON.stringify(step.text)}. Then run: tenure plan continue ${run.view.plan.plan}`;
+    return `${taskText(run)}: ${JSON.stringify(step.text)}. Then run: ${continueCommand(run)}`;
   const waiting = uncoveredPlan(run)?.plan.plan;
   if (waiting === undefined) return taskText(run);
   return `${taskText(run)}, whose plan needs a person. Run: tenure plan show ${waiting}`;
@@ -72,6 +90,5 @@ function stepState(run: ProcedureRun, index: number): StepStatus["state"] {
   const effect = effectsOf(run).get(index)?.state;
   if (effect !== undefined) return effect === "applied" ? "done" : effect;
   if (index < reached) return "done";
-  const hasFailed = reasons[0]?.code === "step-failed" || reasons[0]?.code === "check-failed";
-  return index === reached && hasFailed && (isPresent || isGoingBack) ? "failed" : "pending";
+  return index === reached && isStepFailure(reasons[0]) && (isPresent || isGoingBack) ? "failed" : "pending";
 }

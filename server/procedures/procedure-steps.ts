@@ -6,6 +6,7 @@ import type { ServerContext } from "../server-context.ts";
 import { storeProcedure } from "./preview/store-procedure.ts";
 import { advanceProcedure } from "./run/advance.ts";
 import { approveStep } from "./run/approve-step.ts";
+import { refuseUndrained } from "./run/drained-devices.ts";
 import { openProcedure } from "./run/open-procedure.ts";
 import { previewJobs } from "./step-jobs.ts";
 import { storedRequest } from "./stored-procedure.ts";
@@ -27,5 +28,6 @@ export function procedureSteps(context: ServerContext): ProcedureActivities {
     },
     advanceProcedure: (request) => advanceProcedure(context, request),
     approveStep: ({ plan }) => approveStep(context, plan),
+    refuseUndrained: ({ plan, checks }) => refuseUndrained(context, plan, checks),
   };
 }

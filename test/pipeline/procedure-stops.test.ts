@@ -1,7 +1,8 @@
 /** What happens to a stopped procedure, and to its devices, when other plans follow it. */
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { serverAccess } from "../../client/remote/server-access.ts";
 import { Activity } from "../support/engine/activity.ts";
-import { startSite } from "../support/pipeline-site.ts";
+import { interfaceXml, startSite } from "../support/pipeline-site.ts";
 import {
   CONFIRM,
   ETH0,
@@ -12,6 +13,7 @@ import {
   mtu,
   portOf,
   procedureLab,
+  refuseMtu,
   statesOf,
 } from "../support/procedure-lab.ts";
 
@@ -134,6 +136,72 @@ test("a procedure does not continue after the change of a finished round was und
   await lab.cancel({ plan });
   await lab.apply(`plan revert ${plan}-1`);
   expect(await site.refusal(lab.resume({ plan }))).toMatchObject({ remedy: `tenure plan refresh ${plan}` });
+});
+
+test("a confirmation that names its step cannot confirm the next one", async () => {
+  await site.imported(["k1", "k2"]);
+  const plan = await lab.untilPause(onEach(["k1", "k2"], CONFIRM, mtu()));
+  expect(commandsOf(plan)).toEqual(["continue P --step k1:1"]);
+  await lab.ok(`plan continue ${plan.plan} --step k1:1 --no-wait`);
+  await lab.paused(plan);
+  const { text } = await lab.tenure(`plan continue ${plan.plan} --step k1:1`);
+  expect(text).toContain("waits for the confirmation of step k2:1");
+  expect(await lab.resume(plan, { step: "k2:1" })).toMatchObject({ state: "applied" });
+});
+
+test("a change is not sent while the drain of another device is gone or cannot be read", async () => {
+  const [peer, device] = await site.imported(["peer", "own"]);
+  const plan = await lab.untilPause({ steps: [drain("peer"), CONFIRM, mtu("own"), UNDRAIN] });
+  peer.edit(interfaceXml("eth0", "<description>up</description>"));
+  expect((await lab.resume(plan)).reason).toContain(`peer no longer has the change of plan ${plan.plan}-1`);
+  peer.edit(interfaceXml("eth0", "<description>drained</description>"));
+  await peer.setNetwork("unreachable");
+  expect((await lab.resume(plan)).reason).toContain("temporary change of peer, which could not be read");
+  expect(portOf(device)).toBe("- -");
+  await peer.setNetwork("reachable");
+  peer.edit(interfaceXml("eth1", "<description>unrelated</description>"));
+  expect([(await lab.resume(plan)).state, portOf(device), portOf(peer)]).toEqual(["applied", "- 9000", "- -"]);
+});
+
+test("an undrain is not an unrelated change for a step that waits for an approval", async () => {
+  const [device] = await site.imported(["lenient"]);
+  const steps = [drain("lenient"), CONFIRM, mtu("lenient"), UNDRAIN];
+  const plan = await lab.create({ steps }, {}, "--allow-unrelated");
+  await site.approve(plan);
+  await lab.paused(plan);
+  device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+  await site.api.post(`/plans/${plan.plan}/continue`, {});
+  const { procedure } = await lab.paused(plan);
+  device.edit(interfaceXml("eth0", "<description>up</description>"));
+  await site.approve(await site.plan(procedure.steps[2].plan));
+  const { reason } = await site.waitForPlan(plan.plan);
+  expect([reason, portOf(device)]).toEqual([expect.stringContaining("no longer has the change"), "- 1400"]);
+});
+
+test("a failed step stays listed as failed after the way back", async () => {
+  const [device] = await site.imported(["listed"]);
+  const plan = await lab.create({ steps: [drain("listed"), mtu("listed"), UNDRAIN] });
+  refuseMtu(device);
+  await site.apply(plan);
+  const ended = await lab.resume(plan, { back: true });
+  expect([ended.state, statesOf(ended)]).toEqual(["aborted", "reverted,failed,pending"]);
+});
+
+test("a CLI that cannot show the steps cannot approve them", async () => {
+  await site.imported(["blind"]);
+  const { plan, digest } = await lab.create({ steps: [mtu("blind")] });
+  const { addresses, token } = await serverAccess({ dataFolder: site.folder, environment: {} });
+  const reply = await fetch(new URL(`/v1/plans/${plan}/approve`, addresses[0]), {
+    method: "POST",
+    headers: {
+      "content-type": "application/json",
+      "user-agent": "tenure/0.21.0",
+      authorization: `Bearer ${token}`,
+      "x-tenure-actor": "anna",
+    },
+    body: JSON.stringify({ digest }),
+  });
+  expect([reply.status, await reply.text()]).toEqual([409, expect.stringContaining("upgrade the CLI")]);
 });
 
 test("a retry does not confirm a step", async () => {

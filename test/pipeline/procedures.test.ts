@@ -83,7 +83,7 @@ test("a confirmation waits for a person, and reserves the device meanwhile", asy
   const plan = await lab.untilPause(maintenance("wait", CONFIRM));
   expect([statesOf(plan), commandsOf(plan)]).toEqual([
     "done,waiting,pending,pending",
-    ["continue P", "continue P --back"],
+    ["continue P --step 2", "continue P --back"],
   ]);
   const rival = await lab.plan("set wait /interfaces/interface[name=eth1]/mtu 1400 --policy per-device");
   expect(await site.refusal(site.approve(rival))).toMatchObject({ code: "reserved" });

@@ -22,7 +22,8 @@ import { keywordList } from "../keyword-list.ts";
 import { graph } from "../activity-proxies.ts";
 import { awaitStart } from "./await-start.ts";
 import { emptyPlanState } from "../../contract/final-plan-state.ts";
-import { isStored } from "../../contract/list.ts";
+import { type List, isStored } from "../../contract/list.ts";
+import { readEach } from "../read/read-devices.ts";
 import { applyPerDevice } from "./apply-per-device.ts";
 import { runTest } from "../device-test/run-test.ts";
 import { decommission } from "./decommission.ts";
@@ -80,6 +81,7 @@ async function onceApproved(run: PlanRun, stored: StoredPlan, start: () => Promi
     await awaitStart(run);
     if (FINAL_PLAN_STATES.has(run.state)) return;
   }
+  if (!isCancelRequested(run) && run.input.drained !== undefined) await checkDrained(run.input, run.input.drained);
   if (isCancelRequested(run)) await enter(run, PlanState.cancelled);
   else await start();
 }
@@ -90,6 +92,11 @@ async function takeApprovals(run: PlanRun): Promise<void> {
   if (window === undefined) return;
   run.window = window;
   run.start = "yes";
+}
+
+async function checkDrained({ plan, actor }: PlanAndApplyInput, devices: List<string>): Promise<void> {
+  const checks = await readEach({ kind: "drift", submission: `${plan}-drained`, actor }, devices);
+  await graph.refuseUndrained({ plan, checks });
 }
 
 function apply(run: PlanRun, made: MadePlan): Promise<void> {

@@ -46,18 +46,31 @@ async function preview(terms: StepTerms, job: StepJob, base: string | undefined)
     return stored.preview ?? "";
   } catch (error) {
     const { type, message, details } = failureText(error);
-    throw ApplicationFailure.nonRetryable(`${job.name}: ${message}`, type, details);
+    throw ApplicationFailure.nonRetryable(stepFailureText(job, message), type, details);
   }
+}
+
+/** With `each`, the name of the step ends with its device, which a device's error would repeat. */
+function stepFailureText({ name }: StepJob, message: string): string {
+  const [device = ""] = message.split(": ", 1);
+  return name.endsWith(` on ${device}`) ? `${name}${message.slice(device.length)}` : `${name}: ${message}`;
 }
 
 /** The input of the step's plan. */
 export async function compileStep(
   { actor, timing, scope, maxDevices = DEFAULT_MAX_DEVICES }: StepTerms,
-  { plan, submission, options }: StepJob,
+  { plan, submission, options, drained }: StepJob,
 ): Promise<PlanAndApplyInput> {
   const base = options.preview?.base;
   const compiled = await graph.compileProposal({ submissionId: plan, submission, actor, scope, base });
   const tooLarge = sizeRefusal("all-or-nothing", compiled.devices.length, maxDevices);
   if (tooLarge !== undefined) throw ApplicationFailure.nonRetryable(tooLarge, FailureType.limitExceeded);
-  return { plan, actor, source: changeSource(compiled, submission, options), options, timing };
+  return {
+    plan,
+    actor,
+    source: changeSource(compiled, submission, options),
+    options,
+    timing,
+    ...(drained && { drained }),
+  };
 }

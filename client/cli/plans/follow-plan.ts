@@ -49,7 +49,9 @@ function showProgress(session: Session, progress: PlanProgressView): void {
   if (procedure?.activity === undefined) session.progress.show(`plan ${plan} is ${state}${progressText(progress)}`);
   else if (procedure.steps.some((step) => step.state === "waiting")) session.progress.keep(procedure.activity);
   else {
-    const phases = devices.length === 0 ? "" : progressText({ ...progress, waitingFor: undefined });
+    // The phase `waiting` would read as if the step needed a person.
+    const hasStarted = devices.some(({ phase }) => phase !== "waiting");
+    const phases = hasStarted ? progressText({ ...progress, waitingFor: undefined }) : "";
     session.progress.show(`${procedure.activity}${phases}`);
   }
 }

@@ -8,14 +8,22 @@ import { type StartFlags, permissionFlags, permissions, waitForDevices } from ".
 import { type CliRun, addCommand, argument, noWait, option } from "../command.ts";
 
 export function addPlanFollowUps(plan: Command, cli: CliRun): void {
-  addCommand<{ readonly back?: true; readonly wait: boolean }>(plan, cli, {
+  addCommand<{ readonly back?: true; readonly step?: string; readonly wait: boolean }>(plan, cli, {
     usage: "continue <plan>",
     summary: "Confirm the step at which a procedure waits, or continue a stopped one, under the same approval.",
-    examples: ["tenure plan continue p-abcdefgh", "tenure plan continue p-abcdefgh --back"],
-    options: [option("--back", "revert the steps of the present round, in reverse order"), noWait()],
-    run: async ({ session, args, options: { back, wait } }) => {
+    examples: [
+      "tenure plan continue p-abcdefgh",
+      "tenure plan continue p-abcdefgh --step spine1:2",
+      "tenure plan continue p-abcdefgh --back",
+    ],
+    options: [
+      option("--back", "revert the steps of the present round, in reverse order"),
+      option("--step <step>", "act only if this step waits for a confirmation: NUMBER, or DEVICE:NUMBER with each"),
+      noWait(),
+    ],
+    run: async ({ session, args, options: { back, step, wait } }) => {
       const params = { plan: argument(args, 0) };
-      const reply = await session.api.call("POST /v1/plans/:plan/continue", { params, body: { back } });
+      const reply = await session.api.call("POST /v1/plans/:plan/continue", { params, body: { back, step } });
       if (reply.notice !== undefined) session.remark(reply.notice);
       if (!wait) return printDecision(session, reply);
       if (back !== true) return followPlan(session, reply.plan);

@@ -27,7 +27,11 @@ function suggests({ next = [], plan }: PlanDetail, action: string): boolean {
 }
 
 const ACTIONS: readonly PlanAction[] = [
-  { label: "Continue", name: "continue", helps: (plan) => suggests(plan, "continue") },
+  {
+    label: "Continue",
+    name: "continue",
+    helps: (plan) => plan.procedure?.confirmation !== undefined || suggests(plan, "continue"),
+  },
   { label: "Go back", name: "back" },
   { label: "Apply now", name: "apply" },
   { label: "Retry failed devices", name: "retry" },
@@ -50,9 +54,10 @@ interface ButtonsProps {
 
 export function PlanButtons({ plan, actions }: ButtonsProps): ReactNode {
   const input = { params: { plan: plan.plan }, body: {} };
+  const step = plan.procedure?.confirmation;
   const act = useAction((name: Exclude<PlanAction["name"], "refresh" | "revert">) =>
-    name === "back"
-      ? api.call("POST /v1/plans/:plan/continue", { ...input, body: { back: true } })
+    name === "back" || name === "continue"
+      ? api.call("POST /v1/plans/:plan/continue", { ...input, body: { step, back: name === "back" || undefined } })
       : api.call(`POST /v1/plans/:plan/${name}`, input),
   );
   const newPlan = useNewPlan((name: "refresh" | "revert") => api.call(`POST /v1/plans/:plan/${name}`, input));

@@ -26,6 +26,7 @@ export const procedureStatus = schemaOf<ProcedureStatus>()(
       .describe("The steps of the present round whose change the network has. Empty once the plan is applied."),
     isGoingBack: z.boolean(),
     activity: z.string().optional().describe("What it does now. Absent unless it runs."),
+    confirmation: z.string().optional().describe("The `confirm` step that waits: `2`, or `spine1:2` with `each`."),
     report: strings.describe("The result of the latest state check, as lines."),
   }),
 ).meta({ id: "ProcedureStatus", description: "The position of a procedure that has started." });

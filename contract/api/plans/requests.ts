@@ -50,6 +50,12 @@ export const procedureRequest = procedureFiles.extend(permissionsShape);
 
 export const continueRequest = z.strictObject({
   back: z.boolean().optional().describe("Take the reviewed way back of the present round."),
+  step: z
+    .string()
+    .min(1)
+    .max(300)
+    .optional()
+    .describe("Refuse unless this step waits for a confirmation: the `confirmation` of the procedure's status."),
 });
 
 const comment = z.string().max(4000).optional();

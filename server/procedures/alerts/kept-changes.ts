@@ -11,10 +11,12 @@ import { compareStoredRead } from "../../devices/comparable-goal.ts";
 import { IN_SYNC } from "../../devices/device-views.ts";
 import { unlessPruned } from "../../plans/stored-plan.ts";
 import { isBehind } from "../../plans/unfinished-plans.ts";
-import type { RequestContext } from "../../request-context.ts";
+import type { ServerContext } from "../../server-context.ts";
 import { devicesWithChange, writtenPaths } from "../run/step-changes.ts";
 
-const UNDONE: CacheKind<{ readonly isUndone: boolean }> = { name: "undone-out-of-band", bytes: () => 200 };
+type Share = "none" | "some" | "all";
+
+const UNDONE: CacheKind<{ readonly share: Share }> = { name: "undone-out-of-band", bytes: () => 200 };
 
 /** The ids of the devices from which no plan has taken it. A partial plan may have left it outside desired state. */
 export async function notRevertedByPlan(store: GraphStore, view: PlanView): Promise<readonly string[]> {
@@ -25,21 +27,33 @@ export async function notRevertedByPlan(store: GraphStore, view: PlanView): Prom
   return [...ids];
 }
 
-/** Whether the last read of the device differs from desired state at each path that the plan wrote. */
-export async function isUndoneOutOfBand(context: RequestContext, view: PlanView, id: string): Promise<boolean> {
+/** Whether the device has certainly lost the whole change. */
+export async function isUndoneOutOfBand(context: ServerContext, view: PlanView, id: string): Promise<boolean> {
+  // In these cases, a difference from desired state can mean that the device has the change.
+  if (view.state !== PlanState.applied || (await unsentRevisions(context.store, id)).length > 0) return false;
+  return (await undoneOutOfBand(context, view, id)) === "all";
+}
+
+/** At how many of the paths that the plan wrote the last read of the device differs from desired state. */
+export async function undoneOutOfBand(context: ServerContext, view: PlanView, id: string): Promise<Share> {
   const { store, caches } = context;
   const subject = { kind: "device", id } as const;
   const sync = await store.condition(subject, IN_SYNC);
-  if (sync?.status !== "false" || sync.observation === undefined || !isFoundAfter(sync, changedAt(view))) return false;
-  // In these cases, a difference from desired state can mean that the device has the change.
-  if (view.state !== PlanState.applied || (await unsentRevisions(store, id)).length > 0) return false;
+  if (sync?.status !== "false" || sync.observation === undefined || !isFoundAfter(sync, changedAt(view))) return "none";
   const { observation } = sync;
   const key = [view.plan.plan, id, observation, await store.newestRevision(subject)].join();
-  const { isUndone } = await caches.load(UNDONE, key, async () => {
+  const { share } = await caches.load(UNDONE, key, async () => {
     const compared = await unlessPruned(compareStoredRead(context, observation, await store.currentRevision()));
     const differing = new Set(compared?.operations.map(({ path }) => formatInstancePath(path)));
-    const written = (await writtenPaths(store, view)).get(id) ?? [];
-    return { isUndone: [...written].every((path) => isWithin(path, differing)) };
+    const written = (await writtenPaths(store, view)).get(id) ?? new Set();
+    return { share: shareOf(written, differing) };
   });
-  return isUndone;
+  return share;
+}
+
+function shareOf(written: ReadonlySet<string>, differing: ReadonlySet<string>): Share {
+  if (written.size === 0) return "none";
+  const undone = [...written].filter((path) => isWithin(path, differing));
+  if (undone.length === written.size) return "all";
+  return undone.length > 0 || [...differing].some((path) => isWithin(path, written)) ? "some" : "none";
 }

@@ -16,7 +16,7 @@ import { type ProcedureRun, effectsOf, presentSteps, readRun } from "./procedure
 import { PROGRESS_FORMAT, type Progress, progressLock, saveProgress, withTasks } from "./progress.ts";
 import { devicesThatLost, namesOf } from "./step-changes.ts";
 import { closedFor, needsWindow, undoDeadline } from "./step-window.ts";
-import { goingBack, whyNotBack } from "./stop.ts";
+import { goingBack, isStepFailure, whyNotBack } from "./stop.ts";
 
 export interface ContinueRefusal {
   readonly code: string;
@@ -67,8 +67,11 @@ async function firstProgress(store: GraphStore, view: PlanView): Promise<Progres
 
 /** The round keeps its first baseline, because the attempt that stopped may have done harm. */
 export function continued(run: ProcedureRun, { actor, back }: Continuation): Progress {
-  if (back) return goingBack(run, { code: "aborted", message: `${actor} sent the procedure back` });
   const { progress } = run;
+  if (back) {
+    const failure = progress.reasons.slice(0, 1).filter(isStepFailure);
+    return goingBack(run, [...failure, { code: "aborted", message: `${actor} sent the procedure back` }]);
+  }
   const steps = presentSteps(run);
   const forward = { ...progress, isGoingBack: false, hasEnded: false, reasons: [] };
   const open = firstOpenStep(effectsOf(run));

@@ -7,7 +7,7 @@ import { visibleText } from "../../../model/visible-text.ts";
 import { requestOf } from "../stored-procedure.ts";
 import type { ProcedureRun } from "./procedure-run.ts";
 import { namesOf } from "./step-changes.ts";
-import { openInheritedSteps } from "./temporary-steps.ts";
+import { inheritedPlans } from "./temporary-steps.ts";
 
 /** Covers a group of four redundant devices. Reading all the others in every round would be quadratic. */
 const REACH = 3;
@@ -19,7 +19,7 @@ export function partnersAt<Device>(devices: readonly Device[], index: number): r
 
 /** Their ids. Empty if the device is drained already: its undrain must not wait for a partner. */
 export async function presentPartners(store: GraphStore, run: ProcedureRun): Promise<readonly string[]> {
-  if (openInheritedSteps(run).length > 0) return [];
+  if (inheritedPlans(run).length > 0) return [];
   const { partners = [] } = (await requestOf(store, run.view.plan)).rounds[run.progress.round] ?? {};
   const records = await Promise.all(partners.map((id) => store.device(id)));
   return records.flatMap((record) => (record === undefined || record.state === "removed" ? [] : record.id));

@@ -9,6 +9,7 @@ import { planContents } from "../../plans/stored-plan.ts";
 import { runStatus } from "../procedure-status.ts";
 import { type Submitted, backJob, forwardJob, previewJobs } from "../step-jobs.ts";
 import { requestOf } from "../stored-procedure.ts";
+import { drainedDevicesToCheck } from "./drained-devices.ts";
 import { presentPartners } from "./partners.ts";
 import { type ProcedureRun, effectsOf, presentSteps, stepOfTask, taskText } from "./procedure-run.ts";
 import { checkedDevices } from "./state-check.ts";
@@ -41,7 +42,7 @@ async function workOf(store: GraphStore, run: ProcedureRun, task: Task): Promise
       return { kind: "read", delayMs, devices: await storeList(store, checkedDevices([step])) };
     }
     case "change":
-      return { kind: "change", job: stepJob(await submittedOf(store, run), run, task) };
+      return { kind: "change", job: await stepJob(store, run, task) };
     default:
       return { kind: "pause" };
   }
@@ -52,7 +53,12 @@ async function submittedOf(store: GraphStore, { view: { plan } }: ProcedureRun):
   return { plan: plan.plan, request: await requestOf(store, plan), options };
 }
 
-function stepJob(submitted: Submitted, run: ProcedureRun, task: Extract<Task, { readonly index: number }>): StepJob {
+async function stepJob(
+  store: GraphStore,
+  run: ProcedureRun,
+  task: Extract<Task, { readonly index: number }>,
+): Promise<StepJob> {
+  const submitted = await submittedOf(store, run);
   const { round, attempt, undoUntil } = run.progress;
   const effects = effectsOf(run);
   const step: StepLink = {
@@ -64,5 +70,7 @@ function stepJob(submitted: Submitted, run: ProcedureRun, task: Extract<Task, { 
   };
   const jobOf = task.kind === "back" ? backJob : forwardJob;
   const job = jobOf(submitted, step, attempt?.plan ?? "", (index) => effects.get(index)?.plan ?? "");
-  return { ...job, options: { ...job.options, step } };
+  const devices = await drainedDevicesToCheck(store, run, step);
+  const drained = devices.length === 0 ? undefined : await storeList(store, devices);
+  return { ...job, options: { ...job.options, step }, ...(drained && { drained }) };
 }

@@ -87,14 +87,19 @@ async function desiredNodes(
   writes: DeviceWrites | undefined,
   paths: ReadonlySet<string>,
 ): Promise<{ readonly kept: readonly string[]; readonly lost: readonly string[] }> {
-  const [kept, lost]: [string[], string[]] = [[], []];
+  const kept: string[] = [];
+  const lost: string[] = [];
   const items = writes && (await store.desiredDevice(writes.device))?.items;
   if (writes === undefined || items === undefined) return { kept, lost };
   for (const { item } of writes.put.filter((each) => isWithin(each.item.path, paths))) {
     const present = items.get(item.path)?.item;
-    (present !== undefined && sameValue(present, item) ? kept : lost).push(item.path);
+    if (present !== undefined && sameValue(present, item)) kept.push(item.path);
+    else lost.push(item.path);
   }
-  for (const path of writes.remove.filter((each) => isWithin(each, paths))) (items.has(path) ? lost : kept).push(path);
+  for (const path of writes.remove.filter((each) => isWithin(each, paths))) {
+    if (items.has(path)) lost.push(path);
+    else kept.push(path);
+  }
   return { kept, lost };
 }
 

@@ -3,15 +3,15 @@ import type { StorePlanRequest } from "../../../contract/activities/plan.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { isWithin, pathsAndAncestors } from "../../../model/path.ts";
-import { type StepLink, isTemporary, isUndo } from "../../../plan/procedure/steps.ts";
+import type { StepLink } from "../../../plan/procedure/steps.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { PlannedChange } from "../../plans/pending-change.ts";
 import { storedSection } from "../../plans/plan-document.ts";
 import { RefusedError } from "../../refused-error.ts";
 import { reviewedDigest, storedHeader } from "../stored-procedure.ts";
-import { type ProcedureRun, presentSteps, runOfStep } from "./procedure-run.ts";
+import { type ProcedureRun, runOfStep } from "./procedure-run.ts";
 import { devicesThatLost, devicesWithChange, namesOf, writtenPaths } from "./step-changes.ts";
-import { temporariesAround } from "./temporary-steps.ts";
+import { reliedOn } from "./temporary-steps.ts";
 
 export async function refuseUnsafeStep(store: GraphStore, { request }: PlannedChange): Promise<void> {
   const link = request.options.step;
@@ -21,11 +21,7 @@ export async function refuseUnsafeStep(store: GraphStore, { request }: PlannedCh
     throw new RefusedError(`procedure ${link.procedure} does not wait for plan ${request.plan}`, []);
   if (request.sections.every(({ operations }) => operations === 0))
     await refuseMissingChange(store, run, request, link);
-  const steps = presentSteps(run);
-  const step = steps[link.index];
-  if (step?.kind !== "change" || (link.isBack ? isTemporary(steps, link.index) : isUndo(step))) return;
-  for (const view of await temporariesAround(store, run, link.index))
-    await refuseWithoutTemporary(store, run, view, request);
+  for (const view of await reliedOn(store, run, link)) await refuseWithoutTemporary(store, run, view, request);
 }
 
 /** An empty plan would count as applied without an approval. */
@@ -66,9 +62,13 @@ async function refuseWithoutTemporary(
     const section = sections.find((each) => each.device === device)?.section;
     if (!lost.has(device) && (section === undefined || !(await hasDriftAt(store, section, paths)))) continue;
     const [name = device] = await namesOf(store, [device]);
-    const problem = `${name} no longer has the change of plan ${view.plan.plan}, on which this step relies`;
-    throw new RefusedError(`${problem}. Make that change again, then continue`, []);
+    throw lostTemporary(name, view);
   }
+}
+
+export function lostTemporary(device: string, { plan }: PlanView): RefusedError {
+  const problem = `${device} no longer has the change of plan ${plan.plan}, on which this step relies`;
+  return new RefusedError(`${problem}. Make that change again, then continue`, []);
 }
 
 async function hasDriftAt(store: GraphStore, section: string, paths: ReadonlySet<string>): Promise<boolean> {

@@ -13,17 +13,21 @@ const END_STATES: Partial<Record<ReasonCode, PlanState>> = {
   expired: PlanState.expired,
 };
 
+export function isStepFailure(reason: Reason | undefined): boolean {
+  return reason?.code === "step-failed" || reason?.code === "check-failed";
+}
+
 export function stopped({ progress }: ProcedureRun, reason: Reason): Progress {
   return { ...progress, reasons: fewReasons([...progress.reasons, reason]), hasEnded: true };
 }
 
 export function failed(run: ProcedureRun, reason: Reason): Progress {
   const turnsBack = run.terms.onFailure === "revert" && !run.progress.isGoingBack && whyNotBack(run) === undefined;
-  return turnsBack ? goingBack(run, reason) : stopped(run, reason);
+  return turnsBack ? goingBack(run, [reason]) : stopped(run, reason);
 }
 
-export function goingBack(run: ProcedureRun, reason: Reason): Progress {
-  const progress = { ...run.progress, isGoingBack: true, hasEnded: false, reasons: fewReasons([reason]) };
+export function goingBack(run: ProcedureRun, reasons: readonly Reason[]): Progress {
+  const progress = { ...run.progress, isGoingBack: true, hasEnded: false, reasons: fewReasons(reasons) };
   const tasks = backTasks(presentSteps(run), effectsOf(run));
   const drainsAgain = tasks.some((task) => {
     const step = stepOfTask(run, task);

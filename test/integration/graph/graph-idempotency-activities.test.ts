@@ -344,6 +344,7 @@ test("no activity that writes is left out", () => {
     "attemptDevices",
     "planOpening",
     "roundPreviews",
+    "refuseUndrained",
   ];
   const documentsOnly = [
     "compileProposal",

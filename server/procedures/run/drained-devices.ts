@@ -1,0 +1,57 @@
+/**
+ * The preflight of a step reads only the devices that the step changes, and `--allow-unrelated` lets it pass an undrain.
+ * So the other drained devices get a drift check just before the step's transaction.
+ */
+import type { List } from "../../../contract/list.ts";
+import type { DriftOutcome } from "../../../contract/workflows/observation.ts";
+import { loadList } from "../../../graph/documents/stored-list.ts";
+import type { GraphStore } from "../../../graph/store.ts";
+import { visibleText } from "../../../model/visible-text.ts";
+import type { StepLink } from "../../../plan/procedure/steps.ts";
+import { RefusedError } from "../../refused-error.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { undoneOutOfBand } from "../alerts/kept-changes.ts";
+import { reviewedDigest, storedHeader } from "../stored-procedure.ts";
+import { type ProcedureRun, runOfStep } from "./procedure-run.ts";
+import { namesOf, writtenPaths } from "./step-changes.ts";
+import { lostTemporary } from "./step-guard.ts";
+import { reliedOn } from "./temporary-steps.ts";
+import { storedSection } from "../../plans/plan-document.ts";
+
+/** Their ids. */
+export async function drainedDevicesToCheck(
+  store: GraphStore,
+  run: ProcedureRun,
+  link: StepLink,
+): Promise<readonly string[]> {
+  const drained = new Set<string>();
+  for (const view of await reliedOn(store, run, link))
+    for (const device of (await writtenPaths(store, view)).keys()) drained.add(device);
+  const reviewed = reviewedDigest(run.terms, link);
+  if (drained.size === 0 || reviewed === undefined) return [...drained];
+  const { allowUnrelated, sections } = await storedHeader(store, reviewed);
+  for (const digest of allowUnrelated ? [] : Object.values(sections)) {
+    const { device, operations } = await storedSection(store, digest);
+    if (operations.length > 0) drained.delete(device);
+  }
+  return [...drained];
+}
+
+/** `checks` are the drift checks that were just made for the step's plan. */
+export async function refuseUndrained(context: ServerContext, plan: string, checks: List<DriftOutcome>): Promise<void> {
+  const { store } = context;
+  const link = (await store.plan(plan))?.plan.step;
+  const run = link && (await runOfStep(store, plan, link));
+  if (link === undefined || run === undefined) throw new RefusedError(`no procedure waits for plan ${plan}`, []);
+  const drains = await reliedOn(store, run, link);
+  for (const check of await loadList(store, checks)) {
+    if (check.kind === "in-sync") continue;
+    const [name = ""] = await namesOf(store, [check.device]);
+    if (check.kind === "failed") {
+      const problem = `this step relies on a temporary change of ${name}, which could not be read: ${check.message}`;
+      throw new RefusedError(visibleText(problem), []);
+    }
+    for (const view of drains)
+      if ((await undoneOutOfBand(context, view, check.device)) !== "none") throw lostTemporary(name, view);
+  }
+}
