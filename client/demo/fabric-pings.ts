@@ -45,7 +45,8 @@ async function startPing(leaf: FrrRouter, spine: SpineName): Promise<() => Promi
   });
   ping.stderr.resume();
   const nextReply = async (): Promise<void> => {
-    const [before, deadline] = [answered.size, performance.now() + REPLY_MS];
+    const before = answered.size;
+    const deadline = performance.now() + REPLY_MS;
     while (answered.size === before) {
       if (performance.now() > deadline) throw new BrokenStory(`the ping through ${spine} gets no reply`);
       await setTimeout(PAUSE_MS);

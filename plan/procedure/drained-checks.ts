@@ -4,18 +4,17 @@
  *     [first read], drain, wait, [drained read], mtu, check (with the drained read), undrain, check (with the first read)
  */
 import type { Step } from "../documents/procedure-terms.ts";
-import { isTemporary, isUndo } from "./steps.ts";
+import { isUndo } from "./steps.ts";
 
 /** In place of the index of a drain that an earlier procedure made. */
 export const INHERITED_DRAIN = -1;
 
-/** The index of the last temporary step before this one. Undefined unless a drain is in effect at this step. */
+/** The index of the last drain that is in effect at this step. Undefined if none is. */
 export function drainAt(steps: readonly Step[], index: number): number | undefined {
-  const endsEarlierDrain = (step: Step): boolean =>
-    step.kind === "change" && isUndo(step) && (step.reverts ?? INHERITED_DRAIN) < index;
-  if (!steps.slice(index + 1).some(endsEarlierDrain)) return undefined;
-  const temporary = [...steps.keys()].filter((each) => each < index && isTemporary(steps, each));
-  return temporary.at(-1) ?? INHERITED_DRAIN;
+  const later = steps.slice(index + 1).filter((step) => step.kind === "change");
+  const drains = later.filter(isUndo).map(({ reverts }) => reverts ?? INHERITED_DRAIN);
+  const open = drains.filter((drain) => drain < index);
+  return open.length === 0 ? undefined : Math.max(...open);
 }
 
 /** The index of the change before which this check's drained read is taken. Undefined if it has none. */

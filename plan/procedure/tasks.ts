@@ -1,13 +1,13 @@
 /** The order in which a round goes forward and back. */
 import type { Step } from "../documents/procedure-terms.ts";
-import { drainedReadOf } from "./drained-checks.ts";
+import { drainAt, drainedReadOf } from "./drained-checks.ts";
 import { isTemporary, revertOf } from "./steps.ts";
 
 export type Task =
   /** Previews the round again, before its first write. */
   | { readonly kind: "precheck" }
-  /** Reads the devices that take the traffic of the round's device. */
-  | { readonly kind: "partners" }
+  /** Reads the devices that take the traffic of the round's device. With `before`, just before this step drains it. */
+  | { readonly kind: "partners"; readonly before?: number }
   /** Reads the state with which its checks compare. With `before`, that of the drained devices before this step. */
   | { readonly kind: "baseline"; readonly before?: number }
   | { readonly kind: "step"; readonly index: number }
@@ -41,8 +41,20 @@ export function stepTasks(steps: readonly Step[], from: number): readonly Task[]
   const reads = new Set(steps.map((_, index) => drainedReadOf(steps, index)));
   return [...steps.keys()].slice(from).flatMap((index): readonly Task[] => {
     const step = { kind: "step", index } as const;
-    return reads.has(index) ? [{ kind: "baseline", before: index }, step] : [step];
+    if (reads.has(index)) return [{ kind: "baseline", before: index }, step];
+    return index > 0 && startsDrain(steps, index) ? [{ kind: "partners", before: index }, step] : [step];
   });
+}
+
+/** The tasks that a stopped round has left. What it read of the partners before the stop no longer counts. */
+export function resumedTasks(steps: readonly Step[], tasks: readonly Task[]): readonly Task[] {
+  const [task] = tasks;
+  const drains = task?.kind === "step" && startsDrain(steps, task.index);
+  return drains ? [{ kind: "partners", before: task.index }, ...tasks] : tasks;
+}
+
+function startsDrain(steps: readonly Step[], index: number): boolean {
+  return revertOf(steps, index) !== undefined && drainAt(steps, index) === undefined;
 }
 
 /** The index after the last change that is applied. */

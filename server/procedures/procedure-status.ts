@@ -90,5 +90,8 @@ function stepState(run: ProcedureRun, index: number): StepStatus["state"] {
   const effect = effectsOf(run).get(index)?.state;
   if (effect !== undefined) return effect === "applied" ? "done" : effect;
   if (index < reached) return "done";
-  return index === reached && isStepFailure(reasons[0]) && (isPresent || isGoingBack) ? "failed" : "pending";
+  // A read before a change can fail too.
+  const isOwnFailure =
+    presentSteps(run)[index]?.kind === "change" ? reasons[0]?.code === "step-failed" : isStepFailure(reasons[0]);
+  return index === reached && isOwnFailure && (isPresent || isGoingBack) ? "failed" : "pending";
 }

@@ -156,3 +156,31 @@ test("the way back does not drain a device again while its partner is down", asy
   const { reason } = await lab.resume(plan, { back: true });
   expect([reason, historyOf(first).length]).toEqual([expect.stringContaining("f2 may carry no traffic"), 3]);
 });
+
+test("the partners are read again before a drain that comes after a confirmation", async () => {
+  const [first, second] = await site.imported(["g1", "g2"]);
+  const plan = await lab.untilPause({ each: ["g1", "g2"], checkEach: false, steps: [CONFIRM, drain(), UNDRAIN] });
+  await second.setNetwork("unreachable");
+  const { reason } = await lab.resume(plan);
+  expect([reason, writesTo(first)]).toEqual([expect.stringContaining("g2 may carry no traffic"), []]);
+});
+
+test("the way back does not drain a device again while another procedure has drained its partner", async () => {
+  const [first] = await site.imported(["h1", "h2"]);
+  const steps = [drain(), mtu(), UNDRAIN, CONFIRM];
+  const plan = await lab.cancel(await lab.untilPause({ each: ["h1", "h2"], checkEach: false, steps }));
+  const other = await lab.untilPause({ steps: [drain("h2"), CONFIRM, UNDRAIN] });
+  expect((await lab.resume(plan, { back: true })).reason).toContain(`procedure ${other.plan} has reserved h2`);
+  await lab.cancel(other);
+  expect((await lab.resume(plan, { back: true })).reason).toContain(`procedure ${other.plan} has stopped`);
+  expect(historyOf(first)).toHaveLength(3);
+});
+
+test("a refresh takes over only the drain of its own procedure", async () => {
+  await site.imported(["i1", "i2"]);
+  const steps = [drain(), CONFIRM, UNDRAIN];
+  const plan = await lab.cancel(await lab.untilPause({ each: ["i1", "i2"], checkEach: false, steps }));
+  const rest = await lab.plan(`plan refresh ${plan.plan}`);
+  await lab.cancel(await lab.untilPause({ steps: [drain("i2"), CONFIRM, UNDRAIN] }));
+  expect(await site.refusal(site.approve(rest))).toMatchObject({ code: "reserved" });
+});

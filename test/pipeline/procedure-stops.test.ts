@@ -163,6 +163,19 @@ test("a change is not sent while the drain of another device is gone or cannot b
   expect([(await lab.resume(plan)).state, portOf(device), portOf(peer)]).toEqual(["applied", "- 9000", "- -"]);
 });
 
+test("an undrain that is imported while a step waits for an approval stops that step", async () => {
+  const [peer, device] = await site.imported(["taken", "relies"]);
+  const plan = await lab.untilPause({ steps: [drain("taken"), CONFIRM, mtu("relies"), UNDRAIN] });
+  device.edit(interfaceXml("eth0", "<mtu>1400</mtu>"));
+  await site.api.post(`/plans/${plan.plan}/continue`, {});
+  const { procedure } = await lab.paused(plan);
+  peer.edit(interfaceXml("eth0", "<description>up</description>"));
+  await lab.ok("import taken");
+  await site.approve(await site.plan(procedure.steps[2].plan));
+  const { reason } = await site.waitForPlan(plan.plan);
+  expect([reason, portOf(device)]).toEqual([expect.stringContaining("taken no longer has the change"), "- 1400"]);
+});
+
 test("an undrain is not an unrelated change for a step that waits for an approval", async () => {
   const [device] = await site.imported(["lenient"]);
   const steps = [drain("lenient"), CONFIRM, mtu("lenient"), UNDRAIN];

@@ -14,7 +14,7 @@ import { isBehind } from "../../plans/unfinished-plans.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { devicesWithChange, writtenPaths } from "../run/step-changes.ts";
 
-type Share = "none" | "some" | "all";
+type Share = "none" | "some" | "all" | "unknown";
 
 const UNDONE: CacheKind<{ readonly share: Share }> = { name: "undone-out-of-band", bytes: () => 200 };
 
@@ -37,22 +37,25 @@ export async function isUndoneOutOfBand(context: ServerContext, view: PlanView, 
 /** At how many of the paths that the plan wrote the last read of the device differs from desired state. */
 export async function undoneOutOfBand(context: ServerContext, view: PlanView, id: string): Promise<Share> {
   const { store, caches } = context;
+  const written = (await writtenPaths(store, view)).get(id);
+  if (written === undefined) return "none";
   const subject = { kind: "device", id } as const;
   const sync = await store.condition(subject, IN_SYNC);
-  if (sync?.status !== "false" || sync.observation === undefined || !isFoundAfter(sync, changedAt(view))) return "none";
+  if (sync === undefined || !isFoundAfter(sync, changedAt(view))) return "unknown";
+  if (sync.status === "true") return "none";
   const { observation } = sync;
+  if (sync.status !== "false" || observation === undefined) return "unknown";
   const key = [view.plan.plan, id, observation, await store.newestRevision(subject)].join();
   const { share } = await caches.load(UNDONE, key, async () => {
     const compared = await unlessPruned(compareStoredRead(context, observation, await store.currentRevision()));
-    const differing = new Set(compared?.operations.map(({ path }) => formatInstancePath(path)));
-    const written = (await writtenPaths(store, view)).get(id) ?? new Set();
+    if (compared === undefined) return { share: "unknown" as const };
+    const differing = new Set(compared.operations.map(({ path }) => formatInstancePath(path)));
     return { share: shareOf(written, differing) };
   });
   return share;
 }
 
 function shareOf(written: ReadonlySet<string>, differing: ReadonlySet<string>): Share {
-  if (written.size === 0) return "none";
   const undone = [...written].filter((path) => isWithin(path, differing));
   if (undone.length === written.size) return "all";
   return undone.length > 0 || [...differing].some((path) => isWithin(path, written)) ? "some" : "none";

@@ -84,7 +84,8 @@ async function afterRound(store: GraphStore, { view, terms, progress }: Procedur
     return { ...progress, reached: stepsOf(terms, progress.round).length, hasEnded: true };
   const baseline = (await requestOf(store, view.plan)).rounds[round]?.baseline;
   const tasks = roundTasks(stepsOf(terms, round), baseline !== undefined);
-  return withTasks({ ...progress, round, baseline, drained: undefined, report: undefined }, tasks);
+  const forgotten = { drained: undefined, earlierDrained: undefined, report: undefined };
+  return withTasks({ ...progress, ...forgotten, round, baseline }, tasks);
 }
 
 async function endPlan(store: GraphStore, run: ProcedureRun): Promise<ProcedureAction> {

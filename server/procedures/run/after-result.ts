@@ -29,7 +29,7 @@ export async function afterResult(context: ServerContext, run: ProcedureRun, res
       return problem === undefined ? nextTask(run.progress) : failed(run, problem);
     }
     case "read":
-      if (run.progress.tasks[0]?.kind === "partners") return afterPartners(context.store, run, result.reads);
+      if (run.progress.tasks[0]?.kind === "partners") return afterPartners(context, run, result.reads);
       return step?.kind === "check"
         ? afterCheck(context.store, run, step, result.reads)
         : afterBaseline(context.store, run, result.reads);
@@ -53,8 +53,8 @@ function afterChange(run: ProcedureRun, result: ActionResult): Progress {
   return failed(run, { ...failureOf(run, "step-failed", detail), subject: { kind: "plan", name: plan.plan } });
 }
 
-async function afterPartners(store: GraphStore, run: ProcedureRun, reads: List<StateOutcome>): Promise<Progress> {
-  const problem = await partnerProblem(store, reads);
+async function afterPartners(context: ServerContext, run: ProcedureRun, reads: List<StateOutcome>): Promise<Progress> {
+  const problem = await partnerProblem(context, run, reads);
   return problem === undefined ? nextTask(run.progress) : failed(run, failureOf(run, "check-failed", problem));
 }
 
@@ -64,9 +64,12 @@ async function afterBaseline(store: GraphStore, run: ProcedureRun, baseline: Lis
   const [task] = run.progress.tasks;
   const before = task?.kind === "baseline" ? task.before : undefined;
   const drain = before === undefined ? undefined : drainAt(presentSteps(run), before);
+  if (drain === undefined) return nextTask({ ...run.progress, baseline });
+  const { drained, earlierDrained = [] } = run.progress;
   return nextTask({
     ...run.progress,
-    ...(drain === undefined ? { baseline } : { drained: { drain, reads: baseline } }),
+    drained: { drain, reads: baseline },
+    earlierDrained: drained && [...earlierDrained, drained],
   });
 }
 

@@ -13,7 +13,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { undoneOutOfBand } from "../alerts/kept-changes.ts";
 import { reviewedDigest, storedHeader } from "../stored-procedure.ts";
 import { type ProcedureRun, runOfStep } from "./procedure-run.ts";
-import { namesOf, writtenPaths } from "./step-changes.ts";
+import { devicesThatLost, namesOf, writtenPaths } from "./step-changes.ts";
 import { lostTemporary } from "./step-guard.ts";
 import { reliedOn } from "./temporary-steps.ts";
 import { storedSection } from "../../plans/plan-document.ts";
@@ -44,14 +44,24 @@ export async function refuseUndrained(context: ServerContext, plan: string, chec
   const run = link && (await runOfStep(store, plan, link));
   if (link === undefined || run === undefined) throw new RefusedError(`no procedure waits for plan ${plan}`, []);
   const drains = await reliedOn(store, run, link);
+  // A device is in sync again once its undrain is imported.
+  for (const view of drains) {
+    const [name] = await namesOf(store, await devicesThatLost(store, run, view));
+    if (name !== undefined) throw lostTemporary(name, view);
+  }
   for (const check of await loadList(store, checks)) {
     if (check.kind === "in-sync") continue;
     const [name = ""] = await namesOf(store, [check.device]);
-    if (check.kind === "failed") {
-      const problem = `this step relies on a temporary change of ${name}, which could not be read: ${check.message}`;
-      throw new RefusedError(visibleText(problem), []);
+    if (check.kind === "failed") throw unknownDrain(name, check.message);
+    for (const view of drains) {
+      const undone = await undoneOutOfBand(context, view, check.device);
+      if (undone === "unknown") throw unknownDrain(name, "its configuration is not comparable with desired state");
+      if (undone !== "none") throw lostTemporary(name, view);
     }
-    for (const view of drains)
-      if ((await undoneOutOfBand(context, view, check.device)) !== "none") throw lostTemporary(name, view);
   }
+}
+
+function unknownDrain(device: string, cause: string): RefusedError {
+  const problem = `this step relies on a temporary change of ${device}, which could not be read: ${cause}`;
+  return new RefusedError(visibleText(problem), []);
 }

@@ -1,11 +1,12 @@
 /** A procedure must not start while a stopped one has left one of its devices drained: it would drain the partner. */
 import { PlanState } from "../../../contract/plan-state.ts";
 import { inEffectText } from "../../../plan/procedure/procedure-status.ts";
+import { changeSteps } from "../../../plan/procedure/steps.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
 import type { CacheContext } from "../../caches.ts";
 import { planFootprint } from "../../plans/plan-footprint.ts";
 import { allInEffect } from "../in-effect.ts";
-import { stepsOf, termsOf } from "../stored-procedure.ts";
+import { termsOf } from "../stored-procedure.ts";
 import { readRun } from "./procedure-run.ts";
 import { namesOf } from "./step-changes.ts";
 
@@ -17,14 +18,14 @@ export async function unrevertedReasons(context: CacheContext, plan: string | un
   const stopped = (await store.plans([PlanState.partial])).filter((view) => view.plan.isProcedure);
   if (stopped.length === 0) return [];
   // The refresh or revert of a stopped procedure ends that one's temporary changes.
-  const first = stepsOf(await termsOf(store, own), 0);
-  if (first.some((step) => step.kind === "change" && step.revertsPlan !== undefined)) return [];
+  const inherited = new Set(changeSteps(await termsOf(store, own)).map(({ revertsPlan }) => revertsPlan));
   const names = new Set(await namesOf(store, [...(await planFootprint(context, own)).devices]));
   const reasons: Reason[] = [];
   for (const view of stopped.filter((each) => each.plan.plan !== plan)) {
     const run = await readRun(store, view);
     const inEffect = run === undefined ? [] : await allInEffect(store, run);
-    const step = inEffect.find(({ isTemporary, devices }) => isTemporary && devices.some((name) => names.has(name)));
+    const drains = inEffect.filter((each) => each.isTemporary && !inherited.has(each.plan));
+    const step = drains.find(({ devices }) => devices.some((name) => names.has(name)));
     if (step === undefined) continue;
     const name = view.plan.plan;
     const remedy = `tenure plan show ${name}`;

@@ -6,7 +6,7 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { INHERITED_DRAIN } from "../../../plan/procedure/drained-checks.ts";
 import { isTemporary, stepText } from "../../../plan/procedure/steps.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
-import { firstOpenStep, roundTasks, stepTasks } from "../../../plan/procedure/tasks.ts";
+import { firstOpenStep, resumedTasks, roundTasks, stepTasks } from "../../../plan/procedure/tasks.ts";
 import { supersededText } from "../../commits/superseded.ts";
 import { isOpen } from "../../plans/plan-views.ts";
 import { RefusedError } from "../../refused-error.ts";
@@ -76,7 +76,7 @@ export function continued(run: ProcedureRun, { actor, back }: Continuation): Pro
   const forward = { ...progress, isGoingBack: false, hasEnded: false, reasons: [] };
   const open = firstOpenStep(effectsOf(run));
   if (open === 0) return withTasks(forward, roundTasks(steps, progress.baseline !== undefined));
-  return withTasks(forward, progress.isGoingBack ? stepTasks(steps, open) : progress.tasks);
+  return withTasks(forward, progress.isGoingBack ? stepTasks(steps, open) : resumedTasks(steps, progress.tasks));
 }
 
 /** Undefined if the stopped procedure may continue. */

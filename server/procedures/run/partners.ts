@@ -4,8 +4,10 @@ import type { StateOutcome } from "../../../contract/workflows/state.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { visibleText } from "../../../model/visible-text.ts";
+import type { CacheContext } from "../../caches.ts";
 import { requestOf } from "../stored-procedure.ts";
 import type { ProcedureRun } from "./procedure-run.ts";
+import { reservedReasons } from "./reservations.ts";
 import { namesOf } from "./step-changes.ts";
 import { inheritedPlans } from "./temporary-steps.ts";
 
@@ -25,7 +27,15 @@ export async function presentPartners(store: GraphStore, run: ProcedureRun): Pro
   return records.flatMap((record) => (record === undefined || record.state === "removed" ? [] : record.id));
 }
 
-export async function partnerProblem(store: GraphStore, reads: List<StateOutcome>): Promise<string | undefined> {
+/** A partner may also be drained by another procedure, which started while this one was stopped or held. */
+export async function partnerProblem(
+  context: CacheContext,
+  run: ProcedureRun,
+  reads: List<StateOutcome>,
+): Promise<string | undefined> {
+  const { store } = context;
+  const [reserved] = await reservedReasons(context, run.view.plan.plan, await presentPartners(store, run));
+  if (reserved !== undefined) return reserved.message;
   const failed = (await loadList(store, reads)).find((read) => read.kind === "failed");
   if (failed === undefined) return undefined;
   const [name = ""] = await namesOf(store, [failed.device]);

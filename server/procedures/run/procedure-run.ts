@@ -61,8 +61,10 @@ export function stepOfTask(run: ProcedureRun, task: Task | undefined): Step | un
 
 /** The drained read that was taken under the drain which is in effect at this step. */
 export function drainedReadAt(run: ProcedureRun, index: number | undefined): Progress["baseline"] {
-  const { drained } = run.progress;
-  return index !== undefined && drained?.drain === drainAt(presentSteps(run), index) ? drained?.reads : undefined;
+  const { drained, earlierDrained = [] } = run.progress;
+  if (index === undefined || drained === undefined) return undefined;
+  const drain = drainAt(presentSteps(run), index);
+  return [drained, ...earlierDrained].find((each) => each.drain === drain)?.reads;
 }
 
 /** The plan of the present task, once it is stored. */

@@ -27,8 +27,10 @@ export interface Progress {
   readonly plans: number;
   readonly attempt?: Attempt | undefined;
   readonly baseline?: List<StateOutcome> | undefined;
-  /** The state of the drained devices before their change, and the `drainAt` of that change. */
-  readonly drained?: { readonly drain: number; readonly reads: List<StateOutcome> } | undefined;
+  /** The latest of this round. */
+  readonly drained?: DrainedRead | undefined;
+  /** The others of this round. A check needs one again once an inner drain is reverted. */
+  readonly earlierDrained?: readonly DrainedRead[] | undefined;
   /** The result of the latest check of this round. */
   readonly report?: readonly string[] | undefined;
   /** Until this time, in epoch milliseconds, no window or expiry stops a revert. */
@@ -36,6 +38,12 @@ export interface Progress {
   /** Why it has stopped, or goes back. */
   readonly reasons: readonly Reason[];
   readonly hasEnded: boolean;
+}
+
+/** The state of the drained devices before their change, and the `drainAt` of that change. */
+interface DrainedRead {
+  readonly drain: number;
+  readonly reads: List<StateOutcome>;
 }
 
 /** What has been tried for the present task. */
@@ -84,9 +92,14 @@ export function stepPlanId(procedure: string, number: number): string {
 
 export function withTasks(progress: Progress, tasks: readonly Task[]): Progress {
   const [task] = tasks;
-  const forward = task?.kind === "step" ? task.index : task?.kind === "baseline" ? (task.before ?? 0) : 0;
-  const reached = progress.isGoingBack || task === undefined ? progress.reached : forward;
+  const reached = progress.isGoingBack || task === undefined ? progress.reached : stepIndexOf(task);
   return { ...progress, tasks, reached, attempt: undefined };
+}
+
+/** The step that the task is, or prepares. */
+function stepIndexOf(task: Task): number {
+  if (task.kind === "precheck") return 0;
+  return "index" in task ? task.index : (task.before ?? 0);
 }
 
 export function nextTask(progress: Progress): Progress {

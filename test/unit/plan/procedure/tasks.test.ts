@@ -76,7 +76,7 @@ test("a joint requirement has the strictest of each part", () => {
 test.for([
   ["drain wait mtu check undrain check", "drain wait read mtu check undrain check"],
   ["drain check mtu undrain check", "drain check mtu undrain check"],
-  ["mtu check drain undrain", "mtu check drain undrain"],
+  ["mtu check drain undrain", "mtu check partners drain undrain"],
   ["mtu mtu check inherited", "read mtu mtu check inherited"],
 ])("the drained devices are read before a change that is checked: %s", ([names, order]) => {
   const labels = names.split(" ");
@@ -84,6 +84,6 @@ test.for([
   const steps = labels.map((label) =>
     /wait|check/u.test(label) ? { kind: label, label } : change(label, more[label]),
   );
-  const tasks = stepTasks(steps, 0).map(({ index }) => labels[index] ?? "read");
+  const tasks = stepTasks(steps, 0).map(({ kind, index }) => labels[index] ?? (kind === "baseline" ? "read" : kind));
   expect(tasks.join(" ")).toBe(order);
 });
