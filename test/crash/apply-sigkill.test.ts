@@ -33,7 +33,7 @@ function firstWorld(): CrashWorld {
 
 beforeAll(async () => {
   worlds = await openCrashWorlds(WORLDS, DEVICES);
-}, 3 * MINUTE_MS);
+}, 10 * MINUTE_MS);
 
 afterAll(async () => {
   await Promise.all(worlds.map((world) => world.stop()));

@@ -95,4 +95,4 @@ test("killed before any of its steps, nothing is lost, nothing is half gone, and
   }
   expect(hit["before it was decided"]).toBeGreaterThan(3);
   expect(hit.afterwards).toBeGreaterThan(5);
-});
+}, 900_000);

@@ -74,12 +74,15 @@ const FIRST_VALUE = 1600;
 
 /** Several at once; when one does not start, the others are ended too. */
 export async function openCrashWorlds(count: number, devices: readonly string[]): Promise<readonly CrashWorld[]> {
-  const opened = await Promise.allSettled(Array.from({ length: count }, () => openCrashWorld(devices)));
-  const worlds = opened.flatMap((each) => (each.status === "fulfilled" ? [each.value] : []));
-  const failed = opened.find((each) => each.status === "rejected");
-  if (failed === undefined) return worlds;
-  await Promise.all(worlds.map((world) => world.stop()));
-  throw failed.reason;
+  const worlds: CrashWorld[] = [];
+  try {
+    // In turn: on two cores, six Temporal servers that start together can miss their health check.
+    while (worlds.length < count) worlds.push(await openCrashWorld(devices));
+    return worlds;
+  } catch (error) {
+    await Promise.all(worlds.map((world) => world.stop()));
+    throw error;
+  }
 }
 
 /** Starts a world with imported devices and one applied change, so that every later change is of the same shape. */
