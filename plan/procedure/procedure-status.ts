@@ -48,7 +48,7 @@ export function statusLines(status: ProcedureStatus): readonly string[] {
   const stepLine = ({ number, label, state, plan = "" }: StepStatus): string =>
     `  ${String(number).padStart(2)}  ${label.padEnd(width)}  ${state.padEnd(8)}  ${plan}`.trimEnd();
   return [
-    ...(finished.length === 0 ? [] : [`Finished: ${deviceRanges(finished)}`]),
+    ...(finished.length === 0 ? [] : [`Finished earlier: ${deviceRanges(finished)}`]),
     `${roundText(status)}:`,
     ...steps.map(stepLine),
     ...report,

@@ -175,7 +175,7 @@ function discoveryLines(discovery: Discovery | undefined): readonly string[] {
       discovery.setAside.map(({ name, reason }) => `${name}: ${reason}`),
       10,
     ),
-    ...section("Warnings from discovery", discovery.warnings, 5),
+    ...section("Warnings from contacting the device", discovery.warnings, 5),
     ...section("Warnings in module texts", discovery.moduleWarnings, 5),
   ];
 }

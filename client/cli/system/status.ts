@@ -90,7 +90,7 @@ function statusText(status: StatusView): string {
         "overridden nodes",
         ...overrideLines(overrides, ({ service }) => service),
         ...(overrideCount > overrides.length ? [`  and ${overrideCount - overrides.length} more`] : []),
-        "  To list all of a service and see how to settle them: tenure service show NAME",
+        "  To list all of a service and see how to resolve them: tenure service show NAME",
       ]),
     );
   const outdated = outdatedText(status.outdatedServices ?? []).trimStart();
@@ -111,7 +111,7 @@ function statusText(status: StatusView): string {
     ...status.holders.filter(({ request }) => request.keys.length > 0).map((each) => lockRow("holds", each, names)),
     ...status.waiters.map((each) => lockRow("waits for", each, names)),
   ];
-  if (locks.length > 0) parts.push(table(["who", "", "keys", "since"], locks, ""));
+  if (locks.length > 0) parts.push(table(["who", "", "locks", "since"], locks, ""));
   return parts.join("\n");
 }
 

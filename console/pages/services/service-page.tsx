@@ -63,7 +63,7 @@ export function Service({ service }: { readonly service: ServiceDetail }): React
           <OverrideTable overrides={overrides} />
           <Notice
             tone="warn"
-            title="How to settle them"
+            title="How to resolve them"
             lines={[
               ...(fileEdits ? [`To keep the present values, edit ${fileEditsText(service.file, fileEdits)}`] : []),
               ...(service.repairable === true ? [repairText(name)] : []),

@@ -6,7 +6,7 @@ export function procedureLines(status: ProcedureStatus): readonly string[] {
   const { activity, device, finished, notStarted, steps, report, inEffect } = status;
   return [
     ...(activity === undefined ? [] : [`Now: ${activity}`]),
-    ...(finished.length === 0 ? [] : [`Finished: ${deviceRanges(finished)}`]),
+    ...(finished.length === 0 ? [] : [`Finished earlier: ${deviceRanges(finished)}`]),
     ...(device === undefined ? [] : [`${roundText(status)}:`]),
     ...steps.map(
       ({ number, label, state, plan }) =>

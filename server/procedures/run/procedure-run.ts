@@ -79,7 +79,7 @@ export function taskText(run: ProcedureRun): string {
   const step = presentStep(run);
   if (step !== undefined && task !== undefined && "index" in task)
     return `${task.kind === "back" ? "the way back of " : ""}${stepText(task.index, step, device)}`;
-  const text = task?.kind === "baseline" ? "the read of the state" : "the precheck";
+  const text = task?.kind === "baseline" ? "the state snapshot" : "the precheck";
   return device === undefined ? text : `${text} of ${device}`;
 }
 
