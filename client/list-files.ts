@@ -3,6 +3,8 @@ import { readdir, realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { unreadable } from "./text-file.ts";
 
+export const DOCUMENT_NAME = /\.(?:ya?ml|json)$/iu;
+
 /** `strict` refuses a broken link. `follow` does too, and also enters links to directories. */
 export type Mode = "strict" | "tolerant" | "follow";
 

@@ -8,7 +8,7 @@ import type { Checkout } from "../../../contract/api/ci/commits.ts";
 import { shortCommit } from "../../../contract/commit.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { CliError } from "../../cli-error.ts";
-import { DOCUMENT_NAME } from "../services/service-files.ts";
+import { DOCUMENT_NAME } from "../../list-files.ts";
 import type { Session } from "../session.ts";
 
 const RECENT_COMMITS = 1000;
@@ -21,9 +21,14 @@ export interface Clone {
   readonly git: (...args: string[]) => Promise<string>;
 }
 
+/** The part of a session that Git needs. */
+export interface GitUser {
+  readonly terminal: Pick<Session["terminal"], "environment">;
+}
+
 export function gitRunner({
   terminal,
-}: Session): (folder: string, args: readonly string[], input?: string) => Promise<string> {
+}: GitUser): (folder: string, args: readonly string[], input?: string) => Promise<string> {
   const env = { PATH: process.env["PATH"], ...terminal.environment, GIT_LITERAL_PATHSPECS: "1" };
   return async (folder, args, input) => {
     try {
@@ -41,7 +46,16 @@ export function gitRunner({
   };
 }
 
-export async function openClone(session: Session, paths: readonly string[]): Promise<Clone> {
+/** Needs no Git, whose failure would not show whether there is a clone. */
+export async function isInClone({ terminal }: GitUser, directory: string): Promise<boolean> {
+  if (terminal.environment["GIT_DIR"] !== undefined) return true;
+  for (let path = await realpath(directory); ; path = dirname(path)) {
+    if (existsSync(join(path, ".git"))) return true;
+    if (path === dirname(path)) return false;
+  }
+}
+
+export async function openClone(session: GitUser, paths: readonly string[]): Promise<Clone> {
   const run = gitRunner(session);
   const real = await Promise.all(
     paths.map((path) => realpath(path).catch(() => Promise.reject(gitError(`${path} does not exist`)))),

@@ -36,7 +36,7 @@ export async function startJob(
   };
   let content: CiContent;
   try {
-    const { put, procedures } = await readDocuments([folder], { prune: true, origin: directory });
+    const { put, procedures } = await readDocuments([folder], { prune: true, origin: directory }, session);
     const { files, skipped } = put;
     const names = files.map(({ name }) => name);
     await refuseOtherFiles(clone, checkout.id, names);

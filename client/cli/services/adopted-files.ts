@@ -2,9 +2,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type WrittenService, servicesIn } from "../../../services/discovery/shared-services.ts";
-import { listFiles } from "../../list-files.ts";
+import { DOCUMENT_NAME, listFiles } from "../../list-files.ts";
 import { readTextFileSync } from "../../text-file.ts";
-import { DOCUMENT_NAME } from "./service-files.ts";
 
 interface AdoptedFiles {
   readonly shared: readonly WrittenService[];

@@ -1,11 +1,11 @@
 /** A put skips the directories `procedures`. As a service, the file of a step would make a drain permanent. */
-import { execFile } from "node:child_process";
 import { realpath } from "node:fs/promises";
 import { dirname, relative, resolve, sep } from "node:path";
 import { formatDiagnostic } from "../../../model/diagnostic.ts";
 import { grouped } from "../../../model/grouped.ts";
 import { CliError } from "../../cli-error.ts";
 import type { TextFile } from "../../text-file.ts";
+import { type GitUser, isInClone, openClone } from "../ci/git-checkout.ts";
 
 /** A POSIX expression, so that Git can search for it too. */
 const KIND = `kind["']? *: *["']?procedure([^A-Za-z0-9_-]|$)`;
@@ -14,9 +14,10 @@ const isProcedure = ({ text }: TextFile): boolean => new RegExp(KIND, "mu").test
 
 /**
  * The files below `root` that a put skips. A directory of that name that has never had a procedure holds services.
- * Error: `procedure-file`, if a procedure was deleted and the files of its steps are left.
+ * Error: `procedure-file`, if a procedure was deleted and the files of its steps are left, or if that is unknown.
  */
 export async function filesOfProcedures<File extends TextFile>(
+  session: GitUser,
   root: string,
   files: readonly File[],
 ): Promise<readonly File[]> {
@@ -24,7 +25,7 @@ export async function filesOfProcedures<File extends TextFile>(
   for (const [directory, own] of grouped(files, ({ name }) => proceduresDirectory(root, name) ?? "")) {
     if (directory === "") continue;
     if (own.some(isProcedure)) skipped.push(...own);
-    else if (await hadProcedure(directory))
+    else if (await hadProcedure(session, directory))
       throw refusal(
         `the procedure in ${directory} was deleted, but ${own[0]?.name ?? ""} is left and would be put as a service`,
         "delete the file too, or move it to another directory",
@@ -41,13 +42,28 @@ function proceduresDirectory(root: string, file: string): string | undefined {
 }
 
 /** False outside a Git clone. */
-function hadProcedure(directory: string): Promise<boolean> {
-  const search = ["log", "-1", "--format=%H", "--no-textconv", `-G${KIND}`, "--", "."];
-  return new Promise((done) => {
-    execFile("git", search, { cwd: directory }, (error, out) => {
-      done(error === null && out !== "");
-    });
+async function hadProcedure(session: GitUser, directory: string): Promise<boolean> {
+  if (!(await isInClone(session, directory))) return false;
+  const unknown = (reason: string, remedy: string): CliError =>
+    refusal(
+      `cannot tell whether ${directory} holds services or the files of a deleted procedure: ${reason}`,
+      `${remedy}; or, if they are services, rename the directory`,
+    );
+  const found = await searchHistory(session, directory).catch((error: unknown) => {
+    throw error instanceof CliError ? unknown(error.message, error.body.remedy ?? "make git log work there") : error;
   });
+  if (found === "shallow")
+    throw unknown("the clone is shallow", "run git fetch --unshallow, or set fetch-depth: 0 or GIT_DEPTH: 0 in CI");
+  return found === "procedure";
+}
+
+async function searchHistory(session: GitUser, directory: string): Promise<"procedure" | "none" | "shallow"> {
+  const { git, paths } = await openClone(session, [directory]);
+  // Before the first commit, git log fails.
+  if ((await git("rev-list", "-1", "--all")) === "") return "none";
+  const commit = await git("log", "-1", "--format=%H", "--no-textconv", "--text", `-G${KIND}`, "--", ...paths);
+  if (commit !== "") return "procedure";
+  return (await git("rev-parse", "--is-shallow-repository")) === "true" ? "shallow" : "none";
 }
 
 /** The procedures among the skipped files. Error: `procedure-file`, unless the put of the others is safe. */

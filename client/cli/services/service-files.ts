@@ -3,16 +3,15 @@ import { realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import type { SubmittedFiles } from "../../../services/documents/origins.ts";
 import { usageError } from "../../cli-error.ts";
-import { listFiles } from "../../list-files.ts";
+import { DOCUMENT_NAME, listFiles } from "../../list-files.ts";
 import { type TextFile, readTextFile, readTextFileSync } from "../../text-file.ts";
+import type { GitUser } from "../ci/git-checkout.ts";
 import { filesOfProcedures, proceduresAmong } from "./procedure-directories.ts";
 
 export interface DirectoryOptions {
   readonly prune?: true;
   readonly origin?: string;
 }
-
-export const DOCUMENT_NAME = /\.(?:ya?ml|json)$/iu;
 
 type SubmittedFile = SubmittedFiles["files"][number];
 
@@ -21,21 +20,26 @@ export const EXPORT_MARKER = {
   text: "While this file exists, tenure service put keeps the origin of these services, unless it has --prune or --origin.\n",
 };
 
-export async function readServiceFiles(paths: readonly string[], options?: DirectoryOptions): Promise<SubmittedFiles> {
-  return (await readDocuments(paths, options)).put;
+export async function readServiceFiles(
+  paths: readonly string[],
+  options?: DirectoryOptions,
+  session?: GitUser,
+): Promise<SubmittedFiles> {
+  return (await readDocuments(paths, options, session)).put;
 }
 
 /** `procedures` are those that the put skips. */
 export async function readDocuments(
   paths: readonly string[],
   { prune, origin }: DirectoryOptions = {},
+  session: GitUser = { terminal: { environment: process.env } },
 ): Promise<{ readonly put: SubmittedFiles; readonly procedures: readonly TextFile[] }> {
   const found: SubmittedFile[] = [];
   const directories: string[] = [];
   const ofProcedures = new Set<SubmittedFile>();
   const read = async (path: string, root: string): Promise<readonly SubmittedFile[]> => {
     const all = await readDirectory(path, root);
-    for (const file of await filesOfProcedures(path, all)) ofProcedures.add(file);
+    for (const file of await filesOfProcedures(session, path, all)) ofProcedures.add(file);
     return all.filter((file) => !ofProcedures.has(file));
   };
   for (const path of paths) {

@@ -2,10 +2,9 @@
 import { mkdir, stat } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { TextLine } from "../../../../plan/review/review-text.ts";
-import { listFiles } from "../../../list-files.ts";
+import { DOCUMENT_NAME, listFiles } from "../../../list-files.ts";
 import { readTextFile, writeTextFile } from "../../../text-file.ts";
 import { ExitCode } from "../../exit-code.ts";
-import { DOCUMENT_NAME } from "../../services/service-files.ts";
 import type { Session } from "../../session.ts";
 import { deviceLoader } from "./case-devices.ts";
 import { type CaseProblem, type CaseResult, invalidTest, problemLines } from "./case-result.ts";

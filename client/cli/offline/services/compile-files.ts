@@ -35,7 +35,7 @@ export async function compileFiles(
     warnings.push(...found);
     reportWarnings(session, found);
   };
-  const documents = readSubmission((await readServiceFiles(names)).files);
+  const documents = readSubmission((await readServiceFiles(names, {}, session)).files);
   if (documents.kind === "ok") warn(documents.warnings);
   const submission = accepted(documents);
   const policy = options.policy === undefined ? undefined : await readPolicyFile(options.policy);
