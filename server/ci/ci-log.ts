@@ -69,7 +69,17 @@ export interface CiJob {
   /** The files of the procedures that its own commits add or change. */
   readonly procedureFiles?: readonly string[] | undefined;
   /** It plans this in place of a put. `digest` covers the files; only a preview has `request`. */
-  readonly procedure?: { readonly name: string; readonly digest: string; readonly request?: string } | undefined;
+  readonly procedure?:
+    | {
+        readonly name: string;
+        readonly digest: string;
+        readonly request?: string;
+        /** Of an apply job, with those of the steps. Release 0.22.0 omits them. */
+        readonly files?: readonly string[];
+      }
+    | undefined;
+  /** The procedures of earlier commits that no job has submitted. */
+  readonly skippedProcedures?: readonly { readonly file: string; readonly commit: CommitLink }[] | undefined;
   readonly procedureNotes?: readonly string[] | undefined;
   readonly result?: JobResult | undefined;
   /** The state that the forge shows, a digest of its details, and the plan that has this state. */

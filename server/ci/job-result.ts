@@ -2,6 +2,7 @@
 import { shortCommit } from "../../contract/commit.ts";
 import { PlanState } from "../../contract/plan-state.ts";
 import { type ChangeServiceResult, workflowId } from "../../contract/workflows.ts";
+import { supersededText } from "../commits/superseded.ts";
 import type { Review } from "../forges/forge.ts";
 import { planOfSubmission } from "../new-id.ts";
 import { approvePlan } from "../plans/decisions/decide.ts";
@@ -80,6 +81,8 @@ async function approveByReviews(context: CiContext, job: CiJob, opened: OpenedPl
   const isWaiting = async (): Promise<boolean> => (await store.plan(opened.plan))?.state === PlanState.waiting;
   const number = job.commit.pullRequest?.number;
   if (job.needsManualApproval === true || number === undefined || !(await isWaiting())) return [];
+  const superseded = supersededText(store, await findPlan(store, opened.plan));
+  if (superseded !== undefined) return [`No review counts: ${superseded}.`];
   const missed = missedWindow(job);
   if (missed !== undefined) return [`No review counts: ${missed}. Nothing was sent.`];
   const record = pullRecord(log, job);

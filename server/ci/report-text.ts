@@ -34,6 +34,7 @@ export function refusalReport(
   { code, message, diagnostics = [], omitted = 0, remedy }: ApiErrorBody,
 ): Report {
   const lines = [
+    ...(job.procedureNotes ?? []),
     ...(diagnostics[0]?.message === message ? [] : [message]),
     ...diagnostics.flatMap((each) => formatDiagnostic(each).split("\n")),
   ].map((line) => line.slice(0, 2000));

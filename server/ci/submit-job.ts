@@ -14,8 +14,10 @@ import { jsonDigest } from "../json-digest.ts";
 import { type CiContext, originOf } from "./ci-context.ts";
 import { type CiJob, saveJob } from "./ci-log.ts";
 import { inputDigest, jobTerms } from "./terms/job-terms.ts";
-import { changedProcedures, chooseProcedure } from "./procedures/choose-procedure.ts";
+import { changedProcedures } from "./procedures/changed-procedures.ts";
+import { chooseProcedure } from "./procedures/choose-procedure.ts";
 import { droppedNotes, endDroppedProcedures } from "./procedures/dropped-procedures.ts";
+import { skippedProcedures, skippedWarnings } from "./procedures/skipped-procedures.ts";
 import { startJobProcedure } from "./procedures/submit-procedure.ts";
 
 export function newJob(
@@ -60,20 +62,26 @@ export async function submitJob(context: CiContext, submitted: CiJob, put: Put):
   const { content, checkout, pull } = put;
   let job = submitted;
   try {
-    if (job.kind === "apply") await endDroppedProcedures(context, job, content);
+    if (job.kind === "apply") job = withNotes(job, await endDroppedProcedures(context, job, content));
     if ("problem" in content)
       throw new RequestError(400, {
         code: content.code ?? "ci-files",
         message: content.problem,
         remedy: content.remedy,
       });
-    const changed = await changedProcedures(context, job, content, { pull, checkout });
+    const { changed, skipped } = await changedProcedures(context, job, content, { pull, checkout });
     if (changed.length > 0) job = { ...job, procedureFiles: changed.map(({ file }) => file.name) };
+    if (skipped.length > 0) job = { ...job, skippedProcedures: skippedProcedures(context, job, skipped) };
+    job = withNotes(job, skippedWarnings(job));
     return await saveJob(context.log, await startJob(context, job, { ...put, content }, changed));
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     return saveJob(context.log, { ...job, result: { kind: "refused", error: error.body } });
   }
+}
+
+function withNotes(job: CiJob, notes: readonly string[]): CiJob {
+  return notes.length === 0 ? job : { ...job, procedureNotes: [...new Set([...(job.procedureNotes ?? []), ...notes])] };
 }
 
 async function startJob(
@@ -87,21 +95,20 @@ async function startJob(
   const named = await nameCommit();
   const { heads } = await replacedHeads(context, job);
   const commit = { ...named, ancestors: [...named.ancestors, ...heads] };
-  const { chosen, notes } = await chooseProcedure(context, job, procedures);
-  const procedureNotes = [...notes, ...(job.kind === "plan" ? await droppedNotes(context, job, content) : [])];
+  const { chosen, notes } = await chooseProcedure(context, job, procedures, content);
+  const dropped = job.kind === "plan" ? await droppedNotes(context, job, content) : [];
   const start = { actor, follows, commit };
-  const started =
+  const { procedureNotes = [], ...started }: Partial<CiJob> =
     chosen === undefined
       ? { submission: (await startPut(context, request, { ...start, draft })).submission }
       : await startJobProcedure(context, job, chosen, { ...start, request, options, jobOptions: content.options });
   return {
-    ...job,
+    ...withNotes(job, [...notes, ...dropped, ...procedureNotes]),
     actor,
     ancestors: [...(job.ancestors ?? []), ...heads],
     input: inputDigest(content, terms),
     terms,
     permissions: permissionsOf(options, terms),
-    ...(procedureNotes.length > 0 && { procedureNotes }),
     ...started,
   };
 }

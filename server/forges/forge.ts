@@ -97,8 +97,8 @@ export interface Forge {
   /** A commit descends from itself. Error: `forge-not-found` if the forge lacks either commit. */
   descendsFrom(commit: string, ancestor: string): Promise<boolean>;
   /**
-   * The commits in `head` and not in `base` that change the directory, oldest first; for `.`, all of them. A merge that
-   * only brings in its parents' version of the directory is not listed. Error: as for `descendsFrom`.
+   * The commits in `head` and not in `base` that change the directory or file, oldest first; for `.`, all of them. A merge
+   * that only brings in its parents' version of the directory is not listed. Error: as for `descendsFrom`.
    */
   commitsSince(base: string, head: string, directory: string): Promise<readonly TitledCommit[]>;
   branchHead(branch: string): Promise<string>;

@@ -37,6 +37,7 @@ export async function unappliedCommits(
   for (const job of procedureJobs(known).values())
     if (wasApplied(job)) all.delete(job.commit.id);
     else if (isPending(job)) all.set(job.commit.id, await lastAttempt(context, known, job.commit));
+  for (const commit of skippedCommits(known)) all.set(commit.id, await lastAttempt(context, known, commit));
   return [...all.values()].map((each) => ({
     ...each,
     title: each.commit.pullRequest?.title ?? titles.get(each.commit.id),
@@ -74,6 +75,14 @@ function jobCommits(known: KnownOrigin): readonly CommitLink[] {
 /** The newest of each merged commit. Such a commit changes no service, and no later one applies its procedure. */
 function procedureJobs(known: KnownOrigin): ReadonlyMap<string, CiJob> {
   return new Map(mergedJobs(known).flatMap((job) => (job.procedure === undefined ? [] : [[job.commit.id, job]])));
+}
+
+/** Those whose procedures no job has submitted, according to the newest job that was not refused at once. */
+function skippedCommits(known: KnownOrigin): readonly CommitLink[] {
+  const newest = mergedJobs(known)
+    .filter(({ submission }) => submission !== undefined)
+    .at(-1);
+  return newest?.skippedProcedures?.map(({ commit }) => commit) ?? [];
 }
 
 function isPending({ reported, isDone }: CiJob): boolean {

@@ -54,9 +54,9 @@ async function lab(kind, settings = {}) {
         await forge.review("bob", number, "approve");
         return pull;
       },
+      mergeWithoutJob: async (style = "merge") => (head = await forge.merge("alice", number, style)),
       async merge(style = "merge") {
-        head = await forge.merge("alice", number, style);
-        return job("apply", head);
+        return job("apply", await pull.mergeWithoutJob(style));
       },
       repeat: () => job("apply", head),
       comment: async () => (await forge.comments(number))[0].body.replaceAll("\\", ""),
@@ -103,7 +103,7 @@ test("a reviewed procedure runs at its merge, and never again", async () => {
 });
 
 test("a held procedure outlasts other merges, and its revert cancels it", async () => {
-  const { r1, r2, open, merged, origin, reaches } = await lab("gitlab");
+  const { r1, r2, json, open, merged, origin } = await lab("gitlab");
   const pull = await (await open(procedure(), WINDOW)).review();
   const { plan, ...held } = await pull.merge();
   expect(held).toMatchObject({ exit: 5, notes: [], outcome: { state: "held" } });
@@ -117,20 +117,64 @@ test("a held procedure outlasts other merges, and its revert cancels it", async 
   ]);
   expect((await (await open(Object.fromEntries(copy))).plan()).message).toContain("both have the name optic");
 
+  const broken = { "net/procedures/other.yaml": "kind: procedure\n" };
+  expect(await (await open(broken)).merge()).toMatchObject({ exit: 1, code: "ci-procedure" });
+  await merged(deleted(broken));
+  expect(await origin()).toMatchObject({ unapplied: [{ plan, state: "held" }] });
+
+  const cancels = `Merging cancels procedure optic: plan ${plan}, which is held`;
+  const moved = Object.entries(procedure()).map(([name, text]) => [name.replace("optic", "moved"), text]);
+  const move = await open({ ...deleted(procedure()), ...Object.fromEntries(moved) });
+  expect(await move.plan()).toMatchObject({ procedure: "optic", procedureNotes: [`${cancels}.`] });
+
   const revert = await (await open(deleted(procedure()))).review();
-  expect(await revert.comment()).toContain(`Merging cancels procedure optic: plan ${plan}, which is held`);
-  await revert.merge();
-  await reaches(plan, "withdrawn");
+  expect(await revert.comment()).toContain(cancels);
+  expect(await revert.merge()).toMatchObject({
+    procedureNotes: [`This commit cancels procedure optic: plan ${plan}.`],
+  });
+  expect(await json("bob", "plan", "show", plan)).toMatchObject({ state: "withdrawn" });
   expect([historyOf(r1), mtuOn(r2)]).toEqual([[], "2000"]);
 });
 
-test("without a review it waits, and the author of its commit cannot approve it", async () => {
+test("a refused commit that deletes a procedure cancels it, even while it is being planned", async () => {
+  const { r1, open } = await lab("github");
+  const pull = await (await open(procedure())).review();
+  r1.setFaults([{ id: "read", operation: "get-config", occurrence: 1, action: { kind: "hold", when: "after" } }]);
+  const planning = pull.merge();
+  await eventually("the read", () => r1.heldBy("read") > 0 || undefined);
+  const revert = await open({ "net/procedures/optic/procedure.yaml": null });
+  expect(await revert.merge()).toMatchObject({ exit: 1, message: expect.stringContaining("drain.yaml is left") });
+  expect(await revert.comment()).toContain("This commit cancels procedure optic");
+  r1.releaseFault("read");
+  expect((await planning).exit).not.toBe(0);
+  await pull.shows("apply", "failure", "is withdrawn");
+  expect(historyOf(r1)).toEqual([]);
+});
+
+test("later jobs and the status report a procedure whose job was skipped, until it is proposed again", async () => {
+  const { r1, open, merged, origin } = await lab("gitlab");
+  const id = await (await open(procedure())).mergeWithoutJob("squash");
+  const warning = `no job has run procedure net/procedures/optic/procedure.yaml of commit ${id.slice(0, 12)}`;
+  expect(await merged(service(2000))).toMatchObject({ exit: 0, procedureNotes: [expect.stringContaining(warning)] });
+  expect(await origin()).toMatchObject({ state: "behind", unapplied: [{ commit: { id }, state: "no-job" }] });
+  const [[name, text]] = Object.entries(procedure());
+  expect(await merged({ [name]: `${text}# Again\n` })).toMatchObject({ exit: 0, procedure: "optic" });
+  expect([historyOf(r1), await origin()]).toMatchObject([ONE_RUN, { unapplied: [] }]);
+});
+
+test("without a review it waits, its author cannot approve it, and a late revert does not stop it", async () => {
   const { r1, open, json, reaches } = await lab("github");
-  const { exit, plan, outcome } = await (await open(procedure())).merge();
+  const files = procedure([CONFIRM, mtu("r1")]);
+  const pull = await open(files);
+  const { exit, plan, outcome } = await pull.merge();
   expect([exit, outcome]).toMatchObject([5, { state: "waiting", commitAuthors: ["alice"] }]);
-  const approve = (user) => json(user, "plan", "approve", plan, "--digest", outcome.digest);
+  const approve = (user) => json(user, "plan", "approve", plan, "--digest", outcome.digest, "--no-wait");
   expect(await approve("alice")).toMatchObject({ code: "author" });
   await approve("bob");
+  await pull.shows("apply", "pending", "Replace the optic");
+  const { procedureNotes } = await (await open(deleted(files))).merge();
+  expect(procedureNotes).toEqual([expect.stringContaining(`To stop it, run: tenure plan cancel ${plan}`)]);
+  await json("alice", "plan", "continue", plan);
   await reaches(plan, "applied");
   expect(historyOf(r1)).toEqual(ONE_RUN);
 });
@@ -162,7 +206,10 @@ test("a stopped procedure fails each further job of its pull request, and is not
   expect(stopped).toMatchObject({ exit: 1, outcome: { state: "partial" } });
   expect(await pull.comment()).toContain("In effect: step 1 (drain) on r1, which is not reverted yet");
   r1.setFaults([]);
-  await pull.push({ "net/README.md": "again" });
+  await pull.push(deleted(procedure()));
+  await pull.review();
+  expect(await pull.apply()).toMatchObject({ exit: 1, message: expect.stringContaining(`${plan} is partial`) });
+  await pull.push(procedure());
   await pull.review();
   expect(await pull.apply()).toMatchObject({ exit: 1, plan });
   expect(await pull.merge()).toMatchObject({ exit: 1, plan });
@@ -178,6 +225,18 @@ test("a procedure that went back does not turn green when its files are restored
   expect(await (await open(procedure())).plan()).toMatchObject({ exit: 1, message: expect.stringContaining(plan) });
 });
 
+test("going back frees a pull request whose stopped procedure was deleted", async () => {
+  const { r1, run, open, reaches } = await lab("github", { apply: "before-merge" });
+  const pull = await (await open(procedure())).review();
+  refuseMtu(r1);
+  const { plan } = await pull.apply();
+  await run("alice", ["plan", "continue", plan, "--back"]);
+  await reaches(plan, "aborted");
+  await pull.push(deleted(procedure()));
+  await pull.review();
+  expect([(await pull.apply()).exit, portOf(r1)]).toEqual([0, "- -"]);
+});
+
 test("the review of a procedure waits for a commit that was merged and is not applied", async () => {
   const { open } = await lab("github");
   const pull = await (await open(procedure())).review();
@@ -186,8 +245,18 @@ test("the review of a procedure waits for a commit that was merged and is not ap
   await eventually("the comment", async () => (await pull.comment()).includes("could not run yet") || undefined);
 });
 
+test("the preview warns of a run of the same procedure outside Git", async () => {
+  const { json, directory, open, reaches } = await lab("github");
+  const pull = await open(procedure());
+  const file = join(directory(await pull.push({})), "procedures/optic/procedure.yaml");
+  const { plan, digest } = await json("alice", "plan", "create", "--procedure", file);
+  await json("bob", "plan", "approve", plan, "--digest", digest);
+  await reaches(plan, "applied");
+  expect(await pull.plan()).toMatchObject({ procedureNotes: [expect.stringContaining(`outside Git as plan ${plan}`)] });
+});
+
 test("what could apply the file of a step, or has no clear order, is refused", async () => {
-  const { r1, run, directory, open, merged } = await lab("github");
+  const { r1, run, directory, open, merged, origin } = await lab("github");
   const { "net/procedures/optic/procedure.yaml": file } = procedure();
   const refused = async (files, message, description = undefined) => {
     const error = { exit: 1, code: "ci-procedure", message: expect.stringContaining(message) };
@@ -202,6 +271,7 @@ test("what could apply the file of a step, or has no clear order, is refused", a
   const both = await open({ ...procedure(), ...service(2000) });
   expect(await both.merge()).toMatchObject({ exit: 1, code: "ci-procedure" });
   expect(await merged({})).not.toHaveProperty("procedure");
+  expect(await origin()).toMatchObject({ unapplied: [{ commit: { pullRequest: { number: 6 } }, state: "refused" }] });
   const beside = await (await open({ "net/optic.yaml": file, "net/drain.yaml": DRAIN })).push({});
   for (const name of ["", "optic.yaml"]) {
     const { code, err } = await run("alice", ["service", "put", join(directory(beside), name)]);

@@ -37,6 +37,7 @@ async function plannedJob(session: Session, job: string): Promise<CiJobView> {
     view = await readJob(session, job, WAIT_SECONDS);
   }
   if (view.error === undefined) return view;
+  for (const note of view.procedureNotes ?? []) session.remark(note);
   warnIfUnreported(session, view);
   throw new CliError(view.error);
 }

@@ -41,7 +41,9 @@ export const ciJobView = z
     comment: z.string().optional().describe("The URL of the comment."),
     awaitedWindow: z.string().optional().describe("Of a running per-device plan: the window of its next devices."),
     procedure: z.string().optional().describe("The name of the procedure that the job plans in place of a put."),
-    procedureNotes: strings.optional().describe("The procedures that do not run again, or that the merge cancels."),
+    procedureNotes: strings
+      .optional()
+      .describe("The procedures that do not run again, that no job has run, or that the merge cancels."),
     awaitedStep: z.string().optional().describe("Of a running procedure: the step that waits for a person."),
     reported: z.string().optional().describe("The state that the forge shows, such as `planned` or `applied`."),
     reportedPlan: z.string().optional().describe("The plan that the forge shows: `plan`, or its newest replacement."),

@@ -3,7 +3,6 @@ import type { CiContent, CiProcedure } from "../../../contract/api/ci/requests.t
 import { PlanState } from "../../../contract/plan-state.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import { readProcedure } from "../../../services/procedures/read-procedure.ts";
-import type { PullRequest } from "../../forges/forge.ts";
 import { RequestError } from "../../request-error.ts";
 import type { CiContext } from "../ci-context.ts";
 import { type CiJob, pullKey } from "../ci-log.ts";
@@ -15,8 +14,6 @@ import {
   procedureJobs,
   procedureRefusal,
 } from "./procedure-jobs.ts";
-import type { Checkout } from "../../../contract/api/ci/commits.ts";
-import { shallowClone } from "../../commits/put-commit.ts";
 
 export interface ChosenProcedure {
   readonly files: CiProcedure;
@@ -26,27 +23,6 @@ export interface ChosenProcedure {
   readonly attempts: readonly Attempt[];
   /** The job that started it for the same pull request. This job only reports that plan. */
   readonly startedBy?: CiJob | undefined;
-}
-
-/** Error: `shallow-clone`. */
-export async function changedProcedures(
-  { forge, log }: CiContext,
-  job: CiJob,
-  { procedures = [] }: CiContent,
-  { pull, checkout }: { readonly pull: PullRequest | undefined; readonly checkout: Checkout },
-): Promise<readonly CiProcedure[]> {
-  if (procedures.length === 0) return [];
-  // Its oldest commit seems to add every file.
-  if (checkout.shallow === true) throw shallowClone("a procedure is new");
-  const commits = pull === undefined ? [] : await forge.commits(pull.number);
-  const own = new Set([checkout.id, ...commits.map(({ commit }) => commit)]);
-  // A rebase gives the commits new hashes.
-  const previewed = log.table.jobs
-    .filter((each) => job.kind === "apply" && each.commit.id === pull?.headCommit && pullKey(each) === pullKey(job))
-    .flatMap(({ procedureFiles = [] }) => procedureFiles);
-  const changed = procedures.filter(({ file, changedBy }) => own.has(changedBy) || previewed.includes(file.name));
-  for (const procedure of changed) refuseSharedName(procedure, procedures);
-  return changed;
 }
 
 /** A copy that keeps the name would take the place of its original. */
@@ -68,10 +44,12 @@ export async function chooseProcedure(
   context: CiContext,
   job: CiJob,
   changed: readonly CiProcedure[],
+  { procedures = [] }: CiContent,
 ): Promise<{ readonly chosen: ChosenProcedure | undefined; readonly notes: readonly string[] }> {
   const open: ChosenProcedure[] = [];
   const notes: string[] = [];
   for (const files of changed) {
+    refuseSharedName(files, procedures);
     const procedure = await withAttempts(context, files);
     const twin = startedTwin(procedure);
     if (twin === undefined) open.push(procedure);
@@ -83,7 +61,21 @@ export async function chooseProcedure(
       `only one procedure can run at a time, and these are new or changed: ${namesText(open.map(({ files }) => files.file.name))}`,
       "give each a pull request of its own",
     );
-  return { chosen: open[0], notes };
+  const [chosen] = open;
+  if (job.kind === "apply" && chosen?.startedBy === undefined) await refuseAbandoning(context, job);
+  return { chosen, notes };
+}
+
+/** A push that deletes or renames a started procedure must not turn its pull request green. */
+async function refuseAbandoning(context: CiContext, job: CiJob): Promise<void> {
+  for (const earlier of procedureJobs(context).filter((each) => pullKey(each) === pullKey(job))) {
+    const { view, hasRun } = await attemptOf(context, earlier);
+    if (view === undefined || !hasRun || view.state === PlanState.applied) continue;
+    throw procedureRefusal(
+      `this pull request no longer has procedure ${earlier.procedure?.name ?? ""}, but its plan ${view.plan.plan} is ${view.state}`,
+      `finish that plan or go back, then repeat this job: tenure plan show ${view.plan.plan}`,
+    );
+  }
 }
 
 async function withAttempts(context: CiContext, files: CiProcedure): Promise<ChosenProcedure> {
@@ -104,6 +96,7 @@ function startedTwin({ files, name, digest, attempts }: ChosenProcedure): Attemp
   const twin = attempts.filter(({ job, hasStarted }) => hasStarted && job.procedure?.digest === digest).at(-1);
   const other = attempts.find(({ hasRun }) => hasRun);
   if (twin !== undefined || other === undefined) return twin;
+  refusePlanning(name, other);
   throw procedureRefusal(
     `${files.file.name} or a file of its steps was changed, but procedure ${name} has already run as ${attemptText(other)}`,
     "to run it again, give it another name; otherwise restore or delete its files",
@@ -115,12 +108,16 @@ function skippedNote(job: CiJob, name: string, twin: Attempt): string {
   const isApplied = (twin.view?.state ?? twin.job.reported?.state) === PlanState.applied;
   const isOwnPreview = job.kind === "plan" && pullKey(twin.job) === pullKey(job);
   if (isApplied || isOwnPreview) return `Procedure ${name} does not run again. It ran as ${attemptText(twin)}.`;
-  if (twin.job.result === undefined)
-    throw procedureRefusal(`job ${twin.job.id} is still planning procedure ${name}`, "repeat this job after that one");
+  refusePlanning(name, twin);
   throw procedureRefusal(
     `procedure ${name} runs only once, and was submitted as ${attemptText(twin)}`,
     "continue or refresh that plan, or give the procedure another name",
   );
+}
+
+function refusePlanning(name: string, { job }: Attempt): void {
+  if (job.result === undefined)
+    throw procedureRefusal(`job ${job.id} is still planning procedure ${name}`, "repeat this job after that one");
 }
 
 /** A put of the directory would report success for it. */

@@ -37,7 +37,7 @@ export interface Attempt {
   readonly hasRun: boolean;
 }
 
-const RUN_STATES: readonly PlanState[] = [PlanState.applying, PlanState.partial, PlanState.applied];
+export const RUN_STATES: readonly PlanState[] = [PlanState.applying, PlanState.partial, PlanState.applied];
 
 export async function attemptOf({ store }: CiContext, job: CiJob): Promise<Attempt> {
   const chain = await planChain(store, job);

@@ -5,10 +5,11 @@ import type { PlanLink } from "../../../contract/workflows.ts";
 import { isUndecided } from "../../plans/plan-views.ts";
 import { draftProcedure, submitProcedure } from "../../procedures/start-procedure.ts";
 import type { CiContext } from "../ci-context.ts";
-import type { CiJob } from "../ci-log.ts";
+import { type CiJob, pullKey } from "../ci-log.ts";
 import type { ChosenProcedure } from "./choose-procedure.ts";
-import { endAttempts } from "./dropped-procedures.ts";
+import { cancelNotes, endAttempts } from "./dropped-procedures.ts";
 import { type DirectoryPut, requireOnlyProcedure } from "./only-procedure.ts";
+import { otherRunWarnings } from "./other-runs.ts";
 import { type Attempt, attemptText, procedureRefusal } from "./procedure-jobs.ts";
 
 type Options = CiContent["options"];
@@ -36,15 +37,20 @@ export async function startJobProcedure(
     return { procedure, submission, result, notes: [] };
   }
   for (const attempt of attempts) refuseReplacing(job, attempt);
+  const warnings = await otherRunWarnings(context.store, name);
   if (job.kind === "plan") {
     const draft = await draftProcedure(context, request, actor);
-    return { procedure: { name, digest, request: draft.request }, submission: draft.submission };
+    const notes = cancelNotes(attempts.filter((each) => pullKey(each.job) !== pullKey(job)));
+    const procedure = { name, digest, request: draft.request };
+    return { procedure, submission: draft.submission, procedureNotes: [...warnings, ...notes] };
   }
   const commit = { link: job.commit, authors: job.authors };
   const { submission } = await submitProcedure(context, request, actor, { commit, follows });
   const replaced = attempts.filter(({ view }) => view?.plan.plan !== follows?.plan);
-  await endAttempts(context, replaced, `commit ${shortCommit(job.commit.id)} has a procedure of the same name`);
-  return { procedure: { name, digest }, submission };
+  const reason = `commit ${shortCommit(job.commit.id)} has a procedure of the same name`;
+  const notes = await endAttempts(context, replaced, reason);
+  const files = [request.file, ...request.files].map((each) => each.name);
+  return { procedure: { name, digest, files }, submission, procedureNotes: [...warnings, ...notes] };
 }
 
 /** Only a merge in its own directory may cancel a merged procedure that waits. */
