@@ -7,6 +7,7 @@ import { changeWeek } from "../support/forge/change-week.ts";
 import { forgeContract } from "../support/forge/forge-contract.ts";
 import { type GiteaRepository, createRepository } from "../support/forge/gitea-repository.ts";
 import { type Gitea, missingGitea, startGitea } from "../support/forge/gitea-server.ts";
+import { procedureFlow } from "../support/forge/procedure-flow.ts";
 import { pullRequestFlow } from "../support/forge/pull-request-flow.ts";
 import { describePeer } from "../support/peer-suite.ts";
 
@@ -21,6 +22,7 @@ describePeer("Gitea", missingGitea, () => {
 
   forgeContract(() => lab);
   pullRequestFlow(() => gitea);
+  procedureFlow(() => gitea);
   const isLong = process.env["TENURE_TEST_LONG"] !== undefined;
   if (isLong) badWeek(() => gitea);
   changeWeek(() => gitea, isLong ? ["after-merge", "before-merge"] : ["after-merge"]);
