@@ -2,12 +2,13 @@
 import type { PreviewedStep } from "../../../contract/activities/procedure.ts";
 import { stepText } from "../../../plan/procedure/steps.ts";
 import type { Reason } from "../../../plan/review/reason.ts";
+import { supersededText } from "../../commits/superseded.ts";
 import { knownBlockers } from "../../plans/known-blockers.ts";
 import { planContents } from "../../plans/stored-plan.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { readPreview } from "../preview/preview-chain.ts";
 import { stepDifferences } from "./approve-step.ts";
-import { type ProcedureRun, presentSteps } from "./procedure-run.ts";
+import { type ProcedureRun, hasChangedNetwork, presentSteps } from "./procedure-run.ts";
 
 /** The first problem. `previews` are those that were just made. */
 export async function precheckProblem(
@@ -16,6 +17,9 @@ export async function precheckProblem(
   previews: readonly PreviewedStep[],
 ): Promise<Reason | undefined> {
   const { plan } = run.view.plan;
+  // A later commit does not stop a procedure half-way.
+  const superseded = hasChangedNetwork(run) ? undefined : supersededText(context.store, run.view);
+  if (superseded !== undefined) return { code: "superseded", message: superseded };
   const { device } = run.terms.rounds[run.progress.round] ?? {};
   for (const { index, forward } of previews) {
     const step = presentSteps(run)[index];
