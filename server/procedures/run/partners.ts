@@ -39,5 +39,6 @@ export async function partnerProblem(
   const failed = (await loadList(store, reads)).find((read) => read.kind === "failed");
   if (failed === undefined) return undefined;
   const [name = ""] = await namesOf(store, [failed.device]);
-  return visibleText(`${name} may carry no traffic, because it could not be read: ${failed.message}`);
+  const problem = `${name} may carry no traffic, because it could not be read: ${failed.message}`;
+  return visibleText(`${problem}. To work without it, write a procedure for one device`);
 }
