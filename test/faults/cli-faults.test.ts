@@ -73,8 +73,15 @@ async function trial(kind, fault) {
   };
 }
 
-describe.concurrent("a write to a CLI device", { timeout: 180_000 }, () => {
-  test.for(CELLS)("%s: %s is %s", async ([kind, step, fault], { expect }) => {
+/** The cells share one server, which cannot answer all of them at once within the devices' time limits. */
+const AT_ONCE = 18;
+const GROUPS = Array.from({ length: Math.ceil(CELLS.length / AT_ONCE) }, (_, group) => ({
+  number: group + 1,
+  cells: CELLS.slice(group * AT_ONCE, (group + 1) * AT_ONCE),
+}));
+
+describe.for(GROUPS)("a write to a CLI device, group $number", { timeout: 180_000 }, ({ cells }) => {
+  test.concurrent.for(cells)("%s: %s is %s", async ([kind, step, fault], { expect }) => {
     let strikes = 0;
     const { shell, outcome, held, story } = await trial(kind, (line, run) =>
       new RegExp(`^${step}`, "u").test(line) && (strikes += 1) === 1 ? FAULTS[fault](run) : run(),
@@ -88,7 +95,9 @@ describe.concurrent("a write to a CLI device", { timeout: 180_000 }, () => {
     const isSaved = shell.device.startup.includes("server b");
     if (!(outcome.warnings ?? []).join().includes("not saved")) expect(isSaved, story).toBe(held === "planned");
   });
+});
 
+describe.concurrent("a write to a CLI device", { timeout: 180_000 }, () => {
   test("an unknown question ends the write, and does not keep its undo from the other lines", async ({ expect }) => {
     const { shell, outcome, story } = await trial("ios", (line, run) => {
       if (line === "ntp server b") run();

@@ -72,6 +72,22 @@ function endOf(cluster: Cluster, plan: string) {
   });
 }
 
+/** Either server may lead after the loss, and it can name only the lost records that its graph holds. */
+async function standbyCaughtUp(cluster: Cluster) {
+  const { standby } = await cluster.roles();
+  const start = performance.now();
+  let previous;
+  await cluster.eventually("the standby's graph", async () => {
+    const asked = performance.now();
+    const metrics = await (await fetch(`${standby.monitor}/metrics`)).text();
+    const lagMs = 1000 * Number(/^tenure_standby_lag_seconds (\S+)/mu.exec(metrics)[1]);
+    // The gauge is set at intervals. A new value was set after the previous request.
+    const isCaughtUp = previous !== undefined && lagMs !== previous.lagMs && previous.asked - lagMs > start;
+    previous = { asked, lagMs };
+    return isCaughtUp || undefined;
+  });
+}
+
 async function loseData(cluster: Cluster, { devices, service }, run) {
   const replica = await startReplica(cluster.postgres);
   const holds = [run.lag, run.promote].filter((phase) => phase in HOLDS);
@@ -89,7 +105,11 @@ async function loseData(cluster: Cluster, { devices, service }, run) {
   await reach("waiting");
   await cluster.api.post(`/plans/${plan}/approve`, { digest });
   for (const phase of holds) await reach(phase);
-  if (run.promote === "ended") await endOf(cluster, plan).then(() => reach("ended"));
+  if (run.promote === "ended") {
+    await endOf(cluster, plan);
+    await standbyCaughtUp(cluster);
+    await reach("ended");
+  }
   return plan;
 }
 
