@@ -138,6 +138,7 @@ test("an agent sees the changes of a procedure, and no device as unread", async 
 
 test("the alert lasts a year, ends with another plan's undrain, and ignores a later drain", async () => {
   const [device, stopped] = await stoppedOn("old");
+  await events(stopped, 1);
   device.setFaults([]);
   await site.moveTo("2031-01-01T00:00Z");
   expect(await unreverted("old")).toMatchObject([{ procedure: stopped.plan, step: "step 1 (drain)" }]);
