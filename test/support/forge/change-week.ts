@@ -190,6 +190,8 @@ export function changeWeek(gitea: () => Gitea, modes: readonly string[]): void {
     await expect
       .poll(() => json("bob", "status"))
       .toMatchObject({ origins: [{ state: "up-to-date", unapplied: [] }], failedPlans: [] });
-    if (mode === "after-merge") expectOutputsInManual(PAGE, outputs);
+    // The page opens with the list of the applied plans.
+    const inPageOrder = [...outputs.slice(-1), ...outputs.slice(0, -1)];
+    if (mode === "after-merge") expectOutputsInManual(PAGE, inPageOrder);
   });
 }
