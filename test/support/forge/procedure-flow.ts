@@ -27,7 +27,8 @@ export function procedureFlow(gitea: () => Gitea): void {
       const head = await repository.push({ by: "alice", branch: name, files: { [`${name}.md`]: "Notes\n" } });
       return { head, number: await repository.openPullRequest("alice", name) };
     }
-    const [optic, card] = [await open("optic", 9000), await open("card", 8000)];
+    const optic = await open("optic", 9000);
+    const card = await open("card", 8000);
 
     const preview = await job("plan", await repository.checkout(optic.head), "--pull-request", String(optic.number));
     expect(preview).toMatchObject({ exit: 0, procedure: "optic", review: { state: "pending" } });
