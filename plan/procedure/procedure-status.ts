@@ -40,15 +40,18 @@ export interface ProcedureStatus {
   readonly confirmation?: string | undefined;
   /** The result of the latest state check, as lines. */
   readonly report: readonly string[];
+  /** The same for the last three finished rounds. */
+  readonly finishedReport?: readonly string[] | undefined;
 }
 
 export function statusLines(status: ProcedureStatus): readonly string[] {
-  const { finished, notStarted, steps, report } = status;
+  const { finished, notStarted, steps, report, finishedReport = [] } = status;
   const width = Math.max(...steps.map(({ label }) => label.length));
   const stepLine = ({ number, label, state, plan = "" }: StepStatus): string =>
     `  ${String(number).padStart(2)}  ${label.padEnd(width)}  ${state.padEnd(8)}  ${plan}`.trimEnd();
   return [
     ...(finished.length === 0 ? [] : [`Finished earlier: ${deviceRanges(finished)}`]),
+    ...finishedReport.map((line) => `  ${line}`),
     `${roundText(status)}:`,
     ...steps.map(stepLine),
     ...report,

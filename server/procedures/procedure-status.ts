@@ -37,6 +37,7 @@ export async function runStatus(store: GraphStore, run: ProcedureRun): Promise<P
     activity: isRunning(run) ? activityText(run) : undefined,
     confirmation: awaitedConfirmation(run),
     report: progress.report ?? [],
+    finishedReport: progress.finishedReports?.flat(),
   };
 }
 

@@ -145,6 +145,24 @@ test("a device is not drained while its partner is down, also in a refresh that 
   expect([rest.reason, writesTo(second)]).toEqual([expect.stringContaining("e1 may carry no traffic"), []]);
 });
 
+test("a device that has a session is not drained while its partner answers but has lost all of its own", async () => {
+  // The peer of j3 does not exist.
+  const [working] = await routers("j1", "j2", "j3");
+  const steps = [{ name: "drain", set: { path: `${PORT}/config/description`, value: "drained" } }, UNDRAIN, CHECK];
+  const ended = await site.apply(await lab.create({ each: ["j3", "j1"], steps }));
+  expect([ended.procedure.finished, writesTo(working)]).toEqual([["j3"], []]);
+  expect(ended.reason).toContain("j3 may carry no traffic, because all its routing sessions are down");
+});
+
+test("the result has the last state check of each device", async () => {
+  await routers("k1", "k2");
+  const steps = [{ set: { path: `${PORT}/config/description`, value: "new" } }, CHECK];
+  const ended = await site.apply(await lab.create({ each: ["k1", "k2"], steps }));
+  expect(await lab.ok(`plan show ${ended.plan}`)).toMatch(
+    /Finished earlier: k1\n {2}State of k1: no difference.*\n {4}not compared: .*State of k2: no difference/su,
+  );
+});
+
 test("the way back does not drain a device again while its partner is down", async () => {
   const [first, second] = await site.imported(["f1", "f2"]);
   const plan = await lab.untilPause({

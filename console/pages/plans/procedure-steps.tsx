@@ -52,7 +52,8 @@ export function ProcedureSteps({ plan, status }: StepsProps): ReactNode {
   );
 }
 
-function RoundFacts({ status: { finished, notStarted, report } }: Pick<StepsProps, "status">): ReactNode {
+function RoundFacts({ status }: Pick<StepsProps, "status">): ReactNode {
+  const { finished, notStarted, report, finishedReport = [] } = status;
   const links = (names: readonly string[]): ReactNode =>
     names.length === 0 ? undefined : <Links to="devices" names={names} />;
   return (
@@ -60,6 +61,7 @@ function RoundFacts({ status: { finished, notStarted, report } }: Pick<StepsProp
       facts={{
         "State check": report.length === 0 ? undefined : <Lines lines={report} />,
         Finished: links(finished),
+        "Their state checks": finishedReport.length === 0 ? undefined : <Lines lines={finishedReport} />,
         "Not started": links(notStarted),
       }}
     />

@@ -3,10 +3,11 @@ import { type ProcedureStatus, inEffectText, roundText } from "../../../plan/pro
 import { deviceRanges } from "../../../plan/review/device-ranges.ts";
 
 export function procedureLines(status: ProcedureStatus): readonly string[] {
-  const { activity, device, finished, notStarted, steps, report, inEffect } = status;
+  const { activity, device, finished, notStarted, steps, report, finishedReport = [], inEffect } = status;
   return [
     ...(activity === undefined ? [] : [`Now: ${activity}`]),
     ...(finished.length === 0 ? [] : [`Finished earlier: ${deviceRanges(finished)}`]),
+    ...finishedReport.map((line) => line.trim()),
     ...(device === undefined ? [] : [`${roundText(status)}:`]),
     ...steps.map(
       ({ number, label, state, plan }) =>

@@ -15,6 +15,9 @@ import { type Progress, nextTask, progressLock, saveProgress, stepPlanId, withTa
 import { closedFor, isUndoTask, undoDeadline } from "./step-window.ts";
 import { endState, failed, stopped } from "./stop.ts";
 
+/** With that of the present round, they cover a group of four redundant devices. Every saved position repeats them. */
+const KEPT_REPORTS = 3;
+
 export function advanceProcedure(context: ServerContext, request: AdvanceRequest): Promise<ProcedureAction> {
   const { store } = context;
   return progressLock.run(async () => {
@@ -85,7 +88,8 @@ async function afterRound(store: GraphStore, { view, terms, progress }: Procedur
   const baseline = (await requestOf(store, view.plan)).rounds[round]?.baseline;
   const tasks = roundTasks(stepsOf(terms, round), baseline !== undefined);
   const forgotten = { drained: undefined, earlierDrained: undefined, report: undefined };
-  return withTasks({ ...progress, ...forgotten, round, baseline }, tasks);
+  const finishedReports = [...(progress.finishedReports ?? []), progress.report ?? []].slice(-KEPT_REPORTS);
+  return withTasks({ ...progress, ...forgotten, round, baseline, finishedReports }, tasks);
 }
 
 async function endPlan(store: GraphStore, run: ProcedureRun): Promise<ProcedureAction> {

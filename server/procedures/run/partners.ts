@@ -1,10 +1,12 @@
-/** With `each`, a device is drained only while the devices that take its traffic answer. */
+/** With `each`, a device is drained only while the devices that take its traffic answer and have a routing session. */
 import type { List } from "../../../contract/list.ts";
 import type { StateOutcome } from "../../../contract/workflows/state.ts";
 import { loadList } from "../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { visibleText } from "../../../model/visible-text.ts";
+import { isIsolated } from "../../../plan/procedure/isolated-partner.ts";
 import type { CacheContext } from "../../caches.ts";
+import { tablesRead } from "../../state/stored-tables.ts";
 import { requestOf } from "../stored-procedure.ts";
 import type { ProcedureRun } from "./procedure-run.ts";
 import { reservedReasons } from "./reservations.ts";
@@ -27,6 +29,18 @@ export async function presentPartners(store: GraphStore, run: ProcedureRun): Pro
   return records.flatMap((record) => (record === undefined || record.state === "removed" ? [] : record.id));
 }
 
+/** The ids of the partners, and that of the round's device, with whose state theirs is compared. */
+export async function partnersToRead(store: GraphStore, run: ProcedureRun): Promise<readonly string[]> {
+  const partners = await presentPartners(store, run);
+  const own = await roundDevice(store, run);
+  return own === undefined ? partners : [...partners, own];
+}
+
+async function roundDevice(store: GraphStore, { terms, progress }: ProcedureRun): Promise<string | undefined> {
+  const name = terms.rounds[progress.round]?.device;
+  return name === undefined ? undefined : (await store.device(name))?.id;
+}
+
 /** A partner may also be drained by another procedure, which started while this one was stopped or held. */
 export async function partnerProblem(
   context: CacheContext,
@@ -36,9 +50,20 @@ export async function partnerProblem(
   const { store } = context;
   const [reserved] = await reservedReasons(context, run.view.plan.plan, await presentPartners(store, run));
   if (reserved !== undefined) return reserved.message;
-  const failed = (await loadList(store, reads)).find((read) => read.kind === "failed");
-  if (failed === undefined) return undefined;
-  const [name = ""] = await namesOf(store, [failed.device]);
-  const problem = `${name} may carry no traffic, because it could not be read: ${failed.message}`;
+  const own = await roundDevice(store, run);
+  const outcomes = await loadList(store, reads);
+  const ownRead = outcomes.find(({ device }) => device === own);
+  const { tables } = await tablesRead(store, ownRead);
+  for (const read of outcomes.filter((each) => each !== ownRead)) {
+    if (read.kind === "failed") return noTraffic(store, read.device, `it could not be read: ${read.message}`);
+    const partner = await tablesRead(store, read);
+    if (isIsolated(partner.tables, tables)) return noTraffic(store, read.device, "all its routing sessions are down");
+  }
+  return undefined;
+}
+
+async function noTraffic(store: GraphStore, partner: string, cause: string): Promise<string> {
+  const [name = ""] = await namesOf(store, [partner]);
+  const problem = `${name} may carry no traffic, because ${cause}`;
   return visibleText(`${problem}. To work without it, write a procedure for one device`);
 }

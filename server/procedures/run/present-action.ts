@@ -10,7 +10,7 @@ import { runStatus } from "../procedure-status.ts";
 import { type Submitted, backJob, forwardJob, previewJobs } from "../step-jobs.ts";
 import { requestOf } from "../stored-procedure.ts";
 import { drainedDevicesToCheck } from "./drained-devices.ts";
-import { presentPartners } from "./partners.ts";
+import { partnersToRead } from "./partners.ts";
 import { type ProcedureRun, effectsOf, presentSteps, stepOfTask, taskText } from "./procedure-run.ts";
 import { checkedDevices } from "./state-check.ts";
 import { isUndoTask } from "./step-window.ts";
@@ -30,7 +30,7 @@ async function workOf(store: GraphStore, run: ProcedureRun, task: Task): Promise
   const { round, attempt } = run.progress;
   if (task.kind === "precheck") return { kind: "preview", jobs: previewJobs(await submittedOf(store, run), round) };
   if (task.kind === "partners")
-    return { kind: "read", delayMs: 0, devices: await storeList(store, await presentPartners(store, run)) };
+    return { kind: "read", delayMs: 0, devices: await storeList(store, await partnersToRead(store, run)) };
   if (task.kind === "baseline")
     return { kind: "read", delayMs: 0, devices: await storeList(store, checkedDevices(presentSteps(run))) };
   const step = stepOfTask(run, task);

@@ -33,6 +33,8 @@ export interface Progress {
   readonly earlierDrained?: readonly DrainedRead[] | undefined;
   /** The result of the latest check of this round. */
   readonly report?: readonly string[] | undefined;
+  /** That of each of the latest finished rounds, oldest first. */
+  readonly finishedReports?: readonly (readonly string[])[] | undefined;
   /** Until this time, in epoch milliseconds, no window or expiry stops a revert. */
   readonly undoUntil: number;
   /** Why it has stopped, or goes back. */
