@@ -68,7 +68,7 @@ function procedureTerms({ rounds, onFailure, revertSeconds }: ProcedureTerms): r
     ...(devices.length === 0 ? [] : [`One device at a time, in this order: ${devices.join(", ")}.`]),
     "Not atomic: each change is confirmed on its own.",
     `If a step fails, the procedure ${failure}.`,
-    `Reverts may still run for ${durationText(revertSeconds)} after the window has closed.`,
+    `If it has a window, reverts may still run for ${durationText(revertSeconds)} after that has closed.`,
   ];
 }
 
@@ -185,17 +185,25 @@ function partBlocks(parts: readonly Part[]): readonly ReviewBlock[] {
 
 /** A warning that several steps have is stated once. */
 function sharedWarnings(parts: readonly Part[]): readonly FoldedWarning[] {
-  const all = parts.flatMap(({ name, warnings, review }) =>
-    [...warnings.map((text): FoldedWarning => ({ text, details: [] })), ...(review?.foldedWarnings ?? [])].map(
-      (warning) => ({ name, warning }),
-    ),
-  );
-  return groupBy(all, ({ warning }) => JSON.stringify(warning)).map((same) => {
-    const [{ name, warning }] = same;
-    if (warning.isDeviceLimit) return warning;
-    const others = same.length === 1 ? "" : ` and ${counted(same.length - 1, "other change")}`;
-    return { ...warning, text: `${name}${others}: ${warning.text}` };
+  const all = parts.flatMap((part) => {
+    const own = part.warnings.map((text): FoldedWarning => ({ text, details: [] }));
+    return [...own, ...(part.review?.foldedWarnings ?? [])].map((warning) => ({ part, warning }));
   });
+  return groupBy(all, ({ warning }) => JSON.stringify(warning)).map(([{ part, warning }, ...same]) => {
+    if (warning.isDeviceLimit) return warning;
+    const others = othersText(same.map((each) => each.part));
+    return { ...warning, text: `${part.name}${others}: ${warning.text}` };
+  });
+}
+
+/** Such as `, 1 other step and 2 ways back`. A way back is counted apart, because it runs only after a failure. */
+function othersText(parts: readonly Part[]): string {
+  const backs = parts.filter(({ isBack }) => isBack).length;
+  const steps = counted(parts.length - backs, "other step");
+  const ways = `${counted(backs, "way")} back`;
+  if (parts.length === 0) return "";
+  if (backs === 0) return ` and ${steps}`;
+  return backs === parts.length ? ` and ${ways}` : `, ${steps} and ${ways}`;
 }
 
 /** A step that can lock Tenure out has one limit more than the others. Their shorter line would repeat the rest. */
