@@ -27,6 +27,11 @@ export async function supersede(
     await store.superseded.record(() => ({ plan: plan.plan, reason, by, after: latest.time }));
 }
 
+/** For a plan that may not be stored yet. `since` is when its planning began. */
+export async function supersedeUnstored(store: GraphStore, plan: string, reason: string, since: Date): Promise<void> {
+  await store.superseded.record(() => ({ plan, reason, after: since.toISOString() }));
+}
+
 export interface Submitter {
   readonly actor: string;
   readonly agent?: string | undefined;

@@ -2,7 +2,7 @@
 import type { CiApplyRequest, CiContent } from "../../../contract/api/ci/requests.ts";
 import { shortCommit } from "../../../contract/commit.ts";
 import { PlanState } from "../../../contract/plan-state.ts";
-import { supersede, supersededText } from "../../commits/superseded.ts";
+import { supersede, supersedeUnstored, supersededText } from "../../commits/superseded.ts";
 import { planOfSubmission } from "../../new-id.ts";
 import { decide } from "../../plans/decisions/decide.ts";
 import { isUndecided } from "../../plans/plan-views.ts";
@@ -83,7 +83,7 @@ async function endPlanning({ store }: CiContext, job: CiJob, reason: string): Pr
   const plan = planOfSubmission(job.submission ?? "") ?? "";
   const stored = await store.plan(plan);
   if (stored !== undefined && !isUndecided(stored)) return undefined;
-  await store.superseded.record(() => ({ plan, reason, after: new Date(job.created).toISOString() }));
+  await supersedeUnstored(store, plan, reason, new Date(job.created));
   return plan;
 }
 

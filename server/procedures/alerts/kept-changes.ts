@@ -4,7 +4,8 @@ import { changedAt } from "../../../graph/plans/plan-view.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import { isFoundAfter } from "../../../graph/reads/condition-reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { formatInstancePath, isWithin } from "../../../model/path.ts";
+import { formatInstancePath } from "../../../model/path.ts";
+import { type UndoneShare, undoneShare } from "../../../plan/procedure/undone-share.ts";
 import type { CacheKind } from "../../caches.ts";
 import { unsentRevisions } from "../../changes/own-changes.ts";
 import { compareStoredRead } from "../../devices/comparable-goal.ts";
@@ -14,7 +15,7 @@ import { isBehind } from "../../plans/unfinished-plans.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { devicesWithChange, writtenPaths } from "../run/step-changes.ts";
 
-type Share = "none" | "some" | "all" | "unknown";
+type Share = UndoneShare | "unknown";
 
 const UNDONE: CacheKind<{ readonly share: Share }> = { name: "undone-out-of-band", bytes: () => 200 };
 
@@ -34,11 +35,9 @@ export async function isUndoneOutOfBand(context: ServerContext, view: PlanView, 
   return (await undoneOutOfBand(context, view, id)) === "all";
 }
 
-/** At how many of the paths that the plan wrote the last read of the device differs from desired state. */
+/** How much of the plan's change the last read of a device lacks. The plan must have written to that device. */
 export async function undoneOutOfBand(context: ServerContext, view: PlanView, id: string): Promise<Share> {
   const { store, caches } = context;
-  const written = (await writtenPaths(store, view)).get(id);
-  if (written === undefined) return "none";
   const subject = { kind: "device", id } as const;
   const sync = await store.condition(subject, IN_SYNC);
   if (sync === undefined || !isFoundAfter(sync, changedAt(view))) return "unknown";
@@ -48,15 +47,10 @@ export async function undoneOutOfBand(context: ServerContext, view: PlanView, id
   const key = [view.plan.plan, id, observation, await store.newestRevision(subject)].join();
   const { share } = await caches.load(UNDONE, key, async () => {
     const compared = await unlessPruned(compareStoredRead(context, observation, await store.currentRevision()));
-    if (compared === undefined) return { share: "unknown" as const };
+    const written = (await writtenPaths(store, view)).get(id);
+    if (compared === undefined || written === undefined) return { share: "unknown" as const };
     const differing = new Set(compared.operations.map(({ path }) => formatInstancePath(path)));
-    return { share: shareOf(written, differing) };
+    return { share: undoneShare(written, differing) };
   });
   return share;
-}
-
-function shareOf(written: ReadonlySet<string>, differing: ReadonlySet<string>): Share {
-  const undone = [...written].filter((path) => isWithin(path, differing));
-  if (undone.length === written.size) return "all";
-  return undone.length > 0 || [...differing].some((path) => isWithin(path, written)) ? "some" : "none";
 }

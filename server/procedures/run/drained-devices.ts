@@ -13,8 +13,8 @@ import type { ServerContext } from "../../server-context.ts";
 import { undoneOutOfBand } from "../alerts/kept-changes.ts";
 import { reviewedDigest, storedHeader } from "../stored-procedure.ts";
 import { type ProcedureRun, runOfStep } from "./procedure-run.ts";
-import { devicesThatLost, namesOf, writtenPaths } from "./step-changes.ts";
-import { lostTemporary } from "./step-guard.ts";
+import { namesOf, writtenPaths } from "./step-changes.ts";
+import { lostTemporary, refuseUndoneByPlan } from "./step-guard.ts";
 import { reliedOn } from "./temporary-steps.ts";
 import { storedSection } from "../../plans/plan-document.ts";
 
@@ -45,15 +45,13 @@ export async function refuseUndrained(context: ServerContext, plan: string, chec
   if (link === undefined || run === undefined) throw new RefusedError(`no procedure waits for plan ${plan}`, []);
   const drains = await reliedOn(store, run, link);
   // A device is in sync again once its undrain is imported.
-  for (const view of drains) {
-    const [name] = await namesOf(store, await devicesThatLost(store, run, view));
-    if (name !== undefined) throw lostTemporary(name, view);
-  }
+  for (const view of drains) await refuseUndoneByPlan(store, run, view);
   for (const check of await loadList(store, checks)) {
     if (check.kind === "in-sync") continue;
     const [name = ""] = await namesOf(store, [check.device]);
     if (check.kind === "failed") throw unknownDrain(name, check.message);
     for (const view of drains) {
+      if (!(await writtenPaths(store, view)).has(check.device)) continue;
       const undone = await undoneOutOfBand(context, view, check.device);
       if (undone === "unknown") throw unknownDrain(name, "its configuration is not comparable with desired state");
       if (undone !== "none") throw lostTemporary(name, view);

@@ -2,8 +2,8 @@
 import type { StorePlanRequest } from "../../../contract/activities/plan.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { GraphStore } from "../../../graph/store.ts";
-import { isWithin, pathsAndAncestors } from "../../../model/path.ts";
 import type { StepLink } from "../../../plan/procedure/steps.ts";
+import { undoneShare } from "../../../plan/procedure/undone-share.ts";
 import { namesText } from "../../../plan/text/value-text.ts";
 import type { PlannedChange } from "../../plans/pending-change.ts";
 import { storedSection } from "../../plans/plan-document.ts";
@@ -21,7 +21,10 @@ export async function refuseUnsafeStep(store: GraphStore, { request }: PlannedCh
     throw new RefusedError(`procedure ${link.procedure} does not wait for plan ${request.plan}`, []);
   if (request.sections.every(({ operations }) => operations === 0))
     await refuseMissingChange(store, run, request, link);
-  for (const view of await reliedOn(store, run, link)) await refuseWithoutTemporary(store, run, view, request);
+  for (const view of await reliedOn(store, run, link)) {
+    await refuseUndoneByPlan(store, run, view);
+    await refuseDriftAt(store, view, request);
+  }
 }
 
 /** An empty plan would count as applied without an approval. */
@@ -51,28 +54,22 @@ async function hasChange(store: GraphStore, header: string): Promise<boolean> {
 }
 
 /** A change that was reviewed on a drained device must not reach one that carries traffic again. Nor must its way back. */
-async function refuseWithoutTemporary(
-  store: GraphStore,
-  run: ProcedureRun,
-  view: PlanView,
-  { sections }: StorePlanRequest,
-): Promise<void> {
-  const lost = new Set(await devicesThatLost(store, run, view));
-  for (const [device, paths] of await writtenPaths(store, view)) {
+export async function refuseUndoneByPlan(store: GraphStore, run: ProcedureRun, temporary: PlanView): Promise<void> {
+  const [name] = await namesOf(store, await devicesThatLost(store, run, temporary));
+  if (name !== undefined) throw lostTemporary(name, temporary);
+}
+
+async function refuseDriftAt(store: GraphStore, temporary: PlanView, { sections }: StorePlanRequest): Promise<void> {
+  for (const [device, paths] of await writtenPaths(store, temporary)) {
     const section = sections.find((each) => each.device === device)?.section;
-    if (!lost.has(device) && (section === undefined || !(await hasDriftAt(store, section, paths)))) continue;
-    const [name = device] = await namesOf(store, [device]);
-    throw lostTemporary(name, view);
+    if (section === undefined) continue;
+    const { name, findings } = await storedSection(store, section);
+    const drifted = new Set(findings.flatMap((each) => (each.kind === "drift" ? each.path : [])));
+    if (undoneShare(paths, drifted) !== "none") throw lostTemporary(name, temporary);
   }
 }
 
 export function lostTemporary(device: string, { plan }: PlanView): RefusedError {
   const problem = `${device} no longer has the change of plan ${plan.plan}, on which this step relies`;
   return new RefusedError(`${problem}. Make that change again, then continue`, []);
-}
-
-async function hasDriftAt(store: GraphStore, section: string, paths: ReadonlySet<string>): Promise<boolean> {
-  const above = pathsAndAncestors([...paths]);
-  const { findings } = await storedSection(store, section);
-  return findings.some((each) => each.kind === "drift" && (isWithin(each.path, paths) || above.has(each.path)));
 }
