@@ -19,12 +19,13 @@ import type { DesiredDevice, RevisionBody } from "../../../services/desired-stat
 import { retypeItem } from "../../../services/ownership/retype.ts";
 import { readKnowledge } from "../../../graph/documents/device-knowledge.ts";
 import { comparableGoal } from "../comparable-goal.ts";
+import { skippedPaths } from "../skipped-reads.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { learnedFromImport, takenSecrets } from "../behaviour/learned-behaviour.ts";
 
 export interface TakenConfiguration {
   readonly tree: DataTree;
-  /** Whether a desired node is dropped because the profile excludes it, which says nothing about the device. */
+  /** Whether a desired node is dropped because the profile or `skipReads` excludes it, which says nothing about the device. */
   readonly isExcluded?: (path: string) => boolean;
 }
 
@@ -78,9 +79,9 @@ export async function configurationToImport(
       items.some(({ path }) => isDropped(index.covering(path)) || all.covering(path)?.reason === "deactivated"),
     options: { defaultsMode: basicMode, device: { ...known, memory }, policy: context.validationPolicy },
   });
-  const volatile = new Set<string>();
-  withoutVolatile(stored.value, known.quirks, (path) => volatile.add(formatInstancePath(path)));
-  return { tree, isExcluded: (path) => isDropped(index.covering(path)) || isWithin(path, volatile) };
+  const excluded = new Set(skippedPaths(await context.device(device), profile, stored.value));
+  withoutVolatile(stored.value, known.quirks, (path) => excluded.add(formatInstancePath(path)));
+  return { tree, isExcluded: (path) => isDropped(index.covering(path)) || isWithin(path, excluded) };
 }
 
 /**
