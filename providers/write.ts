@@ -138,6 +138,8 @@ export interface DeviceWriter {
   /** Set if `commit` may need several requests. The plan shows it. */
   readonly sequence?: WriteSequence | undefined;
   readonly confirmedCommit?: ConfirmedCommit;
+  /** The device did not say whether it has a rollback timer, so `check` refuses every change. */
+  readonly isTimerUnknown?: boolean;
   readonly saving: Saving;
   /** Absent: the device has no readable startup datastore. */
   readonly readStartup?: (schema: Schema) => Promise<ConfigRead>;

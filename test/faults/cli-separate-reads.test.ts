@@ -72,6 +72,23 @@ test("an import that predates the reads leads to no delete", async () => {
   expect((await cli.tenure("drift old")).text).toContain("vlan 10");
 });
 
+test("an import does not report lines as deleted that are only no longer read", async () => {
+  const shell = await added("skipped", OPTIONS, `${CONFIG}ntp server 192.0.2.9\n`);
+  await cli.ok("device set skipped --provider-option skipReads=vlans,snmp-users");
+  shell.fault = (_, run) => run().replace(/ntp server 192\.0\.2\.9\r?\n/u, "");
+  const text = await cli.ok("import skipped");
+  expect(text).toMatch(/192\.0\.2\.9.*disappeared/u);
+  expect(text).not.toMatch(/vlan|vtp|nms/u);
+});
+
+test("the commit class is shown as unknown while its probe is refused", async () => {
+  const shell = await added("unprobed");
+  shell.fault = (line, run) => (line === "show archive" ? "Command authorization failed.\n" : run());
+  expect(await cli.ok("device set unprobed")).toMatch(/commit +unknown, so every write is refused/u);
+  shell.fault = undefined;
+  expect(await cli.ok("device set unprobed")).toMatch(/commit +two-phase/u);
+});
+
 test("a device without an archive is told how to get one", async () => {
   await added("plain", OPTIONS, "hostname plain");
   expect(await cli.ok("device set plain")).toContain('"path flash:archive"');

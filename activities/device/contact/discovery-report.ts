@@ -7,7 +7,7 @@ import type { DeviceProfile } from "../../../plan/device/device-profile.ts";
 import { isSavingEnabled } from "../../../plan/device/profile/write-rules.ts";
 import { guessesSecrets } from "../../../plan/device/secrets/guessed-secrets.ts";
 import { guessedSecretsText } from "../../../plan/text/guessed-secrets-text.ts";
-import { writeTraits } from "../../../providers/write.ts";
+import { writeTraits, writerOf } from "../../../providers/write.ts";
 import type { IdentifiedDevice } from "./identify-device.ts";
 import type { ModuleSet } from "./module-sets.ts";
 
@@ -36,6 +36,7 @@ export function discoveryReport(identified: IdentifiedDevice, set: ModuleSet | u
     moduleWarnings: diagnostics
       .filter(({ code }) => code !== "module-set-aside" && code !== "not-a-module")
       .map(({ places, message }) => [...places.slice(0, 1).map(formatPlace), message].join(": ")),
+    ...(writerOf(connection, profile)?.isTimerUnknown === true && { isTimerUnknown: true }),
     saveMethod,
     saved: saveMethod === "by-commit" || (saveMethod !== "none" && isSavingEnabled(device.save, profile)),
     advice: [...(profile.advice ?? []), ...secretsAdvice(profile)]

@@ -157,8 +157,11 @@ function writeFacts({ provider, commitClass, discovery }: ContactView): readonly
   const hint = provider === "netconf" && (commitClass === "direct" || commitClass === "read-only") ? ` (${needs})` : "";
   const { saved, saveMethod } = discovery;
   const saving = saved || saveMethod === "none" ? SAVE_METHODS[saveMethod] : "not saved; turn it on with --save";
+  const commit = discovery.isTimerUnknown
+    ? "unknown, so every write is refused: the device did not say whether it has a rollback timer"
+    : `${commitClass}: ${COMMIT_CLASSES[commitClass]}${hint}`;
   return [
-    ["commit", `${commitClass}: ${COMMIT_CLASSES[commitClass]}${hint}`],
+    ["commit", commit],
     ["saving", commitClass === "read-only" ? undefined : saving],
   ];
 }

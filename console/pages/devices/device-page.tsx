@@ -57,7 +57,7 @@ function Device({ device }: { readonly device: DeviceDetail }): ReactNode {
                 Address: device.address,
                 Protocol: device.provider,
                 Profile: device.profile.name,
-                "Commit class": device.commitClass,
+                "Commit class": device.discovery?.isTimerUnknown ? "unknown" : device.commitClass,
                 Labels: labelsText(device) || undefined,
                 Services: <Links to="services" names={device.services} />,
                 "Open plans": <Links to="plans" names={device.openPlans} />,

@@ -156,6 +156,10 @@ export const discovery = z
     protocolWarnings: strings.exactOptional(),
     /** Mistakes in module texts that the compiler worked around. */
     moduleWarnings: strings,
+    isTimerUnknown: z
+      .boolean()
+      .exactOptional()
+      .describe("The device did not say whether it has a rollback timer. Every write is refused."),
     saveMethod: z.enum(SAVE_METHODS),
     saved: z.boolean().describe("Whether a change survives a reboot."),
     /** What to enable on the device. */

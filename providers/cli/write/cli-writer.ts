@@ -49,6 +49,7 @@ export function cliWriter(shell: Shell, profile: DeviceProfile, mechanism: Mecha
     commit: (change, timer) => commit(session, change, timer),
     sequence: isAtomic ? undefined : "ordered",
     ...(confirmedCommit && { confirmedCommit }),
+    isTimerUnknown: mechanism.warning !== undefined,
     saving: savingOf(session),
   };
 }

@@ -17,7 +17,7 @@ export interface Mechanism {
   readonly abandon: () => Promise<unknown>;
   /** Prints, in configuration mode, the configuration with the lines sent so far. */
   readonly show: string | undefined;
-  /** Why every write will be refused. */
+  /** The probe for a rollback timer has failed, so every write will be refused. */
   readonly warning?: string | undefined;
   readonly confirmedCommit?: ConfirmedCommit;
 }
