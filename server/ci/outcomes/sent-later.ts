@@ -8,7 +8,6 @@
  *     p-2 applied   r1 mtu 9000, r2 mtu 4000                       ->   not sent
  */
 import { PlanState } from "../../../contract/plan-state.ts";
-import { isWritten } from "../../../graph/plans/plan-index.ts";
 import { isAfter, openedAt } from "../../../graph/plans/plan-view.ts";
 import type { PlanView } from "../../../graph/reads.ts";
 import type { NodeChange } from "../../../plan/approval/node-changes.ts";
@@ -16,8 +15,7 @@ import type { RevisionBody } from "../../../services/desired-state.ts";
 import { instancesEqual } from "../../../services/ownership/instance-differences.ts";
 import { supersededText } from "../../commits/superseded.ts";
 import { changesOn } from "../../plans/holds/planned-changes.ts";
-import { removeSent } from "../../plans/holds/unsent-changes.ts";
-import { touchesDevices } from "../../plans/plan-footprint.ts";
+import { type ChangesByDevice, sentSince } from "../../plans/holds/unsent-changes.ts";
 import { type PlanParts, planScope } from "../../plans/plan-scope.ts";
 import { isOpen } from "../../plans/plan-views.ts";
 import { appliedDevices, planParts, revisionBody, unlessPruned } from "../../plans/stored-plan.ts";
@@ -32,8 +30,6 @@ export interface SentLater {
   /** A later plan may still send it. */
   readonly isExpected?: boolean;
 }
-
-type Unsent = Map<string, readonly NodeChange[]>;
 
 /** `view` is the newest plan of a merged commit. */
 export async function sentLater(context: CiContext, job: CiJob, view: PlanView): Promise<SentLater> {
@@ -60,27 +56,15 @@ async function mayBeSent(context: CiContext, job: CiJob, parts: PlanParts): Prom
 }
 
 async function senders(context: CiContext, view: PlanView, parts: PlanParts): Promise<readonly string[] | undefined> {
-  const opened = openedAt(view);
-  // An earlier plan changes its state when its last device catches up, long after it wrote to the others.
-  const later = (await context.store.planIndex())
-    .changedAfter(opened)
-    .filter((each) => isAfter(openedAt(each), opened) && isWritten(each) && each.plan.direction !== "accept");
-  const unsent = await unsentChanges(context, view, parts);
-  if (unsent.size === 0) return documentSender(context, later, parts.body);
-  const found: string[] = [];
-  for (const { plan } of later) {
-    if (!(await touchesDevices(context, plan, [...unsent.keys()]))) continue;
-    const before = countOf(unsent);
-    await removeSent(context, plan, unsent);
-    if (countOf(unsent) < before) found.push(plan.plan);
-    if (unsent.size === 0) return found;
-  }
-  return undefined;
+  const changes = await unsentChanges(context, view, parts);
+  if (changes.size === 0) return documentSender(context, view, parts.body);
+  const sent = await sentSince(context, openedAt(view), changes);
+  return sent.unsent.size === 0 ? sent.senders : undefined;
 }
 
-async function unsentChanges(context: CiContext, { plan }: PlanView, parts: PlanParts): Promise<Unsent> {
+async function unsentChanges(context: CiContext, { plan }: PlanView, parts: PlanParts): Promise<ChangesByDevice> {
   const applied = await appliedDevices(context.store, plan.plan);
-  const unsent: Unsent = new Map();
+  const unsent = new Map<string, readonly NodeChange[]>();
   for (const { device } of planScope(parts)) {
     const changes = applied.has(device) ? [] : await changesOn(context, parts, device);
     if (changes.length > 0) unsent.set(device, changes);
@@ -88,18 +72,17 @@ async function unsentChanges(context: CiContext, { plan }: PlanView, parts: Plan
   return unsent;
 }
 
-function countOf(unsent: Unsent): number {
-  return [...unsent.values()].reduce((sum, { length }) => sum + length, 0);
-}
-
 /** For a change that needs no operation, such as a new calendar: the applied plan that stored the same documents. */
 async function documentSender(
   { store }: CiContext,
-  later: readonly PlanView[],
+  view: PlanView,
   own: RevisionBody | undefined,
 ): Promise<readonly string[] | undefined> {
   if (own === undefined || own.services.length + own.definitions.length === 0) return undefined;
-  for (const { plan } of later.filter(({ state }) => state === PlanState.applied)) {
+  const opened = openedAt(view);
+  const later = (await store.planIndex()).changedAfter(opened).filter((each) => isAfter(openedAt(each), opened));
+  for (const { plan, state } of later) {
+    if (state !== PlanState.applied || plan.direction === "accept") continue;
     const body = await revisionBody(store, plan.body);
     if (body !== undefined && hasDocuments(body, own)) return [plan.plan];
   }
