@@ -68,7 +68,7 @@ function procedureTerms({ rounds, onFailure, revertSeconds }: ProcedureTerms): r
     ...(devices.length === 0 ? [] : [`One device at a time, in this order: ${devices.join(", ")}.`]),
     "Not atomic: each change is confirmed on its own.",
     `If a step fails, the procedure ${failure}.`,
-    `If it has a window, reverts may still run for ${durationText(revertSeconds)} after that has closed.`,
+    `If a maintenance window closes, reverts may still run for ${durationText(revertSeconds)}.`,
   ];
 }
 

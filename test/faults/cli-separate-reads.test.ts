@@ -84,7 +84,7 @@ test("an import does not report lines as deleted that are only no longer read", 
 test("the commit class is shown as unknown while its probe is refused", async () => {
   const shell = await added("unprobed");
   shell.fault = (line, run) => (line === "show archive" ? "Command authorization failed.\n" : run());
-  expect(await cli.ok("device set unprobed")).toMatch(/commit +unknown, so every write is refused/u);
+  expect(await cli.ok("device set unprobed")).toMatch(/commit +unknown: writes are refused/u);
   shell.fault = undefined;
   expect(await cli.ok("device set unprobed")).toMatch(/commit +two-phase/u);
 });

@@ -151,7 +151,21 @@ test("a device that has a session is not drained while its partner answers but h
   const steps = [{ name: "drain", set: { path: `${PORT}/config/description`, value: "drained" } }, UNDRAIN, CHECK];
   const ended = await site.apply(await lab.create({ each: ["j3", "j1"], steps }));
   expect([ended.procedure.finished, writesTo(working)]).toEqual([["j3"], []]);
-  expect(ended.reason).toContain("j3 may carry no traffic, because all its routing sessions are down");
+  expect(ended.reason).toContain("j3 may carry no traffic, because the routing sessions that it lists are all down");
+  const undrained = await lab.create({ each: ["j3", "j1"], steps: [steps[0], CHECK] });
+  expect((await site.apply(undrained)).state).toBe("applied");
+});
+
+test("the way back drains a device again although a partner has lost its sessions meanwhile", async () => {
+  const [first] = await routers("l1", "l2", "l3", "l4");
+  const describe = { name: "drain", set: { path: `${PORT}/config/description`, value: "drained" } };
+  const secondPeer = {
+    set: { path: `${BGP}/neighbors/neighbor[neighbor-address='192.0.2.9']/config/peer-as`, value: 9 },
+  };
+  const plan = await lab.untilPause({ each: ["l1", "l3"], steps: [describe, secondPeer, UNDRAIN, CONFIRM, CHECK] });
+  await site.apply(await lab.plan(`set l4 ${PORT}/config/enabled false`));
+  expect((await lab.resume(plan, { back: true })).state).toBe("aborted");
+  expect(first.configXml("running")).not.toContain("192.0.2.9");
 });
 
 test("the result has the last state check of each device", async () => {

@@ -158,7 +158,7 @@ function writeFacts({ provider, commitClass, discovery }: ContactView): readonly
   const { saved, saveMethod } = discovery;
   const saving = saved || saveMethod === "none" ? SAVE_METHODS[saveMethod] : "not saved; turn it on with --save";
   const commit = discovery.isTimerUnknown
-    ? "unknown, so every write is refused: the device did not say whether it has a rollback timer"
+    ? "unknown: writes are refused until the device says whether it has a rollback timer; check again with tenure device set"
     : `${commitClass}: ${COMMIT_CLASSES[commitClass]}${hint}`;
   return [
     ["commit", commit],

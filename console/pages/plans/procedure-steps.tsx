@@ -61,7 +61,7 @@ function RoundFacts({ status }: Pick<StepsProps, "status">): ReactNode {
       facts={{
         "State check": report.length === 0 ? undefined : <Lines lines={report} />,
         Finished: links(finished),
-        "Their state checks": finishedReport.length === 0 ? undefined : <Lines lines={finishedReport} />,
+        "Earlier state checks (last 3)": finishedReport.length === 0 ? undefined : <Lines lines={finishedReport} />,
         "Not started": links(notStarted),
       }}
     />

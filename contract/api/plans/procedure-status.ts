@@ -28,6 +28,6 @@ export const procedureStatus = schemaOf<ProcedureStatus>()(
     activity: z.string().optional().describe("What it does now. Absent unless it runs."),
     confirmation: z.string().optional().describe("The `confirm` step that waits: `2`, or `spine1:2` with `each`."),
     report: strings.describe("The result of the latest state check, as lines."),
-    finishedReport: strings.optional().describe("The same for the last three finished rounds."),
+    finishedReport: strings.optional().describe("The last state check of up to three finished rounds, as lines."),
   }),
 ).meta({ id: "ProcedureStatus", description: "The position of a procedure that has started." });

@@ -5,10 +5,11 @@ import { loadList } from "../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { isIsolated } from "../../../plan/procedure/isolated-partner.ts";
+import { isUndo } from "../../../plan/procedure/steps.ts";
 import type { CacheContext } from "../../caches.ts";
 import { tablesRead } from "../../state/stored-tables.ts";
 import { requestOf } from "../stored-procedure.ts";
-import type { ProcedureRun } from "./procedure-run.ts";
+import { type ProcedureRun, presentSteps } from "./procedure-run.ts";
 import { reservedReasons } from "./reservations.ts";
 import { namesOf } from "./step-changes.ts";
 import { inheritedPlans } from "./temporary-steps.ts";
@@ -29,16 +30,21 @@ export async function presentPartners(store: GraphStore, run: ProcedureRun): Pro
   return records.flatMap((record) => (record === undefined || record.state === "removed" ? [] : record.id));
 }
 
-/** The ids of the partners, and that of the round's device, with whose state theirs is compared. */
+/** The ids of the partners, and of the device with whose sessions theirs are compared. */
 export async function partnersToRead(store: GraphStore, run: ProcedureRun): Promise<readonly string[]> {
   const partners = await presentPartners(store, run);
-  const own = await roundDevice(store, run);
+  const own = await comparedDevice(store, run);
   return own === undefined ? partners : [...partners, own];
 }
 
-async function roundDevice(store: GraphStore, { terms, progress }: ProcedureRun): Promise<string | undefined> {
+/** The round's device, if the round drains it. Not for an undo: the change may be what has isolated a partner. */
+async function comparedDevice(store: GraphStore, run: ProcedureRun): Promise<string | undefined> {
+  const { view, terms, progress } = run;
   const name = terms.rounds[progress.round]?.device;
-  return name === undefined ? undefined : (await store.device(name))?.id;
+  const isUndoing = progress.isGoingBack || view.plan.followsAs === "revert";
+  const drains = presentSteps(run).some((step) => step.kind === "change" && isUndo(step));
+  if (name === undefined || isUndoing || !drains) return undefined;
+  return (await store.device(name))?.id;
 }
 
 /** A partner may also be drained by another procedure, which started while this one was stopped or held. */
@@ -50,14 +56,14 @@ export async function partnerProblem(
   const { store } = context;
   const [reserved] = await reservedReasons(context, run.view.plan.plan, await presentPartners(store, run));
   if (reserved !== undefined) return reserved.message;
-  const own = await roundDevice(store, run);
+  const own = await comparedDevice(store, run);
   const outcomes = await loadList(store, reads);
   const ownRead = outcomes.find(({ device }) => device === own);
   const { tables } = await tablesRead(store, ownRead);
   for (const read of outcomes.filter((each) => each !== ownRead)) {
     if (read.kind === "failed") return noTraffic(store, read.device, `it could not be read: ${read.message}`);
-    const partner = await tablesRead(store, read);
-    if (isIsolated(partner.tables, tables)) return noTraffic(store, read.device, "all its routing sessions are down");
+    if (own !== undefined && isIsolated((await tablesRead(store, read)).tables, tables))
+      return noTraffic(store, read.device, "the routing sessions that it lists are all down");
   }
   return undefined;
 }

@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import { isIsolated } from "../../../../plan/procedure/isolated-partner.ts";
+import { NO_MODEL } from "../../../../plan/state/tables.ts";
+
+const table = (name, ...values) => ({ name, rows: values.map((value, index) => ({ key: String(index), value })) });
+const WORKING = [table("bgp", "established")];
+const LOST = [table("interfaces", "up"), table("bgp", "idle", "active"), table("ospf")];
+
+test.each([
+  ["has lost all its sessions", LOST, WORKING, true],
+  ["has one neighbor left", [table("bgp", "idle"), table("isis", "up")], WORKING, false],
+  ["lists no sessions", [table("interfaces", "up"), table("bgp")], WORKING, false],
+  ["has lost all, like the device", LOST, [...LOST, { name: "isis", problem: NO_MODEL }], false],
+  ["has lost all, while those of the device are unread", LOST, [{ name: "bgp", problem: "timed out" }], true],
+])("a partner that %s", (_, partner, device, expected) => {
+  expect(isIsolated(partner, device)).toBe(expected);
+});
