@@ -1,4 +1,5 @@
 /** Temporal's gRPC service as the SDK's client sees it, answered by an engine. It has no histories, lists only running workflows, and cannot describe or change a Schedule. */
+import { setTimeout as pause } from "node:timers/promises";
 import { status } from "@grpc/grpc-js";
 import type { Connection } from "@temporalio/client";
 import { msToTs, tsToMs } from "@temporalio/common";
@@ -15,6 +16,17 @@ const STATUS = { completed: "COMPLETED", failed: "FAILED", cancelled: "CANCELED"
 
 function refuse(code: status, details: string): never {
   throw Object.assign(new Error(details), { code, details, metadata: { get: () => [] } });
+}
+
+const DEADLINE_MS = 5000;
+
+/** An update may wait for an activity. Without workers it must fail, or a server that is shutting down waits for ever. */
+async function withinDeadline<Outcome extends object>(engine: Engine, reply: Promise<Outcome>): Promise<Outcome> {
+  do {
+    const outcome = await Promise.race([reply, pause(DEADLINE_MS, undefined, { ref: false })]);
+    if (outcome !== undefined) return outcome;
+  } while (engine.workers.size > 0);
+  return refuse(status.DEADLINE_EXCEEDED, "no worker has answered");
 }
 
 export function connectionTo(engine: Engine): Connection {
@@ -75,8 +87,9 @@ function serviceOf(engine: Engine) {
     async updateWorkflowExecution(given: temporal.api.workflowservice.v1.IUpdateWorkflowExecutionRequest) {
       const execution = known(given.workflowExecution);
       const { meta, input } = given.request!;
+      const reply = execution.update(meta!.updateId!, input!.name!, input!.args!.payloads!) ?? missing();
       return {
-        outcome: await (execution.update(meta!.updateId!, input!.name!, input!.args!.payloads!) ?? missing()),
+        outcome: await withinDeadline(engine, reply),
         stage: Stage.UPDATE_WORKFLOW_EXECUTION_LIFECYCLE_STAGE_COMPLETED,
         updateRef: { workflowExecution: execution.run.info },
       };
