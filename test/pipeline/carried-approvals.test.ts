@@ -1,4 +1,5 @@
 /** An approval with --carry lasts while the change is the same: for a new plan, and for late devices. */
+import { WorkflowClient } from "@temporalio/client";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { rejects } from "../faults/cell.ts";
 import { DirectoryLab, ruled } from "../support/directory-lab.ts";
@@ -184,6 +185,57 @@ test("late devices get that change and nothing else, also after a restart", asyn
   await site.restart();
   await inState(plan, "applied");
   expect(devices.map((each) => mtuOn(each))).toEqual(["9000", "9000", "9000"]);
+});
+
+/**
+ * Starts the workflow that plans this change again twice, as happens if the server restarts while the first one runs.
+ * Resolves with the ids of both submissions.
+ */
+function planTwice({ plan }, beforeStart = async () => {}) {
+  const { start } = WorkflowClient.prototype;
+  return new Promise((resolve) => {
+    const spy = vi.spyOn(WorkflowClient.prototype, "start").mockImplementation(async function (name, options) {
+      if (options.args?.[0]?.follows?.plan !== plan) return start.call(this, name, options);
+      spy.mockRestore();
+      await beforeStart();
+      const id = options.workflowId.split("-").at(-1);
+      const otherId = `${id.startsWith("a") ? "b" : "a"}${id.slice(1)}`;
+      const args = JSON.parse(JSON.stringify(options.args).replaceAll(id, otherId));
+      await start.call(this, name, { ...options, workflowId: options.workflowId.replace(id, otherId), args });
+      const handle = await start.call(this, name, options);
+      resolve([`s-${id}`, `s-${otherId}`]);
+      return handle;
+    });
+    onTestFinished(() => spy.mockRestore());
+  });
+}
+
+async function expectOneSuccessor({ plan }, submissions, state) {
+  const ends = await Promise.all(submissions.map((submission) => site.submitted({ submission })));
+  const failures = ends.filter(({ kind }) => kind === "failed").map(({ error }) => error.message);
+  expect(failures).toEqual([`another plan already continues plan ${plan}`]);
+  await successor({ plan }, state);
+  expect((await site.api.get("/plans")).filter(({ follows }) => follows === plan)).toHaveLength(1);
+  expect(JSON.stringify((await status()).spoiled ?? [])).not.toContain(plan);
+}
+
+test("two attempts to replace a stale plan make one plan", async () => {
+  const { lab, put } = await change(["twice"]);
+  const plan = await put();
+  await approve(plan, SATURDAY);
+  const submissions = planTwice(plan);
+  await lab.apply("set", "twice", "/system/contact", "noc");
+  await expectOneSuccessor(plan, await submissions, "held");
+});
+
+test("two attempts to reach a late device make one plan", async () => {
+  const { devices, put } = await change(["twice1", "twice2"], "--policy", "per-device");
+  await devices[1].setNetwork("unreachable");
+  const plan = await put();
+  const submissions = planTwice(plan, () => devices[1].setNetwork("reachable"));
+  await approve(plan, { carry: true });
+  await expectOneSuccessor(plan, await submissions, "applied");
+  expect(mtuOn(devices[1])).toBe("9000");
 });
 
 test("a late device with another old value waits for a person, who can send only that change", async () => {

@@ -57,7 +57,7 @@ export async function latePlans(store: GraphStore, plan: string): Promise<readon
 }
 
 /** False while it has an open plan, and once a person has had to decide. */
-export async function isDue(store: GraphStore, { attempts }: OwedChange): Promise<boolean> {
+export async function isDue(store: GraphStore, { attempts }: Pick<OwedChange, "attempts">): Promise<boolean> {
   const last = attempts.at(-1);
   if (last === undefined) return true;
   if (isOpen(last) || last.plan.isAutomatic !== true || attempts.length >= MAX_ATTEMPTS) return false;

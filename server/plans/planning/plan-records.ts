@@ -37,6 +37,7 @@ import { fitHeader } from "./fit-header.ts";
 import { admitPlanned, admitPrepared } from "../guards.ts";
 import type { SectionOutline } from "../pending-change.ts";
 import { withInherited } from "../../commits/inherited-changes.ts";
+import { putUnlessDuplicate } from "../carry/one-successor.ts";
 import { isCarriedBy } from "../holds/held-changes.ts";
 import { planForWorkflow } from "../plan-for-workflow.ts";
 import { recordLeftOut } from "../../commits/separate/record-left-out.ts";
@@ -144,25 +145,12 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
           "the request changes nothing, so no plan was made; only a person can repair overrides and drift",
           [],
         );
-      const commit = commitOf(request.submission);
-      if (actsWithoutApproval(context.store, { actor: request.actor, agent })) {
-        const isUnchanged = request.body === undefined;
-        const leftOut = await recordLeftOut(context.store, request);
-        if (isUnchanged && commit !== undefined) await recordUnchanged(context.store, commit);
-        if (isUnchanged && commit?.unmerged !== true) await recordFiles(context, request.submission, { leftOut });
-        if (commit !== undefined) {
-          if (isUnchanged && commit.unmerged !== true) await endSeparate(context, commit, leftOut);
-          const parts = { ...request, body: await revisionBody(context.store, request.body) };
-          await supersedeAncestors(context, commit, request.plan, {
-            leftOut: leftOut.map((each) => each.commit.link.id),
-            reverts: (view) => revertsPlan(context, request.submission, view.plan),
-            waitsFor: (view) => isCarriedBy(context, view, parts),
-            coversFiles: (view) => mayCoverFiles(context.store, request.submission, view),
-          });
-        }
-      }
-      // It can be approved from here on. A decision that arrives early waits in the workflow.
-      await context.store.putPlan({ plan, state: stored.nothingToDo ? emptyPlanState(stored) : PlanState.waiting });
+      await putUnlessDuplicate(context.store, plan, async () => {
+        if (actsWithoutApproval(context.store, { actor: request.actor, agent }))
+          await recordSubmission(context, request);
+        // It can be approved from here on. A decision that arrives early waits in the workflow.
+        await context.store.putPlan({ plan, state: stored.nothingToDo ? emptyPlanState(stored) : PlanState.waiting });
+      });
       return stored;
     },
 
@@ -189,6 +177,24 @@ export function planSteps(server: ServerContext): Pick<GraphActivities, "storePl
       });
     },
   };
+}
+
+/** Records the unchanged files and commit of a submission, and supersedes the plans of earlier commits. */
+async function recordSubmission(context: ServerContext, request: StorePlanRequest): Promise<void> {
+  const commit = commitOf(request.submission);
+  const isUnchanged = request.body === undefined;
+  const leftOut = await recordLeftOut(context.store, request);
+  if (isUnchanged && commit !== undefined) await recordUnchanged(context.store, commit);
+  if (isUnchanged && commit?.unmerged !== true) await recordFiles(context, request.submission, { leftOut });
+  if (commit === undefined) return;
+  if (isUnchanged && commit.unmerged !== true) await endSeparate(context, commit, leftOut);
+  const parts = { ...request, body: await revisionBody(context.store, request.body) };
+  await supersedeAncestors(context, commit, request.plan, {
+    leftOut: leftOut.map((each) => each.commit.link.id),
+    reverts: (view) => revertsPlan(context, request.submission, view.plan),
+    waitsFor: (view) => isCarriedBy(context, view, parts),
+    coversFiles: (view) => mayCoverFiles(context.store, request.submission, view),
+  });
 }
 
 function decommissionedDevices(

@@ -13,6 +13,7 @@ import type { ProcedureTerms, Round, Step } from "../../../plan/documents/proced
 import { isTemporary, revertOf, stepText } from "../../../plan/procedure/steps.ts";
 import { compareNames } from "../../../plan/review/device-ranges.ts";
 import { refuseWithoutSpace } from "../../disk/new-work.ts";
+import { putUnlessDuplicate } from "../../plans/carry/one-successor.ts";
 import { planForWorkflow } from "../../plans/plan-for-workflow.ts";
 import type { PlanContents } from "../../plans/stored-plan.ts";
 import { RefusedError } from "../../refused-error.ts";
@@ -32,7 +33,7 @@ export async function storeProcedure(context: ServerContext, submitted: StoreReq
   const { store } = context;
   // A repeat gets the stored plan.
   const plan = (await store.plan(submitted.plan))?.plan ?? (await procedureRecord(context, submitted));
-  await store.putPlan({ plan, state: PlanState.waiting });
+  await putUnlessDuplicate(store, plan, () => store.putPlan({ plan, state: PlanState.waiting }));
   return planForWorkflow(context, plan, { unreachable: 0 });
 }
 
