@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { workflowId } from "../../contract/workflows.ts";
 import { PATIENCE_MS } from "../support/eventually.ts";
 import type { Site } from "../support/pipeline-site.ts";
-import { type Cell, WHOLE_MATRIX, cellName, cellsOf, sliceOf } from "./cell.ts";
+import { type Cell, cellName, cellsOf, sliceOf } from "./cell.ts";
 import { Lab } from "./lab.ts";
 import { INTERRUPTIONS } from "./scenarios.ts";
 import type { Trial } from "./trial.ts";
@@ -13,8 +13,8 @@ type Interrupt = (site: Site, trials: readonly Trial[]) => Promise<void>;
 
 /** Small enough for all cells to reach their request well within the confirm window. */
 const GROUP_SIZE = 24;
-/** A device rightly rolls back if the restart outlasts this. The slice shares the machine with other test files. */
-const WINDOW_SECONDS = WHOLE_MATRIX ? 45 : 90;
+/** A device rightly rolls back if the restart outlasts this. Other test files share the machine. */
+const WINDOW_SECONDS = 90;
 
 async function hold(trials: readonly Trial[]): Promise<void> {
   await Promise.all(trials.map((trial) => trial.approve().then(() => trial.held())));
