@@ -12,11 +12,13 @@ import type { JournalRecord } from "../journal/record.ts";
 import { type ChainPosition, openRecord } from "../journal/record-line.ts";
 
 export interface FollowOptions
-  extends Omit<GraphDatabaseOptions, "folder" | "journal" | "documents" | "checkpointBytes"> {
+  extends Omit<GraphDatabaseOptions, "folder" | "journal" | "documents" | "checkpointBytes" | "beforeSetAside"> {
   readonly paths: DataPaths;
   /** It starts over after each. */
   readonly onError: (error: unknown) => void;
   readonly pollMs?: number;
+  /** The start of this server's latest attempt to lead that found another leader, by `performance.now()`. */
+  readonly declinedAt: () => number;
 }
 
 export interface Follower {
@@ -79,6 +81,7 @@ async function followUntilPrune(options: FollowOptions, progress: Progress, sign
     folder: paths.graph,
     documents,
     checkpointBytes: undefined,
+    beforeSetAside: () => confirmStandby(options, signal),
     journal: {
       ...journal,
       // A failed `apply` would rebuild the graph from this journal, which lacks the records of the tail.
@@ -103,6 +106,15 @@ async function followUntilPrune(options: FollowOptions, progress: Progress, sign
   } finally {
     await graph.close();
   }
+}
+
+/**
+ * A server that sees an unrecorded loss takes over, and names the lost records from its graph. So a graph that is ahead
+ * must stay until a later attempt to lead has been declined. A takeover stops the follower, which ends the wait.
+ */
+async function confirmStandby({ declinedAt, pollMs = POLL_MS }: FollowOptions, signal: AbortSignal): Promise<void> {
+  const asked = performance.now();
+  while (declinedAt() < asked) await pause(pollMs, undefined, { signal });
 }
 
 /** The offset behind the journal's newest record. Its segment may have grown since the journal was opened. */

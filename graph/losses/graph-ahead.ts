@@ -15,6 +15,8 @@ export interface AheadOptions extends LadybugOptions {
   readonly files: FileOperations;
   /** Records the loss. `isKnown`: some server has done so already. Without it, only a known loss is passed over. */
   readonly onLostRecords?: ((evidence: readonly string[], isKnown: boolean) => Promise<void>) | undefined;
+  /** If it rejects, the file stays in place. */
+  readonly beforeSetAside?: (() => Promise<void>) | undefined;
 }
 
 const KNOWN_LOSS = "known-loss";
@@ -35,6 +37,7 @@ export async function setAsideIfAhead(file: string, meta: GraphMeta, options: Ah
     const remedy = "Restore the journal, or start the server and run: tenure status";
     if (!isKnown && onLostRecords === undefined)
       throw new StoreError("graph-ahead", `${difference}. ${remedy}`, { record: meta.record, last: journal.last.n });
+    await options.beforeSetAside?.();
     const graph = await openLadybug(file, files, options);
     // The file may have an older schema.
     const lost = await lostContents(graph.read, journal.last).catch(() => []);

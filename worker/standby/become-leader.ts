@@ -97,6 +97,7 @@ class Standby {
   #logged = "";
   #refusal: ApiErrorBody = DATABASE_UNAVAILABLE;
   #asking: Promise<unknown> | undefined;
+  #declinedAt = 0;
 
   constructor(context: RoleContext, postgres: PostgresSettings, { digests }: Policies) {
     const { checks, metrics } = context.monitor;
@@ -133,8 +134,10 @@ class Standby {
       const { hangWatch } = graphOptions(this.#context);
       const backend = (this.#backend ??= await openBackend({ dataFolder, postgres: this.#postgres, hangWatch }));
       await refuseMissingKeys(this.#paths, backend.files);
+      const asked = performance.now();
       const claim = await backend.tryLead();
       if (claim === undefined) {
+        this.#declinedAt = asked;
         const leader = await backend.leader();
         await this.#follow(backend, leader);
         await this.#announcePolicies(backend, leader);
@@ -176,6 +179,7 @@ class Standby {
       ...graphOptions(this.#context),
       paths: this.#paths,
       files,
+      declinedAt: () => this.#declinedAt,
       report: (event) => {
         logger.info({ event }, "the standby's graph");
       },

@@ -9,16 +9,7 @@ import { replaceFile } from "../../../graph/disk/files.ts";
 import { LossLog } from "../../../graph/losses/loss-log.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
 import { lacksPostgres, sql, startPostgres } from "../../support/postgres/server.ts";
-
-const TABLES = ["tenure_leader", "tenure_chunks", "tenure_writes"];
-
-async function snapshot(url) {
-  await sql(
-    url,
-    TABLES.map((name) => `DROP TABLE IF EXISTS old_${name}; CREATE TABLE old_${name} AS TABLE ${name}`).join(";"),
-  );
-  return () => sql(url, TABLES.map((name) => `DELETE FROM ${name}; INSERT INTO ${name} TABLE old_${name}`).join(";"));
-}
+import { snapshot } from "../../support/postgres/snapshot.ts";
 
 async function machine(url) {
   const paths = dataPaths(await mkdtemp(join(tmpdir(), "tenure-lost-")));

@@ -1,7 +1,9 @@
+import { readdir } from "node:fs/promises";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { RefusedError } from "../../../server/refused-error.ts";
 import { openBackend } from "../../../graph/backend/open-backend.ts";
 import { followJournal } from "../../../graph/follow/follow-journal.ts";
+import { markKnownLoss } from "../../../graph/losses/graph-ahead.ts";
 import type { GraphEvent } from "../../../graph/start/graph-database.ts";
 import { openStore } from "../../../graph/store.ts";
 import { dataPaths } from "../../../runtime/paths.ts";
@@ -9,8 +11,9 @@ import { askFence } from "../../../server/transactions/fence.ts";
 import { confirmedActivities } from "../../../worker/standby/confirmed-activities.ts";
 import { eventually } from "../../support/eventually.ts";
 import { dayStart, fillAged, tellsFrom, testClock } from "../../support/graph-aged-store.ts";
-import { commit, importBody, testFolder } from "../../support/graph-bodies.ts";
+import { commit, deviceRecord, importBody, testFolder } from "../../support/graph-bodies.ts";
 import { type TestPostgres, lacksPostgres, sql, startPostgres } from "../../support/postgres/server.ts";
+import { snapshot } from "../../support/postgres/snapshot.ts";
 import { transactionRecord } from "../../support/transaction-record.ts";
 import { RandomPlans } from "../../support/random-plans.ts";
 
@@ -65,6 +68,7 @@ describe.skipIf(lacksPostgres)("a standby", () => {
       paths: dataPaths(dataFolder),
       files: backend.files,
       pollMs: 20,
+      declinedAt: () => 0,
       report: (event) => followed.push(event),
       onError: (error) => errors.push(error),
     });
@@ -107,4 +111,46 @@ describe.skipIf(lacksPostgres)("a standby", () => {
     await plans.compare(store);
     expect(await store.check()).toEqual([]);
   });
+
+  it("names the lost revisions even if its follower reopens the graph before it has opened the store", async () => {
+    const { dataFolder, backend, follow } = await standbyAfterLoss(await postgres.createDatabase());
+    const claim = await backend.tryLead();
+    const graphReleased = follow(() => 0).stop();
+    const store = await openStore({ dataFolder, claim, graphReleased, recordsLosses: true });
+    onTestFinished(() => store.close());
+    expect(store.losses.unaccepted?.evidence).toContain("lost: revision 2, on name-d1");
+  });
+
+  it("sets its graph aside after a known loss, but only once a later attempt to lead was declined", async () => {
+    const { dataFolder, follow } = await standbyAfterLoss(await postgres.createDatabase());
+    const { graph } = dataPaths(dataFolder);
+    await markKnownLoss(graph);
+    const earlier = performance.now();
+    await follow(() => earlier).stop();
+    expect(await readdir(graph)).not.toContain("before-loss.lbug");
+    await follow(() => performance.now()).stop();
+    expect(await readdir(graph)).toContain("before-loss.lbug");
+  });
 });
+
+/** The standby's graph holds two revisions, and the database has gone back to the first. */
+async function standbyAfterLoss(url: string) {
+  const leader = await openStore({ dataFolder: testFolder(), postgres: { url, leaseMs } });
+  onTestFinished(() => leader.close());
+  await leader.documents.put("module set");
+  await leader.putDevice({ device: deviceRecord("d1"), actor: "ann", key: "add" });
+  await leader.commitRevision(commit(importBody("d1", { eth1: "1" }), "kept"));
+  const rewind = await snapshot(url);
+  await leader.commitRevision(commit(importBody("d1", { eth1: "2" }), "lost"));
+  const dataFolder = testFolder();
+  const backend = await openBackend({ dataFolder, postgres: { url, leaseMs } });
+  onTestFinished(() => backend.close());
+  const ignore = () => undefined;
+  const follow = (declinedAt: () => number) =>
+    followJournal({ paths: dataPaths(dataFolder), files: backend.files, declinedAt, report: ignore, onError: ignore });
+  await follow(() => 0).stop();
+  expect(await backend.tryLead()).toBeUndefined();
+  await leader.close();
+  await rewind();
+  return { dataFolder, backend, follow };
+}
