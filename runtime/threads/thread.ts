@@ -119,8 +119,9 @@ export class Thread<Functions> {
 export async function inThread<Functions, Result>(
   program: string,
   job: (remote: Remote<Functions>) => Promise<Result>,
+  options: ThreadOptions = {},
 ): Promise<Result> {
-  const thread = new Thread<Functions>(program);
+  const thread = new Thread<Functions>(program, options);
   try {
     return await job(thread.remote);
   } finally {

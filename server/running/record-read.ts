@@ -10,8 +10,9 @@ import { isDefect } from "../defect.ts";
 import { UntranslatableError } from "../dialects/translate.ts";
 import { readSection } from "../plans/plan-document.ts";
 import type { ServerContext } from "../server-context.ts";
-import { type ChangeSize, changeBetween } from "./version-change.ts";
-import { versionContent } from "./version-content.ts";
+import { compareContents } from "./compare-contents.ts";
+import type { ChangeSize } from "./version-change.ts";
+import { wholeContent } from "./version-content.ts";
 import { lastReadOf, platformOf } from "./versions.ts";
 
 interface Read extends ReadReport {
@@ -95,11 +96,11 @@ async function changeSince(
   latest: StoredVersion,
   read: StoredConfiguration,
 ): Promise<Partial<ChangeSize> | undefined> {
-  const before = await versionContent(context, latest).catch((error: unknown) => {
+  const before = await wholeContent(context, latest).catch((error: unknown) => {
     if (isLostDocument(error) || error instanceof SecretError || error instanceof UntranslatableError) return undefined;
     throw error;
   });
-  return before === undefined ? {} : changeBetween(before, await versionContent(context, read));
+  return before === undefined ? {} : compareContents(context.read, before, await wholeContent(context, read));
 }
 
 async function authorOf(context: ServerContext, read: WholeRead): Promise<VersionAuthor> {

@@ -3,7 +3,14 @@ import { isDeepStrictEqual } from "node:util";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { contentText } from "../../graph/documents/content-trees.ts";
 import { haveSameText } from "../../model/packed-entries.ts";
-import { type Children, type DataNode, hasChildren, isUserOrdered } from "../../model/tree.ts";
+import {
+  type Children,
+  type DataNode,
+  type DataTree,
+  NO_CHILDREN,
+  hasChildren,
+  isUserOrdered,
+} from "../../model/tree.ts";
 import { hasVendorText } from "../../plan/review/configuration-text.ts";
 import { unifiedDiff } from "../../plan/text/unified-diff.ts";
 import type { VersionContent } from "./version-content.ts";
@@ -23,6 +30,21 @@ export function changeBetween(before: VersionContent, after: VersionContent): Ch
   if (isDeepStrictEqual(identityOf(old), identityOf(next))) return undefined;
   // A node that has lost all its children would get a `set` line of its own.
   return hasVendorText(schema) ? sizeOf(before, after) : sizeOf(old, next);
+}
+
+/** Whether `changeBetween` would render more than `limit` leafs. The lines of a CLI device cost too little to count. */
+export function changesMoreThan(limit: number, before: DataTree, after: DataTree): boolean {
+  if (dialectOf(after.schema) !== undefined) return false;
+  let count = 0;
+  const exceeds = (own: Children, others: Children): boolean =>
+    [...own].some(([key, node]) => {
+      const other = others.get(key);
+      if (!hasChildren(node)) return (count += 1) > limit;
+      if (other === undefined || !hasChildren(other)) return exceeds(node.children, NO_CHILDREN);
+      return node !== other && !haveSameText(node, other) && exceeds(node.children, other.children);
+    });
+  const shared = ({ roots }: DataTree): Children => (before.schema === after.schema ? roots : NO_CHILDREN);
+  return exceeds(before.roots, shared(after)) || exceeds(after.roots, shared(before));
 }
 
 function sizeOf(before: VersionContent, after: VersionContent): ChangeSize {

@@ -5,6 +5,7 @@ import { grouped } from "../../model/grouped.ts";
 import type { DataTree } from "../../model/tree.ts";
 import { displayValue } from "../../model/value.ts";
 import { visibleText } from "../../model/visible-text.ts";
+import type { DeviceProfile } from "../../plan/device/device-profile.ts";
 import { openSecretBox } from "../../runtime/secrets/secrets.ts";
 import { readScopeReport } from "../devices/import/device-scope.ts";
 import type { ServerContext } from "../server-context.ts";
@@ -20,19 +21,39 @@ export interface VersionContent extends VersionTree {
   readonly omitted: ReadonlyMap<string, string>;
 }
 
+/** A version before anything is hidden, with the profile that says what to hide. */
+export interface WholeContent extends Omit<VersionContent, "omitted"> {
+  readonly profile: DeviceProfile;
+  /** The unmanaged nodes that the read's scope report lists. */
+  readonly listed: readonly { readonly path: string; readonly reason: string }[];
+}
+
 export async function versionContent(
   context: ServerContext,
   version: StoredConfiguration,
   audience: Audience = "person",
 ): Promise<VersionContent> {
-  const profile = context.profileOf(await context.device(version.device));
-  const managed = await versionTree(context, version);
-  const shown = shownTree(managed.tree, profile, audience);
-  const inactive = await deactivatedTree(context, version);
-  const deactivated = inactive && shownTree(inactive, profile, audience).tree;
-  const unmanaged = await fingerprints(context, version);
+  return shownContent(await wholeContent(context, version), audience);
+}
+
+export async function wholeContent(context: ServerContext, version: StoredConfiguration): Promise<WholeContent> {
+  return {
+    profile: context.profileOf(await context.device(version.device)),
+    ...(await versionTree(context, version)),
+    deactivated: await deactivatedTree(context, version),
+    unmanaged: await fingerprints(context, version),
+    listed: (await readScopeReport(context.store, version.scopeReport))?.unmanaged ?? [],
+  };
+}
+
+export function shownContent(
+  { profile, listed, ...whole }: WholeContent,
+  audience: Audience = "person",
+): VersionContent {
+  const { unmanaged } = whole;
+  const shown = shownTree(whole.tree, profile, audience);
+  const deactivated = whole.deactivated && shownTree(whole.deactivated, profile, audience).tree;
   const byPath = new Map(unmanaged.map(({ path, text }) => [path, `, ${text}`]));
-  const listed = (await readScopeReport(context.store, version.scopeReport))?.unmanaged ?? [];
   const omitted = new Map<string, string>();
   const omit = (path: string, reason: string): void => {
     omitted.set(path, visibleText(`${path} (${reason}${byPath.get(path) ?? ""})`));
@@ -40,7 +61,7 @@ export async function versionContent(
   for (const { path } of unmanaged) omit(path, "unmanaged");
   for (const { path, reason } of listed) omit(path, reason);
   for (const path of shown.hidden) omit(path, "may hold a secret");
-  return { ...managed, tree: shown.tree, deactivated, unmanaged, omitted };
+  return { ...whole, tree: shown.tree, deactivated, omitted };
 }
 
 async function fingerprints({ store }: ServerContext, version: StoredConfiguration): Promise<readonly UnmanagedText[]> {

@@ -13,6 +13,7 @@ import { configurationTree } from "../../../plan/review/configuration-text.ts";
 import { configFromJson, configRead } from "../../../providers/read.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { WatchService } from "../../../server/devices/watch/watch-service.ts";
+import { LARGE_CHANGE_LEAFS } from "../../../server/running/compare-contents.ts";
 import { unmanagedTexts } from "../../../server/running/unmanaged-texts.ts";
 import { diffVersions } from "../../../server/running/version-diff.ts";
 import { runningText } from "../../../server/running/version-text.ts";
@@ -81,6 +82,24 @@ test("an export with secrets has the lists with a secret key, and the other unma
     expect(text).toMatch(/<!-- unmanaged: \/box:sys\/extra: .*a-&#45;/u);
     expect(omitted.join()).not.toContain("community");
   }
+});
+
+test("only a large change is compared in a thread, which counts the lines of its diff", async () => {
+  const { store, context, read } = await open();
+  const length = LARGE_CHANGE_LEAFS / 2 + 1;
+  const feeds = (note) => Array.from({ length }, (_, id) => `<feed><id>${id}</id><note>${note}</note></feed>`).join("");
+  const started = vi.fn();
+  process.on("worker", started);
+  onTestFinished(() => void process.off("worker", started));
+  await read(whole() + feeds("a"));
+  await read(whole({ action: "pass", extra: "other", salt: "other" }) + feeds("b"));
+  expect(started).toHaveBeenCalledTimes(1);
+  await read(whole() + feeds("b"));
+  expect(started).toHaveBeenCalledTimes(1);
+  const { rows } = await listVersions(store, "r1", { limit: 2 });
+  for (const { version, added, removed } of rows)
+    expect(await diffVersions(context, "r1", { to: version, as: "text" })).toMatchObject({ added, removed });
+  expect(rows.map(({ added }) => added)).toEqual([2, length + 2]);
 });
 
 test("a version keeps unmanaged and deactivated nodes, and neither shows nor stores a secret", async () => {
