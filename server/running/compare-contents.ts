@@ -2,7 +2,7 @@
 import { contentText } from "../../graph/documents/content-trees.ts";
 import type { ReadDocument } from "../../graph/documents/typed-documents.ts";
 import { createMutex } from "../../graph/mutex.ts";
-import { inThread } from "../../runtime/threads/thread.ts";
+import { ThreadEnded, inThread } from "../../runtime/threads/thread.ts";
 import { type ChangeSize, changeBetween, changesMoreThan } from "./version-change.ts";
 import { type WholeContent, shownContent } from "./version-content.ts";
 
@@ -16,26 +16,37 @@ export interface CompareThread {
   compare(before: SentContent, after: SentContent): Promise<ChangeSize | undefined>;
 }
 
-/** Of both versions together. Fewer take no longer than starting a thread. */
-export const LARGE_CHANGE_LEAFS = 10_000;
+/** The nodes of both versions together. Comparing fewer is faster than starting a thread. */
+export const LARGE_CHANGE_NODES = 20_000;
 
 /** One thread at a time, because each can take a gigabyte. */
 const threads = createMutex();
 
-/** Undefined if the configuration is the same. */
+/** Undefined if the configuration is the same. A change that is too large to compare has no counts. */
 export async function compareContents(
   read: ReadDocument,
   before: WholeContent,
   after: WholeContent,
-): Promise<ChangeSize | undefined> {
-  if (!changesMoreThan(LARGE_CHANGE_LEAFS, before.tree, after.tree))
+): Promise<Partial<ChangeSize> | undefined> {
+  if (!changesMoreThan(LARGE_CHANGE_NODES, before.tree, after.tree))
     return changeBetween(shownContent(before), shownContent(after));
-  return threads.run(() =>
-    inThread<CompareThread, ChangeSize | undefined>(
-      "server/running/compare-thread",
-      (thread) => thread.compare(toSend(before), toSend(after)),
-      { serves: { read } },
-    ),
+  try {
+    return await threads.run(() => compareInThread(read, before, after));
+  } catch (error) {
+    if (error instanceof ThreadEnded && error.kind === "memory") return {};
+    throw error;
+  }
+}
+
+function compareInThread(
+  read: ReadDocument,
+  before: WholeContent,
+  after: WholeContent,
+): Promise<ChangeSize | undefined> {
+  return inThread<CompareThread, ChangeSize | undefined>(
+    "server/running/compare-thread",
+    (thread) => thread.compare(toSend(before), toSend(after)),
+    { serves: { read } },
   );
 }
 

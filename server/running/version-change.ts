@@ -8,6 +8,7 @@ import {
   type DataNode,
   type DataTree,
   NO_CHILDREN,
+  childrenIn,
   hasChildren,
   isUserOrdered,
 } from "../../model/tree.ts";
@@ -32,16 +33,20 @@ export function changeBetween(before: VersionContent, after: VersionContent): Ch
   return hasVendorText(schema) ? sizeOf(before, after) : sizeOf(old, next);
 }
 
-/** Whether `changeBetween` would render more than `limit` leafs. The lines of a CLI device cost too little to count. */
+/**
+ * Whether the differing parts of both trees have more than `limit` nodes together. It unpacks no more than that.
+ * False for a CLI device, whose lines are cheap to compare.
+ */
 export function changesMoreThan(limit: number, before: DataTree, after: DataTree): boolean {
   if (dialectOf(after.schema) !== undefined) return false;
   let count = 0;
   const exceeds = (own: Children, others: Children): boolean =>
     [...own].some(([key, node]) => {
       const other = others.get(key);
-      if (!hasChildren(node)) return (count += 1) > limit;
-      if (other === undefined || !hasChildren(other)) return exceeds(node.children, NO_CHILDREN);
-      return node !== other && !haveSameText(node, other) && exceeds(node.children, other.children);
+      const isShared = hasChildren(node) && (node === other || haveSameText(node, other));
+      if (isShared && !isUserOrdered(node.schema)) return false;
+      count += 1;
+      return count > limit || exceeds(childrenIn(node), isShared ? NO_CHILDREN : childrenIn(other));
     });
   const shared = ({ roots }: DataTree): Children => (before.schema === after.schema ? roots : NO_CHILDREN);
   return exceeds(before.roots, shared(after)) || exceeds(after.roots, shared(before));

@@ -13,7 +13,7 @@ import { configurationTree } from "../../../plan/review/configuration-text.ts";
 import { configFromJson, configRead } from "../../../providers/read.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { WatchService } from "../../../server/devices/watch/watch-service.ts";
-import { LARGE_CHANGE_LEAFS } from "../../../server/running/compare-contents.ts";
+import { LARGE_CHANGE_NODES } from "../../../server/running/compare-contents.ts";
 import { unmanagedTexts } from "../../../server/running/unmanaged-texts.ts";
 import { diffVersions } from "../../../server/running/version-diff.ts";
 import { runningText } from "../../../server/running/version-text.ts";
@@ -86,7 +86,7 @@ test("an export with secrets has the lists with a secret key, and the other unma
 
 test("only a large change is compared in a thread, which counts the lines of its diff", async () => {
   const { store, context, read } = await open();
-  const length = LARGE_CHANGE_LEAFS / 2 + 1;
+  const length = LARGE_CHANGE_NODES / 4 + 1;
   const feeds = (note) => Array.from({ length }, (_, id) => `<feed><id>${id}</id><note>${note}</note></feed>`).join("");
   const started = vi.fn();
   process.on("worker", started);

@@ -1,5 +1,5 @@
 import { readdir } from "node:fs/promises";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { RefusedError } from "../../../server/refused-error.ts";
 import { openBackend } from "../../../graph/backend/open-backend.ts";
 import { followJournal } from "../../../graph/follow/follow-journal.ts";
@@ -128,7 +128,12 @@ describe.skipIf(lacksPostgres)("a standby", () => {
     const earlier = performance.now();
     await follow(() => earlier).stop();
     expect(await readdir(graph)).not.toContain("before-loss.lbug");
-    await follow(() => performance.now()).stop();
+    const errors: unknown[] = [];
+    const declinedAt = vi.fn(() => performance.now()).mockReturnValueOnce(earlier);
+    const follower = follow(declinedAt, (error) => errors.push(error));
+    onTestFinished(() => follower.stop());
+    await eventually("the rebuilt graph", () => follower.caughtUpAt());
+    expect(errors).toEqual([]);
     expect(await readdir(graph)).toContain("before-loss.lbug");
   });
 });
@@ -146,8 +151,8 @@ async function standbyAfterLoss(url: string) {
   const backend = await openBackend({ dataFolder, postgres: { url, leaseMs } });
   onTestFinished(() => backend.close());
   const ignore = () => undefined;
-  const follow = (declinedAt: () => number) =>
-    followJournal({ paths: dataPaths(dataFolder), files: backend.files, declinedAt, report: ignore, onError: ignore });
+  const follow = (declinedAt: () => number, onError: (error: unknown) => void = ignore) =>
+    followJournal({ paths: dataPaths(dataFolder), files: backend.files, declinedAt, report: ignore, onError });
   await follow(() => 0).stop();
   expect(await backend.tryLead()).toBeUndefined();
   await leader.close();
