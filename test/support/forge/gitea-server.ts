@@ -131,6 +131,10 @@ ENABLED = false
 ISSUE_INDEXER_TYPE = db
 [queue]
 TYPE = channel
+; A channel queue marks an item as queued only after sending it. If a worker takes it first, the mark stays,
+; and that pull request is never checked for conflicts again. Gitea's default queue has no such race.
+[queue.pr_patch_checker]
+TYPE = level
 [log]
 LEVEL = Warn
 `;
