@@ -7,7 +7,8 @@ import type { FleetShape } from "./devices.ts";
 export async function serverFigures(shape: FleetShape): Promise<readonly Figure[]> {
   const fewer = Math.floor(shape.devices / 2);
   const small = await measure({ ...shape, devices: fewer });
-  const { heap, ...times } = await measure(shape);
+  const { heap, heapWithoutTrees, ...times } = await measure(shape);
+  const perLeaf = (addedMb: number): number => (addedMb * 2 ** 20) / (shape.devices - fewer) / shape.leafs;
   return [
     ...Object.entries(times).map(([name, ours]) =>
       boundedFigure({ name: `CPU time for each device: ${name}`, unit: "s", ours: Number(ours) }),
@@ -15,9 +16,14 @@ export async function serverFigures(shape: FleetShape): Promise<readonly Figure[
     boundedFigure({
       name: `heap that a service change and a rollback hold for each further device of ${shape.leafs} leafs`,
       unit: "bytes/leaf",
-      ours: ((Number(heap) - Number(small["heap"])) * 2 ** 20) / (shape.devices - fewer) / shape.leafs,
+      ours: perLeaf(Number(heap) - Number(small["heap"])),
       atMost: 100,
       note: `${Number(small["heap"]).toFixed(0)} MB at ${fewer} devices, ${Number(heap).toFixed(0)} MB at ${shape.devices}`,
+    }),
+    boundedFigure({
+      name: "the same without the cache of parsed configurations, which has a size limit",
+      unit: "bytes/leaf",
+      ours: perLeaf(Number(heapWithoutTrees) - Number(small["heapWithoutTrees"])),
     }),
   ];
 }

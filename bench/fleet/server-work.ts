@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { DeviceDocuments } from "../../activities/device/device-documents.ts";
 import { dataFromXmlText } from "../../codec/xml/data-from-xml-text.ts";
 import { canonicalJson } from "../../graph/canonical-json.ts";
+import { forgetTrees } from "../../graph/documents/content-trees.ts";
 import { deviceReadOptions } from "../../plan/device/scope/managed-scope.ts";
 import { configRead } from "../../providers/read.ts";
 import { openSecretBox } from "../../runtime/secrets/secrets.ts";
@@ -90,7 +91,13 @@ async function changes(): Promise<void> {
       await observationSteps(context).recordSyncState({ device: id, inSync: "yes", revision });
   }
   const held = [await compilePut(context, submissionOf(2003)), await compileRollback(context, { to, devices: "all" })];
-  globalThis.gc?.();
-  facts["heap"] = process.memoryUsage().heapUsed / 2 ** 20;
+  facts["heap"] = liveHeapMb();
+  forgetTrees();
+  facts["heapWithoutTrees"] = liveHeapMb();
   if (held.some(({ proposal }) => proposal.devices.length !== records.length)) throw new Error("a device is missing");
+}
+
+function liveHeapMb(): number {
+  globalThis.gc?.();
+  return process.memoryUsage().heapUsed / 2 ** 20;
 }
