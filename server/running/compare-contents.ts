@@ -1,25 +1,25 @@
-/** Compares two versions. A large change takes seconds, so it is compared in a thread while the server keeps answering. */
-import { contentText } from "../../graph/documents/content-trees.ts";
+/** Compares two configurations. Large ones take seconds, so they are compared in a thread while the server keeps answering. */
 import type { ReadDocument } from "../../graph/documents/typed-documents.ts";
 import { createMutex } from "../../graph/mutex.ts";
+import type { UnifiedDiff } from "../../plan/text/unified-diff.ts";
+import type { Remote } from "../../runtime/threads/thread-calls.ts";
 import { ThreadEnded, inThread } from "../../runtime/threads/thread.ts";
-import { type ChangeSize, changeBetween, changesMoreThan } from "./version-change.ts";
+import { type CompareThread, REQUEST_ERRORS, toSend } from "./compare-messages.ts";
+import { type DiffOptions, contentDiff } from "./content-diff.ts";
+import { changesMoreThan, holdMoreThan } from "./differing-nodes.ts";
+import { type ChangeSize, changeBetween } from "./version-change.ts";
 import { type WholeContent, shownContent } from "./version-content.ts";
 
-/** The trees are content documents, because a schema cannot be sent to a thread. */
-export interface SentContent extends Omit<WholeContent, "tree" | "deactivated"> {
-  readonly tree: string;
-  readonly deactivated: string | undefined;
-}
-
-export interface CompareThread {
-  compare(before: SentContent, after: SentContent): Promise<ChangeSize | undefined>;
-}
-
-/** The nodes of both versions together. Comparing fewer is faster than starting a thread. */
+/** The differing nodes of both versions together. Rendering so many takes about as long as starting a thread. */
 export const LARGE_CHANGE_NODES = 20_000;
 
-/** One thread at a time, because each can take a gigabyte. */
+/** All nodes of both sides. Higher than for a change, because `history --patch` asks for one diff after another. */
+export const LARGE_DIFF_NODES = 50_000;
+
+/**
+ * One thread at a time, because each can take a gigabyte. Large plans have a queue of their own, so that an apply never
+ * waits for a requested diff.
+ */
 const threads = createMutex();
 
 /** Undefined if the configuration is the same. A change that is too large to compare has no counts. */
@@ -31,26 +31,28 @@ export async function compareContents(
   if (!changesMoreThan(LARGE_CHANGE_NODES, before.tree, after.tree))
     return changeBetween(shownContent(before), shownContent(after));
   try {
-    return await threads.run(() => compareInThread(read, before, after));
+    return await inCompareThread(read, (thread) => thread.compare(toSend(before), toSend(after)));
   } catch (error) {
     if (error instanceof ThreadEnded && error.kind === "memory") return {};
     throw error;
   }
 }
 
-function compareInThread(
+export async function diffContents(
   read: ReadDocument,
-  before: WholeContent,
+  before: WholeContent | undefined,
   after: WholeContent,
-): Promise<ChangeSize | undefined> {
-  return inThread<CompareThread, ChangeSize | undefined>(
-    "server/running/compare-thread",
-    (thread) => thread.compare(toSend(before), toSend(after)),
-    { serves: { read } },
-  );
+  options: DiffOptions,
+): Promise<UnifiedDiff> {
+  const trees = before === undefined ? [after.tree] : [before.tree, after.tree];
+  if (!holdMoreThan(LARGE_DIFF_NODES, trees)) return contentDiff(before, after, options);
+  return inCompareThread(read, (thread) => thread.diff(before && toSend(before), toSend(after), options));
 }
 
-function toSend(content: WholeContent): SentContent {
-  const { tree, deactivated } = content;
-  return { ...content, tree: contentText(tree), deactivated: deactivated && contentText(deactivated) };
+function inCompareThread<Result>(
+  read: ReadDocument,
+  job: (thread: Remote<CompareThread>) => Promise<Result>,
+): Promise<Result> {
+  const options = { serves: { read }, errors: REQUEST_ERRORS };
+  return threads.run(() => inThread("server/running/compare-thread", job, options));
 }

@@ -1,17 +1,22 @@
 /** The thread of `compare-contents.ts`. */
-import { treeOfContent } from "../../graph/documents/content-trees.ts";
-import { type ReadDocument, SchemaCache } from "../../graph/documents/typed-documents.ts";
+import type { ReadDocument } from "../../graph/documents/typed-documents.ts";
 import { serveParent } from "../../runtime/threads/thread-calls.ts";
-import type { CompareThread, SentContent } from "./compare-contents.ts";
+import { type CompareThread, REQUEST_ERRORS, received } from "./compare-messages.ts";
+import { contentDiff } from "./content-diff.ts";
 import { changeBetween } from "./version-change.ts";
-import { type VersionContent, shownContent } from "./version-content.ts";
+import { shownContent } from "./version-content.ts";
 
-const parent = serveParent<{ read: ReadDocument }>({
-  compare: async (before, after) => changeBetween(await received(before), await received(after)),
-} satisfies CompareThread);
+const jobs: CompareThread = {
+  async compare(before, after) {
+    const old = await received(read, before);
+    const next = await received(read, after);
+    return changeBetween(shownContent(old), shownContent(next));
+  },
+  async diff(before, after, options) {
+    const old = before && (await received(read, before));
+    const next = await received(read, after);
+    return contentDiff(old, next, options);
+  },
+};
 
-async function received(sent: SentContent): Promise<VersionContent> {
-  const schema = await new SchemaCache(parent.read).get(sent.moduleSet);
-  const deactivated = sent.deactivated === undefined ? undefined : treeOfContent(schema, sent.deactivated);
-  return shownContent({ ...sent, tree: treeOfContent(schema, sent.tree), deactivated });
-}
+const { read } = serveParent<{ read: ReadDocument }>(jobs, REQUEST_ERRORS);

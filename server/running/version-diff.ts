@@ -1,17 +1,17 @@
 /** The difference of a version from another one, or from the desired configuration. */
-import type { RunningDiffQuery, TextForm } from "../../contract/api/running/requests.ts";
+import type { RunningDiffQuery } from "../../contract/api/running/requests.ts";
 import type { RunningDiff } from "../../contract/api/running/views.ts";
 import type { StoredVersion } from "../../graph/running/segment.ts";
 import { subtreeRoots } from "../../model/path.ts";
 import { type SecretReading, sameFingerprint } from "../../plan/device/device-memory.ts";
-import { unifiedDiff } from "../../plan/text/unified-diff.ts";
 import type { DesiredDevice } from "../../services/desired-state.ts";
 import { readMemory } from "../devices/behaviour/stored-behaviour.ts";
 import { desiredOf, treeOf } from "../history/desired-configuration.ts";
 import type { RequestContext } from "../request-context.ts";
-import { type Audience, shownTree } from "./shown-tree.ts";
-import { versionContent } from "./version-content.ts";
-import { comparedText, omissionComments, treeText } from "./version-text.ts";
+import { diffContents } from "./compare-contents.ts";
+import type { DiffOptions } from "./content-diff.ts";
+import type { Audience } from "./shown-tree.ts";
+import { type WholeContent, wholeContent } from "./version-content.ts";
 import { inContentOrder, withPresentRules } from "./version-tree.ts";
 import { findRecorded, findVersion, versionView } from "./versions.ts";
 
@@ -24,36 +24,41 @@ export async function diffVersions(
   const { store } = context;
   const device = await findRecorded(store, idOrName);
   const to = await findVersion(store, device, { version: query.to });
-  if (query.from === "desired") return diffFromDesired(context, to, query.as, audience);
+  const options = { as: query.as, audience };
+  if (query.from === "desired") return diffFromDesired(context, to, options);
   const [from] =
     query.from === undefined
       ? await store.running.versions.versions(device.id, to.version - 1, to.version - 1)
       : [await findVersion(store, device, { version: query.from })];
-  const textOf = async (version: StoredVersion): Promise<string> =>
-    comparedText(await versionContent(context, version, audience), query.as);
-  const before = from === undefined ? "" : await textOf(from);
-  return { from: from && versionView(from), to: versionView(to), ...unifiedDiff(before, await textOf(to)) };
+  const before = from && (await wholeContent(context, from));
+  const diff = await diffContents(context.read, before, await wholeContent(context, to), options);
+  return { from: from && versionView(from), to: versionView(to), ...diff };
 }
 
-async function diffFromDesired(
-  context: RequestContext,
-  to: StoredVersion,
-  as: TextForm,
-  audience: Audience,
-): Promise<RunningDiff> {
-  const { store } = context;
-  const revision = await store.currentRevision();
+async function diffFromDesired(context: RequestContext, to: StoredVersion, options: DiffOptions): Promise<RunningDiff> {
+  const revision = await context.store.currentRevision();
   const desired = await desiredOf(context, to.device, { revision });
-  const { secrets } = await readMemory(store, to.device);
+  const goal = await desiredContent(context, desired);
+  const running = await wholeContent(context, to);
+  const desiredPaths = new Set([...desired.items.keys()].flatMap(subtreeRoots));
+  const diff = await diffContents(context.read, goal, running, { ...options, desiredPaths });
+  return { revision, to: versionView(to), ...diff };
+}
+
+/** As a version of a device that has exactly the desired configuration. */
+async function desiredContent(context: RequestContext, desired: DesiredDevice): Promise<WholeContent> {
+  const { device, moduleSet } = desired;
+  const { secrets } = await readMemory(context.store, device);
   const stored = await treeOf(context, withEncodedSecrets(desired, secrets));
-  const profile = context.profileOf(await context.device(to.device));
-  const goal = shownTree(inContentOrder(await withPresentRules(context, to.device, stored)), profile, audience);
-  const running = await versionContent(context, to, audience);
-  // A desired node that could not be read is not known to be absent.
-  const desiredRoots = new Set([...desired.items.keys()].flatMap(subtreeRoots));
-  const unread = [...running.omitted].filter(([path]) => desiredRoots.has(path) && !goal.hidden.includes(path));
-  const after = treeText(running.tree, as).text + omissionComments(new Map(unread));
-  return { revision, to: versionView(to), ...unifiedDiff(treeText(goal.tree, as).text, after) };
+  return {
+    tree: inContentOrder(await withPresentRules(context, device, stored)),
+    moduleSet,
+    profile: context.profileOf(await context.device(device)),
+    hasGuessedOrder: false,
+    deactivated: undefined,
+    unmanaged: [],
+    listed: [],
+  };
 }
 
 /** A device that encodes a secret shows another fingerprint than the desired one. Tenure noted it after the write. */

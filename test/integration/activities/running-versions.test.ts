@@ -13,7 +13,7 @@ import { configurationTree } from "../../../plan/review/configuration-text.ts";
 import { configFromJson, configRead } from "../../../providers/read.ts";
 import { openSecretBox } from "../../../runtime/secrets/secrets.ts";
 import { WatchService } from "../../../server/devices/watch/watch-service.ts";
-import { LARGE_CHANGE_NODES } from "../../../server/running/compare-contents.ts";
+import { LARGE_CHANGE_NODES, LARGE_DIFF_NODES } from "../../../server/running/compare-contents.ts";
 import { unmanagedTexts } from "../../../server/running/unmanaged-texts.ts";
 import { diffVersions } from "../../../server/running/version-diff.ts";
 import { runningText } from "../../../server/running/version-text.ts";
@@ -84,13 +84,42 @@ test("an export with secrets has the lists with a secret key, and the other unma
   }
 });
 
-test("only a large change is compared in a thread, which counts the lines of its diff", async () => {
-  const { store, context, read } = await open();
-  const length = LARGE_CHANGE_NODES / 4 + 1;
-  const feeds = (note) => Array.from({ length }, (_, id) => `<feed><id>${id}</id><note>${note}</note></feed>`).join("");
+const manyFeeds = (length, note) =>
+  Array.from({ length }, (_, id) => `<feed><id>${id}</id><note>${note}</note></feed>`).join("");
+
+function watchThreads() {
   const started = vi.fn();
   process.on("worker", started);
   onTestFinished(() => void process.off("worker", started));
+  return started;
+}
+
+test("the diff of large versions is made in a thread, with the lines and refusals of a small one", async () => {
+  const { context, read } = await open();
+  const changedLines = async (to) => {
+    const { patch } = await diffVersions(context, "r1", { to, as: "text" }, "agent");
+    return patch.match(/^[-+].*/gmu);
+  };
+  const changed = whole({ hash: "hidden-7", action: "pass", extra: "hidden-8" });
+  const feeds = manyFeeds(LARGE_DIFF_NODES / 4, "a");
+  await read(whole());
+  const small = await read(changed);
+  await read(whole() + feeds);
+  const large = await read(changed + feeds);
+  const started = watchThreads();
+  const expected = await changedLines(small);
+  expect(expected.join()).toContain("pass");
+  expect(started).not.toHaveBeenCalled();
+  expect(await changedLines(large)).toEqual(expected);
+  await expect(diffVersions(context, "r1", { to: large, as: "cli" })).rejects.toMatchObject({ status: 400 });
+  expect(started).toHaveBeenCalledTimes(2);
+});
+
+test("only a large change is compared in a thread, which counts the lines of its diff", async () => {
+  const { store, context, read } = await open();
+  const length = LARGE_CHANGE_NODES / 4 + 1;
+  const feeds = (note) => manyFeeds(length, note);
+  const started = watchThreads();
   await read(whole() + feeds("a"));
   await read(whole({ action: "pass", extra: "other", salt: "other" }) + feeds("b"));
   expect(started).toHaveBeenCalledTimes(1);

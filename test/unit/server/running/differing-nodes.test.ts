@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { contentText, treeOfContent } from "../../../../graph/documents/content-trees.ts";
-import { changesMoreThan } from "../../../../server/running/version-change.ts";
+import { changesMoreThan, holdMoreThan } from "../../../../server/running/differing-nodes.ts";
 import { reply, scopeSchema, sys } from "../../../support/scope-model.ts";
 
 const stored = (entries: string[]) => treeOfContent(scopeSchema, contentText(reply(sys(entries.join("")))()));
@@ -17,4 +17,11 @@ test.for([
   ["a reversed list", rules, rules.toReversed(), true],
 ] as const)("whether a change is large: %s", ([, before, after, isLarge]) => {
   expect(changesMoreThan(40, stored([...before]), stored([...after]))).toBe(isLarge);
+});
+
+test("the size of whole trees includes the entries that they share", () => {
+  // A container, and 50 entries with one leaf each.
+  const tree = stored(feeds("a"));
+  expect(holdMoreThan(201, [tree, tree])).toBe(true);
+  expect(holdMoreThan(202, [tree, tree])).toBe(false);
 });
