@@ -6,12 +6,20 @@ import {
   type DataNode,
   type DataTree,
   NO_CHILDREN,
+  type ParentNode,
   childrenIn,
   hasChildren,
   isUserOrdered,
 } from "../../model/tree.ts";
 
-/** Without the list entries that the other has too, so that a small change of a large device costs little. */
+/**
+ * Without the list entries that the other has too, so that a small change of a large device costs little. One of them stays
+ * in each parent, with only its keys, because a parent without children would get a `set` line of its own:
+ *
+ *     own       group g { peer a { as 1 }  peer b { as 2 } }
+ *     other     group g { peer a { as 1 }  peer b { as 2 }  peer c { as 3 } }
+ *     result    group g { peer a }
+ */
 export function differingTree(own: DataTree, other: DataTree): DataTree {
   return { schema: own.schema, roots: withoutShared(own.roots, comparableRoots(own, other)) };
 }
@@ -50,7 +58,24 @@ function withoutShared(own: Children, others: Children): Children {
     const isWhole = counterparts === NO_CHILDREN || !hasChildren(node);
     kept.set(key, isWhole ? node : { ...node, children: withoutShared(node.children, counterparts) });
   }
+  const placeholder = firstOmitted(own, kept);
+  if (placeholder !== undefined) kept.set(placeholder.key, { ...placeholder.node, children: NO_CHILDREN });
   return kept;
+}
+
+interface OmittedChild {
+  readonly key: string;
+  readonly node: ParentNode;
+}
+
+/** By key, so that both trees choose the same one. */
+function firstOmitted(own: Children, kept: Children): OmittedChild | undefined {
+  let first: OmittedChild | undefined;
+  for (const [key, node] of own) {
+    if (kept.has(key) || !hasChildren(node)) continue;
+    if (first === undefined || key < first.key) first = { key, node };
+  }
+  return first;
 }
 
 interface DifferingChild {
@@ -64,7 +89,7 @@ interface DifferingChild {
 function* differingChildren(own: Children, others: Children): Iterable<DifferingChild> {
   for (const [key, node] of own) {
     const other = others.get(key);
-    const isShared = hasChildren(node) && (node === other || haveSameText(node, other));
+    const isShared = node.kind === "entry" && (node === other || haveSameText(node, other));
     if (!isShared) yield { key, node, counterparts: childrenIn(other) };
     else if (isUserOrdered(node.schema)) yield { key, node, counterparts: NO_CHILDREN };
   }

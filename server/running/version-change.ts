@@ -2,7 +2,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { dialectOf } from "../../codec/cli/dialect.ts";
 import { contentText } from "../../graph/documents/content-trees.ts";
-import { hasVendorText } from "../../plan/review/configuration-text.ts";
 import { unifiedDiff } from "../../plan/text/unified-diff.ts";
 import { differingTree } from "./differing-nodes.ts";
 import type { VersionContent } from "./version-content.ts";
@@ -20,8 +19,7 @@ export function changeBetween(before: VersionContent, after: VersionContent): Ch
   const old = { ...before, tree: differingTree(before.tree, after.tree) };
   const next = { ...after, tree: differingTree(after.tree, before.tree) };
   if (isDeepStrictEqual(identityOf(old), identityOf(next))) return undefined;
-  // A node that has lost all its children would get a `set` line of its own.
-  return hasVendorText(schema) ? sizeOf(before, after) : sizeOf(old, next);
+  return sizeOf(old, next);
 }
 
 function sizeOf(before: VersionContent, after: VersionContent): ChangeSize {
