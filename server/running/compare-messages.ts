@@ -3,7 +3,7 @@ import { contentText, treeOfContent } from "../../graph/documents/content-trees.
 import { type ReadDocument, SchemaCache } from "../../graph/documents/typed-documents.ts";
 import type { UnifiedDiff } from "../../plan/text/unified-diff.ts";
 import type { ErrorCodec } from "../../runtime/threads/thread-calls.ts";
-import { RequestError } from "../request-error.ts";
+import { RequestError, errorAnswer } from "../request-error.ts";
 import type { DiffOptions } from "./content-diff.ts";
 import type { ChangeSize } from "./version-change.ts";
 import type { WholeContent } from "./version-content.ts";
@@ -32,9 +32,12 @@ export async function received(read: ReadDocument, sent: SentContent): Promise<W
 
 type SentError = Error | Pick<RequestError, "status" | "body">;
 
-/** Keeps the status of a refusal, such as that of a text form which the device lacks. */
+/** Keeps the API's reply to an expected error, such as an unsupported text form or an unreachable database. */
 export const REQUEST_ERRORS: ErrorCodec = {
-  encode: (error) => (error instanceof RequestError ? { status: error.status, body: error.body } : error),
+  encode(error) {
+    const answer = errorAnswer(error);
+    return answer === undefined ? error : { status: answer.status, body: answer.body };
+  },
   decode(sent) {
     const error = sent as SentError;
     return "status" in error ? new RequestError(error.status, error.body) : error;

@@ -4,13 +4,12 @@ import { serveParent } from "../../runtime/threads/thread-calls.ts";
 import { type CompareThread, REQUEST_ERRORS, received } from "./compare-messages.ts";
 import { contentDiff } from "./content-diff.ts";
 import { changeBetween } from "./version-change.ts";
-import { shownContent } from "./version-content.ts";
 
 const jobs: CompareThread = {
   async compare(before, after) {
     const old = await received(read, before);
     const next = await received(read, after);
-    return changeBetween(shownContent(old), shownContent(next));
+    return changeBetween(old, next);
   },
   async diff(before, after, options) {
     const old = before && (await received(read, before));

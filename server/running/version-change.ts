@@ -4,7 +4,7 @@ import { dialectOf } from "../../codec/cli/dialect.ts";
 import { contentText } from "../../graph/documents/content-trees.ts";
 import { unifiedDiff } from "../../plan/text/unified-diff.ts";
 import { differingTree } from "./differing-nodes.ts";
-import type { VersionContent } from "./version-content.ts";
+import { type VersionContent, type WholeContent, shownContent } from "./version-content.ts";
 import { comparedText } from "./version-text.ts";
 
 export interface ChangeSize {
@@ -13,13 +13,16 @@ export interface ChangeSize {
 }
 
 /** Undefined if the configuration is the same. */
-export function changeBetween(before: VersionContent, after: VersionContent): ChangeSize | undefined {
-  const { schema } = after.tree;
-  if (dialectOf(schema) !== undefined) return haveSameLines(before, after) ? undefined : sizeOf(before, after);
-  const old = { ...before, tree: differingTree(before.tree, after.tree) };
-  const next = { ...after, tree: differingTree(after.tree, before.tree) };
-  if (isDeepStrictEqual(identityOf(old), identityOf(next))) return undefined;
-  return sizeOf(old, next);
+export function changeBetween(before: WholeContent, after: WholeContent): ChangeSize | undefined {
+  if (dialectOf(after.tree.schema) !== undefined) return lineChange(shownContent(before), shownContent(after));
+  // Shared entries are dropped first, because hiding a secret unpacks its entry.
+  const old = shownContent({ ...before, tree: differingTree(before.tree, after.tree) });
+  const next = shownContent({ ...after, tree: differingTree(after.tree, before.tree) });
+  return isDeepStrictEqual(identityOf(old), identityOf(next)) ? undefined : sizeOf(old, next);
+}
+
+function lineChange(before: VersionContent, after: VersionContent): ChangeSize | undefined {
+  return haveSameLines(before, after) ? undefined : sizeOf(before, after);
 }
 
 function sizeOf(before: VersionContent, after: VersionContent): ChangeSize {

@@ -101,7 +101,7 @@ test("the diff of large versions is made in a thread, with the lines and refusal
     return patch.match(/^[-+].*/gmu);
   };
   const changed = whole({ hash: "hidden-7", action: "pass", extra: "hidden-8" });
-  const feeds = manyFeeds(LARGE_DIFF_NODES / 4, "a");
+  const feeds = manyFeeds(LARGE_DIFF_NODES / 2, "a");
   await read(whole());
   const small = await read(changed);
   await read(whole() + feeds);
@@ -112,7 +112,10 @@ test("the diff of large versions is made in a thread, with the lines and refusal
   expect(started).not.toHaveBeenCalled();
   expect(await changedLines(large)).toEqual(expected);
   await expect(diffVersions(context, "r1", { to: large, as: "cli" })).rejects.toMatchObject({ status: 400 });
-  expect(started).toHaveBeenCalledTimes(2);
+  const fromDesired = (to) => diffVersions(context, "r1", { from: "desired", to, as: "text" });
+  const { added, removed } = await fromDesired(small);
+  expect(await fromDesired(large)).toMatchObject({ added: added + LARGE_DIFF_NODES, removed });
+  expect(started).toHaveBeenCalledTimes(3);
 });
 
 test("only a large change is compared in a thread, which counts the lines of its diff", async () => {

@@ -6,10 +6,12 @@ import { contentText, treeOfContent } from "../../../graph/documents/content-tre
 import { stillPacked } from "../../../model/packed-entries.ts";
 import { unifiedDiff } from "../../../plan/text/unified-diff.ts";
 import { changeBetween } from "../../../server/running/version-change.ts";
+import { shownContent } from "../../../server/running/version-content.ts";
 import { comparedText } from "../../../server/running/version-text.ts";
 import { ciSet } from "../../support/resources/ci-sets.ts";
 import { compileSet } from "../../support/resources/module-set.ts";
 import { valueOf } from "../../support/results.ts";
+import { tolerant } from "../../support/scope-model.ts";
 
 const LINES = {
   junos: (id) => [
@@ -27,9 +29,13 @@ const LINES = {
   ],
 };
 
+const secrets = [{ leaf: "interface/description", returned: "opaque" }];
+const profile = { ...tolerant, quirks: { ...tolerant.quirks, secrets } };
+const wholeText = (content) => comparedText(shownContent(content), "text");
+
 function version(schema, lines) {
   const tree = valueOf(readSetText(setSyntaxOf(schema), lines.join("\n"), { source: "test" }));
-  return { tree: treeOfContent(schema, contentText(tree)), unmanaged: [], omitted: new Map() };
+  return { tree: treeOfContent(schema, contentText(tree)), unmanaged: [], listed: [], profile };
 }
 
 test.for(["junos", "srlinux"])("a change counts the lines in which the whole texts differ: %s", async (family) => {
@@ -39,18 +45,28 @@ test.for(["junos", "srlinux"])("a change counts the lines in which the whole tex
     fc.property(lines, lines, (oldLines, newLines) => {
       const before = version(schema, oldLines);
       const after = version(schema, newLines);
-      const { added, removed } = unifiedDiff(comparedText(before, "text"), comparedText(after, "text"));
+      const { added, removed } = unifiedDiff(wholeText(before), wholeText(after));
       expect(changeBetween(before, after)).toEqual(added + removed === 0 ? undefined : { added, removed });
     }),
     { numRuns: 300 },
   );
 });
 
-test("counting a small change of a Junos device unpacks no unchanged interface", async () => {
+test("counting a small change of a Junos device unpacks no unchanged entry, even one with a secret", async () => {
   const schema = await compileSet(ciSet("junos"));
-  const ports = Array.from({ length: 50 }, (_, id) => `set interfaces ge-0/0/${id} mtu 9000`);
+  const ports = Array.from({ length: 50 }, (_, id) => `set interfaces ge-0/0/${id} description hidden`);
   const before = version(schema, ports);
   const after = version(schema, [...ports, "set snmp contact noc"]);
   expect(changeBetween(before, after)).toEqual({ added: 1, removed: 0 });
   expect(stillPacked(after.tree.roots)).toHaveLength(50);
+  expect(wholeText(after)).not.toContain("hidden");
+});
+
+test("one more entry of a long Junos list is one line", async () => {
+  const schema = await compileSet(ciSet("junos"));
+  const prefixes = Array.from({ length: 3000 }, (_, id) => `set policy-options prefix-list own 2001:db8:${id}::/48`);
+  const shorter = version(schema, prefixes.slice(1));
+  const longer = version(schema, prefixes);
+  expect(changeBetween(shorter, longer)).toEqual({ added: 1, removed: 0 });
+  expect(changeBetween(longer, shorter)).toEqual({ added: 0, removed: 1 });
 });
