@@ -89,6 +89,13 @@ const TRANSPORT: readonly Scenario[] = [
     afterApproval: releaseAfterNeighbour,
     outcomes: APPLIED,
   },
+  {
+    name: "save stuck until the neighbour is saved",
+    needs: ["save"],
+    faults: [fault("save", { kind: "hold", when: "after" })],
+    afterApproval: releaseAfterNeighbour,
+    outcomes: APPLIED,
+  },
 ];
 
 async function releaseAfterNeighbour(trial: Trial): Promise<void> {
