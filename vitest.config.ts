@@ -32,6 +32,16 @@ const OWN_PROCESS = [
   "test/replay/*.test.ts",
 ];
 
+const faultMatrix = { ...withWorkflows, maxConcurrency: 1000 };
+
+const INTERRUPTIONS = ["test/faults/interruptions.test.ts"];
+
+/**
+ * In the whole matrix, a restarted worker must recover 24 plans before their confirm timers expire.
+ * Beside the other files it gets too little CPU for that, so it runs after them.
+ */
+const aloneInWholeMatrix = { sequence: { groupOrder: process.env["TENURE_FAULTS"] === "all" ? 1 : 0 } };
+
 /** The crash tests that `npm run test:all` runs. It also kills workers during an apply, in `test/faults`. */
 const SHORT_CRASH_TESTS = ["graph-kill", "graph-system-calls", "up-restarts-worker"].map(
   (name) => `test/crash/${name}.test.ts`,
@@ -110,7 +120,8 @@ export default defineConfig({
       project("workflows", [], { ...withWorkflows, include: OWN_PROCESS }),
       project("compat", ["compat"], withWorkflows),
       project("vendors", ["vendors"], shared),
-      project("faults", ["faults"], { ...withWorkflows, maxConcurrency: 1000 }),
+      project("faults", ["faults"], { ...faultMatrix, exclude: INTERRUPTIONS }),
+      project("interruptions", [], { ...faultMatrix, ...aloneInWholeMatrix, include: INTERRUPTIONS }),
       project("peers", ["peers"], shared),
       project("crash", [], { ...withWorkflows, include: SHORT_CRASH_TESTS }),
       project("crash-campaign", ["crash"], { ...withWorkflows, exclude: SHORT_CRASH_TESTS }),

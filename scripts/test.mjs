@@ -25,6 +25,7 @@ const SECOND_TIER = {
     "compat",
     "vendors",
     "faults",
+    "interruptions",
     "crash",
     "postgres",
     "peers",
@@ -49,7 +50,7 @@ const kinds = {
   },
   compat: { projects: ["compat"], needs: ["temporal"] },
   vendors: { projects: ["vendors"], needs: ["temporal"] },
-  faults: { projects: ["faults"], needs: ["temporal"], env: { TENURE_FAULTS: "all" } },
+  faults: { projects: ["faults", "interruptions"], needs: ["temporal"], env: { TENURE_FAULTS: "all" } },
   postgres: { projects: ["postgres"], needs: [], env: { TENURE_POSTGRES_TESTS: "all" } },
   crash: { projects: ["crash", "crash-campaign"], needs: ["temporal"], env: { TENURE_CRASH_POINTS: "all" } },
 };

@@ -13,7 +13,7 @@ type Interrupt = (site: Site, trials: readonly Trial[]) => Promise<void>;
 
 /** Small enough for all cells to reach their request well within the confirm window. */
 const GROUP_SIZE = 24;
-/** A device rightly rolls back if the restart outlasts this. Other test files share the machine. */
+/** A device rightly rolls back if the restart outlasts this. The slice shares the machine with other files. */
 const WINDOW_SECONDS = 90;
 
 async function hold(trials: readonly Trial[]): Promise<void> {
