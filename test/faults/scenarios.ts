@@ -90,7 +90,8 @@ const TRANSPORT: readonly Scenario[] = [
     outcomes: APPLIED,
   },
   {
-    name: "save stuck until the neighbour is saved",
+    // If the confirm waited for this save, the neighbour's timer would expire before the save timed out.
+    name: "a stuck save does not hold up the neighbour's confirm",
     needs: ["save"],
     faults: [fault("save", { kind: "hold", when: "after" })],
     afterApproval: releaseAfterNeighbour,
