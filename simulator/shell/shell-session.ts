@@ -9,11 +9,19 @@ import { CONFIGURE_GREETING, IOS_ROLLBACK } from "./ios-rollback.ts";
 import type { Question, Reply } from "./reply.ts";
 import type { ShellDevice } from "./shell-device.ts";
 import { FORWARDING_COMMANDS } from "./show/forwarding.ts";
+import { NEIGHBOR_COMMANDS } from "./show/neighbors.ts";
 import { filtered } from "./show/output-filter.ts";
 import { SWITCHING_COMMANDS } from "./show/switching.ts";
 import { SYSTEM_COMMANDS } from "./show/system.ts";
 
-const COMMANDS = [...SYSTEM_COMMANDS, ...IOS_ROLLBACK, ...EOS_SESSIONS, ...SWITCHING_COMMANDS, ...FORWARDING_COMMANDS];
+const COMMANDS = [
+  ...SYSTEM_COMMANDS,
+  ...IOS_ROLLBACK,
+  ...EOS_SESSIONS,
+  ...SWITCHING_COMMANDS,
+  ...FORWARDING_COMMANDS,
+  ...NEIGHBOR_COMMANDS,
+];
 const PRIVILEGED = /^(?:configure|write|copy|clear|vtp|show (?:\w+-config|archive|configuration|snmp|vtp password))/u;
 export const MORE = " --More-- ";
 const INVALID: Mistake = { mistake: "invalid", reached: 0 };

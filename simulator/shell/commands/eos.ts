@@ -12,6 +12,8 @@ configure [session W [commit|abort]]
 terminal dont-ask
 show configuration sessions [detail]
 show session-config
+show (bgp|isis) neighbors vrf all
+show ip ospf neighbor vrf all
 show port-channel [summary|dense]
 @ config
 enable (password|secret) {T}

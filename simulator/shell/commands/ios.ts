@@ -13,6 +13,9 @@ show archive [config rollback timer]
 show vtp (status|password)
 vtp primary [vlan]
 show etherchannel summary
+show ip bgp all neighbors
+show ip ospf neighbor
+show isis neighbors
 show (tcp|ip interface) brief
 @ config
 version {W}
