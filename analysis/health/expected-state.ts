@@ -1,12 +1,10 @@
 /** What the configuration before and after a plan says about the state tables. */
 import type { MonitoredKind } from "../../plan/documents/health-check.ts";
 import type { ExpectedState, Subjects } from "../../plan/state/expected-state.ts";
-import type { StateTable } from "../../plan/state/tables.ts";
-import { select } from "../../resources/mapping/local-names.ts";
-import { familyFor } from "../../services/resources/device-family.ts";
+import { NO_SESSIONS, type StateTable, type TableName } from "../../plan/state/tables.ts";
+import { configuredRouting } from "./configured-routing.ts";
 import { statusReader } from "./device-state.ts";
 import type { PlannedChange } from "./plan-checks.ts";
-import { IGP_CONFIGURATION, type IgpTable } from "./table-sources.ts";
 import { takenDown } from "./taken-down.ts";
 
 export function expectedState(change: PlannedChange): ExpectedState {
@@ -26,21 +24,14 @@ function subjectsDown(change: PlannedChange): Subjects {
  * So an empty table of sessions or neighbors is unknown if its protocol is configured.
  */
 export function withConfigured(tables: readonly StateTable[], change: PlannedChange): readonly StateTable[] {
-  return withConfiguredSessions(tables, change).map((table) => {
+  const { protocols, hasBgpPeers } = configuredRouting(change, change.before);
+  const hidesSessions = hasBgpPeers && tables.some(({ name, rows }) => name === "bgp" && rows?.length === 0);
+  // A show command that was understood hides no neighbor.
+  const mayHide: readonly TableName[] = change.profile.shell === undefined ? protocols : [];
+  return tables.map((table) => {
     const { name, rows } = table;
-    if ((name !== "ospf" && name !== "isis") || rows?.length !== 0 || !runsProtocol(change, name)) return table;
+    if (name.startsWith("bgp")) return hidesSessions ? { name, problem: NO_SESSIONS } : table;
+    if (rows?.length !== 0 || !mayHide.includes(name)) return table;
     return { name, problem: "the protocol is configured, but the device reports no neighbor" };
   });
-}
-
-function withConfiguredSessions(tables: readonly StateTable[], change: PlannedChange): readonly StateTable[] {
-  const isEmpty = tables.some(({ name, rows }) => name === "bgp" && rows?.length === 0);
-  if (!isEmpty || (statusReader(change, "BGPPeer")?.enabled(change.before).length ?? 0) === 0) return tables;
-  const problem = "the device reports none of its configured BGP sessions";
-  return tables.map((table) => (table.name.startsWith("bgp") ? { name: table.name, problem } : table));
-}
-
-function runsProtocol({ schema, profile, before }: PlannedChange, table: IgpTable): boolean {
-  const paths = IGP_CONFIGURATION[familyFor(schema, profile)?.name ?? ""]?.[table] ?? [];
-  return paths.some((path) => select(before, path).length > 0);
 }

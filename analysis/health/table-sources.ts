@@ -1,6 +1,6 @@
 /** Where each family of YANG models has the state tables that no health check reads. */
 import type { DataNode } from "../../model/tree.ts";
-import type { RowFields, TableName } from "../../plan/state/tables.ts";
+import type { Protocol, RowFields, TableName } from "../../plan/state/tables.ts";
 import { leafText } from "../../resources/mapping/local-names.ts";
 
 /** The keys of the list entries on the way to a node, such as `interface/name`. */
@@ -223,30 +223,32 @@ const ietf: Sources = {
 /** By the name of the family. Junos reports its state through OpenConfig. */
 export const TABLE_SOURCES: Readonly<Record<string, Sources>> = { openconfig, junos: openconfig, iosxe, srlinux, ietf };
 
-export type IgpTable = Extract<TableName, "ospf" | "isis">;
-
 function inJunosInstances(path: string): readonly string[] {
   return [`configuration/${path}`, `configuration/routing-instances/instance/${path}`];
 }
 
 /** By the name of the family: nodes of the configuration that exist only if the protocol runs. */
-export const IGP_CONFIGURATION: Readonly<Record<string, Readonly<Record<IgpTable, readonly string[]>>>> = {
+export const PROTOCOL_CONFIGURATION: Readonly<Record<string, Readonly<Record<Protocol, readonly string[]>>>> = {
   openconfig: {
+    bgp: [`${OC_PROTOCOL}/bgp`],
     ospf: [`${OC_PROTOCOL}/ospfv2/areas/area/interfaces/interface`],
     isis: [`${OC_PROTOCOL}/isis/interfaces/interface`],
   },
   junos: {
+    bgp: inJunosInstances("protocols/bgp"),
     ospf: inJunosInstances("protocols/ospf/area/interface"),
     isis: inJunosInstances("protocols/isis/interface"),
   },
-  // The first of each is the form of release 16.
+  // The first of two is the form of release 16.
   iosxe: {
+    bgp: ["native/router/bgp"],
     ospf: ["native/router/ospf", "native/router/router-ospf/ospf/process-id"],
     isis: ["native/router/isis", "native/router/isis-container/isis"],
   },
   srlinux: {
+    bgp: [`${SRL_INSTANCE}/protocols/bgp`],
     ospf: [`${SRL_INSTANCE}/protocols/ospf/instance/area/interface`],
     isis: [`${SRL_INSTANCE}/protocols/isis/instance/interface`],
   },
-  ietf: { ospf: [`${IETF_PROTOCOL}/ospf/areas/area/interfaces/interface`], isis: [] },
+  ietf: { bgp: [], ospf: [`${IETF_PROTOCOL}/ospf/areas/area/interfaces/interface`], isis: [] },
 };

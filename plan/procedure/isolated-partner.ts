@@ -1,22 +1,31 @@
 /** Whether the state of a partner shows that it cannot take the traffic of a device that is about to be drained. */
-import { NO_MODEL, type StateTable, type TableName, isUp } from "../state/tables.ts";
-
-const SESSION_TABLES: readonly TableName[] = ["bgp", "ospf", "isis"];
+import { NO_MODEL, PROTOCOLS, type Protocol, type StateTable, isUp } from "../state/tables.ts";
 
 /**
- * True if the partner lists routing sessions, none of them is up, and the device may have one that is.
- * A partner that lists none may be a switch. A device without a session has no traffic to lose.
+ * True if the partner has no routing session up, although it should: it lists sessions that are down,
+ * or it is `configured` for a protocol in which the device has a neighbor. A lost OSPF neighbor is no longer listed.
+ * Any other partner may be a switch. A device without a session has no traffic to lose.
  */
-export function isIsolated(partner: readonly StateTable[], device: readonly StateTable[]): boolean {
-  const sessions = sessionTables(partner).flatMap(({ rows = [] }) => rows);
-  const hasLostAll = sessions.length > 0 && !sessions.some(({ value }) => isUp(value));
-  return hasLostAll && sessionTables(device).some(mayHaveSession);
+export function isIsolated(
+  partner: readonly StateTable[],
+  device: readonly StateTable[],
+  configured: readonly Protocol[] = [],
+): boolean {
+  const sessions = tablesOf(partner, PROTOCOLS).flatMap(({ rows = [] }) => rows);
+  if (sessions.some(({ value }) => isUp(value))) return false;
+  if (sessions.length > 0) return tablesOf(device, PROTOCOLS).some(mayHaveSession);
+  const empty = tablesOf(partner, configured).flatMap(({ name, rows }) => (rows === undefined ? [] : name));
+  return tablesOf(device, empty).some(hasSession);
 }
 
-function sessionTables(tables: readonly StateTable[]): readonly StateTable[] {
-  return tables.filter(({ name }) => SESSION_TABLES.includes(name));
+function tablesOf(tables: readonly StateTable[], names: readonly string[]): readonly StateTable[] {
+  return tables.filter(({ name }) => names.includes(name));
 }
 
-function mayHaveSession({ rows, problem }: StateTable): boolean {
-  return rows === undefined ? problem !== NO_MODEL : rows.some(({ value }) => isUp(value));
+function hasSession({ rows = [] }: StateTable): boolean {
+  return rows.some(({ value }) => isUp(value));
+}
+
+function mayHaveSession(table: StateTable): boolean {
+  return table.rows === undefined ? table.problem !== NO_MODEL : hasSession(table);
 }

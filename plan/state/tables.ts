@@ -3,6 +3,10 @@
 export const TABLE_NAMES = ["interfaces", "bgp", "bgp-received", "bgp-sent", "ospf", "isis", "lldp", "routes"] as const;
 export type TableName = (typeof TABLE_NAMES)[number];
 
+/** The tables of routing sessions and neighbors. */
+export const PROTOCOLS = ["bgp", "ospf", "isis"] as const;
+export type Protocol = (typeof PROTOCOLS)[number];
+
 export interface StateRow {
   readonly key: string;
   /** A status in lower case, or a number of prefixes or routes. */
@@ -40,6 +44,8 @@ export interface RowFields {
 }
 
 export const NO_MODEL = "no supported state model";
+export const SKIPPED = "skipped by the provider option skipReads";
+export const NO_SESSIONS = "the device reports none of its configured BGP sessions";
 
 const UP_STATES: ReadonlySet<unknown> = new Set(["up", "established", "full", "2-way", "present"]);
 

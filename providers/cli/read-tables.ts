@@ -3,7 +3,7 @@ import { getOrCreate } from "../../model/grouped.ts";
 import type { TableRule } from "../../plan/device/profile/cli-tables.ts";
 import { type ShellRules, tableRules } from "../../plan/device/profile/cli-rules.ts";
 import type { TableSource } from "../../plan/state/collect-tables.ts";
-import { type StateRow, type TableName, stateRow } from "../../plan/state/tables.ts";
+import { SKIPPED, type StateRow, type TableName, stateRow } from "../../plan/state/tables.ts";
 import { peerSubject } from "../../resources/status.ts";
 import { deviceText } from "../transport/device-text.ts";
 import { type Groups, refusalIn } from "./output-groups.ts";
@@ -16,8 +16,7 @@ export function cliTableSource(
 ): TableSource {
   const outputs = new Map<string, Promise<string>>();
   const read = async (name: TableName): Promise<readonly StateRow[]> => {
-    if (skipped.includes("state") || skipped.includes(`state-${name}`))
-      throw new Error("skipped by the provider option skipReads");
+    if (skipped.includes("state") || skipped.includes(`state-${name}`)) throw new Error(SKIPPED);
     let rows: readonly StateRow[] = [];
     for (const rule of tableRules(rules, name))
       rows = rows.concat(parseTable(name, rule, await getOrCreate(outputs, rule.command, () => run(rule.command))));

@@ -32,8 +32,7 @@ export async function runningFleet(
     throw badRequest("running configuration is searched as last read; give no revision or time");
   const fleet = await fleetAt(context, selector, {}, { isPast: false });
   const devices: FleetDevice[] = [];
-  for (const { record } of fleet.devices)
-    devices.push(await runningDevice(context, record).catch((error: unknown) => unread(record, damage(error))));
+  for (const { record } of fleet.devices) devices.push(await runningDevice(context, record));
   return { ...fleet, devices, isRunning: true };
 }
 
@@ -42,7 +41,11 @@ export function deviceReads({ devices, isRunning }: Fleet): readonly DeviceRead[
   return isRunning && devices.flatMap(({ running }) => running?.read ?? []);
 }
 
-async function runningDevice(context: ServerContext, record: DeviceRecord): Promise<FleetDevice> {
+export function runningDevice(context: ServerContext, record: DeviceRecord): Promise<FleetDevice> {
+  return withLastVersion(context, record).catch((error: unknown) => unread(record, damage(error)));
+}
+
+async function withLastVersion(context: ServerContext, record: DeviceRecord): Promise<FleetDevice> {
   const { store } = context;
   const version = await latestVersion(store, record.id);
   if (version === undefined) return unread(record, NEVER_READ);

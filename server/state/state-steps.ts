@@ -6,15 +6,19 @@ import { loadList, storeList } from "../../graph/documents/stored-list.ts";
 import type { OutcomeView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
 import { visibleText } from "../../model/visible-text.ts";
+import { requiredTableProblem } from "../../plan/state/required-tables.ts";
 import { type StateReport, reportAfter, reportBefore } from "../../plan/state/state-report.ts";
 import { stateFailures } from "../../plan/state/state-text.ts";
-import { baselineProblem } from "../../plan/state/tables.ts";
+import { type StateTable, baselineProblem } from "../../plan/state/tables.ts";
 import { inGroups } from "../in-groups.ts";
+import type { ServerContext } from "../server-context.ts";
+import { runningRouting } from "./running-routing.ts";
 import { storedTables, tablesRead } from "./stored-tables.ts";
 
 const MESSAGE_CHARACTERS = 600;
 
-export function stateSteps(store: GraphStore): StateControl {
+export function stateSteps(context: ServerContext): StateControl {
+  const { store } = context;
   return {
     async compareWitnesses({ transaction, side, reads }) {
       const keeper = Object.values(store.transactions.get(transaction).devices).find((each) => each.witnessReports);
@@ -23,7 +27,7 @@ export function stateSteps(store: GraphStore): StateControl {
       const failures: string[] = [];
       for (const earlier of keeper.witnessReports) {
         const read = reads.find(({ device }) => device === earlier.device);
-        const { report, failed } = await witnessed(store, earlier, read, side);
+        const { report, failed } = await witnessed(context, earlier, read, side);
         witnessReports.push(report);
         failures.push(...failed.map((text) => `witness ${report.name}: ${text}`));
       }
@@ -79,19 +83,28 @@ interface Witnessed {
 }
 
 async function witnessed(
-  store: GraphStore,
+  context: ServerContext,
   earlier: StateReport,
   read: StateOutcome | undefined,
   side: "before" | "after",
 ): Promise<Witnessed> {
+  const { store } = context;
   if (read === undefined) return { report: earlier, failed: [] };
   if (side === "after") {
     const report = await compared(store, earlier, read);
     return { report, failed: stateFailures(report) };
   }
   const found = await tablesRead(store, read);
-  const problem = baselineProblem(found.tables);
+  const problem = baselineProblem(found.tables) ?? (await witnessProblem(context, earlier, found.tables));
   return { report: reportBefore(earlier, found), failed: problem === undefined ? [] : [problem] };
+}
+
+async function witnessProblem(
+  context: ServerContext,
+  { device, checked, except }: StateReport,
+  tables: readonly StateTable[],
+): Promise<string | undefined> {
+  return checked && requiredTableProblem(tables, await runningRouting(context, device), except);
 }
 
 async function compared(store: GraphStore, earlier: StateReport, read: StateOutcome | undefined): Promise<StateReport> {

@@ -19,7 +19,7 @@ export function transactionSteps(
 ): Omit<TransactionControl, "commitRevision"> {
   const { store } = context;
   return {
-    ...stateSteps(store),
+    ...stateSteps(context),
 
     async beginTransaction({ input, parent }) {
       const begun = await beginTransaction(context, input, parent);

@@ -1,7 +1,7 @@
 /** The state tables on published modules with their deviations. A sample that does not fit the modules gives no row. */
 import { existsSync } from "node:fs";
 import { expect, test } from "vitest";
-import { IGP_CONFIGURATION } from "../../analysis/health/table-sources.ts";
+import { PROTOCOL_CONFIGURATION } from "../../analysis/health/table-sources.ts";
 import { yangTableSource } from "../../analysis/health/yang-tables.ts";
 import { standardProfile } from "../../plan/device/profile/standard-profile.ts";
 import { collectTables } from "../../plan/state/collect-tables.ts";
@@ -78,6 +78,6 @@ test.for([
     );
   // The device advertises the modules, and serves no state.
   expect.soft((await read([])).filter(([, each]) => Array.isArray(each))).toEqual([]);
-  for (const table of ["ospf", "isis"].filter((name) => !lacking.includes(name)))
-    expect.soft(existingPaths(schema, IGP_CONFIGURATION[family][table]), table).not.toEqual([]);
+  for (const table of ["bgp", "ospf", "isis"].filter((name) => !lacking.includes(name)))
+    expect.soft(existingPaths(schema, PROTOCOL_CONFIGURATION[family][table]), table).not.toEqual([]);
 });

@@ -10,6 +10,8 @@ import { StepError, failureKind } from "../write/step-error.ts";
 import { withReadSession } from "../write/write-session.ts";
 import { stateOf } from "./state-of.ts";
 import { breathe } from "../../../runtime/in-turns.ts";
+import { configuredRouting } from "../../../analysis/health/configured-routing.ts";
+import { requiredTableProblem } from "../../../plan/state/required-tables.ts";
 import { baselineProblem } from "../../../plan/state/tables.ts";
 import type { DeviceConnection } from "../../../providers/capability.ts";
 import { readAnsweredTables } from "./read-tables.ts";
@@ -43,7 +45,8 @@ export async function recordBaseline(attempt: DeviceAttempt): Promise<void> {
     for (const check of section.checks ?? []) baselines.push(await readBaseline(check, state, planned));
     if (stateReport?.checked !== true) return;
     const tables = await readAnsweredTables(connection, attempt.base, (error) => attempt.describe(error));
-    const problem = baselineProblem(tables);
+    const routing = configuredRouting(attempt.base, planned);
+    const problem = baselineProblem(tables) ?? requiredTableProblem(tables, routing, stateReport.except);
     if (problem !== undefined) throw new Error(problem);
     await recordBefore(attempt, stateReport, tables);
   }).catch((error: unknown) => {

@@ -16,8 +16,9 @@ export async function compareAfterWait(context: RequestContext, partial: PlanVie
 }
 
 /** Returns whether the comparison is recorded. */
-async function compare({ store, temporal }: RequestContext, plan: string): Promise<boolean> {
-  const steps = stateSteps(store);
+async function compare(context: RequestContext, plan: string): Promise<boolean> {
+  const { store, temporal } = context;
+  const steps = stateSteps(context);
   const times = (await store.outcomes(plan)).map(({ time }) => time);
   const submission = `again-${jsonDigest([plan, times]).slice(0, 16)}`;
   const id = workflowId.readState(submission);

@@ -12,8 +12,9 @@ import { partnerProblem } from "./partners.ts";
 import { precheckProblem } from "./precheck.ts";
 import { type ProcedureRun, presentPlan, presentStep, presentSteps, taskText } from "./procedure-run.ts";
 import { type Progress, nextTask } from "./progress.ts";
-import { checkState, unusableBaseline } from "./state-check.ts";
+import { checkState } from "./state-check.ts";
 import { failed } from "./stop.ts";
+import { unusableBaseline } from "./unusable-baseline.ts";
 
 /** A plan is stale at its start if anything on its devices changed in the seconds since it was made. */
 const MAX_STALE_PLANS = 2;
@@ -32,7 +33,7 @@ export async function afterResult(context: ServerContext, run: ProcedureRun, res
       if (run.progress.tasks[0]?.kind === "partners") return afterPartners(context, run, result.reads);
       return step?.kind === "check"
         ? afterCheck(context.store, run, step, result.reads)
-        : afterBaseline(context.store, run, result.reads);
+        : afterBaseline(context, run, result.reads);
     case "done":
       return nextTask(run.progress);
   }
@@ -58,8 +59,12 @@ async function afterPartners(context: ServerContext, run: ProcedureRun, reads: L
   return problem === undefined ? nextTask(run.progress) : failed(run, failureOf(run, "check-failed", problem));
 }
 
-async function afterBaseline(store: GraphStore, run: ProcedureRun, baseline: List<StateOutcome>): Promise<Progress> {
-  const problem = await unusableBaseline(store, baseline);
+async function afterBaseline(
+  context: ServerContext,
+  run: ProcedureRun,
+  baseline: List<StateOutcome>,
+): Promise<Progress> {
+  const problem = await unusableBaseline(context, run, baseline);
   if (problem !== undefined) return failed(run, { code: "check-failed", message: problem });
   const [task] = run.progress.tasks;
   const before = task?.kind === "baseline" ? task.before : undefined;

@@ -6,13 +6,16 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { isIsolated } from "../../../plan/procedure/isolated-partner.ts";
 import { isUndo } from "../../../plan/procedure/steps.ts";
-import type { CacheContext } from "../../caches.ts";
+import { requiredTableProblem } from "../../../plan/state/required-tables.ts";
+import type { ServerContext } from "../../server-context.ts";
+import { runningRouting } from "../../state/running-routing.ts";
 import { tablesRead } from "../../state/stored-tables.ts";
 import { requestOf } from "../stored-procedure.ts";
 import { type ProcedureRun, presentSteps } from "./procedure-run.ts";
 import { reservedReasons } from "./reservations.ts";
 import { namesOf } from "./step-changes.ts";
 import { inheritedPlans } from "./temporary-steps.ts";
+import { uncheckedTables } from "./unusable-baseline.ts";
 
 /** Covers a group of four redundant devices. Reading all the others in every round would be quadratic. */
 const REACH = 3;
@@ -49,7 +52,7 @@ async function comparedDevice(store: GraphStore, run: ProcedureRun): Promise<str
 
 /** A partner may also be drained by another procedure, which started while this one was stopped or held. */
 export async function partnerProblem(
-  context: CacheContext,
+  context: ServerContext,
   run: ProcedureRun,
   reads: List<StateOutcome>,
 ): Promise<string | undefined> {
@@ -62,8 +65,13 @@ export async function partnerProblem(
   const { tables } = await tablesRead(store, ownRead);
   for (const read of outcomes.filter((each) => each !== ownRead)) {
     if (read.kind === "failed") return noTraffic(store, read.device, `it could not be read: ${read.message}`);
-    if (own !== undefined && isIsolated((await tablesRead(store, read)).tables, tables))
-      return noTraffic(store, read.device, "the routing sessions that it lists are all down");
+    if (own === undefined) continue;
+    const partner = (await tablesRead(store, read)).tables;
+    const routing = await runningRouting(context, read.device);
+    const unread = requiredTableProblem(partner, routing, uncheckedTables(run, own));
+    if (unread !== undefined) return noTraffic(store, read.device, `Tenure ${unread}`);
+    if (isIsolated(partner, tables, routing.protocols))
+      return noTraffic(store, read.device, "it reports no routing session that is up");
   }
   return undefined;
 }

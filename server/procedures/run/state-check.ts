@@ -9,10 +9,8 @@ import { stepsInEffect } from "../../../plan/procedure/tasks.ts";
 import { type StateChange, compareTables } from "../../../plan/state/compare-tables.ts";
 import type { ExpectedState, Subjects } from "../../../plan/state/expected-state.ts";
 import { comparisonLines, stateFailures } from "../../../plan/state/state-text.ts";
-import { NO_MODEL, baselineProblem } from "../../../plan/state/tables.ts";
 import { storedTables, tablesRead } from "../../state/stored-tables.ts";
 import { type ProcedureRun, drainedReadAt, effectsOf, presentSteps } from "./procedure-run.ts";
-import { namesOf } from "./step-changes.ts";
 
 export interface CheckResult {
   /** Empty if it passes. */
@@ -26,18 +24,6 @@ const REPORT_LINES = 40;
 
 export function checkedDevices(steps: readonly Step[]): readonly string[] {
   return [...new Set(steps.flatMap((step) => (step.kind === "check" ? step.devices.map(({ device }) => device) : [])))];
-}
-
-/** Why a check would pass whatever happens. */
-export async function unusableBaseline(store: GraphStore, reads: List<StateOutcome>): Promise<string | undefined> {
-  for (const read of await loadList(store, reads)) {
-    const problem = baselineProblem((await tablesRead(store, read)).tables);
-    if (problem === undefined) continue;
-    const [name = ""] = await namesOf(store, [read.device]);
-    const advice = problem === NO_MODEL ? ". Remove the check; with each, also set checkEach: false" : "";
-    return `the state of ${name} cannot be compared: ${problem}${advice}`;
-  }
-  return undefined;
 }
 
 export async function checkState(

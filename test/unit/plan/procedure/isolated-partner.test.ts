@@ -15,3 +15,12 @@ test.each([
 ])("a partner that %s", (_, partner, device, expected) => {
   expect(isIsolated(partner, device)).toBe(expected);
 });
+
+test.each([
+  ["the device has one", [table("ospf")], [table("ospf", "full")], true],
+  ["the device has none either", [table("ospf")], [table("ospf"), ...WORKING], false],
+  ["it has a BGP session", [table("ospf"), ...WORKING], [table("ospf", "full")], false],
+  ["its platform has no such table", [{ name: "ospf", problem: NO_MODEL }], [table("ospf", "full")], false],
+])("a partner that runs OSPF and lists no neighbor, while %s", (_, partner, device, expected) => {
+  expect(isIsolated(partner, device, ["ospf"])).toBe(expected);
+});

@@ -1,0 +1,79 @@
+/** State checks on CLI devices that refuse some of their show commands. */
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
+import { LOGIN, startSite } from "../support/pipeline-site.ts";
+import { UNDRAIN, procedureLab } from "../support/procedure-lab.ts";
+
+const BGP = "ip routing\nrouter bgp 64500\n neighbor 192.0.2.2 remote-as 64501\n";
+const OSPF = "ip routing\nrouter ospf 1\n router-id 192.0.2.1\n";
+const CHANGE = "ntp server 192.0.2.9";
+const CHECKED = "--check state --check-delay 0s --settle 0s --check-hold 0s";
+const CHECK = { check: "state", delay: "0s", settle: "0s" };
+const DRAINED = [{ name: "drain", load: { text: CHANGE } }, UNDRAIN];
+
+let site, lab;
+beforeAll(async () => {
+  site = await startSite({ skipsPauses: true, transaction: { confirmWindow: 600 } });
+  lab = procedureLab(site);
+});
+afterAll(() => site.stop());
+
+const refusesNeighbors = (line, run) => (/^show .*neighbor/u.test(line) ? "Command authorization failed.\n" : run());
+const wasChanged = (shell) => shell.log.includes(CHANGE);
+
+async function added(name, config, fault, platform = "ios") {
+  const archive = platform === "ios" ? "archive\n path flash:backup\n" : "";
+  const shell = await ShellSimulator.start({
+    platform,
+    config: `${archive}interface Loopback0\n ip address ${platform === "ios" ? "192.0.2.1 255.255.255.255" : "192.0.2.1/32"}\n${config}`,
+    user: LOGIN,
+  });
+  site.atEnd(() => shell.stop());
+  const login = { username: LOGIN.name, password: LOGIN.password };
+  await lab.add(name, shell.port, login, "--provider cli --provider-option writeUntested=true");
+  shell.fault = fault;
+  return shell;
+}
+
+test.each(["ios", "eos"])("a procedure on %s sends nothing until the BGP sessions can be read", async (name) => {
+  const shell = await added(name, BGP, refusesNeighbors, name);
+  const stopped = await site.apply(await lab.create({ each: name, steps: [...DRAINED, CHECK] }));
+  expect(stopped.reason).toMatch(/could not read BGP \(the device refused "show .*except: \[bgp\]/u);
+  expect(wasChanged(shell)).toBe(false);
+  shell.fault = undefined;
+  expect((await lab.resume(stopped)).state).toBe("applied");
+  expect(await lab.ok(`plan show ${stopped.plan}`)).toContain("no difference in interfaces, BGP");
+});
+
+test("a device is not drained while its partner's sessions are unknown, unless every check leaves them out", async () => {
+  const first = await added("a1", BGP, (line, run) =>
+    line.includes("bgp all") ? run().replace("Idle", "Established") : run(),
+  );
+  await added("a2", BGP, refusesNeighbors);
+  const withoutBgp = { ...CHECK, except: ["bgp"] };
+  const stopped = await site.apply(await lab.create({ each: "a*", steps: [...DRAINED, withoutBgp, CHECK] }));
+  expect(stopped.reason).toContain("a2 may carry no traffic, because Tenure could not read BGP");
+  expect(wasChanged(first)).toBe(false);
+  expect((await site.apply(await lab.create({ each: "a*", steps: [...DRAINED, withoutBgp] }))).state).toBe("applied");
+});
+
+test("a device is not drained while its partner has lost its last OSPF neighbor", async () => {
+  const neighbor = "192.0.2.7   1   FULL/DR   00:00:35   198.51.100.7   Vlan10\n";
+  const first = await added("b1", OSPF, (line, run) => (line === "show ip ospf neighbor" ? neighbor : run()));
+  await added("b2", OSPF);
+  const stopped = await site.apply(await lab.create({ each: "b*", steps: [...DRAINED, CHECK] }));
+  expect(stopped.reason).toContain("b2 may carry no traffic, because it reports no routing session that is up");
+  expect(wasChanged(first)).toBe(false);
+});
+
+test("a checked plan needs the neighbors of a router, also as a witness, but not those of a switch", async () => {
+  const router = await added("router", OSPF, refusesNeighbors);
+  const access = await added("switch", "", refusesNeighbors);
+  const applied = async (line) => site.apply(await lab.plan(`${line} ${CHECKED}`, CHANGE));
+  expect((await applied("load router @")).reason).toContain("could not read OSPF");
+  expect((await applied("load switch @ --witness router")).reason).toContain("witness router: could not read OSPF");
+  expect([router, access].map(wasChanged)).toEqual([false, false]);
+  await lab.ok("device set router --provider-option skipReads=state-ospf");
+  expect((await applied("load switch @ --witness router")).state).toBe("applied");
+  expect((await applied("load router @ --witness switch")).state).toBe("applied");
+});

@@ -1,0 +1,31 @@
+import { expect, test } from "vitest";
+import { UNKNOWN_ROUTING, requiredTableProblem } from "../../../../plan/state/required-tables.ts";
+import { NO_MODEL, SKIPPED } from "../../../../plan/state/tables.ts";
+
+const SWITCH = { protocols: [], hasBgpPeers: false };
+const ROUTER = { protocols: ["bgp", "ospf"], hasBgpPeers: true };
+const refused = (name) => ({ name, problem: "refused" });
+
+test.each([
+  ["refused interfaces", refused("interfaces"), SWITCH],
+  ["a refused protocol that is configured", refused("ospf"), ROUTER],
+  ["a refused protocol on a device whose configuration is unknown", refused("isis"), UNKNOWN_ROUTING],
+  ["a BGP table that hides the configured peers", { name: "bgp", rows: [] }, ROUTER],
+])("a check does not start from %s, unless it leaves that table out", (_, table, routing) => {
+  expect(requiredTableProblem([table], routing, ["lldp", "192.0.2.1"])).toContain(`except: [${table.name}]`);
+  expect(requiredTableProblem([table], routing, [table.name])).toBeUndefined();
+});
+
+test.each([
+  ["a refused protocol that is not configured", refused("isis")],
+  ["refused route counts", refused("routes")],
+  ["OSPF without a neighbor", { name: "ospf", rows: [] }],
+  ["a table that the platform lacks", { name: "ospf", problem: NO_MODEL }],
+  ["a table that the operator skips", { name: "bgp", problem: SKIPPED }],
+])("a check starts in spite of %s", (_, table) => {
+  expect(requiredTableProblem([table], ROUTER)).toBeUndefined();
+});
+
+test("the remedy names every unread table", () => {
+  expect(requiredTableProblem(["bgp", "ospf", "isis"].map(refused), ROUTER)).toContain("except: [bgp, ospf]");
+});
