@@ -8,11 +8,15 @@ import { type DeviceModel, statusReader } from "./device-state.ts";
 import { PROTOCOL_CONFIGURATION } from "./table-sources.ts";
 
 export function configuredRouting(model: DeviceModel, config: DataTree): Routing {
-  const peers = statusReader(model, "BGPPeer")?.enabled(config) ?? [];
   return {
     protocols: PROTOCOLS.filter((protocol) => isConfigured(model, config, protocol)),
-    hasBgpPeers: peers.length > 0,
+    // A shell refuses a command instead of hiding its rows, and may rightly list no peer while BGP is shut down.
+    mustListSessions: model.profile.shell === undefined && hasBgpPeers(model, config),
   };
+}
+
+export function hasBgpPeers(model: DeviceModel, config: DataTree): boolean {
+  return (statusReader(model, "BGPPeer")?.enabled(config).length ?? 0) > 0;
 }
 
 function isConfigured({ schema, profile }: DeviceModel, config: DataTree, protocol: Protocol): boolean {

@@ -2,7 +2,7 @@
 import type { MonitoredKind } from "../../plan/documents/health-check.ts";
 import type { ExpectedState, Subjects } from "../../plan/state/expected-state.ts";
 import { NO_SESSIONS, type StateTable, type TableName } from "../../plan/state/tables.ts";
-import { configuredRouting } from "./configured-routing.ts";
+import { configuredRouting, hasBgpPeers } from "./configured-routing.ts";
 import { statusReader } from "./device-state.ts";
 import type { PlannedChange } from "./plan-checks.ts";
 import { takenDown } from "./taken-down.ts";
@@ -24,8 +24,9 @@ function subjectsDown(change: PlannedChange): Subjects {
  * So an empty table of sessions or neighbors is unknown if its protocol is configured.
  */
 export function withConfigured(tables: readonly StateTable[], change: PlannedChange): readonly StateTable[] {
-  const { protocols, hasBgpPeers } = configuredRouting(change, change.before);
-  const hidesSessions = hasBgpPeers && tables.some(({ name, rows }) => name === "bgp" && rows?.length === 0);
+  const { protocols } = configuredRouting(change, change.before);
+  const listsNoSession = tables.some(({ name, rows }) => name === "bgp" && rows?.length === 0);
+  const hidesSessions = listsNoSession && hasBgpPeers(change, change.before);
   // A show command that was understood hides no neighbor.
   const mayHide: readonly TableName[] = change.profile.shell === undefined ? protocols : [];
   return tables.map((table) => {

@@ -5,12 +5,14 @@ import { NO_MODEL, NO_SESSIONS, PROTOCOLS, type Protocol, SKIPPED, type StateTab
 /** What the configuration of a device says about its tables. */
 export interface Routing {
   readonly protocols: readonly Protocol[];
-  /** A BGP peer is enabled, so the device must list its session, even if that is down. */
-  readonly hasBgpPeers: boolean;
+  /** A BGP peer is enabled, so an empty table means that access control hides it, or that the model is not filled. */
+  readonly mustListSessions: boolean;
 }
 
 /** A device whose configuration was not read may run any protocol. */
-export const UNKNOWN_ROUTING: Routing = { protocols: PROTOCOLS, hasBgpPeers: false };
+export const UNKNOWN_ROUTING: Routing = { protocols: PROTOCOLS, mustListSessions: false };
+
+const READ_CONFIGURATION = "Import the device, so that Tenure knows which protocols it runs";
 
 /** Why a check would miss a loss, and what to do. Undefined if each required table was read, or is in `except`. */
 export function requiredTableProblem(
@@ -25,12 +27,13 @@ export function requiredTableProblem(
   if (first === undefined) return undefined;
   const titles = unread.map(({ name }) => TABLE_TITLES[name]).join(", ");
   const names = unread.map(({ name }) => name).join(", ");
-  const remedy = `Let the device's user read this state, or add except: [${names}] to each state check`;
+  const repair = routing === UNKNOWN_ROUTING ? READ_CONFIGURATION : "Make this state readable";
+  const remedy = `${repair}, or add except: [${names}] to each state check in the procedure or check file`;
   return `could not read ${titles} (${readFailure(first, routing) ?? ""}). ${remedy}`;
 }
 
 /** A table that the platform lacks, or that the operator has turned off, is no failed read. */
-function readFailure({ name, rows, problem }: StateTable, { hasBgpPeers }: Routing): string | undefined {
-  if (name === "bgp" && hasBgpPeers && rows?.length === 0) return NO_SESSIONS;
+function readFailure({ name, rows, problem }: StateTable, { mustListSessions }: Routing): string | undefined {
+  if (name === "bgp" && mustListSessions && rows?.length === 0) return NO_SESSIONS;
   return problem === NO_MODEL || problem === SKIPPED ? undefined : problem;
 }

@@ -11,9 +11,11 @@ export async function runningRouting(context: ServerContext, device: string): Pr
   const record = await context.device(device);
   const { running } = await runningDevice(context, record);
   if (running === undefined) return UNKNOWN_ROUTING;
-  return context.caches.load(ROUTING, `${device} ${running.stamp}`, async () => {
-    const data = await running.load();
-    if (!("tree" in data) || data.gaps.length > 0) return UNKNOWN_ROUTING;
-    return configuredRouting({ schema: data.tree.schema, profile: context.profileOf(record) }, data.tree);
-  });
+  const key = `${device} ${running.stamp}`;
+  const cached = context.caches.get(ROUTING, key);
+  if (cached !== undefined) return cached;
+  const data = await running.load();
+  if (!("tree" in data) || data.gaps.length > 0) return UNKNOWN_ROUTING;
+  const model = { schema: data.tree.schema, profile: context.profileOf(record) };
+  return context.caches.set(ROUTING, key, configuredRouting(model, data.tree));
 }

@@ -96,7 +96,10 @@ async function witnessed(
   }
   const found = await tablesRead(store, read);
   const problem = baselineProblem(found.tables) ?? (await witnessProblem(context, earlier, found.tables));
-  return { report: reportBefore(earlier, found), failed: problem === undefined ? [] : [problem] };
+  if (problem === undefined) return { report: reportBefore(earlier, found), failed: [] };
+  // A retry compares with the read that is kept here, so a check keeps none that it has rejected.
+  const kept = earlier.checked ? { tables: found.tables } : found;
+  return { report: reportBefore(earlier, kept), failed: [problem] };
 }
 
 async function witnessProblem(

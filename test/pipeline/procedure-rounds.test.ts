@@ -151,7 +151,7 @@ test("a device that has a session is not drained while its partner answers but h
   const steps = [{ name: "drain", set: { path: `${PORT}/config/description`, value: "drained" } }, UNDRAIN, CHECK];
   const ended = await site.apply(await lab.create({ each: ["j3", "j1"], steps }));
   expect([ended.procedure.finished, writesTo(working)]).toEqual([["j3"], []]);
-  expect(ended.reason).toContain("j3 may carry no traffic, because the routing sessions that it lists are all down");
+  expect(ended.reason).toContain("j3 may carry no traffic, because it reports no routing session that is up");
   const undrained = await lab.create({ each: ["j3", "j1"], steps: [steps[0], CHECK] });
   expect((await site.apply(undrained)).state).toBe("applied");
 });

@@ -19,6 +19,7 @@ beforeAll(async () => {
 afterAll(() => site.stop());
 
 const refusesNeighbors = (line, run) => (/^show .*neighbor/u.test(line) ? "Command authorization failed.\n" : run());
+const established = (line, run) => (line.includes("bgp all") ? run().replace("Idle", "Established") : run());
 const wasChanged = (shell) => shell.log.includes(CHANGE);
 
 async function added(name, config, fault, platform = "ios") {
@@ -46,9 +47,7 @@ test.each(["ios", "eos"])("a procedure on %s sends nothing until the BGP session
 });
 
 test("a device is not drained while its partner's sessions are unknown, unless every check leaves them out", async () => {
-  const first = await added("a1", BGP, (line, run) =>
-    line.includes("bgp all") ? run().replace("Idle", "Established") : run(),
-  );
+  const first = await added("a1", BGP, established);
   await added("a2", BGP, refusesNeighbors);
   const withoutBgp = { ...CHECK, except: ["bgp"] };
   const stopped = await site.apply(await lab.create({ each: "a*", steps: [...DRAINED, withoutBgp, CHECK] }));
@@ -76,4 +75,22 @@ test("a checked plan needs the neighbors of a router, also as a witness, but not
   await lab.ok("device set router --provider-option skipReads=state-ospf");
   expect((await applied("load switch @ --witness router")).state).toBe("applied");
   expect((await applied("load router @ --witness switch")).state).toBe("applied");
+});
+
+test("a retry sees the loss on a witness whose first read was refused", async () => {
+  const device = await added("c1", "");
+  const witness = await added("c2", BGP, refusesNeighbors);
+  const stopped = await site.apply(await lab.plan(`load c1 @ --witness c2 ${CHECKED}`, CHANGE));
+  expect(stopped.reason).toContain("witness c2: could not read BGP");
+  witness.fault = (line, run) => (wasChanged(device) ? run() : established(line, run));
+  await lab.tenure(`plan retry ${stopped.plan}`);
+  expect((await site.plan(stopped.plan)).reason).toContain("witness c2: BGP session 192.0.2.2: established -> idle");
+});
+
+test("a procedure can be reverted although its device has since begun to refuse the command", async () => {
+  const shell = await added("d1", BGP);
+  const { plan } = await site.apply(await lab.create({ each: "d1", steps: [{ load: { text: CHANGE } }, CHECK] }));
+  shell.fault = refusesNeighbors;
+  expect((await site.apply(await lab.plan(`plan revert ${plan}`))).state).toBe("applied");
+  expect(shell.device.text()).not.toContain(CHANGE);
 });

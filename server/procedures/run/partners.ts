@@ -6,7 +6,8 @@ import type { GraphStore } from "../../../graph/store.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import { isIsolated } from "../../../plan/procedure/isolated-partner.ts";
 import { isUndo } from "../../../plan/procedure/steps.ts";
-import { requiredTableProblem } from "../../../plan/state/required-tables.ts";
+import { type Routing, requiredTableProblem } from "../../../plan/state/required-tables.ts";
+import type { StateTable, TableName } from "../../../plan/state/tables.ts";
 import type { ServerContext } from "../../server-context.ts";
 import { runningRouting } from "../../state/running-routing.ts";
 import { tablesRead } from "../../state/stored-tables.ts";
@@ -68,16 +69,25 @@ export async function partnerProblem(
     if (own === undefined) continue;
     const partner = (await tablesRead(store, read)).tables;
     const routing = await runningRouting(context, read.device);
-    const unread = requiredTableProblem(partner, routing, uncheckedTables(run, own));
-    if (unread !== undefined) return noTraffic(store, read.device, `Tenure ${unread}`);
-    if (isIsolated(partner, tables, routing.protocols))
-      return noTraffic(store, read.device, "it reports no routing session that is up");
+    const cause = sessionProblem({ tables: partner, routing }, tables, uncheckedTables(run, own));
+    if (cause !== undefined) return noTraffic(store, read.device, cause);
   }
   return undefined;
+}
+
+function sessionProblem(
+  partner: { readonly tables: readonly StateTable[]; readonly routing: Routing },
+  device: readonly StateTable[],
+  unchecked: readonly TableName[],
+): string | undefined {
+  const unread = requiredTableProblem(partner.tables, partner.routing, unchecked);
+  if (unread !== undefined) return `Tenure ${unread}`;
+  const checked = partner.routing.protocols.filter((protocol) => !unchecked.includes(protocol));
+  return isIsolated(partner.tables, device, checked) ? "it reports no routing session that is up" : undefined;
 }
 
 async function noTraffic(store: GraphStore, partner: string, cause: string): Promise<string> {
   const [name = ""] = await namesOf(store, [partner]);
   const problem = `${name} may carry no traffic, because ${cause}`;
-  return visibleText(`${problem}. To work without it, write a procedure for one device`);
+  return visibleText(`${problem}. To work without ${name}, write a procedure for one device`);
 }

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { UNKNOWN_ROUTING, requiredTableProblem } from "../../../../plan/state/required-tables.ts";
 import { NO_MODEL, SKIPPED } from "../../../../plan/state/tables.ts";
 
-const SWITCH = { protocols: [], hasBgpPeers: false };
-const ROUTER = { protocols: ["bgp", "ospf"], hasBgpPeers: true };
+const SWITCH = { protocols: [], mustListSessions: false };
+const ROUTER = { protocols: ["bgp", "ospf"], mustListSessions: true };
 const refused = (name) => ({ name, problem: "refused" });
 
 test.each([
