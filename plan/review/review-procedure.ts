@@ -133,7 +133,9 @@ function checkNote(
   drainedBefore: number | undefined,
 ): string {
   const first = drainedBefore === undefined ? "the first step" : `step ${String(drainedBefore + 1)}`;
-  const names = alike.flatMap((step) => (step.kind === "check" ? step.devices.map(({ name }) => name) : []));
+  const checks = alike.filter((step) => step.kind === "check");
+  const equal = checks.filter((step) => (step.except ?? []).join() === except.join());
+  const names = equal.flatMap(({ devices }) => devices.map(({ name }) => name));
   const ignored = except.length === 0 ? "" : `, except ${except.join(", ")}`;
   return (
     `Compares the state of ${deviceRanges(distinct(names))} with that before ${first}${ignored}. ` +

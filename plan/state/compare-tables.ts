@@ -33,6 +33,8 @@ export interface StateComparison {
 export interface Expectations {
   readonly expected?: ExpectedState | undefined;
   readonly except?: readonly string[] | undefined;
+  /** A procedure has drained the device. */
+  readonly isDrained?: boolean;
 }
 
 interface Pair {
@@ -40,6 +42,8 @@ interface Pair {
   readonly row: StateRow;
   readonly before: StateRow["value"] | undefined;
   readonly after: StateRow["value"] | undefined;
+  /** Of eBGP routes: how many iBGP has gained, and the other way round. */
+  readonly moved?: number;
 }
 
 const NO_ENTRIES = "the device reports no entries";
@@ -69,6 +73,8 @@ export function compareTables(
       pairs = pairs.concat(pairsOf(table, old.rows, now.rows).filter(differs));
     }
   }
+  // The received prefixes show whether routes have moved because a peer no longer sends them.
+  if (expectations.isDrained === true && compared.includes("bgp-received")) pairs = withMovedRoutes(pairs);
   return { compared, notCompared, changes: judged(withoutEchoes(pairs), expectations) };
 }
 
@@ -100,10 +106,21 @@ function withoutEchoes(pairs: readonly Pair[]): readonly Pair[] {
   return pairs.filter(({ table, row }) => !isPrefixTable(table) || !sessions.has(row.of ?? ""));
 }
 
-function isLoss({ table, row, before, after }: Pair): boolean {
+/** FRR counts only best paths, and those of eBGP and iBGP apart. A drained router prefers the same routes from its partner. */
+function withMovedRoutes(pairs: readonly Pair[]): readonly Pair[] {
+  const routes = new Map(pairs.filter(({ table }) => table === "routes").map((pair) => [pair.row.key, pair]));
+  return pairs.map((pair) => {
+    const otherKey = pair.row.key.replace(/^[ei]bgp/u, (source) => (source === "ebgp" ? "ibgp" : "ebgp"));
+    const other = routes.get(otherKey);
+    if (pair.table !== "routes" || other === undefined || other === pair) return pair;
+    return { ...pair, moved: Math.max(0, Number(other.after ?? 0) - Number(other.before ?? 0)) };
+  });
+}
+
+function isLoss({ table, row, before, after, moved = 0 }: Pair): boolean {
   if (typeof row.value === "string") return isUp(before) && !isUp(after);
   if (table === "routes" && LOCAL_ROUTES.test(row.key)) return false;
-  return Number(after ?? 0) * 2 < Number(before ?? 0);
+  return (Number(after ?? 0) + moved) * 2 < Number(before ?? 0);
 }
 
 function isFall({ row, before, after }: Pair): boolean {

@@ -6,6 +6,8 @@ import { revertOf } from "../../plan/procedure/steps.ts";
 import { type Effects, backTasks, firstOpenStep } from "../../plan/procedure/tasks.ts";
 import { isChange } from "./step-jobs.ts";
 import { type ProcedureRun, drainedReadAt, effectsOf } from "./run/procedure-run.ts";
+import { exceptingGains } from "./run/gains.ts";
+import type { Gain } from "./run/progress.ts";
 import { stepsOf } from "./stored-procedure.ts";
 
 /** The steps after the last applied change, and the later rounds. A check still compares with the first baseline. */
@@ -39,11 +41,11 @@ function movedStep(step: RequestedStep, from: number, effects: Effects): Request
 export function reverseRequest(
   request: ProcedureRequest,
   run: ProcedureRun,
-  { isRoundGone }: { readonly isRoundGone: boolean },
+  { isRoundGone, gains }: { readonly isRoundGone: boolean; readonly gains: readonly Gain[] },
 ): ProcedureRequest {
   const rounds = request.rounds
     .slice(0, run.progress.round + (isRoundGone ? 0 : 1))
-    .map((round, index) => reverseRound(round, run, index))
+    .map((round, index) => reverseRound(exceptingGains(round, index, gains), run, index))
     .filter(({ steps }) => steps.length > 0);
   return { ...request, name: `revert-${request.name}`, rounds: rounds.reverse(), commit: undefined };
 }

@@ -11,6 +11,7 @@ import {
   type Submission,
   workflowId,
 } from "../../contract/workflows.ts";
+import { loadList } from "../../graph/documents/stored-list.ts";
 import { canonicalText } from "../../graph/documents/typed-documents.ts";
 import type { PlanView } from "../../graph/reads.ts";
 import type { GraphStore } from "../../graph/store.ts";
@@ -166,7 +167,8 @@ export async function followProcedure(
       `a device may hold a part of plan ${unknown.plan}`,
       `tenure plan show ${unknown.plan}`,
     );
-  const next = isRevert ? reverseRequest(request, run, { isRoundGone }) : remainingRequest(request, run);
+  const gains = await loadList(store, run.progress.gains ?? []);
+  const next = isRevert ? reverseRequest(request, run, { isRoundGone, gains }) : remainingRequest(request, run);
   if (!next.rounds.some(({ steps }) => steps.some(isChange)))
     throw conflict(
       "wrong-state",

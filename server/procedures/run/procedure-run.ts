@@ -59,6 +59,12 @@ export function stepOfTask(run: ProcedureRun, task: Task | undefined): Step | un
   return task !== undefined && "index" in task ? presentSteps(run)[task.index] : undefined;
 }
 
+/** Whether a drain is in effect at the present step. */
+export function isDrainedNow(run: ProcedureRun): boolean {
+  const [task] = run.progress.tasks;
+  return task?.kind === "step" && drainAt(presentSteps(run), task.index) !== undefined;
+}
+
 /** The drained read that was taken under the drain which is in effect at this step. */
 export function drainedReadAt(run: ProcedureRun, index: number | undefined): Progress["baseline"] {
   const { drained, earlierDrained = [] } = run.progress;

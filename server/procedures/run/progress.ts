@@ -35,11 +35,19 @@ export interface Progress {
   readonly report?: readonly string[] | undefined;
   /** That of each of the latest finished rounds, oldest first. */
   readonly finishedReports?: readonly (readonly string[])[] | undefined;
+  /** Of all rounds. */
+  readonly gains?: List<Gain> | undefined;
   /** Until this time, in epoch milliseconds, no window or expiry stops a revert. */
   readonly undoUntil: number;
   /** Why it has stopped, or goes back. */
   readonly reasons: readonly Reason[];
   readonly hasEnded: boolean;
+}
+
+/** The keys of the rows that a check found in use, and that were not before the first step of its round. */
+export interface Gain {
+  readonly round: number;
+  readonly keys: readonly string[];
 }
 
 /** The state of the drained devices before their change, and the `drainAt` of that change. */

@@ -10,7 +10,7 @@ import { type StateChange, compareTables } from "../../../plan/state/compare-tab
 import type { ExpectedState, Subjects } from "../../../plan/state/expected-state.ts";
 import { comparisonLines, stateFailures } from "../../../plan/state/state-text.ts";
 import { storedTables, tablesRead } from "../../state/stored-tables.ts";
-import { type ProcedureRun, drainedReadAt, effectsOf, presentSteps } from "./procedure-run.ts";
+import { type ProcedureRun, drainedReadAt, effectsOf, isDrainedNow, presentSteps } from "./procedure-run.ts";
 
 export interface CheckResult {
   /** Empty if it passes. */
@@ -42,7 +42,7 @@ export async function checkState(
     const before = await tablesRead(store, baseline.find(isOwn));
     const after = await tablesRead(store, now.find(isOwn));
     const expected = await expectedOn(store, run, device);
-    const comparison = compareTables(before.tables, after.tables, { except, expected });
+    const comparison = compareTables(before.tables, after.tables, { except, expected, isDrained: isDrainedNow(run) });
     results.push({
       failures: stateFailures(comparison).map((text) => visibleText(`${name}: ${text}`)),
       isRecovering: comparison.changes.some(hasFallen),

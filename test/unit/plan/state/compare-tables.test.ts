@@ -119,3 +119,14 @@ test("empty tables do not vouch for one that could not be read", () => {
   expect(baselineProblem(tables({ interfaces: NO_MODEL }))).toBeUndefined();
   expect(baselineProblem(tables({ ...session("established"), isis: "refused" }))).toBeUndefined();
 });
+
+test("best paths that move from eBGP to iBGP are no loss on a drained device whose received prefixes are compared", () => {
+  const routes = (name, vrf) => ({ routes: [{ name, vrf, detail: "ipv4", value: 6 }] });
+  const drained = (from, to) => verdicts(from, to, { isDrained: true });
+  const before = { ...received(6), ...routes("ebgp") };
+  expect(drained(before, { ...received(6), ...routes("ibgp") })).toEqual(["other ebgp (ipv4)", "other ibgp (ipv4)"]);
+  expect(drained(before, { ...received(0), ...routes("ibgp") })).toContain("loss 192.0.2.1 (ipv4)");
+  expect(drained(before, { ...received(6), ...routes("ibgp", "red") })).toContain("loss ebgp (ipv4)");
+  expect(drained(routes("ebgp"), routes("ibgp"))).toContain("loss ebgp (ipv4)");
+  expect(verdicts(before, { ...received(6), ...routes("ibgp") })).toContain("loss ebgp (ipv4)");
+});

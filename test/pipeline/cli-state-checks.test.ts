@@ -1,4 +1,4 @@
-/** State checks on CLI devices that refuse some of their show commands. */
+/** State checks on CLI devices whose show commands are refused, or list other neighbors after a change. */
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { ShellSimulator } from "../../simulator/shell/shell-simulator.ts";
 import { LOGIN, startSite } from "../support/pipeline-site.ts";
@@ -93,4 +93,38 @@ test("a procedure can be reverted although its device has since begun to refuse 
   shell.fault = refusesNeighbors;
   expect((await site.apply(await lab.plan(`plan revert ${plan}`))).state).toBe("applied");
   expect(shell.device.text()).not.toContain(CHANGE);
+});
+
+test.each([
+  ["e1", "applied", false],
+  ["e2", "partial", true],
+])(
+  "the revert on %s may lose the neighbor that its procedure gained, and no other: %s",
+  async (name, state, losesOld) => {
+    const neighbor = (host) => `192.0.2.${host}   1   FULL/DR   00:00:35   198.51.100.${host}   Vlan10\n`;
+    const shell = await added(name, OSPF);
+    shell.fault = (line, run) => {
+      if (line !== "show ip ospf neighbor") return run();
+      if (shell.device.text().includes(CHANGE)) return neighbor(7) + neighbor(8);
+      return losesOld && wasChanged(shell) ? "" : neighbor(7);
+    };
+    const { plan } = await site.apply(await lab.create({ each: name, steps: [{ load: { text: CHANGE } }, CHECK] }));
+    const revert = await lab.plan(`plan revert ${plan}`);
+    expect(await lab.ok(`plan show ${revert.plan}`)).toContain("except 192.0.2.8 on Vlan10");
+    expect((await site.apply(revert)).state).toBe(state);
+  },
+);
+
+test("the review of a revert lists each device's own gains, and none that lasted only for the drain", async () => {
+  for (const [name, cause] of Object.entries({ f1: "ntp server 192.0.2.10", f2: CHANGE })) {
+    const shell = await added(name, BGP);
+    const neighbor = "192.0.2.8   1   FULL/DR   00:00:35   198.51.100.8   Vlan10\n";
+    shell.fault = (line, run) =>
+      line === "show ip ospf neighbor" && shell.device.text().includes(cause) ? neighbor : established(line, run);
+  }
+  const steps = [DRAINED[0], { load: { text: "ntp server 192.0.2.10" } }, CHECK, UNDRAIN, CHECK];
+  const { plan } = await site.apply(await lab.create({ each: "f*", steps }));
+  const review = await lab.ok(`plan show ${(await lab.plan(`plan revert ${plan}`)).plan}`);
+  expect(review).toContain("state of f1 with that before the first step, except 192.0.2.8 on Vlan10.");
+  expect(review).toContain("state of f2 with that before the first step.");
 });

@@ -1,0 +1,48 @@
+/** The neighbors, sessions and routes that a change has brought. Its revert takes them away, which is no loss. */
+import { isExcepted } from "./expected-state.ts";
+import { type StateRow, type StateTable, TABLE_NAMES, isUp } from "./tables.ts";
+
+export interface ReadPair {
+  readonly before: readonly StateTable[];
+  readonly after: readonly StateTable[];
+}
+
+/** Each is compared with every row, and listed in the review. */
+const MAX_GAINS = 100;
+
+/**
+ * Their keys, for the `except` of a check. An exception holds in every table and on every device of its check,
+ * so a key is left out if it would also match a row that was in use before.
+ */
+export function gainedKeys(devices: readonly ReadPair[]): readonly string[] {
+  const earlier = devices.flatMap(({ before }) => before);
+  const hidesLoss = (key: string): boolean =>
+    earlier.some(({ name, rows = [] }) => rows.some((row) => isInUse(row) && isExcepted([key], name, row)));
+  const keys = [...new Set(devices.flatMap(gainsOf))];
+  return keys
+    .filter(isLiteral)
+    .slice(0, MAX_GAINS)
+    .filter((key) => !hidesLoss(key));
+}
+
+/** As an exception, a wildcard or the name of a table would match other rows. */
+function isLiteral(key: string): boolean {
+  return !key.includes("*") && TABLE_NAMES.every((name) => name !== key);
+}
+
+function gainsOf({ before, after }: ReadPair): readonly string[] {
+  return after.flatMap(({ name, rows = [] }) => {
+    const old = before.find((table) => table.name === name)?.rows;
+    if (old === undefined) return [];
+    const known = new Set(keysInUse(old));
+    return keysInUse(rows).filter((key) => !known.has(key));
+  });
+}
+
+function keysInUse(rows: readonly StateRow[]): readonly string[] {
+  return rows.filter(isInUse).map(({ key }) => key);
+}
+
+function isInUse({ value }: StateRow): boolean {
+  return typeof value === "number" ? value > 0 : isUp(value);
+}
