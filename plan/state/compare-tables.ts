@@ -33,8 +33,8 @@ export interface StateComparison {
 export interface Expectations {
   readonly expected?: ExpectedState | undefined;
   readonly except?: readonly string[] | undefined;
-  /** A procedure has drained the device. */
-  readonly isDrained?: boolean;
+  /** A drain may have moved the device's best paths between eBGP and iBGP. */
+  readonly mayMovePaths?: boolean;
 }
 
 interface Pair {
@@ -74,7 +74,7 @@ export function compareTables(
     }
   }
   // The received prefixes show whether routes have moved because a peer no longer sends them.
-  if (expectations.isDrained === true && compared.includes("bgp-received")) pairs = withMovedRoutes(pairs);
+  if (expectations.mayMovePaths === true && compared.includes("bgp-received")) pairs = withMovedRoutes(pairs);
   return { compared, notCompared, changes: judged(withoutEchoes(pairs), expectations) };
 }
 

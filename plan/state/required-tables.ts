@@ -1,5 +1,5 @@
 /** The tables that a state check cannot do without: the interfaces, and the neighbors of each configured routing protocol. */
-import { TABLE_TITLES } from "./state-text.ts";
+import { titlesText } from "./state-text.ts";
 import { NO_MODEL, NO_SESSIONS, PROTOCOLS, type Protocol, SKIPPED, type StateTable, type TableName } from "./tables.ts";
 
 /** What the configuration of a device says about its tables. */
@@ -25,11 +25,10 @@ export function requiredTableProblem(
   const unread = checked.filter((table) => readFailure(table, routing) !== undefined);
   const [first] = unread;
   if (first === undefined) return undefined;
-  const titles = unread.map(({ name }) => TABLE_TITLES[name]).join(", ");
-  const names = unread.map(({ name }) => name).join(", ");
+  const names = unread.map(({ name }) => name);
   const repair = routing === UNKNOWN_ROUTING ? READ_CONFIGURATION : "Make this state readable";
-  const remedy = `${repair}, or add except: [${names}] to each state check in the procedure or check file`;
-  return `could not read ${titles} (${readFailure(first, routing) ?? ""}). ${remedy}`;
+  const remedy = `${repair}, or add except: [${names.join(", ")}] to each state check in the procedure or check file`;
+  return `could not read ${titlesText(names)} (${readFailure(first, routing) ?? ""}). ${remedy}`;
 }
 
 /** A table that the platform lacks, or that the operator has turned off, is no failed read. */

@@ -50,7 +50,7 @@ function uncomparedLines(tables: StateComparison["notCompared"]): readonly strin
   });
 }
 
-function titlesText(tables: readonly TableName[]): string {
+export function titlesText(tables: readonly TableName[]): string {
   return tables.map((table) => TABLE_TITLES[table]).join(", ");
 }
 

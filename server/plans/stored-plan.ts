@@ -70,10 +70,21 @@ export async function isOnlyOnDevices(store: GraphStore, view: PlanView): Promis
   return (await appliedDevices(store, plan)).size > 0;
 }
 
-/** The original requester: a refresh repeats the request of an earlier plan. */
-export async function firstAuthor(store: GraphStore, { author, follows, followsAs }: PlanRecord): Promise<string> {
+/** The plan whose request this one repeats, through any number of refreshes. */
+async function firstPlan(store: GraphStore, plan: PlanRecord): Promise<PlanRecord> {
+  const { follows, followsAs } = plan;
   const earlier = follows !== undefined && followsAs === "refresh" ? await store.plan(follows) : undefined;
-  return earlier === undefined ? author : firstAuthor(store, earlier.plan);
+  return earlier === undefined ? plan : firstPlan(store, earlier.plan);
+}
+
+/** The original requester. */
+export async function firstAuthor(store: GraphStore, plan: PlanRecord): Promise<string> {
+  return (await firstPlan(store, plan)).author;
+}
+
+/** Whether `plan revert` created this plan, or a plan that it refreshes. */
+export async function isRevertPlan(store: GraphStore, plan: PlanRecord): Promise<boolean> {
+  return (await firstPlan(store, plan)).followsAs === "revert";
 }
 
 /** The commit that the plan's put named. */

@@ -87,13 +87,21 @@ test("a retry sees the loss on a witness whose first read was refused", async ()
   expect((await site.plan(stopped.plan)).reason).toContain("witness c2: BGP session 192.0.2.2: established -> idle");
 });
 
-test("a procedure can be reverted although its device has since begun to refuse the command", async () => {
-  const shell = await added("d1", BGP);
-  const { plan } = await site.apply(await lab.create({ each: "d1", steps: [{ load: { text: CHANGE } }, CHECK] }));
-  shell.fault = refusesNeighbors;
-  expect((await site.apply(await lab.plan(`plan revert ${plan}`))).state).toBe("applied");
-  expect(shell.device.text()).not.toContain(CHANGE);
-});
+test.each([
+  ["d1", 0],
+  ["d2", 2],
+])(
+  "a procedure is reverted although %s has begun to refuse the command, after %i refreshes",
+  async (name, refreshes) => {
+    const shell = await added(name, BGP);
+    const { plan } = await site.apply(await lab.create({ each: name, steps: [{ load: { text: CHANGE } }, CHECK] }));
+    shell.fault = refusesNeighbors;
+    let revert = await lab.plan(`plan revert ${plan}`);
+    for (let count = 0; count < refreshes; count += 1) revert = await lab.plan(`plan refresh ${revert.plan}`);
+    expect((await site.apply(revert)).state).toBe("applied");
+    expect(shell.device.text()).not.toContain(CHANGE);
+  },
+);
 
 test.each([
   ["e1", "applied", false],

@@ -113,7 +113,7 @@ test("the revert of a stopped refresh ends the drain of the earlier procedure", 
   expect(historyOf(device)).toEqual(["drained -", "drained 9000", "drained -", "- -"]);
 });
 
-test("the finished rounds of a procedure can be reverted after a refresh has finished the others", async () => {
+test("the finished rounds of a procedure can be reverted once after a refresh has finished the others", async () => {
   const devices = await site.imported(["b1", "b2"]);
   const first = await lab.untilPause(onEach(["b1", "b2"], drain(), CONFIRM, mtu(), UNDRAIN, { wait: "1s" }));
   await site.api.post(`/plans/${first.plan}/continue`, {});
@@ -123,7 +123,9 @@ test("the finished rounds of a procedure can be reverted after a refresh has fin
   await site.approve(rest);
   await lab.resume(await lab.paused(rest));
   const revert = await lab.plan(`plan revert ${first.plan}`);
-  const { procedure } = await site.apply(revert);
+  const refreshed = await lab.plan(`plan refresh ${revert.plan}`);
+  expect((await lab.tenure(`plan revert ${first.plan}`)).text).toContain(`plan ${refreshed.plan} has taken the place`);
+  const { procedure } = await site.apply(refreshed);
   expect([procedure.device, procedure.steps.at(-1).label]).toEqual(["b1", "wait 1s"]);
   expect(devices.map(portOf)).toEqual(["- -", "- 9000"]);
 });

@@ -1,12 +1,13 @@
 /** A procedure that was run outside Git may run any number of times, so a job only warns of such a run. */
 import type { GraphStore } from "../../../graph/store.ts";
-import { unlessPruned } from "../../plans/stored-plan.ts";
+import { isRevertPlan, unlessPruned } from "../../plans/stored-plan.ts";
 import { requestOf } from "../../procedures/stored-procedure.ts";
 import { RUN_STATES } from "./procedure-jobs.ts";
 
 export async function otherRunWarnings(store: GraphStore, name: string): Promise<readonly string[]> {
-  const runs = (await store.plans(RUN_STATES)).filter(({ plan }) => plan.isProcedure && plan.followsAs !== "revert");
+  const runs = (await store.plans(RUN_STATES)).filter(({ plan }) => plan.isProcedure);
   for (const { plan, state } of runs.reverse()) {
+    if (await isRevertPlan(store, plan)) continue;
     const request = await unlessPruned(requestOf(store, plan));
     if (request?.name === name && request.commit === undefined)
       return [

@@ -13,7 +13,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { undoneOutOfBand } from "../alerts/kept-changes.ts";
 import { reviewedDigest, storedHeader } from "../stored-procedure.ts";
 import { type ProcedureRun, runOfStep } from "./procedure-run.ts";
-import { namesOf, writtenPaths } from "./step-changes.ts";
+import { namesOf, writtenDevices, writtenPaths } from "./step-changes.ts";
 import { lostTemporary, refuseUndoneByPlan } from "./step-guard.ts";
 import { reliedOn } from "./temporary-steps.ts";
 import { storedSection } from "../../plans/plan-document.ts";
@@ -24,9 +24,7 @@ export async function drainedDevicesToCheck(
   run: ProcedureRun,
   link: StepLink,
 ): Promise<readonly string[]> {
-  const drained = new Set<string>();
-  for (const view of await reliedOn(store, run, link))
-    for (const device of (await writtenPaths(store, view)).keys()) drained.add(device);
+  const drained = await writtenDevices(store, await reliedOn(store, run, link));
   const reviewed = reviewedDigest(run.terms, link);
   if (drained.size === 0 || reviewed === undefined) return [...drained];
   const { allowUnrelated, sections } = await storedHeader(store, reviewed);

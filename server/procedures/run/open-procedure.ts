@@ -130,7 +130,8 @@ export async function busyRefusal(
   const index = await store.planIndex();
   const isFinished = index.refreshes(plan).some(({ state }) => state === PlanState.applied);
   const reverts = index.followers(plan).filter((each) => each.plan.followsAs === "revert");
-  const followers = ignoresFinished && isFinished ? reverts : index.descendants(plan);
+  const withTheirFollowers = reverts.flatMap((each) => [each, ...index.descendants(each.plan.plan)]);
+  const followers = ignoresFinished && isFinished ? withTheirFollowers : index.descendants(plan);
   const next = followers.find(
     (each) => isOpen(each) || each.state === PlanState.applied || each.state === PlanState.partial,
   );

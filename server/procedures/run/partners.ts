@@ -12,7 +12,7 @@ import type { ServerContext } from "../../server-context.ts";
 import { runningRouting } from "../../state/running-routing.ts";
 import { tablesRead } from "../../state/stored-tables.ts";
 import { requestOf } from "../stored-procedure.ts";
-import { type ProcedureRun, presentSteps } from "./procedure-run.ts";
+import { type ProcedureRun, presentSteps, roundDevice } from "./procedure-run.ts";
 import { reservedReasons } from "./reservations.ts";
 import { namesOf } from "./step-changes.ts";
 import { inheritedPlans } from "./temporary-steps.ts";
@@ -43,12 +43,9 @@ export async function partnersToRead(store: GraphStore, run: ProcedureRun): Prom
 
 /** The round's device, if the round drains it. Not for an undo: the change may be what has isolated a partner. */
 async function comparedDevice(store: GraphStore, run: ProcedureRun): Promise<string | undefined> {
-  const { view, terms, progress } = run;
-  const name = terms.rounds[progress.round]?.device;
-  const isUndoing = progress.isGoingBack || view.plan.followsAs === "revert";
+  const isUndoing = run.progress.isGoingBack || run.isRevert;
   const drains = presentSteps(run).some((step) => step.kind === "change" && isUndo(step));
-  if (name === undefined || isUndoing || !drains) return undefined;
-  return (await store.device(name))?.id;
+  return drains && !isUndoing ? await roundDevice(store, run) : undefined;
 }
 
 /** A partner may also be drained by another procedure, which started while this one was stopped or held. */

@@ -7,6 +7,7 @@ import { drainAt } from "../../../plan/procedure/drained-checks.ts";
 import { type StepLink, stepText } from "../../../plan/procedure/steps.ts";
 import { type Effect, type Effects, type Task, stepsInEffect } from "../../../plan/procedure/tasks.ts";
 import { markOf } from "../../plans/carry/plan-marks.ts";
+import { isRevertPlan } from "../../plans/stored-plan.ts";
 import { stepsOf, termsOf } from "../stored-procedure.ts";
 import { type Progress, readProgress, stepPlanId } from "./progress.ts";
 
@@ -18,6 +19,8 @@ export interface ProcedureRun {
   readonly plans: readonly PlanView[];
   /** The plan of the present task, if it was denied the approvals of the procedure. */
   readonly spoiled: string | undefined;
+  /** It reverts another procedure. */
+  readonly isRevert: boolean;
 }
 
 /** Undefined until the procedure has started. */
@@ -29,7 +32,14 @@ export async function readRun(store: GraphStore, view: PlanView): Promise<Proced
   const plans = ids.flatMap((id) => index.get(id) ?? []);
   const present = progress.attempt?.plan;
   const isSpoiled = present !== undefined && (await markOf(store, present, "Spoiled")) !== undefined;
-  return { view, terms: await termsOf(store, view.plan), progress, plans, spoiled: isSpoiled ? present : undefined };
+  return {
+    view,
+    terms: await termsOf(store, view.plan),
+    progress,
+    plans,
+    spoiled: isSpoiled ? present : undefined,
+    isRevert: await isRevertPlan(store, view.plan),
+  };
 }
 
 /** Undefined unless the procedure runs, and waits for this very plan. */
@@ -57,6 +67,12 @@ export function presentStep(run: ProcedureRun): Step | undefined {
 
 export function stepOfTask(run: ProcedureRun, task: Task | undefined): Step | undefined {
   return task !== undefined && "index" in task ? presentSteps(run)[task.index] : undefined;
+}
+
+/** The id of the present device of `each`. */
+export async function roundDevice(store: GraphStore, { terms, progress }: ProcedureRun): Promise<string | undefined> {
+  const name = terms.rounds[progress.round]?.device;
+  return name === undefined ? undefined : (await store.device(name))?.id;
 }
 
 /** Whether a drain is in effect at the present step. */

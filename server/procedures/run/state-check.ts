@@ -10,7 +10,16 @@ import { type StateChange, compareTables } from "../../../plan/state/compare-tab
 import type { ExpectedState, Subjects } from "../../../plan/state/expected-state.ts";
 import { comparisonLines, stateFailures } from "../../../plan/state/state-text.ts";
 import { storedTables, tablesRead } from "../../state/stored-tables.ts";
-import { type ProcedureRun, drainedReadAt, effectsOf, isDrainedNow, presentSteps } from "./procedure-run.ts";
+import {
+  type ProcedureRun,
+  drainedReadAt,
+  effectsOf,
+  isDrainedNow,
+  presentSteps,
+  roundDevice,
+} from "./procedure-run.ts";
+import { writtenDevices } from "./step-changes.ts";
+import { awaitingRevert } from "./temporary-steps.ts";
 
 export interface CheckResult {
   /** Empty if it passes. */
@@ -36,13 +45,17 @@ export async function checkState(
   const drained = drainedReadAt(run, task?.kind === "step" ? task.index : undefined);
   const baseline = await loadList(store, drained ?? run.progress.baseline ?? []);
   const now = await loadList(store, reads);
+  // Without a drained read, the comparison includes the drain itself, which moves the paths of other routers too.
+  const includesDrain = drained === undefined && isDrainedNow(run);
+  const drainedNow = await drainedDevices(store, run);
   const results: CheckResult[] = [];
   for (const { device, name } of devices) {
     const isOwn = (read: StateOutcome): boolean => read.device === device;
     const before = await tablesRead(store, baseline.find(isOwn));
     const after = await tablesRead(store, now.find(isOwn));
     const expected = await expectedOn(store, run, device);
-    const comparison = compareTables(before.tables, after.tables, { except, expected, isDrained: isDrainedNow(run) });
+    const mayMovePaths = includesDrain || drainedNow.has(device);
+    const comparison = compareTables(before.tables, after.tables, { except, expected, mayMovePaths });
     results.push({
       failures: stateFailures(comparison).map((text) => visibleText(`${name}: ${text}`)),
       isRecovering: comparison.changes.some(hasFallen),
@@ -54,6 +67,14 @@ export async function checkState(
     isRecovering: results.some(({ isRecovering }) => isRecovering),
     report: shortened(results.flatMap(({ report }) => report)),
   };
+}
+
+/** Their ids. The device of an `each` round also counts if it is drained by changes on its neighbors. */
+async function drainedDevices(store: GraphStore, run: ProcedureRun): Promise<ReadonlySet<string>> {
+  if (!isDrainedNow(run)) return new Set();
+  const devices = await writtenDevices(store, await awaitingRevert(store, run));
+  const own = await roundDevice(store, run);
+  return own === undefined ? devices : devices.add(own);
 }
 
 function hasFallen({ verdict, before, after = 0 }: StateChange): boolean {

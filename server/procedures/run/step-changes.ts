@@ -22,6 +22,13 @@ export async function writtenPaths(
   return paths;
 }
 
+/** The ids of the devices on which any of these plans has an operation. */
+export async function writtenDevices(store: GraphStore, views: readonly PlanView[]): Promise<Set<string>> {
+  const contents = await Promise.all(views.map(({ plan }) => planContents(store, plan)));
+  const written = contents.flatMap(({ sections }) => sections).filter(({ operations }) => operations > 0);
+  return new Set(written.map(({ device }) => device));
+}
+
 /** The ids of the devices that may still have a part of the plan's change. */
 export async function devicesWithChange(store: GraphStore, view: PlanView): Promise<readonly string[]> {
   const written = await writtenPaths(store, view);

@@ -33,7 +33,7 @@ export async function unusableBaseline(
 /** The tables that may be unreadable, because every check of this device leaves them out. All of them, if the round does not check it. */
 export function uncheckedTables(run: ProcedureRun, device: string): readonly TableName[] {
   // The change may be what has made a table unreadable, and nobody can add an exception to its revert.
-  if (run.view.plan.followsAs === "revert") return TABLE_NAMES;
+  if (run.isRevert) return TABLE_NAMES;
   const checks = presentSteps(run).filter((step) => step.kind === "check");
   const own = checks.filter(({ devices }) => devices.some((each) => each.device === device));
   return TABLE_NAMES.filter((table) => own.every(({ except = [] }) => except.includes(table)));

@@ -1,6 +1,6 @@
 /**
  * Routing neighbors. No protocol runs, so each BGP peer is idle, and OSPF and IS-IS have no neighbor.
- * The layouts are shortened from the command references' examples, and are unconfirmed.
+ * The layouts follow the patterns of Tenure's profiles, and are not confirmed on a device.
  */
 import { type Block, captures, linesOf } from "../config-lines.ts";
 import type { Call, ExecCommand } from "../exec-command.ts";

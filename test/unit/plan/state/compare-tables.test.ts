@@ -122,7 +122,7 @@ test("empty tables do not vouch for one that could not be read", () => {
 
 test("best paths that move from eBGP to iBGP are no loss on a drained device whose received prefixes are compared", () => {
   const routes = (name, vrf) => ({ routes: [{ name, vrf, detail: "ipv4", value: 6 }] });
-  const drained = (from, to) => verdicts(from, to, { isDrained: true });
+  const drained = (from, to) => verdicts(from, to, { mayMovePaths: true });
   const before = { ...received(6), ...routes("ebgp") };
   expect(drained(before, { ...received(6), ...routes("ibgp") })).toEqual(["other ebgp (ipv4)", "other ibgp (ipv4)"]);
   expect(drained(before, { ...received(0), ...routes("ibgp") })).toContain("loss 192.0.2.1 (ipv4)");
