@@ -44,7 +44,7 @@ const CONFIGURATIONS = {
 const onEdge1 = (lines) => ({ load: { device: "edge1", text: `router bgp 64500\n ${lines}\n` } });
 const DRAIN = { name: "drain", ...onEdge1("bgp default local-preference 50") };
 // A router withdraws the prefix from the partner whose path it takes. With these exceptions, only the routes decide.
-const CHECK = { check: "state", delay: "0s", settle: "0s", witnesses: ["edge2"], except: ["bgp-received", "bgp-sent"] };
+const CHECK = { check: "state", delay: "0s", settle: "3s", witnesses: ["edge2"], except: ["bgp-received", "bgp-sent"] };
 
 describe.skipIf(lacksRouters)("best paths that move between eBGP and iBGP", { timeout: 300_000 }, () => {
   const routers = {};
@@ -88,6 +88,13 @@ describe.skipIf(lacksRouters)("best paths that move between eBGP and iBGP", { ti
   test("are no loss on a witness if the drain moves them", async () => {
     const ended = await lab.resume(await drainedBefore(CHECK));
     expect([ended.state, ended.reason]).toEqual(["applied", undefined]);
+  });
+
+  test("are no loss on a witness if a lasting change has prepared that drain", async () => {
+    const prepare = onEdge1("neighbor 192.0.2.2 description partner");
+    const plan = await lab.untilPause({ steps: [prepare, DRAIN, CONFIRM, CHECK, UNDRAIN] });
+    await routesVia("edge2", "isp");
+    expect((await lab.resume(plan)).state).toBe("applied");
   });
 
   test("are a loss on a witness if the change draws them back to the drained router", async () => {

@@ -20,6 +20,7 @@ afterAll(() => site.stop());
 
 const refusesNeighbors = (line, run) => (/^show .*neighbor/u.test(line) ? "Command authorization failed.\n" : run());
 const established = (line, run) => (line.includes("bgp all") ? run().replace("Idle", "Established") : run());
+const neighbor = (host) => `192.0.2.${host}   1   FULL/DR   00:00:35   198.51.100.${host}   Vlan10\n`;
 const wasChanged = (shell) => shell.log.includes(CHANGE);
 
 async function added(name, config, fault, platform = "ios") {
@@ -57,8 +58,7 @@ test("a device is not drained while its partner's sessions are unknown, unless e
 });
 
 test("a device is not drained while its partner has lost its last OSPF neighbor", async () => {
-  const neighbor = "192.0.2.7   1   FULL/DR   00:00:35   198.51.100.7   Vlan10\n";
-  const first = await added("b1", OSPF, (line, run) => (line === "show ip ospf neighbor" ? neighbor : run()));
+  const first = await added("b1", OSPF, (line, run) => (line === "show ip ospf neighbor" ? neighbor(7) : run()));
   await added("b2", OSPF);
   const stopped = await site.apply(await lab.create({ each: "b*", steps: [...DRAINED, CHECK] }));
   expect(stopped.reason).toContain("b2 may carry no traffic, because it reports no routing session that is up");
@@ -109,7 +109,6 @@ test.each([
 ])(
   "the revert on %s may lose the neighbor that its procedure gained, and no other: %s",
   async (name, state, losesOld) => {
-    const neighbor = (host) => `192.0.2.${host}   1   FULL/DR   00:00:35   198.51.100.${host}   Vlan10\n`;
     const shell = await added(name, OSPF);
     shell.fault = (line, run) => {
       if (line !== "show ip ospf neighbor") return run();
@@ -123,12 +122,32 @@ test.each([
   },
 );
 
+test.each([
+  ["has no check after its undrain", "g1", [CHECK, UNDRAIN], "applied"],
+  ["failed its last check", "g2", [UNDRAIN, CHECK], "partial"],
+])("a revert expects to lose the new neighbor of a procedure that %s", async (_, name, closing, state) => {
+  const text = "ntp server 192.0.2.10";
+  const shell = await added(name, OSPF);
+  shell.fault = (line, run) => {
+    // These are backup routes, and get no exception.
+    if (line === "show ip route summary") return `bgp 64500  0  ${wasChanged(shell) ? 5 : 0}  0  96  288\n`;
+    if (line !== "show ip ospf neighbor") return run();
+    if (!shell.device.text().includes(text)) return neighbor(7);
+    return state === "applied" ? neighbor(7) + neighbor(8) : neighbor(8);
+  };
+  const steps = [DRAINED[0], { load: { text } }, ...closing];
+  const ended = await site.apply(await lab.create({ each: name, checkEach: false, steps }));
+  expect(ended.state).toBe(state);
+  const revert = await lab.plan(`plan revert ${ended.plan}`);
+  expect(await lab.ok(`plan show ${revert.plan}`)).toContain("except 192.0.2.8 on Vlan10.");
+  expect((await site.apply(revert)).state).toBe("applied");
+});
+
 test("the review of a revert lists each device's own gains, and none that lasted only for the drain", async () => {
   for (const [name, cause] of Object.entries({ f1: "ntp server 192.0.2.10", f2: CHANGE })) {
     const shell = await added(name, BGP);
-    const neighbor = "192.0.2.8   1   FULL/DR   00:00:35   198.51.100.8   Vlan10\n";
     shell.fault = (line, run) =>
-      line === "show ip ospf neighbor" && shell.device.text().includes(cause) ? neighbor : established(line, run);
+      line === "show ip ospf neighbor" && shell.device.text().includes(cause) ? neighbor(8) : established(line, run);
   }
   const steps = [DRAINED[0], { load: { text: "ntp server 192.0.2.10" } }, CHECK, UNDRAIN, CHECK];
   const { plan } = await site.apply(await lab.create({ each: "f*", steps }));

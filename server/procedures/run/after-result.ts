@@ -8,10 +8,10 @@ import type { CheckStep } from "../../../plan/documents/procedure-terms.ts";
 import { drainAt } from "../../../plan/procedure/drained-checks.ts";
 import type { Reason, ReasonCode } from "../../../plan/review/reason.ts";
 import type { ServerContext } from "../../server-context.ts";
-import { withGains } from "./gains.ts";
+import { gainsAfterCheck } from "./gains.ts";
 import { partnerProblem } from "./partners.ts";
 import { precheckProblem } from "./precheck.ts";
-import { type ProcedureRun, isDrainedNow, presentPlan, presentStep, presentSteps, taskText } from "./procedure-run.ts";
+import { type ProcedureRun, presentPlan, presentStep, presentSteps, taskText } from "./procedure-run.ts";
 import { type Progress, nextTask } from "./progress.ts";
 import { checkState } from "./state-check.ts";
 import { failed } from "./stop.ts";
@@ -90,9 +90,10 @@ async function afterCheck(
   const progress = { ...run.progress, report };
   const until = progress.attempt?.until ?? Date.now() + step.settleSeconds * 1000;
   if ((failures.length > 0 || isRecovering) && Date.now() < until) return { ...progress, attempt: { until } };
-  if (failures.length > 0) return failed({ ...run, progress }, failureOf(run, "check-failed", failures.join("; ")));
-  // The new routes of a drained device are its backup paths, which the revert must keep.
-  return nextTask(isDrainedNow(run) ? progress : await withGains(store, progress, reads));
+  const hasPassed = failures.length === 0;
+  const checked = { ...progress, gains: await gainsAfterCheck(store, run, { reads, hasPassed }) };
+  if (hasPassed) return nextTask(checked);
+  return failed({ ...run, progress: checked }, failureOf(run, "check-failed", failures.join("; ")));
 }
 
 function failureOf(run: ProcedureRun, code: ReasonCode, detail: string): Reason {

@@ -89,6 +89,11 @@ export function drainedReadAt(run: ProcedureRun, index: number | undefined): Pro
   return [drained, ...earlierDrained].find((each) => each.drain === drain)?.reads;
 }
 
+export function presentDrainedRead(run: ProcedureRun): Progress["baseline"] {
+  const [task] = run.progress.tasks;
+  return drainedReadAt(run, task?.kind === "step" ? task.index : undefined);
+}
+
 /** The plan of the present task, once it is stored. */
 export function presentPlan({ plans, progress }: ProcedureRun): PlanView | undefined {
   return plans.find(({ plan }) => plan.plan === progress.attempt?.plan);

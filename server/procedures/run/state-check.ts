@@ -5,6 +5,7 @@ import { loadList } from "../../../graph/documents/stored-list.ts";
 import type { GraphStore } from "../../../graph/store.ts";
 import { visibleText } from "../../../model/visible-text.ts";
 import type { CheckStep, Step } from "../../../plan/documents/procedure-terms.ts";
+import { isTemporary } from "../../../plan/procedure/steps.ts";
 import { stepsInEffect } from "../../../plan/procedure/tasks.ts";
 import { type StateChange, compareTables } from "../../../plan/state/compare-tables.ts";
 import type { ExpectedState, Subjects } from "../../../plan/state/expected-state.ts";
@@ -12,9 +13,9 @@ import { comparisonLines, stateFailures } from "../../../plan/state/state-text.t
 import { storedTables, tablesRead } from "../../state/stored-tables.ts";
 import {
   type ProcedureRun,
-  drainedReadAt,
   effectsOf,
   isDrainedNow,
+  presentDrainedRead,
   presentSteps,
   roundDevice,
 } from "./procedure-run.ts";
@@ -41,12 +42,9 @@ export async function checkState(
   { devices, except }: CheckStep,
   reads: List<StateOutcome>,
 ): Promise<CheckResult> {
-  const [task] = run.progress.tasks;
-  const drained = drainedReadAt(run, task?.kind === "step" ? task.index : undefined);
-  const baseline = await loadList(store, drained ?? run.progress.baseline ?? []);
+  const baseline = await loadList(store, presentDrainedRead(run) ?? run.progress.baseline ?? []);
   const now = await loadList(store, reads);
-  // Without a drained read, the comparison includes the drain itself, which moves the paths of other routers too.
-  const includesDrain = drained === undefined && isDrainedNow(run);
+  const movesOthers = checksDrain(run);
   const drainedNow = await drainedDevices(store, run);
   const results: CheckResult[] = [];
   for (const { device, name } of devices) {
@@ -54,7 +52,7 @@ export async function checkState(
     const before = await tablesRead(store, baseline.find(isOwn));
     const after = await tablesRead(store, now.find(isOwn));
     const expected = await expectedOn(store, run, device);
-    const mayMovePaths = includesDrain || drainedNow.has(device);
+    const mayMovePaths = movesOthers || drainedNow.has(device);
     const comparison = compareTables(before.tables, after.tables, { except, expected, mayMovePaths });
     results.push({
       failures: stateFailures(comparison).map((text) => visibleText(`${name}: ${text}`)),
@@ -69,12 +67,21 @@ export async function checkState(
   };
 }
 
-/** Their ids. The device of an `each` round also counts if it is drained by changes on its neighbors. */
+/** Whether the last change before this check is a part of a drain or an undrain, which moves the paths of other routers too. */
+function checksDrain(run: ProcedureRun): boolean {
+  const [task] = run.progress.tasks;
+  if (task?.kind !== "step" || !isDrainedNow(run)) return false;
+  const steps = presentSteps(run);
+  const last = steps.map(({ kind }) => kind).lastIndexOf("change", task.index);
+  // A refresh may begin with the check. It has inherited a drained read if a change followed the drain.
+  return last === -1 ? presentDrainedRead(run) === undefined : isTemporary(steps, last);
+}
+
+/** Their ids. With `each` it is the round's device, even if the drain changes its neighbors. */
 async function drainedDevices(store: GraphStore, run: ProcedureRun): Promise<ReadonlySet<string>> {
   if (!isDrainedNow(run)) return new Set();
-  const devices = await writtenDevices(store, await awaitingRevert(store, run));
   const own = await roundDevice(store, run);
-  return own === undefined ? devices : devices.add(own);
+  return own === undefined ? writtenDevices(store, await awaitingRevert(store, run)) : new Set([own]);
 }
 
 function hasFallen({ verdict, before, after = 0 }: StateChange): boolean {
